@@ -1,4 +1,5 @@
-//! The runs of an experiment and nothing else: no rows, no tables, no reporting. `benches/sweep.sh` compares a sweep with it.
+//! The runs of an experiment and nothing else: no rows, no tables, no reporting. `benches/sweep.sh`
+//! compares a sweep with it.
 
 use folkmoot::experiment::sweep::WorkerCache;
 use folkmoot::plan::{Job, Overrides, Plan};
@@ -11,7 +12,8 @@ fn main() {
         println!("bare EXPERIMENT REPLICATES: see benches/sweep.sh");
         return;
     };
-    let plan = Plan::load(Path::new(experiment), Overrides::default()).unwrap_or_else(|problems| panic!("{problems}"));
+    let plan = Plan::load(Path::new(experiment), Overrides::default())
+        .unwrap_or_else(|problems| panic!("{problems}"));
     let stop = AtomicBool::new(false);
     let mut bench = WorkerCache::new(&plan, None, &stop);
     let mut values = 0;

@@ -1,14 +1,15 @@
-//! How often the 95 % intervals that the program states hold the long-run value: the same small studies under many seeds.
+//! How often the 95 % intervals that the program states hold the long-run value: the same small
+//! studies under many seeds.
 //!
 //! ```sh
 //! cargo bench --bench coverage -- --seeds 1000 --study 'random worlds'
 //! ```
 //!
-//! Each study is a sweep of the partnership over 90 days, or an invented table of which the truth is known, answered as `summarize`,
-//! `sensitivity` and `discover` do.
-//! The long-run value is what the studies of all seeds say together: the mean of their means, else what all of their runs, walks,
-//! blocks or points give as one study. `docs/validation.md` has the table. It ends with 1 where a share is not
-//! what its row promises.
+//! Each study is a sweep of the partnership over 90 days, or an invented table of which the truth
+//! is known, answered as `summarize`, `sensitivity` and `discover` do. The long-run value is what
+//! the studies of all seeds say together: the mean of their means, else what all of their runs,
+//! walks, blocks or points give as one study. `docs/validation.md` has the table. It ends with 1
+//! where a share is not what its row promises.
 
 use folkmoot::discovery::{Cases, Criterion, Input, InputValues, PeelOptions, Search, discover};
 use folkmoot::experiment::sensitivity::sensitivity;
@@ -30,7 +31,8 @@ use std::sync::atomic::AtomicBool;
 #[derive(Clone, Copy, Debug)]
 enum Promise {
     Near95,
-    /// Samples that spread evenly do better than they say, and so do ranks, of which there are few, and rare failures that seldom differ.
+    /// Samples that spread evenly do better than they say, and so do ranks, of which there are few,
+    /// and rare failures that seldom differ.
     AtLeast95,
     /// Means of skewed values, most of them alike and a few far off, and the spread of few effects.
     Fewer,
@@ -68,8 +70,7 @@ struct Study {
 }
 
 /// One lever that matters; the others have a single value.
-const LEVERS: &str =
-    "horizon = ['90 days']\n'captured.drained_above' = ['3%']\n'bodies.core.meets.every' = ['7 days', '14 days']";
+const LEVERS: &str = "horizon = ['90 days']\n'captured.drained_above' = ['3%']\n'bodies.core.meets.every' = ['7 days', '14 days']";
 const EVERY: &str = "bodies.core.meets.every";
 /// What is sampled, whether as levers or as worlds.
 const SAMPLED: &str = "'people.core.context' = { uniform = [0.3, 0.9] }
@@ -98,25 +99,51 @@ const SUMMED_UP: &[Study] = &[
     },
     Study {
         name: "random worlds",
-        lines: &["replicates = 1", "[levers]", LEVERS, "[worlds]", "design = { random = { samples = 40 } }", SAMPLED],
+        lines: &[
+            "replicates = 1",
+            "[levers]",
+            LEVERS,
+            "[worlds]",
+            "design = { random = { samples = 40 } }",
+            SAMPLED,
+        ],
         by: None,
         asked: &over_worlds(Near95),
     },
     Study {
         name: "latin hypercube of worlds",
-        lines: &["replicates = 1", "[levers]", LEVERS, "[worlds]", "design = { latin_hypercube = { samples = 40 } }", SAMPLED],
+        lines: &[
+            "replicates = 1",
+            "[levers]",
+            LEVERS,
+            "[worlds]",
+            "design = { latin_hypercube = { samples = 40 } }",
+            SAMPLED,
+        ],
         by: None,
         asked: &over_worlds(AtLeast95),
     },
     Study {
         name: "random levers",
-        lines: &["replicates = 1", "[levers]", "design = { random = { samples = 80 } }", LEVERS, SAMPLED],
+        lines: &[
+            "replicates = 1",
+            "[levers]",
+            "design = { random = { samples = 80 } }",
+            LEVERS,
+            SAMPLED,
+        ],
         by: Some(EVERY),
         asked: &over_worlds(Near95),
     },
     Study {
         name: "latin hypercube of levers",
-        lines: &["replicates = 1", "[levers]", "design = { latin_hypercube = { samples = 80 } }", LEVERS, SAMPLED],
+        lines: &[
+            "replicates = 1",
+            "[levers]",
+            "design = { latin_hypercube = { samples = 80 } }",
+            LEVERS,
+            SAMPLED,
+        ],
         by: Some(EVERY),
         asked: &over_worlds(AtLeast95),
     },
@@ -172,8 +199,14 @@ struct Row {
 
 impl Row {
     /// Of intervals, each with the value that it is to hold.
-    fn of(what: String, promise: Promise, stated: impl Iterator<Item = (Option<(f64, f64)>, f64)>) -> Row {
-        let held = stated.filter_map(|(interval, truth)| interval.map(|(low, high)| low <= truth && truth <= high));
+    fn of(
+        what: String,
+        promise: Promise,
+        stated: impl Iterator<Item = (Option<(f64, f64)>, f64)>,
+    ) -> Row {
+        let held = stated.filter_map(|(interval, truth)| {
+            interval.map(|(low, high)| low <= truth && truth <= high)
+        });
         Row { what, promise, held: held.collect() }
     }
 
@@ -183,7 +216,12 @@ impl Row {
         let share = self.held.iter().filter(|held| **held).count() as f64 / n;
         let (error, is_kept) = ((share * (1.0 - share) / n).sqrt(), (low..=high).contains(&share));
         let mark = if is_kept { "" } else { "  NOT SO" };
-        println!("{study:<26}{:<50}{n:>5}  {:>5.1} ± {:.1}  {promise}{mark}", self.what, 100.0 * share, 100.0 * error);
+        println!(
+            "{study:<26}{:<50}{n:>5}  {:>5.1} ± {:.1}  {promise}{mark}",
+            self.what,
+            100.0 * share,
+            100.0 * error
+        );
         is_kept
     }
 }
@@ -213,19 +251,28 @@ fn main() -> ExitCode {
 }
 
 /// Sweeps an experiment, given by its seed, under so many seeds, and reads each result folder.
-fn swept<T: Send>(seeds: u64, text: impl Fn(u64) -> String + Sync, read: impl Fn(&Path) -> T + Sync) -> Vec<T> {
+fn swept<T: Send>(
+    seeds: u64,
+    text: impl Fn(u64) -> String + Sync,
+    read: impl Fn(&Path) -> T + Sync,
+) -> Vec<T> {
     let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
     let one = |seed: u64| {
         let place = tempfile::tempdir().expect("a folder can be made");
         let (file, out) = (place.path().join("study.toml"), place.path().join("results"));
-        let text = format!("schema = 1\nquestion = 'Does it hold?'\nscenario = '{scenario}'\n{}", text(seed));
+        let text = format!(
+            "schema = 1\nquestion = 'Does it hold?'\nscenario = '{scenario}'\n{}",
+            text(seed)
+        );
         fs::write(&file, text).expect("the file can be written");
-        let plan = Plan::load(&file, Overrides::default()).unwrap_or_else(|problems| panic!("{problems}"));
+        let plan =
+            Plan::load(&file, Overrides::default()).unwrap_or_else(|problems| panic!("{problems}"));
         // Parts have no pictures, which would take most of the time; this one is the whole.
         let shard = Some(Shard { number: 0, of: 1 });
         let how = RunOptions::new("cargo bench --bench coverage", &out);
         let request = SweepRequest { plan: &plan, shard, parts: None, how };
-        sweep(&request, &AtomicBool::new(false), &mut |_: Progress| {}).expect("there is room for it");
+        sweep(&request, &AtomicBool::new(false), &mut |_: Progress| {})
+            .expect("there is room for it");
         let mut manifest = Manifest::read(&out).ok().flatten().expect("a sweep leaves one");
         manifest.sweep.as_mut().expect("it is a sweep").shard = None;
         manifest.write(&out).expect("it can be written again");
@@ -259,12 +306,24 @@ fn summed_up(study: &Study, seeds: u64) -> Vec<Row> {
     // The interval, and what is put together for the long-run value.
     let told = |tables: &Tables, settings: &Settings, of: Of, id: &str| {
         let (number, values) = metric(tables, id);
-        let place = |cell: &str| settings.cells.iter().position(|cells| cells.iter().any(|found| found == cell));
+        let place = |cell: &str| {
+            settings.cells.iter().position(|cells| cells.iter().any(|found| found == cell))
+        };
         let [seldom, often] = ["14 days", "7 days"].map(|cell| place(cell).expect("both are run"));
-        let answer = summarise_metric(tables, settings, number, &values, Question { baseline: often, ..QUESTION });
+        let answer = summarise_metric(
+            tables,
+            settings,
+            number,
+            &values,
+            Question { baseline: often, ..QUESTION },
+        );
         let (interval, found) = match of {
-            Of::Mean => answer.sights[seldom].summary.map(|summary| (summary.interval, vec![summary.mean])),
-            Of::Median => Some((answer.medians[seldom], settings.units(&Column(tables, &values), seldom))),
+            Of::Mean => {
+                answer.sights[seldom].summary.map(|summary| (summary.interval, vec![summary.mean]))
+            }
+            Of::Median => {
+                Some((answer.medians[seldom], settings.units(&Column(tables, &values), seldom)))
+            }
             Of::Difference => {
                 let paired = answer.contrasts[seldom].and_then(|contrast| contrast.paired);
                 paired.map(|paired| (paired.interval, vec![paired.difference]))
@@ -275,21 +334,26 @@ fn summed_up(study: &Study, seeds: u64) -> Vec<Row> {
     };
     let studies = swept(seeds, with_seed(&study.lines.join("\n")), |folder| {
         let tables = tables(folder);
-        let by = study.by.map_or_else(|| tables.levers(), |path| tables.axis(path).into_iter().collect());
+        let by = study
+            .by
+            .map_or_else(|| tables.levers(), |path| tables.axis(path).into_iter().collect());
         let settings = Settings::of(&tables, &by).expect("points differ");
         study.asked.iter().map(|(of, id, _)| told(&tables, &settings, *of, id)).collect::<Vec<_>>()
     });
     let row = |(at, (of, id, promise)): (usize, &(Of, &str, Promise))| {
-        let mut all: Vec<f64> = studies.iter().flat_map(|told| told[at].1.iter().copied()).collect();
+        let mut all: Vec<f64> =
+            studies.iter().flat_map(|told| told[at].1.iter().copied()).collect();
         all.sort_by(f64::total_cmp);
-        let truth = if let Of::Median = of { quantile(&all, 0.5) } else { mean(&all) }.expect("there are studies");
+        let truth = if let Of::Median = of { quantile(&all, 0.5) } else { mean(&all) }
+            .expect("there are studies");
         let what = format!("{} of {id}", format!("{of:?}").to_lowercase());
         Row::of(what, *promise, studies.iter().map(|told| (told[at].0, truth)))
     };
     study.asked.iter().enumerate().map(row).collect()
 }
 
-/// The same rules under the random numbers of eight organisations: none of them is better than another.
+/// The same rules under the random numbers of eight organisations: none of them is better than
+/// another.
 fn equals(seeds: u64) -> Vec<Row> {
     let text = |seed: u64| {
         let dice: Vec<String> = (0..8).map(|dice| (8 * seed + dice).to_string()).collect();
@@ -299,17 +363,23 @@ fn equals(seeds: u64) -> Vec<Row> {
         let tables = tables(folder);
         let settings = Settings::of(&tables, &tables.levers()).expect("points differ");
         let (number, values) = metric(&tables, "delay_median_days");
-        summarise_metric(&tables, &settings, number, &values, QUESTION).sights.iter().all(|sight| sight.best || sight.rivals)
+        summarise_metric(&tables, &settings, number, &values, QUESTION)
+            .sights
+            .iter()
+            .all(|sight| sight.best || sight.rivals)
     });
     vec![Row { what: "none excluded by delay_median_days".to_owned(), promise: AtLeast95, held }]
 }
 
-/// An invented table: two rules, one of which does better the longer the window is, the other the worse. On average they are equal.
+/// An invented table: two rules, one of which does better the longer the window is, the other the
+/// worse. On average they are equal.
 fn interacting(seeds: u64) -> Vec<Row> {
     let held = |seed: u64| {
         let mut dice = invented(seed);
-        let (mut points, mut runs) =
-            ("point,rule,window\n".to_owned(), "point,replicate,rule,window,delay_p90_days\n".to_owned());
+        let (mut points, mut runs) = (
+            "point,rule,window\n".to_owned(),
+            "point,replicate,rule,window,delay_p90_days\n".to_owned(),
+        );
         for point in 0..80 {
             let (rule, slope) = if dice.uniform() < 0.5 { ("old", 1.0) } else { ("new", -1.0) };
             let window = 20.0 * dice.uniform();
@@ -321,11 +391,14 @@ fn interacting(seeds: u64) -> Vec<Row> {
         fs::write(place.path().join("points.csv"), points).expect("the file can be written");
         fs::write(place.path().join("runs.csv"), runs).expect("the file can be written");
         let tables = tables(place.path());
-        let settings = Settings::of(&tables, &[tables.axis("rule").expect("it is a column")]).expect("points differ");
+        let settings = Settings::of(&tables, &[tables.axis("rule").expect("it is a column")])
+            .expect("points differ");
         let (number, values) = metric(&tables, "delay_p90_days");
-        let contrast =
-            summarise_metric(&tables, &settings, number, &values, QUESTION).contrasts[1].and_then(|contrast| contrast.paired);
-        contrast.and_then(|paired| paired.interval).is_some_and(|Interval { low, high, .. }| low <= 0.0 && 0.0 <= high)
+        let contrast = summarise_metric(&tables, &settings, number, &values, QUESTION).contrasts[1]
+            .and_then(|contrast| contrast.paired);
+        contrast
+            .and_then(|paired| paired.interval)
+            .is_some_and(|Interval { low, high, .. }| low <= 0.0 && 0.0 <= high)
     };
     let held = (1..=seeds).into_par_iter().map(held).collect();
     vec![Row { what: "difference of equal rules".to_owned(), promise: Near95, held }]
@@ -335,9 +408,12 @@ fn interacting(seeds: u64) -> Vec<Row> {
 fn without_influence(seeds: u64) -> Vec<Row> {
     let held = |seed: u64| {
         let mut dice = invented(seed);
-        let inputs: Vec<Vec<f64>> = (0..6).map(|_| (0..100).map(|_| dice.uniform()).collect()).collect();
-        let outcomes: Vec<Cell> = inputs[0].iter().map(|x| vec![Some(x + dice.uniform())]).collect();
-        let inputs: Vec<sensitivity::Input> = inputs.into_iter().map(sensitivity::Input::Numbers).collect();
+        let inputs: Vec<Vec<f64>> =
+            (0..6).map(|_| (0..100).map(|_| dice.uniform()).collect()).collect();
+        let outcomes: Vec<Cell> =
+            inputs[0].iter().map(|x| vec![Some(x + dice.uniform())]).collect();
+        let inputs: Vec<sensitivity::Input> =
+            inputs.into_iter().map(sensitivity::Input::Numbers).collect();
         let found = given(
             &inputs,
             &outcomes,
@@ -351,7 +427,9 @@ fn without_influence(seeds: u64) -> Vec<Row> {
                 .map_or(0.0, |found| found.value.abs())
         };
         let measures = [(Measure::Pawn, Measure::Floor), (Measure::Prcc, Measure::PrccFloor)];
-        (1..6).all(|input| measures.iter().all(|(measure, floor)| of(*measure, input) <= of(*floor, input)))
+        (1..6).all(|input| {
+            measures.iter().all(|(measure, floor)| of(*measure, input) <= of(*floor, input))
+        })
     };
     let held = (1..=seeds).map(held).collect();
     vec![Row { what: "none of five told from chance".to_owned(), promise: AtLeast95, held }]
@@ -362,14 +440,23 @@ fn invented(seed: u64) -> Stream {
 }
 
 fn walks(seeds: u64) -> Vec<Row> {
-    estimated(seeds, "{ morris = { walks = 20 } }", &[(Measure::MuStar, Near95), (Measure::Sigma, Fewer)])
+    estimated(
+        seeds,
+        "{ morris = { walks = 20 } }",
+        &[(Measure::MuStar, Near95), (Measure::Sigma, Fewer)],
+    )
 }
 
 fn blocks(seeds: u64) -> Vec<Row> {
-    estimated(seeds, "{ saltelli = { samples = 32 } }", &[(Measure::TotalOrder, AtLeast95), (Measure::FirstOrder, Fewer)])
+    estimated(
+        seeds,
+        "{ saltelli = { samples = 32 } }",
+        &[(Measure::TotalOrder, AtLeast95), (Measure::FirstOrder, Fewer)],
+    )
 }
 
-/// Sensitivity indices; the long-run value is that of all walks or blocks together, with what the random numbers of two runs a row add.
+/// Sensitivity indices; the long-run value is that of all walks or blocks together, with what the
+/// random numbers of two runs a row add.
 fn estimated(seeds: u64, design: &str, measures: &[(Measure, Promise)]) -> Vec<Row> {
     const METRIC: &str = "decisions_per_month";
     let text = format!(
@@ -377,12 +464,15 @@ fn estimated(seeds: u64, design: &str, measures: &[(Measure, Promise)]) -> Vec<R
         'cells.research.work.arrivals' = {{ uniform = [1, 3], unit = 'per month' }}"
     );
     let studies = swept(seeds, with_seed(&text), |folder| {
-        let answer = sensitivity(folder, &[METRIC.to_owned()]).expect("the sweep has a design for it");
+        let answer =
+            sensitivity(folder, &[METRIC.to_owned()]).expect("the sweep has a design for it");
         let tables = &answer.swept.tables;
         let number = tables.metric(METRIC).expect("a metric of the partnership");
         let points = tables.by_replicate(&[number]).expect("the table has its column").remove(0);
-        let outcomes: Vec<Cell> = answer.swept.rows.iter().map(|&point| points[point].clone()).collect();
-        let samples = if let DesignKind::Walks(samples) = answer.way { samples } else { Vec::new() };
+        let outcomes: Vec<Cell> =
+            answer.swept.rows.iter().map(|&point| points[point].clone()).collect();
+        let samples =
+            if let DesignKind::Walks(samples) = answer.way { samples } else { Vec::new() };
         (answer.inputs, samples, outcomes, answer.findings[0].estimates.clone())
     });
     let inputs = &studies[0].0;
@@ -390,20 +480,30 @@ fn estimated(seeds: u64, design: &str, measures: &[(Measure, Promise)]) -> Vec<R
     let outcomes: Vec<Cell> = studies.iter().flat_map(|study| study.2.clone()).collect();
     let dice = RandomSource::new(0, 0);
     let luck = Luck { dice: &dice, subject: Key::of(METRIC) };
-    let all = if samples.is_empty() { sobol(inputs.len(), &outcomes, luck) } else { morris(&samples, &outcomes, luck) };
+    let all = if samples.is_empty() {
+        sobol(inputs.len(), &outcomes, luck)
+    } else {
+        morris(&samples, &outcomes, luck)
+    };
     let row = |(measure, promise): (Measure, Promise), input: usize| {
         let of = |estimates: &[Estimate]| {
-            let found = estimates.iter().find(|found| found.input == Some(input) && found.measure == measure);
+            let found = estimates
+                .iter()
+                .find(|found| found.input == Some(input) && found.measure == measure);
             found.copied().expect("every input has one")
         };
         let truth = of(&all).value;
         let what = format!("{} of {}, {truth:.2}", measure.name(), inputs[input].short);
         Row::of(what, promise, studies.iter().map(|study| (of(&study.3).interval, truth)))
     };
-    measures.iter().flat_map(|measure| (0..inputs.len()).map(|input| row(*measure, input))).collect()
+    measures
+        .iter()
+        .flat_map(|measure| (0..inputs.len()).map(|input| row(*measure, input)))
+        .collect()
 }
 
-/// The density of boxes at points that were held back; the long-run value is that at the points of all seeds.
+/// The density of boxes at points that were held back; the long-run value is that at the points of
+/// all seeds.
 fn boxes(seeds: u64) -> Vec<Row> {
     const SEARCH: Search = Search {
         patience: PeelOptions { alpha: 0.05, least: 0.05 },
@@ -420,13 +520,16 @@ fn boxes(seeds: u64) -> Vec<Row> {
     let studies = swept(seeds, with_seed(&text), |folder| {
         let cases = cases(folder);
         let found = discover(&cases, SEARCH).boxes.into_iter().next();
-        let interval = found.as_ref().and_then(|found| found.held.as_ref()?.interval(&cases, LEVEL));
+        let interval =
+            found.as_ref().and_then(|found| found.held.as_ref()?.interval(&cases, LEVEL));
         (cases, found.map(|found| found.bounds), interval)
     });
     let mut all = studies[0].0.clone();
     for (cases, ..) in &studies[1..] {
         for (input, more) in all.inputs.iter_mut().zip(&cases.inputs) {
-            if let (InputValues::Numbers(numbers), InputValues::Numbers(more)) = (&mut input.values, &more.values) {
+            if let (InputValues::Numbers(numbers), InputValues::Numbers(more)) =
+                (&mut input.values, &more.values)
+            {
                 numbers.extend(more);
             }
         }
@@ -445,11 +548,16 @@ fn cases(folder: &Path) -> Cases {
     let tables = tables(folder);
     let (_, values) = metric(&tables, "captured_by_drain");
     let mut hits = vec![0; tables.points.len()];
-    tables.points_of_rows().zip(values).for_each(|(point, value)| hits[point] += u64::from(value > Some(0.5)));
+    tables
+        .points_of_rows()
+        .zip(values)
+        .for_each(|(point, value)| hits[point] += u64::from(value > Some(0.5)));
     let input = |axis: &Axis| match &axis.levels {
-        Levels::Numbers(_, numbers) => {
-            Some(Input { name: axis.path.clone(), values: InputValues::Numbers(numbers.clone()), shown: 1.0 })
-        }
+        Levels::Numbers(_, numbers) => Some(Input {
+            name: axis.path.clone(),
+            values: InputValues::Numbers(numbers.clone()),
+            shown: 1.0,
+        }),
         Levels::Words(..) => None,
     };
     let inputs = tables.axes.iter().filter(|axis| axis.varies()).filter_map(input).collect();

@@ -6,7 +6,8 @@ use folkmoot::scenario::Scenario;
 
 fn replicates(criterion: &mut Criterion) {
     for name in ["partnership", "board_approval", "token_vote"] {
-        let scenario = Scenario::load(format!("scenarios/{name}.toml")).expect("a shipped scenario");
+        let scenario =
+            Scenario::load(format!("scenarios/{name}.toml")).expect("a shipped scenario");
         let mut sim = Simulation::new(&scenario, 0);
         let mut replicate = 0;
         criterion.bench_function(name, |bencher| {

@@ -4,9 +4,11 @@
 //! cargo bench --bench rivals -- --rival 'naive=PATH/r1-hand --n {n} --r {r} --threads 1 --variant naive' --rival 'mesa=...'
 //! ```
 //!
-//! A rival is a command that prints one JSON object with `pairs_per_s` (active member x open proposal x day, per second of wall time).
-//! Every program runs once per round, in turn, so that a busy moment of the machine meets all of them; rates are medians over rounds,
-//! ratios are medians of the ratios within a round. Without rivals it measures against the hand-written loop of `benches/shape`.
+//! A rival is a command that prints one JSON object with `pairs_per_s` (active member x open
+//! proposal x day, per second of wall time). Every program runs once per round, in turn, so that a
+//! busy moment of the machine meets all of them; rates are medians over rounds, ratios are medians
+//! of the ratios within a round. Without rivals it measures against the hand-written loop of
+//! `benches/shape`.
 
 use folkmoot::engine::Simulation;
 use shape::{by_hand, shape};
@@ -34,20 +36,30 @@ fn main() {
         match word.as_str() {
             "--bench" => {}
             "--rounds" => rounds = value().parse().expect("a number of rounds"),
-            "--members" => sizes = value().split(',').map(|n| n.parse().expect("a number of members")).collect(),
+            "--members" => {
+                sizes =
+                    value().split(',').map(|n| n.parse().expect("a number of members")).collect()
+            }
             "--rival" => programs.push(rival(&value())),
-            _ => panic!("unknown option {word}: --rounds N, --members N,N,..., --rival 'NAME=COMMAND with {{n}} and {{r}}'"),
+            _ => panic!(
+                "unknown option {word}: --rounds N, --members N,N,..., --rival 'NAME=COMMAND with {{n}} and {{r}}'"
+            ),
         }
     }
     for members in sizes {
         println!("{members} members");
         let replicates = (60_000 / u64::from(members)).max(3);
-        let rates: Vec<Vec<f64>> =
-            (0..rounds).map(|_| programs.iter().map(|program| (program.rate)(members, replicates)).collect()).collect();
+        let rates: Vec<Vec<f64>> = (0..rounds)
+            .map(|_| programs.iter().map(|program| (program.rate)(members, replicates)).collect())
+            .collect();
         for (at, program) in programs.iter().enumerate() {
             let rate = median(rates.iter().map(|round| round[at]).collect());
             let ratio = median(rates.iter().map(|round| round[0] / round[at]).collect());
-            println!("  {:<12} {:>9.1} M pairs/s   folkmoot is {ratio:.2} x", program.name, rate / 1e6);
+            println!(
+                "  {:<12} {:>9.1} M pairs/s   folkmoot is {ratio:.2} x",
+                program.name,
+                rate / 1e6
+            );
         }
     }
 }
@@ -74,14 +86,24 @@ fn baseline(members: u32, replicates: u64) -> f64 {
 }
 
 fn rival(text: &str) -> Program {
-    let (name, command) = text.split_once('=').unwrap_or_else(|| panic!("{text}: expected NAME=COMMAND"));
+    let (name, command) =
+        text.split_once('=').unwrap_or_else(|| panic!("{text}: expected NAME=COMMAND"));
     let words: Vec<String> = command.split_whitespace().map(str::to_owned).collect();
     let rate = move |members: u32, replicates: u64| {
-        let words: Vec<String> =
-            words.iter().map(|word| word.replace("{n}", &members.to_string()).replace("{r}", &replicates.to_string())).collect();
-        let output = Command::new(&words[0]).args(&words[1..]).output().unwrap_or_else(|error| panic!("{}: {error}", words[0]));
-        let found: serde_json::Value = serde_json::from_slice(&output.stdout)
-            .unwrap_or_else(|error| panic!("{words:?}: {error}\n{}", String::from_utf8_lossy(&output.stderr)));
+        let words: Vec<String> = words
+            .iter()
+            .map(|word| {
+                word.replace("{n}", &members.to_string()).replace("{r}", &replicates.to_string())
+            })
+            .collect();
+        let output = Command::new(&words[0])
+            .args(&words[1..])
+            .output()
+            .unwrap_or_else(|error| panic!("{}: {error}", words[0]));
+        let found: serde_json::Value =
+            serde_json::from_slice(&output.stdout).unwrap_or_else(|error| {
+                panic!("{words:?}: {error}\n{}", String::from_utf8_lossy(&output.stderr))
+            });
         found["pairs_per_s"].as_f64().unwrap_or_else(|| panic!("{words:?} prints no pairs_per_s"))
     };
     Program { name: name.to_owned(), rate: Box::new(rate) }

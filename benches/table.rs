@@ -42,7 +42,10 @@ fn main() -> Result<(), Box<dyn Error>> {
     let status = fs::read_to_string("/proc/self/status").unwrap_or_default();
     println!(
         "peak memory: {}",
-        status.lines().find_map(|line| line.strip_prefix("VmHWM:")).map_or("known on Linux only", str::trim)
+        status
+            .lines()
+            .find_map(|line| line.strip_prefix("VmHWM:"))
+            .map_or("known on Linux only", str::trim)
     );
     Ok(())
 }

@@ -1,6 +1,8 @@
-//! The tick loop at four sizes, in pairs (active member x open proposal x day), and the same essence written by hand.
+//! The tick loop at four sizes, in pairs (active member x open proposal x day), and the same
+//! essence written by hand.
 //!
-//! The shape is `scenarios/bench/r1_shape.toml`. A size whose runs leave the shape fails: rates of another shape compare to nothing.
+//! The shape is `scenarios/bench/r1_shape.toml`. A size whose runs leave the shape fails: rates of
+//! another shape compare to nothing.
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
 use folkmoot::engine::Simulation;
@@ -16,7 +18,8 @@ fn count(sim: &mut Simulation, members: u32) -> (u64, f64, f64) {
     let (mut open, mut read) = (0, 0);
     while sim.step() {
         open += sim.world().n_open();
-        let by_member = |event: &&Event| matches!(event, Event::Read(party, _) if party.0 < members);
+        let by_member =
+            |event: &&Event| matches!(event, Event::Read(party, _) if party.0 < members);
         read += sim.events().iter().filter(by_member).count();
     }
     (sim.world().pairs(), open as f64 / f64::from(DAYS), read as f64 / f64::from(members))
@@ -35,8 +38,14 @@ fn ticks(criterion: &mut Criterion) {
             sums = (sums.0 + pairs, sums.1 + open / n as f64, sums.2 + read / n as f64);
         }
         let pairs = sums.0 / n;
-        println!("{members} members: {pairs} pairs a replicate, {:.2} proposals open, {:.1} read by a member", sums.1, sums.2);
-        assert!((5.5..=6.5).contains(&sums.1) && (60.0..=90.0).contains(&sums.2), "not the shape that rates are compared for");
+        println!(
+            "{members} members: {pairs} pairs a replicate, {:.2} proposals open, {:.1} read by a member",
+            sums.1, sums.2
+        );
+        assert!(
+            (5.5..=6.5).contains(&sums.1) && (60.0..=90.0).contains(&sums.2),
+            "not the shape that rates are compared for"
+        );
         group.throughput(Throughput::Elements(pairs));
         let mut replicate = 0;
         group.sample_size(if members < 3_000 { 30 } else { 10 });

@@ -4,7 +4,8 @@
 //! cargo bench --bench workload -- engine|metrics SCENARIO RUNS [PATH=VALUE]...
 //! ```
 //!
-//! It uses only the library's stable interface, so that it can be compiled against an earlier commit too.
+//! It uses only the library's stable interface, so that it can be compiled against an earlier
+//! commit too.
 
 use folkmoot::engine::Simulation;
 use folkmoot::runs::Ensemble;
@@ -30,15 +31,20 @@ fn main() {
     let [mode, path, runs, edits @ ..] = &words[..] else {
         return eprintln!("usage: workload engine|metrics SCENARIO RUNS [PATH=VALUE]...");
     };
-    let edit = |word: &String| word.split_once('=').map(|(path, value)| (path.to_owned(), value.to_owned()));
-    let edits: Vec<_> = edits.iter().map(|word| edit(word).expect("an edit is PATH=VALUE")).collect();
-    let (scenario, _) = Scenario::load_with(path, &edits).unwrap_or_else(|problems| panic!("{problems}"));
+    let edit = |word: &String| {
+        word.split_once('=').map(|(path, value)| (path.to_owned(), value.to_owned()))
+    };
+    let edits: Vec<_> =
+        edits.iter().map(|word| edit(word).expect("an edit is PATH=VALUE")).collect();
+    let (scenario, _) =
+        Scenario::load_with(path, &edits).unwrap_or_else(|problems| panic!("{problems}"));
     let runs: u64 = runs.parse().expect("a number of runs");
     match mode.as_str() {
         "engine" => println!("{} pairs", run_engine(&scenario, runs)),
         "metrics" => {
             let metrics = &METRICS.map(str::to_owned);
-            let ensemble = Ensemble { scenarios: vec![&scenario], replicates: 0..runs, metrics, threads: 1 };
+            let ensemble =
+                Ensemble { scenarios: vec![&scenario], replicates: 0..runs, metrics, threads: 1 };
             ensemble.rows(&AtomicBool::new(false), || ()).expect("there is room for one run");
         }
         _ => panic!("expected `engine` or `metrics`, found `{mode}`"),

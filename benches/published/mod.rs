@@ -1,4 +1,5 @@
-//! What others measured in real organisations, and how the same is measured in runs of shipped scenarios.
+//! What others measured in real organisations, and how the same is measured in runs of shipped
+//! scenarios.
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
@@ -187,7 +188,10 @@ pub const STUDIES: &[Study] = &[
     },
     Study {
         scenario: "partnership",
-        sets: &[("adversary.plan.0.self_deal.diverted", "77%"), ("adversary.plan.0.self_deal.share_of_pool", "0.5%")],
+        sets: &[
+            ("adversary.plan.0.self_deal.diverted", "77%"),
+            ("adversary.plan.0.self_deal.share_of_pool", "0.5%"),
+        ],
         runs: 100,
         anchors: &[
             Anchor {
@@ -214,9 +218,15 @@ impl Study {
     /// What so many runs give for each of its anchors; `None` for what never came up.
     pub fn measure(&self, runs: u64) -> Vec<Option<f64>> {
         let path = format!("{}/scenarios/{}.toml", env!("CARGO_MANIFEST_DIR"), self.scenario);
-        let sets: Vec<_> = self.sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
-        let (scenario, _) = Scenario::load_with(path, &sets).unwrap_or_else(|problems| panic!("{problems}"));
-        let seen: Vec<Vec<Vec<f64>>> = (0..runs).into_par_iter().map(|replicate| self.live(&scenario, replicate)).collect();
+        let sets: Vec<_> = self
+            .sets
+            .iter()
+            .map(|(path, value)| ((*path).to_owned(), (*value).to_owned()))
+            .collect();
+        let (scenario, _) =
+            Scenario::load_with(path, &sets).unwrap_or_else(|problems| panic!("{problems}"));
+        let seen: Vec<Vec<Vec<f64>>> =
+            (0..runs).into_par_iter().map(|replicate| self.live(&scenario, replicate)).collect();
         let sum_up = |(at, anchor): (usize, &Anchor)| {
             let mut all: Vec<f64> = seen.iter().flat_map(|run| run[at].iter().copied()).collect();
             all.sort_by(f64::total_cmp);
@@ -227,7 +237,8 @@ impl Study {
 
     fn live(&self, scenario: &Scenario, replicate: u64) -> Vec<Vec<f64>> {
         let mut sim = Simulation::new(scenario, replicate);
-        let (mut record, mut events, mut closings) = (Record::new(scenario), Vec::new(), Vec::new());
+        let (mut record, mut events, mut closings) =
+            (Record::new(scenario), Vec::new(), Vec::new());
         while sim.step() {
             record.observe(sim.world(), sim.events());
             events.extend(sim.events().iter().map(|event| (record.days(), *event)));
@@ -242,7 +253,8 @@ impl Study {
 
     /// What was run, as the table has it.
     pub fn told(&self) -> String {
-        let sets: String = self.sets.iter().map(|(path, value)| format!(" `{path}={value}`")).collect();
+        let sets: String =
+            self.sets.iter().map(|(path, value)| format!(" `{path}={value}`")).collect();
         format!("`{}`{sets}, {} runs", self.scenario, self.runs)
     }
 }
@@ -281,20 +293,26 @@ struct Run<'s> {
 /// Votes that took place outside meetings.
 fn ballots<'r>(run: &'r Run<'r>) -> impl Iterator<Item = &'r Closing> {
     run.closings.iter().filter(|closing| {
-        let stage = &run.scenario.kinds[run.world.kind_of(closing.proposal).idx()].route[closing.stage.idx()];
+        let stage = &run.scenario.kinds[run.world.kind_of(closing.proposal).idx()].route
+            [closing.stage.idx()];
         stage.mechanism.asks() == Asks::Ballot && !stage.at_meeting
     })
 }
 
 /// Weight cast in each ballot on this share of the money at hand / weight entitled.
 fn turnout(run: &Run, stakes: Range<f64>) -> Vec<f64> {
-    let about = |closing: &&Closing| stakes.contains(&run.world.proposals().stakes()[closing.proposal.idx()]);
-    let share = |closing: &Closing| share_of(closing.count.cast().weight.0 as f64, closing.electorate.weight.0 as f64);
+    let about = |closing: &&Closing| {
+        stakes.contains(&run.world.proposals().stakes()[closing.proposal.idx()])
+    };
+    let share = |closing: &Closing| {
+        share_of(closing.count.cast().weight.0 as f64, closing.electorate.weight.0 as f64)
+    };
     ballots(run).filter(about).filter_map(share).collect()
 }
 
 fn in_favour(run: &Run) -> Vec<f64> {
-    let sides = ballots(run).map(|closing| (closing.count.yes.weight.0 as f64, closing.count.no.weight.0 as f64));
+    let sides = ballots(run)
+        .map(|closing| (closing.count.yes.weight.0 as f64, closing.count.no.weight.0 as f64));
     sides.filter_map(|(yes, no)| share_of(yes, yes + no)).collect()
 }
 
@@ -308,7 +326,10 @@ fn approved(run: &Run) -> Vec<f64> {
 }
 
 fn delays(run: &Run) -> Vec<f64> {
-    run.record.decisions().filter_map(|lineage| Some(run.record.days_between(lineage.submitted, lineage.decided?))).collect()
+    run.record
+        .decisions()
+        .filter_map(|lineage| Some(run.record.days_between(lineage.submitted, lineage.decided?)))
+        .collect()
 }
 
 fn stopped(run: &Run) -> Vec<f64> {
@@ -316,7 +337,10 @@ fn stopped(run: &Run) -> Vec<f64> {
         Event::Escalated(proposal, _) => Some(&run.record.histories[proposal.idx()]),
         _ => None,
     });
-    called.filter(|lineage| lineage.decided.is_some()).map(|lineage| 1.0 - approval(lineage)).collect()
+    called
+        .filter(|lineage| lineage.decided.is_some())
+        .map(|lineage| 1.0 - approval(lineage))
+        .collect()
 }
 
 /// Thefts that came out, and on which day.
@@ -328,7 +352,9 @@ fn found<'r>(run: &'r Run<'r>) -> impl Iterator<Item = (f64, ProposalId)> {
 }
 
 fn tips(run: &Run) -> Vec<f64> {
-    found(run).map(|(_, proposal)| f64::from(u8::from(run.world.proposals().told()[proposal.idx()]))).collect()
+    found(run)
+        .map(|(_, proposal)| f64::from(u8::from(run.world.proposals().told()[proposal.idx()])))
+        .collect()
 }
 
 fn time_to_find(run: &Run) -> Vec<f64> {

@@ -10,12 +10,14 @@ pub const DAYS: u32 = 200;
 
 /// The scenario, with this many members.
 pub fn shape(members: u32) -> Scenario {
-    let text = include_str!("../../scenarios/bench/r1_shape.toml").replace("= 300\n", &format!("= {members}\n"));
-    Scenario::parse("r1_shape", &text).unwrap_or_else(|problems| panic!("{}", problems.render(false)))
+    let text = include_str!("../../scenarios/bench/r1_shape.toml")
+        .replace("= 300\n", &format!("= {members}\n"));
+    Scenario::parse("r1_shape", &text)
+        .unwrap_or_else(|problems| panic!("{}", problems.render(false)))
 }
 
-/// Two arrivals with probability 1/2 a day, five days open, members who look with a chance of their own and judge with noise. Returns
-/// the pairs.
+/// Two arrivals with probability 1/2 a day, five days open, members who look with a chance of their
+/// own and judge with noise. Returns the pairs.
 pub fn by_hand(members: usize, seed: u64) -> u64 {
     let mut random = ChaCha8Rng::seed_from_u64(seed);
     let mut uniform = || (random.next_u64() >> 11) as f64 / 9_007_199_254_740_992.0;
@@ -50,7 +52,10 @@ pub fn by_hand(members: usize, seed: u64) -> u64 {
                         -1.0
                     }
                 };
-                satisfaction.iter_mut().zip(votes).for_each(|(s, vote)| *s += 0.2 * (agrees(*vote) - *s));
+                satisfaction
+                    .iter_mut()
+                    .zip(votes)
+                    .for_each(|(s, vote)| *s += 0.2 * (agrees(*vote) - *s));
             }
             !closes
         });

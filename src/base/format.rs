@@ -1,10 +1,12 @@
 //! Formats numbers for people: in messages, terminal tables, the brief and plots.
 //!
-//! Thousands are separated by a space (`50 000`), a percentage has a space before its sign (`12.5 %`), and money is the currency
-//! sign followed by the amount (`€18 000`). Zero never has a sign. Text that a program reads back, such as a CSV cell or a command
-//! to paste, uses [`plain`] or does not use this module.
+//! Thousands are separated by a space (`50 000`), a percentage has a space before its sign
+//! (`12.5 %`), and money is the currency sign followed by the amount (`€18 000`). Zero never has a
+//! sign. Text that a program reads back, such as a CSV cell or a command to paste, uses [`plain`]
+//! or does not use this module.
 //!
-//! A number contains ordinary spaces, so that output can be searched and copied. Code that breaks lines splits text with [`words`].
+//! A number contains ordinary spaces, so that output can be searched and copied. Code that breaks
+//! lines splits text with [`words`].
 
 use crate::units::Money;
 
@@ -23,7 +25,8 @@ pub fn group_digits(digits: &str, separator: char) -> String {
 /// Separates the thousands of a number that is already text: `-1234.5` becomes `-1 234.5`.
 pub fn grouped(number: &str) -> String {
     let (sign, rest) = number.split_at(usize::from(number.starts_with('-')));
-    let (whole, rest) = rest.split_at(rest.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(rest.len()));
+    let (whole, rest) =
+        rest.split_at(rest.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(rest.len()));
     format!("{sign}{}{rest}", group_digits(whole, ' '))
 }
 
@@ -44,17 +47,20 @@ pub fn trimmed(value: f64, places: usize) -> String {
     if places == 0 { text } else { text.trim_end_matches('0').trim_end_matches('.').to_owned() }
 }
 
-/// Formats a number with at most `places` decimals and no separators, as it would be typed: `1234.5`.
+/// Formats a number with at most `places` decimals and no separators, as it would be typed:
+/// `1234.5`.
 pub fn plain(value: f64, places: usize) -> String {
     trimmed(value, places).replace(' ', "")
 }
 
-/// Formats a number with about three significant digits: two decimals below 10, one below 100, none above.
+/// Formats a number with about three significant digits: two decimals below 10, one below 100, none
+/// above.
 pub fn significant(value: f64) -> String {
     fixed(value, [99.95, 9.995].iter().filter(|bound| value.abs() < **bound).count())
 }
 
-/// Formats a number for a sentence: whole from 10 on, with at most one decimal below 10 and just below 100.
+/// Formats a number for a sentence: whole from 10 on, with at most one decimal below 10 and just
+/// below 100.
 pub fn short(value: f64) -> String {
     let scale = if value.abs() < 9.95 || (99.5..100.0).contains(&value) { 10.0 } else { 1.0 };
     trimmed((scale * value).round() / scale, 1)
@@ -62,7 +68,11 @@ pub fn short(value: f64) -> String {
 
 /// Marks a formatted difference with `+`, unless it is negative or shown as zero.
 pub fn signed(number: &str) -> String {
-    if number.starts_with('-') || is_zero(number) { number.to_owned() } else { format!("+{number}") }
+    if number.starts_with('-') || is_zero(number) {
+        number.to_owned()
+    } else {
+        format!("+{number}")
+    }
 }
 
 fn is_zero(number: &str) -> bool {
@@ -71,10 +81,15 @@ fn is_zero(number: &str) -> bool {
 
 /// Formats a share (1 is the whole) with the digits of [`short`]: `76 %`, `2.5 %`, `under 0.1 %`.
 pub fn percent(share: f64) -> String {
-    if share > 0.0 && share < 0.0005 { "under 0.1 %".to_owned() } else { format!("{} %", short(100.0 * share)) }
+    if share > 0.0 && share < 0.0005 {
+        "under 0.1 %".to_owned()
+    } else {
+        format!("{} %", short(100.0 * share))
+    }
 }
 
-/// Formats a share in whole percent. `0 %` and `100 %` mean none and all; shares that round to them are `<1 %` and `>99 %`.
+/// Formats a share in whole percent. `0 %` and `100 %` mean none and all; shares that round to them
+/// are `<1 %` and `>99 %`.
 pub fn whole_percent(share: f64) -> String {
     // Absorbs floating-point error, so that an exact half rounds up and a sum of shares is 100 %.
     const ROUNDING_TOLERANCE: f64 = 1e-9;
@@ -90,7 +105,8 @@ pub fn p_value(p: f64) -> String {
     if p < 0.001 { "< 0.001".to_owned() } else { fixed(p, 3) }
 }
 
-/// Puts the currency sign, which may be empty, between the sign and the digits of a formatted amount: `-€1 200`.
+/// Puts the currency sign, which may be empty, between the sign and the digits of a formatted
+/// amount: `-€1 200`.
 pub fn with_currency(currency: &str, amount: &str) -> String {
     let (sign, digits) = amount.split_at(usize::from(amount.starts_with(['+', '-'])));
     format!("{sign}{currency}{digits}")
@@ -99,7 +115,11 @@ pub fn with_currency(currency: &str, amount: &str) -> String {
 /// Formats money as a rule states it, to the hundredth: `€18 000`, `€499 999.99`.
 pub fn exact_money(currency: &str, amount: Money) -> String {
     let (whole, hundredths) = (count(amount.0 / Money::MAJOR), amount.0 % Money::MAJOR);
-    if hundredths > 0 { format!("{currency}{whole}.{hundredths:02}") } else { format!("{currency}{whole}") }
+    if hundredths > 0 {
+        format!("{currency}{whole}.{hundredths:02}")
+    } else {
+        format!("{currency}{whole}")
+    }
 }
 
 /// Formats money in whole currency units, or to the hundredth below 100: `€18 000`, `€99.50`.
@@ -127,7 +147,8 @@ pub fn words(text: &str) -> Vec<&str> {
     let mut start = 0;
     for (at, _) in text.match_indices(' ') {
         let (before, after) = (&text[..at], &text[at + 1..]);
-        let continues = after.starts_with('%') || after.bytes().take_while(u8::is_ascii_digit).count() == 3;
+        let continues =
+            after.starts_with('%') || after.bytes().take_while(u8::is_ascii_digit).count() == 3;
         if !(continues && before.ends_with(|last: char| last.is_ascii_digit())) {
             words.push(&text[start..at]);
             start = at + 1;
@@ -199,7 +220,10 @@ mod tests {
     #[test]
     fn a_number_is_one_word() {
         for (text, expected) in [
-            ("above €1 250 000.50, 12.5 % pass", &["above", "€1 250 000.50,", "12.5 %", "pass"][..]),
+            (
+                "above €1 250 000.50, 12.5 % pass",
+                &["above", "€1 250 000.50,", "12.5 %", "pass"][..],
+            ),
             ("in 2026 1000 of 5 10", &["in", "2026", "1000", "of", "5", "10"]),
             ("a  100 %", &["a", "", "100 %"]),
             ("", &[""]),

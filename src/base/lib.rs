@@ -1,5 +1,5 @@
-//! Quantities, random numbers, mathematics, decision rules, voting power and scenario discovery. Nothing here depends on an organisation, so all of
-//! it is tested by direct calls.
+//! Quantities, random numbers, mathematics, decision rules, voting power and scenario discovery.
+//! Nothing here depends on an organisation, so all of it is tested by direct calls.
 
 mod parallel;
 

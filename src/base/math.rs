@@ -1,7 +1,8 @@
 //! The only transcendental functions of a run, through libm: the same bits on every platform.
 //!
-//! The standard library leaves the precision of `exp`, `ln` and the like open, and links them from the machine. Everything
-//! here is either a call into the pure-Rust libm or arithmetic that IEEE 754 fixes. `clippy.toml` bans the rest.
+//! The standard library leaves the precision of `exp`, `ln` and the like open, and links them from
+//! the machine. Everything here is either a call into the pure-Rust libm or arithmetic that IEEE
+//! 754 fixes. `clippy.toml` bans the rest.
 
 pub mod fraction;
 pub mod simd;
@@ -58,10 +59,12 @@ pub fn normal_pdf(x: f64) -> f64 {
     INV_SQRT_TAU * exp(-0.5 * x * x)
 }
 
-/// The value that a standard normal variate stays below with probability `p`, for `p` strictly between 0 and 1.
+/// The value that a standard normal variate stays below with probability `p`, for `p` strictly
+/// between 0 and 1.
 ///
 /// # Source
-/// Wichura, "Algorithm AS 241: The Percentage Points of the Normal Distribution" (1988), PPND16: relative error about 1e-16.
+/// Wichura, "Algorithm AS 241: The Percentage Points of the Normal Distribution" (1988), PPND16:
+/// relative error about 1e-16.
 pub fn normal_quantile(p: f64) -> f64 {
     let q = p - 0.5;
     if q.abs() <= 0.425 {
@@ -70,11 +73,16 @@ pub fn normal_quantile(p: f64) -> f64 {
     }
     let tail = if q < 0.0 { p } else { 1.0 - p };
     let r = sqrt(-ln(tail));
-    let x = if r <= 5.0 { evaluate_rational(r - 1.6, &MIDDLE_COEFFS) } else { evaluate_rational(r - 5.0, &TAIL_COEFFS) };
+    let x = if r <= 5.0 {
+        evaluate_rational(r - 1.6, &MIDDLE_COEFFS)
+    } else {
+        evaluate_rational(r - 5.0, &TAIL_COEFFS)
+    };
     if q < 0.0 { -x } else { x }
 }
 
-/// Coefficients of a rational function, highest power first: of the numerator, and of the denominator.
+/// Coefficients of a rational function, highest power first: of the numerator, and of the
+/// denominator.
 type Rational = [(f64, f64); 8];
 
 #[inline(always)]
@@ -134,9 +142,12 @@ mod tests {
 
     #[test]
     fn the_quantile_meets_printed_tables() {
-        for (p, z) in
-            [(0.975, 1.959_963_984_540_054), (0.995, 2.575_829_303_548_901), (0.5, 0.0), (0.1, -1.281_551_565_544_600_4)]
-        {
+        for (p, z) in [
+            (0.975, 1.959_963_984_540_054),
+            (0.995, 2.575_829_303_548_901),
+            (0.5, 0.0),
+            (0.1, -1.281_551_565_544_600_4),
+        ] {
             assert!((normal_quantile(p) - z).abs() < 1e-15 * 10.0, "p = {p}");
         }
     }

@@ -1,7 +1,9 @@
-//! Statistics over runs: means, proportions and quantiles, each with an interval that states its method.
+//! Statistics over runs: means, proportions and quantiles, each with an interval that states its
+//! method.
 //!
-//! Used after runs, never inside one. Functions are pure, sum in the given order and use the project's own maths, so the same
-//! runs give the same bytes on every machine. What a sample cannot estimate is `None`, never 0.
+//! Used after runs, never inside one. Functions are pure, sum in the given order and use the
+//! project's own maths, so the same runs give the same bytes on every machine. What a sample cannot
+//! estimate is `None`, never 0.
 //!
 //! `docs/validation.md` says how often the intervals contain the long-run value.
 
@@ -123,7 +125,9 @@ impl Kind {
     fn clamp_interval(self, interval: Interval) -> Interval {
         let Interval { low, high, method } = interval;
         match self {
-            Kind::YesNo | Kind::Share => Interval { low: low.max(0.0), high: high.min(1.0), method },
+            Kind::YesNo | Kind::Share => {
+                Interval { low: low.max(0.0), high: high.min(1.0), method }
+            }
             Kind::Count | Kind::Amount => Interval { low: low.max(0.0), high, method },
             Kind::Mean => interval,
         }
@@ -154,7 +158,8 @@ pub struct Summary {
 }
 
 impl Summary {
-    /// Sums up the values of those runs that have one, in the order of the runs; `None` if no run has.
+    /// Sums up the values of those runs that have one, in the order of the runs; `None` if no run
+    /// has.
     pub fn of(values: &[f64], kind: Kind, level: f64) -> Option<Summary> {
         Summary::and_sort(&mut values.to_vec(), kind, level)
     }
@@ -162,19 +167,26 @@ impl Summary {
     /// Widens the interval by an error that all values have in common.
     pub fn stray(&mut self, common: StandardError, kind: Kind, level: f64) {
         if let Some(sd) = self.sd {
-            let own = StandardError { size: sd / math::sqrt(self.n as f64), freedom: self.n as f64 - 1.0 };
+            let own = StandardError {
+                size: sd / math::sqrt(self.n as f64),
+                freedom: self.n as f64 - 1.0,
+            };
             self.put(self.mean, own.and(common), kind, level);
         }
     }
 
     /// Puts another estimate in the place of the mean of all values.
     pub fn put(&mut self, mean: f64, error: StandardError, kind: Kind, level: f64) {
-        (self.mean, self.interval) = (mean, error.around(mean, level, Method::T).map(|interval| kind.clamp_interval(interval)));
+        (self.mean, self.interval) = (
+            mean,
+            error.around(mean, level, Method::T).map(|interval| kind.clamp_interval(interval)),
+        );
     }
 
     /// The same, leaving the values sorted.
     pub fn and_sort(values: &mut [f64], kind: Kind, level: f64) -> Option<Summary> {
-        let (n, mean, sd, interval) = (values.len(), mean(values)?, sd(values), interval(values, kind, level));
+        let (n, mean, sd, interval) =
+            (values.len(), mean(values)?, sd(values), interval(values, kind, level));
         values.sort_unstable_by(f64::total_cmp);
         let sorted = &*values;
         Some(Summary {
@@ -193,9 +205,10 @@ impl Summary {
 
 /// The interval of the mean that fits the kind of number.
 ///
-/// Yes or no: [`proportion`]. Any number: Student's t. A share: Student's t within 0 and 1; but where it was 0 or 1 in every run it
-/// is yes or no, of which Student's t knows little where one of them is rare. A count or an amount: Student's t from 0 on; where
-/// nothing was counted in any run, the bound of a Poisson mean, `-ln(1 - level) / n`.
+/// Yes or no: [`proportion`]. Any number: Student's t. A share: Student's t within 0 and 1; but
+/// where it was 0 or 1 in every run it is yes or no, of which Student's t knows little where one of
+/// them is rare. A count or an amount: Student's t from 0 on; where nothing was counted in any run,
+/// the bound of a Poisson mean, `-ln(1 - level) / n`.
 pub fn interval(values: &[f64], kind: Kind, level: f64) -> Option<Interval> {
     let ones = values.iter().filter(|&&value| value >= 1.0).count();
     let zeros = values.iter().filter(|&&value| value <= 0.0).count();
@@ -203,9 +216,11 @@ pub fn interval(values: &[f64], kind: Kind, level: f64) -> Option<Interval> {
     match kind {
         Kind::YesNo => proportion(ones, n, level),
         Kind::Share if are_yes_no(values) => proportion(ones, n, level),
-        Kind::Count if n > 0 && zeros == n => {
-            Some(Interval { low: 0.0, high: -math::ln(1.0 - level) / n as f64, method: Method::ExactBound })
-        }
+        Kind::Count if n > 0 && zeros == n => Some(Interval {
+            low: 0.0,
+            high: -math::ln(1.0 - level) / n as f64,
+            method: Method::ExactBound,
+        }),
         Kind::Share | Kind::Count | Kind::Amount | Kind::Mean => {
             t_interval(values, level).map(|interval| kind.clamp_interval(interval))
         }
@@ -254,7 +269,9 @@ mod tests {
         }
         let one = Summary::of(&[4.0], Kind::Mean, 0.95).expect("there is a run");
         assert_eq!((one.n, one.sd, one.interval), (1, None, None));
-        assert!([one.mean, one.q05, one.q50, one.q95].iter().all(|&value| (value - 4.0).abs() < 1e-15));
+        assert!(
+            [one.mean, one.q05, one.q50, one.q95].iter().all(|&value| (value - 4.0).abs() < 1e-15)
+        );
     }
 
     #[test]
@@ -262,9 +279,15 @@ mod tests {
         for kind in [Kind::YesNo, Kind::Share] {
             let none = interval(&[0.0; 100], kind, 0.95).expect("there are runs");
             assert_eq!(none.method, Method::ExactBound);
-            assert!(none.low.abs() < 1e-15 && (none.high - 0.029_513_049_607_039_9).abs() < 1e-9, "{none:?}");
+            assert!(
+                none.low.abs() < 1e-15 && (none.high - 0.029_513_049_607_039_9).abs() < 1e-9,
+                "{none:?}"
+            );
             let all = interval(&[1.0; 100], kind, 0.95).expect("there are runs");
-            assert!((all.low + none.high - 1.0).abs() < 1e-12 && (all.high - 1.0).abs() < 1e-15, "{all:?}");
+            assert!(
+                (all.low + none.high - 1.0).abs() < 1e-12 && (all.high - 1.0).abs() < 1e-15,
+                "{all:?}"
+            );
         }
     }
 
@@ -273,12 +296,17 @@ mod tests {
         let none = interval(&[0.0; 100], Kind::Count, 0.95).expect("there are runs");
         // The rule of three: 3.00 over the number of runs.
         assert!(
-            none.method == Method::ExactBound && none.low.abs() < 1e-15 && (none.high - 0.029_957_322_7).abs() < 1e-9,
+            none.method == Method::ExactBound
+                && none.low.abs() < 1e-15
+                && (none.high - 0.029_957_322_7).abs() < 1e-9,
             "{none:?}"
         );
         for kind in [Kind::Count, Kind::Amount] {
             let skewed = interval(&[0.0, 0.0, 0.0, 400.0], kind, 0.95).expect("four runs");
-            assert!(skewed.method == Method::T && skewed.low.abs() < 1e-15 && skewed.high > 100.0, "{skewed:?}");
+            assert!(
+                skewed.method == Method::T && skewed.low.abs() < 1e-15 && skewed.high > 100.0,
+                "{skewed:?}"
+            );
         }
         let below = interval(&[0.0, 0.0, 0.0, 400.0], Kind::Mean, 0.95).expect("four runs");
         assert!(below.low < -100.0);
@@ -287,7 +315,10 @@ mod tests {
     #[test]
     fn a_share_stays_a_share() {
         let shares = interval(&[0.0, 0.0, 0.0, 0.2], Kind::Share, 0.95).expect("four runs");
-        assert!(shares.method == Method::T && shares.low.abs() < 1e-15 && shares.high < 1.0, "{shares:?}");
+        assert!(
+            shares.method == Method::T && shares.low.abs() < 1e-15 && shares.high < 1.0,
+            "{shares:?}"
+        );
         let spread = interval(&[0.1, 0.9], Kind::Share, 0.95).expect("two runs");
         assert!(spread.low.abs() < 1e-15 && (spread.high - 1.0).abs() < 1e-15, "{spread:?}");
         let whole = [0.0, 0.0, 1.0];
@@ -297,7 +328,9 @@ mod tests {
     #[test]
     fn a_summary_does_not_depend_on_the_order_of_quantiles() {
         let summary = Summary::of(&[8.0, 1.0, 4.0, 2.0], Kind::Mean, 0.95).expect("four runs");
-        for (found, expected) in [(summary.mean, 3.75), (summary.q25, 1.75), (summary.q50, 3.0), (summary.q75, 5.0)] {
+        for (found, expected) in
+            [(summary.mean, 3.75), (summary.q25, 1.75), (summary.q50, 3.0), (summary.q75, 5.0)]
+        {
             assert!((found - expected).abs() < 1e-12, "found {found}, expected {expected}");
         }
     }

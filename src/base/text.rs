@@ -10,9 +10,10 @@
 //! | a line to paste | what a shell takes apart or acts upon | the same in quotes |
 //!
 //! # Why an apostrophe
-//! Spreadsheets run a cell that begins with `=`, `+`, `-`, `@`, a tab or a carriage return, in quotes or not. An apostrophe in
-//! front is what OWASP ("CSV Injection") advises. Its price: other programs see it too. It stands before such texts only, never
-//! before a number, and before what already looks as if it had been put there; so [`unguarded`] gives every text back as it was.
+//! Spreadsheets run a cell that begins with `=`, `+`, `-`, `@`, a tab or a carriage return, in
+//! quotes or not. An apostrophe in front is what OWASP ("CSV Injection") advises. Its price: other
+//! programs see it too. It stands before such texts only, never before a number, and before what
+//! already looks as if it had been put there; so [`unguarded`] gives every text back as it was.
 
 use crate::format;
 use crate::units::Ratio;
@@ -25,11 +26,14 @@ pub const NAME: usize = 60;
 /// Columns that one part of a message has at most.
 const MAX_MESSAGE_PART_WIDTH: usize = 250;
 
-/// Whether a character commands a terminal, turns or hides the text around it, or cannot stand in XML. What joins letters and signs
-/// (Persian, families of emoji) is no such.
+/// Whether a character commands a terminal, turns or hides the text around it, or cannot stand in
+/// XML. What joins letters and signs (Persian, families of emoji) is no such.
 pub fn is_hidden(letter: char) -> bool {
     letter.is_control()
-        || matches!(letter, '\u{61c}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}')
+        || matches!(
+            letter,
+            '\u{61c}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}'
+        )
         || matches!(letter, '\u{2060}'..='\u{206f}' | '\u{feff}' | '\u{fff9}'..='\u{fffb}' | '\u{fffe}' | '\u{ffff}')
 }
 
@@ -37,7 +41,9 @@ fn escape_hidden(text: &str, is_hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
     if !text.contains(&is_hidden) {
         return Cow::Borrowed(text);
     }
-    let letter = |letter: char| if is_hidden(letter) { format!("\\u{:04x}", u32::from(letter)) } else { letter.to_string() };
+    let letter = |letter: char| {
+        if is_hidden(letter) { format!("\\u{:04x}", u32::from(letter)) } else { letter.to_string() }
+    };
     Cow::Owned(text.chars().map(letter).collect())
 }
 
@@ -56,8 +62,8 @@ pub fn width(text: &str) -> usize {
     text.width()
 }
 
-/// Columns that a letter takes of the room that a text has. An accent that joins a letter counts as one, or a thousand of them would
-/// be no text.
+/// Columns that a letter takes of the room that a text has. An accent that joins a letter counts as
+/// one, or a thousand of them would be no text.
 fn char_width(letter: char) -> usize {
     letter.width().unwrap_or(1).max(1)
 }
@@ -79,7 +85,11 @@ pub fn shortened(text: &str, most: usize) -> Cow<'_, str> {
     let head = &text[..bytes(&mut text.chars(), most - tail - 1)];
     let end = &text[text.len() - bytes(&mut text.chars().rev(), tail)..];
     let is_joined = |letter: char| letter.width() == Some(0);
-    Cow::Owned(format!("{}\u{2026}{}", head.trim_end_matches(is_joined), end.trim_start_matches(is_joined)))
+    Cow::Owned(format!(
+        "{}\u{2026}{}",
+        head.trim_end_matches(is_joined),
+        end.trim_start_matches(is_joined)
+    ))
 }
 
 /// A name in a table of the terminal.
@@ -98,7 +108,10 @@ pub fn message_line(text: &str) -> String {
 }
 
 fn shorten_message_parts(text: &str) -> String {
-    text.split('`').map(|part| shortened(part, MAX_MESSAGE_PART_WIDTH)).collect::<Vec<Cow<str>>>().join("`")
+    text.split('`')
+        .map(|part| shortened(part, MAX_MESSAGE_PART_WIDTH))
+        .collect::<Vec<Cow<str>>>()
+        .join("`")
 }
 
 /// What a spreadsheet takes for the beginning of a formula.
@@ -106,10 +119,12 @@ const FORMULA_PREFIXES: [char; 6] = ['=', '+', '-', '@', '\t', '\r'];
 
 fn is_number(text: &str) -> bool {
     let digits = text.strip_suffix('%').unwrap_or(text);
-    digits.ends_with(|last: char| last.is_ascii_digit() || last == '.') && digits.parse::<f64>().is_ok()
+    digits.ends_with(|last: char| last.is_ascii_digit() || last == '.')
+        && digits.parse::<f64>().is_ok()
 }
 
-/// Whether a spreadsheet runs it, or would if the apostrophes before it were not there. A sign alone is none.
+/// Whether a spreadsheet runs it, or would if the apostrophes before it were not there. A sign
+/// alone is none.
 fn is_formula(cell: &str) -> bool {
     let text = cell.trim_start_matches('\'');
     text.len() > 1 && text.starts_with(FORMULA_PREFIXES) && !is_number(cell)
@@ -127,8 +142,10 @@ pub fn unguarded(cell: &str) -> &str {
 
 /// A count in words up to twelve, then in digits; 0 is `no`.
 pub fn count(n: u32) -> String {
-    const NUMBER_WORDS: [&str; 13] =
-        ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"];
+    const NUMBER_WORDS: [&str; 13] = [
+        "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
+        "eleven", "twelve",
+    ];
     NUMBER_WORDS.get(n as usize).map_or_else(|| format::count(n), |&word| word.to_owned())
 }
 
@@ -148,7 +165,9 @@ pub fn part(share: Ratio) -> String {
         (500, _) => "half".to_owned(),
         (667, _) => "two thirds".to_owned(),
         (750, _) => "three quarters".to_owned(),
-        (_, ..=12) if percent.fract() != 0.0 => format!("{} of {}", count(share.num as u32), count(share.den as u32)),
+        (_, ..=12) if percent.fract() != 0.0 => {
+            format!("{} of {}", count(share.num as u32), count(share.den as u32))
+        }
         _ => format!("{} %", number(percent)),
     }
 }
@@ -164,9 +183,14 @@ pub fn exact_part(share: Ratio) -> String {
     }
 }
 
-/// Describes a threshold as `at least half` or, if it is strict, `more than half`. `words` is [`part`] or [`exact_part`].
+/// Describes a threshold as `at least half` or, if it is strict, `more than half`. `words` is
+/// [`part`] or [`exact_part`].
 pub fn at_least(share: Ratio, words: fn(Ratio) -> String) -> String {
-    if share.strictly_above().is_some() { words(share) } else { format!("at least {}", words(share)) }
+    if share.strictly_above().is_some() {
+        words(share)
+    } else {
+        format!("at least {}", words(share))
+    }
 }
 
 /// Whole sentences, in order. Each gets its capital and its full stop as it is added.
@@ -218,7 +242,8 @@ pub fn capital(sentence: &str) -> String {
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
 
-/// Whether a name stands for several: `partners` and `friends of the park` do, `board of directors` does not.
+/// Whether a name stands for several: `partners` and `friends of the park` do, `board of directors`
+/// does not.
 pub fn is_plural(name: &str) -> bool {
     name.split(" of ").next().is_some_and(|noun| noun.ends_with('s'))
 }
@@ -226,10 +251,15 @@ pub fn is_plural(name: &str) -> bool {
 /// A word as a shell takes it.
 pub fn quoted(word: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "_-./=:,+@%".contains(c);
-    if !word.is_empty() && word.chars().all(plain) { word.to_owned() } else { format!("'{}'", word.replace('\'', r"'\''")) }
+    if !word.is_empty() && word.chars().all(plain) {
+        word.to_owned()
+    } else {
+        format!("'{}'", word.replace('\'', r"'\''"))
+    }
 }
 
-/// A name as part of an id: lower case, one `_` for whatever is neither a letter nor a digit of ASCII.
+/// A name as part of an id: lower case, one `_` for whatever is neither a letter nor a digit of
+/// ASCII.
 pub fn snake_case(name: &str) -> String {
     let words = name.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     words.map(str::to_ascii_lowercase).collect::<Vec<String>>().join("_")
@@ -265,14 +295,22 @@ mod tests {
         }
         assert_eq!(visible_lines("a\tb\n\u{1b}c\r\n"), "a\tb\n\\u001bc\\u000d\n");
         let value = serde_json::json!({ "name": "a\u{9b}\u{202e}\u{1b}\n" });
-        assert_eq!(serde_json::from_str::<serde_json::Value>(&visible_lines(&value.to_string())).ok(), Some(value));
+        assert_eq!(
+            serde_json::from_str::<serde_json::Value>(&visible_lines(&value.to_string())).ok(),
+            Some(value)
+        );
     }
 
     #[test]
     fn a_long_text_loses_its_middle_by_columns_and_never_half_a_letter() {
         assert_eq!(shortened("Ada", 8), "Ada");
         assert_eq!(shortened("abcdefghijkl", 8), "abcde\u{2026}kl");
-        for text in ["é".repeat(100_000), "山".repeat(100_000), "👩‍🌾".repeat(1_000), "e\u{301}".repeat(1_000)] {
+        for text in [
+            "é".repeat(100_000),
+            "山".repeat(100_000),
+            "👩‍🌾".repeat(1_000),
+            "e\u{301}".repeat(1_000),
+        ] {
             let short = shortened(&text, 40);
             assert!((10..=40).contains(&width(&short)), "{short}");
         }

@@ -1,7 +1,8 @@
-//! Quantities that carry their unit in their type: time, money, voting weight, exact ratios, typed ids.
+//! Quantities that carry their unit in their type: time, money, voting weight, exact ratios, typed
+//! ids.
 //!
-//! Money and voting weight are integers, so that conservation is exact and thresholds are compared without rounding.
-//! A rule counts [`Ticks`] and never knows how long one is; only [`Clock`] does.
+//! Money and voting weight are integers, so that conservation is exact and thresholds are compared
+//! without rounding. A rule counts [`Ticks`] and never knows how long one is; only [`Clock`] does.
 
 use num_bigint::BigUint;
 use std::ops::{Add, AddAssign, Sub, SubAssign};
@@ -161,8 +162,8 @@ impl Ratio {
         whole.checked_mul(self.num).map_or_else(wide, |product| product.div_ceil(self.den))
     }
 
-    /// `self * whole`, rounded down, in the smallest units of a token. Contracts count those with more than 64 bits; a numerator of
-    /// millionths leaves room for 10^32 of them.
+    /// `self * whole`, rounded down, in the smallest units of a token. Contracts count those with
+    /// more than 64 bits; a numerator of millionths leaves room for 10^32 of them.
     pub fn floor_of_tokens(self, whole: u128) -> u128 {
         whole.saturating_mul(self.num.into()) / u128::from(self.den)
     }
@@ -225,8 +226,9 @@ ids! {
     KindId(u16),
     /// A stage in the route of a kind, from 0.
     StageId(u8),
-    /// A proposal through all its revisions, numbered by submission in this run. For tables and traces only:
-    /// randomness is addressed by [`crate::random::Lineage`], which no other proposal can shift.
+    /// A proposal through all its revisions, numbered by submission in this run. For tables and
+    /// traces only: randomness is addressed by [`crate::random::Lineage`], which no other proposal
+    /// can shift.
     ProposalId(u32),
     /// A version of the rule set: the rules with some set of changes in force. Version 0 has none.
     VersionId(u16),
@@ -269,10 +271,15 @@ mod tests {
 
     #[test]
     fn long_numbers_have_a_common_measure() {
-        let measure = |numbers: &[u128]| common_measure(numbers.iter().map(|n| BigUint::from(*n)).collect::<Vec<_>>().iter());
+        let measure = |numbers: &[u128]| {
+            common_measure(numbers.iter().map(|n| BigUint::from(*n)).collect::<Vec<_>>().iter())
+        };
         let third = 333_333_333_333_333_333_333_u128;
         assert_eq!(measure(&[2 * third, 0, 3 * third]), BigUint::from(third));
-        assert_eq!((measure(&[]), measure(&[0, 0]), measure(&[12, 18])), (BigUint::ZERO, BigUint::ZERO, BigUint::from(6_u8)));
+        assert_eq!(
+            (measure(&[]), measure(&[0, 0]), measure(&[12, 18])),
+            (BigUint::ZERO, BigUint::ZERO, BigUint::from(6_u8))
+        );
     }
 
     #[test]

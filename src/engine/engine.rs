@@ -46,8 +46,8 @@ impl<'s> Simulation<'s> {
         sim
     }
 
-    /// The same without working out who was decisive, which takes a tenth of the time. The events that tell of it are missing, and
-    /// capture by control; all else happens as before.
+    /// The same without working out who was decisive, which takes a tenth of the time. The events
+    /// that tell of it are missing, and capture by control; all else happens as before.
     #[must_use]
     pub fn without_pivots(mut self) -> Simulation<'s> {
         self.world.disable_pivotality();
@@ -63,12 +63,14 @@ impl<'s> Simulation<'s> {
     /// Runs one tick; `false`, and nothing done, once the horizon is reached.
     ///
     /// # Panics
-    /// When an invariant is broken: a bug of the engine, never of the scenario. The message says how to run it again.
+    /// When an invariant is broken: a bug of the engine, never of the scenario. The message says
+    /// how to run it again.
     pub fn step(&mut self) -> bool {
         self.step_in_order(|_| {})
     }
 
-    /// The same, with the acts of the day worked off in another order. Nothing may depend on it: a test shuffles them.
+    /// The same, with the acts of the day worked off in another order. Nothing may depend on it: a
+    /// test shuffles them.
     pub fn step_in_order(&mut self, mut order: impl FnMut(&mut [Intent])) -> bool {
         if self.world.now().0 >= self.world.scenario().horizon.0 {
             return false;
@@ -82,15 +84,20 @@ impl<'s> Simulation<'s> {
             self.rally_supporters();
         }
         self.world.evaluate_changed_stages();
-        // Members of bodies that have let something pass today may tell others what they saw in it, before it is carried out.
-        self.run_if(self.world.has_passed_proposals(), |sim| sim.collect_and_apply(agents::speak_up));
+        // Members of bodies that have let something pass today may tell others what they saw in it,
+        // before it is carried out.
+        self.run_if(self.world.has_passed_proposals(), |sim| {
+            sim.collect_and_apply(agents::speak_up)
+        });
         self.run_if(self.world.has_outcomes_to_settle(), |sim| sim.world.execute_accepted());
         self.world.advance_cell_work();
         self.run_exit_phase();
         self.run_if(self.world.features().inactivity, |sim| sim.world.review_activity());
         self.world.update_deadlocks();
         self.run_if(!self.world.scenario().changes.is_empty(), |sim| sim.world.review_day());
-        self.run_if(self.world.features().quiet_capture || !self.events().is_empty(), |sim| sim.world.detect_capture());
+        self.run_if(self.world.features().quiet_capture || !self.events().is_empty(), |sim| {
+            sim.world.detect_capture()
+        });
         self.assert_invariants();
         self.world.end_tick();
         true
@@ -106,12 +113,18 @@ impl<'s> Simulation<'s> {
         self.world.events()
     }
 
-    /// Skips a step that has nothing to do. With debug assertions it runs all the same, and must not change the events, readers,
-    /// free money or seats; the golden hashes, which hold with and without them, cover the rest.
+    /// Skips a step that has nothing to do. With debug assertions it runs all the same, and must
+    /// not change the events, readers, free money or seats; the golden hashes, which hold with and
+    /// without them, cover the rest.
     #[inline(always)]
     fn run_if(&mut self, is_needed: bool, step: impl FnOnce(&mut Self)) {
         let effects = |sim: &Self| {
-            (sim.events().len(), sim.world.due_to_act().0.len(), sim.world.treasury().free(), sim.world.seats().version())
+            (
+                sim.events().len(),
+                sim.world.due_to_act().0.len(),
+                sim.world.treasury().free(),
+                sim.world.seats().version(),
+            )
         };
         if is_needed {
             step(self);
@@ -132,7 +145,9 @@ impl<'s> Simulation<'s> {
             sim.hold_elections();
             sim.world.bring_confirmation_motions();
         });
-        self.run_if(features.recurring_money || self.world.may_receive_pledges(), |sim| sim.world.receive_and_allot_money());
+        self.run_if(features.recurring_money || self.world.may_receive_pledges(), |sim| {
+            sim.world.receive_and_allot_money()
+        });
         self.world.let_time_pass();
         self.world.run_accountability_phase();
         self.world.admit_waiting();
@@ -194,7 +209,9 @@ impl<'s> Simulation<'s> {
         let view = View::new(&self.world);
         let idea = agents::adapt_proposal(view, idea);
         let source = &self.world.rules().sources[idea.source.idx()];
-        if self.world.may_submit(source.kind) && (!source.selective || agents::wants_to_submit(view, &idea)) {
+        if self.world.may_submit(source.kind)
+            && (!source.selective || agents::wants_to_submit(view, &idea))
+        {
             self.world.submit_proposal(&idea, Money(0), false);
         } else {
             self.world.withhold_idea(&idea);
@@ -238,9 +255,15 @@ impl<'s> Simulation<'s> {
     }
 
     fn assert_invariants(&self) {
-        // Counts do not change on a day without events, and any other breach lasts until the next check.
-        let is_quiet = self.events().is_empty() && self.world.now().0 + 1 < self.world.scenario().horizon.0;
-        if let Err(breach) = if is_quiet && !cfg!(debug_assertions) { self.world.check_money() } else { self.world.check() } {
+        // Counts do not change on a day without events, and any other breach lasts until the next
+        // check.
+        let is_quiet =
+            self.events().is_empty() && self.world.now().0 + 1 < self.world.scenario().horizon.0;
+        if let Err(breach) = if is_quiet && !cfg!(debug_assertions) {
+            self.world.check_money()
+        } else {
+            self.world.check()
+        } {
             let Scenario { name, seed, .. } = self.world.scenario();
             let (replicate, tick) = (self.world.replicate(), self.world.now().0);
             panic!("{breach}: scenario `{name}`, seed {seed}, replicate {replicate}, tick {tick}");

@@ -1,4 +1,5 @@
-//! Everything that can happen, as one closed enum. The events of a tick, in order, are the trace; metrics read them.
+//! Everything that can happen, as one closed enum. The events of a tick, in order, are the trace;
+//! metrics read them.
 //!
 //! Append only. An event says what happened, never what it means: a metric decides that.
 
@@ -7,7 +8,9 @@ use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::dual_governance::machine::State;
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::route::Ending;
-use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, Money, PartyId, ProposalId, SourceId, StageId};
+use folkmoot_base::units::{
+    BodyId, CellId, ChangeId, GroupId, Money, PartyId, ProposalId, SourceId, StageId,
+};
 use serde::Serialize;
 
 /// How a ballot was cast.
@@ -64,7 +67,8 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Returns whether others take a departure as a verdict on the organisation. Only those spread, and count among `exits`.
+    /// Returns whether others take a departure as a verdict on the organisation. Only those spread,
+    /// and count among `exits`.
     pub fn counts_as_exit(self) -> bool {
         !matches!(self, Reason::Dismissed | Reason::Turnover | Reason::Arrears)
     }
@@ -172,7 +176,8 @@ pub enum Event {
     Captured(Means),
     /// A stage ended: seats that took part (in an optimistic stage: that read), and seats entitled.
     TookPart(ProposalId, u32, u32),
-    /// A stage would have led elsewhere had this party done something else: another ballot, an objection, staying away.
+    /// A stage would have led elsewhere had this party done something else: another ballot, an
+    /// objection, staying away.
     CouldTurn(PartyId, ProposalId),
     /// A party was drawn for the panel that decides on it.
     Drawn(PartyId, ProposalId),
@@ -202,9 +207,11 @@ pub enum Event {
     Borrowed(Money),
     /// The adversary sold votes, for this much.
     Sold(Money),
-    /// It is void: its proposer has lost the right to ask, or it is a motion against a member who has left.
+    /// It is void: its proposer has lost the right to ask, or it is a motion against a member who
+    /// has left.
     Voided(ProposalId),
-    /// A stage can pass nothing more, even if all remaining members agree. The source is the first whose proposals go through it.
+    /// A stage can pass nothing more, even if all remaining members agree. The source is the first
+    /// whose proposals go through it.
     Locked(SourceId, StageId),
     /// A locked stage can pass proposals again.
     Unlocked(SourceId, StageId),
@@ -228,7 +235,8 @@ pub enum Event {
     Checked(ProposalId),
     /// One of its instalments was paid.
     Released(ProposalId, Money),
-    /// Its remaining instalments, or its work when its cell closed, were cancelled, which freed this much.
+    /// Its remaining instalments, or its work when its cell closed, were cancelled, which freed
+    /// this much.
     Cancelled(ProposalId, Money),
     /// A condition that triggers a change today read this value.
     Observed(ChangeId, Indicator, f64),
@@ -252,8 +260,8 @@ pub enum Event {
     CellClosed(CellId),
     /// A shock destroyed this much money.
     MoneyLost(Money),
-    /// A special meeting of a body was called for it: by members of which body, by how many (0 if nobody had to ask), and for
-    /// which tick.
+    /// A special meeting of a body was called for it: by members of which body, by how many (0 if
+    /// nobody had to ask), and for which tick.
     MeetingCalled(BodyId, ProposalId, BodyId, u32, u32),
     /// All members of a body waived the notice that it needs.
     NoticeWaived(BodyId, ProposalId),
@@ -267,7 +275,8 @@ pub enum Event {
     Bypassed(ProposalId, StageId),
     /// It is an emergency.
     Urgent(ProposalId),
-    /// A member of a body became inactive: at its own request, or else by staying away or owing dues.
+    /// A member of a body became inactive: at its own request, or else by staying away or owing
+    /// dues.
     BecameInactive(PartyId, BodyId, bool),
     /// An inactive member of a body became active again.
     BecameActive(PartyId, BodyId),
@@ -275,7 +284,8 @@ pub enum Event {
     Disqualified(PartyId, BodyId),
     /// A deputy began to act in a body.
     StoodIn(PartyId, BodyId),
-    /// A complaint other than of theft was made against a party: as a member of this body, or else of the organisation.
+    /// A complaint other than of theft was made against a party: as a member of this body, or else
+    /// of the organisation.
     Complaint(PartyId, Option<BodyId>),
     /// A meeting of a body ordered the audit that was due.
     AuditOrdered(BodyId),
@@ -287,7 +297,8 @@ pub enum Event {
     Deputised(PartyId, ProposalId),
     /// A body held an election: open seats, candidates, and electors who voted. The winners follow.
     ElectionHeld(BodyId, u32, u32, u32),
-    /// The meeting that was to elect a body missed its quorum: electors present, and the tick of the next attempt.
+    /// The meeting that was to elect a body missed its quorum: electors present, and the tick of
+    /// the next attempt.
     ElectionPostponed(BodyId, u32, u32),
     /// A party that was removed from a body may hold a seat in it again.
     BarEnded(PartyId, BodyId),

@@ -1,5 +1,5 @@
-//! The simulation engine: an organisation, its rules and members, and what is measured about them. Nothing here runs several
-//! organisations at once, writes files or draws plots.
+//! The simulation engine: an organisation, its rules and members, and what is measured about them.
+//! Nothing here runs several organisations at once, writes files or draws plots.
 //!
 //! Without its default features it uses no files, threads or clock:
 //!

@@ -41,8 +41,8 @@ impl<T: Ord> ReusableBuffer for BinaryHeap<T> {
     }
 }
 
-/// A new value of a type in the room of an old one: what is listed first is emptied, what is listed after that starts over itself.
-/// The rest is as by default, or as in the value behind `..`.
+/// A new value of a type in the room of an old one: what is listed first is emptied, what is listed
+/// after that starts over itself. The rest is as by default, or as in the value behind `..`.
 macro_rules! emptied {
     ($old:ident as $kind:ident: $($list:ident),* $(; $($whole:ident),*)?) => {
         $crate::reuse::emptied!($old as $kind: $($list),*; $($($whole),*)?; ..$kind::default())

@@ -1,7 +1,8 @@
-//! Build script: records the compiler, the target and the source of the commit id, and embeds the files under `scenarios/`.
+//! Build script: records the compiler, the target and the source of the commit id, and embeds the
+//! files under `scenarios/`.
 //!
-//! Rerunning this script recompiles the library and the tests, so it must not watch git or `src`. `main.rs` reads the commit of a
-//! checkout instead.
+//! Rerunning this script recompiles the library and the tests, so it must not watch git or `src`.
+//! `main.rs` reads the commit of a checkout instead.
 
 use std::fs;
 use std::path::Path;
@@ -10,12 +11,22 @@ use std::process::Command;
 /// Written into every package by `cargo package`.
 const VCS_INFO_FILE: &str = ".cargo_vcs_info.json";
 
-#[expect(clippy::disallowed_methods, reason = "cargo passes a build script its inputs in the environment")]
+#[expect(
+    clippy::disallowed_methods,
+    reason = "cargo passes a build script its inputs in the environment"
+)]
 fn main() {
     let rustc = std::env::var("RUSTC").unwrap_or_else(|_| "rustc".to_owned());
     let target = std::env::var("TARGET").ok();
-    for (name, value) in [("RUSTC", program_version(&rustc)), ("TARGET", target), ("PACKAGED_COMMIT", packaged_commit())] {
-        println!("cargo::rustc-env=FOLKMOOT_{name}={}", value.unwrap_or_else(|| "unknown".to_owned()));
+    for (name, value) in [
+        ("RUSTC", program_version(&rustc)),
+        ("TARGET", target),
+        ("PACKAGED_COMMIT", packaged_commit()),
+    ] {
+        println!(
+            "cargo::rustc-env=FOLKMOOT_{name}={}",
+            value.unwrap_or_else(|| "unknown".to_owned())
+        );
     }
     println!("cargo::rustc-check-cfg=cfg(git_checkout)");
     if Path::new(VCS_INFO_FILE).exists() {
@@ -25,7 +36,8 @@ fn main() {
         println!("cargo::rustc-cfg=git_checkout");
     }
     let out = std::env::var("OUT_DIR").expect("cargo names a folder");
-    fs::write(format!("{out}/shipped.rs"), format!("[{}]", embedded_files("").concat())).expect("cargo's folder can be written");
+    fs::write(format!("{out}/shipped.rs"), format!("[{}]", embedded_files("").concat()))
+        .expect("cargo's folder can be written");
     println!("cargo::rerun-if-changed=scenarios");
 }
 
@@ -36,18 +48,29 @@ fn packaged_commit() -> Option<String> {
     Some(format!("{commit}{}", if info.contains("\"dirty\": true") { " with changes" } else { "" }))
 }
 
-/// A `Shipped` expression for every TOML file in and below `scenarios/{folder}`, sorted by name. `folder` is empty or ends in a slash.
+/// A `Shipped` expression for every TOML file in and below `scenarios/{folder}`, sorted by name.
+/// `folder` is empty or ends in a slash.
 fn embedded_files(folder: &str) -> Vec<String> {
-    let entries = fs::read_dir(format!("scenarios/{folder}")).expect("scenarios are shipped").flatten();
-    let mut files: Vec<String> = entries.filter_map(|entry| entry.file_name().into_string().ok()).collect();
+    let entries =
+        fs::read_dir(format!("scenarios/{folder}")).expect("scenarios are shipped").flatten();
+    let mut files: Vec<String> =
+        entries.filter_map(|entry| entry.file_name().into_string().ok()).collect();
     files.sort();
     let expressions = |file: &String| {
         let path = format!("scenarios/{folder}{file}");
         let Some(stem) = file.strip_suffix(".toml") else {
-            return if Path::new(&path).is_dir() { embedded_files(&format!("{folder}{file}/")) } else { Vec::new() };
+            return if Path::new(&path).is_dir() {
+                embedded_files(&format!("{folder}{file}/"))
+            } else {
+                Vec::new()
+            };
         };
         // These experiments have the same file names as their scenarios.
-        let name = if folder == "history/experiments/" { format!("{stem}_experiment") } else { stem.to_owned() };
+        let name = if folder == "history/experiments/" {
+            format!("{stem}_experiment")
+        } else {
+            stem.to_owned()
+        };
         let text = format!(r#"include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/{path}"))"#);
         vec![format!(
             "Shipped {{ folder: {folder:?}, base_name: {file:?}, preset: Preset {{ name: {name:?}, text: {text} }} }},\n"
@@ -58,6 +81,10 @@ fn embedded_files(folder: &str) -> Vec<String> {
 
 /// What `program --version` prints; `None` if it fails.
 fn program_version(program: &str) -> Option<String> {
-    let output = Command::new(program).arg("--version").output().ok().filter(|output| output.status.success())?;
+    let output = Command::new(program)
+        .arg("--version")
+        .output()
+        .ok()
+        .filter(|output| output.status.success())?;
     String::from_utf8(output.stdout).ok().map(|text| text.trim().to_owned())
 }

@@ -1,5 +1,5 @@
-//! Folkmoot simulates a governance rule set before it is adopted: who really holds power, how fast work gets decided and done,
-//! which harmful proposals get through, which good ones are stopped.
+//! Folkmoot simulates a governance rule set before it is adopted: who really holds power, how fast
+//! work gets decided and done, which harmful proposals get through, which good ones are stopped.
 //!
 //! ```
 //! use folkmoot::{engine::Simulation, metrics::{self, Record}, scenario::Scenario};
@@ -16,12 +16,14 @@
 //! # Ok::<(), folkmoot::scenario::Problems>(())
 //! ```
 //!
-//! [`prelude`] exports the items that most programs need. `docs/compatibility.md` says what stays the same between releases.
+//! [`prelude`] exports the items that most programs need. `docs/compatibility.md` says what stays
+//! the same between releases.
 //!
 //! # Modules
 //!
-//! Modules in reading order. Each opens with its purpose and what it must never do. They are split into crates under `src`, so
-//! that none can use a higher layer: see `docs/architecture.md`, which also lists the invariants.
+//! Modules in reading order. Each opens with its purpose and what it must never do. They are split
+//! into crates under `src`, so that none can use a higher layer: see `docs/architecture.md`, which
+//! also lists the invariants.
 //!
 //! | module | what it is |
 //! |---|---|
@@ -70,7 +72,10 @@ pub use folkmoot_study::{error, folder, plan, runs, stress};
 
 // These modules also answer to the old names of their items, which the documentation leaves out.
 #[cfg(not(doc))]
-pub use old_paths::{discovery, event, experiment, export, metrics, rules, scenario, story, tables, theory, validate, world};
+pub use old_paths::{
+    discovery, event, experiment, export, metrics, rules, scenario, story, tables, theory,
+    validate, world,
+};
 #[cfg(doc)]
 pub use {
     folkmoot_base::{rules, theory},

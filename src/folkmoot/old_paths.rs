@@ -1,8 +1,10 @@
 //! Keeps the paths of commit 1af6806 working for items that have since been moved or renamed.
 //!
-//! Each module here re-exports the current module of the same name and adds the old names. The crate root exports these modules in
-//! place of the current ones, except to rustdoc. An old name therefore shadows a new item of the same name: do not reuse one.
-//! The old names live in this crate because several point from a lower module to a higher one, which would be a cycle in theirs.
+//! Each module here re-exports the current module of the same name and adds the old names. The
+//! crate root exports these modules in place of the current ones, except to rustdoc. An old name
+//! therefore shadows a new item of the same name: do not reuse one. The old names live in this
+//! crate because several point from a lower module to a higher one, which would be a cycle in
+//! theirs.
 #![allow(deprecated, reason = "some old paths lead to old names")]
 #![allow(missing_docs, reason = "rustdoc shows the current modules instead")]
 
@@ -10,7 +12,8 @@ pub mod discovery {
     pub use folkmoot_study::discovery::*;
     #[doc(hidden)]
     pub use folkmoot_study::discovery::{
-        CaseCount as Tally, Criterion as Wanted, DeadEnd as Ending, FinalBox as Found, Holdout as Held, InputValues as Values,
+        CaseCount as Tally, Criterion as Wanted, DeadEnd as Ending, FinalBox as Found,
+        Holdout as Held, InputValues as Values,
     };
 }
 
@@ -25,7 +28,9 @@ pub mod experiment {
     pub use folkmoot_study::experiment::RunResults as Finished;
     pub use folkmoot_study::experiment::*;
     #[doc(hidden)]
-    pub use folkmoot_study::runs::{Dates, MODEL_VERSION, Order, Pool, Run, Status, Worker, in_order, in_order_within, said};
+    pub use folkmoot_study::runs::{
+        Dates, MODEL_VERSION, Order, Pool, Run, Status, Worker, in_order, in_order_within, said,
+    };
     #[doc(hidden)]
     pub type Ended = Conclusion<RunResults>;
 
@@ -55,8 +60,8 @@ pub mod experiment {
         pub use folkmoot_study::experiment::sweep::*;
         #[doc(hidden)]
         pub use folkmoot_study::plan::{
-            Analysis as Asked, AxisHead as Head, EXPERIMENT, Group, Instead, Job, Plan, Point, REPORTED, Replicates, Role,
-            SCENARIO, STARTER, Shard, Target, Way, is_experiment,
+            Analysis as Asked, AxisHead as Head, EXPERIMENT, Group, Instead, Job, Plan, Point,
+            REPORTED, Replicates, Role, SCENARIO, STARTER, Shard, Target, Way, is_experiment,
         };
         #[doc(hidden)]
         pub type Ended = super::Conclusion<SweepResults>;
@@ -89,11 +94,12 @@ pub mod export {
     pub use folkmoot_study::export::{Bar as TornadoBar, BarEnd as TornadoEnd, Peel as Peeled};
     #[doc(hidden)]
     pub use folkmoot_study::folder::{
-        Axes, COLUMNS, Claim, Counts, Date, Earlier, Entries, Entry, Finding, Folder, Format, Holds, LEVEL, Layout,
-        Lookup as Found, Manifest, Mode, POINTS, Part, RAW, RUNS, Rows, SENSITIVITY, SHARDS, State, Statistics as Answer, Stem,
-        SweepNote, add_parquet as add_twins, axes_for, cell, columns, columns_of_sweep, csv_table, direction, direction_of,
-        known, range, raw_header, read_back, refuse_format, refuse_missing_raw, refuse_more, unit, unit_of, when,
-        write_parquet as twins,
+        Axes, COLUMNS, Claim, Counts, Date, Earlier, Entries, Entry, Finding, Folder, Format,
+        Holds, LEVEL, Layout, Lookup as Found, Manifest, Mode, POINTS, Part, RAW, RUNS, Rows,
+        SENSITIVITY, SHARDS, State, Statistics as Answer, Stem, SweepNote,
+        add_parquet as add_twins, axes_for, cell, columns, columns_of_sweep, csv_table, direction,
+        direction_of, known, range, raw_header, read_back, refuse_format, refuse_missing_raw,
+        refuse_more, unit, unit_of, when, write_parquet as twins,
     };
     #[doc(hidden)]
     pub use folkmoot_study::runs::{Identity, Stopwatch, run_id, sha256};
@@ -205,7 +211,9 @@ pub mod theory {
 pub mod validate {
     pub use folkmoot_validate::*;
     #[doc(hidden)]
-    pub use folkmoot_validate::{Basis as Answered, Coverage as Fared, Observation as Observed, VectorError as Malformed};
+    pub use folkmoot_validate::{
+        Basis as Answered, Coverage as Fared, Observation as Observed, VectorError as Malformed,
+    };
 }
 
 pub mod world {

@@ -1,10 +1,13 @@
-//! The items that most programs need: load a scenario, simulate it, read metrics, compare rule sets and compute voting power.
+//! The items that most programs need: load a scenario, simulate it, read metrics, compare rule sets
+//! and compute voting power.
 //!
 //! # Simulate one run
 //!
-//! A [`Scenario`] describes an organisation and its rules. [`PRESETS`] holds the built-in ones, and [`Problems`] lists the errors of an
-//! invalid one. A [`Simulation`] advances one replicate tick by tick; after each tick you can read the state ([`World`]) and what
-//! happened ([`Event`], with an [`Outcome`] for each decided proposal). A [`Record`] collects what a [`Metric`] from [`metrics`] needs.
+//! A [`Scenario`] describes an organisation and its rules. [`PRESETS`] holds the built-in ones, and
+//! [`Problems`] lists the errors of an invalid one. A [`Simulation`] advances one replicate tick by
+//! tick; after each tick you can read the state ([`World`]) and what happened ([`Event`], with an
+//! [`Outcome`] for each decided proposal). A [`Record`] collects what a [`Metric`] from [`metrics`]
+//! needs.
 //!
 //! ```
 //! use folkmoot::prelude::*;
@@ -25,7 +28,8 @@
 //!
 //! # Run many replicates in memory
 //!
-//! An [`Ensemble`] runs replicates on several threads and returns one [`Run`] for each. Setting the flag stops it early.
+//! An [`Ensemble`] runs replicates on several threads and returns one [`Run`] for each. Setting the
+//! flag stops it early.
 //!
 //! ```
 //! use folkmoot::prelude::*;
@@ -43,8 +47,9 @@
 //!
 //! # Compare rule sets
 //!
-//! [`compare()`] runs the rule sets of a [`CompareRequest`] with common random numbers and returns a [`Comparison`]. This example gives members
-//! 14 days to object instead of 24 hours, and measures the extra delay.
+//! [`compare()`] runs the rule sets of a [`CompareRequest`] with common random numbers and returns
+//! a [`Comparison`]. This example gives members 14 days to object instead of 24 hours, and measures
+//! the extra delay.
 //!
 //! ```
 //! use folkmoot::prelude::*;
@@ -66,8 +71,9 @@
 //!
 //! # Write a result folder
 //!
-//! [`run_scenario`] does what `folkmoot run` does. A [`RunRequest`] names the scenario, [`RunOptions`] holds the options, and the [`Conclusion`]
-//! carries the [`RunResults`] unless the experiment was stopped.
+//! [`run_scenario`] does what `folkmoot run` does. A [`RunRequest`] names the scenario,
+//! [`RunOptions`] holds the options, and the [`Conclusion`] carries the [`RunResults`] unless the
+//! experiment was stopped.
 //!
 //! ```
 //! use folkmoot::{export::Plots, prelude::*};
@@ -87,8 +93,9 @@
 //!
 //! # Sweep a parameter
 //!
-//! A [`Plan`] is a checked experiment file, and [`Overrides`] replace its seed or number of replicates. [`sweep()`] runs a
-//! [`SweepRequest`] into a result folder and returns [`SweepResults`].
+//! A [`Plan`] is a checked experiment file, and [`Overrides`] replace its seed or number of
+//! replicates. [`sweep()`] runs a [`SweepRequest`] into a result folder and returns
+//! [`SweepResults`].
 //!
 //! ```
 //! use folkmoot::{export::Plots, prelude::*};
@@ -117,7 +124,8 @@
 //!
 //! # Compute voting power
 //!
-//! A [`Game`] says which coalitions win. The [`Banzhaf`] and [`Shapley`] indices measure how often each player is pivotal.
+//! A [`Game`] says which coalitions win. The [`Banzhaf`] and [`Shapley`] indices measure how often
+//! each player is pivotal.
 //!
 //! ```
 //! use folkmoot::prelude::*;
@@ -132,8 +140,9 @@
 //!
 //! # Compute confidence intervals
 //!
-//! [`mean`] and [`t_interval`] summarise one sample with an [`Interval`]. [`paired()`] compares two samples run by run; its result, a
-//! [`Paired`], can show a difference that the spread between runs would hide.
+//! [`mean`] and [`t_interval`] summarise one sample with an [`Interval`]. [`paired()`] compares two
+//! samples run by run; its result, a [`Paired`], can show a difference that the spread between runs
+//! would hide.
 //!
 //! ```
 //! use folkmoot::prelude::*;
@@ -149,7 +158,8 @@
 //!
 //! # Work with exact quantities
 //!
-//! [`Money`] and [`Weight`] are integers, and a [`Ratio`] compares them with a threshold without rounding.
+//! [`Money`] and [`Weight`] are integers, and a [`Ratio`] compares them with a threshold without
+//! rounding.
 //!
 //! ```
 //! use folkmoot::prelude::*;

@@ -1,6 +1,9 @@
-//! The model in words: what the rules say, what happened in a run, and the model's description. It also re-exports the engine.
+//! The model in words: what the rules say, what happened in a run, and the model's description. It
+//! also re-exports the engine.
 
-pub use folkmoot_engine::{agents, attack, behaviour, control, drafting, engine, event, metrics, scenario, world};
+pub use folkmoot_engine::{
+    agents, attack, behaviour, control, drafting, engine, event, metrics, scenario, world,
+};
 
 pub mod odd;
 pub mod story;

@@ -5,7 +5,8 @@ use folkmoot_base::text::visible;
 /// Characters that start inline markup in CommonMark, GitHub's dialect or Pandoc's.
 const MARKUP_CHARACTERS: &str = "\\`*_[]<>&#~$^{}@";
 
-/// Returns the text on one line, with a backslash before everything that would become markup or a link.
+/// Returns the text on one line, with a backslash before everything that would become markup or a
+/// link.
 pub fn literal(text: &str) -> String {
     let text = visible(text.trim());
     let mut escaped = String::with_capacity(text.len());
@@ -30,10 +31,14 @@ pub fn literal(text: &str) -> String {
     escaped
 }
 
-/// Returns the text as a code span. A code span has no escapes, so text that could end the span or its table cell, or that holds
-/// a tag or a link, is returned as a [`literal`] instead.
+/// Returns the text as a code span. A code span has no escapes, so text that could end the span or
+/// its table cell, or that holds a tag or a link, is returned as a [`literal`] instead.
 pub(crate) fn code_span(text: &str) -> String {
-    if text.contains(['`', '|', '<']) || text.contains("](") { literal(text) } else { format!("`{}`", visible(text)) }
+    if text.contains(['`', '|', '<']) || text.contains("](") {
+        literal(text)
+    } else {
+        format!("`{}`", visible(text))
+    }
 }
 
 #[cfg(test)]
@@ -57,7 +62,9 @@ mod tests {
 
     #[test]
     fn text_cannot_leave_its_code_span() {
-        for (text, escaped) in [("[0.1, 0.2]", "`[0.1, 0.2]`"), ("a`*b*", r"a\`\*b\*"), (r"\|*b*", r"\\|\*b\*")] {
+        for (text, escaped) in
+            [("[0.1, 0.2]", "`[0.1, 0.2]`"), ("a`*b*", r"a\`\*b\*"), (r"\|*b*", r"\\|\*b\*")]
+        {
             assert_eq!(code_span(text), escaped);
         }
     }

@@ -1,7 +1,7 @@
 //! Diagnoses numbers with a thousands separator, a currency sign or a comma.
 //!
-//! The file format has only the decimal point, so `1.500` meant as fifteen hundred is read as one and a half. For money and
-//! votes, that deserves a warning.
+//! The file format has only the decimal point, so `1.500` meant as fifteen hundred is read as one
+//! and a half. For money and votes, that deserves a warning.
 
 use crate::table::Figure;
 
@@ -16,15 +16,20 @@ pub fn unambiguous_form(text: &str) -> Option<String> {
         Figure::Two(whole, _, behind) => {
             let fraction = format!("{whole}.{behind}");
             let fraction = fraction.trim_end_matches('0').trim_end_matches('.');
-            format!("write `{whole}{behind}`, or `{fraction}` if the last three digits are a fraction")
+            format!(
+                "write `{whole}{behind}`, or `{fraction}` if the last three digits are a fraction"
+            )
         }
     })
 }
 
-/// The same of a number with a currency or `%` behind it, which is left out: `12.50 EUR`. Other letters may say how large it is.
+/// The same of a number with a currency or `%` behind it, which is left out: `12.50 EUR`. Other
+/// letters may say how large it is.
 pub fn without_unit(text: &str) -> Option<String> {
-    let (number, unit) = text.split_at(text.find(|letter: char| letter.is_alphabetic() || letter == '%')?);
-    let is_currency = (3..=4).contains(&unit.len()) && unit.bytes().all(|byte| byte.is_ascii_uppercase());
+    let (number, unit) =
+        text.split_at(text.find(|letter: char| letter.is_alphabetic() || letter == '%')?);
+    let is_currency =
+        (3..=4).contains(&unit.len()) && unit.bytes().all(|byte| byte.is_ascii_uppercase());
     unambiguous_form(number.trim_end()).filter(|_| is_currency || unit == "%")
 }
 
@@ -42,5 +47,9 @@ pub fn has_two_meanings(text: &str) -> bool {
 pub fn is_thousands(head: &str, tail: &str) -> bool {
     let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     let tail = tail.split('.').next().unwrap_or_default();
-    (1..=3).contains(&head.len()) && head != "0" && tail.len() == 3 && is_digits(head) && is_digits(tail)
+    (1..=3).contains(&head.len())
+        && head != "0"
+        && tail.len() == 3
+        && is_digits(head)
+        && is_digits(tail)
 }

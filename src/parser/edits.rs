@@ -1,4 +1,5 @@
-//! What changes are made of, for scenarios and for the moves of an attack alike: edits of the rules, and sets of changes.
+//! What changes are made of, for scenarios and for the moves of an attack alike: edits of the
+//! rules, and sets of changes.
 
 use folkmoot_base::units::ChangeId;
 use schemars::JsonSchema;
@@ -38,7 +39,9 @@ impl ChangeSet {
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(transparent)]
 #[schemars(inline)]
-pub struct Edits(#[schemars(with = "BTreeMap<String, serde_json::Value>")] pub BTreeMap<String, toml::Value>);
+pub struct Edits(
+    #[schemars(with = "BTreeMap<String, serde_json::Value>")] pub BTreeMap<String, toml::Value>,
+);
 
 impl Edits {
     /// Returns whether there are none.
@@ -63,7 +66,9 @@ impl Edits {
 
 fn flatten(path: &str, value: &toml::Value, pairs: &mut Vec<(String, String)>) {
     match value.as_table().filter(|table| !table.is_empty()) {
-        Some(table) => table.iter().for_each(|(key, value)| flatten(&format!("{path}.{key}"), value, pairs)),
+        Some(table) => {
+            table.iter().for_each(|(key, value)| flatten(&format!("{path}.{key}"), value, pairs))
+        }
         None => pairs.push((path.to_owned(), value.to_string())),
     }
 }

@@ -1,8 +1,10 @@
-//! The scenario file: its format, reading and writing it, its messages, and the tables beside it. Programs reach all of it through
-//! `folkmoot-engine`; the paths here are not part of the library's interface.
+//! The scenario file: its format, reading and writing it, its messages, and the tables beside it.
+//! Programs reach all of it through `folkmoot-engine`; the paths here are not part of the library's
+//! interface.
 //!
-//! The crate exists to keep builds short. No run waits for this code, so it is optimised less than the engine. That holds only while
-//! the functions that read and write are not generic: a generic function is compiled in the crate that calls it.
+//! The crate exists to keep builds short. No run waits for this code, so it is optimised less than
+//! the engine. That holds only while the functions that read and write are not generic: a generic
+//! function is compiled in the crate that calls it.
 
 pub mod attack;
 

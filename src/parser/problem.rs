@@ -126,7 +126,8 @@ impl Problem {
         Some(start..end)
     }
 
-    /// The line on which the span begins, as it may be shown, and the part of the span on it: a table may go on for pages.
+    /// The line on which the span begins, as it may be shown, and the part of the span on it: a
+    /// table may go on for pages.
     fn source_excerpt(&self) -> Option<Snippet<'_, Annotation<'_>>> {
         let span = self.span_on_char_boundaries()?;
         let before = &self.text[..span.start];
@@ -135,13 +136,19 @@ impl Problem {
         let (from, to) = ((span.start - first).min(line.len()), (span.end - first).min(line.len()));
         let [head, marked, tail] = [&line[..from], &line[from..to], &line[to..]].map(visible_lines);
         let mark = AnnotationKind::Primary.span(head.len()..head.len() + marked.len());
-        Some(Snippet::source(format!("{head}{marked}{tail}")).line_start(before.matches('\n').count() + 1).annotation(mark))
+        Some(
+            Snippet::source(format!("{head}{marked}{tail}"))
+                .line_start(before.matches('\n').count() + 1)
+                .annotation(mark),
+        )
     }
 
     /// The problem as a program reads it.
     pub fn json(&self) -> Value {
-        let parts = self.message.strip_prefix("expected ").and_then(|rest| rest.split_once(", found "));
-        let (expected, found) = parts.map_or((None, self.message.as_str()), |(expected, found)| (Some(expected), found));
+        let parts =
+            self.message.strip_prefix("expected ").and_then(|rest| rest.split_once(", found "));
+        let (expected, found) = parts
+            .map_or((None, self.message.as_str()), |(expected, found)| (Some(expected), found));
         let mut object = json!({ "place": self.place(), "found": found, "expected": expected, "hint": self.hint_or_default() });
         if self.severity == Severity::Warning {
             object["kind"] = json!(self.flaw);
@@ -150,7 +157,8 @@ impl Problem {
     }
 }
 
-/// The errors in a scenario or experiment file, in file order, each with its place and a suggested fix.
+/// The errors in a scenario or experiment file, in file order, each with its place and a suggested
+/// fix.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub struct Problems(pub Vec<Problem>);
 
@@ -160,7 +168,8 @@ impl Problems {
         self.0.iter().map(|problem| problem.render(colour)).collect::<Vec<_>>().join("\n")
     }
 
-    /// `{"error": {place, found, expected, hint}}` with the first; all of them under `errors` if there are several.
+    /// `{"error": {place, found, expected, hint}}` with the first; all of them under `errors` if
+    /// there are several.
     pub fn json(&self) -> Value {
         let all: Vec<Value> = self.0.iter().map(Problem::json).collect();
         match all.as_slice() {

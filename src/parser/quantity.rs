@@ -1,4 +1,5 @@
-//! A value as people write it (`3`, `25%`, `72 hours`, `1 per week`), as a number that can be compared.
+//! A value as people write it (`3`, `25%`, `72 hours`, `1 per week`), as a number that can be
+//! compared.
 
 use folkmoot_base::format;
 use folkmoot_base::units::DAY_MS;
@@ -45,7 +46,8 @@ pub fn quantity(text: &str) -> Option<(Scale, f64)> {
     let text = text.trim();
     let plain = text.replace('_', "").parse::<f64>().ok().filter(|number| number.is_finite());
     let share = || ratio_of(text).map(|ratio| (Scale::Share, ratio.num as f64 / ratio.den as f64));
-    let length = || Length::parse(text).map(|length| (Scale::Days, length.0 as f64 / DAY_MS as f64));
+    let length =
+        || Length::parse(text).map(|length| (Scale::Days, length.0 as f64 / DAY_MS as f64));
     let rate = || Rate::parse(text).map(|rate| (Scale::PerDay, rate.per_day()));
     plain.map(|number| (Scale::Plain, number)).or_else(share).or_else(length).or_else(rate)
 }
@@ -59,17 +61,24 @@ pub fn number(text: &str) -> Option<f64> {
     }
 }
 
-/// A value as people read it: four digits of a fractional number, thousands apart, a rule of one key without its brackets. What is no
-/// number stays as it is. Tables keep the value itself.
+/// A value as people read it: four digits of a fractional number, thousands apart, a rule of one
+/// key without its brackets. What is no number stays as it is. Tables keep the value itself.
 pub fn shown(text: &str) -> String {
-    let inside = text.strip_prefix("{ ").and_then(|text| text.strip_suffix(" }")).and_then(|text| text.split_once(" = "));
+    let inside = text
+        .strip_prefix("{ ")
+        .and_then(|text| text.strip_suffix(" }"))
+        .and_then(|text| text.split_once(" = "));
     if let Some((key, value)) = inside.filter(|(_, value)| !value.contains(['=', '{', '[', ','])) {
         return format!("{key} {}", shown(value.trim_matches('"')));
     }
-    let end = text.find(|letter: char| !letter.is_ascii_digit() && !"._-".contains(letter)).unwrap_or(text.len());
+    let end = text
+        .find(|letter: char| !letter.is_ascii_digit() && !"._-".contains(letter))
+        .unwrap_or(text.len());
     let (digits, rest) = text.split_at(end);
     match digits.replace('_', "").parse::<f64>() {
-        Ok(number) if number.is_finite() && !rest.starts_with(['e', 'E']) => fmt_four_digits(number, digits.contains('.')) + rest,
+        Ok(number) if number.is_finite() && !rest.starts_with(['e', 'E']) => {
+            fmt_four_digits(number, digits.contains('.')) + rest
+        }
         _ => text.to_owned(),
     }
 }
@@ -78,7 +87,10 @@ pub fn shown(text: &str) -> String {
 pub fn all_shown(cells: &[&str]) -> Vec<String> {
     let texts: Vec<String> = cells.iter().map(|cell| shown(cell)).collect();
     let mut known: BTreeMap<&str, &str> = BTreeMap::new();
-    let alike = texts.iter().zip(cells).any(|(text, cell)| *known.entry(text.as_str()).or_insert(*cell) != *cell);
+    let alike = texts
+        .iter()
+        .zip(cells)
+        .any(|(text, cell)| *known.entry(text.as_str()).or_insert(*cell) != *cell);
     if alike { cells.iter().map(|cell| (*cell).to_owned()).collect() } else { texts }
 }
 
@@ -124,12 +136,21 @@ mod tests {
             assert_eq!(shown(text), expected, "{text}");
         }
         assert_eq!(all_shown(&["1.00001", "2", "1.00001"]), ["1", "2", "1"]);
-        assert_eq!(all_shown(&["1.00001", "1.00002"]), ["1.00001", "1.00002"], "alike when shortened");
+        assert_eq!(
+            all_shown(&["1.00001", "1.00002"]),
+            ["1.00001", "1.00002"],
+            "alike when shortened"
+        );
     }
 
     #[test]
     fn yes_and_no_are_numbers_too() {
-        for (text, expected) in [("true", Some(1.0)), ("false", Some(0.0)), ("36 hours", Some(1.5)), ("own_uncommitted", None)] {
+        for (text, expected) in [
+            ("true", Some(1.0)),
+            ("false", Some(0.0)),
+            ("36 hours", Some(1.5)),
+            ("own_uncommitted", None),
+        ] {
             assert_eq!(number(text), expected, "{text}");
         }
     }

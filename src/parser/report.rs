@@ -1,5 +1,5 @@
-//! Keeps lists of problems short. Every [`Problem`] holds a copy of its file, so a list without a limit takes memory that is
-//! quadratic in the size of a bad file.
+//! Keeps lists of problems short. Every [`Problem`] holds a copy of its file, so a list without a
+//! limit takes memory that is quadratic in the size of a bad file.
 
 use crate::problem::{Problem, Severity};
 
@@ -34,16 +34,24 @@ pub fn add(problems: &mut Vec<Problem>, problem: Problem) {
     if is_full(problems, severity) {
         return;
     }
-    let sizes = || problems.iter().filter(|known| known.severity == severity).map(|known| known.text.len());
+    let sizes =
+        || problems.iter().filter(|known| known.severity == severity).map(|known| known.text.len());
     if sizes().count() < MAX_PROBLEMS && sizes().sum::<usize>() < MAX_SOURCE_BYTES {
         return problems.push(problem);
     }
     let hint = format!("fix these and try again; at most {MAX_PROBLEMS} are listed at a time");
-    problems.push(Problem { severity, ..Problem::of_file(&problem.file, truncation_note(severity)).hint(hint) });
+    problems.push(Problem {
+        severity,
+        ..Problem::of_file(&problem.file, truncation_note(severity)).hint(hint)
+    });
 }
 
 /// Adds problems of one severity. Those that follow the closing note are never computed.
-pub fn extend(problems: &mut Vec<Problem>, severity: Severity, more: impl IntoIterator<Item = Problem>) {
+pub fn extend(
+    problems: &mut Vec<Problem>,
+    severity: Severity,
+    more: impl IntoIterator<Item = Problem>,
+) {
     let mut more = more.into_iter();
     while !is_full(problems, severity)
         && let Some(problem) = more.next()

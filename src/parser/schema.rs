@@ -4,7 +4,8 @@ use crate::file::ScenarioFile;
 use serde_json::Value;
 use std::sync::LazyLock;
 
-/// The schema, made from the shapes that the reader reads; field descriptions are their documentation.
+/// The schema, made from the shapes that the reader reads; field descriptions are their
+/// documentation.
 pub fn json_schema() -> Value {
     schemars::schema_for!(ScenarioFile).to_value()
 }

@@ -35,17 +35,23 @@ impl Amount {
         Weight(u64::try_from(self.0 / PER_WEIGHT).unwrap_or(u64::MAX))
     }
 
-    /// Reads digits with an optional point and exponent, in units of `10^-decimals` votes. Further decimals are cut off.
+    /// Reads digits with an optional point and exponent, in units of `10^-decimals` votes. Further
+    /// decimals are cut off.
     pub(crate) fn parse(text: &str, decimals: u32) -> Option<Amount> {
         let (number, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
         let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
         let mut digits = whole.bytes().chain(fraction.bytes());
-        if whole.len() + fraction.len() == 0 || !digits.clone().all(|digit| digit.is_ascii_digit()) {
+        if whole.len() + fraction.len() == 0 || !digits.clone().all(|digit| digit.is_ascii_digit())
+        {
             return None;
         }
-        let n_kept = whole.len() as i64 + i64::from(exponent.parse::<i16>().ok()?) + i64::from(PLACES) - i64::from(decimals);
-        let append =
-            |value: u128, _| Some(value * 10 + u128::from(digits.next().unwrap_or(b'0') - b'0')).filter(|sum| *sum <= MAX);
+        let n_kept =
+            whole.len() as i64 + i64::from(exponent.parse::<i16>().ok()?) + i64::from(PLACES)
+                - i64::from(decimals);
+        let append = |value: u128, _| {
+            Some(value * 10 + u128::from(digits.next().unwrap_or(b'0') - b'0'))
+                .filter(|sum| *sum <= MAX)
+        };
         (0..n_kept).try_fold(0, append).map(Amount)
     }
 
@@ -78,7 +84,9 @@ impl fmt::Display for Amount {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         match (self.0 / Amount::ONE.0, self.0 % Amount::ONE.0) {
             (whole, 0) => write!(out, "{whole}"),
-            (whole, fraction) => write!(out, "{whole}.{}", format!("{fraction:018}").trim_end_matches('0')),
+            (whole, fraction) => {
+                write!(out, "{whole}.{}", format!("{fraction:018}").trim_end_matches('0'))
+            }
         }
     }
 }
@@ -95,7 +103,9 @@ impl<'de> Deserialize<'de> for Amount {
             toml::Value::String(text) => text,
             other => other.to_string(),
         };
-        Amount::parse(&text, 0).ok_or_else(|| serde::de::Error::custom(format!("expected an amount from 0, found `{text}`")))
+        Amount::parse(&text, 0).ok_or_else(|| {
+            serde::de::Error::custom(format!("expected an amount from 0, found `{text}`"))
+        })
     }
 }
 
@@ -118,7 +128,11 @@ mod tests {
             ("1.2.3", 0, None),
             ("e5", 0, None),
         ] {
-            assert_eq!(Amount::parse(text, decimals).map(|amount| amount.to_string()).as_deref(), read, "{text}");
+            assert_eq!(
+                Amount::parse(text, decimals).map(|amount| amount.to_string()).as_deref(),
+                read,
+                "{text}"
+            );
         }
     }
 }

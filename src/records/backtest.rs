@@ -1,11 +1,14 @@
-//! Fits the first two thirds of a record, forecasts the rest with the engine, and scores that beside resampling the past.
+//! Fits the first two thirds of a record, forecasts the rest with the engine, and scores that
+//! beside resampling the past.
 
 use crate::count::Tally;
 use crate::fit::drift::{Drift, fit_drift};
 use crate::fit::forecast::{Forecast, PROPOSALS_PER_RUN, chances, measures};
 use crate::fit::history::{Observed, observe};
 use crate::fit::outlook::Prospect;
-use crate::fit::{Estimates, FitOptions, MIN_RELIABLE_DECISIONS, Model, Others, ensure_enough, with_model};
+use crate::fit::{
+    Estimates, FitOptions, MIN_RELIABLE_DECISIONS, Model, Others, ensure_enough, with_model,
+};
 use crate::record::{LeftOut, Record};
 use crate::scores::brier;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
@@ -20,10 +23,12 @@ const RECENT: usize = 20;
 const RESAMPLES: usize = 2_000;
 const BLOCK: usize = 10;
 
-/// An outcome hardly varies if it, or its opposite, is rarer than this among the held-out decisions.
+/// An outcome hardly varies if it, or its opposite, is rarer than this among the held-out
+/// decisions.
 const MIN_OUTCOME_SHARE: f64 = 0.05;
 
-/// Decisions that share a forecast share its sampling error, so it gets the usual draws for each block of them, within these multiples.
+/// Decisions that share a forecast share its sampling error, so it gets the usual draws for each
+/// block of them, within these multiples.
 const DRAWS_MULTIPLES: [f64; 2] = [0.25, 4.0];
 
 const SCORES: [&str; 4] = ["ballots", "weight", "quorum_met", "passed"];
@@ -48,8 +53,9 @@ pub struct Backtest {
 /// A mean score over the held-out decisions; lower is better.
 #[derive(Clone, Debug, Serialize)]
 pub struct Score {
-    /// `ballots` and `weight` are continuous ranked probability scores, of the logarithm of one more than the number of ballots and of
-    /// the weight cast over its fitted mean. `quorum_met` and `passed` are Brier scores.
+    /// `ballots` and `weight` are continuous ranked probability scores, of the logarithm of one
+    /// more than the number of ballots and of the weight cast over its fitted mean. `quorum_met`
+    /// and `passed` are Brier scores.
     pub name: &'static str,
     /// The score of the fitted scenario, with the drift.
     pub model: f64,
@@ -64,7 +70,8 @@ pub struct Score {
 pub struct Comparison {
     /// The baseline's score.
     pub score: f64,
-    /// The model's score over the baseline's; `None` where the outcome hardly varies or the baseline is exact.
+    /// The model's score over the baseline's; `None` where the outcome hardly varies or the
+    /// baseline is exact.
     pub ratio: Option<f64>,
     /// The 95 % interval of that ratio.
     pub interval: Option<[f64; 2]>,
@@ -89,7 +96,8 @@ type Marks = [f64; 6];
 /// Backtests the fit of a record.
 ///
 /// # Errors
-/// When the record has fewer than sixty decisions between yes and no, or its rule cannot be applied to them.
+/// When the record has fewer than sixty decisions between yes and no, or its rule cannot be applied
+/// to them.
 pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Problems> {
     let (history, left_out) = observe(record, options.with_incomplete)?;
     ensure_enough(record, history.len(), MIN_RELIABLE_DECISIONS, left_out)?;
@@ -98,10 +106,11 @@ pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Probl
     let cast = Vec::from_iter(past.iter().map(|tally| measures(tally)[1]));
     let mean_weight = cast.iter().sum::<f64>() / cast.len() as f64;
     // A register has no date, so its names and weights may be those of the later decisions.
-    let (estimates, drift, model) = with_model(record, fitted, Others::default(), options, |model| {
-        let drift = fit_drift(&cast, &model.cast);
-        (model.estimates.clone(), drift, mark_model(model, &drift, later, mean_weight))
-    })?;
+    let (estimates, drift, model) =
+        with_model(record, fitted, Others::default(), options, |model| {
+            let drift = fit_drift(&cast, &model.cast);
+            (model.estimates.clone(), drift, mark_model(model, &drift, later, mean_weight))
+        })?;
     let [resampling, last_20] = [&past[..], &past[past.len() - RECENT..]].map(|tallies| {
         let forecast = Forecast::new(tallies);
         Vec::from_iter(later.iter().map(|observed| mark(&forecast, tallies, observed, mean_weight)))
@@ -111,14 +120,23 @@ pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Probl
         let happened = |observed: &&Observed| events(observed)[at % 2];
         let share = later.iter().filter(happened).count() as f64 / later.len() as f64;
         let varies = at < 2 || share.min(1.0 - share) >= MIN_OUTCOME_SHARE;
-        let [resampling, last_20] = [&resampling, &last_20].map(|baseline| compare(at, [&model, baseline], varies, &resamples));
+        let [resampling, last_20] = [&resampling, &last_20]
+            .map(|baseline| compare(at, [&model, baseline], varies, &resamples));
         Score { name, model: mean(&model, at), resampling, last_20 }
     });
     let coverage = [0, 1].map(|at| {
-        let [model, resampling, last_20] = [&model, &resampling, &last_20].map(|marks| mean(marks, SCORES.len() + at));
+        let [model, resampling, last_20] =
+            [&model, &resampling, &last_20].map(|marks| mean(marks, SCORES.len() + at));
         Coverage { name: SCORES[at], model, resampling, last_20 }
     });
-    Ok(Backtest { estimates, held_out: later.len(), left_out, scores: scores.collect(), coverage: coverage.into(), drift })
+    Ok(Backtest {
+        estimates,
+        held_out: later.len(),
+        left_out,
+        scores: scores.collect(),
+        coverage: coverage.into(),
+        drift,
+    })
 }
 
 /// Returns whether a decision met its quorum, and whether it passed.
@@ -128,13 +146,15 @@ fn events(Observed { terms, tally, .. }: &Observed) -> [bool; 2] {
 }
 
 fn mark(forecast: &Forecast, tallies: &[Tally], observed: &Observed, mean_weight: f64) -> Marks {
-    let ([ballots, weight], chances) = (forecast.crps(&observed.tally), chances(tallies, &observed.terms));
+    let ([ballots, weight], chances) =
+        (forecast.crps(&observed.tally), chances(tallies, &observed.terms));
     let [met, passed] = [0, 1].map(|at| brier(chances[at], events(observed)[at]));
     let covered = [0, 1].map(|at| forecast.samples[at].coverage(measures(&observed.tally)[at]));
     [ballots, weight / mean_weight, met, passed, covered[0], covered[1]]
 }
 
-/// Simulates each later decision under its own quorum and spread; those with the same share their simulations.
+/// Simulates each later decision under its own quorum and spread; those with the same share their
+/// simulations.
 fn mark_model(model: &Model, drift: &Drift, later: &[Observed], mean_weight: f64) -> Vec<Marks> {
     let spread_at = |ahead: usize| drift.spread_at(ahead, model.estimates.decisions);
     let mut keys = Vec::new();
@@ -151,12 +171,16 @@ fn mark_model(model: &Model, drift: &Drift, later: &[Observed], mean_weight: f64
     }
     let mut marks = vec![Marks::default(); later.len()];
     for (number, group) in groups.iter().enumerate() {
-        let multiple = (group.len() as f64 / BLOCK as f64).clamp(DRAWS_MULTIPLES[0], DRAWS_MULTIPLES[1]);
+        let multiple =
+            (group.len() as f64 / BLOCK as f64).clamp(DRAWS_MULTIPLES[0], DRAWS_MULTIPLES[1]);
         let draws = ((model.draws as f64 * multiple) as usize).max(PROPOSALS_PER_RUN);
-        let prospect = Prospect { terms: later[group[0]].terms, spread: spread_at(group[0]), draws };
+        let prospect =
+            Prospect { terms: later[group[0]].terms, spread: spread_at(group[0]), draws };
         let outlook = model.outlook(&prospect, drift.level, number);
         let forecast = Forecast::new(&outlook.smooth);
-        group.iter().for_each(|at| marks[*at] = mark(&forecast, &outlook.decided, &later[*at], mean_weight));
+        group.iter().for_each(|at| {
+            marks[*at] = mark(&forecast, &outlook.decided, &later[*at], mean_weight)
+        });
     }
     marks
 }
@@ -167,22 +191,37 @@ fn mean(marks: &[Marks], at: usize) -> f64 {
 
 /// Draws positions of decisions in consecutive blocks, which wrap around at the end.
 fn block_resamples(n: usize, seed: u64) -> Vec<Vec<usize>> {
-    let mut stream = RandomSource::new(seed, 0).stream(Purpose::Resample, Key::of("backtest"), Key::NONE, 0);
+    let mut stream =
+        RandomSource::new(seed, 0).stream(Purpose::Resample, Key::of("backtest"), Key::NONE, 0);
     let mut resample = || {
         let starts = Vec::from_iter((0..n.div_ceil(BLOCK)).map(|_| stream.below(n)));
-        starts.into_iter().flat_map(|start| (start..start + BLOCK).map(|at| at % n)).take(n).collect()
+        starts
+            .into_iter()
+            .flat_map(|start| (start..start + BLOCK).map(|at| at % n))
+            .take(n)
+            .collect()
     };
     (0..RESAMPLES).map(|_| resample()).collect()
 }
 
-fn compare(at: usize, [model, baseline]: [&Vec<Marks>; 2], varies: bool, resamples: &[Vec<usize>]) -> Comparison {
+fn compare(
+    at: usize,
+    [model, baseline]: [&Vec<Marks>; 2],
+    varies: bool,
+    resamples: &[Vec<usize>],
+) -> Comparison {
     let score = mean(baseline, at);
     let ratio = (varies && score > 1e-9).then(|| mean(model, at) / score);
     let resampled = resamples.iter().map(|positions| {
-        let [own, other] = [model, baseline].map(|marks| positions.iter().map(|position| marks[*position][at]).sum::<f64>());
+        let [own, other] = [model, baseline]
+            .map(|marks| positions.iter().map(|position| marks[*position][at]).sum::<f64>());
         own / other.max(1e-12)
     });
     let mut ratios: Vec<f64> = resampled.collect();
     ratios.sort_by(f64::total_cmp);
-    Comparison { score, ratio, interval: ratio.and_then(|_| Some([quantile(&ratios, 0.025)?, quantile(&ratios, 0.975)?])) }
+    Comparison {
+        score,
+        ratio,
+        interval: ratio.and_then(|_| Some([quantile(&ratios, 0.025)?, quantile(&ratios, 0.975)?])),
+    }
 }

@@ -54,7 +54,8 @@ pub enum Choice {
     Points(Vec<(u32, f64)>),
     /// Cast, but counted for no option: `invalid`.
     Invalid,
-    /// The weight is divided among the answers in proportion to these amounts, by [`Answer`]: `yes=60 no=40`.
+    /// The weight is divided among the answers in proportion to these amounts, by [`Answer`]:
+    /// `yes=60 no=40`.
     Divided(Box<[Amount; 3]>),
 }
 
@@ -65,7 +66,10 @@ impl Choice {
         if let Some(sign) = text.chars().find(|sign| "=:".contains(*sign)) {
             let share = |part: &str| {
                 let (number, share) = part.split_once(sign)?;
-                Some((option(number)?, share.parse::<f64>().ok().filter(|share| share.is_finite() && *share >= 0.0)?))
+                Some((
+                    option(number)?,
+                    share.parse::<f64>().ok().filter(|share| share.is_finite() && *share >= 0.0)?,
+                ))
             };
             text.split_whitespace().map(share).collect::<Option<_>>().map(if sign == '=' {
                 Choice::Split
@@ -82,9 +86,13 @@ impl Choice {
     /// Returns the options that it names.
     pub fn options(&self) -> Vec<u32> {
         match self {
-            Choice::Answer(_) | Choice::Unknown | Choice::Invalid | Choice::Divided(_) => Vec::new(),
+            Choice::Answer(_) | Choice::Unknown | Choice::Invalid | Choice::Divided(_) => {
+                Vec::new()
+            }
             Choice::Approved(options) | Choice::Ranked(options) => options.clone(),
-            Choice::Split(shares) | Choice::Points(shares) => shares.iter().map(|(option, _)| *option).collect(),
+            Choice::Split(shares) | Choice::Points(shares) => {
+                shares.iter().map(|(option, _)| *option).collect()
+            }
         }
     }
 
@@ -93,12 +101,14 @@ impl Choice {
         let mut parts = [Amount::ZERO; 3];
         for part in text.split_whitespace() {
             let (word, amount) = part.split_once('=')?;
-            parts[ANSWER_WORDS.iter().position(|known| known.eq_ignore_ascii_case(word))?] += Amount::parse(amount, 0)?;
+            parts[ANSWER_WORDS.iter().position(|known| known.eq_ignore_ascii_case(word))?] +=
+                Amount::parse(amount, 0)?;
         }
         (parts != [Amount::ZERO; 3]).then(|| Choice::Divided(Box::new(parts)))
     }
 
-    /// Returns the answer among whose voters it is counted. For a divided ballot that is its largest part, or abstention if two tie.
+    /// Returns the answer among whose voters it is counted. For a divided ballot that is its
+    /// largest part, or abstention if two tie.
     pub fn answer(&self) -> Option<Answer> {
         match self {
             Choice::Answer(answer) => Some(*answer),
@@ -109,15 +119,22 @@ impl Choice {
         }
     }
 
-    /// Returns the part of a weight that each [`Answer`] gets. The parts are exact if the weight is the sum of the choice's amounts.
+    /// Returns the part of a weight that each [`Answer`] gets. The parts are exact if the weight is
+    /// the sum of the choice's amounts.
     pub fn divide(&self, weight: Amount) -> [Amount; 3] {
         let mut parts = [Amount::ZERO; 3];
         if let Choice::Divided(amounts) = self {
             let total: Amount = amounts.iter().copied().sum();
             let excess_bits = 64_u32.saturating_sub(total.0.leading_zeros());
-            let share =
-                |amount: Amount| Ratio { num: (amount.0 >> excess_bits) as u64, den: (total.0 >> excess_bits).max(1) as u64 };
-            parts = if total == weight { **amounts } else { amounts.map(|amount| weight.times(share(amount))) };
+            let share = |amount: Amount| Ratio {
+                num: (amount.0 >> excess_bits) as u64,
+                den: (total.0 >> excess_bits).max(1) as u64,
+            };
+            parts = if total == weight {
+                **amounts
+            } else {
+                amounts.map(|amount| weight.times(share(amount)))
+            };
         }
         if let Some(answer) = self.answer() {
             let rest = weight.0.saturating_sub(parts.into_iter().sum::<Amount>().0);
@@ -129,9 +146,12 @@ impl Choice {
 
 impl fmt::Display for Choice {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        let joined = |options: &[u32], between| Vec::from_iter(options.iter().map(u32::to_string)).join(between);
-        let pairs =
-            |pairs: &[(u32, f64)], sign| Vec::from_iter(pairs.iter().map(|(option, n)| format!("{option}{sign}{n}"))).join(" ");
+        let joined = |options: &[u32], between| {
+            Vec::from_iter(options.iter().map(u32::to_string)).join(between)
+        };
+        let pairs = |pairs: &[(u32, f64)], sign| {
+            Vec::from_iter(pairs.iter().map(|(option, n)| format!("{option}{sign}{n}"))).join(" ")
+        };
         match self {
             Choice::Answer(answer) => out.write_str(ANSWER_WORDS[*answer as usize]),
             Choice::Unknown => Ok(()),
@@ -141,8 +161,11 @@ impl fmt::Display for Choice {
             Choice::Points(points) => out.write_str(&pairs(points, ':')),
             Choice::Invalid => out.write_str("invalid"),
             Choice::Divided(parts) => {
-                let given = ANSWER_WORDS.iter().zip(**parts).filter(|(_, part)| *part > Amount::ZERO);
-                out.write_str(&Vec::from_iter(given.map(|(word, part)| format!("{word}={part}"))).join(" "))
+                let given =
+                    ANSWER_WORDS.iter().zip(**parts).filter(|(_, part)| *part > Amount::ZERO);
+                out.write_str(
+                    &Vec::from_iter(given.map(|(word, part)| format!("{word}={part}"))).join(" "),
+                )
             }
         }
     }

@@ -1,4 +1,5 @@
-//! Real voting records: import them, count them again under other rules, and fit a scenario to them.
+//! Real voting records: import them, count them again under other rules, and fit a scenario to
+//! them.
 //!
 //! ```text
 //!   exports --import--> Record --recount--> decisions that change, decisive voters
@@ -6,7 +7,8 @@
 //!                          +---backtest---> scores of forecasts made with the engine
 //! ```
 //!
-//! Nothing here writes a file or prints. The manual's page `docs/guides/voting-records.md` describes the formats and the methods.
+//! Nothing here writes a file or prints. The manual's page `docs/guides/voting-records.md`
+//! describes the formats and the methods.
 
 mod amount;
 mod backtest;
@@ -36,7 +38,8 @@ pub use rule::Rules;
 
 use folkmoot_model::scenario::{Problem, Problems};
 
-/// Builds the error for invalid input: its place, what was expected, what was found, and a suggested fix.
+/// Builds the error for invalid input: its place, what was expected, what was found, and a
+/// suggested fix.
 fn invalid(place: &str, expected: &str, found: &str, hint: &str) -> Problems {
     Problem::of_file(place, format!("expected {expected}, found {found}")).hint(hint).into()
 }

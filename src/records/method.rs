@@ -28,7 +28,8 @@ pub(crate) enum Method {
     EqualShares,
     /// Like `Greedy`, but stops at the first option that does not fit.
     GreedyNoSkip,
-    /// Equal shares, with one more unit of money for each vote until the winners would exceed the budget.
+    /// Equal shares, with one more unit of money for each vote until the winners would exceed the
+    /// budget.
     EqualSharesAdd1,
 }
 
@@ -36,22 +37,38 @@ impl Method {
     /// Returns the polls that it fits, and what it does with them.
     pub fn description(self) -> (&'static str, &'static str) {
         match self {
-            Method::Sum => ("polls", "add up their votes, with a ranking's for its first preference"),
+            Method::Sum => {
+                ("polls", "add up their votes, with a ranking's for its first preference")
+            }
             Method::Quadratic => ("polls with split ballots", "add the square roots of the shares"),
             Method::RunOff => ("ranked polls", "are counted by instant run-off"),
-            Method::Copeland => ("ranked polls", "are counted by Copeland's method, with ties broken by mean support"),
-            Method::CopelandWithTies => ("ranked polls", "are counted by Copeland's method, without a tie-break"),
+            Method::Copeland => (
+                "ranked polls",
+                "are counted by Copeland's method, with ties broken by mean support",
+            ),
+            Method::CopelandWithTies => {
+                ("ranked polls", "are counted by Copeland's method, without a tie-break")
+            }
             Method::Borda => ("ranked polls", "are decided by the Borda count"),
             Method::Stv => ("ranked polls", "are counted by the Scottish single transferable vote"),
-            Method::Meek => ("ranked polls", "are counted by the single transferable vote, with Meek's method"),
-            Method::Greedy => ("polls with a budget", "fund the options with the most votes, skipping those that no longer fit"),
-            Method::EqualShares => ("polls with a budget", "are decided by the method of equal shares"),
-            Method::GreedyNoSkip => {
-                ("polls with a budget", "fund the options with the most votes, up to the first that does not fit")
+            Method::Meek => {
+                ("ranked polls", "are counted by the single transferable vote, with Meek's method")
             }
-            Method::EqualSharesAdd1 => {
-                ("polls with a budget", "are decided by equal shares, which are raised until the budget is used")
+            Method::Greedy => (
+                "polls with a budget",
+                "fund the options with the most votes, skipping those that no longer fit",
+            ),
+            Method::EqualShares => {
+                ("polls with a budget", "are decided by the method of equal shares")
             }
+            Method::GreedyNoSkip => (
+                "polls with a budget",
+                "fund the options with the most votes, up to the first that does not fit",
+            ),
+            Method::EqualSharesAdd1 => (
+                "polls with a budget",
+                "are decided by equal shares, which are raised until the budget is used",
+            ),
         }
     }
 }

@@ -86,7 +86,8 @@ pub(crate) struct PollTerms {
     pub min_score: Option<Amount>,
 }
 
-/// What the name of an anonymous ballot starts with. Such a name stands for one ballot, not for a member.
+/// What the name of an anonymous ballot starts with. Such a name stands for one ballot, not for a
+/// member.
 pub(crate) const ANONYMOUS: &str = "anonymous ";
 
 impl Proposal {
@@ -105,7 +106,9 @@ impl Proposal {
 
     /// Names some of its options.
     pub fn labels(&self, options: &[u32]) -> String {
-        let label = |option: &u32| self.options.get(*option as usize - 1).cloned().unwrap_or_else(|| option.to_string());
+        let label = |option: &u32| {
+            self.options.get(*option as usize - 1).cloned().unwrap_or_else(|| option.to_string())
+        };
         Vec::from_iter(options.iter().map(label)).join(" | ")
     }
 
@@ -119,10 +122,12 @@ impl Proposal {
 pub struct Discrepancy {
     /// The proposal's id.
     pub proposal: String,
-    /// Which total: `yes`, `no`, `abstain`, `weight` (of all ballots), `ballots` (their number), the score of
-    /// `option_1`, `option_2` and so on, or the ballots that name one, as in `option_1_voters`.
+    /// Which total: `yes`, `no`, `abstain`, `weight` (of all ballots), `ballots` (their number),
+    /// the score of `option_1`, `option_2` and so on, or the ballots that name one, as in
+    /// `option_1_voters`.
     pub total: String,
-    /// What the source states; `None` for a decided proposal that has neither a total nor a readable ballot.
+    /// What the source states; `None` for a decided proposal that has neither a total nor a
+    /// readable ballot.
     pub stated: Option<Amount>,
     /// What the ballots add up to.
     pub found: Amount,
@@ -139,20 +144,34 @@ pub struct LeftOut {
     pub incomplete: usize,
     /// Their source counts them in a way that Folkmoot cannot.
     pub unsupported: usize,
-    /// A fit leaves them out: a scenario's vote cannot state their rejection quorum, or their quorum of voters beside weights.
+    /// A fit leaves them out: a scenario's vote cannot state their rejection quorum, or their
+    /// quorum of voters beside weights.
     pub unsimulated: usize,
 }
 
 impl Record {
-    /// Returns the decided proposals, with or without those whose ballots do not add up, and counts the others.
+    /// Returns the decided proposals, with or without those whose ballots do not add up, and counts
+    /// the others.
     pub(crate) fn decided(&self, with_incomplete: bool) -> (Vec<&Proposal>, LeftOut) {
-        let count = |outcome| self.proposals.iter().filter(|proposal| proposal.outcome == Some(outcome)).count();
+        let count = |outcome| {
+            self.proposals.iter().filter(|proposal| proposal.outcome == Some(outcome)).count()
+        };
         let decided = self.proposals.iter().filter(|proposal| proposal.is_decided());
-        let (supported, unsupported): (Vec<_>, Vec<_>) = decided.partition(|proposal| proposal.unsupported.is_none());
+        let (supported, unsupported): (Vec<_>, Vec<_>) =
+            decided.partition(|proposal| proposal.unsupported.is_none());
         let (kept, incomplete): (Vec<_>, Vec<_>) =
             supported.into_iter().partition(|proposal| with_incomplete || proposal.is_complete());
         let (open, cancelled) = (count(Outcome::Open), count(Outcome::Cancelled));
-        (kept, LeftOut { open, cancelled, incomplete: incomplete.len(), unsupported: unsupported.len(), unsimulated: 0 })
+        (
+            kept,
+            LeftOut {
+                open,
+                cancelled,
+                incomplete: incomplete.len(),
+                unsupported: unsupported.len(),
+                unsimulated: 0,
+            },
+        )
     }
 
     /// Refuses rules that name something which the record lacks.
@@ -163,6 +182,9 @@ impl Record {
 
     /// Returns whether any ballot counts for something other than one vote.
     pub(crate) fn is_weighted(&self) -> bool {
-        self.proposals.iter().flat_map(|proposal| &proposal.ballots).any(|ballot| ballot.votes() != Amount::ONE)
+        self.proposals
+            .iter()
+            .flat_map(|proposal| &proposal.ballots)
+            .any(|ballot| ballot.votes() != Amount::ONE)
     }
 }

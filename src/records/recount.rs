@@ -1,4 +1,5 @@
-//! Counts a record again, under the rule in force and under another, as if everybody had voted as they did.
+//! Counts a record again, under the rule in force and under another, as if everybody had voted as
+//! they did.
 
 use crate::amount::Amount;
 use crate::ballot::Choice;
@@ -77,7 +78,8 @@ pub struct Counted {
     pub no: Amount,
     /// The weight that abstained.
     pub abstain: Amount,
-    /// The votes that count towards the quorum, as a multiple of it; of several, the one furthest from being met. `None` without any.
+    /// The votes that count towards the quorum, as a multiple of it; of several, the one furthest
+    /// from being met. `None` without any.
     pub quorum_reached: Option<f64>,
     /// Whether it meets `quorum`, `threshold` and `approval`, and is not rejected.
     pub meets_quorum: bool,
@@ -87,7 +89,8 @@ pub struct Counted {
     pub passes: bool,
     /// Whether that depends on digits beyond the eighteenth significant one.
     pub depends_on_rounding: bool,
-    /// The votes against, as a multiple of the rejection quorum. `None` without one, or if it is zero.
+    /// The votes against, as a multiple of the rejection quorum. `None` without one, or if it is
+    /// zero.
     pub rejection_reached: Option<f64>,
     /// Whether they exceed the rejection quorum.
     pub is_rejected: bool,
@@ -114,11 +117,13 @@ pub struct Poll {
     pub ballots: usize,
     /// Under each rule, each option with its score, the highest first.
     pub scores: [Vec<(u32, Amount)>; 2],
-    /// Under each rule, the options that are elected or funded, or else those with the highest score.
+    /// Under each rule, the options that are elected or funded, or else those with the highest
+    /// score.
     pub leaders: [Vec<u32>; 2],
     /// Whether no option leads under both rules; with several winners, whether any of them differs.
     pub is_changed: bool,
-    /// Under each rule, whether it fills several seats or shares out a budget. If not, several leaders are a tie.
+    /// Under each rule, whether it fills several seats or shares out a budget. If not, several
+    /// leaders are a tie.
     pub has_several_winners: [bool; 2],
     /// The winners in the record, if that states them.
     pub recorded: Vec<u32>,
@@ -135,12 +140,17 @@ pub struct DecisiveVoter {
     pub decisive: [usize; 2],
 }
 
-/// Counts the decided proposals under the rule in force and under `other`, or under the first twice if there is no other.
-/// `with_incomplete` includes those whose ballots do not add up to the stated totals.
+/// Counts the decided proposals under the rule in force and under `other`, or under the first twice
+/// if there is no other. `with_incomplete` includes those whose ballots do not add up to the stated
+/// totals.
 ///
 /// # Errors
 /// When a rule needs something that the record does not have, and when no proposal can be counted.
-pub fn recount(record: &Record, other: Option<&Rules>, with_incomplete: bool) -> Result<Recount, Problems> {
+pub fn recount(
+    record: &Record,
+    other: Option<&Rules>,
+    with_incomplete: bool,
+) -> Result<Recount, Problems> {
     let rules = [&record.rules, other.unwrap_or(&record.rules)];
     let counters = [Counter::new(rules[0], record)?, Counter::new(rules[1], record)?];
     let (mut decisions, mut polls, mut usual_turnout) = (Vec::new(), Vec::new(), [Ratio::HALF; 2]);
@@ -148,24 +158,39 @@ pub fn recount(record: &Record, other: Option<&Rules>, with_incomplete: bool) ->
     let mut voters = vec![(0, [0; 2]); record.voters.len()];
     for proposal in record.decided(true).0 {
         let is_counted = with_incomplete || proposal.is_complete();
-        let terms = |at: usize| counters[at].terms(proposal).map(|terms| Terms { usual_turnout: usual_turnout[at], ..terms });
+        let terms = |at: usize| {
+            counters[at]
+                .terms(proposal)
+                .map(|terms| Terms { usual_turnout: usual_turnout[at], ..terms })
+        };
         if proposal.is_poll {
             if is_counted {
                 let in_force = counters[0].count_poll(proposal, &terms(0)?)?;
-                let new = if other.is_some() { counters[1].count_poll(proposal, &terms(1)?)? } else { in_force.clone() };
+                let new = if other.is_some() {
+                    counters[1].count_poll(proposal, &terms(1)?)?
+                } else {
+                    in_force.clone()
+                };
                 let stated = Some(&proposal.stated_winners).filter(|winners| !winners.is_empty());
-                reproductions[0].add(proposal, stated.map(|winners| in_force.1.agrees_with(winners, &in_force.0)));
+                reproductions[0].add(
+                    proposal,
+                    stated.map(|winners| in_force.1.agrees_with(winners, &in_force.0)),
+                );
                 polls.push(compare_poll(proposal, [in_force, new]));
             }
             continue;
         }
         let terms = [terms(0)?, terms(usize::from(is_counted))?];
         let decision = count_decision(proposal, &terms);
-        let agrees = proposal.outcome.map(|outcome| (outcome == Outcome::Passed) == decision.counts[0].passes);
+        let agrees = proposal
+            .outcome
+            .map(|outcome| (outcome == Outcome::Passed) == decision.counts[0].passes);
         reproductions[usize::from(!is_counted)].add(proposal, agrees);
         if is_counted {
             count_decisive(proposal, &terms, &mut voters);
-            usual_turnout = terms.map(|terms| next_usual(terms.usual_turnout, terms.turnout(&terms.tally(&proposal.ballots))));
+            usual_turnout = terms.map(|terms| {
+                next_usual(terms.usual_turnout, terms.turnout(&terms.tally(&proposal.ballots)))
+            });
             decisions.push(decision);
         }
     }
@@ -178,15 +203,29 @@ pub fn recount(record: &Record, other: Option<&Rules>, with_incomplete: bool) ->
         let hint = "`--incomplete` counts proposals whose ballots do not add up to the stated totals; problems.csv lists all";
         return Err(crate::invalid(&record.name, "a decided proposal", &found, hint));
     }
-    let decisive = record.voters.iter().zip(voters).filter(|(_, (_, decisive))| *decisive != [0; 2]);
-    let mut decisive =
-        Vec::from_iter(decisive.map(|(voter, (ballots, decisive))| DecisiveVoter { voter: voter.clone(), ballots, decisive }));
+    let decisive =
+        record.voters.iter().zip(voters).filter(|(_, (_, decisive))| *decisive != [0; 2]);
+    let mut decisive = Vec::from_iter(decisive.map(|(voter, (ballots, decisive))| DecisiveVoter {
+        voter: voter.clone(),
+        ballots,
+        decisive,
+    }));
     let rank = |voter: &DecisiveVoter| std::cmp::Reverse(voter.decisive[0].max(voter.decisive[1]));
     decisive.sort_by(|one, other| (rank(one), &one.voter).cmp(&(rank(other), &other.voter)));
     let [reproduction, reproduction_of_incomplete] = reproductions;
-    let passed = [0, 1].map(|rule| decisions.iter().filter(|decision| decision.counts[rule].passes).count());
+    let passed =
+        [0, 1].map(|rule| decisions.iter().filter(|decision| decision.counts[rule].passes).count());
     let rules = rules.map(|rules| rules.describe(record.is_weighted()));
-    Ok(Recount { rules, left_out, reproduction, reproduction_of_incomplete, passed, decisions, polls, decisive })
+    Ok(Recount {
+        rules,
+        left_out,
+        reproduction,
+        reproduction_of_incomplete,
+        passed,
+        decisions,
+        polls,
+        decisive,
+    })
 }
 
 fn count_decision(proposal: &Proposal, terms: &[Terms; 2]) -> Decision {
@@ -207,7 +246,11 @@ fn count_decision(proposal: &Proposal, terms: &[Terms; 2]) -> Decision {
             is_rejected: terms.is_rejected(tally),
         }
     });
-    let cause = if counts[0].has_majority == counts[1].has_majority { Cause::Quorum } else { Cause::Majority };
+    let cause = if counts[0].has_majority == counts[1].has_majority {
+        Cause::Quorum
+    } else {
+        Cause::Majority
+    };
     Decision {
         proposal: proposal.id.clone(),
         opens: proposal.opens.map(|opens| opens.to_string()),
@@ -219,7 +262,8 @@ fn count_decision(proposal: &Proposal, terms: &[Terms; 2]) -> Decision {
     }
 }
 
-/// Adds to each voter's number of ballots, and of decisions that would have had the other outcome without the ballot.
+/// Adds to each voter's number of ballots, and of decisions that would have had the other outcome
+/// without the ballot.
 fn count_decisive(proposal: &Proposal, terms: &[Terms; 2], voters: &mut [(usize, [usize; 2])]) {
     let cast = || proposal.ballots.iter().filter(|ballot| ballot.choice != Choice::Unknown);
     cast().for_each(|ballot| voters[ballot.voter as usize].0 += 1);
@@ -228,7 +272,8 @@ fn count_decisive(proposal: &Proposal, terms: &[Terms; 2], voters: &mut [(usize,
         let passes = terms.verdict(&tally).passes();
         for ballot in cast() {
             let without = tally.change_by(&ballot.choice, terms.weights(ballot), false);
-            voters[ballot.voter as usize].1[rule] += usize::from(terms.verdict(&without).passes() != passes);
+            voters[ballot.voter as usize].1[rule] +=
+                usize::from(terms.verdict(&without).passes() != passes);
         }
     }
 }

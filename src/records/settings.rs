@@ -16,7 +16,8 @@ pub fn cannot_read(path: &Path, error: &Error, hint_if_missing: &str) -> Problem
     if error.kind() == ErrorKind::NotFound { problem.hint(hint_if_missing) } else { problem }.into()
 }
 
-/// Parses a text, and refuses numbers with two meanings. `hint` goes with errors that have none of their own.
+/// Parses a text, and refuses numbers with two meanings. `hint` goes with errors that have none of
+/// their own.
 pub fn parse<T: DeserializeOwned>(name: &str, text: &str, hint: &str) -> Result<T, Problems> {
     if text.lines().all(|line| line.trim().is_empty() || line.trim_start().starts_with('#')) {
         return Err(crate::invalid(name, "keys and their values", "none", hint));
@@ -27,5 +28,7 @@ pub fn parse<T: DeserializeOwned>(name: &str, text: &str, hint: &str) -> Result<
         Problem { hint: problem.hint.clone().or(Some(hint.to_owned())), ..problem }
     })?;
     let doubt = ambiguity_warnings(&document).next();
-    doubt.map_or(Ok(parsed), |doubt| Err(Problem { severity: folkmoot_model::scenario::Severity::Error, ..doubt }.into()))
+    doubt.map_or(Ok(parsed), |doubt| {
+        Err(Problem { severity: folkmoot_model::scenario::Severity::Error, ..doubt }.into())
+    })
 }

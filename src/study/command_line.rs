@@ -30,10 +30,13 @@ impl Line {
 
     /// With an option, once for each value.
     pub fn option<V: Display>(self, name: &str, values: impl IntoIterator<Item = V>) -> Line {
-        values.into_iter().fold(self, |line, value| Line(format!("{} {name}", line.0)).words([value]))
+        values
+            .into_iter()
+            .fold(self, |line, value| Line(format!("{} {name}", line.0)).words([value]))
     }
 
-    /// With an option that takes all values at once, with commas between them; without any, it is left out.
+    /// With an option that takes all values at once, with commas between them; without any, it is
+    /// left out.
     pub fn list(self, name: &str, values: &[String]) -> Line {
         self.option(name, Some(values.join(",")).filter(|_| !values.is_empty()))
     }
@@ -54,7 +57,8 @@ impl Line {
         // `--honest` applies after every `--set`, so it can stand only for edits that come last.
         let is_honest = edits.ends_with(&honest);
         edits.truncate(edits.len() - if is_honest { honest.len() } else { 0 });
-        self.option("--set", edits.iter().map(|(path, value)| format!("{path}={value}"))).flag("--honest", is_honest)
+        self.option("--set", edits.iter().map(|(path, value)| format!("{path}={value}")))
+            .flag("--honest", is_honest)
     }
 }
 
@@ -65,11 +69,14 @@ pub fn honest_edits() -> [Edit; 2] {
 
 /// Appends the seed to the edits, as a string if it exceeds TOML's integers.
 pub fn with_seed(edits: &[Edit], seed: Option<u64>) -> Vec<Edit> {
-    let seed = seed.map(|seed| if i64::try_from(seed).is_ok() { seed.to_string() } else { format!("\"{seed}\"") });
+    let seed = seed.map(|seed| {
+        if i64::try_from(seed).is_ok() { seed.to_string() } else { format!("\"{seed}\"") }
+    });
     edits.iter().cloned().chain(seed.map(|seed| ("seed".to_owned(), seed))).collect()
 }
 
-/// Returns the last part of a path. Commands stored in results use it, so that they do not depend on where they were run.
+/// Returns the last part of a path. Commands stored in results use it, so that they do not depend
+/// on where they were run.
 pub fn file_name(path: &Path) -> String {
     path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }

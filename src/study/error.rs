@@ -40,13 +40,21 @@ pub enum Error {
 
 impl Error {
     /// For `map_err`: what was being done, and on what.
-    pub fn io<'p>(doing: &'static str, path: &'p Path) -> impl FnOnce(io::Error) -> Error + use<'p> {
+    pub fn io<'p>(
+        doing: &'static str,
+        path: &'p Path,
+    ) -> impl FnOnce(io::Error) -> Error + use<'p> {
         move |source| Error::Io { doing, path: path.to_owned(), source }
     }
 }
 
 /// A refusal about a file or a folder.
-pub fn refusal(path: &Path, found: impl Into<String>, expected: impl Into<String>, hint: impl Into<String>) -> Error {
+pub fn refusal(
+    path: &Path,
+    found: impl Into<String>,
+    expected: impl Into<String>,
+    hint: impl Into<String>,
+) -> Error {
     let (found, expected, hint) = (found.into(), expected.into(), hint.into());
     Error::Refused(Refusal { place: path.display().to_string(), found, expected, hint })
 }

@@ -11,10 +11,15 @@ impl<'v> Accounts<'v> {
     /// Those of `weights`.
     pub fn read(given: &Input<'v>) -> Result<Accounts<'v>, VectorError> {
         let weights = given.get("weights")?.entries()?;
-        weights.into_iter().map(|(name, weight)| Ok((name, weight.tokens()?))).collect::<Result<_, VectorError>>().map(Accounts)
+        weights
+            .into_iter()
+            .map(|(name, weight)| Ok((name, weight.tokens()?)))
+            .collect::<Result<_, VectorError>>()
+            .map(Accounts)
     }
 
-    /// The name and the tokens of an account. One that no weight is given for has none, and may vote all the same.
+    /// The name and the tokens of an account. One that no weight is given for has none, and may
+    /// vote all the same.
     pub fn find(&self, name: &Input<'v>) -> Result<(&'v str, u128), VectorError> {
         let name = name.text()?;
         Ok((name, self.0.get(name).copied().unwrap_or(0)))

@@ -29,14 +29,19 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
 ];
 
 fn volunteer_dilemma(given: &Input) -> Result<Value, VectorError> {
-    let found = volunteers::volunteers(given.get("n")?.count()?, given.get("cost_over_benefit")?.real()?);
+    let found =
+        volunteers::volunteers(given.get("n")?.count()?, given.get("cost_over_benefit")?.real()?);
     Ok(json!({ "p_volunteer": found.each, "p_nobody": found.nobody }))
 }
 
 fn threshold_volunteer(given: &Input) -> Result<Value, VectorError> {
     let (n, needed) = (given.get("n")?.count()?, given.get("needed")?);
     let k = needed.count()?;
-    needed.require((1..=n).contains(&k), "at least one and at most all", "otherwise no member is ever pivotal")?;
+    needed.require(
+        (1..=n).contains(&k),
+        "at least one and at most all",
+        "otherwise no member is ever pivotal",
+    )?;
     let found = volunteers::threshold_volunteers(n, k, given.get("cost_over_benefit")?.real()?);
     Ok(json!({
         "interior_equilibria": found.each,
@@ -60,39 +65,62 @@ fn granovetter_normal(given: &Input) -> Result<Value, VectorError> {
     let mean = given.get("mean")?;
     let (value, sds) = (mean.real()?, given.get("sds")?.each(Input::real)?);
     let whole = if value > 1.0 { 100.0 } else { 1.0 };
-    mean.require(value > 0.0 && value < whole, "a mean strictly between 0 % and 100 %", "25 % is 0.25, or 25")?;
-    let fixed: Vec<f64> = sds.iter().map(|sd| whole * cascade::joined_share(value / whole, sd / whole)).collect();
+    mean.require(
+        value > 0.0 && value < whole,
+        "a mean strictly between 0 % and 100 %",
+        "25 % is 0.25, or 25",
+    )?;
+    let fixed: Vec<f64> =
+        sds.iter().map(|sd| whole * cascade::joined_share(value / whole, sd / whole)).collect();
     Ok(json!({ "critical_sd": whole * cascade::critical_sd(value / whole), "fixed_points": fixed }))
 }
 
 fn degroot_consensus(given: &Input) -> Result<Value, VectorError> {
     let trust = given.get("T")?;
-    let share = |entry: &Input| entry.exact().map(|share| Fraction { num: share.num.into(), den: share.den.into() });
+    let share = |entry: &Input| {
+        entry.exact().map(|share| Fraction { num: share.num.into(), den: share.den.into() })
+    };
     let rows = trust.each(|row| row.each(share))?;
-    let hint = "each member's weights must sum to 1, and some member must eventually influence all others";
-    let found = influence::influence(&rows)
-        .ok_or_else(|| trust.refused("a square matrix with rows that sum to 1 and a unique limit", hint))?;
+    let hint =
+        "each member's weights must sum to 1, and some member must eventually influence all others";
+    let found = influence::influence(&rows).ok_or_else(|| {
+        trust.refused("a square matrix with rows that sum to 1 and a unique limit", hint)
+    })?;
     let first = given.get("x0")?;
     let opinions = first.each(Input::real)?;
-    first.require(opinions.len() == found.len(), "one opinion for each row", "give as many opinions as the matrix has rows")?;
-    let consensus: f64 = found.iter().zip(&opinions).map(|(share, opinion)| share.value() * opinion).sum();
-    Ok(json!({ "influence": found.iter().map(Fraction::to_string).collect::<Vec<String>>(), "consensus": consensus }))
+    first.require(
+        opinions.len() == found.len(),
+        "one opinion for each row",
+        "give as many opinions as the matrix has rows",
+    )?;
+    let consensus: f64 =
+        found.iter().zip(&opinions).map(|(share, opinion)| share.value() * opinion).sum();
+    Ok(
+        json!({ "influence": found.iter().map(Fraction::to_string).collect::<Vec<String>>(), "consensus": consensus }),
+    )
 }
 
 fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
     const MAX_OPINION_STEPS: usize = 100_000;
     let update = given.get("update")?;
     let is_synchronous = update.text()?.starts_with("synchronous");
-    update.require(is_synchronous, "a synchronous update", "all members must update at the same time")?;
+    update.require(
+        is_synchronous,
+        "a synchronous update",
+        "all members must update at the same time",
+    )?;
     let first = given.get("x0")?.each(Input::signed)?;
     let confidence = given.get("confidence")?;
     let reach = confidence.signed()?;
     confidence.require(!reach.negative, "a number of at least 0", "this input is a distance")?;
     // Everything in one common unit.
-    let unit = first.iter().map(|opinion| opinion.den).chain([reach.den]).fold(BigUint::from(1_u8), |unit, den| {
-        let den = BigUint::from(den);
-        &unit * &den / common_measure([&unit, &den].into_iter())
-    });
+    let unit = first.iter().map(|opinion| opinion.den).chain([reach.den]).fold(
+        BigUint::from(1_u8),
+        |unit, den| {
+            let den = BigUint::from(den);
+            &unit * &den / common_measure([&unit, &den].into_iter())
+        },
+    );
     let unit = BigInt::from(unit);
     let scaled = |number: &Signed| {
         let size = BigInt::from(number.num) * (&unit / number.den);
@@ -100,19 +128,32 @@ fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
     };
     let opinions: Vec<BigInt> = first.iter().map(scaled).collect();
     let ended = opinions::bounded_confidence(&opinions, &scaled(&reach), &unit, MAX_OPINION_STEPS);
-    let ended = ended.ok_or_else(|| given.refused("opinions that converge", "the limit is 100 000 steps"))?;
-    Ok(json!({ "cluster_sizes": ended.sizes, "cluster_positions": ended.positions, "steps_until_fixed": ended.steps }))
+    let ended = ended
+        .ok_or_else(|| given.refused("opinions that converge", "the limit is 100 000 steps"))?;
+    Ok(
+        json!({ "cluster_sizes": ended.sizes, "cluster_positions": ended.positions, "steps_until_fixed": ended.steps }),
+    )
 }
 
 fn read_odd_count(n: &Input) -> Result<u32, VectorError> {
     let voters = n.count()?;
-    if voters % 2 == 1 { Ok(voters) } else { Err(n.refused("an odd number", "ties are not defined for this formula")) }
+    if voters % 2 == 1 {
+        Ok(voters)
+    } else {
+        Err(n.refused("an odd number", "ties are not defined for this formula"))
+    }
 }
 
 fn groseclose_snyder_bribes(given: &Input) -> Result<Value, VectorError> {
     let n = read_odd_count(&given.get("n")?)?;
-    let found = bribes::supermajority(n, given.get("rival_budget")?.real()?, given.get("intensity")?.real()?);
-    Ok(json!({ "min_total_bribe": found.cost, "coalition": found.members, "minimal_winning_cost": found.bare_cost }))
+    let found = bribes::supermajority(
+        n,
+        given.get("rival_budget")?.real()?,
+        given.get("intensity")?.real()?,
+    );
+    Ok(
+        json!({ "min_total_bribe": found.cost, "coalition": found.members, "minimal_winning_cost": found.bare_cost }),
+    )
 }
 
 fn pivotal_bribe_contract(given: &Input) -> Result<Value, VectorError> {
@@ -142,16 +183,21 @@ fn minimum_attack_stake(given: &Input) -> Result<Value, VectorError> {
     ];
     // A file may state the whole setting whichever price it asks for.
     let tokens = |key: &str| given.optional(key, Input::tokens);
-    let ratio = given.optional("min_veto_ratio_ppm", Input::whole)?.map(|num| Ratio { num, den: 1_000_000 });
-    let (quorum, against, honest) = (tokens("quorum")?, tokens("honest_against")?, tokens("honest_veto_power")?);
+    let ratio = given
+        .optional("min_veto_ratio_ppm", Input::whole)?
+        .map(|num| Ratio { num, den: 1_000_000 });
+    let (quorum, against, honest) =
+        (tokens("quorum")?, tokens("honest_against")?, tokens("honest_veto_power")?);
     let threshold = tokens("total")?.zip(ratio).map(|(total, ratio)| ratio.ceil_of_tokens(total));
     let rule = given.get("rule")?;
     let told = match rule.word(&attacks)? {
         ControlAttack::Carry => quorum
             .zip(against)
-            // One more than is cast against, and enough for a quorum that only votes in favour fill.
+            // One more than is cast against, and enough for a quorum that only votes in favour
+            // fill.
             .map(|(quorum, against)| json!({ "attacker_for_needed": long(quorum.max(against + 1)) })),
-        // Silence carries as long as the honest alone cannot stop; nobody's weight speaks against a veto.
+        // Silence carries as long as the honest alone cannot stop; nobody's weight speaks against a
+        // veto.
         ControlAttack::SlipThrough => threshold.zip(honest).map(|(threshold, honest)| {
             json!({ "veto_threshold": long(threshold), "attacker_power_needed": (honest < threshold).then_some(0) })
         }),
@@ -164,7 +210,11 @@ fn minimum_attack_stake(given: &Input) -> Result<Value, VectorError> {
 
 fn concave_power_share(given: &Input) -> Result<Value, VectorError> {
     let real = |key: &str| given.get(key)?.real();
-    let share = bribes::power_share(given.get("high_fraction")?.probability()?, real("budget_ratio")?, real("alpha")?);
+    let share = bribes::power_share(
+        given.get("high_fraction")?.probability()?,
+        real("budget_ratio")?,
+        real("alpha")?,
+    );
     Ok(json!({ "high_group_share": share }))
 }
 
@@ -180,7 +230,11 @@ fn sybil_gain(given: &Input) -> Result<Value, VectorError> {
 
 fn diamond_dybvig_bank_run(given: &Input) -> Result<Value, VectorError> {
     let real = |key: &str| given.get(key)?.real();
-    let found = bank::contract(given.get("early_fraction")?.probability()?, real("R")?, real("crra_gamma")?);
+    let found = bank::contract(
+        given.get("early_fraction")?.probability()?,
+        real("R")?,
+        real("crra_gamma")?,
+    );
     Ok(json!({
         "c1": found.early,
         "c2": found.late,

@@ -1,4 +1,5 @@
-//! Closed forms for the kinds of test vector that can be simulated. The runs are in [`super::simulation`].
+//! Closed forms for the kinds of test vector that can be simulated. The runs are in
+//! [`super::simulation`].
 
 use super::VectorError;
 use super::input::Input;
@@ -8,33 +9,54 @@ use folkmoot_base::math;
 use folkmoot_base::theory::active_vote::{self, Voter};
 use folkmoot_base::theory::meeting::Meetings;
 use folkmoot_base::theory::servers::{self, Queue};
-use folkmoot_base::theory::{attention, binomial, escalation, optimistic_review, poisson_binomial, sortition};
+use folkmoot_base::theory::{
+    attention, binomial, escalation, optimistic_review, poisson_binomial, sortition,
+};
 use folkmoot_base::units::Ratio;
 use serde_json::{Value, json};
 
 pub(super) const VECTOR_KINDS: &[Kind] = &[
-    Kind::engine("endtoend.optimistic_pass_rate", review_closed_form).simulated_by(simulation::optimistic),
-    Kind::engine("endtoend.active_vote_pass_rate", vote_closed_form).simulated_by(simulation::active),
-    Kind::engine("endtoend.escalation_latency", escalation_closed_form).simulated_by(simulation::escalated),
+    Kind::engine("endtoend.optimistic_pass_rate", review_closed_form)
+        .simulated_by(simulation::optimistic),
+    Kind::engine("endtoend.active_vote_pass_rate", vote_closed_form)
+        .simulated_by(simulation::active),
+    Kind::engine("endtoend.escalation_latency", escalation_closed_form)
+        .simulated_by(simulation::escalated),
     Kind::engine("quorum.poisson_binomial", quorum_closed_form).simulated_by(simulation::quorum),
     Kind::engine("jury.condorcet", condorcet_closed_form).simulated_by(simulation::jury),
-    Kind::engine("behaviour.bounded_attention", bounded_attention).simulated_by(simulation::bounded_attention),
-    Kind::engine("capture.sortition_panel", sortition_panel).simulated_by(simulation::sortition_panel),
+    Kind::engine("behaviour.bounded_attention", bounded_attention)
+        .simulated_by(simulation::bounded_attention),
+    Kind::engine("capture.sortition_panel", sortition_panel)
+        .simulated_by(simulation::sortition_panel),
     Kind::engine("queue.mmc", mmc_queue).simulated_by(simulation::mmc),
     Kind::engine("queue.md1", md1_queue).simulated_by(simulation::md1),
     Kind::engine("queue.review_window", review_window).simulated_by(simulation::review_window),
-    Kind::engine("queue.periodic_meeting", periodic_meeting).simulated_by(simulation::periodic_meeting),
-    Kind::engine("queue.slotted_capacity", slotted_capacity).simulated_by(simulation::slotted_capacity),
+    Kind::engine("queue.periodic_meeting", periodic_meeting)
+        .simulated_by(simulation::periodic_meeting),
+    Kind::engine("queue.slotted_capacity", slotted_capacity)
+        .simulated_by(simulation::slotted_capacity),
 ];
 
 /// Two lists of the same members.
-fn zip_member_lists<A: Copy, B: Copy>(given: &Input, a: &[A], b: &[B]) -> Result<Vec<(A, B)>, VectorError> {
-    given.require(a.len() == b.len(), "lists of the same length", "each list needs one entry per member")?;
+fn zip_member_lists<A: Copy, B: Copy>(
+    given: &Input,
+    a: &[A],
+    b: &[B],
+) -> Result<Vec<(A, B)>, VectorError> {
+    given.require(
+        a.len() == b.len(),
+        "lists of the same length",
+        "each list needs one entry per member",
+    )?;
     Ok(a.iter().copied().zip(b.iter().copied()).collect())
 }
 
 fn review_closed_form(given: &Input) -> Result<Value, VectorError> {
-    let reviewers = zip_member_lists(given, &given.get("weights")?.wholes()?, &given.get("p_veto")?.each(Input::probability)?)?;
+    let reviewers = zip_member_lists(
+        given,
+        &given.get("weights")?.wholes()?,
+        &given.get("p_veto")?.each(Input::probability)?,
+    )?;
     let share = Ratio { num: given.get("min_veto_ratio_ppm")?.whole()?, den: 1_000_000 };
     let (rate, window) = (given.get("arrival_rate")?.amount()?, given.get("window")?.amount()?);
     let passes = optimistic_review::passes(&reviewers, share);
@@ -49,9 +71,14 @@ fn review_closed_form(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn vote_closed_form(given: &Input) -> Result<Value, VectorError> {
-    let turnout = zip_member_lists(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Input::probability)?)?;
+    let turnout = zip_member_lists(
+        given,
+        &given.get("weights")?.wholes()?,
+        &given.get("turnout")?.each(Input::probability)?,
+    )?;
     let voters = zip_member_lists(given, &turnout, &given.get("p_yes")?.each(Input::probability)?)?;
-    let voters: Vec<Voter> = voters.into_iter().map(|((weight, turnout), yes)| Voter { weight, turnout, yes }).collect();
+    let voters: Vec<Voter> =
+        voters.into_iter().map(|((weight, turnout), yes)| Voter { weight, turnout, yes }).collect();
     let rates = active_vote::pass_rates(&voters, given.get("quorum_fraction")?.exact()?);
     Ok(json!({
         "p_pass_no_quorum": rates.no_quorum,
@@ -67,13 +94,18 @@ fn escalation_closed_form(given: &Input) -> Result<Value, VectorError> {
     let second_passes = given.optional("p_second_pass", Input::probability)?;
     let is_converted = given.get("mode")?.word(&[("convert", true), ("resubmit", false)])?;
     let found = if is_converted {
-        let passes =
-            second_passes.ok_or_else(|| given.refused("`p_second_pass`", "give the probability that the second vote passes"))?;
+        let passes = second_passes.ok_or_else(|| {
+            given.refused("`p_second_pass`", "give the probability that the second vote passes")
+        })?;
         escalation::converts(window, second, blocks, passes)
     } else {
         let resubmitted = escalation::resubmits(window, second, blocks);
-        resubmitted
-            .ok_or_else(|| veto.refused("a probability below 1", "a proposal that is always blocked is resubmitted for ever"))?
+        resubmitted.ok_or_else(|| {
+            veto.refused(
+                "a probability below 1",
+                "a proposal that is always blocked is resubmitted for ever",
+            )
+        })?
     };
     Ok(json!({
         "p_pass": found.pass,
@@ -84,28 +116,43 @@ fn escalation_closed_form(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn quorum_closed_form(given: &Input) -> Result<Value, VectorError> {
-    let holders = zip_member_lists(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Input::probability)?)?;
+    let holders = zip_member_lists(
+        given,
+        &given.get("weights")?.wholes()?,
+        &given.get("turnout")?.each(Input::probability)?,
+    )?;
     Ok(json!({ "p_quorum": poisson_binomial::reaches(&holders, given.get("quorum")?.whole()?) }))
 }
 
 fn condorcet_closed_form(given: &Input) -> Result<Value, VectorError> {
     let n = given.get("n")?.count()?;
-    Ok(json!({ "p_majority_correct": binomial::at_least(n, given.get("p")?.probability()?, n / 2 + 1) }))
+    Ok(
+        json!({ "p_majority_correct": binomial::at_least(n, given.get("p")?.probability()?, n / 2 + 1) }),
+    )
 }
 
 fn bounded_attention(given: &Input) -> Result<Value, VectorError> {
     let count = |key: &str| given.get(key)?.count();
     let detects = given.get("detect")?.probability()?;
-    let found =
-        attention::oversight(count("reviewers")?, count("capacity")?, count("open_items")?, detects, count("vetoes_needed")?);
+    let found = attention::oversight(
+        count("reviewers")?,
+        count("capacity")?,
+        count("open_items")?,
+        detects,
+        count("vetoes_needed")?,
+    );
     Ok(json!({ "p_unread": found.unread, "p_bad_passes": found.bad_passes }))
 }
 
 fn sortition_panel(given: &Input) -> Result<Value, VectorError> {
     let count = |key: &str| given.get(key)?.count();
     let found = sortition::panel(count("population")?, count("captured")?, count("panel")?);
-    let found =
-        found.ok_or_else(|| given.refused("a captured count and a panel size within the population", "correct the numbers"))?;
+    let found = found.ok_or_else(|| {
+        given.refused(
+            "a captured count and a panel size within the population",
+            "correct the numbers",
+        )
+    })?;
     Ok(json!({ "p_majority_captured": found.majority, "p_any_captured": found.any }))
 }
 
@@ -121,25 +168,35 @@ fn queue_to_json(queue: Queue) -> Value {
 
 fn require_stable_queue<T>(given: &Input, found: Option<T>) -> Result<T, VectorError> {
     found.ok_or_else(|| {
-        given.refused("a queue that is served faster than it fills", "the means are undefined at a load of 1 or more")
+        given.refused(
+            "a queue that is served faster than it fills",
+            "the means are undefined at a load of 1 or more",
+        )
     })
 }
 
 fn mmc_queue(given: &Input) -> Result<Value, VectorError> {
-    let (rate, service) = (given.get("arrival_rate")?.amount()?, given.get("service_rate")?.amount()?);
-    require_stable_queue(given, servers::exponential(rate, service, given.get("servers")?.count()?)).map(queue_to_json)
+    let (rate, service) =
+        (given.get("arrival_rate")?.amount()?, given.get("service_rate")?.amount()?);
+    require_stable_queue(given, servers::exponential(rate, service, given.get("servers")?.count()?))
+        .map(queue_to_json)
 }
 
 fn md1_queue(given: &Input) -> Result<Value, VectorError> {
-    require_stable_queue(given, servers::fixed(given.get("arrival_rate")?.amount()?, given.get("service_time")?.amount()?))
-        .map(queue_to_json)
+    require_stable_queue(
+        given,
+        servers::fixed(given.get("arrival_rate")?.amount()?, given.get("service_time")?.amount()?),
+    )
+    .map(queue_to_json)
 }
 
 fn review_window(given: &Input) -> Result<Value, VectorError> {
     // It never fills up, so that the number in review is Poisson.
     let (rate, window) = (given.get("arrival_rate")?.amount()?, given.get("window")?.amount()?);
     let mean = rate * window;
-    Ok(json!({ "mean_latency": window, "mean_in_flight": mean, "var_in_flight": mean, "p_empty": math::exp(-mean) }))
+    Ok(
+        json!({ "mean_latency": window, "mean_in_flight": mean, "var_in_flight": mean, "p_empty": math::exp(-mean) }),
+    )
 }
 
 fn read_meetings(given: &Input) -> Result<Meetings, VectorError> {

@@ -25,7 +25,11 @@ pub fn compare(vector: &Vector, answer: &Value, loose: &[(&str, Loose)]) -> Vec<
     missed
 }
 
-fn normalise_for_comparison(expected: &Value, got: Option<&Value>, loose: Option<Loose>) -> (Value, Option<Value>) {
+fn normalise_for_comparison(
+    expected: &Value,
+    got: Option<&Value>,
+    loose: Option<Loose>,
+) -> (Value, Option<Value>) {
     let sorted = |value: &Value| {
         let mut entries = value.as_array().cloned().unwrap_or_default();
         entries.sort_by_key(Value::to_string);
@@ -40,11 +44,23 @@ fn normalise_for_comparison(expected: &Value, got: Option<&Value>, loose: Option
     }
 }
 
-fn collect_mismatches(key: &str, expected: &Value, got: Option<&Value>, vector: &Vector, missed: &mut Vec<Mismatch>) {
+fn collect_mismatches(
+    key: &str,
+    expected: &Value,
+    got: Option<&Value>,
+    vector: &Vector,
+    missed: &mut Vec<Mismatch>,
+) {
     match (expected, got) {
         (Value::Object(parts), Some(Value::Object(_))) => {
             for (name, part) in parts {
-                collect_mismatches(&format!("{key}.{name}"), part, got.and_then(|got| got.get(name)), vector, missed);
+                collect_mismatches(
+                    &format!("{key}.{name}"),
+                    part,
+                    got.and_then(|got| got.get(name)),
+                    vector,
+                    missed,
+                );
             }
         }
         (Value::Array(parts), Some(Value::Array(found))) if parts.len() == found.len() => {
@@ -57,13 +73,16 @@ fn collect_mismatches(key: &str, expected: &Value, got: Option<&Value>, vector: 
     }
 }
 
-/// Whether two single values are the same, numbers within the tolerance. Whole numbers and fractions are compared as such.
+/// Whether two single values are the same, numbers within the tolerance. Whole numbers and
+/// fractions are compared as such.
 fn scalars_match(expected: &Value, got: &Value, tolerance: Tolerance) -> bool {
     let exact = exact_numbers::signed_from_json(expected);
     if expected == got || (exact.is_some() && exact == exact_numbers::signed_from_json(got)) {
         return true;
     }
-    let (Some(expected), Some(got)) = (exact_numbers::float_from_json(expected), exact_numbers::float_from_json(got)) else {
+    let (Some(expected), Some(got)) =
+        (exact_numbers::float_from_json(expected), exact_numbers::float_from_json(got))
+    else {
         return false;
     };
     let gap = (expected - got).abs();
@@ -80,7 +99,12 @@ mod tests {
     use super::*;
     use serde_json::json;
 
-    fn misses(tolerance: Tolerance, expected: Value, got: Value, loose: &[(&str, Loose)]) -> Vec<String> {
+    fn misses(
+        tolerance: Tolerance,
+        expected: Value,
+        got: Value,
+        loose: &[(&str, Loose)],
+    ) -> Vec<String> {
         let vector = Vector {
             id: "one".into(),
             kind: "any".into(),
@@ -94,8 +118,9 @@ mod tests {
 
     #[test]
     fn numbers_are_compared_within_the_tolerance_and_no_further() {
-        let one =
-            |tolerance, expected: Value, got: Value| misses(tolerance, json!({"x": expected}), json!({"x": got}), &[]).is_empty();
+        let one = |tolerance, expected: Value, got: Value| {
+            misses(tolerance, json!({"x": expected}), json!({"x": got}), &[]).is_empty()
+        };
         assert!(one(Tolerance::Exact, json!(7), json!(7.0)));
         assert!(one(Tolerance::Exact, json!("2/4"), json!("1/2")));
         assert!(one(Tolerance::Exact, json!("200"), json!(200)));
@@ -111,10 +136,15 @@ mod tests {
     #[test]
     fn words_truth_and_nothing_are_no_numbers() {
         let one = |expected: Value, got: Value| {
-            misses(Tolerance::Absolute(9.0), json!({"x": expected}), json!({"x": got}), &[]).is_empty()
+            misses(Tolerance::Absolute(9.0), json!({"x": expected}), json!({"x": got}), &[])
+                .is_empty()
         };
         assert!(one(json!("Active"), json!("Active")) && !one(json!("Active"), json!("Pending")));
-        assert!(!one(json!(true), json!(1)) && !one(json!(null), json!(0)) && one(json!(null), json!(null)));
+        assert!(
+            !one(json!(true), json!(1))
+                && !one(json!(null), json!(0))
+                && one(json!(null), json!(null))
+        );
         assert!(!one(json!([1]), json!([1, 2])) && !one(json!(1), json!([1])));
     }
 
@@ -122,9 +152,18 @@ mod tests {
     fn only_what_is_expected_is_compared_and_missing_outputs_fail() {
         let got = json!({"a": {"x": 1, "y": 2}, "b": [1, 2, 3]});
         assert_eq!(misses(Tolerance::Exact, json!({"a": {"y": 2}}), got.clone(), &[]), [""; 0]);
-        assert_eq!(misses(Tolerance::Exact, json!({"a": {"z": 2}, "c": 1}), got.clone(), &[]), ["a.z", "c"]);
+        assert_eq!(
+            misses(Tolerance::Exact, json!({"a": {"z": 2}, "c": 1}), got.clone(), &[]),
+            ["a.z", "c"]
+        );
         assert_eq!(misses(Tolerance::Exact, json!({"b": [1, 5, 3]}), got.clone(), &[]), ["b[1]"]);
-        assert_eq!(misses(Tolerance::Exact, json!({"b": [3, 2, 1]}), got.clone(), &[("b", Loose::Set)]), [""; 0]);
-        assert_eq!(misses(Tolerance::Exact, json!({"b": [1, 2]}), got, &[("b", Loose::Beginning)]), [""; 0]);
+        assert_eq!(
+            misses(Tolerance::Exact, json!({"b": [3, 2, 1]}), got.clone(), &[("b", Loose::Set)]),
+            [""; 0]
+        );
+        assert_eq!(
+            misses(Tolerance::Exact, json!({"b": [1, 2]}), got, &[("b", Loose::Beginning)]),
+            [""; 0]
+        );
     }
 }

@@ -26,29 +26,44 @@ fn reality_eth_question(given: &Input) -> Result<Value, VectorError> {
     for entry in given.get("history")?.list()? {
         let who = people.number(entry.get("who")?.text()?);
         let bond = entry.get("bond")?;
-        let answer = Answer { who, answer: answers.number(entry.get("answer")?.text()?), bond: bond.tokens()? };
+        let answer = Answer {
+            who,
+            answer: answers.number(entry.get("answer")?.text()?),
+            bond: bond.tokens()?,
+        };
         let min_bond = history.last().map_or(1, |last| 2 * last.bond);
-        bond.require(answer.bond >= min_bond, "a bond of at least twice the last one", "the contract rejects smaller bonds")?;
+        bond.require(
+            answer.bond >= min_bond,
+            "a bond of at least twice the last one",
+            "the contract rejects smaller bonds",
+        )?;
         history.push(answer);
     }
     let last = answers.number(given.get("final_answer")?.text()?);
     let fee = given.optional("claim_fee", Input::tokens)?.unwrap_or(0);
     let mut paid = vec![0; people.0.len()];
     let kept = |bond: u128| bond.checked_div(fee).unwrap_or(0);
-    bonds::pay_out(&history, last, given.get("bounty")?.tokens()?, kept, |who, amount| paid[who as usize] += amount);
-    Ok(json!({ "payouts": people.0.into_iter().zip(paid.into_iter().map(long)).collect::<Map<String, Value>>() }))
+    bonds::pay_out(&history, last, given.get("bounty")?.tokens()?, kept, |who, amount| {
+        paid[who as usize] += amount
+    });
+    Ok(
+        json!({ "payouts": people.0.into_iter().zip(paid.into_iter().map(long)).collect::<Map<String, Value>>() }),
+    )
 }
 
-/// An assertion is a claim that is answered once: the asserter's money is for it, the disputer's against it.
+/// An assertion is a claim that is answered once: the asserter's money is for it, the disputer's
+/// against it.
 fn uma_assertion(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
-    let (bond, fee) = (given.get("bond")?.tokens()?, Ratio { num: whole("burn_percent")?, den: 100 });
+    let (bond, fee) =
+        (given.get("bond")?.tokens()?, Ratio { num: whole("burn_percent")?, den: 100 });
     let expiration = whole("expiration")?;
     let dispute_at = given.optional("dispute_at", Input::whole)?;
     let (now, is_true) = (whole("settle_at")?, given.get("oracle_truth")?.boolean()?);
     // The claim with what is left of its window at a moment.
     let claim = |at: u64| {
-        let (body, window, answers) = (String::new(), ticks(expiration.saturating_sub(at)), Answers::Once);
+        let (body, window, answers) =
+            (String::new(), ticks(expiration.saturating_sub(at)), Answers::Once);
         Dispute { body, bond: Money(0), window, answers, fee, most_answers: 1 }
     };
     let stands = |at: u64| claim(at).verdict(&Facts::all_spoken(Side::default())) == Verdict::Pass;
@@ -66,11 +81,16 @@ fn uma_assertion(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-/// A case moves up once, after a round of enough jurors; what its upper court does after as many of its own is not told, so it stays there.
+/// A case moves up once, after a round of enough jurors; what its upper court does after as many of
+/// its own is not told, so it stays there.
 fn kleros_rounds(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
-    let (fee, parent_fee, for_jump) = (Money(whole("fee")?), Money(whole("parent_fee")?), whole("jurors_for_jump")?);
-    let (jurors, appeals) = (u32::try_from(whole("initial_jurors")?).ok(), u8::try_from(given.get("appeals")?.count()?).ok());
+    let (fee, parent_fee, for_jump) =
+        (Money(whole("fee")?), Money(whole("parent_fee")?), whole("jurors_for_jump")?);
+    let (jurors, appeals) = (
+        u32::try_from(whole("initial_jurors")?).ok(),
+        u8::try_from(given.get("appeals")?.count()?).ok(),
+    );
     let too_many = || given.refused("fewer appeals", "their cost does not fit into 64 bits");
     let (jurors, appeals) = jurors.zip(appeals).ok_or_else(too_many)?;
     let (body, period, appeal_takes, stake) = (String::new(), Ticks(1), Ticks(0), Money(0));
@@ -90,19 +110,25 @@ fn kleros_rounds(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "rounds": rounds, "total_cost": long(total) }))
 }
 
-/// What one round pays once the case is over: jurors who voted otherwise than it ended, or not at all, lose their stake to those who voted
-/// so, who share the fees too. Where nobody did, the governor gets the fees. After a tie all who voted keep their stake and have their
-/// seat's part of the fees.
+/// What one round pays once the case is over: jurors who voted otherwise than it ended, or not at
+/// all, lose their stake to those who voted so, who share the fees too. Where nobody did, the
+/// governor gets the fees. After a tie all who voted keep their stake and have their seat's part of
+/// the fees.
 fn kleros_payout(given: &Input) -> Result<Value, VectorError> {
     let tokens = |key: &str| given.get(key)?.tokens();
-    let votes = given.get("votes")?.each(|vote| if vote.is_null() { Ok(None) } else { vote.text().map(Some) })?;
+    let votes = given
+        .get("votes")?
+        .each(|vote| if vote.is_null() { Ok(None) } else { vote.text().map(Some) })?;
     let last = given.optional("final_choice", Input::text)?.filter(|choice| *choice != "tie");
     let is_right = |vote: &Option<&str>| vote.is_some() && (last.is_none() || *vote == last);
-    let (n, n_right) = (votes.len() as u64, votes.iter().filter(|vote| is_right(vote)).count() as u64);
+    let (n, n_right) =
+        (votes.len() as u64, votes.iter().filter(|vote| is_right(vote)).count() as u64);
     let (stake, fees) = (tokens("juror_at_stake")?, tokens("round_fees")?);
-    let (reward, _) = jury::rewards(stake * u128::from(n - n_right), fees, (n_right, n), last.is_none());
+    let (reward, _) =
+        jury::rewards(stake * u128::from(n - n_right), fees, (n_right, n), last.is_none());
     let sharing = if last.is_none() { n } else { n_right };
-    let part = Fraction::new(fees.into(), sharing.max(1).into()).expect("at least one shares").to_string();
+    let part =
+        Fraction::new(fees.into(), sharing.max(1).into()).expect("at least one shares").to_string();
     let change = |vote| gain(if is_right(vote) { reward as i128 } else { -(stake as i128) });
     Ok(json!({
         "token_change": votes.iter().map(change).collect::<Vec<Value>>(),

@@ -40,11 +40,15 @@ fn read_lido_config(given: &Input) -> Result<Config, VectorError> {
 }
 
 fn dynamic_timelock(given: &Input) -> Result<Value, VectorError> {
-    Ok(json!({ "duration_s": read_lido_config(given)?.timelock(given.get("support_e18")?.whole()?) }))
+    Ok(
+        json!({ "duration_s": read_lido_config(given)?.timelock(given.get("support_e18")?.whole()?) }),
+    )
 }
 
 fn withdraw_delay(given: &Input) -> Result<Value, VectorError> {
-    Ok(json!({ "delay_s": read_lido_config(given)?.withdraw_delay(given.get("rage_quit_round")?.whole()?) }))
+    Ok(
+        json!({ "delay_s": read_lido_config(given)?.withdraw_delay(given.get("rage_quit_round")?.whole()?) }),
+    )
 }
 
 fn replay_trace(given: &Input) -> Result<Value, VectorError> {
@@ -67,7 +71,8 @@ fn replay_trace(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "states": states }))
 }
 
-/// How long a proposal can be kept waiting, at least and at most, if nobody leaves. Each strict comparison of time adds a second.
+/// How long a proposal can be kept waiting, at least and at most, if nobody leaves. Each strict
+/// comparison of time adds a second.
 ///
 /// # Source
 /// Runtime Verification, design review of lidofinance/dual-governance, parts 1 and 2.

@@ -1,4 +1,5 @@
-//! Parses a test vector's numbers exactly: `3/11`, `0.334`, `1e-3`, `7`, and tokens with eighteen decimals.
+//! Parses a test vector's numbers exactly: `3/11`, `0.334`, `1e-3`, `7`, and tokens with eighteen
+//! decimals.
 
 use folkmoot_base::units::Ratio;
 use serde_json::{Value, json};
@@ -37,7 +38,8 @@ pub fn gain(tokens: i128) -> Value {
     i64::try_from(tokens).map_or_else(|_| json!(tokens.to_string()), |tokens| json!(tokens))
 }
 
-/// JSON readers hold whole numbers of 64 bits. Longer ones are put in quotes here, and are read as numbers all the same.
+/// JSON readers hold whole numbers of 64 bits. Longer ones are put in quotes here, and are read as
+/// numbers all the same.
 ///
 /// * `text`: valid JSON.
 pub fn keep_long_numbers(text: &str) -> String {
@@ -49,13 +51,17 @@ pub fn keep_long_numbers(text: &str) -> String {
     while let Some(first) = rest.chars().next() {
         let length = match first {
             '\\' => 1 + rest[1..].chars().next().map_or(0, char::len_utf8),
-            digit if !in_string && is_number(digit) => rest.find(|letter| !is_number(letter)).unwrap_or(rest.len()),
+            digit if !in_string && is_number(digit) => {
+                rest.find(|letter| !is_number(letter)).unwrap_or(rest.len())
+            }
             other => other.len_utf8(),
         };
         in_string ^= first == '"';
         let (piece, after) = rest.split_at(length);
         let digits = piece.trim_start_matches('-');
-        let is_long = !in_string && digits.len() > MAX_SAFE_DIGITS && digits.bytes().all(|byte| byte.is_ascii_digit());
+        let is_long = !in_string
+            && digits.len() > MAX_SAFE_DIGITS
+            && digits.bytes().all(|byte| byte.is_ascii_digit());
         let quote = if is_long { "\"" } else { "" };
         kept.extend([quote, piece, quote]);
         rest = after;
@@ -63,7 +69,8 @@ pub fn keep_long_numbers(text: &str) -> String {
     kept
 }
 
-/// Reads a whole number, a decimal or a fraction of two; `None` for anything else, and where 128 bits do not hold it.
+/// Reads a whole number, a decimal or a fraction of two; `None` for anything else, and where 128
+/// bits do not hold it.
 pub fn signed(text: &str) -> Option<Signed> {
     let (negative, text) = text.strip_prefix('-').map_or((false, text), |rest| (true, rest));
     let (above, below) = match text.split_once('/') {
@@ -129,7 +136,9 @@ mod tests {
             assert_eq!(signed(text), Some(Signed { negative: false, num, den }), "{text}");
         }
         assert_eq!(signed("-1/2"), Some(Signed { negative: true, num: 1, den: 2 }));
-        for text in ["", "a", "1/0", "1.2.3", ".5", "1/", "0x1", "9999999999999999999999999999999999999999"] {
+        for text in
+            ["", "a", "1/0", "1.2.3", ".5", "1/", "0x1", "9999999999999999999999999999999999999999"]
+        {
             assert_eq!(signed(text), None, "{text}");
         }
     }
@@ -139,7 +148,10 @@ mod tests {
         let text = r#"{"1234567890123456789012": [-1234567890123456789012, 1234567890123456789, 12], "a\"1234567890123456789012": 1.5e300}"#;
         let kept = r#"{"1234567890123456789012": ["-1234567890123456789012", "1234567890123456789", 12], "a\"1234567890123456789012": 1.5e300}"#;
         assert_eq!(keep_long_numbers(text), kept);
-        assert_eq!([long(7), long(u128::MAX), gain(-7)], [json!(7), json!(u128::MAX.to_string()), json!(-7)]);
+        assert_eq!(
+            [long(7), long(u128::MAX), gain(-7)],
+            [json!(7), json!(u128::MAX.to_string()), json!(-7)]
+        );
     }
 
     #[test]

@@ -16,22 +16,38 @@ pub fn side(weight: Weight) -> Side {
     Side { seats: u32::from(weight.0 > 0), weight }
 }
 
-/// A question with these ballots, on the first morning of a window of one day or on its last evening.
+/// A question with these ballots, on the first morning of a window of one day or on its last
+/// evening.
 pub fn ballots([yes, no, abstain, all]: [Weight; 4], is_open: bool) -> Facts<'static> {
     let count = Count { yes: side(yes), no: side(no), abstain: side(abstain) };
     // One seat for each side, and one for those who are silent.
     let electorate = Side { seats: 4, weight: all };
-    Facts { elapsed: Ticks(u32::from(!is_open)), count, tabled: false, ..Facts::all_spoken(electorate) }
+    Facts {
+        elapsed: Ticks(u32::from(!is_open)),
+        count,
+        tabled: false,
+        ..Facts::all_spoken(electorate)
+    }
 }
 
-/// Returns a finished vote to test against `share`: `part` of `whole` tokens are in favour, and the rest are against.
-pub fn split(given: &Input, share: Ratio, [part, whole]: [u128; 2]) -> Result<Facts<'static>, VectorError> {
+/// Returns a finished vote to test against `share`: `part` of `whole` tokens are in favour, and the
+/// rest are against.
+pub fn split(
+    given: &Input,
+    share: Ratio,
+    [part, whole]: [u128; 2],
+) -> Result<Facts<'static>, VectorError> {
     let [part, whole] = weight_scaling::fraction(given, share, [part, whole])?;
     Ok(ballots([part, Weight(whole.0.saturating_sub(part.0)), Weight(0), whole], false))
 }
 
-/// Returns a finished vote to test against the quorum `share`: `part` of `whole` tokens are in favour, and the rest are silent.
-pub fn turnout(given: &Input, share: Ratio, [part, whole]: [u128; 2]) -> Result<Facts<'static>, VectorError> {
+/// Returns a finished vote to test against the quorum `share`: `part` of `whole` tokens are in
+/// favour, and the rest are silent.
+pub fn turnout(
+    given: &Input,
+    share: Ratio,
+    [part, whole]: [u128; 2],
+) -> Result<Facts<'static>, VectorError> {
     let [part, whole] = weight_scaling::fraction(given, share, [part, whole])?;
     Ok(ballots([part, Weight(0), Weight(0), whole], false))
 }

@@ -21,7 +21,9 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
 fn quadratic_matching(given: &Input) -> Result<Value, VectorError> {
     let projects = given.get("projects")?.each(|gifts| gifts.each(Input::amount))?;
     let round = quadratic_funding::plain(&projects, given.get("matching_pool")?.real()?);
-    Ok(json!({ "ideal_funding": round.ideal, "uncapped_match": round.uncapped, "k": round.scale, "match": round.paid }))
+    Ok(
+        json!({ "ideal_funding": round.ideal, "uncapped_match": round.uncapped, "k": round.scale, "match": round.paid }),
+    )
 }
 
 fn pairwise_matching(given: &Input) -> Result<Value, VectorError> {
@@ -47,26 +49,35 @@ fn gitcoin_matching(given: &Input) -> Result<Value, VectorError> {
                 return Err(gift.refused("a donor and an amount", "write a list of two values"));
             };
             // Some files number givers, some name them.
-            let who = who.text().map(str::to_owned).or_else(|_| who.whole().map(|number| number.to_string()))?;
+            let who = who
+                .text()
+                .map(str::to_owned)
+                .or_else(|_| who.whole().map(|number| number.to_string()))?;
             *gifts.entry(givers.number(&who)).or_default() += amount.amount()?;
         }
         grants.push(gifts);
     }
-    let paid = quadratic_funding::gitcoin(&grants, given.get("threshold")?.amount()?, given.get("pool")?.amount()?);
+    let paid = quadratic_funding::gitcoin(
+        &grants,
+        given.get("threshold")?.amount()?,
+        given.get("pool")?.amount()?,
+    );
     Ok(json!({ "clr_amount": paid }))
 }
 
 /// What is left of conviction after a block.
 fn conviction_decay(given: &Input) -> Result<f64, VectorError> {
     let alpha = given.get("alpha")?;
-    Some(alpha.probability()?)
-        .filter(|left| *left < 1.0)
-        .ok_or_else(|| alpha.refused("a number from 0 to below 1", "at 1 conviction grows for ever"))
+    Some(alpha.probability()?).filter(|left| *left < 1.0).ok_or_else(|| {
+        alpha.refused("a number from 0 to below 1", "at 1 conviction grows for ever")
+    })
 }
 
 fn conviction_value(given: &Input) -> Result<Value, VectorError> {
     let amount = |key: &str| given.get(key)?.amount();
-    Ok(json!({ "conviction": conviction::after(conviction_decay(given)?, amount("t")?, amount("y0")?, amount("stake")?) }))
+    Ok(
+        json!({ "conviction": conviction::after(conviction_decay(given)?, amount("t")?, amount("y0")?, amount("stake")?) }),
+    )
 }
 
 fn conviction_threshold(given: &Input) -> Result<Value, VectorError> {
@@ -80,7 +91,12 @@ fn conviction_threshold(given: &Input) -> Result<Value, VectorError> {
 
 fn time_to_pass(given: &Input) -> Result<Value, VectorError> {
     let amount = |key: &str| given.get(key)?.amount();
-    let blocks = conviction::blocks_to(conviction_decay(given)?, amount("threshold")?, amount("y0")?, amount("stake")?);
+    let blocks = conviction::blocks_to(
+        conviction_decay(given)?,
+        amount("threshold")?,
+        amount("y0")?,
+        amount("stake")?,
+    );
     Ok(json!({ "blocks": blocks }))
 }
 

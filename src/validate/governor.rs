@@ -1,5 +1,5 @@
-//! Validates token governors event by event: contracts record who did what and when, and the simulation's rules compute the
-//! outcome.
+//! Validates token governors event by event: contracts record who did what and when, and the
+//! simulation's rules compute the outcome.
 
 use super::VectorError;
 use super::accounts::Accounts;
@@ -18,8 +18,10 @@ use folkmoot_base::units::{Ratio, Ticks, Weight};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-pub(super) const VECTOR_KINDS: &[Kind] =
-    &[Kind::rule("governor_oz.trace", openzeppelin_trace), Kind::rule("governor_bravo.trace", governor_bravo_trace)];
+pub(super) const VECTOR_KINDS: &[Kind] = &[
+    Kind::rule("governor_oz.trace", openzeppelin_trace),
+    Kind::rule("governor_bravo.trace", governor_bravo_trace),
+];
 
 /// Something that happens to a proposal of a governor.
 #[derive(Clone, Copy)]
@@ -33,8 +35,11 @@ enum ProposalAction<'v> {
 
 /// Kinds of ballot, and their places in a tally.
 const BALLOT_INDICES: &[(&str, usize)] = &[("for", 0), ("against", 1), ("abstain", 2)];
-const ACTION_NAMES: &[(&str, ProposalAction<'static>)] =
-    &[("queue", ProposalAction::Queue), ("execute", ProposalAction::Execute), ("cancel_by_proposer", ProposalAction::Cancel)];
+const ACTION_NAMES: &[(&str, ProposalAction<'static>)] = &[
+    ("queue", ProposalAction::Queue),
+    ("execute", ProposalAction::Execute),
+    ("cancel_by_proposer", ProposalAction::Cancel),
+];
 
 /// As contracts call it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,7 +78,8 @@ struct Proposal<'v> {
     voters: BTreeSet<&'v str>,
     /// What it waits in once it is queued; `None` where it is carried out at once.
     timelock: Option<Timelock>,
-    /// Compound's: how long what is ready may be carried out. Its proposers may take it back until then, others while it is pending.
+    /// Compound's: how long what is ready may be carried out. Its proposers may take it back until
+    /// then, others while it is pending.
     grace_period: Option<u64>,
     queued_at: Option<u64>,
     is_executed: bool,
@@ -81,9 +87,14 @@ struct Proposal<'v> {
 }
 
 impl<'v> Proposal<'v> {
-    fn new(given: &Input, thresholds: Thresholds, late_rule: Late) -> Result<Proposal<'v>, VectorError> {
+    fn new(
+        given: &Input,
+        thresholds: Thresholds,
+        late_rule: Late,
+    ) -> Result<Proposal<'v>, VectorError> {
         let params = given.get("params")?;
-        let snapshot_time = given.get("propose_at")?.whole()?.saturating_add(params.get("voting_delay")?.whole()?);
+        let snapshot_time =
+            given.get("propose_at")?.whole()?.saturating_add(params.get("voting_delay")?.whole()?);
         Ok(Proposal {
             period: ticks(params.get("voting_period")?.whole()?),
             late_rule,
@@ -92,7 +103,9 @@ impl<'v> Proposal<'v> {
             tally: [0; 3],
             vote_rule_state: Memory::default(),
             voters: BTreeSet::new(),
-            timelock: params.optional("timelock_delay", Input::whole)?.map(|delay| Timelock::of(ticks(delay))),
+            timelock: params
+                .optional("timelock_delay", Input::whole)?
+                .map(|delay| Timelock::of(ticks(delay))),
             grace_period: params.optional("grace_period", Input::whole)?,
             queued_at: None,
             is_executed: false,
@@ -100,18 +113,34 @@ impl<'v> Proposal<'v> {
         })
     }
 
-    /// Returns the rule and the facts to put to it, with the tally and the thresholds replaced by their ranks.
+    /// Returns the rule and the facts to put to it, with the tally and the thresholds replaced by
+    /// their ranks.
     fn vote_and_facts(&self, now: u64) -> (Vote, Facts<'static>) {
-        let ([yes, no, abstain], Thresholds { quorum, to_rule: rule, super_quorum }) = (self.tally, &self.thresholds);
+        let ([yes, no, abstain], Thresholds { quorum, to_rule: rule, super_quorum }) =
+            (self.tally, &self.thresholds);
         let [yes, no, not_against, quorum, enough] =
             weight_scaling::ranks([yes, no, yes + abstain, *quorum, super_quorum.unwrap_or(0)]);
-        let early = super_quorum.map_or(Early::Never, |_| Early::Super(Ratio { num: enough.0, den: MAX_AMOUNT_RANK }));
-        let vote = Vote { early, late: self.late_rule, ..Vote::plain(Some(self.period), rule(quorum), Majority::Half) };
+        let early = super_quorum
+            .map_or(Early::Never, |_| Early::Super(Ratio { num: enough.0, den: MAX_AMOUNT_RANK }));
+        let vote = Vote {
+            early,
+            late: self.late_rule,
+            ..Vote::plain(Some(self.period), rule(quorum), Majority::Half)
+        };
         let [yes, no, abstain] = [yes, no, Weight(not_against.0 - yes.0)].map(external_votes::side);
         let count = Count { yes, no, abstain };
         let everybody = Side { seats: u32::MAX, weight: Weight(MAX_AMOUNT_RANK) };
         let elapsed = ticks(now.saturating_sub(self.snapshot_time.saturating_add(1)));
-        (vote, Facts { elapsed, count, memory: self.vote_rule_state, tabled: false, ..Facts::all_spoken(everybody) })
+        (
+            vote,
+            Facts {
+                elapsed,
+                count,
+                memory: self.vote_rule_state,
+                tabled: false,
+                ..Facts::all_spoken(everybody)
+            },
+        )
     }
 
     fn state(&self, now: u64) -> ProposalState {
@@ -131,7 +160,9 @@ impl<'v> Proposal<'v> {
             (Verdict::Pass, None) => ProposalState::Succeeded,
             (Verdict::Pass, Some(queued)) => {
                 let delay = self.timelock.as_ref().map_or(0, |timelock| timelock.delay.0.into());
-                let is_late = self.grace_period.is_some_and(|grace| now - queued >= grace.saturating_add(delay));
+                let is_late = self
+                    .grace_period
+                    .is_some_and(|grace| now - queued >= grace.saturating_add(delay));
                 if is_late { ProposalState::Expired } else { ProposalState::Queued }
             }
         }
@@ -159,15 +190,20 @@ impl<'v> Proposal<'v> {
                 let waited = |timelock: &Timelock| {
                     let elapsed = ticks(now - self.queued_at.unwrap_or(now));
                     state == ProposalState::Queued
-                        && timelock.verdict(&Facts { elapsed, ..self.vote_and_facts(now).1 }) == Verdict::Pass
+                        && timelock.verdict(&Facts { elapsed, ..self.vote_and_facts(now).1 })
+                            == Verdict::Pass
                 };
-                let taken = self.timelock.as_ref().map_or(state == ProposalState::Succeeded, waited);
+                let taken =
+                    self.timelock.as_ref().map_or(state == ProposalState::Succeeded, waited);
                 self.is_executed |= taken;
                 taken
             }
             ProposalAction::Cancel => {
-                let taken =
-                    if self.grace_period.is_some() { state != ProposalState::Executed } else { state == ProposalState::Pending };
+                let taken = if self.grace_period.is_some() {
+                    state != ProposalState::Executed
+                } else {
+                    state == ProposalState::Pending
+                };
                 self.is_canceled |= taken;
                 taken
             }
@@ -175,7 +211,11 @@ impl<'v> Proposal<'v> {
     }
 
     /// Leads it through everything that happens to it.
-    fn replay_events(&mut self, given: &Input<'v>, accounts: &Accounts<'v>) -> Result<Value, VectorError> {
+    fn replay_events(
+        &mut self,
+        given: &Input<'v>,
+        accounts: &Accounts<'v>,
+    ) -> Result<Value, VectorError> {
         let acts = Trace::read(given, |event| match event.find("op") {
             Some(op) => op.word(ACTION_NAMES),
             None => {
@@ -183,9 +223,15 @@ impl<'v> Proposal<'v> {
                 Ok(ProposalAction::Vote(voter, tokens, event.get("support")?.word(BALLOT_INDICES)?))
             }
         })?;
-        let left = acts.replay(self, Proposal::apply_action, |proposal, now| json!(format!("{:?}", proposal.state(now))));
+        let left = acts.replay(self, Proposal::apply_action, |proposal, now| {
+            json!(format!("{:?}", proposal.state(now)))
+        });
         let [yes, no, abstain] = self.tally.map(long);
-        let length = self.vote_and_facts(0).0.wakes_after(self.vote_rule_state).map_or(0, |length| length.0.into());
+        let length = self
+            .vote_and_facts(0)
+            .0
+            .wakes_after(self.vote_rule_state)
+            .map_or(0, |length| length.0.into());
         Ok(json!({
             "states": left.seen,
             "tally": { "for_": yes, "against": no, "abstain": abstain },
@@ -205,8 +251,12 @@ fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
     let (fixed, super_quorum) = (tokens("quorum_abs")?, tokens("super_quorum_abs")?);
     // A file may state the supply even where a fixed quorum makes it irrelevant.
     tokens("supply_at_snapshot")?;
-    let share = Ratio::new(whole("quorum_num")?.unwrap_or(0), whole("quorum_den")?.unwrap_or(QUORUM_DENOMINATOR));
-    let share = share.ok_or_else(|| params.refused("a `quorum_den` above 0", "OpenZeppelin's own is 100"))?;
+    let share = Ratio::new(
+        whole("quorum_num")?.unwrap_or(0),
+        whole("quorum_den")?.unwrap_or(QUORUM_DENOMINATOR),
+    );
+    let share = share
+        .ok_or_else(|| params.refused("a `quorum_den` above 0", "OpenZeppelin's own is 100"))?;
     let quorum = match fixed {
         Some(votes) => votes,
         None => {
@@ -215,17 +265,25 @@ fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
             part_of(supply, share.num.into(), share.den.into())
         }
     };
-    let to_rule = |votes: Weight| Quorum::ForAndAbstain(Ratio { num: votes.0, den: MAX_AMOUNT_RANK });
-    let late = whole("late_quorum_extension")?.map_or(Late::Never, |time| Late::QuorumExtends(ticks(time)));
-    Proposal::new(given, Thresholds { quorum, to_rule, super_quorum }, late)?.replay_events(given, &accounts)
+    let to_rule =
+        |votes: Weight| Quorum::ForAndAbstain(Ratio { num: votes.0, den: MAX_AMOUNT_RANK });
+    let late = whole("late_quorum_extension")?
+        .map_or(Late::Never, |time| Late::QuorumExtends(ticks(time)));
+    Proposal::new(given, Thresholds { quorum, to_rule, super_quorum }, late)?
+        .replay_events(given, &accounts)
 }
 
 fn governor_bravo_trace(given: &Input) -> Result<Value, VectorError> {
     let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
-    let thresholds = Thresholds { quorum: params.get("quorum_votes")?.tokens()?, to_rule: Quorum::ForWeight, super_quorum: None };
+    let thresholds = Thresholds {
+        quorum: params.get("quorum_votes")?.tokens()?,
+        to_rule: Quorum::ForWeight,
+        super_quorum: None,
+    };
     params.get("timelock_delay")?;
     params.get("grace_period")?;
-    let mut found = Proposal::new(given, thresholds, Late::Never)?.replay_events(given, &accounts)?;
+    let mut found =
+        Proposal::new(given, thresholds, Late::Never)?.replay_events(given, &accounts)?;
     // It has no deadline that moves.
     found.as_object_mut().map(|found| found.remove("deadline"));
     Ok(found)

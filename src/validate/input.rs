@@ -1,4 +1,5 @@
-//! Reads a test vector's inputs by name and type. A missing, mistyped or unused input is an error with its location.
+//! Reads a test vector's inputs by name and type. A missing, mistyped or unused input is an error
+//! with its location.
 
 use super::VectorError;
 use super::exact_numbers::{self, Signed};
@@ -19,11 +20,13 @@ pub struct Input<'v> {
 /// Largest whole number: rules add several of them in 64 bits.
 const MAX_INTEGER: u64 = 1 << 60;
 
-/// Largest number of the smallest units of a token: rules add a million of them, or take millionths of one, in 128 bits.
+/// Largest number of the smallest units of a token: rules add a million of them, or take millionths
+/// of one, in 128 bits.
 const MAX_TOKEN_UNITS: u128 = 10_u128.pow(32);
 
 const SHAPES_HINT: &str = "`shapes` in the published file lists the keys and types of every kind";
-const RANGE_HINT: &str = "larger numbers are not supported: divide all values by a common power of ten";
+const RANGE_HINT: &str =
+    "larger numbers are not supported: divide all values by a common power of ten";
 
 /// Names as numbers, in order of first mention.
 #[derive(Default)]
@@ -47,10 +50,16 @@ impl<'v> Input<'v> {
     /// Answers from all inputs.
     ///
     /// # Errors
-    /// Those of the answer, and an input that it never asked for: a rule that ignores what it is given answers another question.
-    pub fn read_fully(place: &str, inputs: &'v Value, answer: Answer) -> Result<Value, VectorError> {
+    /// Those of the answer, and an input that it never asked for: a rule that ignores what it is
+    /// given answers another question.
+    pub fn read_fully(
+        place: &str,
+        inputs: &'v Value,
+        answer: Answer,
+    ) -> Result<Value, VectorError> {
         let asked = RefCell::new(BTreeSet::new());
-        let answered = answer(&Input { json_path: place.to_owned(), value: inputs, accessed_paths: &asked })?;
+        let answered =
+            answer(&Input { json_path: place.to_owned(), value: inputs, accessed_paths: &asked })?;
         match first_unread_key(place, inputs, &asked.borrow()) {
             None => Ok(answered),
             Some((place, value)) => {
@@ -94,7 +103,9 @@ impl<'v> Input<'v> {
 
     /// The value of a key that must be there.
     pub fn get(&self, key: &str) -> Result<Input<'v>, VectorError> {
-        self.find(key).ok_or_else(|| malformed(&format!("{}.{key}", self.json_path), "nothing", "a value", SHAPES_HINT))
+        self.find(key).ok_or_else(|| {
+            malformed(&format!("{}.{key}", self.json_path), "nothing", "a value", SHAPES_HINT)
+        })
     }
 
     /// What a key says that may be left out.
@@ -118,7 +129,10 @@ impl<'v> Input<'v> {
     }
 
     /// What each entry of a list says.
-    pub fn each<T>(&self, read: impl Fn(&Input<'v>) -> Result<T, VectorError>) -> Result<Vec<T>, VectorError> {
+    pub fn each<T>(
+        &self,
+        read: impl Fn(&Input<'v>) -> Result<T, VectorError>,
+    ) -> Result<Vec<T>, VectorError> {
         self.list()?.iter().map(read).collect()
     }
 
@@ -139,11 +153,16 @@ impl<'v> Input<'v> {
         whole.ok_or_else(|| self.refused("a whole number up to 2^60", RANGE_HINT))
     }
 
-    /// A whole number from 0 of the smallest units of a token, of which some have eighteen decimals.
+    /// A whole number from 0 of the smallest units of a token, of which some have eighteen
+    /// decimals.
     pub fn tokens(&self) -> Result<u128, VectorError> {
         let whole = self.signed().ok().filter(|number| number.den == 1 && !number.negative);
         let whole = whole.ok_or_else(|| self.type_error("a whole number of at least 0"))?.num;
-        if whole <= MAX_TOKEN_UNITS { Ok(whole) } else { Err(self.refused("a whole number up to 10^32", RANGE_HINT)) }
+        if whole <= MAX_TOKEN_UNITS {
+            Ok(whole)
+        } else {
+            Err(self.refused("a whole number up to 10^32", RANGE_HINT))
+        }
     }
 
     /// Reads the token amounts under these keys.
@@ -158,13 +177,17 @@ impl<'v> Input<'v> {
     /// A whole number from 0 of things that are counted one by one.
     pub fn count(&self) -> Result<u32, VectorError> {
         let few = u32::try_from(self.whole()?).ok().filter(|count| *count <= 1_000_000);
-        few.ok_or_else(|| self.refused("a whole number up to a million", "the computation visits every item"))
+        few.ok_or_else(|| {
+            self.refused("a whole number up to a million", "the computation visits every item")
+        })
     }
 
     /// The same where each of them meets every other.
     pub fn small_count(&self) -> Result<usize, VectorError> {
         let few = Some(self.count()? as usize).filter(|count| *count <= 10_000);
-        few.ok_or_else(|| self.refused("a whole number up to 10000", "the computation visits every pair"))
+        few.ok_or_else(|| {
+            self.refused("a whole number up to 10000", "the computation visits every pair")
+        })
     }
 
     /// A number.
@@ -174,19 +197,25 @@ impl<'v> Input<'v> {
 
     /// A probability.
     pub fn probability(&self) -> Result<f64, VectorError> {
-        Some(self.real()?).filter(|chance| (0.0..=1.0).contains(chance)).ok_or_else(|| self.type_error("a number from 0 to 1"))
+        Some(self.real()?)
+            .filter(|chance| (0.0..=1.0).contains(chance))
+            .ok_or_else(|| self.type_error("a number from 0 to 1"))
     }
 
     /// A number from 0, decimal or fraction, as it is written.
     pub fn exact(&self) -> Result<Ratio, VectorError> {
-        let signed =
-            Some(self.signed()?).filter(|signed| !signed.negative).ok_or_else(|| self.type_error("a number of at least 0"))?;
-        signed.ratio().ok_or_else(|| self.refused("a number that fits in 64 bits", "larger numbers are not supported"))
+        let signed = Some(self.signed()?)
+            .filter(|signed| !signed.negative)
+            .ok_or_else(|| self.type_error("a number of at least 0"))?;
+        signed.ratio().ok_or_else(|| {
+            self.refused("a number that fits in 64 bits", "larger numbers are not supported")
+        })
     }
 
     /// A number, decimal or fraction, as it is written.
     pub fn signed(&self) -> Result<Signed, VectorError> {
-        exact_numbers::signed_from_json(self.value).ok_or_else(|| self.type_error("a number or a fraction such as 3/11"))
+        exact_numbers::signed_from_json(self.value)
+            .ok_or_else(|| self.type_error("a number or a fraction such as 3/11"))
     }
 
     /// True or false.
@@ -212,7 +241,11 @@ impl<'v> Input<'v> {
     pub fn wholes(&self) -> Result<Vec<u64>, VectorError> {
         let wholes = self.each(Input::whole)?;
         let sum = wholes.iter().copied().fold(0, u64::saturating_add);
-        if sum <= MAX_INTEGER { Ok(wholes) } else { Err(self.refused("whole numbers that add up to at most 2^60", RANGE_HINT)) }
+        if sum <= MAX_INTEGER {
+            Ok(wholes)
+        } else {
+            Err(self.refused("whole numbers that add up to at most 2^60", RANGE_HINT))
+        }
     }
 
     /// A list of weights, which games add up in 128 bits.
@@ -225,17 +258,31 @@ impl<'v> Input<'v> {
 
     /// A number from 0.
     pub fn amount(&self) -> Result<f64, VectorError> {
-        Some(self.real()?).filter(|amount| *amount >= 0.0).ok_or_else(|| self.type_error("a number of at least 0"))
+        Some(self.real()?)
+            .filter(|amount| *amount >= 0.0)
+            .ok_or_else(|| self.type_error("a number of at least 0"))
     }
 }
 
-fn first_unread_key<'v>(place: &str, value: &'v Value, asked: &BTreeSet<String>) -> Option<(String, &'v Value)> {
+fn first_unread_key<'v>(
+    place: &str,
+    value: &'v Value,
+    asked: &BTreeSet<String>,
+) -> Option<(String, &'v Value)> {
     let children: Vec<(String, &Value)> = match value {
-        Value::Object(object) => object.iter().map(|(key, value)| (format!("{place}.{key}"), value)).collect(),
-        Value::Array(list) => list.iter().enumerate().map(|(idx, value)| (format!("{place}[{idx}]"), value)).collect(),
+        Value::Object(object) => {
+            object.iter().map(|(key, value)| (format!("{place}.{key}"), value)).collect()
+        }
+        Value::Array(list) => {
+            list.iter().enumerate().map(|(idx, value)| (format!("{place}[{idx}]"), value)).collect()
+        }
         _ => return None,
     };
     children.into_iter().find_map(|(place, value)| {
-        if asked.contains(&place) { first_unread_key(&place, value, asked) } else { Some((place, value)) }
+        if asked.contains(&place) {
+            first_unread_key(&place, value, asked)
+        } else {
+            Some((place, value))
+        }
     })
 }

@@ -1,13 +1,15 @@
 //! Checks Folkmoot against numbers that others published or that follow from published rules.
 //!
-//! A file of test vectors gives each one's kind, inputs and expected outputs. The rule, index or closed form itself computes
-//! each kind; no code here is specific to a vector or sees the expected value while computing.
+//! A file of test vectors gives each one's kind, inputs and expected outputs. The rule, index or
+//! closed form itself computes each kind; no code here is specific to a vector or sees the expected
+//! value while computing.
 //!
 //! ```text
 //!   file --read--> vectors --kind--> answer(inputs) --compare, tolerance--> passed | failed
 //! ```
 //!
-//! `docs/validation.md` has the results, and compares the behaviour of simulated members with real organisations.
+//! `docs/validation.md` has the results, and compares the behaviour of simulated members with real
+//! organisations.
 
 mod accounts;
 mod behaviour;
@@ -104,19 +106,25 @@ pub struct Coverage {
 
 /// Asks for every vector and compares; one entry per kind that the file has, in order of name.
 ///
-/// Inputs that are missing, of the wrong type, unknown, or of which the rule can make nothing fail their vector and no other.
+/// Inputs that are missing, of the wrong type, unknown, or of which the rule can make nothing fail
+/// their vector and no other.
 ///
-/// * `plan`: how much to run where the engine can confirm a closed form; `None` to compare closed forms only.
+/// * `plan`: how much to run where the engine can confirm a closed form; `None` to compare closed
+///   forms only.
 ///
 /// # Errors
 /// A kind that is not known.
 pub fn validate(vectors: &[Vector], plan: Option<Plan>) -> Result<Vec<Coverage>, VectorError> {
     let place = |idx: usize| format!("vectors[{idx}] ({})", vectors[idx].id);
-    let kind =
-        |(idx, vector): (usize, &Vector)| registry::find(&vector.kind).ok_or_else(|| unknown_kind(&place(idx), &vector.kind));
-    let kinds = vectors.iter().enumerate().map(kind).collect::<Result<Vec<&Kind>, VectorError>>()?;
-    let ask = |idx: usize| run_vector(kinds[idx], &vectors[idx], &format!("{}.inputs", place(idx)), plan);
-    let asked: Vec<Result<VectorOutcome, VectorError>> = (0..vectors.len()).into_par_iter().map(ask).collect();
+    let kind = |(idx, vector): (usize, &Vector)| {
+        registry::find(&vector.kind).ok_or_else(|| unknown_kind(&place(idx), &vector.kind))
+    };
+    let kinds =
+        vectors.iter().enumerate().map(kind).collect::<Result<Vec<&Kind>, VectorError>>()?;
+    let ask =
+        |idx: usize| run_vector(kinds[idx], &vectors[idx], &format!("{}.inputs", place(idx)), plan);
+    let asked: Vec<Result<VectorOutcome, VectorError>> =
+        (0..vectors.len()).into_par_iter().map(ask).collect();
     let mut by_kind: BTreeMap<&str, Coverage> = BTreeMap::new();
     for (kind, asked) in kinds.into_iter().zip(asked) {
         by_kind.entry(kind.name).or_insert_with(|| Coverage::empty(kind)).record_outcome(asked);
@@ -132,12 +140,19 @@ enum VectorOutcome {
     Answered { missed: Vec<Mismatch>, observed: Option<Vec<Observation>> },
 }
 
-fn run_vector(kind: &Kind, vector: &Vector, place: &str, plan: Option<Plan>) -> Result<VectorOutcome, VectorError> {
+fn run_vector(
+    kind: &Kind,
+    vector: &Vector,
+    place: &str,
+    plan: Option<Plan>,
+) -> Result<VectorOutcome, VectorError> {
     let Some(answer) = kind.answer else { return Ok(VectorOutcome::NotCovered) };
     let answer = Input::read_fully(place, &vector.inputs, answer)?;
     let mut missed = compare::compare(vector, &answer, kind.loose);
     let observed = match kind.run.zip(plan) {
-        Some((run, plan)) => Input::read_partially(place, &vector.inputs, |given| run(given, &answer, plan))?,
+        Some((run, plan)) => {
+            Input::read_partially(place, &vector.inputs, |given| run(given, &answer, plan))?
+        }
         None => None,
     };
     let astray = observed.iter().flatten().filter(|observed| !observed.agrees());
@@ -165,7 +180,8 @@ impl Coverage {
         match asked {
             Ok(VectorOutcome::NotCovered) => self.n_not_covered += 1,
             Ok(VectorOutcome::Answered { missed, observed }) => {
-                let counter = if missed.is_empty() { &mut self.n_passed } else { &mut self.n_failed };
+                let counter =
+                    if missed.is_empty() { &mut self.n_passed } else { &mut self.n_failed };
                 *counter += 1;
                 self.n_lived += usize::from(observed.is_some());
                 self.observed.extend(observed.into_iter().flatten());
@@ -186,7 +202,8 @@ fn simulation_mismatch(vector: &Vector, observed: &Observation) -> Mismatch {
 }
 
 fn unknown_kind(place: &str, kind: &str) -> VectorError {
-    let near = registry::names().max_by(|a, b| strsim::jaro_winkler(a, kind).total_cmp(&strsim::jaro_winkler(b, kind)));
+    let near = registry::names()
+        .max_by(|a, b| strsim::jaro_winkler(a, kind).total_cmp(&strsim::jaro_winkler(b, kind)));
     let hint = near.map_or_else(String::new, |near| format!("did you mean `{near}`?"));
     read::malformed(&format!("{place}.kind"), &format!("`{kind}`"), "a known kind of rule", &hint)
 }

@@ -29,7 +29,8 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
 ];
 
 /// Ballots of Cosmos, and their places in its tally.
-const BALLOT_SLOTS: &[(&str, usize)] = &[("yes", 0), ("abstain", 1), ("no", NO_VOTE_SLOT), ("veto", 3), ("spam", SPAM_VOTE_SLOT)];
+const BALLOT_SLOTS: &[(&str, usize)] =
+    &[("yes", 0), ("abstain", 1), ("no", NO_VOTE_SLOT), ("veto", 3), ("spam", SPAM_VOTE_SLOT)];
 const NO_VOTE_SLOT: usize = 2;
 const SPAM_VOTE_SLOT: usize = 4;
 
@@ -42,40 +43,60 @@ struct Stake {
 
 /// Stakes of delegates, then those that they are trusted with.
 fn read_stakes(given: &Input) -> Result<Vec<Stake>, VectorError> {
-    let votes = given.get("votes")?.entries()?.into_iter().map(|(name, vote)| Ok((name, vote.word(BALLOT_SLOTS)?)));
+    let votes = given
+        .get("votes")?
+        .entries()?
+        .into_iter()
+        .map(|(name, vote)| Ok((name, vote.word(BALLOT_SLOTS)?)));
     let votes = votes.collect::<Result<BTreeMap<_, _>, VectorError>>()?;
     let delegates = given.get("delegates")?.entries()?;
-    let own = |(name, own): &(&str, Input)| Ok(Stake { amount: own.tokens()?, vote: votes.get(name).copied(), delegate: None });
+    let own = |(name, own): &(&str, Input)| {
+        Ok(Stake { amount: own.tokens()?, vote: votes.get(name).copied(), delegate: None })
+    };
     let mut stakes = delegates.iter().map(own).collect::<Result<Vec<Stake>, VectorError>>()?;
     for entry in given.get("delegations")?.list()? {
         let to = entry.get("to")?;
         let delegate = delegates.iter().position(|(name, _)| Some(*name) == to.text().ok());
-        let delegate = delegate.ok_or_else(|| to.refused("a delegate listed in `delegates`", "correct the name"))?;
-        let (amount, vote) = (entry.get("amount")?.tokens()?, votes.get(entry.get("from")?.text()?).copied());
+        let delegate = delegate
+            .ok_or_else(|| to.refused("a delegate listed in `delegates`", "correct the name"))?;
+        let (amount, vote) =
+            (entry.get("amount")?.tokens()?, votes.get(entry.get("from")?.text()?).copied());
         stakes.push(Stake { amount, vote, delegate: Some(delegate) });
     }
     Ok(stakes)
 }
 
-/// Cosmos asks in this order: is it spam, do enough take part, is it vetoed, does it carry. An optimistic proposal takes no and spam
-/// only, and silence carries it.
+/// Cosmos asks in this order: is it spam, do enough take part, is it vetoed, does it carry. An
+/// optimistic proposal takes no and spam only, and silence carries it.
 ///
 /// # Source
-/// cosmos/cosmos-sdk, `x/gov/keeper/tally.go` with ADR-069. The ADR says that spam has to exceed the rest, the code does not.
+/// cosmos/cosmos-sdk, `x/gov/keeper/tally.go` with ADR-069. The ADR says that spam has to exceed
+/// the rest, the code does not.
 fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
     let params = given.get("params")?;
     let share = |key: &str| params.get(key)?.exact();
     let burns = |key: &str| params.get(key)?.boolean();
     let (standard, vetoed) = ((share("quorum")?, share("threshold")?), share("veto")?);
-    let (expedited, rejected) = ((share("expedited_quorum")?, share("expedited_threshold")?), share("optimistic_rejected")?);
-    let (burns_without_quorum, burns_by_veto) = (burns("burn_on_no_quorum")?, burns("burn_on_veto")?);
-    let asked = given.get("type")?.word(&[("standard", Some(standard)), ("expedited", Some(expedited)), ("optimistic", None)])?;
+    let (expedited, rejected) = (
+        (share("expedited_quorum")?, share("expedited_threshold")?),
+        share("optimistic_rejected")?,
+    );
+    let (burns_without_quorum, burns_by_veto) =
+        (burns("burn_on_no_quorum")?, burns("burn_on_veto")?);
+    let asked = given.get("type")?.word(&[
+        ("standard", Some(standard)),
+        ("expedited", Some(expedited)),
+        ("optimistic", None),
+    ])?;
     let stakes = read_stakes(given)?;
     let mut tally = [0; 5];
     for (place, stake) in stakes.iter().enumerate() {
-        let voter = follow(place, Some(1), |at| stakes[at].delegate, |at| stakes[at].vote.is_some());
+        let voter =
+            follow(place, Some(1), |at| stakes[at].delegate, |at| stakes[at].vote.is_some());
         let vote = voter.and_then(|(voter, _)| stakes[voter].vote);
-        if let Some(vote) = vote.filter(|vote| asked.is_some() || [NO_VOTE_SLOT, SPAM_VOTE_SLOT].contains(vote)) {
+        if let Some(vote) =
+            vote.filter(|vote| asked.is_some() || [NO_VOTE_SLOT, SPAM_VOTE_SLOT].contains(vote))
+        {
             tally[vote] += stake.amount;
         }
     }
@@ -83,12 +104,15 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
     let total: u128 = stakes.iter().map(|stake| stake.amount).sum();
     let carries = |majority: fn(Ratio) -> Majority, share: Ratio, part: u128, whole: u128| {
         let vote = Vote::plain(Some(Ticks(1)), Quorum::None, majority(share));
-        external_votes::split(given, share, [part, whole]).map(|facts| vote.verdict(&facts) == Verdict::Pass)
+        external_votes::split(given, share, [part, whole])
+            .map(|facts| vote.verdict(&facts) == Verdict::Pass)
     };
     let (passes, burns) = if carries(Majority::AtLeastOfCast, Ratio::HALF, spam, voting)? {
         (false, true)
     } else if let Some((quorum, threshold)) = asked {
-        if !Quorum::Participation(quorum).is_met(Rounding::Exact, &external_votes::turnout(given, quorum, [voting, total])?) {
+        if !Quorum::Participation(quorum)
+            .is_met(Rounding::Exact, &external_votes::turnout(given, quorum, [voting, total])?)
+        {
             (false, burns_without_quorum)
         } else if carries(Majority::AboveOfCast, vetoed, veto, voting)? {
             (false, burns_by_veto)
@@ -97,8 +121,13 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
         }
     } else {
         let review = Optimistic::of(Ticks(0), Objections::WeightAbove(rejected));
-        let [objections, all] = weight_scaling::fraction(given, rejected, [no, total])?.map(external_votes::side);
-        (total > 0 && review.verdict(&Facts { objections, ..Facts::all_spoken(all) }) == Verdict::Pass, false)
+        let [objections, all] =
+            weight_scaling::fraction(given, rejected, [no, total])?.map(external_votes::side);
+        (
+            total > 0
+                && review.verdict(&Facts { objections, ..Facts::all_spoken(all) }) == Verdict::Pass,
+            false,
+        )
     };
     Ok(json!({
         "passes": passes,
@@ -116,7 +145,11 @@ fn resolve_delegations(given: &Input) -> Result<Value, VectorError> {
         let target = to.count()? as usize;
         match from.parse::<usize>() {
             Ok(from) if from < n && target < n => delegates[from] = Some(target),
-            _ => return Err(to.refused("two members by number, from 0 to below `n`", "correct the numbers")),
+            _ => {
+                return Err(
+                    to.refused("two members by number, from 0 to below `n`", "correct the numbers")
+                );
+            }
         }
     }
     let next = |at: usize| delegates[at].filter(|next| *next != at);
@@ -127,9 +160,14 @@ fn resolve_delegations(given: &Input) -> Result<Value, VectorError> {
             None => lost += 1,
         }
     }
-    let told: Map<String, Value> =
-        weights.iter().enumerate().map(|(member, weight)| (member.to_string(), json!(weight))).collect();
-    Ok(json!({ "weights": told, "lost_to_cycles": lost, "max_weight": weights.iter().max().copied().unwrap_or(0) }))
+    let told: Map<String, Value> = weights
+        .iter()
+        .enumerate()
+        .map(|(member, weight)| (member.to_string(), json!(weight)))
+        .collect();
+    Ok(
+        json!({ "weights": told, "lost_to_cycles": lost, "max_weight": weights.iter().max().copied().unwrap_or(0) }),
+    )
 }
 
 /// What is done to the chief.
@@ -149,14 +187,19 @@ struct TokenHolder<'v> {
 }
 
 fn approval_weight(holders: &BTreeMap<&str, TokenHolder>, candidate: &str) -> u128 {
-    holders.values().filter(|holder| holder.approved_candidates.contains(candidate)).map(|holder| holder.locked_tokens).sum()
+    holders
+        .values()
+        .filter(|holder| holder.approved_candidates.contains(candidate))
+        .map(|holder| holder.locked_tokens)
+        .sum()
 }
 
-/// Maker's chief: whoever has more approval than the one in power can be lifted. There is no quorum and no deadline; the hat stays when
-/// its supporters leave.
+/// Maker's chief: whoever has more approval than the one in power can be lifted. There is no quorum
+/// and no deadline; the hat stays when its supporters leave.
 ///
 /// # Source
-/// dapphub/ds-chief @4a833cda, `src/chief.sol`. Departs from it in that a slate may name its candidates in any order.
+/// dapphub/ds-chief @4a833cda, `src/chief.sol`. Departs from it in that a slate may name its
+/// candidates in any order.
 fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
     let ops = [
         ("lock", DsChiefOperation::Lock),
@@ -186,7 +229,10 @@ fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
                 let named = event.get("slate")?.each(Input::text)?;
                 let slate: BTreeSet<&str> = named.iter().copied().collect();
                 candidates.extend(&slate);
-                let (holder, taken) = (holders.entry(who()?).or_default(), slate.len() == named.len() && named.len() <= most);
+                let (holder, taken) = (
+                    holders.entry(who()?).or_default(),
+                    slate.len() == named.len() && named.len() <= most,
+                );
                 if taken {
                     holder.approved_candidates = slate;
                 }
@@ -195,7 +241,10 @@ fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
             DsChiefOperation::Lift => {
                 let candidate = event.get("candidate")?.text()?;
                 candidates.insert(candidate);
-                let taken = lifts(approval_weight(&holders, candidate), hat.map_or(0, |hat| approval_weight(&holders, hat)));
+                let taken = lifts(
+                    approval_weight(&holders, candidate),
+                    hat.map_or(0, |hat| approval_weight(&holders, hat)),
+                );
                 hat = if taken { Some(candidate) } else { hat };
                 taken
             }
@@ -205,8 +254,11 @@ fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
         }
         hats.push(hat);
     }
-    let approvals = candidates.into_iter().map(|name| (name.to_owned(), long(approval_weight(&holders, name))));
-    Ok(json!({ "hat_after_each": hats, "approvals": approvals.collect::<Map<String, Value>>(), "rejected_events": refused }))
+    let approvals =
+        candidates.into_iter().map(|name| (name.to_owned(), long(approval_weight(&holders, name))));
+    Ok(
+        json!({ "hat_after_each": hats, "approvals": approvals.collect::<Map<String, Value>>(), "rejected_events": refused }),
+    )
 }
 
 fn pro_rata_exit(given: &Input) -> Result<Value, VectorError> {
@@ -216,7 +268,9 @@ fn pro_rata_exit(given: &Input) -> Result<Value, VectorError> {
     burn.require(burnt <= total, "at most all shares and loot", "more cannot be burnt")?;
     let paid: Vec<u128> = treasury.iter().map(|balance| part_of(*balance, burnt, total)).collect();
     let left: Vec<Value> = treasury.iter().zip(&paid).map(|(had, paid)| long(had - paid)).collect();
-    Ok(json!({ "payout": paid.into_iter().map(long).collect::<Vec<Value>>(), "treasury_after": left }))
+    Ok(
+        json!({ "payout": paid.into_iter().map(long).collect::<Vec<Value>>(), "treasury_after": left }),
+    )
 }
 
 /// Members leave one after another with their whole share, without rounding.
@@ -224,21 +278,30 @@ fn sequential_exit_payouts(given: &Input) -> Result<Value, VectorError> {
     let order = given.get("order")?;
     let places = order.each(Input::count)?;
     let mut pool = Fraction { num: given.get("treasury")?.tokens()?.into(), den: 1_u8.into() };
-    let mut left: Vec<Option<u128>> = given.get("shares")?.each(Input::tokens)?.into_iter().map(Some).collect();
+    let mut left: Vec<Option<u128>> =
+        given.get("shares")?.each(Input::tokens)?.into_iter().map(Some).collect();
     let mut payouts = Vec::new();
     for place in places {
         let total: BigUint = left.iter().flatten().sum();
-        let own = left.get_mut(place as usize).and_then(Option::take).filter(|_| total > BigUint::ZERO);
         let own =
-            own.ok_or_else(|| order.refused("indices (from 0) of members with holdings, each listed once", "correct the order"))?;
-        let part = |shares: BigUint| Fraction::new(&pool.num * shares, &pool.den * &total).expect("somebody holds something");
+            left.get_mut(place as usize).and_then(Option::take).filter(|_| total > BigUint::ZERO);
+        let own = own.ok_or_else(|| {
+            order.refused(
+                "indices (from 0) of members with holdings, each listed once",
+                "correct the order",
+            )
+        })?;
+        let part = |shares: BigUint| {
+            Fraction::new(&pool.num * shares, &pool.den * &total).expect("somebody holds something")
+        };
         payouts.push(part(own.into()).to_string());
         pool = part(&total - own);
     }
     Ok(json!({ "payouts": payouts }))
 }
 
-/// What a leaver is due of what is not committed, without rounding: its own contribution as far as it is free, or a share of all that is.
+/// What a leaver is due of what is not committed, without rounding: its own contribution as far as
+/// it is free, or a share of all that is.
 fn uncommitted_exit_share(given: &Input) -> Result<Value, VectorError> {
     let (total, committed) = (given.get("total")?.whole()?, given.get("committed")?.whole()?);
     let free = total.saturating_sub(committed);
@@ -247,29 +310,42 @@ fn uncommitted_exit_share(given: &Input) -> Result<Value, VectorError> {
     let share = given.optional("share", Input::exact)?.map(|share| (free, share));
     let mode = given.get("mode")?;
     let due = mode.word(&[("own_uncommitted", own), ("pro_rata_uncommitted", share)])?;
-    let due = due.ok_or_else(|| mode.refused("`own_uncommitted` or `share`, depending on the mode", "add what the mode needs"));
+    let due = due.ok_or_else(|| {
+        mode.refused(
+            "`own_uncommitted` or `share`, depending on the mode",
+            "add what the mode needs",
+        )
+    });
     let (whole, share) = due?;
-    let paid =
-        Fraction::new(BigUint::from(whole) * share.num.min(share.den), share.den.into()).expect("a ratio is not divided by zero");
+    let paid = Fraction::new(BigUint::from(whole) * share.num.min(share.den), share.den.into())
+        .expect("a ratio is not divided by zero");
     let left = Fraction { num: &paid.den * total - &paid.num, den: paid.den.clone() };
-    Ok(json!({ "payout": paid.to_string(), "total_after": left.to_string(), "committed_after": committed }))
+    Ok(
+        json!({ "payout": paid.to_string(), "total_after": left.to_string(), "committed_after": committed }),
+    )
 }
 
-/// What so many votes take from so many accounts, as evenly as whole votes can be: the least holding that is worth them by square root.
+/// What so many votes take from so many accounts, as evenly as whole votes can be: the least
+/// holding that is worth them by square root.
 fn quadratic_cost(given: &Input) -> Result<Value, VectorError> {
     // Beyond so many the square does not fit.
     const MAX_VOTES: u64 = 4_000_000;
     let votes = given.get("votes")?;
     let accounts = given.optional("sybils", Input::whole)?.unwrap_or(1);
     let price = |votes: u64| {
-        let enough = |held: u64| Curve::SquareRoot.of(Weight(held * Weight::ONE.0)).0 >= votes * Weight::ONE.0;
+        let enough = |held: u64| {
+            Curve::SquareRoot.of(Weight(held * Weight::ONE.0)).0 >= votes * Weight::ONE.0
+        };
         (votes <= MAX_VOTES).then(|| least(votes * votes, enough))
     };
     let cost = |votes: u64| {
         let (each, more) = (votes.checked_div(accounts)?, votes.checked_rem(accounts)?);
-        more.checked_mul(price(each + 1)?)?.checked_add((accounts - more).checked_mul(price(each)?)?)
+        more.checked_mul(price(each + 1)?)?
+            .checked_add((accounts - more).checked_mul(price(each)?)?)
     };
     let cost: Option<Vec<u64>> = votes.wholes()?.into_iter().map(cost).collect();
-    let cost = cost.ok_or_else(|| votes.refused("votes of at least one account", "their price must fit into 64 bits"))?;
+    let cost = cost.ok_or_else(|| {
+        votes.refused("votes of at least one account", "their price must fit into 64 bits")
+    })?;
     Ok(json!({ "cost": cost }))
 }

@@ -4,20 +4,24 @@ use super::VectorError;
 use super::compare::Loose;
 use super::input::Input;
 use super::kind::Kind;
-use folkmoot_base::power::{self, Banzhaf, BigUint, Concentration, Estimate, Fraction, Game, Listed, Shapley, Tier, Tiered};
+use folkmoot_base::power::{
+    self, Banzhaf, BigUint, Concentration, Estimate, Fraction, Game, Listed, Shapley, Tier, Tiered,
+};
 use serde_json::{Map, Value, json};
 
 pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::rule("power.weighted_game", weighted_game),
     Kind::rule("power.mwc_indices", minimal_winning_indices),
     Kind::rule("power.grouped_game", grouped_game),
-    Kind::rule("power.double_majority", double_majority).compared_loosely(&[("banzhaf_normalised_first", Loose::Beginning)]),
+    Kind::rule("power.double_majority", double_majority)
+        .compared_loosely(&[("banzhaf_normalised_first", Loose::Beginning)]),
     Kind::rule("power.penrose", penrose_law),
     Kind::rule("inequality.metrics", inequality_measures),
     Kind::rule("jury.optimal_weights", optimal_weights),
 ];
 
-const GAME_TOO_LARGE_HINT: &str = "fewer players, or more with equal weights: exact indices of this game would take too long";
+const GAME_TOO_LARGE_HINT: &str =
+    "fewer players, or more with equal weights: exact indices of this game would take too long";
 
 fn point_estimates(estimates: &[Estimate]) -> Vec<f64> {
     estimates.iter().map(|estimate| estimate.value).collect()
@@ -38,8 +42,12 @@ fn fraction_strings(fractions: &[Fraction]) -> Vec<String> {
 
 fn read_game(given: &Input) -> Result<Game, VectorError> {
     let (weights, quota) = (given.get("weights")?.votes()?, given.get("quota")?);
-    Game::weighted(&weights, quota.tokens()?)
-        .map_err(|error| quota.refused("a quota that some coalition meets and the empty coalition does not", &error.to_string()))
+    Game::weighted(&weights, quota.tokens()?).map_err(|error| {
+        quota.refused(
+            "a quota that some coalition meets and the empty coalition does not",
+            &error.to_string(),
+        )
+    })
 }
 
 fn weighted_game(given: &Input) -> Result<Value, VectorError> {
@@ -63,7 +71,9 @@ fn weighted_game(given: &Input) -> Result<Value, VectorError> {
 
 fn minimal_winning_indices(given: &Input) -> Result<Value, VectorError> {
     let minimal = Listed::of_game(&read_game(given)?).and_then(|listed| listed.minimal());
-    let minimal = minimal.ok_or_else(|| given.refused("at most 20 players", "minimal coalitions are listed one by one"))?;
+    let minimal = minimal.ok_or_else(|| {
+        given.refused("at most 20 players", "minimal coalitions are listed one by one")
+    })?;
     Ok(json!({
         "minimal_winning": minimal.n_minimal,
         "deegan_packel": fraction_strings(&minimal.deegan_packel),
@@ -74,23 +84,35 @@ fn minimal_winning_indices(given: &Input) -> Result<Value, VectorError> {
 
 fn grouped_game(given: &Input) -> Result<Value, VectorError> {
     let groups = given.get("groups")?.entries()?;
-    let sizes: Vec<usize> = groups.iter().map(|(_, size)| Ok(size.count()? as usize)).collect::<Result<_, VectorError>>()?;
+    let sizes: Vec<usize> = groups
+        .iter()
+        .map(|(_, size)| Ok(size.count()? as usize))
+        .collect::<Result<_, VectorError>>()?;
     let ways = given.get("winning_if_any")?;
     let mut tiers = Vec::new();
     for way in ways.list()? {
         let mut quotas = vec![None; sizes.len()];
         for (name, heads) in way.entries()? {
             let group = groups.iter().position(|(group, _)| *group == name);
-            quotas[group.ok_or_else(|| heads.refused("a group listed in `groups`", "correct the name"))?] =
-                Some(u64::from(heads.count()?)).filter(|heads| *heads > 0);
+            quotas[group.ok_or_else(|| {
+                heads.refused("a group listed in `groups`", "correct the name")
+            })?] = Some(u64::from(heads.count()?)).filter(|heads| *heads > 0);
         }
         tiers.push(Tier { count: quotas.iter().flatten().count(), quotas });
     }
-    let members: Vec<(usize, u64)> =
-        sizes.iter().enumerate().flat_map(|(group, &size)| std::iter::repeat_n((group, 1), size)).collect();
-    let game = Tiered::new(&members, &tiers)
-        .map_err(|error| ways.refused("rows that some coalition meets and the empty coalition does not", &error.to_string()))?;
-    let (banzhaf, shapley) = game.counted().ok_or_else(|| given.refused(GAME_TOO_LARGE_HINT, "fewer groups"))?;
+    let members: Vec<(usize, u64)> = sizes
+        .iter()
+        .enumerate()
+        .flat_map(|(group, &size)| std::iter::repeat_n((group, 1), size))
+        .collect();
+    let game = Tiered::new(&members, &tiers).map_err(|error| {
+        ways.refused(
+            "rows that some coalition meets and the empty coalition does not",
+            &error.to_string(),
+        )
+    })?;
+    let (banzhaf, shapley) =
+        game.counted().ok_or_else(|| given.refused(GAME_TOO_LARGE_HINT, "fewer groups"))?;
     let (mut per_member, mut seat) = (Map::new(), 0);
     for ((name, _), members) in groups.iter().zip(sizes) {
         let of_first = |shares: &[Estimate]| if members > 0 { shares[seat].value } else { 0.0 };
@@ -110,11 +132,15 @@ fn double_majority(given: &Input) -> Result<Value, VectorError> {
     let quota = given.get("population_share")?.exact()?.ceil_of(populations.iter().sum());
     let needed = given.get("states_needed")?.count()? as usize;
     let alone = given.optional("states_alone", Input::count)?.map(|heads| heads as usize);
-    let game = Game::double_majority(&populations, needed, quota.into(), alone).map_err(|error| {
-        given.refused("a rule that some coalition meets and the empty coalition does not", &error.to_string())
-    })?;
-    let banzhaf =
-        Banzhaf::exact(&game).ok_or_else(|| given.refused(GAME_TOO_LARGE_HINT, "`folkmoot power` samples such games"))?;
+    let game =
+        Game::double_majority(&populations, needed, quota.into(), alone).map_err(|error| {
+            given.refused(
+                "a rule that some coalition meets and the empty coalition does not",
+                &error.to_string(),
+            )
+        })?;
+    let banzhaf = Banzhaf::exact(&game)
+        .ok_or_else(|| given.refused(GAME_TOO_LARGE_HINT, "`folkmoot power` samples such games"))?;
     let shares = optional_point_estimates(&banzhaf.normalised);
     Ok(json!({
         "coleman_act": banzhaf.act.value,
@@ -126,16 +152,22 @@ fn double_majority(given: &Input) -> Result<Value, VectorError> {
 
 fn penrose_law(given: &Input) -> Result<Value, VectorError> {
     let n = given.get("n")?.whole()?;
-    Ok(json!({ "pivot_probability": power::penrose_pivot(n), "approximation": power::penrose_approximation(n) }))
+    Ok(
+        json!({ "pivot_probability": power::penrose_pivot(n), "approximation": power::penrose_approximation(n) }),
+    )
 }
 
 fn inequality_measures(given: &Input) -> Result<Value, VectorError> {
     let values = given.get("values")?;
-    let nothing = || values.refused("at least one value above 0", "concentration is undefined if all values are 0");
+    let nothing = || {
+        values
+            .refused("at least one value above 0", "concentration is undefined if all values are 0")
+    };
     // Only shares matter, so amounts that are too long for 64 bits are all cut by as many bits.
     let held = values.each(Input::tokens)?;
     let longest = held.iter().map(|amount| 128 - amount.leading_zeros()).max().unwrap_or(0);
-    let held: Vec<u64> = held.iter().map(|amount| (amount >> longest.saturating_sub(64)) as u64).collect();
+    let held: Vec<u64> =
+        held.iter().map(|amount| (amount >> longest.saturating_sub(64)) as u64).collect();
     let found = Concentration::of(held).ok_or_else(nothing)?;
     Ok(json!({
         "gini": found.gini,

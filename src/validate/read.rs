@@ -40,14 +40,21 @@ pub enum Tolerance {
 /// Reads a file of vectors.
 ///
 /// # Errors
-/// Text that is no JSON, another schema, a number of vectors that is not the one announced, and vectors that lack a part.
+/// Text that is no JSON, another schema, a number of vectors that is not the one announced, and
+/// vectors that lack a part.
 pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
     let unread = |error: serde_json::Error| {
         let place = format!("line {}, column {}", error.line(), error.column());
-        malformed(&place, &format!("text that is not JSON: {}", error_reason(&error)), "JSON", "see the shipped file of vectors")
+        malformed(
+            &place,
+            &format!("text that is not JSON: {}", error_reason(&error)),
+            "JSON",
+            "see the shipped file of vectors",
+        )
     };
     serde_json::from_str::<IgnoredAny>(text).map_err(unread)?;
-    let file: Value = serde_json::from_str(&exact_numbers::keep_long_numbers(text)).map_err(unread)?;
+    let file: Value =
+        serde_json::from_str(&exact_numbers::keep_long_numbers(text)).map_err(unread)?;
     let hint = "the vectors of this version are written for schema `folkmoot-vectors/1`";
     let schema = file.get("schema").and_then(Value::as_str);
     if schema != Some(SCHEMA_ID) {
@@ -55,10 +62,19 @@ pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
         return Err(malformed("schema", &found, &format!("`{SCHEMA_ID}`"), hint));
     }
     let list = file.get("vectors").and_then(Value::as_array);
-    let list = list.ok_or_else(|| malformed("vectors", &describe_value(file.get("vectors")), "a list of vectors", hint))?;
-    if let Some(count) = file.get("count").filter(|count| count.as_u64() != Some(list.len() as u64)) {
-        let hint = "the file may have been cut off; count again and correct `count`, or leave it out";
-        return Err(malformed("count", &count.to_string(), &format!("{}, the number of vectors", list.len()), hint));
+    let list = list.ok_or_else(|| {
+        malformed("vectors", &describe_value(file.get("vectors")), "a list of vectors", hint)
+    })?;
+    if let Some(count) = file.get("count").filter(|count| count.as_u64() != Some(list.len() as u64))
+    {
+        let hint =
+            "the file may have been cut off; count again and correct `count`, or leave it out";
+        return Err(malformed(
+            "count",
+            &count.to_string(),
+            &format!("{}, the number of vectors", list.len()),
+            hint,
+        ));
     }
     list.iter().enumerate().map(|(idx, entry)| parse_vector(idx, entry)).collect()
 }
@@ -69,9 +85,15 @@ fn parse_vector(idx: usize, entry: &Value) -> Result<Vector, VectorError> {
         None => format!("vectors[{idx}]"),
     };
     let hint = "every vector has id, kind, inputs, expected and tolerance";
-    let part = |key: &str, what: &str| malformed(&format!("{place}.{key}"), &describe_value(entry.get(key)), what, hint);
-    let text = |key: &str| entry.get(key).and_then(Value::as_str).map(str::to_owned).ok_or_else(|| part(key, "text"));
-    let object = |key: &str| entry.get(key).and_then(Value::as_object).cloned().ok_or_else(|| part(key, "an object"));
+    let part = |key: &str, what: &str| {
+        malformed(&format!("{place}.{key}"), &describe_value(entry.get(key)), what, hint)
+    };
+    let text = |key: &str| {
+        entry.get(key).and_then(Value::as_str).map(str::to_owned).ok_or_else(|| part(key, "text"))
+    };
+    let object = |key: &str| {
+        entry.get(key).and_then(Value::as_object).cloned().ok_or_else(|| part(key, "an object"))
+    };
     let expected = object("expected")?;
     if expected.is_empty() {
         return Err(part("expected", "at least one output to compare"));
@@ -83,7 +105,10 @@ fn parse_vector(idx: usize, entry: &Value) -> Result<Vector, VectorError> {
         inputs: Value::Object(object("inputs")?),
         expected,
         tolerance: parse_tolerance(&object("tolerance")?).ok_or_else(|| {
-            part("tolerance", "type `exact`, `abs` or `rel` with a value of at least 0, or `order-of-magnitude`")
+            part(
+                "tolerance",
+                "type `exact`, `abs` or `rel` with a value of at least 0, or `order-of-magnitude`",
+            )
         })?,
     })
 }

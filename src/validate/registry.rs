@@ -1,11 +1,16 @@
 //! The registry of test vector kinds.
 
 use super::kind::{Basis, Kind};
-use super::{behaviour, closed_forms, disputes, dual_governance, funding, governor, mechanisms, power, tally, veto};
+use super::{
+    behaviour, closed_forms, disputes, dual_governance, funding, governor, mechanisms, power,
+    tally, veto,
+};
 
 const FACT_VECTOR_KIND: Kind = Kind {
     name: "empirical.fact",
-    answered: Basis::NotCovered("for calibration, to the order of magnitude; to be compared with the bands of shipped scenarios"),
+    answered: Basis::NotCovered(
+        "for calibration, to the order of magnitude; to be compared with the bands of shipped scenarios",
+    ),
     answer: None,
     run: None,
     loose: &[],

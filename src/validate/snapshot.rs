@@ -34,35 +34,59 @@ pub(super) fn tally_ballots(given: &Input) -> Result<Value, VectorError> {
         total = u128::saturating_add(total, power.saturating_mul(copies));
         match count {
             CountingMethod::Approval | CountingMethod::Ranked => {
-                let choices = choice.wholes()?.into_iter().map(|choice| usize::try_from(choice).unwrap_or(usize::MAX));
+                let choices = choice
+                    .wholes()?
+                    .into_iter()
+                    .map(|choice| usize::try_from(choice).unwrap_or(usize::MAX));
                 let choices: Vec<usize> = choices.collect();
-                // What is named twice or does not exist spoils the ballot, as does a ranking with gaps.
-                let named = choices.iter().filter(|choice| (1..=n_choices).contains(choice)).collect::<BTreeSet<_>>().len();
-                if named == choices.len() && (count == CountingMethod::Approval || named == n_choices) {
+                // What is named twice or does not exist spoils the ballot, as does a ranking with
+                // gaps.
+                let named = choices
+                    .iter()
+                    .filter(|choice| (1..=n_choices).contains(choice))
+                    .collect::<BTreeSet<_>>()
+                    .len();
+                if named == choices.len()
+                    && (count == CountingMethod::Approval || named == n_choices)
+                {
                     lists.push((choices, power.saturating_mul(copies)));
                 }
             }
             CountingMethod::Weighted | CountingMethod::Quadratic => {
                 let part = |(name, part): (&str, Input)| {
-                    let choice =
-                        name.parse().map_err(|_| part.refused("a choice by its number", "choices are numbered from 1"))?;
+                    let choice = name.parse().map_err(|_| {
+                        part.refused("a choice by its number", "choices are numbered from 1")
+                    })?;
                     Ok((choice, part.real()?))
                 };
-                let parts = choice.entries()?.into_iter().map(part).collect::<Result<Vec<(usize, f64)>, VectorError>>()?;
-                // A choice that does not exist spoils the ballot here too, and so does less than nothing.
-                if parts.iter().all(|(choice, part)| (1..=n_choices).contains(choice) && *part >= 0.0) {
+                let parts = choice
+                    .entries()?
+                    .into_iter()
+                    .map(part)
+                    .collect::<Result<Vec<(usize, f64)>, VectorError>>()?;
+                // A choice that does not exist spoils the ballot here too, and so does less than
+                // nothing.
+                if parts
+                    .iter()
+                    .all(|(choice, part)| (1..=n_choices).contains(choice) && *part >= 0.0)
+                {
                     splits.push((copies as f64, power as f64, parts));
                 }
             }
         }
     }
-    let (lists, mut votes) = (lists.iter().map(|(choices, power)| (&choices[..], *power)), vec![0; n_choices]);
+    let (lists, mut votes) =
+        (lists.iter().map(|(choices, power)| (&choices[..], *power)), vec![0; n_choices]);
     match count {
         CountingMethod::Approval => snapshot::add_up(lists, &mut votes),
-        CountingMethod::Ranked => snapshot::last_round(lists, &mut vec![false; n_choices], &mut votes),
+        CountingMethod::Ranked => {
+            snapshot::last_round(lists, &mut vec![false; n_choices], &mut votes)
+        }
         CountingMethod::Weighted | CountingMethod::Quadratic => {
             let from_0 = |(choice, part): &(usize, f64)| (choice - 1, *part);
-            let splits = splits.iter().map(|(copies, power, parts)| (*copies, *power, parts.iter().map(from_0)));
+            let splits = splits
+                .iter()
+                .map(|(copies, power, parts)| (*copies, *power, parts.iter().map(from_0)));
             let mut scores = vec![0.0; n_choices];
             ballots::count(splits, count == CountingMethod::Quadratic, &mut scores);
             return Ok(json!({ "scores": scores, "total": long(total) }));

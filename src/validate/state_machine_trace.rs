@@ -22,13 +22,23 @@ pub struct Replay {
 
 impl<E> Trace<E> {
     /// `events[].t` with what else an event says, and `query[]`.
-    pub fn read<'v>(given: &Input<'v>, event: impl Fn(&Input<'v>) -> Result<E, VectorError>) -> Result<Trace<E>, VectorError> {
-        let events = given.get("events")?.each(|entry| Ok((entry.get("t")?.whole()?, event(entry)?)))?;
+    pub fn read<'v>(
+        given: &Input<'v>,
+        event: impl Fn(&Input<'v>) -> Result<E, VectorError>,
+    ) -> Result<Trace<E>, VectorError> {
+        let events =
+            given.get("events")?.each(|entry| Ok((entry.get("t")?.whole()?, event(entry)?)))?;
         Ok(Trace { events, looks: given.get("query")?.wholes()? })
     }
 
-    /// Events in order of time, those of one moment in order of the file; a look at a moment comes after all its events.
-    pub fn replay<S>(&self, state: &mut S, act: impl Fn(&mut S, u64, &E) -> bool, look: impl Fn(&S, u64) -> Value) -> Replay {
+    /// Events in order of time, those of one moment in order of the file; a look at a moment comes
+    /// after all its events.
+    pub fn replay<S>(
+        &self,
+        state: &mut S,
+        act: impl Fn(&mut S, u64, &E) -> bool,
+        look: impl Fn(&S, u64) -> Value,
+    ) -> Replay {
         let mut order: Vec<usize> = (0..self.events.len()).collect();
         order.sort_by_key(|&idx| self.events[idx].0);
         let mut looks = self.looks.clone();
@@ -36,7 +46,9 @@ impl<E> Trace<E> {
         let mut left = Replay { refused: Vec::new(), seen: Map::new() };
         let mut coming = order.into_iter().peekable();
         for until in looks.into_iter().map(Some).chain([None]) {
-            while let Some(idx) = coming.next_if(|&idx| until.is_none_or(|until| self.events[idx].0 <= until)) {
+            while let Some(idx) =
+                coming.next_if(|&idx| until.is_none_or(|until| self.events[idx].0 <= until))
+            {
                 let (now, event) = &self.events[idx];
                 if !act(state, *now, event) {
                     left.refused.push(idx);

@@ -16,7 +16,9 @@ use folkmoot_base::rules::tally::moloch;
 use folkmoot_base::rules::timelock::{Retains, Timelock};
 use folkmoot_base::rules::turnout;
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::rules::{Consent, Council, Count, Draft, Electors, Facts, Resolve, Rule, Setting, Side, Verdict, Vote};
+use folkmoot_base::rules::{
+    Consent, Council, Count, Draft, Electors, Facts, Resolve, Rule, Setting, Side, Verdict, Vote,
+};
 use folkmoot_base::units::{Money, Ratio, Ticks, Weight};
 use folkmoot_base::written::Length;
 use serde_json::{Value, json};
@@ -26,7 +28,8 @@ const PARTS_PER_MILLION: u64 = 1_000_000;
 
 pub(super) const VECTOR_KINDS: &[Kind] = &[
     Kind::rule("majority_vote.aragon", aragon_majority),
-    Kind::rule("moloch_v2.did_pass", moloch_did_pass).compared_loosely(&[("fail_reasons", Loose::Set)]),
+    Kind::rule("moloch_v2.did_pass", moloch_did_pass)
+        .compared_loosely(&[("fail_reasons", Loose::Set)]),
     Kind::rule("moloch_v2.pipeline", moloch_pipeline),
     Kind::rule("baal_v3.process", baal_proposal_outcome),
     Kind::rule("multisig.aragon", multisig_approval),
@@ -43,29 +46,56 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
 
 fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
     let share = |key: &str| Ok(Ratio { num: given.get(key)?.whole()?, den: PARTS_PER_MILLION });
-    let modes = [("Standard", Early::Never), ("EarlyExecution", Early::Carried), ("VoteReplacement", Early::Never)];
+    let modes = [
+        ("Standard", Early::Never),
+        ("EarlyExecution", Early::Carried),
+        ("VoteReplacement", Early::Never),
+    ];
     let early = given.get("mode")?.word(&modes)?;
-    let amounts @ [yes, no, abstain, all] = given.tokens_at(["yes", "no", "abstain", "total_power"])?;
+    let amounts @ [yes, no, abstain, all] =
+        given.tokens_at(["yes", "no", "abstain", "total_power"])?;
     let is_open = given.get("open")?.boolean()?;
-    let (support, turnout, approval) =
-        (share("support_threshold_ppm")?, share("min_participation_ppm")?, share("min_approval_ppm")?);
+    let (support, turnout, approval) = (
+        share("support_threshold_ppm")?,
+        share("min_participation_ppm")?,
+        share("min_approval_ppm")?,
+    );
     let vote = |quorum, majority| Vote::plain(Some(Ticks(1)), quorum, majority);
     let passes = |vote: &Vote, facts: &Facts| vote.verdict(facts) == Verdict::Pass;
     let (majority, quorum) = (Majority::Above(support), Quorum::Participation(turnout));
     // Each threshold alone, then all of them.
-    let is_supported = passes(&vote(Quorum::None, majority), &external_votes::split(given, support, [yes, yes + no])?);
+    let is_supported = passes(
+        &vote(Quorum::None, majority),
+        &external_votes::split(given, support, [yes, yes + no])?,
+    );
     let if_silent_oppose = [yes, all.saturating_sub(abstain).max(yes + no)];
-    let open = Facts { elapsed: Ticks(0), ..external_votes::turnout(given, support, if_silent_oppose)? };
-    let is_supported_early = passes(&Vote { early: Early::Carried, ..vote(Quorum::None, majority) }, &open);
-    let has_quorum = quorum.is_met(Rounding::Exact, &external_votes::turnout(given, turnout, [yes + no + abstain, all])?);
-    let is_approved =
-        passes(&vote(Quorum::None, Majority::AtLeastOfAll(approval)), &external_votes::turnout(given, approval, [yes, all])?);
+    let open =
+        Facts { elapsed: Ticks(0), ..external_votes::turnout(given, support, if_silent_oppose)? };
+    let is_supported_early =
+        passes(&Vote { early: Early::Carried, ..vote(Quorum::None, majority) }, &open);
+    let has_quorum = quorum.is_met(
+        Rounding::Exact,
+        &external_votes::turnout(given, turnout, [yes + no + abstain, all])?,
+    );
+    let is_approved = passes(
+        &vote(Quorum::None, Majority::AtLeastOfAll(approval)),
+        &external_votes::turnout(given, approval, [yes, all])?,
+    );
     let carried = match weight_scaling::unchanged(amounts) {
-        Some(votes) => {
-            passes(&Vote { approval: Some(approval), early, ..vote(quorum, majority) }, &external_votes::ballots(votes, is_open))
-        }
+        Some(votes) => passes(
+            &Vote { approval: Some(approval), early, ..vote(quorum, majority) },
+            &external_votes::ballots(votes, is_open),
+        ),
         // Larger amounts can be narrowed for one share at a time only.
-        None => has_quorum && is_approved && if is_open { early == Early::Carried && is_supported_early } else { is_supported },
+        None => {
+            has_quorum
+                && is_approved
+                && if is_open {
+                    early == Early::Carried && is_supported_early
+                } else {
+                    is_supported
+                }
+        }
     };
     Ok(json!({
         "support_reached": is_supported,
@@ -78,12 +108,17 @@ fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
 }
 
 /// Whether enough is left of what there was, after the delay that waits for it.
-fn meets_min_retention(given: &Input, share: Ratio, [now, then]: [u128; 2]) -> Result<bool, VectorError> {
+fn meets_min_retention(
+    given: &Input,
+    share: Ratio,
+    [now, then]: [u128; 2],
+) -> Result<bool, VectorError> {
     let [now, then] = weight_scaling::fraction(given, share, [now, then])?;
     let retains = Some(Retains { body: String::new(), weight: Basis::Contribution, share });
     let lock = Timelock { retains, ..Timelock::of(Ticks(1)) };
     let setting = Setting { still: Some(external_votes::side(now)), ..Setting::default() };
-    let facts = Facts { elapsed: Ticks(1), setting, ..Facts::all_spoken(external_votes::side(then)) };
+    let facts =
+        Facts { elapsed: Ticks(1), setting, ..Facts::all_spoken(external_votes::side(then)) };
     Ok(lock.verdict(&facts) == Verdict::Pass)
 }
 
@@ -94,24 +129,35 @@ fn has_majority(given: &Input, yes: u128, no: u128) -> Result<bool, VectorError>
 }
 
 fn moloch_did_pass(given: &Input) -> Result<Value, VectorError> {
-    let [yes, no, now, then] = given.tokens_at(["yes", "no", "total_shares_and_loot_now", "max_total_at_yes_vote"])?;
-    // The contract tests `now * bound >= then`, so `then / bound` is rounded up, whereas the rule rounds down.
+    let [yes, no, now, then] =
+        given.tokens_at(["yes", "no", "total_shares_and_loot_now", "max_total_at_yes_vote"])?;
+    // The contract tests `now * bound >= then`, so `then / bound` is rounded up, whereas the rule
+    // rounds down.
     let bound = given.get("dilution_bound")?.whole()?.max(1);
-    let is_left = meets_min_retention(given, Ratio { num: 1, den: bound }, [now, then.next_multiple_of(bound.into())])?;
+    let is_left = meets_min_retention(
+        given,
+        Ratio { num: 1, den: bound },
+        [now, then.next_multiple_of(bound.into())],
+    )?;
     let reasons = [
         (!has_majority(given, yes, no)?, "majority"),
         (!is_left, "dilution"),
         // Its own books say who was expelled and what is in the bank.
         (given.get("applicant_jailed")?.boolean()?, "jailed"),
-        (given.get("payment_requested")?.tokens()? > given.get("guild_balance")?.tokens()?, "insufficient_funds"),
+        (
+            given.get("payment_requested")?.tokens()? > given.get("guild_balance")?.tokens()?,
+            "insufficient_funds",
+        ),
     ];
-    let reasons: Vec<&str> = reasons.into_iter().filter(|(fails, _)| *fails).map(|(_, reason)| reason).collect();
+    let reasons: Vec<&str> =
+        reasons.into_iter().filter(|(fails, _)| *fails).map(|(_, reason)| reason).collect();
     Ok(json!({ "passed": reasons.is_empty(), "fail_reasons": reasons }))
 }
 
 fn moloch_pipeline(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
-    let (now, voting, grace) = (whole("current_period")?, whole("voting_periods")?, whole("grace_periods")?);
+    let (now, voting, grace) =
+        (whole("current_period")?, whole("voting_periods")?, whole("grace_periods")?);
     let sponsored = 0..given.get("sponsored_same_period")?.count()?;
     let starts = sponsored.scan(None, |last, _| {
         *last = Some(moloch::starts(now, *last));
@@ -120,16 +166,21 @@ fn moloch_pipeline(given: &Input) -> Result<Value, VectorError> {
     let starts: Vec<u64> = starts.collect();
     let after = |periods: u64| starts.iter().map(|start| start + periods).collect::<Vec<u64>>();
     let last: Vec<u64> = starts.iter().map(|start| start + voting - 1).collect();
-    Ok(json!({ "starting_period": starts, "last_voting_period": last, "processable_from": after(voting + grace) }))
+    Ok(
+        json!({ "starting_period": starts, "last_voting_period": last, "processable_from": after(voting + grace) }),
+    )
 }
 
 fn baal_proposal_outcome(given: &Input) -> Result<Value, VectorError> {
     let percent = |key: &str| Ok(Ratio { num: given.get(key)?.whole()?, den: 100 });
-    let [yes, no, shares, now, then] = given.tokens_at(["yes", "no", "shares_at_sponsor", "supply_now", "max_supply_at_vote"])?;
+    let [yes, no, shares, now, then] =
+        given.tokens_at(["yes", "no", "shares_at_sponsor", "supply_now", "max_supply_at_vote"])?;
     let (quorum, left) = (percent("quorum_percent")?, percent("min_retention_percent")?);
     let result = if !has_majority(given, yes, no)? {
         "Defeated"
-    } else if !Quorum::For(quorum).is_met(Rounding::Exact, &external_votes::turnout(given, quorum, [yes, shares])?) {
+    } else if !Quorum::For(quorum)
+        .is_met(Rounding::Exact, &external_votes::turnout(given, quorum, [yes, shares])?)
+    {
         "Processed-failed(quorum)"
     } else if !meets_min_retention(given, left, [now, then])? {
         "Processed-failed(retention)"
@@ -141,8 +192,10 @@ fn baal_proposal_outcome(given: &Input) -> Result<Value, VectorError> {
 
 fn multisig_approval(given: &Input) -> Result<Value, VectorError> {
     let (whole, count) = (|key: &str| given.get(key)?.whole(), |key: &str| given.get(key)?.count());
-    // Both ends of the window belong to it: its length is that of the stage, whose council knows no clock.
-    let (window, now, executed) = (whole("start")?..=whole("end")?, whole("t")?, given.get("executed")?.boolean()?);
+    // Both ends of the window belong to it: its length is that of the stage, whose council knows no
+    // clock.
+    let (window, now, executed) =
+        (whole("start")?..=whole("end")?, whole("t")?, given.get("executed")?.boolean()?);
     let is_open = !executed && window.contains(&now);
     let (signed, needed) = (count("approvals")?, count("min_approvals")?);
     let is_approved = Council::of(needed).verdict(&head_count_facts(signed, 0)) == Verdict::Pass;
@@ -182,7 +235,8 @@ impl Draft for CouncilValidator {
 fn safe_threshold_check(given: &Input) -> Result<Value, VectorError> {
     let count = |key: &str| given.get(key)?.count();
     let changes = [("add_owner", 1), ("remove_owner", -1), ("change_threshold", 0)];
-    let (owners, threshold, wanted) = (count("owners")?, count("threshold")?, count("new_threshold")?);
+    let (owners, threshold, wanted) =
+        (count("owners")?, count("threshold")?, count("new_threshold")?);
     let left = owners.saturating_add_signed(given.get("op")?.word(&changes)?);
     let written = Council {
         body: String::new(),
@@ -196,8 +250,10 @@ fn safe_threshold_check(given: &Input) -> Result<Value, VectorError> {
     };
     let mut told = CouncilValidator(left == 0);
     let council = Council::resolve(&written, &mut told);
-    told.0 |=
-        council.check(&Electors { seats: Some(left), groups: Vec::new(), votes: None }).iter().any(|defect| defect.is_fatal);
+    told.0 |= council
+        .check(&Electors { seats: Some(left), groups: Vec::new(), votes: None })
+        .iter()
+        .any(|defect| defect.is_fatal);
     let (owners, threshold) = if told.0 { (owners, threshold) } else { (left, wanted) };
     Ok(json!({ "accepted": !told.0, "owners": owners, "threshold": threshold }))
 }
@@ -207,12 +263,19 @@ fn staged_proposal(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let length = |key: &str| whole(key).map(external_votes::ticks);
     let number = |key: &str| whole(key).map(|number| u32::try_from(number).unwrap_or(u32::MAX));
-    let (not_before, longest, veto_for) = (Some(length("min_advance")?), whole("max_advance")?, Some(length("vote_duration")?));
-    let (approvals, vetoes) = (number("approval_threshold")?, Some(number("veto_threshold")?).filter(|vetoes| *vetoes > 0));
+    let (not_before, longest, veto_for) =
+        (Some(length("min_advance")?), whole("max_advance")?, Some(length("vote_duration")?));
+    let (approvals, vetoes) = (
+        number("approval_threshold")?,
+        Some(number("veto_threshold")?).filter(|vetoes| *vetoes > 0),
+    );
     let council = Council { not_before, vetoes, veto_for, ..Council::of(approvals) };
     let (entered, now) = (whole("last_transition")?, whole("t")?);
     let spoken = head_count_facts(number("approvals")?, number("vetoes")?);
-    let may_go_on = |elapsed: u64| council.verdict(&Facts { elapsed: external_votes::ticks(elapsed), ..spoken }) == Verdict::Pass;
+    let may_go_on = |elapsed: u64| {
+        council.verdict(&Facts { elapsed: external_votes::ticks(elapsed), ..spoken })
+            == Verdict::Pass
+    };
     Ok(json!({ "state": match now.checked_sub(entered) {
         Some(elapsed) if elapsed > longest => "Expired",
         Some(elapsed) if may_go_on(elapsed) => "Advanceable",
@@ -243,23 +306,27 @@ fn holacracy_decision(given: &Input) -> Result<Value, VectorError> {
 
 /// The final comment period starts once no more than two reviewers are missing.
 fn rfcbot_final_comment(given: &Input) -> Result<Value, VectorError> {
-    let seats = |key: &str| given.get(key)?.whole().map(|number| u32::try_from(number).unwrap_or(u32::MAX));
-    let (reviewers, approved, concerns) = (seats("reviewers")?, seats("approved")?, seats("unresolved_concerns")?);
-    let [electorate, pending] = [reviewers, concerns].map(|seats| Side { seats, ..Side::default() });
+    let seats =
+        |key: &str| given.get(key)?.whole().map(|number| u32::try_from(number).unwrap_or(u32::MAX));
+    let (reviewers, approved, concerns) =
+        (seats("reviewers")?, seats("approved")?, seats("unresolved_concerns")?);
+    let [electorate, pending] =
+        [reviewers, concerns].map(|seats| Side { seats, ..Side::default() });
     let rule = Consent { missing: Some(2), ..Consent::blocked_by(1) };
     let facts = Facts { electorate, pending, tabled: false, ..head_count_facts(approved, 0) };
     Ok(json!({ "fcp_starts": rule.verdict(&facts) == Verdict::Pass }))
 }
 
-/// `Q` is half the root of the number of developers, `K` the sponsors that a resolution needs, `3 Q` the votes that an option must get.
-/// Whether a count reaches that is compared exactly by the rule.
+/// `Q` is half the root of the number of developers, `K` the sponsors that a resolution needs,
+/// `3 Q` the votes that an option must get. Whether a count reaches that is compared exactly by the
+/// rule.
 ///
 /// # Source
 /// Debian constitution, 4.2 and A.6.
 fn debian_resolution(given: &Input) -> Result<Value, VectorError> {
     let members = given.get("members")?;
-    let developers =
-        u32::try_from(members.whole()?).map_err(|_| members.refused("fewer than 2^32", "use a realistic number of members"))?;
+    let developers = u32::try_from(members.whole()?)
+        .map_err(|_| members.refused("fewer than 2^32", "use a realistic number of members"))?;
     let q = math::sqrt(developers.into()) / 2.0;
     Ok(json!({ "Q": q, "K": q.min(5.0), "quorum": 3.0 * q }))
 }
@@ -267,7 +334,11 @@ fn debian_resolution(given: &Input) -> Result<Value, VectorError> {
 fn participation_ema(given: &Input) -> Result<Value, VectorError> {
     let share = |given: &Input| {
         let share = given.exact()?;
-        if share.num > share.den { Err(given.refused("a share from 0 to 1", "10 percent is 0.1")) } else { Ok(share) }
+        if share.num > share.den {
+            Err(given.refused("a share from 0 to 1", "10 percent is 0.1"))
+        } else {
+            Ok(share)
+        }
     };
     let (min, max) = (share(&given.get("min_quorum")?)?, share(&given.get("max_quorum")?)?);
     let mut usual = share(&given.get("ema0")?)?;
@@ -280,25 +351,37 @@ fn participation_ema(given: &Input) -> Result<Value, VectorError> {
     let asked = if course.is_empty() { vec![usual] } else { course.clone() };
     let whole = Weight(1_000_000_000_000_000_000);
     let quorum = |usual: Ratio| {
-        let facts = Facts { usual_turnout: usual, ..Facts::all_spoken(external_votes::side(whole)) };
-        Quorum::FollowsTurnout { min, max }.gap(Rounding::Exact, &facts).needed.votes() / whole.votes()
+        let facts =
+            Facts { usual_turnout: usual, ..Facts::all_spoken(external_votes::side(whole)) };
+        Quorum::FollowsTurnout { min, max }.gap(Rounding::Exact, &facts).needed.votes()
+            / whole.votes()
     };
     let quorum: Vec<f64> = asked.into_iter().map(quorum).collect();
-    Ok(json!({ "ema": course.into_iter().map(Ratio::value).collect::<Vec<f64>>(), "quorum": quorum }))
+    Ok(
+        json!({ "ema": course.into_iter().map(Ratio::value).collect::<Vec<f64>>(), "quorum": quorum }),
+    )
 }
 
 fn dynamic_quorum(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
-    let rule =
-        turnout::Dynamic { min_bps: whole("min_bps")?, max_bps: whole("max_bps")?, coefficient_e6: whole("coefficient_e6")? };
+    let rule = turnout::Dynamic {
+        min_bps: whole("min_bps")?,
+        max_bps: whole("max_bps")?,
+        coefficient_e6: whole("coefficient_e6")?,
+    };
     let votes = rule.votes(whole("against")?, whole("supply")?);
-    let votes = votes.ok_or_else(|| given.refused("a supply above 0", "shares are undefined if the supply is 0"))?;
+    let votes = votes.ok_or_else(|| {
+        given.refused("a supply above 0", "shares are undefined if the supply is 0")
+    })?;
     Ok(json!({ "quorum_votes": votes }))
 }
 
 fn dao_fork_outcome(given: &Input) -> Result<Value, VectorError> {
     let [adjusted_supply, in_escrow] = given.tokens_at(["adjusted_supply", "in_escrow"])?;
-    let fork = Fork { adjusted_supply, in_escrow, threshold_bps: given.get("threshold_bps")?.whole()? };
+    let fork =
+        Fork { adjusted_supply, in_escrow, threshold_bps: given.get("threshold_bps")?.whole()? };
     let sent = fork.sent(given.get("treasury")?.tokens()?);
-    Ok(json!({ "threshold": long(fork.threshold()), "can_execute": fork.executable(), "sent_to_fork": long(sent) }))
+    Ok(
+        json!({ "threshold": long(fork.threshold()), "can_execute": fork.executable(), "sent_to_fork": long(sent) }),
+    )
 }

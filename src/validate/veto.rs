@@ -24,7 +24,11 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
 
 /// What a review says after so much time, with these objections.
 fn verdict_after(rule: &Optimistic, elapsed: Ticks, objections: Weight, all: Weight) -> Verdict {
-    rule.verdict(&Facts { elapsed, objections: external_votes::side(objections), ..Facts::all_spoken(external_votes::side(all)) })
+    rule.verdict(&Facts {
+        elapsed,
+        objections: external_votes::side(objections),
+        ..Facts::all_spoken(external_votes::side(all))
+    })
 }
 
 /// Aragon counts shares in millionths.
@@ -41,20 +45,31 @@ struct Vetoes<'v> {
 fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     let accounts = Accounts::read(given)?;
     let whole = |key: &str| given.get(key)?.whole();
-    let (power, num, start, end) =
-        (given.get("total_power")?.tokens()?, whole("min_veto_ratio_ppm")?, whole("start")?, whole("end")?);
+    let (power, num, start, end) = (
+        given.get("total_power")?.tokens()?,
+        whole("min_veto_ratio_ppm")?,
+        whole("start")?,
+        whole("end")?,
+    );
     let is_valid = power > 0 && (1..=PARTS_PER_MILLION).contains(&num);
-    given.require(is_valid, "voting power above 0 and a ratio from 1 to 1000000", "the contract rejects other values")?;
+    given.require(
+        is_valid,
+        "voting power above 0 and a ratio from 1 to 1000000",
+        "the contract rejects other values",
+    )?;
     let (share, window) = (Ratio { num, den: PARTS_PER_MILLION }, ticks(end.saturating_sub(start)));
-    let rule = Optimistic { bites: Bites::AtEnd, ..Optimistic::of(window, Objections::Weight(share)) };
+    let rule =
+        Optimistic { bites: Bites::AtEnd, ..Optimistic::of(window, Objections::Weight(share)) };
     let verdict = |elapsed: Ticks, tally: u128| {
-        let [tally, all] = weight_scaling::fraction(given, share, [tally, power]).expect("the share has six decimals");
+        let [tally, all] = weight_scaling::fraction(given, share, [tally, power])
+            .expect("the share has six decimals");
         verdict_after(&rule, elapsed, tally, all)
     };
     let is_vetoed = |tally: u128| verdict(window, tally) == Verdict::Block;
     let says = |vetoes: &Vetoes, now: u64, word: Verdict| {
         let elapsed = now.checked_sub(start).map(ticks);
-        !vetoes.is_executed && elapsed.is_some_and(|elapsed| verdict(elapsed, vetoes.veto_weight) == word)
+        !vetoes.is_executed
+            && elapsed.is_some_and(|elapsed| verdict(elapsed, vetoes.veto_weight) == word)
     };
     // The rule decides which way the threshold is rounded.
     let rounded_down = share.floor_of_tokens(power);
@@ -66,7 +81,8 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     })?;
     let act = |vetoes: &mut Vetoes<'v>, now, veto: &Option<(&'v str, u128)>| match *veto {
         Some((holder, power)) => {
-            let taken = says(vetoes, now, Verdict::Open) && power > 0 && vetoes.vetoers.insert(holder);
+            let taken =
+                says(vetoes, now, Verdict::Open) && power > 0 && vetoes.vetoers.insert(holder);
             vetoes.veto_weight += if taken { power } else { 0 };
             taken
         }
@@ -95,19 +111,26 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
 
 fn snapshot_x_status(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
-    let (now, start, min_end, end) = (whole("t")?, whole("start")?, whole("min_end")?, whole("max_end")?);
+    let (now, start, min_end, end) =
+        (whole("t")?, whole("start")?, whole("min_end")?, whole("max_end")?);
     let [quorum, against] = weight_scaling::ranks(given.tokens_at(["quorum", "votes_against"])?);
-    let rule = Optimistic { bites: Bites::AtOnce, ..Optimistic::of(ticks(end.saturating_sub(start)), Objections::Votes(quorum)) };
-    Ok(json!({ "status": match verdict_after(&rule, ticks(now.saturating_sub(start)), against, against) {
+    let rule = Optimistic {
+        bites: Bites::AtOnce,
+        ..Optimistic::of(ticks(end.saturating_sub(start)), Objections::Votes(quorum))
+    };
+    Ok(
+        json!({ "status": match verdict_after(&rule, ticks(now.saturating_sub(start)), against, against) {
         Verdict::Block => "Rejected",
         _ if now < start => "VotingDelay",
         Verdict::Open if now < min_end => "VotingPeriod",
         Verdict::Open => "VotingPeriodAccepted",
         Verdict::Pass | Verdict::Lapse => "Accepted",
-    } }))
+    } }),
+    )
 }
 
-/// Two groups that object with so much of their votes, or three, or four; in the first round and after an appeal.
+/// Two groups that object with so much of their votes, or three, or four; in the first round and
+/// after an appeal.
 ///
 /// # Source
 /// ethereum-optimism/OPerating-manual `manual.md` v1.0.0, "Veto Procedure".
@@ -117,19 +140,23 @@ fn stakeholder_veto(given: &Input) -> Result<Value, VectorError> {
     let shares = given.get("veto_share_by_group")?.entries()?;
     let group = |(_, share): &(&str, Input)| {
         let Ratio { num, den } = share.exact()?;
-        let (electorate, objections) = (external_votes::side(Weight(den)), external_votes::side(Weight(num)));
+        let (electorate, objections) =
+            (external_votes::side(Weight(den)), external_votes::side(Weight(num)));
         Ok(GroupFacts { electorate, objections, ..GroupFacts::default() })
     };
     let groups = shares.iter().map(group).collect::<Result<Vec<GroupFacts>, VectorError>>()?;
     let percents = VETO_THRESHOLD_TIERS[usize::from(given.get("appeal_round")?.boolean()?)];
-    let tier = |(count, percent): (u32, u64)| GroupTier { count, each: Ratio { num: percent, den: 100 } };
+    let tier =
+        |(count, percent): (u32, u64)| GroupTier { count, each: Ratio { num: percent, den: 100 } };
     let tiers = (2..).zip(percents).map(tier).collect();
-    let rule = Optimistic { bites: Bites::AtEnd, ..Optimistic::of(Ticks(1), Objections::Groups(tiers)) };
+    let rule =
+        Optimistic { bites: Bites::AtEnd, ..Optimistic::of(Ticks(1), Objections::Groups(tiers)) };
     let facts = Facts { elapsed: Ticks(1), groups: &groups, ..Facts::all_spoken(Side::default()) };
     Ok(json!({ "vetoed": rule.verdict(&facts) == Verdict::Block }))
 }
 
-/// Half the Token House, a sixth each group of citizens. Together they must reach 30 %; as much is enough.
+/// Half the Token House, a sixth each group of citizens. Together they must reach 30 %; as much is
+/// enough.
 fn stakeholder_quorum(given: &Input) -> Result<Value, VectorError> {
     let turnout = given.get("turnout")?;
     let share = |key: &str| turnout.get(key)?.exact();
@@ -145,5 +172,7 @@ fn stakeholder_quorum(given: &Input) -> Result<Value, VectorError> {
     let joint = plus(citizens_house.clone(), token_house);
     let joint = Fraction { den: joint.den * 2_u8, ..joint };
     let is_met = &joint.num * 10_u8 >= &joint.den * 3_u8;
-    Ok(json!({ "citizens_house": citizens_house.value(), "joint": joint.value(), "joint_quorum_met": is_met }))
+    Ok(
+        json!({ "citizens_house": citizens_house.value(), "joint": joint.value(), "joint_quorum_met": is_met }),
+    )
 }

@@ -1,7 +1,9 @@
-//! Turns token amounts (128 bits) into voting weights (64 bits) without changing the outcome of a comparison.
+//! Turns token amounts (128 bits) into voting weights (64 bits) without changing the outcome of a
+//! comparison.
 //!
-//! Dividing by a common unit would lose the last digit, which can decide a vote. A rule only ever compares an amount with another
-//! amount or with a share of a total, so it is given small weights that compare in exactly the same way.
+//! Dividing by a common unit would lose the last digit, which can decide a vote. A rule only ever
+//! compares an amount with another amount or with a share of a total, so it is given small weights
+//! that compare in exactly the same way.
 
 use super::VectorError;
 use super::input::Input;
@@ -13,27 +15,37 @@ pub fn unchanged<const N: usize>(amounts: [u128; N]) -> Option<[Weight; N]> {
     Some(amounts.map(|amount| Weight(amount as u64)))
 }
 
-/// Returns weights of at most `N` that are ordered like the amounts. Equal amounts get equal weights, and only zero gets zero.
+/// Returns weights of at most `N` that are ordered like the amounts. Equal amounts get equal
+/// weights, and only zero gets zero.
 pub fn ranks<const N: usize>(amounts: [u128; N]) -> [Weight; N] {
-    amounts.map(|amount| Weight(amounts.iter().filter(|other| (1..=amount).contains(*other)).count() as u64))
+    amounts.map(|amount| {
+        Weight(amounts.iter().filter(|other| (1..=amount).contains(*other)).count() as u64)
+    })
 }
 
-/// Returns a small `[part, whole]` whose part compares with `share` of its whole as the given part does, whether that share is
-/// exact, rounded down or rounded up. Only zero becomes zero.
+/// Returns a small `[part, whole]` whose part compares with `share` of its whole as the given part
+/// does, whether that share is exact, rounded down or rounded up. Only zero becomes zero.
 ///
 /// # Errors
 /// The result does not fit into 64 bits, which takes a share with more than eighteen decimals.
-pub fn fraction(given: &Input, share: Ratio, amounts: [u128; 2]) -> Result<[Weight; 2], VectorError> {
+pub fn fraction(
+    given: &Input,
+    share: Ratio,
+    amounts: [u128; 2],
+) -> Result<[Weight; 2], VectorError> {
     let refused = |_| given.refused("shares of at most eighteen decimals", "round them");
-    let [part, whole] = reduce_weights(share, amounts).map(|amount| u64::try_from(amount).map(Weight).map_err(refused));
+    let [part, whole] = reduce_weights(share, amounts)
+        .map(|amount| u64::try_from(amount).map(Weight).map_err(refused));
     Ok([part?, whole?])
 }
 
 fn reduce_weights(share: Ratio, [part, whole]: [u128; 2]) -> [u128; 2] {
     let (num, den) = (u128::from(share.num), u128::from(share.den));
-    // Taking `num` from the part and `den` from the whole leaves the distance to the threshold as it is.
+    // Taking `num` from the part and `den` from the whole leaves the distance to the threshold as
+    // it is.
     let steps = (whole / den).min(part.checked_div(num).unwrap_or(u128::MAX)).saturating_sub(1);
-    // One of the two is now below two steps. The other, if it is above three, is too far away for its size to matter.
+    // One of the two is now below two steps. The other, if it is above three, is too far away for
+    // its size to matter.
     [(part - steps * num).min(3 * num + 1), (whole - steps * den).min(3 * den)]
 }
 

@@ -1,4 +1,5 @@
-//! The opened folder, which is the working directory. No path that a scenario names may lead out of it.
+//! The opened folder, which is the working directory. No path that a scenario names may lead out of
+//! it.
 
 use crate::edit::Tree;
 use folkmoot_model::scenario::{Document, Problems};
@@ -6,8 +7,8 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::time::SystemTime;
 
-/// Returns whether a path stays inside the folder, links included. It need not exist, so the answer reveals nothing about
-/// files outside.
+/// Returns whether a path stays inside the folder, links included. It need not exist, so the answer
+/// reveals nothing about files outside.
 pub fn contains(path: &Path) -> bool {
     let Ok(root) = Path::new(".").canonicalize() else { return false };
     let mut reached = root.clone();
@@ -32,7 +33,8 @@ pub fn tables(path: &Path, text: &str) -> Result<Vec<PathBuf>, Problems> {
             return Ok(folder.join(table));
         }
         let message = format!("expected a table inside the opened folder, found `{table}`");
-        let problem = Document::parse(&name, text)?.at(&(crate::edit::join("people", group) + ".table"), message);
+        let problem = Document::parse(&name, text)?
+            .at(&(crate::edit::join("people", group) + ".table"), message);
         Err(problem.hint("copy the table into the folder of the scenario").into())
     };
     groups.filter_map(|(group, keys)| Some((group, keys.at("table")?.plain()))).map(check).collect()
@@ -42,5 +44,10 @@ pub fn tables(path: &Path, text: &str) -> Result<Vec<PathBuf>, Problems> {
 pub type Stamps = Vec<Option<(SystemTime, u64)>>;
 
 pub fn stamps<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Stamps {
-    paths.into_iter().map(|path| fs::metadata(path).ok().and_then(|found| Some((found.modified().ok()?, found.len())))).collect()
+    paths
+        .into_iter()
+        .map(|path| {
+            fs::metadata(path).ok().and_then(|found| Some((found.modified().ok()?, found.len())))
+        })
+        .collect()
 }

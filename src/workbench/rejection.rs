@@ -32,7 +32,11 @@ impl Rejection {
 
 impl From<Problems> for Rejection {
     fn from(Problems(problems): Problems) -> Rejection {
-        let sentences = problems.iter().take(1).flat_map(|first| [Some(&first.message), first.hint.as_ref()]).flatten();
+        let sentences = problems
+            .iter()
+            .take(1)
+            .flat_map(|first| [Some(&first.message), first.hint.as_ref()])
+            .flatten();
         Rejection::invalid(Vec::from_iter(sentences.map(|text| capital(text) + ".")).join(" "))
     }
 }
@@ -40,9 +44,12 @@ impl From<Problems> for Rejection {
 impl From<Error> for Rejection {
     fn from(error: Error) -> Rejection {
         match error {
-            Error::Refused(it) => {
-                Rejection::invalid(format!("Expected {}, found {}. {}.", it.expected, it.found, capital(&it.hint)))
-            }
+            Error::Refused(it) => Rejection::invalid(format!(
+                "Expected {}, found {}. {}.",
+                it.expected,
+                it.found,
+                capital(&it.hint)
+            )),
             other => Rejection(Cause::Failed, capital(&other.to_string().replace("\n  -->", ":"))),
         }
     }

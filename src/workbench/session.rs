@@ -23,7 +23,8 @@ pub struct Side {
     /// With every default.
     pub resolved: Tree,
     pub warnings: Vec<Problem>,
-    /// The edits by which `scenario` differs from the text, to have the baseline's unit of value and prices.
+    /// The edits by which `scenario` differs from the text, to have the baseline's unit of value
+    /// and prices.
     pub shared_defaults: Vec<Edit>,
     /// The seed that the text gives; `scenario` may have another.
     own_seed: u64,
@@ -64,7 +65,8 @@ pub struct Session {
     pub pair: Option<Pair>,
     /// Empty if the draft is valid.
     pub errors: Vec<Problem>,
-    /// The key of the last edit; empty for the whole text. Further edits of it are undone together with that one.
+    /// The key of the last edit; empty for the whole text. Further edits of it are undone together
+    /// with that one.
     pub last_key: Option<String>,
     history: VecDeque<[String; 2]>,
     /// Of the tables of `pair`, when the texts were last read.
@@ -76,8 +78,18 @@ impl Session {
         let file = TextFile::read(path)?;
         let (texts, (conflict, pair, errors, last_key, history, stamps)) =
             ([(); 2].map(|()| file.text.clone()), Default::default());
-        let mut session =
-            Session { path: path.to_owned(), file, conflict, texts, revision, pair, errors, last_key, history, stamps };
+        let mut session = Session {
+            path: path.to_owned(),
+            file,
+            conflict,
+            texts,
+            revision,
+            pair,
+            errors,
+            last_key,
+            history,
+            stamps,
+        };
         session.load();
         Ok(session)
     }
@@ -107,11 +119,23 @@ impl Session {
         if texts == self.texts {
             return;
         }
-        // An edit that reverses the last one of a control restores the text, with any comments that were removed.
-        let are_controls = self.last_key.is_some() && ![&self.last_key, &key].contains(&&Some(String::new()));
-        let is_reversed =
-            |earlier: &&[String; 2]| earlier.iter().zip(&texts).all(|(old, new)| Tree::parse("", old) == Tree::parse("", new));
-        let texts = self.history.back().filter(|_| are_controls).filter(is_reversed).cloned().unwrap_or(texts);
+        // An edit that reverses the last one of a control restores the text, with any comments that
+        // were removed.
+        let are_controls =
+            self.last_key.is_some() && ![&self.last_key, &key].contains(&&Some(String::new()));
+        let is_reversed = |earlier: &&[String; 2]| {
+            earlier
+                .iter()
+                .zip(&texts)
+                .all(|(old, new)| Tree::parse("", old) == Tree::parse("", new))
+        };
+        let texts = self
+            .history
+            .back()
+            .filter(|_| are_controls)
+            .filter(is_reversed)
+            .cloned()
+            .unwrap_or(texts);
         let before = std::mem::replace(&mut self.texts, texts);
         if key.is_none() || key != self.last_key {
             self.history.push_back(before);
@@ -120,7 +144,9 @@ impl Session {
         if self.history.back() == Some(&self.texts) {
             (_, self.last_key) = (self.history.pop_back(), None);
         }
-        while self.history.len() > 1 && self.history.iter().flatten().map(String::len).sum::<usize>() > MAX_HISTORY_BYTES {
+        while self.history.len() > 1
+            && self.history.iter().flatten().map(String::len).sum::<usize>() > MAX_HISTORY_BYTES
+        {
             self.history.pop_front();
         }
         self.load();
@@ -135,16 +161,23 @@ impl Session {
 
     /// Returns what the latest earlier draft that had a value at this path had there.
     pub fn earlier_value(&self, path: &str) -> Option<Tree> {
-        self.history.iter().rev().find_map(|[_, draft]| Tree::parse("", draft).ok()?.at(path).cloned())
+        self.history
+            .iter()
+            .rev()
+            .find_map(|[_, draft]| Tree::parse("", draft).ok()?.at(path).cloned())
     }
 
     /// Reads a text as if the file contained it, with its own seed or the given one.
     pub fn load_side(&self, text: &str, seed: Option<u64>) -> Result<Arc<Side>, Problems> {
-        let mut known =
-            self.pair.iter().flat_map(|pair| &pair.sides).filter(|side| side.text == text && side.shared_defaults.is_empty());
-        if let Some(side) =
-            known.find(|it| it.scenario.seed == seed.unwrap_or(it.own_seed) && it.stamps == opened_folder::stamps(&it.tables))
-        {
+        let mut known = self
+            .pair
+            .iter()
+            .flat_map(|pair| &pair.sides)
+            .filter(|side| side.text == text && side.shared_defaults.is_empty());
+        if let Some(side) = known.find(|it| {
+            it.scenario.seed == seed.unwrap_or(it.own_seed)
+                && it.stamps == opened_folder::stamps(&it.tables)
+        }) {
             return Ok(side.clone());
         }
         let tables = opened_folder::tables(&self.path, text)?;
@@ -171,7 +204,8 @@ impl Session {
     /// Reads the baseline and the draft.
     fn load_sides(&self) -> Result<[Arc<Side>; 2], Problems> {
         let draft = self.load_side(&self.texts[1], None)?;
-        let baseline = (self.texts[0] != draft.text).then(|| self.load_side(&self.texts[0], Some(draft.scenario.seed)));
+        let baseline = (self.texts[0] != draft.text)
+            .then(|| self.load_side(&self.texts[0], Some(draft.scenario.seed)));
         let baseline = baseline.and_then(Result::ok).unwrap_or_else(|| draft.clone());
         let shared_defaults = draft.scenario.edits_to_share_defaults(&baseline.scenario);
         if shared_defaults.is_empty() {
@@ -181,13 +215,17 @@ impl Session {
         Ok([baseline, Arc::new(Side { scenario, shared_defaults, ..Arc::unwrap_or_clone(draft) })])
     }
 
-    /// Reads both texts. If the baseline is invalid, as a file may be when it is opened, the first valid draft takes its place.
+    /// Reads both texts. If the baseline is invalid, as a file may be when it is opened, the first
+    /// valid draft takes its place.
     fn load(&mut self) {
         self.revision += 1;
         match self.load_sides() {
             Ok(sides) => {
                 self.texts[0].clone_from(&sides[0].text);
-                (self.pair, self.errors) = (Some(Pair { revision: self.revision, path: self.path.clone(), sides }), Vec::new());
+                (self.pair, self.errors) = (
+                    Some(Pair { revision: self.revision, path: self.path.clone(), sides }),
+                    Vec::new(),
+                );
             }
             Err(Problems(errors)) => self.errors = errors,
         }
@@ -195,15 +233,19 @@ impl Session {
     }
 
     fn table_stamps(&self) -> Stamps {
-        opened_folder::stamps(self.pair.iter().flat_map(|pair| &pair.sides).flat_map(|side| &side.tables))
+        opened_folder::stamps(
+            self.pair.iter().flat_map(|pair| &pair.sides).flat_map(|side| &side.tables),
+        )
     }
 
     /// Returns the file as it is on disk now, unless it has gone or leads out of the folder.
     fn read_again(&self) -> Option<TextFile> {
-        (opened_folder::contains(&self.path) && self.path.is_file()).then(|| TextFile::read(&self.path).ok())?
+        (opened_folder::contains(&self.path) && self.path.is_file())
+            .then(|| TextFile::read(&self.path).ok())?
     }
 
-    /// Reloads a file or a table that has changed on disk, or notes the conflict with unsaved edits. Returns whether anything changed.
+    /// Reloads a file or a table that has changed on disk, or notes the conflict with unsaved
+    /// edits. Returns whether anything changed.
     pub fn check_file(&mut self) -> bool {
         if self.table_stamps() != self.stamps {
             self.load();
@@ -218,7 +260,8 @@ impl Session {
         std::mem::replace(&mut self.conflict, conflict) != self.conflict
     }
 
-    /// Replaces the draft with the file on disk, and the baseline too unless another was pinned. This can be undone.
+    /// Replaces the draft with the file on disk, and the baseline too unless another was pinned.
+    /// This can be undone.
     pub fn reload(&mut self) {
         let Some(file) = self.read_again() else { return };
         let baseline = if self.texts[0] == self.file.text { &file.text } else { &self.texts[0] };
@@ -226,18 +269,23 @@ impl Session {
         (self.file, self.conflict) = (file, None);
     }
 
-    /// Writes the draft if `confirmed` is the `receipt` of a preview that still holds. Otherwise returns a new preview.
+    /// Writes the draft if `confirmed` is the `receipt` of a preview that still holds. Otherwise
+    /// returns a new preview.
     pub fn save(&mut self, confirmed: Option<&str>) -> Result<Value, Rejection> {
         self.valid_pair()?;
         if !opened_folder::contains(&self.path) {
-            return Err(Rejection::forbidden("The file now leads out of the opened folder. Export the scenario instead."));
+            return Err(Rejection::forbidden(
+                "The file now leads out of the opened folder. Export the scenario instead.",
+            ));
         }
         let now = self.read_again();
         let old = now.as_ref().map_or("", |now| &now.text);
         let receipt = sha256(json!([old, self.texts[1]]).to_string().as_bytes());
         if confirmed != Some(&receipt) {
             let preview = Preview::new(old, &self.texts[1]);
-            return Ok(json!({ "receipt": receipt, "preview": preview, "is_conflict": old != self.file.text }));
+            return Ok(
+                json!({ "receipt": receipt, "preview": preview, "is_conflict": old != self.file.text }),
+            );
         }
         if !self.file.write_if_unchanged(&self.texts[1], now.as_ref().map(TextFile::bytes))? {
             return self.save(None);

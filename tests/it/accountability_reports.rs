@@ -50,12 +50,16 @@ drained_above = "50%"
 "#;
 
 fn scenario(edits: &[(&str, &str)]) -> Scenario {
-    let edits: Vec<_> = edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
-    Scenario::parse_with("clerk", SCENARIO, &edits).unwrap_or_else(|problems| panic!("{problems}")).0
+    let edits: Vec<_> =
+        edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
+    Scenario::parse_with("clerk", SCENARIO, &edits)
+        .unwrap_or_else(|problems| panic!("{problems}"))
+        .0
 }
 
 fn narrate(scenario: &Scenario, focus: Focus) -> String {
-    let (mut teller, mut sim, mut lines) = (Narrator::new(scenario, focus), Simulation::new(scenario, 0), Vec::new());
+    let (mut teller, mut sim, mut lines) =
+        (Narrator::new(scenario, focus), Simulation::new(scenario, 0), Vec::new());
     while sim.step() {
         lines.extend(teller.hear(sim.world(), sim.events()));
     }
@@ -67,7 +71,10 @@ fn narrate(scenario: &Scenario, focus: Focus) -> String {
 fn assert_in_order(text: &str, parts: &[&str]) {
     let mut rest = text;
     for part in parts {
-        rest = rest.split_once(part).unwrap_or_else(|| panic!("`{part}` is missing or out of order in:\n{text}")).1;
+        rest = rest
+            .split_once(part)
+            .unwrap_or_else(|| panic!("`{part}` is missing or out of order in:\n{text}"))
+            .1;
     }
 }
 
@@ -75,8 +82,15 @@ fn assert_in_order(text: &str, parts: &[&str]) {
 fn a_case_is_narrated_from_discovery_to_recovery_under_every_focus() {
     let scenario = scenario(&[]);
     let clerk = Names::of(&scenario).find_party("clerk").expect("a member");
-    let case =
-        ["discovered", "frees 20 000", "a case is opened", "suspended", "motion to dismiss clerk", "carried", "is dismissed"];
+    let case = [
+        "discovered",
+        "frees 20 000",
+        "a case is opened",
+        "suspended",
+        "motion to dismiss clerk",
+        "carried",
+        "is dismissed",
+    ];
     for (focus, summary) in [
         (Focus::Everything, "300 000 paid in, 5 000 recovered; 0 spent, 500 paid for audits"),
         (
@@ -85,15 +99,20 @@ fn a_case_is_narrated_from_discovery_to_recovery_under_every_focus() {
         ),
         (Focus::Party(clerk), "Sanctions: one case, one suspension, one dismissal."),
     ] {
-        assert_in_order(&narrate(&scenario, focus), &[&case[..], &["5 000 of the stolen money is recovered", summary]].concat());
+        assert_in_order(
+            &narrate(&scenario, focus),
+            &[&case[..], &["5 000 of the stolen money is recovered", summary]].concat(),
+        );
     }
 }
 
 #[test]
 fn the_events_of_a_motion_name_its_subject() {
     let scenario = scenario(&[]);
-    let (mut teller, mut sim) =
-        (Narrator::new(&scenario, Focus::Proposal("dismissal-1".to_owned())), Simulation::new(&scenario, 0));
+    let (mut teller, mut sim) = (
+        Narrator::new(&scenario, Focus::Proposal("dismissal-1".to_owned())),
+        Simulation::new(&scenario, 0),
+    );
     let mut facts = Vec::new();
     while sim.step() {
         facts.extend(teller.facts(sim.world(), sim.events()));
@@ -116,9 +135,21 @@ fn each_control_shows_in_the_summary_and_in_the_difference_between_rule_sets() {
         ("cells.clerk.limit", "{ amount = 600, every = \"30 days\" }", "600 in each period"),
         ("sanctions.dismiss", "none", "Nobody is dismissed"),
         ("bodies.board.limit", "{ request = 400 }", "may approve at most 400"),
-        ("bodies.board.removal", "{ body = \"board\", kind = \"membership\" }", "a motion to remove"),
-        ("decisions.membership.route.hearing.vote.period", "\"9 days\"", "The verdict comes within 9 days"),
-        ("sanctions.dismiss", "{ proposed = { body = \"clerk\", kind = \"membership\" } }", "brought from the clerk"),
+        (
+            "bodies.board.removal",
+            "{ body = \"board\", kind = \"membership\" }",
+            "a motion to remove",
+        ),
+        (
+            "decisions.membership.route.hearing.vote.period",
+            "\"9 days\"",
+            "The verdict comes within 9 days",
+        ),
+        (
+            "sanctions.dismiss",
+            "{ proposed = { body = \"clerk\", kind = \"membership\" } }",
+            "brought from the clerk",
+        ),
     ] {
         let changes = constitution::redlines([&plain, &scenario(&[(path, value)])]);
         let added: String = changes.iter().map(|change| change.added.text()).collect();
@@ -129,7 +160,8 @@ fn each_control_shows_in_the_summary_and_in_the_difference_between_rule_sets() {
 #[test]
 fn motions_are_not_paired_across_rule_sets() {
     let scenario = scenario(&[]);
-    let (mut fates, mut sim, mut changes) = (Fates::default(), Simulation::new(&scenario, 0), Changes::default());
+    let (mut fates, mut sim, mut changes) =
+        (Fates::default(), Simulation::new(&scenario, 0), Changes::default());
     while sim.step() {
         fates.see(sim.world(), sim.events());
     }
@@ -139,7 +171,8 @@ fn motions_are_not_paired_across_rule_sets() {
 
 #[test]
 fn the_brief_counts_the_loss_after_recovery_and_with_the_cost_of_audits() {
-    let trials =
-        Trials::run(&[scenario(&[])], 0..1, 1, &AtomicBool::new(false)).expect("there is room").expect("nobody stops it");
+    let trials = Trials::run(&[scenario(&[])], 0..1, 1, &AtomicBool::new(false))
+        .expect("there is room")
+        .expect("nobody stops it");
     assert_eq!(trials.typical(0, Criterion::Taken), Some(10_000.0 - 5_000.0 + 500.0));
 }

@@ -1,4 +1,5 @@
-//! A step does not allocate once its buffers have grown, and a run takes the memory that was foreseen.
+//! A step does not allocate once its buffers have grown, and a run takes the memory that was
+//! foreseen.
 
 #![allow(unsafe_code, reason = "a global allocator cannot be written without it")]
 
@@ -25,7 +26,8 @@ fn took(bytes: i64) {
 /// The system's allocator, counting by thread so that tests do not disturb each other.
 struct Counting;
 
-// SAFETY: every call is passed on to the system's allocator unchanged; the counters have no destructor and do not allocate.
+// SAFETY: every call is passed on to the system's allocator unchanged; the counters have no
+// destructor and do not allocate.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         let _ = ALLOCATIONS.try_with(|n| n.set(n.get() + 1));
@@ -58,7 +60,9 @@ fn allocations(work: impl FnOnce()) -> u64 {
 fn a_step_does_not_allocate_after_warm_up() {
     assert!(allocations(|| drop(std::hint::black_box(vec![1_u8]))) > 0, "the counter counts");
     for folder in ["scenarios", "scenarios/mechanisms", "scenarios/parts"] {
-        let entries = std::fs::read_dir(folder).expect("there are scenarios").map(|entry| entry.expect("readable").path());
+        let entries = std::fs::read_dir(folder)
+            .expect("there are scenarios")
+            .map(|entry| entry.expect("readable").path());
         entries.filter(|path| path.is_file()).for_each(|path| does_not_allocate(&path));
     }
     does_not_allocate(crate::evolution::EVERY_KEY.as_ref());
@@ -66,7 +70,10 @@ fn a_step_does_not_allocate_after_warm_up() {
 
 #[test]
 fn salience_and_rally_do_not_allocate() {
-    let edits = [("participation".to_owned(), "{ salience = 0.5, rally = 3, rally_holding = 0 }".to_owned())];
+    let edits = [(
+        "participation".to_owned(),
+        "{ salience = 0.5, rally = 3, rally_holding = 0 }".to_owned(),
+    )];
     does_not_allocate_with("scenarios/mechanisms/late_quorum.toml".as_ref(), &edits);
 }
 
@@ -81,8 +88,8 @@ fn does_not_allocate_with(path: &std::path::Path, edits: &[(String, String)]) {
         sim.reset(replicate);
         while sim.step() {}
     }
-    // Runs that the buffers have not seen: a container that is made anew for each shows in all of them. One may have more open at a time
-    // than any before it.
+    // Runs that the buffers have not seen: a container that is made anew for each shows in all of
+    // them. One may have more open at a time than any before it.
     let counts = [100, 101, 102].map(|replicate| {
         sim.reset(replicate);
         allocations(|| while sim.step() {})
@@ -121,10 +128,13 @@ fn the_memory_of_a_run_is_foreseen_within_a_factor_of_two() {
         ("token_vote", &[]),
         ("partnership_lifecycle", &[("people.constituents.joins", "10 per day")]),
     ] {
-        let edits: Vec<(String, String)> =
-            edits.iter().map(|(path, value): &(&str, &str)| ((*path).to_owned(), (*value).to_owned())).collect();
-        let scenario =
-            Scenario::load_with(format!("scenarios/{file}.toml"), &edits).unwrap_or_else(|problems| panic!("{problems}")).0;
+        let edits: Vec<(String, String)> = edits
+            .iter()
+            .map(|(path, value): &(&str, &str)| ((*path).to_owned(), (*value).to_owned()))
+            .collect();
+        let scenario = Scenario::load_with(format!("scenarios/{file}.toml"), &edits)
+            .unwrap_or_else(|problems| panic!("{problems}"))
+            .0;
         let (foreseen, found) = (scenario.demand.bytes(), most_bytes(&scenario));
         if !(0.5..=2.0).contains(&(foreseen / found)) {
             wrong.push(format!("{file} {edits:?}: {foreseen:.0} bytes foreseen, {found:.0} found"));
@@ -136,12 +146,17 @@ fn the_memory_of_a_run_is_foreseen_within_a_factor_of_two() {
 #[test]
 fn a_million_members_with_a_given_turnout_are_accepted_and_their_memory_is_foreseen() {
     let load = |count: &str| {
-        let edits =
-            [("people.holders.count", count), ("horizon", "60 days")].map(|(path, value)| (path.to_owned(), value.to_owned()));
-        Scenario::load_with("benches/million.toml", &edits).unwrap_or_else(|problems| panic!("{problems}")).0
+        let edits = [("people.holders.count", count), ("horizon", "60 days")]
+            .map(|(path, value)| (path.to_owned(), value.to_owned()));
+        Scenario::load_with("benches/million.toml", &edits)
+            .unwrap_or_else(|problems| panic!("{problems}"))
+            .0
     };
     assert_eq!(load("1_000_000").demand.parties, 1_000_005);
     let smaller = load("20_000");
     let (foreseen, found) = (smaller.demand.bytes(), most_bytes(&smaller));
-    assert!((0.5..=2.0).contains(&(foreseen / found)), "{foreseen:.0} bytes foreseen, {found:.0} found");
+    assert!(
+        (0.5..=2.0).contains(&(foreseen / found)),
+        "{foreseen:.0} bytes foreseen, {found:.0} found"
+    );
 }

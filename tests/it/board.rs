@@ -2,8 +2,10 @@
 
 use folkmoot::scenario::Scenario;
 
-/// People who look at nothing more closely, suspect nobody, tell nothing, err each for itself and do not react: closed forms take them so.
-pub const NEUTRAL: &str = "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0 }";
+/// People who look at nothing more closely, suspect nobody, tell nothing, err each for itself and
+/// do not react: closed forms take them so.
+pub const NEUTRAL: &str =
+    "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0 }";
 
 /// Nobody leaves.
 pub const NOBODY_LEAVES: &str = r#"exit = { takes = "nothing", lock_up = "10_080 days" }"#;
@@ -55,7 +57,8 @@ selective = false
 
 /// A group of the board with its tokens, one number a member.
 pub fn group(name: &str, tokens: &[u32], traits: &str) -> String {
-    let member = |(idx, tokens): (usize, &u32)| format!("{{ name = \"{name} {idx}\", tokens = {tokens} }}");
+    let member =
+        |(idx, tokens): (usize, &u32)| format!("{{ name = \"{name} {idx}\", tokens = {tokens} }}");
     let members: Vec<String> = tokens.iter().enumerate().map(member).collect();
     let members = members.join(", ");
     format!(
@@ -70,7 +73,9 @@ pub fn vote(words: &str) -> String {
 
 /// A veto by tokens.
 pub fn veto(words: &str) -> String {
-    format!(r#"optimistic = {{ body = "board", window = "6 days", weight = "tokens", judged_by = "nobody", {words} }}"#)
+    format!(
+        r#"optimistic = {{ body = "board", window = "6 days", weight = "tokens", judged_by = "nobody", {words} }}"#
+    )
 }
 
 /// People who look at some of it and object to some of that.

@@ -1,5 +1,5 @@
-//! However much is asked for, there is an answer: a row with a status, or a refusal at the key that asks, within a moment and before
-//! anything is run.
+//! However much is asked for, there is an answer: a row with a status, or a refusal at the key that
+//! asks, within a moment and before anything is run.
 
 use crate::cli::{Place, code, refused, stderr, stdout};
 use expect_test::expect;
@@ -39,12 +39,15 @@ fn place() -> Place {
 
 /// Sweeps the council over these levers.
 fn sweep(place: &Place, top: &str, levers: &str, args: &[&str]) -> Output {
-    let text = format!("schema = 1\nquestion = \"What if?\"\nscenario = \"council.toml\"\n{top}\n[levers]\n{levers}\n");
+    let text = format!(
+        "schema = 1\nquestion = \"What if?\"\nscenario = \"council.toml\"\n{top}\n[levers]\n{levers}\n"
+    );
     fs::write(place.path("what.toml"), text).expect("the file can be written");
     place.folkmoot(&[&["sweep", "what.toml"], args].concat())
 }
 
-/// Whether it is refused with a message of a few lines. What these tests ask for would not end if it were run.
+/// Whether it is refused with a message of a few lines. What these tests ask for would not end if
+/// it were run.
 #[track_caller]
 fn refused_at_once(done: impl FnOnce() -> Output, message: &str) {
     let done = done();
@@ -56,7 +59,11 @@ fn refused_at_once(done: impl FnOnce() -> Output, message: &str) {
 /// The same in a process with so many kilobytes of addresses.
 fn within(place: &Place, kilobytes: u32, args: &str) -> Output {
     let line = format!("ulimit -v {kilobytes}; exec {} {args}", env!("CARGO_BIN_EXE_folkmoot"));
-    Command::new("sh").args(["-c", &line]).current_dir(place.path("")).output().expect("there is a shell")
+    Command::new("sh")
+        .args(["-c", &line])
+        .current_dir(place.path(""))
+        .output()
+        .expect("there is a shell")
 }
 
 #[test]
@@ -128,7 +135,12 @@ fn each_key_that_makes_a_run_too_large_is_named() {
 #[ignore = "slow: `.ci/run full` runs it"]
 fn an_organisation_just_below_the_memory_limit_is_accepted() {
     let sound = check(&["people.members.count=900000"]);
-    assert_eq!((code(&sound), stdout(&sound).lines().nth(1).is_some()), (0, true), "{}", stderr(&sound));
+    assert_eq!(
+        (code(&sound), stdout(&sound).lines().nth(1).is_some()),
+        (0, true),
+        "{}",
+        stderr(&sound)
+    );
 }
 
 #[test]
@@ -171,15 +183,22 @@ fn each_key_that_makes_a_run_too_long_is_named() {
 #[test]
 fn a_point_that_is_too_large_is_a_row_and_the_others_run() {
     let place = place();
-    let (counts, dates) = ("\"people.members.count\" = [2, 4000000000, 3]", "report_every = \"10 days\"\nreplicates = 2");
+    let (counts, dates) = (
+        "\"people.members.count\" = [2, 4000000000, 3]",
+        "report_every = \"10 days\"\nreplicates = 2",
+    );
     let done = sweep(&place, dates, counts, &["--out", "all"]);
     assert_eq!(code(&done), 3, "{}", stderr(&done));
-    assert_eq!(code(&sweep(&place, dates, "\"people.members.count\" = [2, 3]", &["--out", "small"])), 0);
+    assert_eq!(
+        code(&sweep(&place, dates, "\"people.members.count\" = [2, 3]", &["--out", "small"])),
+        0
+    );
     let rows = |folder: &str| -> Vec<String> {
         let text = fs::read_to_string(place.path(folder).join("runs.csv")).expect("there are runs");
         text.lines().map(str::to_owned).collect()
     };
-    let (large, others): (Vec<_>, Vec<_>) = rows("all").into_iter().partition(|row| row.contains(",too_large,4000000000,"));
+    let (large, others): (Vec<_>, Vec<_>) =
+        rows("all").into_iter().partition(|row| row.contains(",too_large,4000000000,"));
     assert_eq!((large.len(), others), (2, rows("small")));
     assert!(large.iter().all(|row| row.ends_with(",,,,,,")), "{large:?}");
     assert_eq!(place.manifest("all")["runs"]["too_large"], 2);
@@ -187,7 +206,11 @@ fn a_point_that_is_too_large_is_a_row_and_the_others_run() {
     let again = sweep(&place, dates, counts, &["--out", "all", "--resume"]);
     assert!(stderr(&again).contains("nothing to do"), "{}", stderr(&again));
     let verified = place.folkmoot(&["verify", "all"]);
-    assert!(stdout(&verified).contains("6 of 6 rerun (seed 0): the same bytes"), "{}", stdout(&verified));
+    assert!(
+        stdout(&verified).contains("6 of 6 rerun (seed 0): the same bytes"),
+        "{}",
+        stdout(&verified)
+    );
     let id = &large[0][..16];
     assert!(
         stdout(&place.folkmoot(&["replay", id, "all"]))
@@ -205,7 +228,12 @@ fn a_point_that_is_too_large_is_a_row_and_the_others_run() {
 #[test]
 fn a_sweep_whose_every_point_is_too_large_is_refused_before_it_begins() {
     let place = place();
-    let done = sweep(&place, "", "\"people.members.count\" = [3000000000, 4000000000]", &["--out", "none"]);
+    let done = sweep(
+        &place,
+        "",
+        "\"people.members.count\" = [3000000000, 4000000000]",
+        &["--out", "none"],
+    );
     refused(
         &done,
         &expect![[r#"
@@ -227,7 +255,11 @@ fn numbers_beyond_all_measure_are_refused_at_once() {
     let refuse = |top: &str, levers: &str, message: &str| {
         refused_at_once(|| sweep(&place, top, levers, &["--dry-run"]), message);
     };
-    refuse("replicates = 9223372036854775807", counts, "found 9223372036854775807 replicates of 2 points");
+    refuse(
+        "replicates = 9223372036854775807",
+        counts,
+        "found 9223372036854775807 replicates of 2 points",
+    );
     refuse(
         "replicates = { min = 2, max = 9223372036854775807, until = { metric = \"captured\", half_width = 0.1 } }",
         counts,
@@ -239,9 +271,12 @@ fn numbers_beyond_all_measure_are_refused_at_once() {
         "expected up to 10000 steps from low to high, found 1000000000000.0",
     );
     let thousand = "{ from = 1, to = 1000, step = 1 }";
-    let many = format!("\"seed\" = {thousand}\n\"people.members.count\" = {thousand}\n\"people.members.theta\" = {thousand}");
+    let many = format!(
+        "\"seed\" = {thousand}\n\"people.members.count\" = {thousand}\n\"people.members.theta\" = {thousand}"
+    );
     refuse("", &many, "expected 1 to 100000 settings, found 1000000000");
-    let above = "\"seed\" = [1000000000]\n\"people.members.count\" = { from = 1, to = \"seed\", step = 1 }";
+    let above =
+        "\"seed\" = [1000000000]\n\"people.members.count\" = { from = 1, to = \"seed\", step = 1 }";
     refuse("", above, "expected up to 10000 steps from low to high, found 999999999.0");
     for design in ["random", "latin_hypercube", "sobol", "saltelli"] {
         let levers = format!(
@@ -261,7 +296,10 @@ fn what_is_thousands_deep_or_long_is_refused_at_once() {
         || sweep(&place, "", &format!("\"{path}\" = [1, 2]"), &["--dry-run"]),
         "expected a path of at most 20 parts, found 30002",
     );
-    refused_at_once(|| place.folkmoot(&["check", "council.toml", "--set", &format!("{path}=1")]), "found 30002");
+    refused_at_once(
+        || place.folkmoot(&["check", "council.toml", "--set", &format!("{path}=1")]),
+        "found 30002",
+    );
     let (open, close) = ("[".repeat(20_000), "]".repeat(20_000));
     let texts = [
         format!("{path} = 1"),
@@ -270,7 +308,8 @@ fn what_is_thousands_deep_or_long_is_refused_at_once() {
         format!("ideal = {}1{}", "{a=".repeat(20_000), "}".repeat(20_000)),
     ];
     for text in texts {
-        fs::write(place.path("deep.toml"), format!("{COUNCIL}\n{text}\n")).expect("the file can be written");
+        fs::write(place.path("deep.toml"), format!("{COUNCIL}\n{text}\n"))
+            .expect("the file can be written");
         refused_at_once(|| place.folkmoot(&["check", "deep.toml"]), "error");
         refused_at_once(|| sweep(&place, "", &text, &["--dry-run"]), "error");
     }
@@ -284,22 +323,38 @@ fn what_is_thousands_deep_or_long_is_refused_at_once() {
 #[test]
 fn more_names_or_stages_than_tables_have_room_for_are_refused() {
     let place = place();
-    let groups: String = (0..2_000).map(|n| format!("[people.g{n}]\narchetype = \"domain_expert\"\ncount = 1\n")).collect();
-    fs::write(place.path("groups.toml"), format!("{COUNCIL}{groups}")).expect("the file can be written");
-    refused_at_once(|| place.folkmoot(&["check", "groups.toml"]), "expected at most 1000 names, found 2001");
-    let stage = "{ optimistic = { body = \"team\", window = \"3 days\", objections = { seats = 1 } } }, ";
+    let groups: String = (0..2_000)
+        .map(|n| format!("[people.g{n}]\narchetype = \"domain_expert\"\ncount = 1\n"))
+        .collect();
+    fs::write(place.path("groups.toml"), format!("{COUNCIL}{groups}"))
+        .expect("the file can be written");
+    refused_at_once(
+        || place.folkmoot(&["check", "groups.toml"]),
+        "expected at most 1000 names, found 2001",
+    );
+    let stage =
+        "{ optimistic = { body = \"team\", window = \"3 days\", objections = { seats = 1 } } }, ";
     let text = COUNCIL.replace("route = [", &format!("route = [{}", stage.repeat(300)));
     fs::write(place.path("stages.toml"), text).expect("the file can be written");
-    refused_at_once(|| place.folkmoot(&["check", "stages.toml"]), "expected at most 100 stages, found 301");
+    refused_at_once(
+        || place.folkmoot(&["check", "stages.toml"]),
+        "expected at most 100 stages, found 301",
+    );
 }
 
 #[test]
 fn there_are_no_more_threads_than_runs_or_cores() {
     let place = place();
-    assert_eq!(code(&place.folkmoot(&["run", "council.toml", "--threads", "1000", "--out", "run"])), 0);
+    assert_eq!(
+        code(&place.folkmoot(&["run", "council.toml", "--threads", "1000", "--out", "run"])),
+        0
+    );
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     assert_eq!(place.manifest("run")["parts"][0]["threads"], cores.min(4));
-    assert_eq!(code(&place.folkmoot(&["run", "council.toml", "--replicates", "1", "--out", "one"])), 0);
+    assert_eq!(
+        code(&place.folkmoot(&["run", "council.toml", "--replicates", "1", "--out", "one"])),
+        0
+    );
     assert_eq!(place.manifest("one")["parts"][0]["threads"], 1);
 }
 
@@ -312,17 +367,27 @@ fn what_this_machine_cannot_hold_is_refused_before_anything_is_replaced() {
     let large = "run council.toml --set people.members.count=900000 --out out --force";
     let done = within(&place, 300_000, large);
     let said = stderr(&done);
-    assert!(code(&done) == 2 && said.contains(" of memory for ") && said.contains("\n  --> this machine\n"), "{said}");
+    assert!(
+        code(&done) == 2
+            && said.contains(" of memory for ")
+            && said.contains("\n  --> this machine\n"),
+        "{said}"
+    );
     crate::cli::assert_same(&place.results("out"), &before);
 }
 
 #[test]
 fn a_trial_run_that_takes_long_is_given_up_and_it_says_so() {
     let place = place();
-    let text =
-        COUNCIL.replace("\"30 days\"", "\"9000000 days\"\nreport_every = \"9000000 days\"").replace("per week", "per 90000 days");
+    let text = COUNCIL
+        .replace("\"30 days\"", "\"9000000 days\"\nreport_every = \"9000000 days\"")
+        .replace("per week", "per 90000 days");
     fs::write(place.path("council.toml"), text).expect("the file can be written");
     let done = sweep(&place, "", "\"people.members.count\" = [2000, 2001]", &["--dry-run"]);
     let said = stdout(&done);
-    assert!(code(&done) == 0 && said.contains("had not finished after 2 s: more than "), "{said}{}", stderr(&done));
+    assert!(
+        code(&done) == 0 && said.contains("had not finished after 2 s: more than "),
+        "{said}{}",
+        stderr(&done)
+    );
 }

@@ -17,9 +17,12 @@ fn with_browsers(browsers: &[(&str, &str)]) -> Place {
     let place = Place::new();
     fs::create_dir(place.path("bin")).expect("the folder can be made");
     for (name, script) in browsers {
-        // Written by a child: a script that this process has open while another test forks could not be executed.
+        // Written by a child: a script that this process has open while another test forks could
+        // not be executed.
         let mut command = Command::new("sh");
-        command.args(["-c", r#"printf '#!/bin/sh\n%s\n' "$1" >"$0" && chmod +x "$0""#]).arg(place.path("bin").join(name));
+        command
+            .args(["-c", r#"printf '#!/bin/sh\n%s\n' "$1" >"$0" && chmod +x "$0""#])
+            .arg(place.path("bin").join(name));
         assert!(command.arg(script).status().expect("there is a shell").success());
     }
     place
@@ -27,8 +30,22 @@ fn with_browsers(browsers: &[(&str, &str)]) -> Place {
 
 fn command(place: &Place, variables: &[(&str, &str)]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
-    command.args(["brief", "small.toml", "--with", "Twin:title=\"Twin\"", "--quick", "--replicates", "2", "--out", OUT]);
-    command.current_dir(place.path("")).env_clear().env("PATH", place.path("bin")).envs(variables.iter().copied());
+    command.args([
+        "brief",
+        "small.toml",
+        "--with",
+        "Twin:title=\"Twin\"",
+        "--quick",
+        "--replicates",
+        "2",
+        "--out",
+        OUT,
+    ]);
+    command
+        .current_dir(place.path(""))
+        .env_clear()
+        .env("PATH", place.path("bin"))
+        .envs(variables.iter().copied());
     command.stdout(Stdio::null()).stderr(Stdio::piped());
     command
 }
@@ -44,7 +61,12 @@ fn files(place: &Place) -> Vec<String> {
 }
 
 fn printed_by(place: &Place) -> [String; 2] {
-    ["pdf", "png"].map(|form| fs::read_to_string(place.path(&format!("{OUT}/brief.{form}"))).unwrap_or_default().trim().into())
+    ["pdf", "png"].map(|form| {
+        fs::read_to_string(place.path(&format!("{OUT}/brief.{form}")))
+            .unwrap_or_default()
+            .trim()
+            .into()
+    })
 }
 
 /// Waits until the process that [`HANGS`] started has ended.
@@ -53,7 +75,11 @@ fn assert_killed(place: &Place) {
     let has_ended = || {
         let state = match fs::read_to_string(format!("/proc/{}/stat", pid.trim())) {
             _ if !cfg!(target_os = "linux") => {
-                Command::new("ps").args(["-o", "stat=", "-p", pid.trim()]).output().expect("there is `ps`").stdout
+                Command::new("ps")
+                    .args(["-o", "stat=", "-p", pid.trim()])
+                    .output()
+                    .expect("there is `ps`")
+                    .stdout
             }
             stat => stat.unwrap_or_default().into_bytes(),
         };
@@ -69,7 +95,14 @@ fn the_browser_gets_an_encoded_url_and_keeps_its_sandbox_unless_root_runs_it() {
     assert!(stderr(&brief(&place, &[])).contains("printed: round #2/brief.pdf and .png\n"));
     assert_eq!(files(&place), ["brief.html", "brief.pdf", "brief.png"]);
     let log = fs::read_to_string(place.path("log")).expect("the browser was called");
-    assert_eq!(log.lines().filter(|line| line.starts_with("file:///") && line.ends_with("/round%20%232/brief.html")).count(), 2);
+    assert_eq!(
+        log.lines()
+            .filter(
+                |line| line.starts_with("file:///") && line.ends_with("/round%20%232/brief.html")
+            )
+            .count(),
+        2
+    );
     assert_eq!(log.contains("--no-sandbox"), rustix::process::geteuid().is_root());
 }
 
@@ -77,7 +110,12 @@ fn the_browser_gets_an_encoded_url_and_keeps_its_sandbox_unless_root_runs_it() {
 fn only_files_that_were_just_written_are_reported_or_left_beside_the_page() {
     let broken = format!("{WORKS}\nexit 1");
     let half = format!("case \"$*\" in *--screenshot*) exit 0;; esac\n{WORKS}");
-    let place = with_browsers(&[("chromium", WORKS), ("idle", "exit 0"), ("broken", &broken), ("half", &half)]);
+    let place = with_browsers(&[
+        ("chromium", WORKS),
+        ("idle", "exit 0"),
+        ("broken", &broken),
+        ("half", &half),
+    ]);
     for (browser, said, left) in [
         ("none", "open it in a browser", &["brief.html"][..]),
         ("missing", "no PDF from `missing`, which could not be started", &["brief.html"]),
@@ -95,8 +133,15 @@ fn only_files_that_were_just_written_are_reported_or_left_beside_the_page() {
 #[test]
 fn an_outdated_table_is_removed_and_a_pdf_of_the_users_is_renamed() {
     let (place, none) = (with_browsers(&[]), [("FOLKMOOT_BROWSER", "none")]);
-    assert!(command(&place, &none).args(["--for", "researchers"]).status().expect("the program starts").success());
-    fs::write(place.path(&format!("{OUT}/brief.pdf")), "printed by hand").expect("the file can be written");
+    assert!(
+        command(&place, &none)
+            .args(["--for", "researchers"])
+            .status()
+            .expect("the program starts")
+            .success()
+    );
+    fs::write(place.path(&format!("{OUT}/brief.pdf")), "printed by hand")
+        .expect("the file can be written");
     brief(&place, &none);
     assert_eq!(files(&place), ["brief.html", "brief.kept.pdf"]);
 }
@@ -112,15 +157,23 @@ fn the_next_browser_is_tried_when_one_fails() {
 fn a_browser_that_hangs_is_killed_at_the_time_limit() {
     let place = with_browsers(&[("hangs", HANGS)]);
     let done = brief(&place, &[("FOLKMOOT_BROWSER", "hangs"), ("FOLKMOOT_BROWSER_TIMEOUT", "0.2")]);
-    assert!(stderr(&done).contains("no PDF from `hangs`, which did not finish within 0.2 s"), "{}", stderr(&done));
-    let wrong = command(&place, &[("FOLKMOOT_BROWSER_TIMEOUT", "soon")]).output().expect("the program starts");
+    assert!(
+        stderr(&done).contains("no PDF from `hangs`, which did not finish within 0.2 s"),
+        "{}",
+        stderr(&done)
+    );
+    let wrong = command(&place, &[("FOLKMOOT_BROWSER_TIMEOUT", "soon")])
+        .output()
+        .expect("the program starts");
     assert!(code(&wrong) == 2 && stderr(&wrong).contains("found `soon`"), "{}", stderr(&wrong));
 }
 
 #[test]
 fn an_interruption_ends_the_browser_and_its_children() {
     let place = with_browsers(&[("chromium", HANGS)]);
-    let mut child = command(&place, &[("FOLKMOOT_BROWSER_TIMEOUT", "120")]).spawn().expect("the program starts");
+    let mut child = command(&place, &[("FOLKMOOT_BROWSER_TIMEOUT", "120")])
+        .spawn()
+        .expect("the program starts");
     place.wait_for(&mut child, || place.path("pid").exists());
     signal("INT", &child);
     assert_eq!(code(&child.wait_with_output().expect("it ends")), 130);

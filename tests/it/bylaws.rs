@@ -1,4 +1,5 @@
-//! Inactive members, offices and stages that can be skipped, tested through the engine on variants of one club.
+//! Inactive members, offices and stages that can be skipped, tested through the engine on variants
+//! of one club.
 
 use crate::accountability::{Edit, Run, edited, runs, try_edited};
 use folkmoot::control;
@@ -8,7 +9,8 @@ use folkmoot::scenario::Scenario;
 use folkmoot::units::{BodyId, PartyId, ProposalId, StageId};
 use folkmoot::world::World;
 
-/// Six regulars who always come and six absentees who never do; a board of four with a chair and a vice-chair. Nobody resigns.
+/// Six regulars who always come and six absentees who never do; a board of four with a chair and a
+/// vice-chair. Nobody resigns.
 pub const CLUB: &str = r#"
 schema = 1
 question = "What do the bylaws do?"
@@ -82,16 +84,29 @@ fn n_evenings(edits: &[Edit], is_true: impl Fn(&World) -> bool) -> usize {
 }
 
 fn entering(run: &Run, stage: u8) -> Vec<ProposalId> {
-    let opened = run.find(|event| if let Event::StageOpened(p, id) = event { (id == StageId(stage)).then_some(p) } else { None });
+    let opened = run.find(|event| {
+        if let Event::StageOpened(p, id) = event {
+            (id == StageId(stage)).then_some(p)
+        } else {
+            None
+        }
+    });
     opened.into_iter().map(|(_, proposal)| proposal).collect()
 }
 
 #[test]
 fn absentees_stop_counting_towards_the_quorum_at_the_first_meeting_after_their_time() {
-    let first_quorate =
-        |edits: &[Edit]| Run::of(&club(edits), 0).days(|event| matches!(event, Event::Met(MEMBERS, _, true))).first().copied();
+    let first_quorate = |edits: &[Edit]| {
+        Run::of(&club(edits), 0)
+            .days(|event| matches!(event, Event::Met(MEMBERS, _, true)))
+            .first()
+            .copied()
+    };
     let after = |days| first_quorate(&[("bodies.members.inactive.after", days)]);
-    assert_eq!([first_quorate(&[]), after("'59 days'"), after("'60 days'")], [None, Some(89), Some(119)]);
+    assert_eq!(
+        [first_quorate(&[]), after("'59 days'"), after("'60 days'")],
+        [None, Some(89), Some(119)]
+    );
 }
 
 #[test]
@@ -118,13 +133,26 @@ fn an_inactive_member_has_no_vote_and_returns_by_attending_a_meeting() {
 
 #[test]
 fn without_meetings_members_go_inactive_by_missing_votes_and_return_by_asking() {
-    let by_post = [NO_QUORUM, ("decisions.purchase.route.members.vote.period", "'7 days'"), ("people.regulars.turnout", "1")];
+    let by_post = [
+        NO_QUORUM,
+        ("decisions.purchase.route.members.vote.period", "'7 days'"),
+        ("people.regulars.turnout", "1"),
+    ];
     let changes = |inactive| {
-        let edits = [("bodies.members", "{ kind = 'community' }"), ("bodies.members.inactive", inactive)];
+        let edits =
+            [("bodies.members", "{ kind = 'community' }"), ("bodies.members.inactive", inactive)];
         let scenario = club(&[&by_post[..], &edits].concat());
         let run = Run::of(&scenario, 0);
-        let left = run.find(|event| if let Event::BecameInactive(party, ..) = event { Some(party) } else { None });
-        assert!(left.len() >= 3 && left.iter().all(|(_, party)| run.group(*party) == "absentees"), "{left:?}");
+        let left =
+            run.find(
+                |event| {
+                    if let Event::BecameInactive(party, ..) = event { Some(party) } else { None }
+                },
+            );
+        assert!(
+            left.len() >= 3 && left.iter().all(|(_, party)| run.group(*party) == "absentees"),
+            "{left:?}"
+        );
         run.days(|event| matches!(event, Event::BecameActive(..))).len()
     };
     assert_eq!(changes("{ after = '30 days' }"), 0);
@@ -133,14 +161,19 @@ fn without_meetings_members_go_inactive_by_missing_votes_and_return_by_asking() 
 
 #[test]
 fn an_optional_stage_is_taken_by_its_share_and_an_alternative_saves_the_rest() {
-    let (additional, alternative) = (club(&[NO_QUORUM, OPTIONAL]), club(&[NO_QUORUM, OPTIONAL, ACCEPTS]));
+    let (additional, alternative) =
+        (club(&[NO_QUORUM, OPTIONAL]), club(&[NO_QUORUM, OPTIONAL, ACCEPTS]));
     let n_taken: usize = runs(&additional, 20).map(|run| entering(&run, 0).len()).sum();
     let n_all: usize = runs(&additional, 20).map(|run| run.world().proposals().count()).sum();
     assert!((0.25..0.35).contains(&(n_taken as f64 / n_all as f64)), "{n_taken} of {n_all}");
-    let takes_both = |run: &Run| entering(run, 0).iter().any(|proposal| entering(run, 1).contains(proposal));
+    let takes_both =
+        |run: &Run| entering(run, 0).iter().any(|proposal| entering(run, 1).contains(proposal));
     assert!(takes_both(&Run::of(&additional, 0)));
     let run = Run::of(&alternative, 0);
-    assert!(!takes_both(&run) && run.decided(Outcome::Executed).iter().any(|(_, it)| entering(&run, 0).contains(it)));
+    assert!(
+        !takes_both(&run)
+            && run.decided(Outcome::Executed).iter().any(|(_, it)| entering(&run, 0).contains(it))
+    );
 }
 
 #[test]
@@ -149,17 +182,24 @@ fn either_of_two_bodies_can_carry_an_alternative_and_an_optional_stage_stops_not
         let procedure = control::procedures(&club(edits)).remove(0);
         procedure.control.map(|control| (control.carry.smallest.len(), control.stop.smallest.len()))
     };
-    assert_eq!([smallest(&[]), smallest(&[OPTIONAL]), smallest(&[OPTIONAL, ACCEPTS])], [Ok((7, 2)), Ok((3, 2)), Ok((3, 6))]);
+    assert_eq!(
+        [smallest(&[]), smallest(&[OPTIONAL]), smallest(&[OPTIONAL, ACCEPTS])],
+        [Ok((7, 2)), Ok((3, 2)), Ok((3, 6))]
+    );
 }
 
 #[test]
 fn insiders_take_an_alternative_only_where_they_are_stronger() {
     let is_taken = |group| {
         let plan = "plan = [{ self_deal = { sum = 1_000, every = '30 days' } }]";
-        let adversary = format!("{{ insiders = {{ group = '{group}', seats = 5 }}, kind = 'purchase', {plan} }}");
+        let adversary = format!(
+            "{{ insiders = {{ group = '{group}', seats = 5 }}, kind = 'purchase', {plan} }}"
+        );
         let scenario = club(&[NO_QUORUM, OPTIONAL, ACCEPTS, ("adversary", &adversary)]);
         let run = Run::of(&scenario, 0);
-        let mut taken = Vec::from_iter(run.attempts().iter().map(|(_, theft)| entering(&run, 0).contains(theft)));
+        let mut taken = Vec::from_iter(
+            run.attempts().iter().map(|(_, theft)| entering(&run, 0).contains(theft)),
+        );
         taken.dedup();
         taken
     };
@@ -169,21 +209,30 @@ fn insiders_take_an_alternative_only_where_they_are_stronger() {
 #[test]
 fn only_emergencies_skip_stages_and_submission_windows() {
     let urgent = ("decisions.purchase.urgent", "{ share = '25%', skips = ['members'] }");
-    let scenario = club(&[NO_QUORUM, urgent, ("decisions.purchase.windows.months", "['December']")]);
+    let scenario =
+        club(&[NO_QUORUM, urgent, ("decisions.purchase.windows.months", "['December']")]);
     let run = Run::of(&scenario, 0);
-    let emergencies = run.find(|event| if let Event::Urgent(proposal) = event { Some(proposal) } else { None });
-    let mut early =
-        run.find(|event| if let Event::StageOpened(proposal, stage) = event { Some((proposal, stage)) } else { None });
+    let emergencies =
+        run.find(|event| if let Event::Urgent(proposal) = event { Some(proposal) } else { None });
+    let mut early = run.find(|event| {
+        if let Event::StageOpened(proposal, stage) = event { Some((proposal, stage)) } else { None }
+    });
     early.retain(|(day, _)| *day < 334);
-    let expected = emergencies.iter().filter(|(day, _)| *day < 334).map(|(day, proposal)| (*day, (*proposal, StageId(1))));
+    let expected = emergencies
+        .iter()
+        .filter(|(day, _)| *day < 334)
+        .map(|(day, proposal)| (*day, (*proposal, StageId(1))));
     assert!(early.len() > 3 && entering(&run, 0).len() > 20);
     assert_eq!(early, Vec::from_iter(expected));
 }
 
 #[test]
 fn an_officer_is_always_a_director_where_the_office_is_among_the_board() {
-    let is_outsider = |world: &World| holders(world, CHAIR).iter().any(|chair| !holders(world, BOARD).contains(chair));
-    let one_term = [("bodies.board.elected.terms", "1"), ("bodies.chair.elected.by_election", "'5 days'")];
+    let is_outsider = |world: &World| {
+        holders(world, CHAIR).iter().any(|chair| !holders(world, BOARD).contains(chair))
+    };
+    let one_term =
+        [("bodies.board.elected.terms", "1"), ("bodies.chair.elected.by_election", "'5 days'")];
     let among = [one_term[0], one_term[1], ("bodies.chair.among", "['board']")];
     assert!(n_evenings(&one_term, is_outsider) > 0);
     assert_eq!(n_evenings(&among, is_outsider), 0);
@@ -202,29 +251,45 @@ fn nobody_holds_more_seats_than_a_limit_allows() {
     assert!(n_evenings(&[], holds_both) > 0);
     assert_eq!(n_evenings(&[("bodies.chair.incompatible.with", "['vice']")], holds_both), 0);
     let two = ("bodies.board.incompatible", "{ with = ['chair', 'vice'], seats_at_most = 2 }");
-    let n_seats =
-        |world: &World, party| [BOARD, CHAIR, VICE].iter().filter(|body| holders(world, **body).contains(&party)).count();
+    let n_seats = |world: &World, party| {
+        [BOARD, CHAIR, VICE].iter().filter(|body| holders(world, **body).contains(&party)).count()
+    };
     let most = |world: &World| (0..6).map(|party| n_seats(world, PartyId(party))).max();
-    assert!(n_evenings(&[two], |world| most(world) == Some(2)) > 0 && n_evenings(&[two], |world| most(world) == Some(3)) == 0);
+    assert!(
+        n_evenings(&[two], |world| most(world) == Some(2)) > 0
+            && n_evenings(&[two], |world| most(world) == Some(3)) == 0
+    );
 }
 
 #[test]
 fn a_deputy_acts_while_the_office_is_vacant() {
-    let common = [("people.regulars.turnover", "'1 per year'"), ("bodies.chair.incompatible.with", "['vice']")];
+    let common = [
+        ("people.regulars.turnover", "'1 per year'"),
+        ("bodies.chair.incompatible.with", "['vice']"),
+    ];
     let with_deputy = [common[0], common[1], ("bodies.chair.deputy", "'vice'")];
-    let is_idle = |world: &World| holders(world, CHAIR).is_empty() && !holders(world, VICE).is_empty();
+    let is_idle =
+        |world: &World| holders(world, CHAIR).is_empty() && !holders(world, VICE).is_empty();
     let n_vacant = n_evenings(&common, is_idle);
-    let stands_in = |world: &World| !holders(world, VICE).is_empty() && holders(world, CHAIR) == holders(world, VICE);
+    let stands_in = |world: &World| {
+        !holders(world, VICE).is_empty() && holders(world, CHAIR) == holders(world, VICE)
+    };
     assert!(n_vacant > 0 && n_evenings(&with_deputy, is_idle) == 0);
     assert_eq!(n_evenings(&with_deputy, stands_in), n_vacant);
 }
 
 #[test]
 fn the_casting_vote_follows_the_office() {
-    let edits = [("bodies.chair.among", "['board']"), ("decisions.purchase.route.board.vote.casting_vote", "'chair'")];
+    let edits = [
+        ("bodies.chair.among", "['board']"),
+        ("decisions.purchase.route.board.vote.casting_vote", "'chair'"),
+    ];
     let is_misplaced = |world: &World| {
         let row = world.seats().row_of(folkmoot::units::SourceId(0), StageId(1));
-        let heavier = world.seats().holders(row, world.parties().active()).filter(|seat| seat.2 > folkmoot::units::Weight::ONE);
+        let heavier = world
+            .seats()
+            .holders(row, world.parties().active())
+            .filter(|seat| seat.2 > folkmoot::units::Weight::ONE);
         Vec::from_iter(heavier.map(|(_, party, _)| party)) != holders(world, CHAIR)
     };
     assert_eq!(n_evenings(&edits, is_misplaced), 0);
@@ -236,18 +301,30 @@ fn a_co_opted_director_serves_until_the_next_regular_election() {
     let common = [
         ("bodies.board.elected.staggered", "2"),
         ("bodies.board.elected.by_election", "'5 days'"),
-        ("changes.loss", "{ at = '20 days', does = [{ leaves = { group = 'regulars', count = 2 } }] }"),
+        (
+            "changes.loss",
+            "{ at = '20 days', does = [{ leaves = { group = 'regulars', count = 2 } }] }",
+        ),
     ];
     let n_elected_on_day_100 = |edits: &[Edit]| -> Vec<usize> {
-        let count =
-            |run: Run| run.days(|event| matches!(event, Event::Elected(_, BOARD))).iter().filter(|day| **day == 100).count();
+        let count = |run: Run| {
+            run.days(|event| matches!(event, Event::Elected(_, BOARD)))
+                .iter()
+                .filter(|day| **day == 100)
+                .count()
+        };
         runs(&club(&[&common[..], edits].concat()), 10).map(count).collect()
     };
     assert_eq!(n_elected_on_day_100(&[]), [2; 10]);
-    assert!(n_elected_on_day_100(&[("bodies.board.elected.co_opted_by", "'board'")]).iter().any(|n| *n > 2));
+    assert!(
+        n_elected_on_day_100(&[("bodies.board.elected.co_opted_by", "'board'")])
+            .iter()
+            .any(|n| *n > 2)
+    );
 }
 
-/// Five electors are nearest to the left candidate, four to the right one, and three to one who is close to the right.
+/// Five electors are nearest to the left candidate, four to the right one, and three to one who is
+/// close to the right.
 const THREE_CANDIDATES: &str = r#"
 schema = 1
 question = "Who wins?"
@@ -276,13 +353,18 @@ fn ranking_and_nomination_transfer_the_votes_of_the_weakest_candidate() {
     let winners = |edits: &[Edit]| {
         let scenario = edited(THREE_CANDIDATES, edits);
         let run = Run::of(&scenario, 0);
-        Vec::from_iter(holders(run.world(), BodyId(1)).iter().map(|party| run.group(*party))).join(" ")
+        Vec::from_iter(holders(run.world(), BodyId(1)).iter().map(|party| run.group(*party)))
+            .join(" ")
     };
-    let (ranked, by_tokens) = (("bodies.chair.elected.ballot", "'ranked'"), ("bodies.chair.elected.weight", "'tokens'"));
+    let (ranked, by_tokens) =
+        (("bodies.chair.elected.ballot", "'ranked'"), ("bodies.chair.elected.weight", "'tokens'"));
     let needs = |votes| ("bodies.chair.elected.nomination", votes);
     assert_eq!([winners(&[]), winners(&[ranked])], ["left", "right"]);
     assert_eq!(winners(&[ranked, ("bodies.chair.elected.seats", "2")]), "right near");
-    assert_eq!(["3", "4", "5", "6"].map(|votes| winners(&[needs(votes)])), ["left", "right", "left", ""]);
+    assert_eq!(
+        ["3", "4", "5", "6"].map(|votes| winners(&[needs(votes)])),
+        ["left", "right", "left", ""]
+    );
     assert_eq!(["30", "31"].map(|votes| winners(&[by_tokens, needs(votes)])), ["left", "right"]);
 }
 
@@ -301,7 +383,10 @@ fn a_bylaw_that_cannot_work_is_refused_with_a_reason() {
         (("sanctions.complaints.rate", "'1 per year'"), "expected `dismiss` or `suspend`"),
         (("proposals.purchases.admits", "'regular'"), "`regulars`"),
         (("bodies.board.meets.counts_vacancies", "true"), "with a `quorum`"),
-        (("bodies.board.meets", "{ special = {}, seat_lost_after = 3 }"), "found only special ones"),
+        (
+            ("bodies.board.meets", "{ special = {}, seat_lost_after = 3 }"),
+            "found only special ones",
+        ),
         (("bodies.members.deputy", "'vice'"), "found that of a deputy"),
         (("bodies.chair.deputy", "'members'"), "found one without"),
         (("bodies.board.elected.co_opted_by", "'board'"), "expected `by_election`"),

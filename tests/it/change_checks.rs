@@ -51,13 +51,17 @@ fn edits(case: &str) -> Vec<(String, String)> {
 }
 
 fn scenario(case: &str) -> Scenario {
-    Scenario::parse_with("trust", TRUST, &edits(case)).unwrap_or_else(|problems| panic!("{case}\n{problems}")).0
+    Scenario::parse_with("trust", TRUST, &edits(case))
+        .unwrap_or_else(|problems| panic!("{case}\n{problems}"))
+        .0
 }
 
 fn warnings(case: &str) -> Vec<Problem> {
     let place = Place::new();
     std::fs::write(place.path("trust.toml"), TRUST).expect("the file can be written");
-    Scenario::review(&place.path("trust.toml"), &edits(case)).unwrap_or_else(|problems| panic!("{case}\n{problems}")).1
+    Scenario::review(&place.path("trust.toml"), &edits(case))
+        .unwrap_or_else(|problems| panic!("{case}\n{problems}"))
+        .1
 }
 
 /// The flaw, words of its message, a case that has it, and the edit that makes it quiet.
@@ -92,9 +96,14 @@ const PLANTED: &[(Flaw, &str, &str, &str)] = &[
 fn each_planted_flaw_is_told_once_and_its_counterpart_is_quiet() {
     let mut failed = String::new();
     for (flaw, words, case, fix) in PLANTED {
-        let messages = |found: Vec<Problem>| found.into_iter().map(|it| (it.flaw, it.message)).collect::<Vec<_>>();
-        let (found, left) = (messages(warnings(case)), messages(warnings(&format!("{case} & {fix}"))));
-        if !matches!(&found[..], [(kind, message)] if *kind == Some(*flaw) && message.contains(words)) || !left.is_empty() {
+        let messages = |found: Vec<Problem>| {
+            found.into_iter().map(|it| (it.flaw, it.message)).collect::<Vec<_>>()
+        };
+        let (found, left) =
+            (messages(warnings(case)), messages(warnings(&format!("{case} & {fix}"))));
+        if !matches!(&found[..], [(kind, message)] if *kind == Some(*flaw) && message.contains(words))
+            || !left.is_empty()
+        {
             failed += &format!("{case}\n  {found:?}\n  after {fix}: {left:?}\n");
         }
     }
@@ -110,7 +119,10 @@ fn a_body_that_comes_later_is_judged_when_it_is_there() {
     };
     assert_eq!(warnings(&route(2)), []);
     let found = warnings(&format!("{} & decisions.grant.route.1.optimistic.grounds=[]", route(2)));
-    assert!(matches!(&found[..], [only] if only.message.starts_with("with `hiring` in force, no ground")), "{found:?}");
+    assert!(
+        matches!(&found[..], [only] if only.message.starts_with("with `hiring` in force, no ground")),
+        "{found:?}"
+    );
 }
 
 #[test]
@@ -136,30 +148,49 @@ fn estimates_follow_the_changes() {
     assert!((scenario(start).demand.proposals() - 33.0).abs() < 1e-9);
     let cell = "cells.makers={ members = 2, work = { kind = 'grant', arrivals = '1 per month', size = 9_000 } }";
     let load = |more: &str| scenario(&format!("{cell} & {more}")).outlook().loads[0];
-    assert!((load("x={ set = { 'cells.makers.work.arrivals' = '3 per month' } }") / load("") - 3.0).abs() < 1e-9);
-    assert!((load("people.chair.lends={ cell = 'makers', days = 2 }") / load("") - 0.5).abs() < 1e-9);
+    assert!(
+        (load("x={ set = { 'cells.makers.work.arrivals' = '3 per month' } }") / load("") - 3.0)
+            .abs()
+            < 1e-9
+    );
+    assert!(
+        (load("people.chair.lends={ cell = 'makers', days = 2 }") / load("") - 0.5).abs() < 1e-9
+    );
 }
 
 #[test]
 fn power_has_a_table_for_day_0_and_for_each_change_that_alters_it() {
-    let crew = "decisions.grant.route.+={ name = 'crew', council = { body = 'crew', approvals = 2 } }";
+    let crew =
+        "decisions.grant.route.+={ name = 'crew', council = { body = 'crew', approvals = 2 } }";
     let changes = "x={ after = ['hiring'], MOVED, HARDER } & changes.y={ SHOCK, set = { 'treasury.reserve' = 0 } }";
     let leaving = "changes.z={ after = ['hiring'], does = [{ leaves = { group = 'founder' } }] }";
     let report = PowerReport::new(&scenario(&format!("RULES & {crew} & {changes} & {leaving}")));
     assert_eq!(report.whole_way[0].no_power_because, Some(NO_MEMBERS));
     let sizes = |route: &folkmoot::report::power::routes::RoutePower| {
-        route.power.as_ref().map(|game| [game.parties.len(), game.carry.smallest.len(), game.stop.smallest.len()])
+        route
+            .power
+            .as_ref()
+            .map(|game| [game.parties.len(), game.carry.smallest.len(), game.stop.smallest.len()])
     };
     assert!(report.whole_way[1].motion.as_ref().is_some_and(|motion| motion.is_amendment));
     assert_eq!((report.whole_way.len(), sizes(&report.whole_way[1])), (2, Some([6, 4, 3])));
-    let tables = Vec::from_iter(report.changes.iter().map(|change| (&*change.under, sizes(&change.whole_way[0]))));
-    assert_eq!(tables, [("hiring", Some([9, 6, 2])), ("x", Some([9, 7, 2])), ("z", Some([8, 6, 2]))]);
+    let tables = Vec::from_iter(
+        report.changes.iter().map(|change| (&*change.under, sizes(&change.whole_way[0]))),
+    );
+    assert_eq!(
+        tables,
+        [("hiring", Some([9, 6, 2])), ("x", Some([9, 7, 2])), ("z", Some([8, 6, 2]))]
+    );
 }
 
 #[test]
 fn a_contribution_in_kind_gives_the_power_of_a_larger_pledge() {
     let vote = "decisions.grant.route.board={ vote = { body = 'board', period = '7 days', weight = 'contribution' } }";
-    let power = |case: &str| json!(PowerReport::new(&scenario(&format!("{vote} & people.founder.pledge=6_000 & {case}"))));
+    let power = |case: &str| {
+        json!(PowerReport::new(&scenario(&format!(
+            "{vote} & people.founder.pledge=6_000 & {case}"
+        ))))
+    };
     assert_eq!(power("people.trustees.in_kind=2_000"), power("people.trustees.pledge=3_000"));
     assert_ne!(power("people.trustees.in_kind=2_000"), power(""));
 }
@@ -167,10 +198,14 @@ fn a_contribution_in_kind_gives_the_power_of_a_larger_pledge() {
 #[test]
 fn a_task_is_decided_by_the_cell_that_does_it() {
     let task = "cells.makers={ members = 4 } & proposals.grants={ body = 'office', kind = 'grant', done_by = 'makers', arrivals = '1 per month', size = 900 }";
-    let report =
-        PowerReport::new(&scenario(&format!("{task} & decisions.grant.route=[{{ consent = {{ body = 'own_cell' }} }}]")));
+    let report = PowerReport::new(&scenario(&format!(
+        "{task} & decisions.grant.route=[{{ consent = {{ body = 'own_cell' }} }}]"
+    )));
     let route = &report.whole_way[0];
-    assert_eq!((route.team.as_deref(), route.power.as_ref().map(|game| game.parties.len())), (Some("makers"), Some(4)));
+    assert_eq!(
+        (route.team.as_deref(), route.power.as_ref().map(|game| game.parties.len())),
+        (Some("makers"), Some(4))
+    );
 }
 
 #[test]
@@ -180,9 +215,22 @@ fn under_freezes_a_version_and_its_errors_point_at_the_flag() {
     let run = |line: &str| place.folkmoot(&line.split(' ').collect::<Vec<_>>());
     assert!(stdout(&run("check trust.toml --under hiring")).contains("10 members"));
     assert!(stdout(&run("check trust.toml --under none")).contains("7 members"));
-    for verb in ["check", "explain", "run", "power", "trace", "stress", "sensitivity", "compare trust.toml", "brief trust.toml"] {
+    for verb in [
+        "check",
+        "explain",
+        "run",
+        "power",
+        "trace",
+        "stress",
+        "sensitivity",
+        "compare trust.toml",
+        "brief trust.toml",
+    ] {
         let told = stderr(&run(&format!("{verb} trust.toml --under hirng")));
-        assert!(told.contains("| --under hirng") && told.contains("did you mean `hiring`?"), "{verb}: {told}");
+        assert!(
+            told.contains("| --under hirng") && told.contains("did you mean `hiring`?"),
+            "{verb}: {told}"
+        );
     }
 }
 
@@ -193,7 +241,9 @@ fn a_misspelt_key_of_a_change_gets_a_suggestion() {
         ("x={ when = [{ theft_found = { above = 0 } }] }", "thefts_found"),
         ("x={ does = [{ join = { group = 'crew' } }] }", "joins"),
     ] {
-        let told = Scenario::parse_with("trust", TRUST, &edits(case)).expect_err("the key is unknown").to_string();
+        let told = Scenario::parse_with("trust", TRUST, &edits(case))
+            .expect_err("the key is unknown")
+            .to_string();
         assert!(told.contains(&format!("did you mean `{meant}`?")), "{told}");
     }
 }

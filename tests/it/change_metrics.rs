@@ -1,4 +1,5 @@
-//! Metrics of rules and members that change, against what is known by hand, and the commands that report them.
+//! Metrics of rules and members that change, against what is known by hand, and the commands that
+//! report them.
 
 use folkmoot::engine::Simulation;
 use folkmoot::metrics::{Columns, Record};
@@ -37,8 +38,11 @@ route = [{ name = "wait", timelock = { delay = "10 days" } }]
 "#;
 
 fn parse(text: &str, sets: &[(&str, &str)]) -> Scenario {
-    let sets: Vec<(String, String)> = sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
-    Scenario::parse_with("changing", text, &sets).unwrap_or_else(|problems| panic!("{}", problems.render(false))).0
+    let sets: Vec<(String, String)> =
+        sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
+    Scenario::parse_with("changing", text, &sets)
+        .unwrap_or_else(|problems| panic!("{}", problems.render(false)))
+        .0
 }
 
 /// Returns the metrics of the first replicate that have a value.
@@ -47,12 +51,19 @@ fn metrics(scenario: &Scenario) -> BTreeMap<String, f64> {
     while sim.step() {
         record.observe(sim.world(), sim.events());
     }
-    Columns::of(scenario).all().filter_map(|column| Some((column.id.clone(), column.value(&record)?))).collect()
+    Columns::of(scenario)
+        .all()
+        .filter_map(|column| Some((column.id.clone(), column.value(&record)?)))
+        .collect()
 }
 
 fn assert_values(found: &BTreeMap<String, f64>, expected: &[(&str, f64)]) {
     for (id, value) in expected {
-        assert!(found.get(*id).is_some_and(|found| (found - value).abs() < 1e-9), "{id}: {:?}, not {value}", found.get(*id));
+        assert!(
+            found.get(*id).is_some_and(|found| (found - value).abs() < 1e-9),
+            "{id}: {:?}, not {value}",
+            found.get(*id)
+        );
     }
 }
 
@@ -73,9 +84,21 @@ fn folkmoot(folder: &Path, args: &[&str]) -> String {
 fn a_scenario_has_only_the_columns_of_the_keys_that_it_uses() {
     let plain = ids(&parse(BASE, &[]));
     let rows: [(&str, &str, &[&str]); 3] = [
-        ("changes.fire", r#"{ does = [{ loses = "5%" }] }"#, &["money_lost", "in_force_fire", "began_day_fire"]),
-        ("people.board.turnover", r#""1 per year""#, &["joined", "members_board", "members_makers"]),
-        ("cells.makers.joins", r#""1 per year""#, &["joined", "cells_open", "members_board", "members_makers"]),
+        (
+            "changes.fire",
+            r#"{ does = [{ loses = "5%" }] }"#,
+            &["money_lost", "in_force_fire", "began_day_fire"],
+        ),
+        (
+            "people.board.turnover",
+            r#""1 per year""#,
+            &["joined", "members_board", "members_makers"],
+        ),
+        (
+            "cells.makers.joins",
+            r#""1 per year""#,
+            &["joined", "cells_open", "members_board", "members_makers"],
+        ),
     ];
     for (path, value, added) in rows {
         assert_eq!(ids(&parse(BASE, &[(path, value)]))[plain.len()..], *added, "{path}");
@@ -86,7 +109,11 @@ fn a_scenario_has_only_the_columns_of_the_keys_that_it_uses() {
 fn columns_depend_neither_on_which_changes_are_on_nor_on_the_attack() {
     let all = ids(&parse(LIFECYCLE, &[]));
     let amend = r#"{ amend = { kind = "agreement", at = "100 days", set = { "decisions.allocation.open_at_most" = 9 } } }"#;
-    for set in [("changes.crisis", "none"), ("under", r#""coordination,research_splits""#), ("adversary.plan.+", amend)] {
+    for set in [
+        ("changes.crisis", "none"),
+        ("under", r#""coordination,research_splits""#),
+        ("adversary.plan.+", amend),
+    ] {
         assert_eq!(ids(&parse(LIFECYCLE, &[set])), all, "{set:?}");
     }
 }
@@ -108,11 +135,20 @@ fn changes_members_and_lost_money_are_counted_as_by_hand() {
         does = [{ purpose = [1.0] }]
     "#;
     let found = metrics(&parse(&format!("{BASE}{changes}"), &[]));
-    let expected = [("in_force_slow", 0.25), ("began_day_slow", 20.0), ("in_force_late", 0.0), ("money_lost", 60_000.0)];
+    let expected = [
+        ("in_force_slow", 0.25),
+        ("began_day_slow", 20.0),
+        ("in_force_late", 0.0),
+        ("money_lost", 60_000.0),
+    ];
     assert_values(&found, &expected);
     assert_values(&found, &[("joined", 2.0), ("members_makers", 6.0), ("cells_open", 1.0)]);
-    assert!(!found.contains_key("began_day_late") && (0.05..0.6).contains(&found["restarted_share"]), "{found:?}");
-    let parts = ["money_uncommitted", "money_committed", "money_spent", "money_withdrawn", "money_lost"];
+    assert!(
+        !found.contains_key("began_day_late") && (0.05..0.6).contains(&found["restarted_share"]),
+        "{found:?}"
+    );
+    let parts =
+        ["money_uncommitted", "money_committed", "money_spent", "money_withdrawn", "money_lost"];
     assert!((parts.map(|id| found[id]).iter().sum::<f64>() - found["money_paid_in"]).abs() < 1e-6);
 }
 
@@ -124,29 +160,50 @@ fn turnover_is_no_exit() {
 
 #[test]
 fn a_cell_that_never_forms_changes_no_cell_metric() {
-    let unborn = r#"{ members = 5, later = true, work = { arrivals = "1 per month", size = 1_000 } }"#;
+    let unborn =
+        r#"{ members = 5, later = true, work = { arrivals = "1 per month", size = 1_000 } }"#;
     let (before, after) = (
         metrics(&parse(BASE, &[])),
-        metrics(&parse(BASE, &[("cells.unborn", unborn), ("decisions.operational.brought_by", r#"["makers", "unborn"]"#)])),
+        metrics(&parse(
+            BASE,
+            &[
+                ("cells.unborn", unborn),
+                ("decisions.operational.brought_by", r#"["makers", "unborn"]"#),
+            ],
+        )),
     );
-    assert_values(&after, &["motivation", "cell_drift", "idle_share", "satisfaction_sd"].map(|id| (id, before[id])));
+    assert_values(
+        &after,
+        &["motivation", "cell_drift", "idle_share", "satisfaction_sd"].map(|id| (id, before[id])),
+    );
 }
 
 #[test]
 fn a_run_reports_its_timeline_and_that_a_shock_is_not_recovered_from() {
     let folder = tempfile::tempdir().expect("a folder");
     let shock = "[changes.shock]\nat = \"30 days\"\ndoes = [{ purpose = [0.0, 5.0] }]";
-    fs::write(folder.path().join("s.toml"), format!("without = \"changes.shock\"\n{BASE}{shock}")).expect("it is written");
+    fs::write(folder.path().join("s.toml"), format!("without = \"changes.shock\"\n{BASE}{shock}"))
+        .expect("it is written");
     let run = ["run", "s.toml", "--replicates", "8", "--resume", "--plots", "svg"];
     let text = folkmoot(folder.path(), &run);
-    assert!(text.contains("When did each change begin?") && text.contains("purpose_distance: does not recover"), "{text}");
-    let stored: Value = serde_json::from_str(&folkmoot(folder.path(), &[&run[..], &["--json"]].concat())).expect("one object");
-    assert_eq!((&stored["timeline"][0]["median_day"], &stored["timeline"][0]["share_of_runs"]), (&30.0.into(), &1.0.into()));
+    assert!(
+        text.contains("When did each change begin?")
+            && text.contains("purpose_distance: does not recover"),
+        "{text}"
+    );
+    let stored: Value =
+        serde_json::from_str(&folkmoot(folder.path(), &[&run[..], &["--json"]].concat()))
+            .expect("one object");
+    assert_eq!(
+        (&stored["timeline"][0]["median_day"], &stored["timeline"][0]["share_of_runs"]),
+        (&30.0.into(), &1.0.into())
+    );
     assert_eq!(
         (&stored["recovery"][0]["status"], &stored["recovery"][0]["followed_days"]),
         (&"not_recovered".into(), &69.0.into())
     );
-    let plot = fs::read_to_string(folder.path().join("output/s/plots/throughput.svg")).expect("a plot");
+    let plot =
+        fs::read_to_string(folder.path().join("output/s/plots/throughput.svg")).expect("a plot");
     assert!(plot.contains("shock, day\u{a0}30"));
 }
 
@@ -154,7 +211,9 @@ fn a_run_reports_its_timeline_and_that_a_shock_is_not_recovered_from() {
 fn compare_and_brief_follow_proposals_through_a_stage_that_a_change_adds() {
     let folder = tempfile::tempdir().expect("a folder");
     let stage = r#"{ name = "audit", council = { body = "board", approvals = 3 }, lapses_after = "1 day" }"#;
-    let change = format!("[changes.strict]\nat = \"30 days\"\nset = {{ \"decisions.operational.route.+\" = {stage} }}");
+    let change = format!(
+        "[changes.strict]\nat = \"30 days\"\nset = {{ \"decisions.operational.route.+\" = {stage} }}"
+    );
     fs::write(folder.path().join("s.toml"), format!("{BASE}{change}")).expect("it is written");
     let lax = ["s.toml", "--with", "lax:changes.strict=none"];
     let compared = folkmoot(folder.path(), &[&["compare", "--replicates", "3"], &lax[..]].concat());

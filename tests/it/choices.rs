@@ -1,4 +1,5 @@
-//! Choices among all that waits, through the engine: who has a say, who is counted, what a ballot costs, and what may win.
+//! Choices among all that waits, through the engine: who has a say, who is counted, what a ballot
+//! costs, and what may win.
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
@@ -10,7 +11,8 @@ use folkmoot::units::{PartyId, ProposalId};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn load(text: &str) -> Scenario {
-    Scenario::parse("choices", text).unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false)))
+    Scenario::parse("choices", text)
+        .unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false)))
 }
 
 /// Funders with little time, some of whom leave, choose among what waits once a month.
@@ -53,7 +55,9 @@ fn whoever_leaves_on_the_eve_of_a_choice_is_not_counted_twice() {
             let eve = sim.world().now().0.is_multiple_of(30);
             for event in sim.events() {
                 match *event {
-                    Event::TookPart(_, part, entitled) => assert!(part <= entitled, "{part} of {entitled} took part"),
+                    Event::TookPart(_, part, entitled) => {
+                        assert!(part <= entitled, "{part} of {entitled} took part")
+                    }
                     Event::Left(..) => left_on_the_eve += u32::from(eve),
                     _ => {}
                 }
@@ -63,8 +67,8 @@ fn whoever_leaves_on_the_eve_of_a_choice_is_not_counted_twice() {
     assert!(left_on_the_eve > 0, "nobody left on such a day, so this shows too little");
 }
 
-/// Two camps of three take turns on a council, two weeks each; what waits is chosen from every four weeks. The first camp reads
-/// `attention` items a day.
+/// Two camps of three take turns on a council, two weeks each; what waits is chosen from every four
+/// weeks. The first camp reads `attention` items a day.
 fn turns(attention: &str, quorum: &str) -> String {
     format!(
         r#"
@@ -113,7 +117,8 @@ ballot = 1
     )
 }
 
-/// What came of the choices of a year: the proposals that passed, and by day of a choice who filled in a ballot.
+/// What came of the choices of a year: the proposals that passed, and by day of a choice who filled
+/// in a ballot.
 #[derive(Debug)]
 struct Year {
     passed: usize,
@@ -127,7 +132,13 @@ struct Year {
 fn year(text: &str) -> Year {
     let scenario = load(text);
     let (mut sim, mut record) = (Simulation::new(&scenario, 0), Record::new(&scenario));
-    let mut year = Year { passed: 0, ballots: BTreeMap::new(), n_ballots: 0, hours_per_decision: 0.0, decided: 0 };
+    let mut year = Year {
+        passed: 0,
+        ballots: BTreeMap::new(),
+        n_ballots: 0,
+        hours_per_decision: 0.0,
+        decided: 0,
+    };
     while sim.step() {
         record.observe(sim.world(), sim.events());
         for event in sim.events() {
@@ -145,7 +156,10 @@ fn year(text: &str) -> Year {
         }
     }
     let columns = Columns::of(&scenario);
-    let hours = columns.all().find(|column| column.id == "governance_hours_per_decision").expect("it is a metric");
+    let hours = columns
+        .all()
+        .find(|column| column.id == "governance_hours_per_decision")
+        .expect("it is a metric");
     year.hours_per_decision = hours.value(&record).expect("something was decided");
     year
 }
@@ -164,13 +178,18 @@ fn one_ballot_over_many_proposals_is_one_ballot() {
     let parties: usize = seen.ballots.values().map(BTreeSet::len).sum();
     assert_eq!(seen.n_ballots, parties, "{seen:#?}");
     let hours = seen.hours_per_decision * seen.decided as f64;
-    assert!((hours - seen.n_ballots as f64).abs() < 1e-6, "an hour for each ballot, not {hours}: {seen:#?}");
+    assert!(
+        (hours - seen.n_ballots as f64).abs() < 1e-6,
+        "an hour for each ballot, not {hours}: {seen:#?}"
+    );
 }
 
 #[test]
 fn the_quorum_of_a_choice_counts_all_who_have_a_say() {
     // Three of six fill in a ballot where the first camp has no time to read.
-    for (attention, quorum, passes) in [("0", "50%", true), ("0", "60%", false), ("1_000", "60%", true)] {
+    for (attention, quorum, passes) in
+        [("0", "50%", true), ("0", "60%", false), ("1_000", "60%", true)]
+    {
         let seen = year(&turns(attention, quorum).replace("elected =", "# elected ="));
         assert_eq!(seen.passed > 5, passes, "attention {attention}, quorum {quorum}: {seen:#?}");
         assert_eq!(seen.passed > 0, passes, "attention {attention}, quorum {quorum}: {seen:#?}");
@@ -180,7 +199,8 @@ fn the_quorum_of_a_choice_counts_all_who_have_a_say() {
 /// Proposals that were chosen, and those of them that nobody had put first.
 fn chosen(ballot: &str) -> (u32, u32) {
     let set = ("decisions.grants.route.choice.choice.ballot".to_owned(), ballot.to_owned());
-    let (scenario, _) = Scenario::load_with("scenarios/mechanisms/ranked_snapshot.toml", &[set]).expect("a shipped scenario");
+    let (scenario, _) = Scenario::load_with("scenarios/mechanisms/ranked_snapshot.toml", &[set])
+        .expect("a shipped scenario");
     let mut sim = Simulation::new(&scenario, 0);
     let (mut chosen, mut nobodys_first) = (0, 0);
     for replicate in 0..20 {
@@ -214,7 +234,8 @@ fn what_nobody_puts_first_wins_no_run_off() {
 
 #[test]
 fn a_majority_of_all_ballots_counts_those_who_abstain() {
-    let scenario = Scenario::load("scenarios/mechanisms/cast_majority.toml").expect("a shipped scenario");
+    let scenario =
+        Scenario::load("scenarios/mechanisms/cast_majority.toml").expect("a shipped scenario");
     let mut seen: BTreeSet<[u32; 3]> = BTreeSet::new();
     let mut sim = Simulation::new(&scenario, 0);
     for replicate in 0..10 {
@@ -225,7 +246,8 @@ fn a_majority_of_all_ballots_counts_those_who_abstain() {
                 _ => None,
             });
             for (closing, ending) in sim.world().closings().iter().zip(endings) {
-                let sides = [closing.count.yes, closing.count.no, closing.count.abstain].map(|side| side.seats);
+                let sides = [closing.count.yes, closing.count.no, closing.count.abstain]
+                    .map(|side| side.seats);
                 assert_eq!(ending == Ending::Pass, 2 * sides[0] > sides.iter().sum(), "{sides:?}");
                 seen.insert(sides);
             }

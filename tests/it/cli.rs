@@ -1,5 +1,5 @@
-//! The command line as people and programs meet it: whole messages, exit codes, and a result folder that survives whatever
-//! happens to the process that writes it.
+//! The command line as people and programs meet it: whole messages, exit codes, and a result folder
+//! that survives whatever happens to the process that writes it.
 
 use expect_test::{Expect, expect};
 use folkmoot::experiment::{Conclusion, Progress, RunOptions, RunRequest, run_scenario};
@@ -18,14 +18,17 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tempfile::TempDir;
 
-/// A folder to work in, with a small scenario in it, and the value of `--plots` for commands that give none.
+/// A folder to work in, with a small scenario in it, and the value of `--plots` for commands that
+/// give none.
 pub struct Place(TempDir, &'static str);
 
 /// The subcommands that have `--plots`.
-const WITH_PLOTS: [&str; 7] = ["compare", "discover", "merge", "run", "sensitivity", "stress", "sweep"];
+const WITH_PLOTS: [&str; 7] =
+    ["compare", "discover", "merge", "run", "sensitivity", "stress", "sweep"];
 
 impl Place {
-    /// Its commands write SVG but no PNG: rasterising takes longer than everything else that a small run does.
+    /// Its commands write SVG but no PNG: rasterising takes longer than everything else that a
+    /// small run does.
     pub fn new() -> Place {
         Place::within(&std::env::temp_dir())
     }
@@ -33,8 +36,13 @@ impl Place {
     pub fn within(parent: &Path) -> Place {
         let place = Place(tempfile::tempdir_in(parent).expect("a folder can be made"), "svg");
         let shipped = include_str!("../../scenarios/partnership.toml");
-        let short = shipped.replace("\"2 years\"", "\"90 days\"").replace("replicates   = 200", "replicates   = 24");
-        assert!(short.contains("90 days") && short.contains("= 24"), "the shipped scenario has other values now");
+        let short = shipped
+            .replace("\"2 years\"", "\"90 days\"")
+            .replace("replicates   = 200", "replicates   = 24");
+        assert!(
+            short.contains("90 days") && short.contains("= 24"),
+            "the shipped scenario has other values now"
+        );
         fs::write(place.path("small.toml"), short).expect("the file can be written");
         place
     }
@@ -57,7 +65,10 @@ impl Place {
         let mut command = Command::new(program);
         let (subcommand, options) = args.split_at(args.len().min(1));
         command.args(subcommand);
-        if self.1 != "all" && subcommand.iter().any(|name| WITH_PLOTS.contains(name)) && !options.contains(&"--plots") {
+        if self.1 != "all"
+            && subcommand.iter().any(|name| WITH_PLOTS.contains(name))
+            && !options.contains(&"--plots")
+        {
             command.args(["--plots", self.1]);
         }
         command.args(options).current_dir(self.0.path()).env_remove("NO_COLOR");
@@ -80,13 +91,22 @@ impl Place {
 
     /// What one uninterrupted run leaves.
     fn whole(&self, replicates: u64) -> BTreeMap<String, Vec<u8>> {
-        let done = self.folkmoot(&["run", "small.toml", "--out", "whole", "--force", "--replicates", &replicates.to_string()]);
+        let done = self.folkmoot(&[
+            "run",
+            "small.toml",
+            "--out",
+            "whole",
+            "--force",
+            "--replicates",
+            &replicates.to_string(),
+        ]);
         assert_eq!(code(&done), 0, "{}", stderr(&done));
         self.results("whole")
     }
 
     pub fn manifest(&self, folder: &str) -> Value {
-        let text = fs::read_to_string(self.path(folder).join("manifest.json")).expect("there is a manifest");
+        let text = fs::read_to_string(self.path(folder).join("manifest.json"))
+            .expect("there is a manifest");
         serde_json::from_str(&text).expect("it is JSON")
     }
 
@@ -114,7 +134,11 @@ fn results(folder: &Path) -> BTreeMap<String, Vec<u8>> {
     while let Some(next) = folders.pop() {
         for entry in fs::read_dir(&next).expect("the folder is there") {
             let path = entry.expect("a readable entry").path();
-            let name = path.strip_prefix(folder).expect("it lies below").to_string_lossy().replace('\\', "/");
+            let name = path
+                .strip_prefix(folder)
+                .expect("it lies below")
+                .to_string_lossy()
+                .replace('\\', "/");
             if path.is_dir() {
                 folders.push(path);
             } else if name != "manifest.json" && name != "timing.csv" {
@@ -128,7 +152,11 @@ fn results(folder: &Path) -> BTreeMap<String, Vec<u8>> {
 #[track_caller]
 pub fn assert_same(found: &BTreeMap<String, Vec<u8>>, expected: &BTreeMap<String, Vec<u8>>) {
     assert_eq!(found.keys().collect::<Vec<_>>(), expected.keys().collect::<Vec<_>>());
-    let differ: Vec<&String> = found.iter().filter(|(name, bytes)| expected[*name] != **bytes).map(|(name, _)| name).collect();
+    let differ: Vec<&String> = found
+        .iter()
+        .filter(|(name, bytes)| expected[*name] != **bytes)
+        .map(|(name, _)| name)
+        .collect();
     assert!(differ.is_empty(), "these files differ: {differ:?}");
 }
 
@@ -150,7 +178,8 @@ pub fn refused(output: &Output, message: &Expect) {
     assert_eq!((code(output), stdout(output)), (2, String::new()));
 }
 
-/// Kills a child, and returns whether it died of that. One that has ended by itself must have succeeded.
+/// Kills a child, and returns whether it died of that. One that has ended by itself must have
+/// succeeded.
 #[must_use = "a test of recovery checks nothing unless a kill arrives in time"]
 #[track_caller]
 pub fn kill(mut child: Child) -> bool {
@@ -165,7 +194,10 @@ pub fn kill(mut child: Child) -> bool {
 }
 
 pub fn signal(name: &str, child: &Child) {
-    let sent = Command::new("kill").args(["-s", name, &child.id().to_string()]).status().expect("there is `kill`");
+    let sent = Command::new("kill")
+        .args(["-s", name, &child.id().to_string()])
+        .status()
+        .expect("there is `kill`");
     assert!(sent.success());
 }
 
@@ -175,12 +207,22 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
     let done = place.folkmoot(&["run", "small.toml"]);
     assert_eq!((code(&done), stderr(&done).as_str()), (0, "results: output/small\n"));
     let text = stdout(&done);
-    for part in
-        ["24 runs of 90 days, seed 7.", "Who holds power?", "To reproduce: folkmoot run small.toml --seed 7 --replicates 24"]
-    {
+    for part in [
+        "24 runs of 90 days, seed 7.",
+        "Who holds power?",
+        "To reproduce: folkmoot run small.toml --seed 7 --replicates 24",
+    ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
-    let mut expected = vec!["columns.csv", "runs.csv", "scenario.toml", "series.csv", "stages.csv", "summary.csv", "without.csv"];
+    let mut expected = vec![
+        "columns.csv",
+        "runs.csv",
+        "scenario.toml",
+        "series.csv",
+        "stages.csv",
+        "summary.csv",
+        "without.csv",
+    ];
     expected.push("without_honest.csv");
     if cfg!(feature = "plots") {
         let pictures = [
@@ -232,7 +274,8 @@ fn a_used_folder_is_refused_and_the_message_names_the_ways_out() {
 fn a_folder_of_somebody_else_is_refused_even_with_force() {
     let place = Place::new();
     fs::create_dir(place.path("mine")).expect("a folder can be made");
-    fs::write(place.path("mine/manifest.json"), r#"{"name": "a web page"}"#).expect("the file can be written");
+    fs::write(place.path("mine/manifest.json"), r#"{"name": "a web page"}"#)
+        .expect("the file can be written");
     fs::write(place.path("mine/notes.txt"), "dear diary").expect("the file can be written");
     for mode in [&["--force"][..], &["--resume"], &[]] {
         refused(
@@ -262,7 +305,10 @@ fn force_removes_our_files_and_no_others() {
     fs::write(place.path("output/small/notes.txt"), "dear diary").expect("the file can be written");
     assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--force", "--seed", "8"])), 0);
     assert_eq!(place.manifest("output/small")["seed"], 8);
-    assert_eq!(fs::read_to_string(place.path("output/small/notes.txt")).ok().as_deref(), Some("dear diary"));
+    assert_eq!(
+        fs::read_to_string(place.path("output/small/notes.txt")).ok().as_deref(),
+        Some("dear diary")
+    );
 }
 
 #[test]
@@ -302,10 +348,15 @@ fn another_scenario_or_seed_does_not_go_on() {
         let message = stderr(&output);
         assert_eq!(code(&output), 2, "{message}");
         assert!(
-            message.contains("found results of another scenario or seed (point ") && message.contains(", seed 7)"),
+            message.contains("found results of another scenario or seed (point ")
+                && message.contains(", seed 7)"),
             "{message}"
         );
-        assert!(message.ends_with("hint: `--force` replaces the results, `--out DIR` writes elsewhere\n"), "{message}");
+        assert!(
+            message
+                .ends_with("hint: `--force` replaces the results, `--out DIR` writes elsewhere\n"),
+            "{message}"
+        );
     }
 }
 
@@ -315,25 +366,40 @@ fn threads_change_no_byte() {
     let whole = place.whole(24);
     for threads in ["1", "2", "3", "8"] {
         let out = format!("threads-{threads}");
-        assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--threads", threads, "--out", &out])), 0);
+        assert_eq!(
+            code(&place.folkmoot(&["run", "small.toml", "--threads", threads, "--out", &out])),
+            0
+        );
         assert_same(&place.results(&out), &whole);
     }
 }
 
 /// Conducts the small scenario in this process until `rows` rows are written.
 fn conduct_until(place: &Place, out: &str, order: Order, replicates: u64, rows: u64) {
-    let scenario = Scenario::load(place.path("small.toml")).unwrap_or_else(|problems| panic!("{problems}"));
+    let scenario =
+        Scenario::load(place.path("small.toml")).unwrap_or_else(|problems| panic!("{problems}"));
     let (stop, out) = (AtomicBool::new(false), place.path(out));
     let command = format!("folkmoot run small.toml --seed 7 --replicates {replicates}");
-    let how = RunOptions { threads: 3, order, mode: Mode::Resume, plots: Plots::Svg, ..RunOptions::new(&command, &out) };
+    let how = RunOptions {
+        threads: 3,
+        order,
+        mode: Mode::Resume,
+        plots: Plots::Svg,
+        ..RunOptions::new(&command, &out)
+    };
     let request = RunRequest { scenario: &scenario, replicates, how };
     let mut seen = 0;
     let ended = run_scenario(&request, &stop, &mut |progress| {
         seen += u64::from(matches!(progress, Progress::New(_)));
         stop.store(seen >= rows, Ordering::Relaxed);
     });
-    let finished = !matches!(ended.unwrap_or_else(|error| panic!("{error}")), Conclusion::Stopped(_));
-    assert_eq!(finished, fs::metadata(out.join("runs.partial")).is_err(), "the sidecar stays exactly as long as it is needed");
+    let finished =
+        !matches!(ended.unwrap_or_else(|error| panic!("{error}")), Conclusion::Stopped(_));
+    assert_eq!(
+        finished,
+        fs::metadata(out.join("runs.partial")).is_err(),
+        "the sidecar stays exactly as long as it is needed"
+    );
 }
 
 #[test]
@@ -360,7 +426,16 @@ fn cut(path: &Path, share: f64) {
 fn a_crash_at_any_byte_is_taken_up_without_a_trace() {
     let place = Place::new();
     let whole = place.whole(300);
-    for (table, sidecar) in [(1.0, 1.0), (0.97, 1.0), (1.0, 0.97), (0.5, 0.8), (0.8, 0.31), (0.02, 1.0), (1.0, 0.0), (0.0, 0.0)] {
+    for (table, sidecar) in [
+        (1.0, 1.0),
+        (0.97, 1.0),
+        (1.0, 0.97),
+        (0.5, 0.8),
+        (0.8, 0.31),
+        (0.02, 1.0),
+        (1.0, 0.0),
+        (0.0, 0.0),
+    ] {
         conduct_until(&place, "cut", Order::Plan, 300, 40);
         cut(&place.path("cut/runs.csv"), table);
         cut(&place.path("cut/runs.partial"), sidecar);
@@ -406,7 +481,8 @@ fn killed_at_any_moment_it_goes_on_to_the_same_bytes() {
 fn an_interruption_is_tidy_and_says_how_to_go_on() {
     let place = Place::new();
     for name in ["INT", "TERM"] {
-        let mut child = place.spawn(&["run", "small.toml", "--replicates", "5000000", "--out", name]);
+        let mut child =
+            place.spawn(&["run", "small.toml", "--replicates", "5000000", "--out", name]);
         place.wait_for_rows(&mut child, name, 5_000);
         signal(name, &child);
         let output = child.wait_with_output().expect("it ends");
@@ -419,9 +495,23 @@ fn an_interruption_is_tidy_and_says_how_to_go_on() {
                 "interrupted after {rows} of 5000000 runs, which are kept in {name}\nhint: to continue, repeat the command with `--resume`\n"
             )
         );
-        assert_eq!((&manifest["status"], &manifest["parts"][0]["status"]), (&"interrupted".into(), &"interrupted".into()));
+        assert_eq!(
+            (&manifest["status"], &manifest["parts"][0]["status"]),
+            (&"interrupted".into(), &"interrupted".into())
+        );
         let replicates = (rows + 5).to_string();
-        assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--replicates", &replicates, "--out", name, "--resume"])), 0);
+        assert_eq!(
+            code(&place.folkmoot(&[
+                "run",
+                "small.toml",
+                "--replicates",
+                &replicates,
+                "--out",
+                name,
+                "--resume"
+            ])),
+            0
+        );
         assert_same(&place.results(name), &place.whole(rows + 5));
         assert_eq!(place.manifest(name)["parts"][1]["from"], rows);
     }
@@ -456,14 +546,19 @@ fn two_processes_never_write_into_one_folder() {
 
 /// Runs with files limited to so many blocks of 512 bytes, as a full disk limits them.
 fn with_little_room(place: &Place, blocks: u32) -> Output {
-    let script = format!("trap '' XFSZ; ulimit -f {blocks}; exec \"$0\" run small.toml --out full --resume");
+    let script =
+        format!("trap '' XFSZ; ulimit -f {blocks}; exec \"$0\" run small.toml --out full --resume");
     let mut command = Command::new("sh");
     command.args(["-c", &script, env!("CARGO_BIN_EXE_folkmoot")]).current_dir(place.0.path());
     command.output().expect("there is a shell")
 }
 
 fn temporary_files(place: &Place, folder: &str) -> Vec<String> {
-    place.results(folder).into_keys().filter(|name| name.contains("tmp") || name.contains(".lock")).collect()
+    place
+        .results(folder)
+        .into_keys()
+        .filter(|name| name.contains("tmp") || name.contains(".lock"))
+        .collect()
 }
 
 #[test]
@@ -480,7 +575,11 @@ fn a_full_disk_loses_no_whole_row_and_leaves_no_half_file() {
     .assert_eq(&stderr(&output));
     assert_eq!((code(&output), stdout(&output)), (1, String::new()));
     let rows = place.results("full")["runs.csv"].clone();
-    assert!(whole["runs.csv"].starts_with(&rows) && rows.ends_with(b"\n") && rows.len() < whole["runs.csv"].len());
+    assert!(
+        whole["runs.csv"].starts_with(&rows)
+            && rows.ends_with(b"\n")
+            && rows.len() < whole["runs.csv"].len()
+    );
     assert_eq!(place.manifest("full")["status"], "failed");
     assert_eq!(temporary_files(&place, "full"), Vec::<String>::new());
     assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--out", "full", "--resume"])), 0);
@@ -494,8 +593,11 @@ fn a_disk_that_is_full_at_the_end_costs_no_run() {
     let place = Place::new().with_plots("all");
     // With few reporting dates the picture is the largest file.
     let small = fs::read_to_string(place.path("small.toml")).expect("it is there");
-    fs::write(place.path("small.toml"), small.replace("\"7 days\"\nreplicates", "\"45 days\"\nreplicates"))
-        .expect("it can be written");
+    fs::write(
+        place.path("small.toml"),
+        small.replace("\"7 days\"\nreplicates", "\"45 days\"\nreplicates"),
+    )
+    .expect("it can be written");
     let whole = place.whole(24);
     let blocks = (whole["plots/delay_and_errors.png"].len() / 512 - 4) as u32;
     let output = with_little_room(&place, blocks);
@@ -511,7 +613,11 @@ fn a_scenario_that_is_not_there_is_a_wrong_request() {
     let place = Place::new();
     let output = place.folkmoot(&["run", "nothing.toml"]);
     assert_eq!(code(&output), 2);
-    assert!(stderr(&output).starts_with("error: expected a file, found nothing of this name\n"), "{}", stderr(&output));
+    assert!(
+        stderr(&output).starts_with("error: expected a file, found nothing of this name\n"),
+        "{}",
+        stderr(&output)
+    );
     assert!(!place.path("output").exists());
     let json = place.folkmoot(&["run", "small.toml", "--colour", "--json"]);
     let error: Value = serde_json::from_str(&stdout(&json)).expect("one object");
@@ -528,9 +634,14 @@ fn refused_before_anything_runs(right: &str, wrong: &str, message: &Expect) {
     let place = Place::new();
     let text = fs::read_to_string(place.path("small.toml")).expect("there is a scenario");
     assert!(text.contains(right), "the shipped scenario no longer says `{right}`");
-    fs::write(place.path("small.toml"), text.replacen(right, wrong, 1)).expect("the file can be written");
+    fs::write(place.path("small.toml"), text.replacen(right, wrong, 1))
+        .expect("the file can be written");
     refused(&place.folkmoot(&["run", "small.toml"]), message);
-    assert_eq!(fs::read_dir(place.0.path()).expect("it is there").count(), 1, "nothing but the scenario is there");
+    assert_eq!(
+        fs::read_dir(place.0.path()).expect("it is there").count(),
+        1,
+        "nothing but the scenario is there"
+    );
 }
 
 #[test]
@@ -611,7 +722,9 @@ fn shape(keys: &[&str]) -> Vec<String> {
 
 /// The columns of the small scenario.
 fn columns(place: &Place) -> Columns {
-    Columns::of(&Scenario::load(place.path("small.toml")).unwrap_or_else(|problems| panic!("{problems}")))
+    Columns::of(
+        &Scenario::load(place.path("small.toml")).unwrap_or_else(|problems| panic!("{problems}")),
+    )
 }
 
 #[test]
@@ -619,8 +732,12 @@ fn json_has_the_shape_that_the_help_promises() {
     let place = Place::new();
     let output = place.folkmoot(&["run", "small.toml", "--json", "--seed", "18446744073709551615"]);
     let object: Value = serde_json::from_str(&stdout(&output)).expect("one object");
-    let keys =
-        |value: &Value| value.as_object().map(|object| object.keys().cloned().collect::<Vec<String>>()).unwrap_or_default();
+    let keys = |value: &Value| {
+        value
+            .as_object()
+            .map(|object| object.keys().cloned().collect::<Vec<String>>())
+            .unwrap_or_default()
+    };
     assert_eq!(
         keys(&object),
         shape(&[
@@ -636,31 +753,57 @@ fn json_has_the_shape_that_the_help_promises() {
             "stands_out"
         ])
     );
-    assert_eq!((&object["seed"], &object["replicates"]), (&"18446744073709551615".into(), &24.into()));
+    assert_eq!(
+        (&object["seed"], &object["replicates"]),
+        (&"18446744073709551615".into(), &24.into())
+    );
     for column in columns(&place).all() {
         let id = &column.id;
-        assert_eq!(keys(&object["metrics"][id]), shape(&["high", "low", "mean", "method", "n", "sd"]), "{id}");
+        assert_eq!(
+            keys(&object["metrics"][id]),
+            shape(&["high", "low", "mean", "method", "n", "sd"]),
+            "{id}"
+        );
     }
     assert_eq!(place.manifest("output/small")["seed"], "18446744073709551615");
-    assert!(stdout(&place.folkmoot(&["run", "--help"])).contains("{id: {n, mean, sd, low, high, method}}"));
+    assert!(
+        stdout(&place.folkmoot(&["run", "--help"]))
+            .contains("{id: {n, mean, sd, low, high, method}}")
+    );
 }
 
 #[test]
 fn every_metric_is_listed_and_has_its_column() {
     let place = Place::new();
     let listed = |args: &[&str]| -> Vec<String> {
-        let listed: Value = serde_json::from_str(&stdout(&place.folkmoot(args))).expect("one array");
-        listed.as_array().expect("an array").iter().filter_map(|metric| metric["id"].as_str()).map(str::to_owned).collect()
+        let listed: Value =
+            serde_json::from_str(&stdout(&place.folkmoot(args))).expect("one array");
+        listed
+            .as_array()
+            .expect("an array")
+            .iter()
+            .filter_map(|metric| metric["id"].as_str())
+            .map(str::to_owned)
+            .collect()
     };
     let families = metrics::families().map(|family| family.id.to_owned());
-    let all: Vec<String> = metrics::all().map(|metric| metric.id.to_owned()).chain(families).collect();
-    let optional = metrics::optional().map(|metric| metric.id).chain(metrics::optional_families().map(|family| family.id));
-    assert_eq!(listed(&["metrics", "--json"]), [all, optional.map(str::to_owned).collect()].concat());
+    let all: Vec<String> =
+        metrics::all().map(|metric| metric.id.to_owned()).chain(families).collect();
+    let optional = metrics::optional()
+        .map(|metric| metric.id)
+        .chain(metrics::optional_families().map(|family| family.id));
+    assert_eq!(
+        listed(&["metrics", "--json"]),
+        [all, optional.map(str::to_owned).collect()].concat()
+    );
     let ids = listed(&["metrics", "small.toml", "--json"]);
     assert_eq!(ids, columns(&place).all().map(|column| column.id.clone()).collect::<Vec<String>>());
     place.folkmoot(&["run", "small.toml"]);
     let rows = fs::read_to_string(place.path("output/small/runs.csv")).expect("there are rows");
-    assert_eq!(rows.lines().next(), Some(format!("run_id,point,replicate,status,{}", ids.join(",")).as_str()));
+    assert_eq!(
+        rows.lines().next(),
+        Some(format!("run_id,point,replicate,status,{}", ids.join(",")).as_str())
+    );
     assert_eq!(rows.lines().count(), 25);
 }
 
@@ -681,7 +824,11 @@ fn one_run_is_enough_for_a_folder() {
     let place = Place::new();
     let output = place.folkmoot(&["run", "small.toml", "--replicates", "1"]);
     assert_eq!(code(&output), 0, "{}", stderr(&output));
-    assert!(stdout(&output).contains("1 run of 90 days") && stdout(&output).contains("(one run)"), "{}", stdout(&output));
+    assert!(
+        stdout(&output).contains("1 run of 90 days") && stdout(&output).contains("(one run)"),
+        "{}",
+        stdout(&output)
+    );
 }
 
 #[test]

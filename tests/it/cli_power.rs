@@ -24,7 +24,12 @@ impl Place {
 
     fn power(&self, args: &[&str]) -> Output {
         let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
-        command.arg("power").args(args).current_dir(self.0.path()).output().expect("the program starts")
+        command
+            .arg("power")
+            .args(args)
+            .current_dir(self.0.path())
+            .output()
+            .expect("the program starts")
     }
 
     fn says(&self, args: &[&str], expected: &Expect) {
@@ -36,7 +41,11 @@ impl Place {
     fn refuses(&self, args: &[&str], expected: &Expect) {
         let output = self.power(args);
         expected.assert_eq(&text(&output.stderr));
-        assert_eq!((output.status.code(), text(&output.stdout)), (Some(2), String::new()), "{args:?}");
+        assert_eq!(
+            (output.status.code(), text(&output.stdout)),
+            (Some(2), String::new()),
+            "{args:?}"
+        );
     }
 
     fn json(&self, args: &[&str]) -> Value {
@@ -103,7 +112,8 @@ fn a_quota_may_be_a_share_and_a_tie_falls_where_it_says() {
 
 #[test]
 fn json_tells_fractions_exactly() {
-    let found = Place::new().json(&["--weights", "10,9,6,5", "--names", "a,b,c,d", "--quota", "16"]);
+    let found =
+        Place::new().json(&["--weights", "10,9,6,5", "--names", "a,b,c,d", "--quota", "16"]);
     // numbersandshapes.net, "Voting power (5)".
     let exact = |index: &str| -> Vec<String> {
         let seats = found["seats"].as_array().expect("a list of seats").iter();
@@ -117,8 +127,14 @@ fn json_tells_fractions_exactly() {
     assert_eq!(exact("deegan_packel"), ["1/3", "5/18", "5/18", "1/9"]);
     assert_eq!(exact("holler"), ["2/7", "2/7", "2/7", "1/7"]);
     assert_eq!(exact("johnston"), ["1/2", "2/9", "2/9", "1/18"]);
-    assert_eq!((found["act"]["exact"].as_str(), found["winning"].as_str()), (Some("7/16"), Some("7")));
-    assert_eq!((&found["nakamoto_pass"], &found["nakamoto_block"]), (&Value::from(2), &Value::from(2)));
+    assert_eq!(
+        (found["act"]["exact"].as_str(), found["winning"].as_str()),
+        (Some("7/16"), Some("7"))
+    );
+    assert_eq!(
+        (&found["nakamoto_pass"], &found["nakamoto_block"]),
+        (&Value::from(2), &Value::from(2))
+    );
     assert_eq!(found["banzhaf_method"]["name"], "exact");
 }
 
@@ -151,7 +167,8 @@ fn a_table_of_shareholders_is_read() {
 
 #[test]
 fn the_college_of_electors_is_counted_exactly() {
-    // Electors of the 1990s by state: 270 of 538 carry. All but the largest states and the many small ones differ in weight.
+    // Electors of the 1990s by state: 270 of 538 carry. All but the largest states and the many
+    // small ones differ in weight.
     let college: &[(u32, usize)] = &[
         (54, 1),
         (33, 1),
@@ -175,13 +192,21 @@ fn the_college_of_electors_is_counted_exactly() {
         (4, 6),
         (3, 8),
     ];
-    let weights: Vec<String> = college.iter().flat_map(|&(votes, n)| vec![votes.to_string(); n]).collect();
+    let weights: Vec<String> =
+        college.iter().flat_map(|&(votes, n)| vec![votes.to_string(); n]).collect();
     assert_eq!(weights.len(), 51);
     let found = Place::new().json(&["--weights", &weights.join(","), "--quota", "270"]);
-    assert_eq!((found["total"].as_str(), found["shapley_method"]["name"].as_str()), (Some("538"), Some("exact")));
+    assert_eq!(
+        (found["total"].as_str(), found["shapley_method"]["name"].as_str()),
+        (Some("538"), Some("exact"))
+    );
     assert_eq!(found["coalitions"], (1_u64 << 51).to_string());
-    let sum: f64 =
-        found["seats"].as_array().expect("seats").iter().filter_map(|seat| seat["shapley_shubik"]["value"].as_f64()).sum();
+    let sum: f64 = found["seats"]
+        .as_array()
+        .expect("seats")
+        .iter()
+        .filter_map(|seat| seat["shapley_shubik"]["value"].as_f64())
+        .sum();
     assert!((sum - 1.0).abs() < 1e-12, "{sum}");
 }
 
@@ -192,14 +217,18 @@ fn a_hundred_seats_with_a_hundred_thousand_votes_are_counted_exactly() {
     let weights: Vec<String> = weights.iter().map(u64::to_string).collect();
     let found = Place::new().json(&["--weights", &weights.join(","), "--quota", "> 50%"]);
     assert_eq!((found["total"].as_str(), found["quota"].as_str()), (Some("100000"), Some("50001")));
-    assert_eq!((&found["banzhaf_method"]["name"], &found["shapley_method"]["name"]), (&"exact".into(), &"exact".into()));
+    assert_eq!(
+        (&found["banzhaf_method"]["name"], &found["shapley_method"]["name"]),
+        (&"exact".into(), &"exact".into())
+    );
     assert_eq!(found["coalitions"], (1_u128 << 100).to_string());
 }
 
 #[test]
 fn too_many_unequal_seats_are_sampled_and_it_says_so() {
     let place = Place::new();
-    let weights: Vec<String> = (0..60_u64).map(|seat| (1_000_000_007 + seat * seat * 7_919).to_string()).collect();
+    let weights: Vec<String> =
+        (0..60_u64).map(|seat| (1_000_000_007 + seat * seat * 7_919).to_string()).collect();
     let args = ["--weights", &weights.join(","), "--quota", "> 50%"];
     let found = place.json(&args);
     assert_eq!(found["banzhaf_method"]["name"], "sampled");
@@ -208,7 +237,11 @@ fn too_many_unequal_seats_are_sampled_and_it_says_so() {
     assert!(found["dummies"].is_null() && found["winning"].is_null());
     let words = text(&place.power(&args).stdout);
     let expected = "method          sampled, seed 1: 100000 coalitions drawn, 100000 orders drawn; 95 % intervals of";
-    assert!(words.contains(expected) && words.contains("dummies         cannot be identified by sampling\n"), "{words}");
+    assert!(
+        words.contains(expected)
+            && words.contains("dummies         cannot be identified by sampling\n"),
+        "{words}"
+    );
     assert_eq!(place.json(&args), found, "the same seed gives the same numbers");
     assert_ne!(place.json(&[&args[..], &["--seed", "2"]].concat()), found);
 }
@@ -627,14 +660,30 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
 #[test]
 fn a_veto_has_the_power_of_the_vote_that_it_mirrors() {
     let place = Place::new();
-    let review = EVERY_RULE.replace(r#"objections = { weight = "1/3" }"#, r#"objections = { weight = "50%" }"#);
+    let review = EVERY_RULE
+        .replace(r#"objections = { weight = "1/3" }"#, r#"objections = { weight = "50%" }"#);
     place.write("review.toml", &review);
     let stages = place.json(&["review.toml"]);
-    let veto = stages["stages"].as_array().and_then(|all| all.iter().find(|stage| stage["stage"] == "veto")).expect("a veto");
+    let veto = stages["stages"]
+        .as_array()
+        .and_then(|all| all.iter().find(|stage| stage["stage"] == "veto"))
+        .expect("a veto");
     // Half of 11.5 votes stop, so that more than half must be left to carry.
     let vote = place.json(&["--weights", "Ada=50,Bo=40,Cy=25", "--quota", "> 50%"]);
-    for (veto, vote) in veto["power"]["seats"].as_array().expect("seats").iter().zip(vote["seats"].as_array().expect("seats")) {
-        for index in ["banzhaf", "banzhaf_absolute", "shapley_shubik", "coleman_prevent", "coleman_initiate", "swings"] {
+    for (veto, vote) in veto["power"]["seats"]
+        .as_array()
+        .expect("seats")
+        .iter()
+        .zip(vote["seats"].as_array().expect("seats"))
+    {
+        for index in [
+            "banzhaf",
+            "banzhaf_absolute",
+            "shapley_shubik",
+            "coleman_prevent",
+            "coleman_initiate",
+            "swings",
+        ] {
             assert_eq!(veto[index], vote[index], "{index} of {}", vote["name"]);
         }
     }
@@ -645,8 +694,10 @@ fn a_veto_has_the_power_of_the_vote_that_it_mirrors() {
 fn a_change_of_the_scenario_changes_its_power() {
     let place = Place::new();
     place.write("every_rule.toml", EVERY_RULE);
-    let blocked =
-        |args: &[&str]| place.json(&[&["every_rule.toml"], args].concat())["stages"][0]["power"]["nakamoto_block"].clone();
+    let blocked = |args: &[&str]| {
+        place.json(&[&["every_rule.toml"], args].concat())["stages"][0]["power"]["nakamoto_block"]
+            .clone()
+    };
     assert_eq!(blocked(&[]), 1);
     assert_eq!(blocked(&["--set", "decisions.operational.route.own.consent.blocked_by=2"]), 2);
     place.refuses(
@@ -702,7 +753,9 @@ fn a_picture_is_written_once() {
 
 #[test]
 fn the_whole_way_says_what_electing_is_worth() {
-    let said = Place::new().power(&[concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/mechanisms/elected_council.toml")]).stdout;
+    let said = Place::new()
+        .power(&[concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/mechanisms/elected_council.toml")])
+        .stdout;
     let said = String::from_utf8_lossy(&said);
     expect![[r#"
         grants: stage council
@@ -742,7 +795,10 @@ fn a_folder_holds_a_table_and_pictures() {
     // All four of the core team, and three of the six partners to dismiss any objection: 13/14.
     assert_eq!(dearest["groups"][5]["shapley_shubik"]["value"], 0.928_571_428_571);
     let table = fs::read_to_string(place.path("whole/whole_way.csv")).expect("a table");
-    assert!(table.contains("operational,10000,,,,holders,exact,7,1,core,core 1,false,true,0.08203125,"), "{table}");
+    assert!(
+        table.contains("operational,10000,,,,holders,exact,7,1,core,core 1,false,true,0.08203125,"),
+        "{table}"
+    );
     let picture = place.path("power/plots/weight_and_power_operational_veto_holders.png");
     assert_eq!(picture.exists(), cfg!(feature = "plots"));
     place.refuses(

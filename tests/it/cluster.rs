@@ -6,7 +6,8 @@ use std::fs;
 use std::process::{Command, Output};
 
 const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
-const NUMBERS: [&str; 4] = ["SLURM_ARRAY_TASK_ID", "JOB_COMPLETION_INDEX", "AWS_BATCH_JOB_ARRAY_INDEX", "HQ_TASK_ID"];
+const NUMBERS: [&str; 4] =
+    ["SLURM_ARRAY_TASK_ID", "JOB_COMPLETION_INDEX", "AWS_BATCH_JOB_ARRAY_INDEX", "HQ_TASK_ID"];
 
 fn place() -> Place {
     let place = Place::new();
@@ -34,7 +35,11 @@ fn every_engine_says_which_part_it_is() {
     assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--out", "whole"])), 0);
     for (number, name) in NUMBERS.iter().enumerate() {
         let number = number.to_string();
-        let done = part(&place, &["sweep", "what.toml", "--shard", "env/4", "--out", "parts"], &[(name, &number)]);
+        let done = part(
+            &place,
+            &["sweep", "what.toml", "--shard", "env/4", "--out", "parts"],
+            &[(name, &number)],
+        );
         assert_eq!((code(&done), stdout(&done).as_str()), (0, ""), "{name}: {}", stderr(&done));
         assert!(place.path(&format!("parts/shards/{number}-of-4/runs.csv")).is_file(), "{name}");
     }
@@ -48,7 +53,9 @@ fn the_first_variable_that_is_set_counts_and_none_or_a_wrong_one_is_told() {
     let args = ["sweep", "what.toml", "--shard", "env/4", "--out", "parts"];
     let done = part(&place, &args, &[(NUMBERS[0], ""), (NUMBERS[1], "2"), (NUMBERS[3], "1")]);
     assert_eq!(code(&done), 0, "{}", stderr(&done));
-    assert!(place.path("parts/shards/2-of-4").is_dir() && !place.path("parts/shards/1-of-4").exists());
+    assert!(
+        place.path("parts/shards/2-of-4").is_dir() && !place.path("parts/shards/1-of-4").exists()
+    );
     let none = part(&place, &args, &[]);
     let expected = format!("expected one of {} to be set, found none", NUMBERS.join(", "));
     assert!(code(&none) == 2 && stderr(&none).contains(&expected), "{}", stderr(&none));
@@ -68,7 +75,10 @@ fn a_lost_part_run_again_goes_on_and_a_finished_one_ends_at_once() {
     let again = place.folkmoot(&args);
     assert_eq!(code(&again), 0, "{}", stderr(&again));
     assert!(place.manifest("parts/shards/0-of-2")["parts"][1]["from"].as_u64() > Some(0));
-    assert!(stderr(&place.folkmoot(&args)).starts_with("already complete, nothing to do: parts/shards/0-of-2\n"));
+    assert!(
+        stderr(&place.folkmoot(&args))
+            .starts_with("already complete, nothing to do: parts/shards/0-of-2\n")
+    );
 }
 
 #[test]
@@ -101,9 +111,14 @@ fn shards_merge_across_commits_but_not_across_models() {
     ] {
         let mut manifest = written.clone();
         manifest[key] = value.into();
-        fs::write(place.path("parts/shards/1-of-2/manifest.json"), manifest.to_string()).expect("it can be written");
+        fs::write(place.path("parts/shards/1-of-2/manifest.json"), manifest.to_string())
+            .expect("it can be written");
         let merged = place.folkmoot(&["merge", "parts"]);
-        assert!(code(&merged) == exit && stderr(&merged).contains(said), "{value}: {}", stderr(&merged));
+        assert!(
+            code(&merged) == exit && stderr(&merged).contains(said),
+            "{value}: {}",
+            stderr(&merged)
+        );
     }
 }
 
@@ -111,24 +126,47 @@ fn shards_merge_across_commits_but_not_across_models() {
 #[cfg_attr(not(unix), ignore = "needs a POSIX shell")]
 fn slurm_scripts_run_the_parts_and_the_merge_by_themselves() {
     let place = place();
-    let written = place.folkmoot(&["sweep", "what.toml", "--slurm", "3", "--threads", "2", "--out", "out dir", "--seed", "9"]);
+    let written = place.folkmoot(&[
+        "sweep",
+        "what.toml",
+        "--slurm",
+        "3",
+        "--threads",
+        "2",
+        "--out",
+        "out dir",
+        "--seed",
+        "9",
+    ]);
     assert_eq!(code(&written), 0, "{}", stderr(&written));
     let script = fs::read_to_string(place.path("what.sbatch")).expect("there is a script");
-    for line in
-        ["#!/bin/sh", "#SBATCH --array=0-2", "#SBATCH --cpus-per-task=2", "#SBATCH --requeue", "#SBATCH --open-mode=append"]
-    {
+    for line in [
+        "#!/bin/sh",
+        "#SBATCH --array=0-2",
+        "#SBATCH --cpus-per-task=2",
+        "#SBATCH --requeue",
+        "#SBATCH --open-mode=append",
+    ] {
         assert!(script.lines().any(|found| found == line), "`{line}` in\n{script}");
     }
     assert!(!place.path("out dir").exists(), "nothing is run");
     let shell = |script: &str, number: &str| {
         let mut command = Command::new("sh");
-        command.arg(script).current_dir(place.path("")).env("SLURM_ARRAY_TASK_ID", number).env("SLURM_CPUS_PER_TASK", "2");
+        command
+            .arg(script)
+            .current_dir(place.path(""))
+            .env("SLURM_ARRAY_TASK_ID", number)
+            .env("SLURM_CPUS_PER_TASK", "2");
         command.output().expect("there is a shell")
     };
     for number in ["2", "0", "1"] {
         assert_eq!(code(&shell("what.sbatch", number)), 0);
     }
-    assert_eq!(place.manifest("out dir/shards/1-of-3")["parts"][0]["threads"], 2, "threads follow Slurm");
+    assert_eq!(
+        place.manifest("out dir/shards/1-of-3")["parts"][0]["threads"],
+        2,
+        "threads follow Slurm"
+    );
     let merged = shell("what-merge.sbatch", "");
     assert_eq!(code(&merged), 0, "{}", stderr(&merged));
     assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--out", "whole", "--seed", "9"])), 0);
@@ -161,13 +199,18 @@ fn a_part_with_failed_runs_counts_as_done_for_slurm() {
 #[cfg(unix)]
 fn shell(place: &Place, line: &str) -> Output {
     let line = format!("chmod +x bin/* 2>/dev/null; PATH=\"$PWD/bin:$PATH\"; {line}");
-    Command::new("sh").args(["-c", &line]).current_dir(place.path("")).output().expect("there is a shell")
+    Command::new("sh")
+        .args(["-c", &line])
+        .current_dir(place.path(""))
+        .output()
+        .expect("there is a shell")
 }
 
 #[cfg(unix)]
 fn install(place: &Place, name: &str, script: &str) {
     fs::create_dir_all(place.path("bin")).expect("the folder can be made");
-    fs::write(place.path(&format!("bin/{name}")), format!("#!/bin/sh\n{script}\n")).expect("the file can be written");
+    fs::write(place.path(&format!("bin/{name}")), format!("#!/bin/sh\n{script}\n"))
+        .expect("the file can be written");
 }
 
 #[test]
@@ -175,9 +218,13 @@ fn install(place: &Place, name: &str, script: &str) {
 fn slurm_jobs_keep_raw_series_and_replace_results_when_forced() {
     let place = place();
     let raw = ["sweep", "what.toml", "--slurm", "1", "--series", "raw", "--out=-it's $here"];
-    assert!(code(&place.folkmoot(&raw)) == 2 && !place.path("what.sbatch").exists(), "the jobs would fail without dates");
+    assert!(
+        code(&place.folkmoot(&raw)) == 2 && !place.path("what.sbatch").exists(),
+        "the jobs would fail without dates"
+    );
     let text = fs::read_to_string(place.path("what.toml")).expect("it is there");
-    fs::write(place.path("what.toml"), format!("report_every = \"30 days\"\n{text}")).expect("the file can be written");
+    fs::write(place.path("what.toml"), format!("report_every = \"30 days\"\n{text}"))
+        .expect("the file can be written");
     for (more, seed) in [(&["--seed", "1"][..], 1), (&["--seed", "2", "--force"], 2)] {
         assert_eq!(code(&place.folkmoot(&[&raw, more].concat())), 0);
         let done = shell(&place, "SLURM_ARRAY_TASK_ID=0 sh what.sbatch && sh what-merge.sbatch");
@@ -196,11 +243,22 @@ fn the_merge_depends_on_the_job_id_without_the_name_of_the_cluster() {
     let written = place.folkmoot(&["sweep", "what.toml", "--slurm", "2"]);
     assert!(stderr(&written).contains("submit both again"), "{}", stderr(&written));
     for answer in ["41", "41;north"] {
-        install(&place, "sbatch", &format!("[ \"$1\" = --parsable ] && echo '{answer}' || echo \"$@\""));
-        assert_eq!(stdout(&shell(&place, &stdout(&written))), "--dependency=afterok:41 what-merge.sbatch\n");
+        install(
+            &place,
+            "sbatch",
+            &format!("[ \"$1\" = --parsable ] && echo '{answer}' || echo \"$@\""),
+        );
+        assert_eq!(
+            stdout(&shell(&place, &stdout(&written))),
+            "--dependency=afterok:41 what-merge.sbatch\n"
+        );
     }
     for script in ["what.sbatch", "what-merge.sbatch"] {
-        assert!(fs::read_to_string(place.path(script)).expect("it is there").contains("\n#SBATCH --time=04:00:00\n"));
+        assert!(
+            fs::read_to_string(place.path(script))
+                .expect("it is there")
+                .contains("\n#SBATCH --time=04:00:00\n")
+        );
     }
 }
 
@@ -211,9 +269,14 @@ fn the_commands_in_the_help_take_exit_code_3_for_success() {
     let help = stdout(&place.folkmoot(&["sweep", "--help"]));
     install(&place, "folkmoot", "exit $CODE");
     for engine in ["GNU parallel", "HyperQueue", "AWS Batch", "Kubernetes"] {
-        let (_, section) = help.split_once(&format!("\n  {engine}")).expect("the help has a section for it");
-        let command = section[section.find("folkmoot").expect("it has a command")..].split(['\'', '"', '\n']).next().unwrap();
-        let codes = [0, 3, 1].map(|exit| code(&shell(&place, &format!("export CODE={exit}; {command}"))));
+        let (_, section) =
+            help.split_once(&format!("\n  {engine}")).expect("the help has a section for it");
+        let command = section[section.find("folkmoot").expect("it has a command")..]
+            .split(['\'', '"', '\n'])
+            .next()
+            .unwrap();
+        let codes =
+            [0, 3, 1].map(|exit| code(&shell(&place, &format!("export CODE={exit}; {command}"))));
         assert_eq!(codes, [0, 0, 1], "{command}");
         assert!(engine != "GNU parallel" || command.contains("--threads 1"), "{command}");
     }

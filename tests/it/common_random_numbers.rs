@@ -1,11 +1,13 @@
-//! No draw shifts another: something inserted at the front of the file, on the first day, leaves everybody else's story alone.
+//! No draw shifts another: something inserted at the front of the file, on the first day, leaves
+//! everybody else's story alone.
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::Event;
 use folkmoot::scenario::Scenario;
 
-/// Two cells and a council that reviews them, each proposal with the reader's full attention; the council meets, but nothing is
-/// dealt with there. So nothing couples the proposals but the random numbers.
+/// Two cells and a council that reviews them, each proposal with the reader's full attention; the
+/// council meets, but nothing is dealt with there. So nothing couples the proposals but the random
+/// numbers.
 fn organisation(before_people: &str, before_cells: &str, before_proposals: &str) -> String {
     format!(
         r#"
@@ -57,9 +59,15 @@ vote = {{ body = "review", period = "5 days", quorum = "none", majority = "half"
 
 /// What happens to the proposals of one cell, told without any running number.
 fn story_of(text: &str, cell: &str) -> Vec<String> {
-    let scenario = Scenario::parse("dice", text).unwrap_or_else(|problems| panic!("{}", problems.render(false)));
-    let source = scenario.sources.iter().position(|source| source.name == cell).expect("the cell has work");
-    let reviewers = scenario.groups.iter().position(|group| group.name == "reviewers").expect("there are reviewers");
+    let scenario = Scenario::parse("dice", text)
+        .unwrap_or_else(|problems| panic!("{}", problems.render(false)));
+    let source =
+        scenario.sources.iter().position(|source| source.name == cell).expect("the cell has work");
+    let reviewers = scenario
+        .groups
+        .iter()
+        .position(|group| group.name == "reviewers")
+        .expect("there are reviewers");
     let first: u32 = scenario.groups[..reviewers].iter().map(|group| group.count).sum();
     let mut sim = Simulation::new(&scenario, 0);
     let mut story = Vec::new();
@@ -69,12 +77,20 @@ fn story_of(text: &str, cell: &str) -> Vec<String> {
         let ours = |p: folkmoot::units::ProposalId| table.source()[p.idx()].idx() == source;
         for event in sim.events() {
             story.extend(match *event {
-                Event::Submitted(p) if ours(p) => {
-                    Some(format!("{day} asks {:?} {:x}", table.cost()[p.idx()], table.merit()[p.idx()].to_bits()))
+                Event::Submitted(p) if ours(p) => Some(format!(
+                    "{day} asks {:?} {:x}",
+                    table.cost()[p.idx()],
+                    table.merit()[p.idx()].to_bits()
+                )),
+                Event::Read(who, p) if ours(p) => {
+                    Some(format!("{day} reads {}", i64::from(who.0) - i64::from(first)))
                 }
-                Event::Read(who, p) if ours(p) => Some(format!("{day} reads {}", i64::from(who.0) - i64::from(first))),
-                Event::Objected(who, p, ground) if ours(p) => Some(format!("{day} objects {} {ground:?}", who.0 - first)),
-                Event::Voted(who, p, choice) if ours(p) => Some(format!("{day} votes {} {choice:?}", who.0 - first)),
+                Event::Objected(who, p, ground) if ours(p) => {
+                    Some(format!("{day} objects {} {ground:?}", who.0 - first))
+                }
+                Event::Voted(who, p, choice) if ours(p) => {
+                    Some(format!("{day} votes {} {choice:?}", who.0 - first))
+                }
                 Event::Met(body, present, _) if scenario.bodies[body.idx()].name == "review" => {
                     Some(format!("{day} {present} meet"))
                 }
@@ -117,12 +133,18 @@ fn a_new_group_cell_or_stream_in_front_shifts_nobody() {
     for cell in ["gardens", "research"] {
         let before = story_of(&organisation("", "", ""), cell);
         assert!(before.len() > 60, "the story is worth comparing: {}", before.len());
-        for (people, cells, proposals) in
-            [(NEWCOMERS, "", ""), ("", NEW_CELL, ""), ("", "", NEW_STREAM), (NEWCOMERS, NEW_CELL, NEW_STREAM)]
-        {
+        for (people, cells, proposals) in [
+            (NEWCOMERS, "", ""),
+            ("", NEW_CELL, ""),
+            ("", "", NEW_STREAM),
+            (NEWCOMERS, NEW_CELL, NEW_STREAM),
+        ] {
             let after = story_of(&organisation(people, cells, proposals), cell);
             let parting = before.iter().zip(&after).find(|(one, other)| one != other);
-            assert!(parting.is_none() && before.len() == after.len(), "the story of {cell} parts at {parting:?}");
+            assert!(
+                parting.is_none() && before.len() == after.len(),
+                "the story of {cell} parts at {parting:?}"
+            );
         }
     }
 }
@@ -130,5 +152,8 @@ fn a_new_group_cell_or_stream_in_front_shifts_nobody() {
 #[test]
 fn another_seed_or_replicate_is_another_story() {
     let text = organisation("", "", "");
-    assert_ne!(story_of(&text, "gardens"), story_of(&text.replace("seed = 5", "seed = 6"), "gardens"));
+    assert_ne!(
+        story_of(&text, "gardens"),
+        story_of(&text.replace("seed = 5", "seed = 6"), "gardens")
+    );
 }

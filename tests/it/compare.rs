@@ -33,14 +33,17 @@ fn refused(args: &[&str], message: &Expect) {
 }
 
 fn edited(edits: &[(&str, &str)]) -> Scenario {
-    let edits: Vec<(String, String)> = edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
+    let edits: Vec<(String, String)> =
+        edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
     Scenario::load_with(PARTNERSHIP, &edits).unwrap_or_else(|problems| panic!("{problems}")).0
 }
 
 fn compared(scenarios: &[Scenario], metrics: &[&str], replicates: u64) -> Comparison {
     let metrics: Vec<String> = metrics.iter().map(|id| (*id).to_owned()).collect();
     let contest = CompareRequest { scenarios, metrics: &metrics, replicates, threads: 2 };
-    compare(&contest, Vec::new(), &AtomicBool::new(false), &mut |_| Ok(())).expect("there is room").expect("nobody stops it")
+    compare(&contest, Vec::new(), &AtomicBool::new(false), &mut |_| Ok(()))
+        .expect("there is room")
+        .expect("nobody stops it")
 }
 
 const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
@@ -51,7 +54,10 @@ fn a_rule_set_does_not_differ_from_itself() {
     let ids: Vec<&str> = folkmoot::metrics::all().map(|metric| metric.id).collect();
     let verdict = compared(&same, &ids, 6);
     let pair = &verdict.pairs[0];
-    assert!(2 * pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).count() > pair.contrasts.len());
+    assert!(
+        2 * pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).count()
+            > pair.contrasts.len()
+    );
     for contrast in &pair.contrasts {
         let metric = &verdict.standings[contrast.metric].metric;
         let id = &metric.id;
@@ -61,7 +67,10 @@ fn a_rule_set_does_not_differ_from_itself() {
         let seen = if metric.unit == Unit::YesNo { (0.0, 0.0) } else { interval };
         let zero = [paired.difference, seen.0, seen.1].iter().all(|number| number.abs() < 1e-300);
         let around = interval.0 <= 0.0 && interval.1 >= 0.0;
-        assert!(zero && around && paired.variance_ratio.is_none() && paired.p.is_none_or(|p| p >= 1.0), "{id}: {paired:?}");
+        assert!(
+            zero && around && paired.variance_ratio.is_none() && paired.p.is_none_or(|p| p >= 1.0),
+            "{id}: {paired:?}"
+        );
     }
     let changes = &pair.changes;
     assert_eq!((changes.changed, changes.kinds().len()), (0, 0));
@@ -78,21 +87,38 @@ fn a_shorter_window_lets_pass_what_a_longer_one_blocks() {
     let blocked = |side: &str| side == "stage review: it is blocked";
     let passed = |side: &str| side == "stage review: it passes";
     let count = |from: fn(&str) -> bool, to: fn(&str) -> bool| -> u64 {
-        let kinds = pair.changes.kinds().into_iter().filter(|change| from(&change.parted[0]) && to(&change.parted[1]));
+        let kinds = pair
+            .changes
+            .kinds()
+            .into_iter()
+            .filter(|change| from(&change.parted[0]) && to(&change.parted[1]));
         kinds.map(|change| change.n).sum()
     };
     let (freed, stopped) = (count(blocked, passed), count(passed, blocked));
     // What passed before moves people, so that now and then it is the other way round.
-    assert!(freed >= 10 && 4 * stopped < freed, "{freed} pass only the short window, {stopped} only the long one");
-    let through =
-        pair.changes.kinds().into_iter().filter(|change| change.outcomes == [Some(Outcome::Rejected), Some(Outcome::Executed)]);
+    assert!(
+        freed >= 10 && 4 * stopped < freed,
+        "{freed} pass only the short window, {stopped} only the long one"
+    );
+    let through = pair
+        .changes
+        .kinds()
+        .into_iter()
+        .filter(|change| change.outcomes == [Some(Outcome::Rejected), Some(Outcome::Executed)]);
     assert!(through.map(|change| change.n).sum::<u64>() > 0);
     for (contrast, sign) in pair.contrasts.iter().zip([-1.0, -1.0, 1.0]) {
         let paired = contrast.paired.expect("every run has a value");
-        assert!(paired.difference * sign > 0.0, "{}: {paired:?}", verdict.standings[contrast.metric].metric.id);
+        assert!(
+            paired.difference * sign > 0.0,
+            "{}: {paired:?}",
+            verdict.standings[contrast.metric].metric.id
+        );
     }
     assert!(pair.contrasts[..2].iter().all(|contrast| contrast.p_holm.is_some_and(|p| p < 0.01)));
-    let helped = pair.contrasts.iter().filter(|contrast| contrast.paired.is_some_and(|paired| paired.variance_ratio > Some(1.0)));
+    let helped = pair
+        .contrasts
+        .iter()
+        .filter(|contrast| contrast.paired.is_some_and(|paired| paired.variance_ratio > Some(1.0)));
     assert!(helped.count() >= 2, "the same dice make most differences surer");
 }
 
@@ -105,13 +131,19 @@ fn every_change_is_counted_once_and_its_example_can_be_traced() {
     for change in changes.kinds() {
         let example = &change.example;
         let replicate = example.replicate.to_string();
-        let trace = ["trace", PARTNERSHIP, "--replicate", &replicate, "--proposal", &example.proposal];
+        let trace =
+            ["trace", PARTNERSHIP, "--replicate", &replicate, "--proposal", &example.proposal];
         let edit = format!("{WINDOW}=14 days");
         let told = [printed(&trace), printed(&[&trace[..], &["--set", &edit]].concat())];
         for ((story, example), outcome) in told.iter().zip(&example.told).zip(change.outcomes) {
             let plain = story.split_whitespace().collect::<Vec<&str>>().join(" ");
-            if let Some((day, sentence)) = example.strip_prefix("day ").and_then(|told| told.split_once(": ")) {
-                assert!(plain.contains(sentence) && plain.contains(&format!("Day {day}.")), "{example}\n{story}");
+            if let Some((day, sentence)) =
+                example.strip_prefix("day ").and_then(|told| told.split_once(": "))
+            {
+                assert!(
+                    plain.contains(sentence) && plain.contains(&format!("Day {day}.")),
+                    "{example}\n{story}"
+                );
             }
             let end = outcome.map_or("still open at the end", folkmoot::story::words::outcome);
             assert!(plain.contains(end), "{end}\n{story}");
@@ -122,9 +154,13 @@ fn every_change_is_counted_once_and_its_example_can_be_traced() {
 #[test]
 fn other_streams_and_bodies_match_where_they_can() {
     let fewer = edited(&[("cells.gardens.members", "3"), ("people.core.count", "5")]);
-    let other = Scenario::load("scenarios/board_approval.toml").unwrap_or_else(|problems| panic!("{problems}"));
+    let other = Scenario::load("scenarios/board_approval.toml")
+        .unwrap_or_else(|problems| panic!("{problems}"));
     let verdict = compared(&[edited(&[]), fewer, other], &["decisions_per_month"], 4);
-    assert_eq!(verdict.pairs.iter().map(|pair| pair.of).collect::<Vec<_>>(), [[0, 1], [0, 2], [1, 2]]);
+    assert_eq!(
+        verdict.pairs.iter().map(|pair| pair.of).collect::<Vec<_>>(),
+        [[0, 1], [0, 2], [1, 2]]
+    );
     for pair in &verdict.pairs {
         let changes = &pair.changes;
         let least = changes.submitted.into_iter().min().unwrap_or(0);
@@ -148,20 +184,36 @@ fn a_metric_that_only_some_runs_have_says_on_how_many_its_difference_rests() {
     // Not every run is captured, so that some have no day of it.
     let with = ["--with", "all:adversary.insiders.seats=4", "--metrics", "capture_day,exits"];
     let args = [&["compare", PARTNERSHIP, "--replicates", "40"], &with[..]].concat();
-    let json: Value = serde_json::from_str(&printed(&[&args[..], &["--json"]].concat())).expect("it is JSON");
+    let json: Value =
+        serde_json::from_str(&printed(&[&args[..], &["--json"]].concat())).expect("it is JSON");
     let pair = &json["pairs"][0];
     let n = pair["metrics"]["capture_day"]["n"].as_u64().expect("a number");
     assert!(n > 0 && n < 40, "{n} runs have a value under both");
     let warning = pair["warning"].as_str().expect("there is one");
-    assert!(warning.starts_with("not every run has a value of capture_day under both rule sets: "), "{warning}");
+    assert!(
+        warning.starts_with("not every run has a value of capture_day under both rule sets: "),
+        "{warning}"
+    );
     let words = printed(&args).split_whitespace().collect::<Vec<&str>>().join(" ");
-    assert!(words.contains(&format!(") {n} x")) && words.contains(&format!("warning: {warning}")), "{words}");
+    assert!(
+        words.contains(&format!(") {n} x")) && words.contains(&format!("warning: {warning}")),
+        "{words}"
+    );
 }
 
 #[test]
 fn a_comparison_reads_in_plain_words() {
     let metrics = "harm_passed_share,delay_p90_days,captured";
-    let told = printed(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "20", "--metrics", metrics]);
+    let told = printed(&[
+        "compare",
+        PARTNERSHIP,
+        "--with",
+        ONE_DAY,
+        "--replicates",
+        "20",
+        "--metrics",
+        metrics,
+    ]);
     expect![[r#"
         Compared with partnership, day differs significantly in 3 chosen metrics: captured, 55.0 points
         higher (worse); harmful proposals passed, 2.26 points higher (worse); long wait, 2.03 days shorter
@@ -231,7 +283,11 @@ fn a_comparison_reads_in_plain_words() {
 /// Runs a comparison, and returns its verdict on one line and the metric ids of its table.
 fn verdict_and_rows(options: &[&str]) -> (String, Vec<String>) {
     let text = printed(&[&["compare", PARTNERSHIP, "--replicates", "20"], options].concat());
-    let verdict = text.split("\n\n").find(|part| !part.starts_with("Under ")).expect("there is a verdict").replace('\n', " ");
+    let verdict = text
+        .split("\n\n")
+        .find(|part| !part.starts_with("Under "))
+        .expect("there is a verdict")
+        .replace('\n', " ");
     // Only the lines of the table have columns that are two spaces apart.
     let table = text.lines().skip_while(|line| !line.starts_with("metric ")).skip(1);
     (verdict, table.map_while(|line| Some(line.split_once("  ")?.0.to_owned())).collect())
@@ -241,11 +297,15 @@ fn verdict_and_rows(options: &[&str]) -> (String, Vec<String>) {
 fn the_text_starts_with_a_verdict_and_shows_ten_rows_unless_asked_for_all() {
     let board = "scenarios/board_approval.toml";
     let (verdict, rows) = verdict_and_rows(&[board]);
-    assert!(verdict.starts_with("Compared with partnership, board_approval differs significantly in "), "{verdict}");
+    assert!(
+        verdict.starts_with("Compared with partnership, board_approval differs significantly in "),
+        "{verdict}"
+    );
     let wait = verdict.split("; ").find(|part| part.starts_with("typical wait for a decision"));
     assert!(wait.is_some_and(|wait| wait.contains(" days longer (worse)")), "{verdict}");
     assert!(
-        verdict.contains(": top member’s power over spending, ") && verdict.contains("; share of all money stolen, "),
+        verdict.contains(": top member’s power over spending, ")
+            && verdict.contains("; share of all money stolen, "),
         "{verdict}"
     );
     assert!(rows.len() == 10 && rows.iter().any(|id| id == "drained_share"), "{rows:?}");
@@ -262,9 +322,15 @@ fn the_text_starts_with_a_verdict_and_shows_ten_rows_unless_asked_for_all() {
 #[test]
 fn equal_rule_sets_have_no_significant_difference_and_chosen_metrics_are_still_shown() {
     let (verdict, rows) = verdict_and_rows(&["--with", "copy:people.core.count=4"]);
-    assert_eq!(verdict, "No headline metric differs significantly between partnership and copy in 20 runs.");
+    assert_eq!(
+        verdict,
+        "No headline metric differs significantly between partnership and copy in 20 runs."
+    );
     assert!(rows.is_empty(), "{rows:?}");
-    assert_eq!(verdict_and_rows(&["--with", "copy:people.core.count=4", "--metrics", "backlog"]).1, ["backlog"]);
+    assert_eq!(
+        verdict_and_rows(&["--with", "copy:people.core.count=4", "--metrics", "backlog"]).1,
+        ["backlog"]
+    );
 }
 
 #[test]
@@ -272,16 +338,28 @@ fn programs_read_one_object_as_the_help_says() {
     let args = ["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "8", "--json"];
     let object: Value = serde_json::from_str(&printed(&args)).expect("it is JSON");
     let help = printed(&["compare", "--help"]);
-    let keys = |value: &Value| value.as_object().expect("an object").keys().cloned().collect::<Vec<String>>();
+    let keys = |value: &Value| {
+        value.as_object().expect("an object").keys().cloned().collect::<Vec<String>>()
+    };
     let pair = &object["pairs"][0];
-    let shapes =
-        [&object, &object["scenarios"][0], pair, &pair["metrics"]["backlog"], &pair["fates"], &pair["fates"]["changes"][0]];
+    let shapes = [
+        &object,
+        &object["scenarios"][0],
+        pair,
+        &pair["metrics"]["backlog"],
+        &pair["fates"],
+        &pair["fates"]["changes"][0],
+    ];
     for key in shapes.into_iter().flat_map(keys) {
         assert!(help.contains(&key), "`{key}` is not in the help");
     }
     let example = &pair["fates"]["changes"][0]["example"];
     for side in ["trace_a", "trace_b"] {
-        assert!(example[side].as_str().is_some_and(|line| line.starts_with("folkmoot trace scenarios/partnership.toml")));
+        assert!(
+            example[side]
+                .as_str()
+                .is_some_and(|line| line.starts_with("folkmoot trace scenarios/partnership.toml"))
+        );
     }
     assert_eq!(object["metrics"]["backlog"]["n"], 8);
 }
@@ -292,8 +370,10 @@ fn a_folder_holds_tables_and_a_picture() {
     let out = place.path().join("a-b").display().to_string();
     let args = ["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "8", "--out", &out];
     printed(&args);
-    let read =
-        |name: &str| fs::read_to_string(place.path().join("a-b").join(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
+    let read = |name: &str| {
+        fs::read_to_string(place.path().join("a-b").join(name))
+            .unwrap_or_else(|error| panic!("{name}: {error}"))
+    };
     let contrasts = read("contrasts.csv");
     assert!(
         contrasts.lines().count() == 1 + folkmoot::metrics::all().count() + 3
@@ -302,7 +382,11 @@ fn a_folder_holds_tables_and_a_picture() {
     assert!(read("changes.csv").starts_with("a,b,from,to,n,harmful,parted_a,parted_b,"));
     if cfg!(feature = "plots") {
         let svg = read("plots/contrasts_partnership_day.svg");
-        assert!(svg.contains("<title>From \u{2018}Partners can object\u{2019} to \u{2018}Day\u{2019}: ") && !svg.contains("NaN"));
+        assert!(
+            svg.contains(
+                "<title>From \u{2018}Partners can object\u{2019} to \u{2018}Day\u{2019}: "
+            ) && !svg.contains("NaN")
+        );
     }
     let again = folkmoot(&args);
     assert_eq!(again.status.code(), Some(2));
@@ -312,24 +396,46 @@ fn a_folder_holds_tables_and_a_picture() {
 
 #[test]
 fn yes_or_no_has_an_interval_of_its_own() {
-    let object: Value =
-        serde_json::from_str(&printed(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "8", "--json"]))
-            .expect("it is JSON");
+    let object: Value = serde_json::from_str(&printed(&[
+        "compare",
+        PARTNERSHIP,
+        "--with",
+        ONE_DAY,
+        "--replicates",
+        "8",
+        "--json",
+    ]))
+    .expect("it is JSON");
     let metrics = &object["pairs"][0]["metrics"];
-    assert_eq!((&metrics["survived"]["method"], &metrics["backlog"]["method"]), (&"newcombe".into(), &"t".into()));
+    assert_eq!(
+        (&metrics["survived"]["method"], &metrics["backlog"]["method"]),
+        (&"newcombe".into(), &"t".into())
+    );
     // Every run survives under both: nothing differs, which eight runs do not prove.
-    let [difference, low, high, p] = ["difference", "low", "high", "p"].map(|key| metrics["survived"][key].as_f64());
+    let [difference, low, high, p] =
+        ["difference", "low", "high", "p"].map(|key| metrics["survived"][key].as_f64());
     assert!(difference == Some(0.0) && p == Some(1.0), "{metrics}");
-    assert!(low.is_some_and(|low| low < -0.2) && high.is_some_and(|high| high > 0.2), "{low:?} {high:?}");
+    assert!(
+        low.is_some_and(|low| low < -0.2) && high.is_some_and(|high| high > 0.2),
+        "{low:?} {high:?}"
+    );
 }
 
 /// Starts a comparison of 400 runs and waits until some are kept.
 fn begun(out: &str, args: &[&str]) -> Child {
-    let all = [&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "400", "--out", out], args].concat();
+    let all =
+        [&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "400", "--out", out], args]
+            .concat();
     let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
-    let mut child = command.args(all).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
+    let mut child = command
+        .args(all)
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("the program starts");
     for _ in 0..60_000 {
-        let kept = fs::metadata(Path::new(out).join("compare.partial")).map_or(0, |meta| meta.len());
+        let kept =
+            fs::metadata(Path::new(out).join("compare.partial")).map_or(0, |meta| meta.len());
         if kept > 30_000 || child.try_wait().expect("it can be asked").is_some() {
             return child;
         }
@@ -351,7 +457,8 @@ fn a_comparison_that_is_interrupted_or_killed_goes_on_to_the_same_words() {
     let said = String::from_utf8_lossy(&output.stderr).into_owned();
     assert_eq!((output.status.code(), output.stdout.len()), (Some(130), 0), "{said}");
     assert!(
-        said.starts_with("interrupted after ") && said.contains(&format!(" of 400 runs of each, which are kept in {other}\n"))
+        said.starts_with("interrupted after ")
+            && said.contains(&format!(" of 400 runs of each, which are kept in {other}\n"))
     );
     assert!(said.ends_with("hint: to continue, repeat the command with `--resume`\n"), "{said}");
     assert!(crate::cli::kill(begun(&other, &["--resume"])), "it was under way");
@@ -363,9 +470,24 @@ fn a_comparison_that_is_interrupted_or_killed_goes_on_to_the_same_words() {
              it, `--force` replaces it, `--out DIR` writes elsewhere\n"
         )
     );
-    let another = ["compare", PARTNERSHIP, "--with", ONE_DAY, "--seed", "8", "--replicates", "400", "--resume", "--out", &other];
+    let another = [
+        "compare",
+        PARTNERSHIP,
+        "--with",
+        ONE_DAY,
+        "--seed",
+        "8",
+        "--replicates",
+        "400",
+        "--resume",
+        "--out",
+        &other,
+    ];
     let done = folkmoot(&another);
-    assert!(String::from_utf8_lossy(&done.stderr).contains("found runs of another comparison\n"), "{done:?}");
+    assert!(
+        String::from_utf8_lossy(&done.stderr).contains("found runs of another comparison\n"),
+        "{done:?}"
+    );
     assert_eq!(printed(&[&args[..], &[&other, "--resume"]].concat()), whole);
     for name in ["contrasts.csv", "changes.csv"] {
         let read = |folder: &str| fs::read(Path::new(folder).join(name)).expect("there is a table");
@@ -380,11 +502,14 @@ fn a_comparison_that_is_interrupted_or_killed_goes_on_to_the_same_words() {
 fn an_interrupted_comparison_without_a_folder_says_that_nothing_is_kept() {
     let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
     command.args(["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "1000000"]);
-    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
+    let mut child =
+        command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
     let status = format!("/proc/{}/status", child.id());
     let catches_sigint = || {
         let status = fs::read_to_string(&status).unwrap_or_default();
-        let mask = status.lines().find_map(|line| u64::from_str_radix(line.strip_prefix("SigCgt:")?.trim(), 16).ok());
+        let mask = status
+            .lines()
+            .find_map(|line| u64::from_str_radix(line.strip_prefix("SigCgt:")?.trim(), 16).ok());
         mask.is_some_and(|mask| mask & 0b10 != 0)
     };
     crate::cli::Place::new().wait_for(&mut child, catches_sigint);
@@ -400,7 +525,15 @@ fn an_interrupted_comparison_without_a_folder_says_that_nothing_is_kept() {
 
 #[test]
 fn files_and_versions_stand_in_one_table() {
-    let text = printed(&["compare", PARTNERSHIP, "scenarios/all_honest.toml", "--with", ONE_DAY, "--replicates", "3"]);
+    let text = printed(&[
+        "compare",
+        PARTNERSHIP,
+        "scenarios/all_honest.toml",
+        "--with",
+        ONE_DAY,
+        "--replicates",
+        "3",
+    ]);
     assert!(["partnership", "all_honest", "day"].iter().all(|name| text.contains(name)), "{text}");
 }
 

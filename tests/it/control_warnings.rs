@@ -1,4 +1,5 @@
-//! `check` on spending controls, sanctions and offices: each warning beside its quiet counterpart, and each bad value's error.
+//! `check` on spending controls, sanctions and offices: each warning beside its quiet counterpart,
+//! and each bad value's error.
 
 use crate::cli::Place;
 use folkmoot::rules::Flaw::{self, *};
@@ -24,7 +25,10 @@ const WORDS: [(&str, &str); 12] = [
         "sanctions.dismiss={ proposed = { body = 'board', kind = 'conduct' } } & decisions.conduct={ route = [{ VOTE }] }",
     ),
     ("ELECT", "bodies.board.elected={ by = 'team', seats = 3, term = '1 year', ballot = 'block' }"),
-    ("BUY", "proposals.buy={ body = 'board', kind = 'operational', arrivals = '1 per month', size = 100, pays = 'at_once' }"),
+    (
+        "BUY",
+        "proposals.buy={ body = 'board', kind = 'operational', arrivals = '1 per month', size = 100, pays = 'at_once' }",
+    ),
     (
         "REFILL",
         "proposals.refill={ body = 'team', kind = 'operational', arrivals = '1 per 9 days', size = 20000, merit = 3, refills = 'team' }",
@@ -162,7 +166,9 @@ const ERRORS: &[(&str, &str)] = &[
 /// The edits of a case.
 pub fn edits(case: &str) -> Vec<(String, String)> {
     let case = WORDS.iter().fold(case.to_owned(), |case, (word, text)| case.replace(word, text));
-    let edit = |edit: &str| edit.split_once('=').map(|(path, value)| (path.trim().to_owned(), value.to_owned()));
+    let edit = |edit: &str| {
+        edit.split_once('=').map(|(path, value)| (path.trim().to_owned(), value.to_owned()))
+    };
     case.split(" & ").map(|text| edit(text).expect("an edit has a value")).collect()
 }
 
@@ -189,7 +195,9 @@ fn each_flawed_control_gets_one_warning_and_its_sound_counterpart_none() {
 fn each_bad_value_gets_one_error_with_a_hint() {
     let mut failed = String::new();
     for (case, words) in ERRORS {
-        let errors = Scenario::parse_with("charity", CHARITY, &edits(case)).err().map_or_else(Vec::new, |problems| problems.0);
+        let errors = Scenario::parse_with("charity", CHARITY, &edits(case))
+            .err()
+            .map_or_else(Vec::new, |problems| problems.0);
         if !matches!(&errors[..], [Problem { message, hint: Some(hint), .. }] if message.contains(words) || hint.contains(words))
         {
             failed += &format!("{case}\n{}\n\n", Problems(errors));

@@ -9,7 +9,8 @@ use folkmoot::world::World;
 
 const REPLICATES: u64 = 200;
 
-/// Runs every replicate to its end; `sees` looks at the world and each event of the day, and says what it counts.
+/// Runs every replicate to its end; `sees` looks at the world and each event of the day, and says
+/// what it counts.
 fn counts(path: &str, sees: fn(&World, &Event) -> bool) -> Vec<u32> {
     let scenario = Scenario::load(path).unwrap_or_else(|problems| panic!("{problems}"));
     let mut sim = Simulation::new(&scenario, 0);
@@ -18,7 +19,8 @@ fn counts(path: &str, sees: fn(&World, &Event) -> bool) -> Vec<u32> {
         sim.reset(replicate);
         let mut count = 0;
         while sim.step() {
-            count += sim.events().iter().map(|event| u32::from(sees(sim.world(), event))).sum::<u32>();
+            count +=
+                sim.events().iter().map(|event| u32::from(sees(sim.world(), event))).sum::<u32>();
         }
         counts.push(count);
     }
@@ -28,7 +30,8 @@ fn counts(path: &str, sees: fn(&World, &Event) -> bool) -> Vec<u32> {
 #[test]
 fn where_everybody_is_honest_no_money_is_diverted() {
     let counts = counts("scenarios/all_honest.toml", |world, event| {
-        matches!(event, Event::Diverted(..) | Event::Captured(_)) || world.treasury().diverted() > Money(0)
+        matches!(event, Event::Diverted(..) | Event::Captured(_))
+            || world.treasury().diverted() > Money(0)
     });
     assert!(counts.iter().all(|count| *count == 0), "{counts:?}");
 }
@@ -47,12 +50,15 @@ fn an_attacker_whom_nobody_can_stop_captures_in_every_run() {
     for means in [Means::Harm, Means::Drain] {
         let captured = match means {
             Means::Harm => counts(path, |_, event| matches!(event, Event::Captured(Means::Harm))),
-            Means::Drain | Means::Control => counts(path, |_, event| matches!(event, Event::Captured(Means::Drain))),
+            Means::Drain | Means::Control => {
+                counts(path, |_, event| matches!(event, Event::Captured(Means::Drain)))
+            }
         };
         assert!(captured.iter().all(|count| *count == 1), "{means:?}: {captured:?}");
     }
     let diverted = counts(path, |_, event| matches!(event, Event::Diverted(..)));
-    // One package every 30 days of 730, the first at the start; the last may still wait for a meeting that somebody comes to.
+    // One package every 30 days of 730, the first at the start; the last may still wait for a
+    // meeting that somebody comes to.
     assert!(diverted.iter().all(|count| (24..=25).contains(count)), "{diverted:?}");
 }
 
@@ -99,8 +105,9 @@ prudence = 0 # the guest takes all the money along
     let mut sim = Simulation::new(&scenario, 0);
     let (mut before, mut after) = (0, 0);
     while sim.step() {
-        let decided =
-            sim.events().iter().filter(|event| matches!(event, Event::Decided(_, Outcome::Executed | Outcome::Unfunded)));
+        let decided = sim.events().iter().filter(|event| {
+            matches!(event, Event::Decided(_, Outcome::Executed | Outcome::Unfunded))
+        });
         let decided = decided.count();
         if sim.world().now().0 <= 30 { before += decided } else { after += decided }
     }

@@ -1,4 +1,5 @@
-//! Same scenario, seed and version: same bytes. The golden hashes also run in debug and on other instruction sets.
+//! Same scenario, seed and version: same bytes. The golden hashes also run in debug and on other
+//! instruction sets.
 
 use crate::registry::{FAMILIES, METRICS};
 use folkmoot::engine::Simulation;
@@ -8,8 +9,9 @@ use sha2::{Digest, Sha256};
 use std::fmt::Write;
 use std::sync::LazyLock;
 
-/// A hash of everything that happened in one replicate: every event, the course after every tick, every published metric. A new metric
-/// moves no hash, so that it cannot hide a run that has changed.
+/// A hash of everything that happened in one replicate: every event, the course after every tick,
+/// every published metric. A new metric moves no hash, so that it cannot hide a run that has
+/// changed.
 fn story(sim: &mut Simulation, record: &mut Record, columns: &Columns, replicate: u64) -> String {
     sim.reset(replicate);
     record.reset();
@@ -26,8 +28,9 @@ fn story(sim: &mut Simulation, record: &mut Record, columns: &Columns, replicate
         }
         hash.update(&line);
     }
-    let is_published =
-        |column: &&Column| column.family().map_or(METRICS.contains(&column.id.as_str()), |id| FAMILIES.contains(&id));
+    let is_published = |column: &&Column| {
+        column.family().map_or(METRICS.contains(&column.id.as_str()), |id| FAMILIES.contains(&id))
+    };
     for column in columns.all().filter(is_published) {
         let value = column.value(record).map(f64::to_bits);
         hash.update(format!("{}={value:x?};", column.id));
@@ -40,7 +43,10 @@ fn in_turn(scenario: &Scenario, replicates: impl IntoIterator<Item = u64>) -> Ve
     let mut sim = Simulation::new(scenario, 0);
     let mut record = Record::new(scenario);
     let columns = Columns::of(scenario);
-    replicates.into_iter().map(|replicate| story(&mut sim, &mut record, &columns, replicate)).collect()
+    replicates
+        .into_iter()
+        .map(|replicate| story(&mut sim, &mut record, &columns, replicate))
+        .collect()
 }
 
 /// Every scenario that is shipped, by its path.
@@ -50,7 +56,8 @@ pub fn shipped() -> impl Iterator<Item = (String, Scenario)> {
 
 /// The same after edits.
 fn shipped_with(sets: &[(&str, &str)]) -> impl Iterator<Item = (String, Scenario)> {
-    let sets: Vec<_> = sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
+    let sets: Vec<_> =
+        sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
     let folders = ["scenarios", "scenarios/bench", "scenarios/mechanisms", "scenarios/parts"];
     let mut paths: Vec<_> = folders
         .iter()
@@ -67,18 +74,31 @@ fn shipped_with(sets: &[(&str, &str)]) -> impl Iterator<Item = (String, Scenario
 }
 
 /// A line for every shipped scenario: its path and the hashes of replicates 0, 1 and 2.
-pub static GOLDEN: LazyLock<String> =
-    LazyLock::new(|| shipped().map(|(path, scenario)| format!("{path} {}\n", in_turn(&scenario, 0..3).join(" "))).collect());
-
-/// The same for replicate 0 with vigilance switched off: nobody looks more closely, suspects, tells, errs together or reacts.
-pub static GOLDEN_NEUTRAL: LazyLock<String> = LazyLock::new(|| {
-    let neutral = [("materiality", "1"), ("suspicion", "0"), ("candour", "0"), ("shared_error", "0"), ("reaction", "0")];
-    let sets = neutral.map(|(key, value)| (format!("vigilance.{key}"), value));
-    let sets = sets.each_ref().map(|(path, value)| (path.as_str(), *value));
-    shipped_with(&sets).map(|(path, scenario)| format!("{path} {}\n", in_turn(&scenario, 0..1).join(" "))).collect()
+pub static GOLDEN: LazyLock<String> = LazyLock::new(|| {
+    shipped()
+        .map(|(path, scenario)| format!("{path} {}\n", in_turn(&scenario, 0..3).join(" ")))
+        .collect()
 });
 
-/// A change belongs in a commit of its own, with the reason; `UPDATE_EXPECT=1` writes the file anew.
+/// The same for replicate 0 with vigilance switched off: nobody looks more closely, suspects,
+/// tells, errs together or reacts.
+pub static GOLDEN_NEUTRAL: LazyLock<String> = LazyLock::new(|| {
+    let neutral = [
+        ("materiality", "1"),
+        ("suspicion", "0"),
+        ("candour", "0"),
+        ("shared_error", "0"),
+        ("reaction", "0"),
+    ];
+    let sets = neutral.map(|(key, value)| (format!("vigilance.{key}"), value));
+    let sets = sets.each_ref().map(|(path, value)| (path.as_str(), *value));
+    shipped_with(&sets)
+        .map(|(path, scenario)| format!("{path} {}\n", in_turn(&scenario, 0..1).join(" ")))
+        .collect()
+});
+
+/// A change belongs in a commit of its own, with the reason; `UPDATE_EXPECT=1` writes the file
+/// anew.
 #[test]
 fn golden_hashes_hold() {
     expect_test::expect_file!["../golden.txt"].assert_eq(&GOLDEN);
@@ -87,8 +107,11 @@ fn golden_hashes_hold() {
 /// The library's scenarios are large, so each has the hash of one replicate only.
 #[test]
 fn golden_hashes_of_the_library_hold() {
-    let line = |entry: &crate::library::Entry| format!("{} {}\n", entry.name, in_turn(&entry.scenario(), [0]).concat());
-    expect_test::expect_file!["../golden_library.txt"].assert_eq(&crate::library::all().iter().map(line).collect::<String>());
+    let line = |entry: &crate::library::Entry| {
+        format!("{} {}\n", entry.name, in_turn(&entry.scenario(), [0]).concat())
+    };
+    expect_test::expect_file!["../golden_library.txt"]
+        .assert_eq(&crate::library::all().iter().map(line).collect::<String>());
 }
 
 /// The closed forms that the oracles use assume neutral people, so their runs are held separately.
@@ -97,13 +120,17 @@ fn neutral_people_are_as_if_nobody_had_thought_of_them() {
     expect_test::expect_file!["../golden_neutral.txt"].assert_eq(&GOLDEN_NEUTRAL);
 }
 
-/// A buffer that carries anything from one run into the next shows here: which replicates a thread has lived before depends on how many
-/// threads there are.
+/// A buffer that carries anything from one run into the next shows here: which replicates a thread
+/// has lived before depends on how many threads there are.
 #[test]
 fn a_replicate_is_the_same_alone_and_after_others() {
     for (path, scenario) in shipped() {
         // Fewer of those that take long.
-        let n = if scenario.groups.iter().map(|group| group.count).sum::<u32>() > 1_000 { 3 } else { 8 };
+        let n = if scenario.groups.iter().map(|group| group.count).sum::<u32>() > 1_000 {
+            3
+        } else {
+            8
+        };
         let after_others = in_turn(&scenario, (0..n).rev());
         for (replicate, story) in (0..n).rev().zip(after_others) {
             assert_eq!(in_turn(&scenario, [replicate]), [story], "{path}, replicate {replicate}");
@@ -130,7 +157,8 @@ fn observing_changes_nothing() {
     assert_eq!(unseen.world().proposals().decided(), seen.world().proposals().decided());
 }
 
-/// No shipped scenario has independent readers who lose a seat and regain it while a conspicuous proposal is open.
+/// No shipped scenario has independent readers who lose a seat and regain it while a conspicuous
+/// proposal is open.
 #[test]
 fn independent_readers_who_regain_a_seat_read_as_in_the_released_model() {
     let text = r#"
@@ -148,10 +176,14 @@ fn independent_readers_who_regain_a_seat_read_as_in_the_released_model() {
             { name = "first", optimistic = { body = "members", window = "30 days", objections = { seats = 50 } } },
             { name = "second", vote = { body = "members", period = "30 days" } },
         ]"#;
-    let scenario = Scenario::parse("regained", text).unwrap_or_else(|problems| panic!("{problems}"));
+    let scenario =
+        Scenario::parse("regained", text).unwrap_or_else(|problems| panic!("{problems}"));
     let (mut sim, mut record) = (Simulation::new(&scenario, 0), Record::new(&scenario));
     while sim.step() {
         record.observe(sim.world(), sim.events());
     }
-    assert_eq!(record.society.participation().map(|share| share.to_string()).as_deref(), Some("0.8859587069596324"));
+    assert_eq!(
+        record.society.participation().map(|share| share.to_string()).as_deref(),
+        Some("0.8859587069596324")
+    );
 }

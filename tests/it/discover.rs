@@ -1,4 +1,5 @@
-//! `folkmoot discover`: a planted box comes out in a sentence, noise comes out as noise, and every wrong request is pointed at.
+//! `folkmoot discover`: a planted box comes out in a sentence, noise comes out as noise, and every
+//! wrong request is pointed at.
 
 use crate::cli::{Place, code, refused, stderr, stdout};
 use expect_test::{Expect, expect};
@@ -7,14 +8,17 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
 
-/// A folder `table` with 500 points, one run each: attention per day, a window of whole days, a rule, and the share of harm that
-/// `harm` says.
+/// A folder `table` with 500 points, one run each: attention per day, a window of whole days, a
+/// rule, and the share of harm that `harm` says.
 fn table(harm: impl Fn(f64, u64, &str) -> f64) -> Place {
     let place = Place::new();
     let random = RandomSource::new(11, 0);
-    let number = |what: &str, point: u64| random.uniform(Purpose::Design, Key::of(what), Key::NONE, point);
-    let (mut points, mut runs) =
-        ("point,people.attention,route.window,quorum\n".to_owned(), "point,replicate,harm_passed_share\n".to_owned());
+    let number =
+        |what: &str, point: u64| random.uniform(Purpose::Design, Key::of(what), Key::NONE, point);
+    let (mut points, mut runs) = (
+        "point,people.attention,route.window,quorum\n".to_owned(),
+        "point,replicate,harm_passed_share\n".to_owned(),
+    );
     for point in 0..500 {
         let attention = number("attention", point);
         let window = 1 + (14.0 * number("window", point)) as u64;
@@ -48,8 +52,16 @@ fn a_planted_box_comes_out_in_a_sentence() {
     assert_eq!(code(&done), 0, "{}", stderr(&done));
     let text = stdout(&done);
     let first = text.lines().next().unwrap_or_default();
-    assert!(first.starts_with("harm_passed_share > 50% in ") && first.contains(" % of runs with attention below 0.3"), "{first}");
-    assert!(first.contains(" and window at most 5 days (") && first.ends_with("this box covers 100 % of the cases."), "{first}");
+    assert!(
+        first.starts_with("harm_passed_share > 50% in ")
+            && first.contains(" % of runs with attention below 0.3"),
+        "{first}"
+    );
+    assert!(
+        first.contains(" and window at most 5 days (")
+            && first.ends_with("this box covers 100 % of the cases."),
+        "{first}"
+    );
     for part in [
         "Box 1: attention below 0.3",
         "Tree, share of runs with harm_passed_share > 50%",
@@ -58,13 +70,27 @@ fn a_planted_box_comes_out_in_a_sentence() {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
     let found = object(&place, &["table", "--where", "harm_passed_share > 50%"]);
-    let keys = |value: &Value| value.as_object().map(|of| of.keys().cloned().collect::<Vec<String>>()).unwrap_or_default();
-    assert_eq!(keys(&found), ["boxes", "cases", "name", "p", "points", "points_held_back", "runs", "tree", "where"]);
+    let keys = |value: &Value| {
+        value.as_object().map(|of| of.keys().cloned().collect::<Vec<String>>()).unwrap_or_default()
+    };
+    assert_eq!(
+        keys(&found),
+        ["boxes", "cases", "name", "p", "points", "points_held_back", "runs", "tree", "where"]
+    );
     let one = &found["boxes"][0];
-    assert_eq!(keys(one), ["cases", "coverage", "density", "held_back", "limits", "mass", "p", "runs", "words"]);
+    assert_eq!(
+        keys(one),
+        ["cases", "coverage", "density", "held_back", "limits", "mass", "p", "runs", "words"]
+    );
     let high = one["limits"][0]["high"].as_f64().expect("a number");
-    assert!((high - 0.3).abs() < 0.04 && one["density"].as_f64().is_some_and(|density| density > 0.95), "{one}");
-    assert_eq!((&one["limits"][1]["path"], &one["limits"][1]["low"]), (&"route.window".into(), &Value::Null));
+    assert!(
+        (high - 0.3).abs() < 0.04 && one["density"].as_f64().is_some_and(|density| density > 0.95),
+        "{one}"
+    );
+    assert_eq!(
+        (&one["limits"][1]["path"], &one["limits"][1]["low"]),
+        (&"route.window".into(), &Value::Null)
+    );
     assert_eq!((&found["points"], &found["points_held_back"]), (&500.into(), &150.into()));
 }
 
@@ -75,20 +101,42 @@ fn tables_and_picture_say_the_same_and_are_those_of_the_last_search() {
     let read = |name: &str| fs::read_to_string(place.path(name)).unwrap_or_default();
     let boxes = read("table/boxes.csv");
     let rows: Vec<&str> = boxes.lines().collect();
-    assert!(rows.len() == 3 && rows[1].starts_with("1,harm_passed_share > 50%,people.attention,,,0.3"), "{boxes}");
+    assert!(
+        rows.len() == 3 && rows[1].starts_with("1,harm_passed_share > 50%,people.attention,,,0.3"),
+        "{boxes}"
+    );
     assert!(rows[2].starts_with("1,harm_passed_share > 50%,route.window,days,,5.5,,"), "{boxes}");
-    assert!(read("table/peeling.csv").lines().nth(1).is_some_and(|row| row.starts_with("1,0,1,")), "all is inside at first");
+    assert!(
+        read("table/peeling.csv").lines().nth(1).is_some_and(|row| row.starts_with("1,0,1,")),
+        "all is inside at first"
+    );
     if cfg!(feature = "plots") {
         let drawn = read("table/plots/boxes.svg");
-        assert!(drawn.contains("<title>Harmful proposals passed &gt; 50%: ") && !drawn.contains("NaN"));
+        assert!(
+            drawn.contains("<title>Harmful proposals passed &gt; 50%: ") && !drawn.contains("NaN")
+        );
     }
     let again = place.folkmoot(&["discover", "table", "--where", "harm_passed_share > 50%"]);
     assert_eq!((code(&again), read("table/boxes.csv")), (0, boxes.clone()));
     // Luck alone is no box.
-    let noise = place.folkmoot(&["discover", "table", "--where", "harm_passed_share > 50%", "--inputs", "quorum"]);
-    assert!(stdout(&noise).contains("No box was found: no region of the inputs"), "{}", stdout(&noise));
+    let noise = place.folkmoot(&[
+        "discover",
+        "table",
+        "--where",
+        "harm_passed_share > 50%",
+        "--inputs",
+        "quorum",
+    ]);
+    assert!(
+        stdout(&noise).contains("No box was found: no region of the inputs"),
+        "{}",
+        stdout(&noise)
+    );
     assert_eq!(read("table/boxes.csv").lines().count(), 1);
-    assert!(!place.path("table/plots/boxes.svg").exists() && !place.path("table/plots/boxes.png").exists());
+    assert!(
+        !place.path("table/plots/boxes.svg").exists()
+            && !place.path("table/plots/boxes.png").exists()
+    );
 }
 
 #[test]
@@ -96,7 +144,10 @@ fn rules_are_taken_out_by_name() {
     let place = table(|_, window, rule| if rule == "none" && window > 7 { 0.7 } else { 0.1 });
     let found = object(&place, &["table", "--where", "harm_passed_share > 0.5"]);
     let limits = &found["boxes"][0]["limits"];
-    assert_eq!((&limits[1]["path"], &limits[1]["values"]), (&"quorum".into(), &serde_json::json!(["none"])));
+    assert_eq!(
+        (&limits[1]["path"], &limits[1]["values"]),
+        (&"quorum".into(), &serde_json::json!(["none"]))
+    );
     assert_eq!(found["boxes"][0]["words"], "window at least 8 days and quorum = none");
 }
 
@@ -125,7 +176,11 @@ fn a_sweep_of_ours_is_searched_over_levers_and_worlds() {
     let done = place.folkmoot(&["sweep", "what.toml", "--out", "swept"]);
     assert_eq!(code(&done), 0, "{}", stderr(&done));
     let found = object(&place, &["swept", "--where", "harm_passed_share > 50%"]);
-    assert!(found["points"].as_u64().is_some_and(|points| points <= 8) && found["points_held_back"] == 0, "{found}");
+    assert!(
+        found["points"].as_u64().is_some_and(|points| points <= 8)
+            && found["points_held_back"] == 0,
+        "{found}"
+    );
     // Everything that was made from the sweep goes with it, and none of it is part of its results.
     let again = place.folkmoot(&["sweep", "what.toml", "--out", "swept", "--resume"]);
     assert!(stderr(&again).starts_with("already complete"), "{}", stderr(&again));
@@ -285,11 +340,14 @@ fn the_dictionary_says_what_every_column_means_and_what_may_stand_there() {
 
 /// Range and definition by file and column.
 fn meanings(place: &Place, folder: &str) -> BTreeMap<(String, String), String> {
-    let mut reader = csv::Reader::from_path(place.path(folder).join("columns.csv")).expect("it is there");
+    let mut reader =
+        csv::Reader::from_path(place.path(folder).join("columns.csv")).expect("it is there");
     let header = ["file", "column", "unit", "direction", "definition", "range", "role"];
     assert_eq!(reader.headers().expect("a header").iter().collect::<Vec<&str>>(), header);
     let rows = reader.records().map(|row| row.expect("a row"));
-    let told = rows.inspect(|row| assert!(!row[4].is_empty() && !row[5].is_empty() && !row[6].is_empty(), "{row:?}"));
+    let told = rows.inspect(|row| {
+        assert!(!row[4].is_empty() && !row[5].is_empty() && !row[6].is_empty(), "{row:?}")
+    });
     told.map(|row| ((row[0].to_owned(), row[1].to_owned()), row[5].to_owned())).collect()
 }
 
@@ -300,7 +358,9 @@ fn check(path: &std::path::Path, name: &str, meanings: &BTreeMap<(String, String
     let ranges: Vec<&String> = header
         .iter()
         .map(|column| {
-            meanings.get(&(name.to_owned(), column.to_owned())).unwrap_or_else(|| panic!("{name}: {column} in columns.csv"))
+            meanings
+                .get(&(name.to_owned(), column.to_owned()))
+                .unwrap_or_else(|| panic!("{name}: {column} in columns.csv"))
         })
         .collect();
     for row in reader.records() {

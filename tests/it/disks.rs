@@ -1,4 +1,5 @@
-//! Sweeps on a file system that is really full, or read-only. Mounting one needs root, or `unshare --map-root-user --mount`.
+//! Sweeps on a file system that is really full, or read-only. Mounting one needs root, or
+//! `unshare --map-root-user --mount`.
 
 use crate::cli::{assert_same, code, stderr};
 use crate::robust::{place, swept};
@@ -43,7 +44,11 @@ fn a_disk_that_is_full_and_then_larger_gives_the_same_bytes() {
     assert_eq!(code(&output), 1, "{}", stderr(&output));
     assert!(stderr(&output).contains("No space left on device"), "{}", stderr(&output));
     let rows = place.results("disk/full").remove("runs.csv").unwrap_or_default();
-    assert!(whole["runs.csv"].starts_with(&rows) && rows.ends_with(b"\n"), "{} bytes of rows", rows.len());
+    assert!(
+        whole["runs.csv"].starts_with(&rows) && rows.ends_with(b"\n"),
+        "{} bytes of rows",
+        rows.len()
+    );
     disk.remount("size=50m");
     assert_same(&swept(&place, "disk/full"), &whole);
 }
@@ -67,6 +72,10 @@ fn a_disk_that_may_not_be_written_is_said_to_be_so() {
     disk.remount("ro");
     // What is only read may be read-only: checking, making a run again.
     assert_eq!(code(&place.folkmoot(&["verify", "disk/out"])), 0);
-    let row = String::from_utf8_lossy(&whole["runs.csv"]).lines().nth(1).map(|row| row[..16].to_owned()).expect("a row");
+    let row = String::from_utf8_lossy(&whole["runs.csv"])
+        .lines()
+        .nth(1)
+        .map(|row| row[..16].to_owned())
+        .expect("a row");
     assert_eq!(code(&place.folkmoot(&["replay", &row, "disk/out"])), 0);
 }

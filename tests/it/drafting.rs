@@ -1,4 +1,5 @@
-//! Drafting errors: planted ones are found and mended, their sound neighbours are left alone, and what is claimed happens in runs.
+//! Drafting errors: planted ones are found and mended, their sound neighbours are left alone, and
+//! what is claimed happens in runs.
 
 use crate::cli::{Place, stderr, stdout};
 use expect_test::expect;
@@ -38,8 +39,9 @@ const RULES: [(&str, &str); 5] = [
     ("SIGN", "council = { body = 'board', approvals = 5 }"),
 ];
 
-/// A case is its stages, `;` between two, and behind `&` edits, where a path from a number on is that of a stage. Its mend is the table
-/// in which what the hint quotes is written, or words of the hint and behind `&` the edit that they mean.
+/// A case is its stages, `;` between two, and behind `&` edits, where a path from a number on is
+/// that of a stage. Its mend is the table in which what the hint quotes is written, or words of the
+/// hint and behind `&` the edit that they mean.
 #[rustfmt::skip]
 const PLANTED: &[(Flaw, &[(&str, &str)])] = &[
     (Flaw::GapOrOverlap, &[
@@ -194,34 +196,45 @@ const SOUND: &[&str] = &[
 ];
 
 fn file(stages: &str) -> String {
-    let stages = RULES.iter().fold(stages.to_owned(), |stages, (word, rule)| stages.replace(word, rule));
-    format!("{CLUB}route = [\n{}]\n", stages.split("; ").map(|stage| format!("{{ {stage} }},\n")).collect::<String>())
+    let stages =
+        RULES.iter().fold(stages.to_owned(), |stages, (word, rule)| stages.replace(word, rule));
+    format!(
+        "{CLUB}route = [\n{}]\n",
+        stages.split("; ").map(|stage| format!("{{ {stage} }},\n")).collect::<String>()
+    )
 }
 
 /// The scenario of a case, and its drafting errors.
 fn review(case: &str) -> (Scenario, Vec<Problem>) {
     let (place, mut parts) = (Place::new(), case.split(" & "));
-    fs::write(place.path("club.toml"), file(parts.next().expect("a case has stages"))).expect("the file can be written");
+    fs::write(place.path("club.toml"), file(parts.next().expect("a case has stages")))
+        .expect("the file can be written");
     let edit = |edit: &str| {
         let (path, value) = edit.split_once('=').expect("an edit has a value");
         let route = if path.starts_with(char::is_numeric) { "decisions.grant.route." } else { "" };
         (format!("{route}{}", path.trim()), value.trim().to_owned())
     };
     let sets: Vec<(String, String)> = parts.map(edit).collect();
-    let (scenario, warnings, _) =
-        Scenario::review(&place.path("club.toml"), &sets).unwrap_or_else(|wrong| panic!("{case}\n{wrong}"));
+    let (scenario, warnings, _) = Scenario::review(&place.path("club.toml"), &sets)
+        .unwrap_or_else(|wrong| panic!("{case}\n{wrong}"));
     (scenario, warnings.into_iter().filter(|warning| warning.flaw.is_some()).collect())
 }
 
 fn is_found_and_mended(flaw: Flaw, case: &str, mend: &str) -> Result<(), String> {
     let found = review(case).1;
-    let [Problem { message, hint: Some(hint), span: Some(_), .. }] = &found[..] else { return Err(Problems(found).to_string()) };
+    let [Problem { message, hint: Some(hint), span: Some(_), .. }] = &found[..] else {
+        return Err(Problems(found).to_string());
+    };
     println!("{message}\n    {hint}");
     let edit = match mend.split_once(" & ") {
         Some((words, edit)) => hint.contains(words).then(|| edit.to_owned()),
-        None => hint.split('`').find(|quote| quote.contains(" = ")).map(|quote| format!("{mend}.{quote}")),
+        None => hint
+            .split('`')
+            .find(|quote| quote.contains(" = "))
+            .map(|quote| format!("{mend}.{quote}")),
     };
-    let edit = edit.filter(|_| found[0].flaw == Some(flaw)).ok_or_else(|| found[0].render(false))?;
+    let edit =
+        edit.filter(|_| found[0].flaw == Some(flaw)).ok_or_else(|| found[0].render(false))?;
     let left = review(&format!("{case} & {edit}")).1;
     if left.is_empty() { Ok(()) } else { Err(format!("after {edit}: {}", Problems(left))) }
 }
@@ -232,7 +245,11 @@ fn every_planted_error_is_found_alone_and_its_hint_mends_it() {
     let mut failed = String::new();
     for (flaw, cases) in PLANTED {
         for (case, mend) in *cases {
-            failed.extend(is_found_and_mended(*flaw, case, mend).err().map(|said| format!("{case}\n{said}\n\n")));
+            failed.extend(
+                is_found_and_mended(*flaw, case, mend)
+                    .err()
+                    .map(|said| format!("{case}\n{said}\n\n")),
+            );
         }
     }
     assert!(failed.is_empty(), "{failed}");
@@ -269,10 +286,17 @@ fn frequency(scenario: &Scenario, replicates: u64, counts: fn(&Event) -> Option<
 
 #[test]
 fn the_probability_of_a_quorum_is_that_of_the_engine() {
-    let meeting: fn(&Event) -> _ = |event| if let Event::Met(.., quorate) = event { Some(*quorate) } else { None };
-    let vote: fn(&Event) -> _ =
-        |event| if let Event::StageEnded(.., ending) = event { Some(*ending != Ending::Lapse) } else { None };
-    let daily = "CHAIR & bodies.board.meets={ every = '1 day', attendance = '40%', quorum = '75%' }";
+    let meeting: fn(&Event) -> _ =
+        |event| if let Event::Met(.., quorate) = event { Some(*quorate) } else { None };
+    let vote: fn(&Event) -> _ = |event| {
+        if let Event::StageEnded(.., ending) = event {
+            Some(*ending != Ending::Lapse)
+        } else {
+            None
+        }
+    };
+    let daily =
+        "CHAIR & bodies.board.meets={ every = '1 day', attendance = '40%', quorum = '75%' }";
     // Three standard errors: of 14 400 meetings, and of 200 votes.
     for (case, counts, within) in [
         (daily, meeting, 0.005),
@@ -281,31 +305,53 @@ fn the_probability_of_a_quorum_is_that_of_the_engine() {
         ("POLL & 0.vote.quorum.participation=45%", vote, 0.04),
     ] {
         let (scenario, found) = review(case);
-        let told: f64 =
-            found[0].message.rsplit(' ').nth(1).and_then(|percent| percent.parse().ok()).expect("it ends in a percentage");
+        let told: f64 = found[0]
+            .message
+            .rsplit(' ')
+            .nth(1)
+            .and_then(|percent| percent.parse().ok())
+            .expect("it ends in a percentage");
         let seen = frequency(&scenario, 40, counts);
-        assert!(seen > 0.0 && (told / 100.0 - seen).abs() < within, "{case}: {told} %, and {seen} in runs");
+        assert!(
+            seen > 0.0 && (told / 100.0 - seen).abs() < within,
+            "{case}: {told} %, and {seen} in runs"
+        );
     }
 }
 
 #[test]
 fn futile_objections_stop_nothing_in_the_engine() {
-    let stops: fn(&Event) -> _ =
-        |event| if let Event::Decided(_, how) = event { Some(*how == folkmoot::event::Outcome::Rejected) } else { None };
+    let stops: fn(&Event) -> _ = |event| {
+        if let Event::Decided(_, how) = event {
+            Some(*how == folkmoot::event::Outcome::Rejected)
+        } else {
+            None
+        }
+    };
     let stopped = |case: &str| {
         let hated = "proposals.grants.merit=-5 & people.trustees.theta=-9 & proposals.grants.selective=false";
-        frequency(&review(&format!("{case} & {hated} & proposals.grants.arrivals=1 per 10 days")).0, 3, stops)
+        frequency(
+            &review(&format!("{case} & {hated} & proposals.grants.arrivals=1 per 10 days")).0,
+            3,
+            stops,
+        )
     };
     assert!(stopped("VETO") > 0.9);
     // A council also refuses by not approving.
-    let futile = PLANTED.iter().filter(|(flaw, _)| *flaw == Flaw::FutileObjections).flat_map(|(_, cases)| *cases);
-    futile.filter(|(case, _)| !case.starts_with("SIGN")).for_each(|(case, _)| assert!(stopped(case) <= 0.0, "{case}"));
+    let futile = PLANTED
+        .iter()
+        .filter(|(flaw, _)| *flaw == Flaw::FutileObjections)
+        .flat_map(|(_, cases)| *cases);
+    futile
+        .filter(|(case, _)| !case.starts_with("SIGN"))
+        .for_each(|(case, _)| assert!(stopped(case) <= 0.0, "{case}"));
 }
 
 #[test]
 fn check_shows_the_place_and_names_the_kind() {
     let place = Place::new();
-    let text = file("vote = { body = 'assembly', period = '14 days', quorum.participation = '75%' }");
+    let text =
+        file("vote = { body = 'assembly', period = '14 days', quorum.participation = '75%' }");
     fs::write(place.path("club.toml"), text).expect("the file can be written");
     expect![[r#"
         warning: enough members take part in 0 of 272 pilot votes in `vote`: a probability below 1.4 %
@@ -316,10 +362,19 @@ fn check_shows_the_place_and_names_the_kind() {
         hint: give the members a higher `attention` or `turnout` if more would take part, or write `quorum = { participation = "15%" }`: on average 25 % of the votes take part
     "#]]
     .assert_eq(&stderr(&place.folkmoot(&["check", "club.toml"])));
-    assert!(stdout(&place.folkmoot(&["check", "club.toml", "--json"])).replace(' ', "").contains(r#""kind":"unmet_quorum""#));
+    assert!(
+        stdout(&place.folkmoot(&["check", "club.toml", "--json"]))
+            .replace(' ', "")
+            .contains(r#""kind":"unmet_quorum""#)
+    );
     let help = stdout(&place.folkmoot(&["check", "--help"]));
-    for name in PLANTED.iter().map(|(flaw, _)| serde_json::json!(flaw).to_string().replace('"', "")) {
-        assert!(help.contains(&name) && include_str!("../../docs/guides/check-and-explain.md").contains(&name), "{name}");
+    for name in PLANTED.iter().map(|(flaw, _)| serde_json::json!(flaw).to_string().replace('"', ""))
+    {
+        assert!(
+            help.contains(&name)
+                && include_str!("../../docs/guides/check-and-explain.md").contains(&name),
+            "{name}"
+        );
     }
 }
 
@@ -334,7 +389,11 @@ fn check_tells_of_queues_of_what_it_could_not_try_and_of_a_kind_that_nobody_wrot
             "cells.team={ members = 3, budget = { amount = 90000000, every = '1 year' } }",
             "not all of that money is available",
         ),
-        ("VOTE", "cells.team={ members = 3, work = { arrivals = '1 per month', size = 9 } }", "`kind = \"grant\"`"),
+        (
+            "VOTE",
+            "cells.team={ members = 3, work = { arrivals = '1 per month', size = 9 } }",
+            "`kind = \"grant\"`",
+        ),
     ] {
         let place = Place::new();
         fs::write(place.path("club.toml"), file(stages)).expect("the file can be written");
@@ -364,24 +423,33 @@ fn files(path: &Path) -> Vec<PathBuf> {
     folder.flat_map(|entry| files(&entry.expect("the folder can be read").path())).collect()
 }
 
-/// An answer is a comment `# check warns (KIND): why it stays` among those right above the line. None is left without its warning.
+/// An answer is a comment `# check warns (KIND): why it stays` among those right above the line.
+/// None is left without its warning.
 #[test]
 #[ignore = "slow: makes pilot runs of every shipped scenario"]
 fn every_warning_on_a_shipped_scenario_is_answered_there() {
     let (mut failed, mut n_scenarios) = (String::new(), 0);
-    for path in files(Path::new("scenarios")).into_iter().filter(|path| path.extension().is_some_and(|end| end == "toml")) {
+    for path in files(Path::new("scenarios"))
+        .into_iter()
+        .filter(|path| path.extension().is_some_and(|end| end == "toml"))
+    {
         let text = fs::read_to_string(&path).expect("the file can be read");
         if !text.parse::<toml::Table>().expect("it is TOML").contains_key("decisions") {
             continue;
         }
         n_scenarios += 1;
-        let (_, warnings, _) = Scenario::review(&path, &[]).unwrap_or_else(|wrong| panic!("{wrong}"));
+        let (_, warnings, _) =
+            Scenario::review(&path, &[]).unwrap_or_else(|wrong| panic!("{wrong}"));
         let is_answered = |warning: &Problem| {
-            let answer = format!("# check warns ({}): ", warning.json()["kind"].as_str().unwrap_or("load"));
-            let above = text[..warning.span.as_ref().map_or(0, |span| span.start)].rsplit('\n').skip(1);
+            let answer =
+                format!("# check warns ({}): ", warning.json()["kind"].as_str().unwrap_or("load"));
+            let above =
+                text[..warning.span.as_ref().map_or(0, |span| span.start)].rsplit('\n').skip(1);
             above.take_while(|line| line.starts_with('#')).any(|line| line.starts_with(&answer))
         };
-        if !warnings.iter().all(is_answered) || text.matches("# check warns").count() != warnings.len() {
+        if !warnings.iter().all(is_answered)
+            || text.matches("# check warns").count() != warnings.len()
+        {
             failed += &format!("{}\n{}\n\n", path.display(), Problems(warnings));
         }
     }

@@ -1,4 +1,5 @@
-//! Elections, term limits, bars and recall, tested through the engine on variants of one association.
+//! Elections, term limits, bars and recall, tested through the engine on variants of one
+//! association.
 
 use crate::accountability::{Edit, Run, edited, runs, try_edited, values};
 use folkmoot::event::Event;
@@ -39,14 +40,23 @@ const AT_MEETING: Edit = ("bodies.board.elected.at", "'meeting'");
 const ONE_WEEK: Edit = ("horizon", "'7 days'");
 /// Ten more electors and six more candidates, far from the others.
 const MINORITY: [Edit; 2] = [
-    ("people.minority", "{ archetype = 'domain_expert', count = 10, seats = ['members'], ideal = [9], exit_threshold = -999 }"),
-    ("people.rivals", "{ archetype = 'domain_expert', count = 6, seats = ['board'], ideal = [9], exit_threshold = -999 }"),
+    (
+        "people.minority",
+        "{ archetype = 'domain_expert', count = 10, seats = ['members'], ideal = [9], exit_threshold = -999 }",
+    ),
+    (
+        "people.rivals",
+        "{ archetype = 'domain_expert', count = 6, seats = ['board'], ideal = [9], exit_threshold = -999 }",
+    ),
 ];
 /// Three directors who all steal, and three honest challengers from the second day on.
 const THIEVES: [Edit; 5] = [
     ("people.volunteers.count", "3"),
     ("bodies.board.elected.seats", "3"),
-    ("people.challengers", "{ archetype = 'community_representative', count = 3, later = true, seats = ['board'] }"),
+    (
+        "people.challengers",
+        "{ archetype = 'community_representative', count = 3, later = true, seats = ['board'] }",
+    ),
     ("changes.stand", "{ at = '1 day', does = [{ joins = { group = 'challengers' } }] }"),
     (
         "adversary",
@@ -73,21 +83,36 @@ fn election_days(run: &Run) -> Vec<u32> {
 
 /// Returns the numbers of seats that the rivals win in the first election of ten runs.
 fn seats_of_rivals(variant: &[Edit]) -> BTreeSet<usize> {
-    let scenario = association(&[MINORITY[0], MINORITY[1], ONE_WEEK, ("bodies.board.elected.seats", "6")], variant);
-    runs(&scenario, 10).map(|run| winners(&run).iter().filter(|(_, party)| run.group(*party) == "rivals").count()).collect()
+    let scenario = association(
+        &[MINORITY[0], MINORITY[1], ONE_WEEK, ("bodies.board.elected.seats", "6")],
+        variant,
+    );
+    runs(&scenario, 10)
+        .map(|run| winners(&run).iter().filter(|(_, party)| run.group(*party) == "rivals").count())
+        .collect()
 }
 
 fn warnings(edits: &[Edit], flaw: Flaw) -> Vec<String> {
-    let edits = Vec::from_iter(edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())));
-    let review = Scenario::review_text("test".as_ref(), ASSOCIATION, &edits).expect("a valid scenario");
-    review.1.iter().filter(|warning| warning.flaw == Some(flaw)).map(|warning| warning.message.clone()).collect()
+    let edits =
+        Vec::from_iter(edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())));
+    let review =
+        Scenario::review_text("test".as_ref(), ASSOCIATION, &edits).expect("a valid scenario");
+    review
+        .1
+        .iter()
+        .filter(|warning| warning.flaw == Some(flaw))
+        .map(|warning| warning.message.clone())
+        .collect()
 }
 
 #[test]
 fn every_seat_is_filled_although_a_candidate_has_no_vote() {
-    for (ballot, n_candidates) in ["'single'", "'ranked'", "'stv'"].into_iter().flat_map(|ballot| [(ballot, "5"), (ballot, "6")])
+    for (ballot, n_candidates) in ["'single'", "'ranked'", "'stv'"]
+        .into_iter()
+        .flat_map(|ballot| [(ballot, "5"), (ballot, "6")])
     {
-        let edits = [("bodies.board.elected.ballot", ballot), ("people.volunteers.count", n_candidates)];
+        let edits =
+            [("bodies.board.elected.ballot", ballot), ("people.volunteers.count", n_candidates)];
         let scenario = association(&[ONE_WEEK, ("people.members.count", "2")], &edits);
         assert!(runs(&scenario, 5).all(|run| winners_in(&run, 0..1).len() == 5), "{edits:?}");
     }
@@ -100,7 +125,10 @@ fn a_candidate_among_many_electors_votes_for_itself() {
         ("people.keen", "{ archetype = 'domain_expert', count = 1, seats = ['members', 'board'] }"),
         ("bodies.board.elected.seats", "1"),
     ];
-    assert!(runs(&association(&[ONE_WEEK], &edits), 10).all(|run| run.group(winners(&run)[0].1) == "keen"));
+    assert!(
+        runs(&association(&[ONE_WEEK], &edits), 10)
+            .all(|run| run.group(winners(&run)[0].1) == "keen")
+    );
 }
 
 #[test]
@@ -110,7 +138,8 @@ fn a_term_limit_holds_in_by_elections_and_co_options_until_the_break_is_over() {
     for (variant, back_on) in [(&[][..], 300), (&[co_option], 300), (&[wait], 240)] {
         for run in runs(&association(&[TWO_TERMS, BY_ELECTION], variant), 3) {
             let barred = &winners_in(&run, 0..1) & &winners_in(&run, 100..101);
-            let back = winners(&run).into_iter().find(|(day, party)| *day > 100 && barred.contains(party));
+            let back =
+                winners(&run).into_iter().find(|(day, party)| *day > 100 && barred.contains(party));
             assert_eq!(back.map(|(day, _)| day), Some(back_on), "{variant:?}");
         }
     }
@@ -118,34 +147,64 @@ fn a_term_limit_holds_in_by_elections_and_co_options_until_the_break_is_over() {
 
 #[test]
 fn with_staggered_terms_a_member_at_the_limit_sits_out_a_whole_term() {
-    let scenario = association(&[BY_ELECTION], &[("bodies.board.elected.terms", "1"), ("bodies.board.elected.staggered", "5")]);
+    let scenario = association(
+        &[BY_ELECTION],
+        &[("bodies.board.elected.terms", "1"), ("bodies.board.elected.staggered", "5")],
+    );
     let run = Run::of(&scenario, 0);
     let shortest_term = winners(&run)[4].1;
-    assert_eq!(winners(&run).into_iter().find(|(day, party)| *day > 0 && *party == shortest_term), Some((120, shortest_term)));
+    assert_eq!(
+        winners(&run).into_iter().find(|(day, party)| *day > 0 && *party == shortest_term),
+        Some((120, shortest_term))
+    );
 }
 
 #[test]
 fn a_seat_lost_by_absence_is_not_won_back_in_the_same_term() {
-    let absent = [("bodies.board.meets.attendance", "0"), ("bodies.board.meets.seat_lost_after", "2")];
+    let absent =
+        [("bodies.board.meets.attendance", "0"), ("bodies.board.meets.seat_lost_after", "2")];
     let scenario = association(&[BY_ELECTION], &absent);
     let run = Run::of(&scenario, 0);
-    assert_eq!(Vec::from_iter(winners(&run).iter().map(|(day, _)| *day).take(7)), [0, 0, 0, 0, 0, 30, 100]);
+    assert_eq!(
+        Vec::from_iter(winners(&run).iter().map(|(day, _)| *day).take(7)),
+        [0, 0, 0, 0, 0, 30, 100]
+    );
 }
 
 #[test]
 fn check_names_the_first_election_with_too_few_candidates() {
     let found = warnings(&[TWO_TERMS], Flaw::UnfilledSeats);
-    assert!(found[0].ends_with("one eligible candidate for five seats of `board` at the election on day 200"), "{found:?}");
-    let n_found = |count| warnings(&[TWO_TERMS, ("people.volunteers.count", count)], Flaw::UnfilledSeats).len();
+    assert!(
+        found[0].ends_with(
+            "one eligible candidate for five seats of `board` at the election on day 200"
+        ),
+        "{found:?}"
+    );
+    let n_found = |count| {
+        warnings(&[TWO_TERMS, ("people.volunteers.count", count)], Flaw::UnfilledSeats).len()
+    };
     assert_eq!([n_found("9"), n_found("10")], [1, 0]);
-    assert!(warnings(&[("bodies.board.elected.per_group_at_most", "2")], Flaw::UnfilledSeats)[0].contains("only 2 of the 5"));
+    assert!(
+        warnings(&[("bodies.board.elected.per_group_at_most", "2")], Flaw::UnfilledSeats)[0]
+            .contains("only 2 of the 5")
+    );
 }
 
 #[test]
 fn thieves_are_recalled_at_the_first_poll_after_a_discovery_and_their_successors_are_not() {
-    let recall = [("bodies.board.elected.recall", "{ share = '> 50%' }"), ("bodies.board.elected.term", "'3 years'")];
-    let variant = [recall[0], recall[1], BY_ELECTION, ("people.members.exit_threshold", "-0.1"), ("exit.lock_up", "'9 years'")];
-    let scenario = association(&THIEVES, &[&[("exit", "{ takes = 'nothing' }")], &variant[..]].concat());
+    let recall = [
+        ("bodies.board.elected.recall", "{ share = '> 50%' }"),
+        ("bodies.board.elected.term", "'3 years'"),
+    ];
+    let variant = [
+        recall[0],
+        recall[1],
+        BY_ELECTION,
+        ("people.members.exit_threshold", "-0.1"),
+        ("exit.lock_up", "'9 years'"),
+    ];
+    let scenario =
+        association(&THIEVES, &[&[("exit", "{ takes = 'nothing' }")], &variant[..]].concat());
     for run in runs(&scenario, 5) {
         let poll = (run.discoveries()[0].0 / 30 + 1) * 30;
         assert_eq!(run.days(|event| matches!(event, Event::Recalled(_))), [poll]);
@@ -153,7 +212,10 @@ fn thieves_are_recalled_at_the_first_poll_after_a_discovery_and_their_successors
     let alone = association(&[THIEVES[0], THIEVES[1], THIEVES[4]], &[recall[0], BY_ELECTION]);
     let run = Run::of(&alone, 0);
     let recalled = run.days(|event| matches!(event, Event::Recalled(_)))[0];
-    assert_eq!(winners(&run).iter().map(|(day, _)| *day).find(|day| *day >= recalled), Some(recalled + 100));
+    assert_eq!(
+        winners(&run).iter().map(|(day, _)| *day).find(|day| *day >= recalled),
+        Some(recalled + 100)
+    );
 }
 
 #[test]
@@ -162,28 +224,53 @@ fn a_group_that_stays_away_wins_no_seats() {
     assert_eq!(seats_of_rivals(&[("people.members.turnout", "'1%'")]), [6].into());
     let meeting = ("bodies.members.meets", "{ every = '50 days', attendance = '1%' }");
     let keen = ("people.minority.turnout", "1");
-    assert_eq!([seats_of_rivals(&[meeting, keen]), seats_of_rivals(&[meeting, keen, AT_MEETING])], [[0].into(), [6].into()]);
+    assert_eq!(
+        [seats_of_rivals(&[meeting, keen]), seats_of_rivals(&[meeting, keen, AT_MEETING])],
+        [[0].into(), [6].into()]
+    );
 }
 
 #[test]
 fn those_present_at_the_nearest_meeting_elect() {
-    let scenario = association(&[AT_MEETING], &[("bodies.members.meets", "{ every = '45 days', attendance = '50%' }")]);
+    let scenario = association(
+        &[AT_MEETING],
+        &[("bodies.members.meets", "{ every = '45 days', attendance = '50%' }")],
+    );
     let run = Run::of(&scenario, 0);
     assert_eq!(election_days(&run), [0, 89, 179, 269, 359, 449]);
-    let voters = run.find(|event| if let Event::ElectionHeld(.., n_voters) = event { Some(n_voters) } else { None });
-    let present = run.find(|event| if let Event::Met(BodyId(0), n_present, _) = event { Some(n_present) } else { None });
-    assert!(voters[1..].iter().all(|election| present.contains(election) && election.1 < 20), "{voters:?} {present:?}");
+    let voters =
+        run.find(
+            |event| {
+                if let Event::ElectionHeld(.., n_voters) = event { Some(n_voters) } else { None }
+            },
+        );
+    let present = run.find(|event| {
+        if let Event::Met(BodyId(0), n_present, _) = event { Some(n_present) } else { None }
+    });
+    assert!(
+        voters[1..].iter().all(|election| present.contains(election) && election.1 < 20),
+        "{voters:?} {present:?}"
+    );
 }
 
 #[test]
 fn a_missed_quorum_postpones_the_election_and_those_in_office_stay() {
-    let meets = ("bodies.members.meets", "{ every = '100 days', attendance = '50%', quorum = '100%' }");
-    let postponed = |run: &Run| run.find(|event| if let Event::ElectionPostponed(.., to) = event { Some(to) } else { None });
+    let meets =
+        ("bodies.members.meets", "{ every = '100 days', attendance = '50%', quorum = '100%' }");
+    let postponed = |run: &Run| {
+        run.find(|event| if let Event::ElectionPostponed(.., to) = event { Some(to) } else { None })
+    };
     let scenario = association(&[AT_MEETING, meets], &[]);
     let run = Run::of(&scenario, 0);
-    assert_eq!((election_days(&run), postponed(&run)), (vec![0], vec![(99, 199), (199, 299), (299, 399), (399, 499)]));
+    assert_eq!(
+        (election_days(&run), postponed(&run)),
+        (vec![0], vec![(99, 199), (199, 299), (299, 399), (399, 499)])
+    );
     assert_eq!(BTreeSet::from_iter(run.world().seats().members(BOARD)), winners_in(&run, 0..1));
-    let scenario = association(&[AT_MEETING, meets], &[("bodies.members.meets.reconvene", "{ after = '15 days', quorum = 0 }")]);
+    let scenario = association(
+        &[AT_MEETING, meets],
+        &[("bodies.members.meets.reconvene", "{ after = '15 days', quorum = 0 }")],
+    );
     assert_eq!(election_days(&Run::of(&scenario, 0)), [0, 114, 214, 314, 414]);
 }
 
@@ -196,11 +283,20 @@ fn the_single_transferable_vote_gives_a_third_of_the_electors_a_third_of_the_sea
 #[test]
 fn no_group_holds_more_seats_than_its_cap() {
     for ballot in ["'single'", "'block'", "'ranked'", "'stv'"] {
-        let capped = [("bodies.board.elected.ballot", ballot), ("bodies.board.elected.per_group_at_most", "3")];
+        let capped = [
+            ("bodies.board.elected.ballot", ballot),
+            ("bodies.board.elected.per_group_at_most", "3"),
+        ];
         assert_eq!(seats_of_rivals(&capped), [3].into(), "{ballot}");
     }
     let leave = ("changes.loss", "{ at = '20 days', does = [{ leaves = { group = 'rivals' } }] }");
-    let common = [MINORITY[0], MINORITY[1], BY_ELECTION, leave, ("bodies.board.elected.per_group_at_most", "3")];
+    let common = [
+        MINORITY[0],
+        MINORITY[1],
+        BY_ELECTION,
+        leave,
+        ("bodies.board.elected.per_group_at_most", "3"),
+    ];
     for variant in [&[][..], &[("bodies.board.elected.co_opted_by", "'board'")]] {
         let scenario = association(&common, variant);
         let run = Run::of(&scenario, 0);
@@ -211,19 +307,32 @@ fn no_group_holds_more_seats_than_its_cap() {
 #[test]
 fn a_cap_and_transferable_votes_give_a_minority_indirect_power() {
     let camps = [
-        ("people.members", "{ archetype = 'domain_expert', count = 1, seats = ['members'], pledge = 100_000, tokens = 1 }"),
+        (
+            "people.members",
+            "{ archetype = 'domain_expert', count = 1, seats = ['members'], pledge = 100_000, tokens = 1 }",
+        ),
         ("people.volunteers.seats", "['members', 'board']"),
         ("people.volunteers.tokens", "10"),
-        ("people.minority", "{ archetype = 'domain_expert', count = 3, seats = ['members', 'board'], tokens = 1 }"),
-        ("people.whale", "{ archetype = 'domain_expert', count = 1, seats = ['members', 'board'], tokens = 100 }"),
+        (
+            "people.minority",
+            "{ archetype = 'domain_expert', count = 3, seats = ['members', 'board'], tokens = 1 }",
+        ),
+        (
+            "people.whale",
+            "{ archetype = 'domain_expert', count = 1, seats = ['members', 'board'], tokens = 100 }",
+        ),
         ("bodies.board.elected.weight", "'tokens'"),
         ("decisions.operational.route", "[{ council = { body = 'board', approvals = 4 } }]"),
         ("horizon", "'90 days'"),
     ];
-    let power = |variant: &[Edit]| values(&association(&camps, variant), "indirect_power_whale", 1)[0];
+    let power =
+        |variant: &[Edit]| values(&association(&camps, variant), "indirect_power_whale", 1)[0];
     let (block, stv) = (power(&[]), power(&[("bodies.board.elected.ballot", "'stv'")]));
     let capped = power(&[("bodies.board.elected.per_group_at_most", "2")]);
-    assert!(block > 0.999 && (0.1..0.9).contains(&stv) && (0.1..0.9).contains(&capped), "{block} {stv} {capped}");
+    assert!(
+        block > 0.999 && (0.1..0.9).contains(&stv) && (0.1..0.9).contains(&capped),
+        "{block} {stv} {capped}"
+    );
 }
 
 #[test]
@@ -231,15 +340,25 @@ fn a_by_election_waits_until_the_board_is_below_its_share() {
     let common = [
         BY_ELECTION,
         ("people.volunteers.count", "5"),
-        ("people.spares", "{ archetype = 'domain_expert', count = 3, later = true, seats = ['board'], exit_threshold = -99 }"),
+        (
+            "people.spares",
+            "{ archetype = 'domain_expert', count = 3, later = true, seats = ['board'], exit_threshold = -99 }",
+        ),
         (
             "changes.two",
             "{ at = '20 days', does = [{ leaves = { group = 'volunteers', count = 2 } }, { joins = { group = 'spares' } }] }",
         ),
-        ("changes.third", "{ at = '50 days', does = [{ leaves = { group = 'volunteers', count = 1 } }] }"),
+        (
+            "changes.third",
+            "{ at = '50 days', does = [{ leaves = { group = 'volunteers', count = 1 } }] }",
+        ),
         ("horizon", "'99 days'"),
     ];
-    let days = |variant: &[Edit]| Vec::from_iter(winners(&Run::of(&association(&common, variant), 0))[5..].iter().map(|it| it.0));
+    let days = |variant: &[Edit]| {
+        Vec::from_iter(
+            winners(&Run::of(&association(&common, variant), 0))[5..].iter().map(|it| it.0),
+        )
+    };
     assert_eq!(days(&[]), [30, 30, 60]);
     assert_eq!(days(&[("bodies.board.elected.by_election_below", "'1/2'")]), [60, 60, 60]);
     assert_eq!(days(&[("bodies.board.elected.by_election_below", "'2/5'")]), [0; 0]);
@@ -247,21 +366,31 @@ fn a_by_election_waits_until_the_board_is_below_its_share() {
 
 #[test]
 fn a_change_can_call_an_election() {
-    let scenario = association(&[("changes.dissolve", "{ at = '130 days', does = [{ election = 'board' }] }")], &[]);
+    let scenario = association(
+        &[("changes.dissolve", "{ at = '130 days', does = [{ election = 'board' }] }")],
+        &[],
+    );
     assert_eq!(election_days(&Run::of(&scenario, 0)), [0, 100, 130, 230, 330, 430]);
 }
 
 /// Two offices of one seat each, which exclude each other.
 const OFFICES: [Edit; 4] = [
     ("bodies.board.elected.seats", "1"),
-    ("bodies.treasurer", "{ kind = 'council', elected = { by = 'members', seats = 1, term = '100 days' } }"),
+    (
+        "bodies.treasurer",
+        "{ kind = 'council', elected = { by = 'members', seats = 1, term = '100 days' } }",
+    ),
     ("bodies.treasurer.incompatible.with", "['board']"),
     ("people.volunteers.seats", "['board', 'treasurer']"),
 ];
 
 #[test]
 fn terms_in_several_offices_count_together() {
-    let each = [("bodies.board.elected.terms", "1"), ("bodies.treasurer.elected.terms", "1"), ("people.volunteers.count", "2")];
+    let each = [
+        ("bodies.board.elected.terms", "1"),
+        ("bodies.treasurer.elected.terms", "1"),
+        ("people.volunteers.count", "2"),
+    ];
     let together = [
         ("bodies.officers", "{ kind = 'council', among = ['board', 'treasurer'], terms = 3 }"),
         ("people.volunteers.seats", "['board', 'treasurer', 'officers']"),
@@ -282,7 +411,9 @@ fn a_former_holder_cools_off_before_taking_an_incompatible_seat() {
         ("bodies.treasurer.elected.terms", "1"),
         BY_ELECTION,
     ];
-    let next_on_board = |variant: &[Edit]| election_days_with_winner(&association(&[&OFFICES[..], &swap].concat(), variant))[1];
+    let next_on_board = |variant: &[Edit]| {
+        election_days_with_winner(&association(&[&OFFICES[..], &swap].concat(), variant))[1]
+    };
     let cooling = |time| next_on_board(&[("bodies.treasurer.incompatible.for", time)]);
     assert_eq!([next_on_board(&[]), cooling("'30 days'"), cooling("'31 days'")], [100, 130, 140]);
 }
@@ -302,11 +433,20 @@ fn a_removal_bars_for_its_time() {
     ];
     let scenario = association(&common, &[]);
     let run = Run::of(&scenario, 0);
-    let (day, party) = run.find(|event| if let Event::Removed(party, _) = event { Some(party) } else { None })[0];
-    assert_eq!(winners(&run).into_iter().find(|it| it.0 > day && it.1 == party), Some((day + 26, party)));
+    let (day, party) =
+        run.find(|event| if let Event::Removed(party, _) = event { Some(party) } else { None })[0];
+    assert_eq!(
+        winners(&run).into_iter().find(|it| it.0 > day && it.1 == party),
+        Some((day + 26, party))
+    );
     let unelected = association(
         &common[..4],
-        &[("bodies.board", "{ kind = 'council' }"), common[1], common[2], ("bodies.board.meets.every", "'10 days'")],
+        &[
+            ("bodies.board", "{ kind = 'council' }"),
+            common[1],
+            common[2],
+            ("bodies.board.meets.every", "'10 days'"),
+        ],
     );
     let run = Run::of(&unelected, 0);
     let n_out = run.days(|event| matches!(event, Event::Removed(..))).len()
@@ -324,7 +464,13 @@ fn keys_that_need_another_are_refused_without_it() {
         (("bodies.board.terms", "2"), "elected.terms = 2"),
         (("bodies.members.terms", "2"), "an elected body in `among`"),
         (("changes.x", "{ does = [{ election = 'members' }] }"), "expected an elected body"),
-        (("sanctions.dismiss.proposed", "{ body = 'board', kind = 'operational', bars_for = '1 year' }"), "bars_for"),
+        (
+            (
+                "sanctions.dismiss.proposed",
+                "{ body = 'board', kind = 'operational', bars_for = '1 year' }",
+            ),
+            "bars_for",
+        ),
     ];
     for (edit, expected) in cases {
         let problems = try_edited(ASSOCIATION, &[edit]).err().unwrap_or_default();

@@ -1,4 +1,5 @@
-//! Who counts in an open stage when seats change hands, who stands aside, and who comes to a meeting for the adversary.
+//! Who counts in an open stage when seats change hands, who stands aside, and who comes to a
+//! meeting for the adversary.
 
 use crate::accountability::{Edit, Run, edited, runs, try_edited};
 use folkmoot::event::{Ballot, Event, Outcome};
@@ -49,7 +50,8 @@ at = "20 days"
 does = [{ leaves = { group = "quick" } }]
 "#;
 
-/// Five directors, who are all replaced on day 100. The host's two employees and a signing officer with a deputy are appointed.
+/// Five directors, who are all replaced on day 100. The host's two employees and a signing officer
+/// with a deputy are appointed.
 const ASSOCIATION: &str = r#"
 schema = 1
 question = "Who decides waiting business?"
@@ -102,14 +104,25 @@ vote = { body = "board" }
 const ROUTE: &str = "decisions.policy.route";
 
 fn voters(run: &Run, proposal: ProposalId) -> Vec<(u32, PartyId)> {
-    run.find(|event| if let Event::Voted(party, on, _) = event { (on == proposal).then_some(party) } else { None })
+    run.find(|event| {
+        if let Event::Voted(party, on, _) = event {
+            (on == proposal).then_some(party)
+        } else {
+            None
+        }
+    })
 }
 
 /// Proposals that pass after day 20 with fewer than two ballots in favour from those who stayed.
 fn n_passed_by_the_former_signer(edits: &[Edit]) -> usize {
     let count = |run: Run| {
-        let passed =
-            run.find(|event| if let Event::StageEnded(proposal, _, Ending::Pass) = event { Some(proposal) } else { None });
+        let passed = run.find(|event| {
+            if let Event::StageEnded(proposal, _, Ending::Pass) = event {
+                Some(proposal)
+            } else {
+                None
+            }
+        });
         let n_sitting = |proposal| {
             run.days(
                 |event| matches!(event, Event::Voted(party, on, Ballot::Yes) if on == proposal && run.group(party) == "slow"),
@@ -125,16 +138,29 @@ fn n_passed_by_the_former_signer(edits: &[Edit]) -> usize {
 #[test]
 fn the_approval_of_a_former_signer_lapses_unless_the_council_keeps_it() {
     assert_eq!(n_passed_by_the_former_signer(&[]), 0);
-    assert!(n_passed_by_the_former_signer(&[("decisions.payments.route.council.council.keeps_approvals", "true")]) > 10);
+    assert!(
+        n_passed_by_the_former_signer(&[(
+            "decisions.payments.route.council.council.keeps_approvals",
+            "true"
+        )]) > 10
+    );
 }
 
 #[test]
 fn a_token_vote_keeps_its_record_date() {
-    let scenario =
-        edited(SAFE, &[("decisions.payments.route", "[{ vote = { body = 'safe', weight = 'tokens', period = '9 days' } }]")]);
+    let scenario = edited(
+        SAFE,
+        &[(
+            "decisions.payments.route",
+            "[{ vote = { body = 'safe', weight = 'tokens', period = '9 days' } }]",
+        )],
+    );
     let run = Run::of(&scenario, 0);
     assert_eq!(run.days(|event| matches!(event, Event::BallotLapsed(..))).len(), 0);
-    let ended = run.find(|event| if let Event::TookPart(_, _, entitled) = event { Some(entitled) } else { None });
+    let ended =
+        run.find(
+            |event| if let Event::TookPart(_, _, entitled) = event { Some(entitled) } else { None },
+        );
     assert!(ended.iter().any(|(day, entitled)| *day > 21 && *entitled == 3), "{ended:?}");
 }
 
@@ -148,16 +174,33 @@ fn a_new_board_decides_what_the_old_one_left_and_the_old_one_no_longer_acts() {
         "{ vote = { body = 'board', period = '40 days' } }",
     ] {
         for alone in ["true", "false"] {
-            let scenario = edited(ASSOCIATION, &[(ROUTE, &format!("[{stage}]")), ("people.members.alone", alone)]);
+            let scenario = edited(
+                ASSOCIATION,
+                &[(ROUTE, &format!("[{stage}]")), ("people.members.alone", alone)],
+            );
             let run = Run::of(&scenario, 0);
-            let elected = run.find(|event| if let Event::Elected(party, _) = event { Some(party) } else { None });
-            let submitted = run.find(|event| if let Event::Submitted(proposal) = event { Some(proposal) } else { None });
+            let elected =
+                run.find(
+                    |event| if let Event::Elected(party, _) = event { Some(party) } else { None },
+                );
+            let submitted = run.find(|event| {
+                if let Event::Submitted(proposal) = event { Some(proposal) } else { None }
+            });
             let waiting = submitted.iter().filter(|(day, _)| *day < 100);
-            let late = Vec::from_iter(waiting.flat_map(|(_, proposal)| voters(&run, *proposal)).filter(|(day, _)| *day >= 100));
+            let late = Vec::from_iter(
+                waiting
+                    .flat_map(|(_, proposal)| voters(&run, *proposal))
+                    .filter(|(day, _)| *day >= 100),
+            );
             assert!(late.len() > 5, "{stage}: {late:?}");
-            assert!(late.iter().all(|(_, party)| elected.contains(&(100, *party))), "{stage}: {late:?}");
+            assert!(
+                late.iter().all(|(_, party)| elected.contains(&(100, *party))),
+                "{stage}: {late:?}"
+            );
             let outcomes = run.world().proposals().outcome();
-            let is_open = |(day, proposal): &(u32, ProposalId)| *day < 100 && outcomes[proposal.idx()].is_none();
+            let is_open = |(day, proposal): &(u32, ProposalId)| {
+                *day < 100 && outcomes[proposal.idx()].is_none()
+            };
             assert!(stage.contains("any_day") || !submitted.iter().any(is_open), "{stage}");
         }
     }
@@ -166,16 +209,25 @@ fn a_new_board_decides_what_the_old_one_left_and_the_old_one_no_longer_acts() {
 #[test]
 fn a_recused_group_has_no_say() {
     let groups = |recuse: &str| {
-        let scenario = edited(ASSOCIATION, &[(ROUTE, &format!("[{{ vote = {{ body = 'committee' }}, recuse = {recuse} }}]"))]);
+        let scenario = edited(
+            ASSOCIATION,
+            &[(ROUTE, &format!("[{{ vote = {{ body = 'committee' }}, recuse = {recuse} }}]"))],
+        );
         let run = Run::of(&scenario, 0);
-        let mut all = Vec::from_iter(voters(&run, ProposalId(0)).iter().map(|(_, party)| run.group(*party).to_owned()));
+        let mut all = Vec::from_iter(
+            voters(&run, ProposalId(0)).iter().map(|(_, party)| run.group(*party).to_owned()),
+        );
         all.dedup();
         all
     };
     assert_eq!(groups("{ group = 'host' }"), ["officer", "vice"]);
     assert_eq!(groups("[{ group = 'vice' }, { group = 'officer' }]"), ["host"]);
     assert_eq!(groups("['proposer', { group = 'host' }]").len(), 1);
-    let error = try_edited(ASSOCIATION, &[(ROUTE, "[{ vote = { body = 'committee' }, recuse = { group = 'hots' } }]")]).map(drop);
+    let error = try_edited(
+        ASSOCIATION,
+        &[(ROUTE, "[{ vote = { body = 'committee' }, recuse = { group = 'hots' } }]")],
+    )
+    .map(drop);
     assert!(error.as_ref().is_err_and(|error| error.contains("`host`")), "{error:?}");
 }
 
@@ -193,13 +245,24 @@ fn a_deputy_decides_where_the_holder_stands_aside() {
     let deciders = |edits: &[Edit]| {
         let scenario = edited(ASSOCIATION, edits);
         let run = Run::of(&scenario, 0);
-        let ballots = run.find(|event| if let Event::Voted(party, proposal, _) = event { Some((party, proposal)) } else { None });
-        let own = ballots.iter().filter(|(_, (_, proposal))| run.group(run.proposer(*proposal)) == "officer");
+        let ballots = run.find(|event| {
+            if let Event::Voted(party, proposal, _) = event {
+                Some((party, proposal))
+            } else {
+                None
+            }
+        });
+        let own = ballots
+            .iter()
+            .filter(|(_, (_, proposal))| run.group(run.proposer(*proposal)) == "officer");
         Vec::from_iter(own.map(|(_, (party, _))| run.group(*party).to_owned()))
     };
     assert_eq!(deciders(&[route]), [""; 0]);
     let with_deputy = deciders(&[route, ("bodies.signer.deputy", "'vice'")]);
-    assert!(with_deputy.len() > 10 && with_deputy.iter().all(|group| group == "vice"), "{with_deputy:?}");
+    assert!(
+        with_deputy.len() > 10 && with_deputy.iter().all(|group| group == "vice"),
+        "{with_deputy:?}"
+    );
 }
 
 #[test]
@@ -209,17 +272,35 @@ fn insiders_attend_the_meetings_that_matter_to_their_plan() {
             ("bodies.members.meets", "{ every = '60 days', attendance = '10%' }"),
             (ROUTE, "[{ vote = { body = 'members' } }]"),
             ("decisions.operational", "{ route = [{ vote = { body = 'members' } }] }"),
-            ("adversary", &format!("{{ insiders = {{ group = 'members', seats = 4 }}, plan = [{plan}] }}")),
+            (
+                "adversary",
+                &format!("{{ insiders = {{ group = 'members', seats = 4 }}, plan = [{plan}] }}"),
+            ),
             ("captured.drained_above", "'10%'"),
         ];
         let scenario = edited(ASSOCIATION, &edits);
         let count = |run: Run| {
-            let first = run.world().proposals().adversary().iter().position(|is_own| *is_own == is_theft).expect("there is one");
-            voters(&run, ProposalId::at(first)).iter().filter(|(_, party)| run.is_insider(*party)).count()
+            let first = run
+                .world()
+                .proposals()
+                .adversary()
+                .iter()
+                .position(|is_own| *is_own == is_theft)
+                .expect("there is one");
+            voters(&run, ProposalId::at(first))
+                .iter()
+                .filter(|(_, party)| run.is_insider(*party))
+                .count()
         };
         Vec::from_iter(runs(&scenario, 4).map(count))
     };
-    assert_eq!(n_insiders_voting("{ self_deal = { sum = 1_000, diverted = '100%', every = '1 year' } }", true), [4; 4]);
+    assert_eq!(
+        n_insiders_voting(
+            "{ self_deal = { sum = 1_000, diverted = '100%', every = '1 year' } }",
+            true
+        ),
+        [4; 4]
+    );
     assert_eq!(n_insiders_voting("{ obstruct = {} }", false), [4; 4]);
 }
 
@@ -238,7 +319,8 @@ fn a_stage_can_have_a_quorum_of_its_own() {
     assert_eq!(n_decided("0%", ", meeting_quorum = '100%'"), 0);
 }
 
-/// The board's elections on day 100 need the consent of the committee, which meets on days 119, 149 and 179.
+/// The board's elections on day 100 need the consent of the committee, which meets on days 119, 149
+/// and 179.
 fn with_confirmation(more: &[Edit]) -> folkmoot::scenario::Scenario {
     let common = [
         ("decisions.appointment", "{ route = [{ vote = { body = 'committee' } }] }"),
@@ -256,15 +338,27 @@ fn a_winner_takes_the_seat_only_once_confirmed() {
     let scenario = with_confirmation(&[]);
     let run = Run::of(&scenario, 0);
     assert_eq!(days_of_taking_office(&run), [[0; 5], [119; 5]].concat());
-    assert_eq!(run.days(|event| matches!(event, Event::SteppedDown(..))), [100; 5], "they are at their term limit");
+    assert_eq!(
+        run.days(|event| matches!(event, Event::SteppedDown(..))),
+        [100; 5],
+        "they are at their term limit"
+    );
 }
 
 #[test]
 fn outgoing_holders_who_stood_again_stay_until_they_are_replaced() {
-    let scenario = with_confirmation(&[("bodies.board.elected.terms", "3"), ("bodies.board.meets.every", "'10 days'")]);
+    let scenario = with_confirmation(&[
+        ("bodies.board.elected.terms", "3"),
+        ("bodies.board.meets.every", "'10 days'"),
+    ]);
     let run = Run::of(&scenario, 0);
-    let board =
-        run.find(|event| if let Event::Met(body, present, _) = event { (body.idx() == 1).then_some(present) } else { None });
+    let board = run.find(|event| {
+        if let Event::Met(body, present, _) = event {
+            (body.idx() == 1).then_some(present)
+        } else {
+            None
+        }
+    });
     assert!(board.len() == 19 && board.iter().all(|(_, present)| *present == 5), "{board:?}");
     assert_eq!(days_of_taking_office(&run), [[0; 5], [119; 5]].concat());
 }
@@ -274,11 +368,16 @@ fn the_runner_up_is_put_forward_when_a_winner_is_refused() {
     // No motion can pass, so each of the five seats tries two of the ten.
     let scenario = with_confirmation(&[
         ("bodies.board.elected.terms", "3"),
-        ("decisions.appointment", "{ route = [{ vote = { body = 'committee' }, on_pass = 'reject' }] }"),
+        (
+            "decisions.appointment",
+            "{ route = [{ vote = { body = 'committee' }, on_pass = 'reject' }] }",
+        ),
     ]);
     let run = Run::of(&scenario, 0);
     let subjects = run.world().proposals().subject();
-    let moved = run.days(|event| matches!(event, Event::Submitted(motion) if subjects[motion.idx()].is_some()));
+    let moved = run.days(
+        |event| matches!(event, Event::Submitted(motion) if subjects[motion.idx()].is_some()),
+    );
     assert_eq!(moved, [[100; 5], [120; 5]].concat());
     assert_eq!(days_of_taking_office(&run), [0; 5]);
     assert_eq!(run.days(|event| matches!(event, Event::SteppedDown(..))).len(), 5);
@@ -296,35 +395,57 @@ fn a_deputy_is_called_in_when_the_last_member_with_a_say_leaves() {
             ("people.vice.seats", "['vice', 'board']"),
             ("bodies.board.elected", "{ by = 'members', seats = 2, term = '1 year' }"),
             ("bodies.board.deputy", "'vice'"),
-            (ROUTE, "[{ council = { body = 'board', approvals = 1 }, recuse = { group = 'host' } }]"),
-            ("changes.resignation", "{ at = '30 days', does = [{ leaves = { group = 'officer' } }] }"),
+            (
+                ROUTE,
+                "[{ council = { body = 'board', approvals = 1 }, recuse = { group = 'host' } }]",
+            ),
+            (
+                "changes.resignation",
+                "{ at = '30 days', does = [{ leaves = { group = 'officer' } }] }",
+            ),
         ],
     );
     let mut n_called_in = 0;
     for run in runs(&scenario, 12) {
         assert_eq!(run.days(|event| matches!(event, Event::TookPart(_, _, 0))).len(), 0);
-        n_called_in +=
-            run.days(|event| matches!(event, Event::Deputised(_, ProposalId(0)))).iter().filter(|day| **day >= 30).count();
+        n_called_in += run
+            .days(|event| matches!(event, Event::Deputised(_, ProposalId(0))))
+            .iter()
+            .filter(|day| **day >= 30)
+            .count();
     }
     assert!(n_called_in > 0);
 }
 
 #[test]
 fn nobody_who_is_confirmed_again_steps_down_in_between() {
-    let scenario = with_confirmation(&[("bodies.board.elected.terms", "3"), ("people.members.turnout", "'50%'")]);
+    let scenario = with_confirmation(&[
+        ("bodies.board.elected.terms", "3"),
+        ("people.members.turnout", "'50%'"),
+    ]);
     for run in runs(&scenario, 8) {
-        let gone = run.find(|event| if let Event::SteppedDown(party, _) = event { Some(party) } else { None });
-        let elected = run.find(|event| if let Event::Elected(party, _) = event { Some(party) } else { None });
-        assert!(elected.len() == 10 && gone.iter().all(|left| !elected.contains(left)), "{gone:?} {elected:?}");
+        let gone =
+            run.find(
+                |event| if let Event::SteppedDown(party, _) = event { Some(party) } else { None },
+            );
+        let elected =
+            run.find(|event| if let Event::Elected(party, _) = event { Some(party) } else { None });
+        assert!(
+            elected.len() == 10 && gone.iter().all(|left| !elected.contains(left)),
+            "{gone:?} {elected:?}"
+        );
     }
 }
 
 #[test]
 fn a_board_that_confirms_its_own_members_and_can_be_emptied_gets_a_warning() {
     let route = "[[decisions.appointment.route]]\nvote = { body = 'board' }";
-    let text = ASSOCIATION.replace("terms = 1,", "terms = 1, confirmed = { body = 'board', kind = 'appointment' },") + route;
+    let text = ASSOCIATION
+        .replace("terms = 1,", "terms = 1, confirmed = { body = 'board', kind = 'appointment' },")
+        + route;
     let is_warned = |text: &str| {
-        let (_, warnings) = folkmoot::scenario::Scenario::parse_with("test", text, &[]).expect("it is valid");
+        let (_, warnings) =
+            folkmoot::scenario::Scenario::parse_with("test", text, &[]).expect("it is valid");
         warnings.iter().any(|warning| format!("{warning:?}").contains("stays empty for good"))
     };
     assert!(is_warned(&text) && !is_warned(&text.replace("terms = 1,", "")));

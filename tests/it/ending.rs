@@ -1,5 +1,5 @@
-//! What a sweep ends in: the answer in its first line, and what was asked for beside it; wrong wishes are refused before anything
-//! runs.
+//! What a sweep ends in: the answer in its first line, and what was asked for beside it; wrong
+//! wishes are refused before anything runs.
 
 use crate::cli::{Place, code, refused, stderr, stdout};
 use expect_test::expect;
@@ -12,9 +12,9 @@ const CONTEXT: &str = "people.core.context";
 /// A folder with the small scenario and an experiment with these keys and tables.
 fn place(top: &str, tables: &str) -> Place {
     let place = Place::new();
-    let head =
-        "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nmetrics = [\"harm_passed_share\", \"delay_p90_days\"]\n";
-    fs::write(place.path("what.toml"), format!("{head}{top}\n{tables}")).expect("the file can be written");
+    let head = "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nmetrics = [\"harm_passed_share\", \"delay_p90_days\"]\n";
+    fs::write(place.path("what.toml"), format!("{head}{top}\n{tables}"))
+        .expect("the file can be written");
     place
 }
 
@@ -36,7 +36,12 @@ fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
     for (line, id) in lines.iter().zip(["harm_passed_share", "delay_p90_days"]) {
         assert!(line.starts_with(&format!("{id} (lower is better): ")), "{text}");
     }
-    assert!(lines[1].contains("window = 24 hours") && lines[1].contains(" is worst, ") && lines[1].contains(" days ("), "{text}");
+    assert!(
+        lines[1].contains("window = 24 hours")
+            && lines[1].contains(" is worst, ")
+            && lines[1].contains(" days ("),
+        "{text}"
+    );
     assert_eq!((lines[2], lines[3]), ("", "what: What if?"));
 }
 
@@ -44,7 +49,9 @@ fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
 fn one_run_of_each_setting_is_told_without_marks_or_intervals() {
     let text = told(&place("replicates = 1", &four()));
     assert!(
-        text.lines().next().is_some_and(|line| line.ends_with("One run per setting is too few to test differences.")),
+        text.lines().next().is_some_and(
+            |line| line.ends_with("One run per setting is too few to test differences.")
+        ),
         "{text}"
     );
     assert!(!text.contains(['~', '*', '(']), "{text}");
@@ -52,26 +59,39 @@ fn one_run_of_each_setting_is_told_without_marks_or_intervals() {
 
 #[test]
 fn a_sample_shows_ten_rows_and_says_where_the_others_are() {
-    let sample =
-        format!("[levers]\ndesign = {{ latin_hypercube = {{ samples = 70 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n");
+    let sample = format!(
+        "[levers]\ndesign = {{ latin_hypercube = {{ samples = 70 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n"
+    );
     let place = place("replicates = 1", &sample).with_plots("all");
     let text = told(&place);
-    assert!(text.contains("\nand 60 more settings in summary.csv\n") && text.lines().count() < 25, "{text}");
-    let points = fs::read_to_string(place.path("output/what/points.csv")).expect("there are points");
+    assert!(
+        text.contains("\nand 60 more settings in summary.csv\n") && text.lines().count() < 25,
+        "{text}"
+    );
+    let points =
+        fs::read_to_string(place.path("output/what/points.csv")).expect("there are points");
     let exact = points.lines().nth(1).and_then(|line| line.split_once(',')).expect("two cells").1;
-    assert!(exact.len() > 8 && !text.contains(exact), "the table is exact, the screen is short: {exact}");
+    assert!(
+        exact.len() > 8 && !text.contains(exact),
+        "the table is exact, the screen is short: {exact}"
+    );
     #[cfg(feature = "plots")]
     assert!(place.path("output/what/plots/multiples.png").exists());
 }
 
 #[test]
 fn cases_are_searched_at_the_end_and_drawn() {
-    let sample =
-        format!("[levers]\ndesign = {{ latin_hypercube = {{ samples = 80 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n");
+    let sample = format!(
+        "[levers]\ndesign = {{ latin_hypercube = {{ samples = 80 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n"
+    );
     let place = place("replicates = 2\ncases = \"harm_passed_share > 60%\"", &sample);
     let text = told(&place);
     assert!(text.starts_with("harm_passed_share > 60% in "), "{text}");
-    assert!(text.contains("\nwhat: What if?\n") && text.ends_with("To reproduce: folkmoot sweep what.toml\n"), "{text}");
+    assert!(
+        text.contains("\nwhat: What if?\n")
+            && text.ends_with("To reproduce: folkmoot sweep what.toml\n"),
+        "{text}"
+    );
     assert!(place.path("output/what/boxes.csv").exists());
     let alone = place.folkmoot(&["discover", "output/what", "--where", "harm_passed_share > 60%"]);
     assert!(text.starts_with(&stdout(&alone)), "{}", stdout(&alone));
@@ -85,21 +105,34 @@ fn cases_that_no_run_is_are_said_and_the_sweep_is_whole() {
     assert!(
         stderr(&done).starts_with("warning: expected a condition that some runs meet and others do not, found none of 8 runs\n")
     );
-    assert!(stdout(&done).starts_with("harm_passed_share (lower is better): "), "{}", stdout(&done));
+    assert!(
+        stdout(&done).starts_with("harm_passed_share (lower is better): "),
+        "{}",
+        stdout(&done)
+    );
 }
 
 #[test]
 fn a_baseline_of_the_experiment_is_what_others_differ_from() {
     let place = place("replicates = 6\nbaseline = { window = \"7 days\", seats = 3 }", &four());
     let text = told(&place);
-    assert!(text.contains("Differences are from window = 7 days, seats = 3, with common random numbers"), "{text}");
+    assert!(
+        text.contains(
+            "Differences are from window = 7 days, seats = 3, with common random numbers"
+        ),
+        "{text}"
+    );
     assert!(text.starts_with("harm_passed_share (lower is better): "), "{text}");
-    let contrasts = fs::read_to_string(place.path("output/what/contrasts.csv")).expect("it was written");
+    let contrasts =
+        fs::read_to_string(place.path("output/what/contrasts.csv")).expect("it was written");
     assert!(contrasts.lines().count() > 6, "{contrasts}");
     let again = stdout(&place.folkmoot(&["summarize", "output/what"]));
     assert!(text.starts_with(&again), "`summarize` takes it from the folder:\n{again}");
     let other = stdout(&place.folkmoot(&["summarize", "output/what", "--by", "window"]));
-    assert!(other.contains("Differences are from window = 7 days, with common random numbers"), "{other}");
+    assert!(
+        other.contains("Differences are from window = 7 days, with common random numbers"),
+        "{other}"
+    );
 }
 
 #[test]
@@ -113,7 +146,11 @@ fn walks_end_in_what_the_outcomes_depend_on() {
     assert!(place.path("output/what/sensitivity.csv").exists());
     let hash = place.manifest("output/what")["result_hash"].clone();
     place.folkmoot(&["sweep", "what.toml", "--force"]);
-    assert_eq!(place.manifest("output/what")["result_hash"], hash, "what is made from results is no part of them");
+    assert_eq!(
+        place.manifest("output/what")["result_hash"],
+        hash,
+        "what is made from results is no part of them"
+    );
 }
 
 #[test]
@@ -197,8 +234,9 @@ fn parts_of_another_number_are_refused_beside_each_other() {
 
 #[test]
 fn tables_that_were_spoilt_are_refused_by_every_verb_that_reads_them() {
-    let sample =
-        format!("[levers]\ndesign = {{ latin_hypercube = {{ samples = 24 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n");
+    let sample = format!(
+        "[levers]\ndesign = {{ latin_hypercube = {{ samples = 24 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n"
+    );
     let place = place("replicates = 1", &sample);
     told(&place);
     let spoil = |name: &str, change: &dyn Fn(&str) -> String| {
@@ -208,7 +246,10 @@ fn tables_that_were_spoilt_are_refused_by_every_verb_that_reads_them() {
         text
     };
     let second = |text: &str, with: &str| {
-        text.lines().enumerate().map(|(at, line)| format!("{}\n", if at == 2 { with } else { line })).collect::<String>()
+        text.lines()
+            .enumerate()
+            .map(|(at, line)| format!("{}\n", if at == 2 { with } else { line }))
+            .collect::<String>()
     };
     for (name, with, found) in [
         ("points.csv", "x", "found 1 cells instead of 3 in line 3"),
@@ -223,7 +264,11 @@ fn tables_that_were_spoilt_are_refused_by_every_verb_that_reads_them() {
             &["discover", "output/what", "--where", "harm_passed_share > 60%"],
         ] {
             let done = place.folkmoot(verb);
-            assert!(code(&done) == 2 && stderr(&done).contains(found), "{verb:?} of {name}: {}", stderr(&done));
+            assert!(
+                code(&done) == 2 && stderr(&done).contains(found),
+                "{verb:?} of {name}: {}",
+                stderr(&done)
+            );
         }
         spoil(name, &|_| before.clone());
     }
@@ -234,7 +279,12 @@ fn tables_that_were_spoilt_are_refused_by_every_verb_that_reads_them() {
         format!("{head}\n{cells},abc\n{rest}")
     });
     let done = place.folkmoot(&["summarize", "output/what"]);
-    assert!(code(&done) == 2 && stderr(&done).contains("found `abc` in line 2\n  --> output/what/runs.csv"), "{}", stderr(&done));
+    assert!(
+        code(&done) == 2
+            && stderr(&done).contains("found `abc` in line 2\n  --> output/what/runs.csv"),
+        "{}",
+        stderr(&done)
+    );
     spoil("runs.csv", &|_| before.clone());
     assert_eq!(code(&place.folkmoot(&["summarize", "output/what"])), 0);
 }

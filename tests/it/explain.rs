@@ -11,7 +11,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 fn random(n: u64) -> impl Iterator<Item = (String, Scenario)> {
     (0..n).map(|number| {
-        (format!("random {number}"), Scenario::parse("random", &crate::random::scenario(number)).expect("it is valid"))
+        (
+            format!("random {number}"),
+            Scenario::parse("random", &crate::random::scenario(number)).expect("it is valid"),
+        )
     })
 }
 
@@ -21,26 +24,39 @@ fn events(scenario: &Scenario) -> Vec<String> {
     std::iter::from_fn(|| sim.step().then(|| format!("{:?}", sim.events()))).collect()
 }
 
-/// A setting may stay unsaid only where the engine ignores it. Each is tried once for every value and rule that it is shipped with.
+/// A setting may stay unsaid only where the engine ignores it. Each is tried once for every value
+/// and rule that it is shipped with.
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn every_setting_of_the_law_shows_in_the_text() {
-    const LAW: [&str; 8] = ["bodies", "decisions", "exit", "protest", "reputation", "judging", "meets", "tranches"];
+    const LAW: [&str; 8] =
+        ["bodies", "decisions", "exit", "protest", "reputation", "judging", "meets", "tranches"];
     const BEHAVIOUR: [&str; 3] = ["attendance", "margin", "kind"];
     let (mut tried, mut unsaid, mut n_said) = (BTreeSet::new(), Vec::new(), 0);
     for (path, scenario) in shipped() {
         let (text, run) = (chapters(&scenario), std::cell::LazyCell::new(|| events(&scenario)));
-        let rules: BTreeSet<&str> =
-            scenario.kinds.iter().flat_map(|kind| &kind.route).map(|stage| stage.mechanism.key()).collect();
+        let rules: BTreeSet<&str> = scenario
+            .kinds
+            .iter()
+            .flat_map(|kind| &kind.route)
+            .map(|stage| stage.mechanism.key())
+            .collect();
         for knob in knobs(&scenario.resolved, true) {
             let is_among = |keys: &[&str]| knob.path.split('.').any(|key| keys.contains(&key));
-            let case = (knob.places.clone(), knob.found.clone(), is_among(&["route"]).then(|| rules.clone()));
+            let case = (
+                knob.places.clone(),
+                knob.found.clone(),
+                is_among(&["route"]).then(|| rules.clone()),
+            );
             if !is_among(&LAW) || is_among(&BEHAVIOUR) || !tried.insert(case) {
                 continue;
             }
             for value in &knob.others {
-                let Ok((other, _)) = Scenario::parse_with("other", &scenario.resolved, &[(knob.path.clone(), value.clone())])
-                else {
+                let Ok((other, _)) = Scenario::parse_with(
+                    "other",
+                    &scenario.resolved,
+                    &[(knob.path.clone(), value.clone())],
+                ) else {
                     continue;
                 };
                 if chapters(&other) != text {
@@ -55,7 +71,8 @@ fn every_setting_of_the_law_shows_in_the_text() {
     assert!(unsaid.is_empty() && n_said > 500, "{unsaid:#?}");
 }
 
-/// For each request of a run, while nobody has left: its bounds, its age, and whether it was accepted.
+/// For each request of a run, while nobody has left: its bounds, its age, and whether it was
+/// accepted.
 fn ages(scenario: &Scenario) -> Vec<(Timing, Ticks, bool)> {
     let mut sim = Simulation::new(scenario, 0);
     let mut last = sim.world().now();
@@ -67,14 +84,22 @@ fn ages(scenario: &Scenario) -> Vec<(Timing, Ticks, bool)> {
         let source = &scenario.sources[table.source()[at].idx()];
         let (kind, cost) = (&scenario.kinds[source.kind.idx()], table.cost()[at]);
         let way: Vec<bool> = kind.route.iter().map(|stage| stage.guard.holds(cost)).collect();
-        let timing = known.entry((table.source()[at].idx(), way)).or_insert_with(|| scenario.timing(kind, cost, &[source.body]));
-        let is_accepted = matches!(table.outcome()[at], Some(Outcome::Executed | Outcome::Unfunded));
-        (timing.clone(), table.decided()[at].min(last).since(table.submitted()[at]), is_accepted && table.decided()[at] < last)
+        let timing = known
+            .entry((table.source()[at].idx(), way))
+            .or_insert_with(|| scenario.timing(kind, cost, &[source.body]));
+        let is_accepted =
+            matches!(table.outcome()[at], Some(Outcome::Executed | Outcome::Unfunded));
+        (
+            timing.clone(),
+            table.decided()[at].min(last).since(table.submitted()[at]),
+            is_accepted && table.decided()[at] < last,
+        )
     };
     (0..table.count()).map(age).collect()
 }
 
-/// The same rules where every meeting is held and gets through its agenda, and nobody queues to ask.
+/// The same rules where every meeting is held and gets through its agenda, and nobody queues to
+/// ask.
 fn punctual(mut scenario: Scenario) -> Scenario {
     for meets in scenario.bodies.iter_mut().filter_map(|body| body.meets.as_mut()) {
         (meets.attendance, meets.slots) = (Ratio::percent(100), None);
@@ -92,7 +117,9 @@ fn no_request_is_faster_than_the_best_time_or_slower_than_the_worst() {
         assert!(!chapters(&scenario).is_empty());
         for (timing, age, is_accepted) in ages(&punctual(scenario)) {
             let binds = timing.unless.iter().all(|delay| *delay == Timing::ADJOURNMENT);
-            if is_accepted && timing.best.is_none_or(|best| age < best) || binds && timing.worst.is_ok_and(|worst| age > worst) {
+            if is_accepted && timing.best.is_none_or(|best| age < best)
+                || binds && timing.worst.is_ok_and(|worst| age > worst)
+            {
                 faults.insert(path.clone(), format!("{age:?} under {timing:?}"));
             }
             n_requests += 1;
@@ -102,7 +129,8 @@ fn no_request_is_faster_than_the_best_time_or_slower_than_the_worst() {
     assert!(faults.is_empty() && n_requests > 5_000, "{faults:#?}");
 }
 
-/// Meetings every four and every six days never fall on neighbouring days, which a sum of the shortest waits would miss.
+/// Meetings every four and every six days never fall on neighbouring days, which a sum of the
+/// shortest waits would miss.
 #[test]
 fn the_engine_reaches_both_times_where_two_calendars_interlock() {
     let text = r#"
@@ -115,8 +143,10 @@ fn the_engine_reaches_both_times_where_two_calendars_interlock() {
         proposals.ideas = { body = "first", kind = "any", arrivals = "1 per day", size = 10 }
         decisions.any.route = [{ vote = { body = "first" } }, { consent = { body = "second" } }, { timelock = { delay = "2 days" } }]
     "#;
-    let scenario = Scenario::parse("calendars", text).unwrap_or_else(|problems| panic!("{problems}"));
-    let ages: BTreeSet<Ticks> = ages(&scenario).into_iter().filter(|request| request.2).map(|request| request.1).collect();
+    let scenario =
+        Scenario::parse("calendars", text).unwrap_or_else(|problems| panic!("{problems}"));
+    let ages: BTreeSet<Ticks> =
+        ages(&scenario).into_iter().filter(|request| request.2).map(|request| request.1).collect();
     let timing = scenario.timing(&scenario.kinds[0], Money(10), &[BodyId(0)]);
     assert_eq!((timing.best, timing.worst.ok()), (ages.first().copied(), ages.last().copied()));
 }
@@ -125,10 +155,20 @@ fn the_engine_reaches_both_times_where_two_calendars_interlock() {
 fn names_are_no_markup_and_results_are_no_place_for_texts() {
     let place = Place::new();
     place.folkmoot(&["new", "partnership"]);
-    let output =
-        place.folkmoot(&["explain", "partnership.toml", "--markdown", "--set", "names.core=<b>*core*", "--out", "rules"]);
+    let output = place.folkmoot(&[
+        "explain",
+        "partnership.toml",
+        "--markdown",
+        "--set",
+        "names.core=<b>*core*",
+        "--out",
+        "rules",
+    ]);
     assert!(stdout(&output).contains(r"\<b\>\*core\*"), "{}", stderr(&output));
-    assert_eq!(std::fs::read_to_string(place.path("rules/constitution.md")).expect("it is written"), stdout(&output));
+    assert_eq!(
+        std::fs::read_to_string(place.path("rules/constitution.md")).expect("it is written"),
+        stdout(&output)
+    );
     std::fs::write(place.path("rules/manifest.json"), "{}").expect("the folder is ours");
     let output = place.folkmoot(&["explain", "partnership.toml", "--out", "rules"]);
     assert_eq!((code(&output), stdout(&output).as_str()), (2, ""));
@@ -136,8 +176,10 @@ fn names_are_no_markup_and_results_are_no_place_for_texts() {
 
 /// What a command prints, on one line; `@` stands for the folder of the shipped scenarios.
 fn said(line: &str) -> String {
-    let words: Vec<String> =
-        line.split(' ').map(|word| word.replace('@', concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/"))).collect();
+    let words: Vec<String> = line
+        .split(' ')
+        .map(|word| word.replace('@', concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/")))
+        .collect();
     let output = Place::new().folkmoot(&words.iter().map(String::as_str).collect::<Vec<_>>());
     (stdout(&output) + &stderr(&output)).split_whitespace().collect::<Vec<_>>().join(" ")
 }
@@ -145,7 +187,10 @@ fn said(line: &str) -> String {
 #[test]
 fn the_diagram_says_what_the_articles_say() {
     for (name, words) in [
-        ("mechanisms/stakeholder_veto", r#"It waits 21 days; then it is rejected."] k0_4 -->|"after the wait"|"#),
+        (
+            "mechanisms/stakeholder_veto",
+            r#"It waits 21 days; then it is rejected."] k0_4 -->|"after the wait"|"#,
+        ),
         ("mechanisms/stakeholder_veto", "if 23 % in each of two groups or"),
         ("mechanisms/escalating_bonds", "stakes 200 against it"),
         ("mechanisms/which_ballots", "15 % of all must say no"),
@@ -162,7 +207,10 @@ fn the_diagram_says_what_the_articles_say() {
 #[test]
 fn a_figure_comes_with_what_it_rests_on() {
     for (line, words) in [
-        ("explain @history/beanstalk.toml", "if everybody votes and no votes are bought or borrowed"),
+        (
+            "explain @history/beanstalk.toml",
+            "if everybody votes and no votes are bought or borrowed",
+        ),
         ("explain @mechanisms/appeals.toml", "Fewer may be enough"),
         ("explain @mechanisms/capped_veto.toml", "the three largest of the nine partners"),
         ("explain @mechanisms/guild_kick.toml", "who then leaves with a proportional share"),
@@ -176,7 +224,10 @@ fn a_figure_comes_with_what_it_rests_on() {
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn sampled_power_is_told_no_more_finely_than_it_is_known() {
-    assert!(said("explain @partnership.toml @token_vote.toml").contains("holders, from 0 % to about 100 %"));
+    assert!(
+        said("explain @partnership.toml @token_vote.toml")
+            .contains("holders, from 0 % to about 100 %")
+    );
     assert!(said("power @token_vote.toml").contains("too uncertain"));
 }
 
@@ -193,7 +244,8 @@ fn judges_put_off_a_ruling_until_the_request_lapses_and_no_longer() {
         optimistic = { body = "all", window = "2 days", objections = { seats = 1 }, judged_by = "other_members" }
         lapses_after = "20 days"
     "#;
-    let mut scenario = Scenario::parse("judges", text).unwrap_or_else(|problems| panic!("{problems}"));
+    let mut scenario =
+        Scenario::parse("judges", text).unwrap_or_else(|problems| panic!("{problems}"));
     scenario.kinds[0].route[0].judging = None;
     let timing = scenario.timing(&scenario.kinds[0], Money(10), &[BodyId(0)]);
     assert_eq!((timing.worst, timing.unless), (Ok(Ticks(20)), BTreeSet::new()));
@@ -202,12 +254,18 @@ fn judges_put_off_a_ruling_until_the_request_lapses_and_no_longer() {
 #[test]
 fn a_step_that_is_only_renamed_is_no_change() {
     let text = said("explain @partnership.toml @board_approval.toml");
-    assert!(text.contains("Strategy decisions (board)") && !text.contains("Allocation decisions ("), "{text}");
+    assert!(
+        text.contains("Strategy decisions (board)") && !text.contains("Allocation decisions ("),
+        "{text}"
+    );
 }
 
 #[test]
 fn articles_are_of_one_rule_set() {
-    assert!(said("explain @partnership.toml @board_approval.toml --markdown").contains("expected one scenario, found two"));
+    assert!(
+        said("explain @partnership.toml @board_approval.toml --markdown")
+            .contains("expected one scenario, found two")
+    );
 }
 
 /// Read `explain.txt` aloud when it changes.

@@ -1,4 +1,5 @@
-//! What `run` prints by default fits one screen, and leads with what happens when nobody is dishonest.
+//! What `run` prints by default fits one screen, and leads with what happens when nobody is
+//! dishonest.
 
 use crate::cli::{Place, code, stderr, stdout};
 use std::fs;
@@ -27,10 +28,15 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
         "What does the attack cost?",
         "Plots: out/plots",
     ];
-    let places = parts.map(|part| text.find(part).unwrap_or_else(|| panic!("`{part}` is missing:\n{text}")));
+    let places =
+        parts.map(|part| text.find(part).unwrap_or_else(|| panic!("`{part}` is missing:\n{text}")));
     assert!(places.is_sorted() && place.path("out/plots/power.svg").is_file(), "{text}");
     let all = stdout(&place.folkmoot(&["run", "small.toml", "--out", "out", "--resume", "--all"]));
-    for part in ["What did each rule do?", "governance_hours_per_decision", "Here: stage `review` of `operational`."] {
+    for part in [
+        "What did each rule do?",
+        "governance_hours_per_decision",
+        "Here: stage `review` of `operational`.",
+    ] {
         assert!(all.contains(part) && !text.contains(part), "{part}");
     }
 }
@@ -56,9 +62,18 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
 #[test]
 fn many_groups_and_a_long_question_still_fit() {
     let place = Place::new().with_plots("none");
-    let group = |n| format!("people.partner_{n}={{ archetype = 'domain_expert', count = 1, seats = ['stakeholders'] }}");
-    let edits = Vec::from_iter((0..20).map(group).chain([format!("question='{}'", "Why? ".repeat(200))]));
-    let args = Vec::from_iter(edits.iter().flat_map(|edit| ["--set", edit]).chain(["small.toml", "--replicates", "3"]));
+    let group = |n| {
+        format!(
+            "people.partner_{n}={{ archetype = 'domain_expert', count = 1, seats = ['stakeholders'] }}"
+        )
+    };
+    let edits =
+        Vec::from_iter((0..20).map(group).chain([format!("question='{}'", "Why? ".repeat(200))]));
+    let args = Vec::from_iter(edits.iter().flat_map(|edit| ["--set", edit]).chain([
+        "small.toml",
+        "--replicates",
+        "3",
+    ]));
     let text = summary(&place, &args);
     assert!(text.contains("  core team (4) ") && text.contains(" more groups"), "{text}");
 }
@@ -66,9 +81,15 @@ fn many_groups_and_a_long_question_still_fit() {
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn every_shipped_scenario_fits() {
-    let (place, paths) = (Place::new().with_plots("none"), crate::power_measures::shipped_scenarios("scenarios".as_ref()));
+    let (place, paths) = (
+        Place::new().with_plots("none"),
+        crate::power_measures::shipped_scenarios("scenarios".as_ref()),
+    );
     assert!(paths.len() > 120);
     for path in paths {
-        summary(&place, &[&std::path::absolute(path).expect("a path").to_string_lossy(), "--replicates", "3"]);
+        summary(
+            &place,
+            &[&std::path::absolute(path).expect("a path").to_string_lossy(), "--replicates", "3"],
+        );
     }
 }

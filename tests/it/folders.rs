@@ -1,5 +1,5 @@
-//! Result folders that somebody edited, linked, spoilt or may not write into: nothing is lost, nothing of anybody else is touched,
-//! and no number is wrong in silence.
+//! Result folders that somebody edited, linked, spoilt or may not write into: nothing is lost,
+//! nothing of anybody else is touched, and no number is wrong in silence.
 
 use crate::cli::{Place, assert_same, code, refused, stderr, stdout};
 use expect_test::expect;
@@ -8,7 +8,16 @@ use std::fs;
 use std::process::{Command, Output};
 
 /// A comparison of two runs each, into `compared`.
-const COMPARE: [&str; 8] = ["compare", "small.toml", "--with", "a:people.core.count=3", "--replicates", "2", "--out", "compared"];
+const COMPARE: [&str; 8] = [
+    "compare",
+    "small.toml",
+    "--with",
+    "a:people.core.count=3",
+    "--replicates",
+    "2",
+    "--out",
+    "compared",
+];
 
 const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
 
@@ -16,7 +25,8 @@ const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
 fn swept() -> Place {
     let place = Place::new();
     let small = fs::read_to_string(place.path("small.toml")).expect("there is a scenario");
-    fs::write(place.path("small.toml"), small.replace("\"90 days\"", "\"30 days\"")).expect("it can be written");
+    fs::write(place.path("small.toml"), small.replace("\"90 days\"", "\"30 days\""))
+        .expect("it can be written");
     let text = format!(
         "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 6\nreport_every = \"10 days\"\n\
          [levers]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n"
@@ -53,7 +63,10 @@ fn read(place: &Place, name: &str) -> String {
 fn on_a_full_disk(place: &Place, args: &[&str]) -> Output {
     let script = "trap '' XFSZ; ulimit -f 0; exec \"$0\" \"$@\" 2>/dev/null";
     let mut command = Command::new("sh");
-    command.args(["-c", script, env!("CARGO_BIN_EXE_folkmoot")]).args(args).current_dir(place.path(""));
+    command
+        .args(["-c", script, env!("CARGO_BIN_EXE_folkmoot")])
+        .args(args)
+        .current_dir(place.path(""));
     command.output().expect("there is a shell")
 }
 
@@ -62,11 +75,20 @@ fn on_a_full_disk(place: &Place, args: &[&str]) -> Output {
 fn old_results_stay_until_a_full_disk_takes_the_new_inputs() {
     let place = swept();
     let before = place.results("swept");
-    assert_eq!(code(&on_a_full_disk(&place, &["sweep", "swept/experiment.toml", "--out", "swept", "--force"])), 1);
+    assert_eq!(
+        code(&on_a_full_disk(
+            &place,
+            &["sweep", "swept/experiment.toml", "--out", "swept", "--force"]
+        )),
+        1
+    );
     assert_same(&place.results("swept"), &before);
     let place = run();
     let before = place.results("run");
-    assert_eq!(code(&on_a_full_disk(&place, &["run", "run/scenario.toml", "--out", "run", "--force"])), 1);
+    assert_eq!(
+        code(&on_a_full_disk(&place, &["run", "run/scenario.toml", "--out", "run", "--force"])),
+        1
+    );
     assert_same(&place.results("run"), &before);
 }
 
@@ -81,16 +103,21 @@ fn what_is_run_again_may_lie_in_the_folder_that_is_replaced() {
         files
     };
     assert_same(&tables(place.results("swept")), &tables(before));
-    // A table of members beside the scenario, and a note in it that only a person could have written.
+    // A table of members beside the scenario, and a note in it that only a person could have
+    // written.
     let place = run();
     write(&place, "run/core.csv", "name,attention\nAda,0.5\nBo,0.2\nCy,0.9\n");
     let scenario = read(&place, "run/scenario.toml");
     let (before, core) = scenario.split_once("[people.core]\n").expect("there is a core team");
     let (traits, rest) = core.split_once("count = ").expect("it has a number of members");
     let (_, rest) = rest.split_once('\n').expect("more follows");
-    let changed = format!("{before}# two of us\n[people.core]\n{traits}table = \"core.csv\"\n{rest}");
+    let changed =
+        format!("{before}# two of us\n[people.core]\n{traits}table = \"core.csv\"\n{rest}");
     write(&place, "run/scenario.toml", &changed);
-    let done = works(&place, &["run", "run/scenario.toml", "--replicates", "3", "--out", "run", "--force"]);
+    let done = works(
+        &place,
+        &["run", "run/scenario.toml", "--replicates", "3", "--out", "run", "--force"],
+    );
     assert!(stderr(&done).contains("kept: run/scenario.kept.toml"), "{}", stderr(&done));
     assert_eq!(read(&place, "run/scenario.kept.toml"), changed);
     assert_eq!(read(&place, "run/core.csv").lines().count(), 4);
@@ -106,12 +133,19 @@ fn force_removes_what_we_wrote_and_nothing_else() {
     own.iter().for_each(|name| write(&place, name, "mine"));
     write(&place, "run/summary.csv", "my own words");
     for kept in ["run/summary.kept.csv", "run/summary.kept2.csv"] {
-        let done = works(&place, &["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
+        let done =
+            works(&place, &["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
         assert!(stderr(&done).contains(&format!("kept: {kept}")), "{}", stderr(&done));
         assert_eq!(read(&place, kept), "my own words");
         assert!(own.iter().all(|name| read(&place, name) == "mine"));
-        assert!(read(&place, "run/summary.csv").starts_with("metric,"), "the new one is in its place");
-        assert!(!place.path("run/plots/ecdf.svg").exists(), "what was made from the old results is gone");
+        assert!(
+            read(&place, "run/summary.csv").starts_with("metric,"),
+            "the new one is in its place"
+        );
+        assert!(
+            !place.path("run/plots/ecdf.svg").exists(),
+            "what was made from the old results is gone"
+        );
         write(&place, "run/summary.csv", "my own words");
     }
     // Asked again for a picture that somebody has painted over, we draw ours and keep theirs.
@@ -131,7 +165,9 @@ fn a_folder_of_an_older_version_is_replaced_by_its_names() {
     write(&place, "run/experiment.toml", "mine");
     works(&place, &["verify", "run"]);
     works(&place, &["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
-    assert!(!place.path("run/plots/ecdf.svg").exists() && read(&place, "run/experiment.toml") == "mine");
+    assert!(
+        !place.path("run/plots/ecdf.svg").exists() && read(&place, "run/experiment.toml") == "mine"
+    );
 }
 
 #[test]
@@ -185,11 +221,18 @@ fn no_link_in_a_result_folder_is_followed() {
     write(&place, "album/money.svg", "mine");
     fs::remove_dir_all(place.path("run/plots")).expect("there are pictures");
     symlink("../album", place.path("run/plots")).expect("a link can be made");
-    let done = works(&place, &["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
+    let done =
+        works(&place, &["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
     assert!(stdout(&done).contains("3 runs of 90 days"), "{}", stderr(&done));
-    let names: Vec<_> =
-        fs::read_dir(place.path("album")).expect("it is there").flatten().map(|entry| entry.file_name()).collect();
-    assert_eq!((names, read(&place, "album/money.svg")), (vec!["money.svg".into()], "mine".to_owned()));
+    let names: Vec<_> = fs::read_dir(place.path("album"))
+        .expect("it is there")
+        .flatten()
+        .map(|entry| entry.file_name())
+        .collect();
+    assert_eq!(
+        (names, read(&place, "album/money.svg")),
+        (vec!["money.svg".into()], "mine".to_owned())
+    );
     // The folder itself may be a link: somebody wants it so.
     let place = run();
     symlink("run", place.path("latest")).expect("a link can be made");
@@ -200,18 +243,30 @@ fn no_link_in_a_result_folder_is_followed() {
 /// A file as a crash, a spreadsheet or a careless hand leaves it.
 fn spoilt(bytes: &[u8], random: Key) -> Vec<u8> {
     let pick = |n: u64, below: usize| (random.nth(n).0 % below.max(1) as u64) as usize;
-    const CELLS: [&str; 9] = ["", "-1", "1e999", "NaN", "18446744073709551615", "99999999999", "x", "\"", "=1+1"];
+    const CELLS: [&str; 9] =
+        ["", "-1", "1e999", "NaN", "18446744073709551615", "99999999999", "x", "\"", "=1+1"];
     let at = pick(1, bytes.len());
-    let mut lines: Vec<Vec<u8>> = bytes.split_inclusive(|byte| *byte == b'\n').map(<[u8]>::to_vec).collect();
+    let mut lines: Vec<Vec<u8>> =
+        bytes.split_inclusive(|byte| *byte == b'\n').map(<[u8]>::to_vec).collect();
     let (one, other) = (pick(2, lines.len()), pick(3, lines.len()));
     match pick(0, 8) {
         0 => return bytes[..at].to_vec(),
-        1 => return [&bytes[..at], &[b' ' + pick(4, 95) as u8], &bytes[(at + 1).min(bytes.len())..]].concat(),
+        1 => {
+            return [
+                &bytes[..at],
+                &[b' ' + pick(4, 95) as u8],
+                &bytes[(at + 1).min(bytes.len())..],
+            ]
+            .concat();
+        }
         2 => return [&bytes[..at], &[0xff, b'\n'], &bytes[at..]].concat(),
         3 => drop(lines.remove(one)),
         4 => lines.insert(one, lines[other].clone()),
         5 => lines.swap(one, other),
-        6 => lines.insert(one, lines[other][..pick(4, lines[other].len())].iter().copied().chain([b'\n']).collect()),
+        6 => lines.insert(
+            one,
+            lines[other][..pick(4, lines[other].len())].iter().copied().chain([b'\n']).collect(),
+        ),
         _ => {
             let text = String::from_utf8_lossy(&lines[one]).into_owned();
             let mut cells: Vec<&str> = text.split(',').collect();
@@ -228,7 +283,11 @@ fn a_spoilt_folder_is_told_or_refused_and_never_read_in_silence() {
     let place = swept();
     let mut whole = place.results("swept");
     whole.insert("manifest.json".to_owned(), read(&place, "swept/manifest.json").into_bytes());
-    let id = read(&place, "swept/runs.csv").lines().nth(5).map(|row| row[..16].to_owned()).expect("a row");
+    let id = read(&place, "swept/runs.csv")
+        .lines()
+        .nth(5)
+        .map(|row| row[..16].to_owned())
+        .expect("a row");
     let verbs: [&[&str]; 7] = [
         &["summarize", "spoilt", "--metrics", "all"],
         &["summarize", "spoilt", "--json"],
@@ -242,8 +301,11 @@ fn a_spoilt_folder_is_told_or_refused_and_never_read_in_silence() {
         let _ = fs::remove_dir_all(place.path("spoilt"));
         fs::create_dir_all(place.path("spoilt/plots")).expect("a folder can be made");
         for (other, whole) in &whole {
-            fs::write(place.path("spoilt").join(other), if other == name { bytes } else { whole.as_slice() })
-                .expect("it can be written");
+            fs::write(
+                place.path("spoilt").join(other),
+                if other == name { bytes } else { whole.as_slice() },
+            )
+            .expect("it can be written");
         }
     };
     let right = verbs.map(|verb| {
@@ -252,17 +314,28 @@ fn a_spoilt_folder_is_told_or_refused_and_never_read_in_silence() {
     });
     const SEED: u64 = 14;
     println!("seed {SEED}");
-    for (at, (name, bytes)) in whole.iter().filter(|(name, _)| !name.starts_with("plots")).enumerate() {
+    for (at, (name, bytes)) in
+        whole.iter().filter(|(name, _)| !name.starts_with("plots")).enumerate()
+    {
         for round in 0..7 {
             let bad = spoilt(bytes, Key(SEED).nth(at as u64).nth(round));
             lay_out(name, &bad);
             let verb = round as usize % verbs.len();
             let done = place.folkmoot(verbs[verb]);
-            let case = format!("{name}, round {round}, {:?}:\n{}{}", verbs[verb], stdout(&done), stderr(&done));
-            assert!((0..=3).contains(&code(&done)) && !stderr(&done).contains("panicked at"), "{case}");
+            let case = format!(
+                "{name}, round {round}, {:?}:\n{}{}",
+                verbs[verb],
+                stdout(&done),
+                stderr(&done)
+            );
+            assert!(
+                (0..=3).contains(&code(&done)) && !stderr(&done).contains("panicked at"),
+                "{case}"
+            );
             // Of the manifest, a name or a command may change: nothing else says them.
             // A row that came out again may stand in another line.
-            let is_significant = stderr(&done).contains("changed since") || stdout(&done).contains("The result matches line ");
+            let is_significant = stderr(&done).contains("changed since")
+                || stdout(&done).contains("The result matches line ");
             let is_silent = code(&done) == 0 && stdout(&done) != right[verb] && !is_significant;
             assert!(!is_silent || name == "manifest.json", "{case}");
         }
@@ -280,7 +353,11 @@ pub fn assert_answers_without_writing(folkmoot: impl Fn(&[&str]) -> Output) {
         let done = folkmoot(args);
         let said = stderr(&done);
         assert!(code(&done) == 0 && stdout(&done).len() > 40, "{args:?}: {}{said}", stdout(&done));
-        assert!(said.contains("no tables or plots were written into swept (") && said.contains("`cp -r swept COPY`"), "{said}");
+        assert!(
+            said.contains("no tables or plots were written into swept (")
+                && said.contains("`cp -r swept COPY`"),
+            "{said}"
+        );
         assert_eq!(said.lines().count(), 1, "{said}");
     }
 }
@@ -289,7 +366,8 @@ pub fn assert_answers_without_writing(folkmoot: impl Fn(&[&str]) -> Output) {
 #[test]
 fn a_folder_whose_lock_is_a_link_still_answers() {
     let place = swept();
-    std::os::unix::fs::symlink("../small.toml", place.path("swept/.lock")).expect("a link can be made");
+    std::os::unix::fs::symlink("../small.toml", place.path("swept/.lock"))
+        .expect("a link can be made");
     assert_answers_without_writing(|args| place.folkmoot(args));
 }
 
@@ -308,7 +386,9 @@ fn two_stages_and_two_pairs_have_pictures_of_their_own() {
     };
     write(&place, "two.toml", &format!("{text}{}{}", kind("a", "b_c"), kind("a_b", "c")));
     works(&place, &["power", "two.toml", "--out", "power"]);
-    let pictures = |folder: &str| fs::read_dir(place.path(folder)).map_or(0, |entries| entries.flatten().count());
+    let pictures = |folder: &str| {
+        fs::read_dir(place.path(folder)).map_or(0, |entries| entries.flatten().count())
+    };
     assert_eq!(pictures("power/plots"), if cfg!(feature = "plots") { 4 } else { 0 });
     let args = [
         "compare",
@@ -346,7 +426,9 @@ fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
     write(
         &place,
         "run/manifest.json",
-        &manifest.replace("\"ok\": 3", "\"ok\": 18446744073709551615").replace("panicked\": 0", "panicked\": 1"),
+        &manifest
+            .replace("\"ok\": 3", "\"ok\": 18446744073709551615")
+            .replace("panicked\": 0", "panicked\": 1"),
     );
     refused(
         &place.folkmoot(&["run", "small.toml", "--replicates", "3", "--out", "run", "--resume"]),
@@ -366,7 +448,12 @@ fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
     );
     write(&place, "run/manifest.json", &manifest[..manifest.len() / 2]);
     let done = place.folkmoot(&["summarize", "run"]);
-    assert!(code(&done) == 2 && stderr(&done).contains("found one that cannot be read: EOF while parsing"), "{}", stderr(&done));
+    assert!(
+        code(&done) == 2
+            && stderr(&done).contains("found one that cannot be read: EOF while parsing"),
+        "{}",
+        stderr(&done)
+    );
 }
 
 #[test]
@@ -374,7 +461,16 @@ fn tables_in_a_folder_of_their_own_are_replaced_and_changes_to_them_kept() {
     let place = Place::new();
     let small = read(&place, "small.toml");
     write(&place, "small.toml", &small.replace("\"90 days\"", "\"30 days\""));
-    let sensitivity = ["sensitivity", "small.toml", "--replicates", "1", "--metrics", "exits", "--out", "tornado"];
+    let sensitivity = [
+        "sensitivity",
+        "small.toml",
+        "--replicates",
+        "1",
+        "--metrics",
+        "exits",
+        "--out",
+        "tornado",
+    ];
     for (args, force, file) in [
         (&COMPARE[..], &["--force"][..], "compared/contrasts"),
         (&["power", "small.toml", "--out", "power"], &["--force"], "power/power"),
@@ -387,8 +483,15 @@ fn tables_in_a_folder_of_their_own_are_replaced_and_changes_to_them_kept() {
         write(&place, &table, "my own words");
         for _ in 0..2 {
             let done = works(&place, &again);
-            assert_eq!((read(&place, &kept), read(&place, &table)), ("my own words".to_owned(), before.clone()));
-            assert!(!place.path(&format!("{file}.kept2.csv")).exists(), "nobody changed it since: {}", stderr(&done));
+            assert_eq!(
+                (read(&place, &kept), read(&place, &table)),
+                ("my own words".to_owned(), before.clone())
+            );
+            assert!(
+                !place.path(&format!("{file}.kept2.csv")).exists(),
+                "nobody changed it since: {}",
+                stderr(&done)
+            );
         }
     }
 }
@@ -413,13 +516,20 @@ fn a_result_folder_takes_no_tables_of_another_question() {
 #[test]
 fn tables_that_say_different_levers_are_refused_whichever_was_changed() {
     let place = swept();
-    let swap = |text: &str| text.replace("24 hours", "?").replace("7 days", "24 hours").replace('?', "7 days");
+    let swap = |text: &str| {
+        text.replace("24 hours", "?").replace("7 days", "24 hours").replace('?', "7 days")
+    };
     for name in ["swept/points.csv", "swept/runs.csv"] {
         let before = read(&place, name);
         write(&place, name, &swap(&before));
         let done = place.folkmoot(&["summarize", "swept"]);
         let said = stderr(&done);
-        assert!(code(&done) == 2 && said.contains("` in line 2 as `") && said.contains("as in points.csv for"), "{said}");
+        assert!(
+            code(&done) == 2
+                && said.contains("` in line 2 as `")
+                && said.contains("as in points.csv for"),
+            "{said}"
+        );
         write(&place, name, &before);
     }
     works(&place, &["summarize", "swept"]);
@@ -430,15 +540,25 @@ fn a_sweep_that_is_added_to_loses_no_run_and_no_table() {
     let place = swept();
     let text = read(&place, "what.toml");
     let until = |width: &str| {
-        let rule = format!("{{ min = 4, max = 8, until = {{ metric = \"harm_passed_share\", half_width = {width} }} }}");
-        write(&place, "what.toml", &text.replace("replicates = 6", &format!("replicates = {rule}")));
+        let rule = format!(
+            "{{ min = 4, max = 8, until = {{ metric = \"harm_passed_share\", half_width = {width} }} }}"
+        );
+        write(
+            &place,
+            "what.toml",
+            &text.replace("replicates = 6", &format!("replicates = {rule}")),
+        );
     };
     until("0.0001");
     works(&place, &["sweep", "what.toml", "--out", "until", "--series", "raw"]);
     let before = place.results("until");
     until("0.9");
     let done = place.folkmoot(&["sweep", "what.toml", "--out", "until", "--resume"]);
-    assert!(code(&done) == 2 && stderr(&done).contains("`--replicates 8` keeps them all"), "{}", stderr(&done));
+    assert!(
+        code(&done) == 2 && stderr(&done).contains("`--replicates 8` keeps them all"),
+        "{}",
+        stderr(&done)
+    );
     assert_same(&place.results("until"), &before);
     works(&place, &["sweep", "what.toml", "--out", "until", "--resume", "--replicates", "9"]);
     let rows = |name: &str| read(&place, name).lines().count();
@@ -451,7 +571,11 @@ fn a_sweep_that_is_added_to_loses_no_run_and_no_table() {
 #[test]
 fn a_table_that_is_gone_is_a_wrong_request() {
     let place = swept();
-    let id = read(&place, "swept/runs.csv").lines().nth(5).map(|row| row[..16].to_owned()).expect("a row");
+    let id = read(&place, "swept/runs.csv")
+        .lines()
+        .nth(5)
+        .map(|row| row[..16].to_owned())
+        .expect("a row");
     for (table, verb) in [
         ("columns.csv", &["summarize", "swept", "--force"][..]),
         ("runs.csv", &["verify", "swept"]),

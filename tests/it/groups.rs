@@ -1,5 +1,5 @@
-//! Metrics by group and kind through the engine, against what is known by hand. Each check also runs on a scenario with one thing
-//! changed, where it must fail.
+//! Metrics by group and kind through the engine, against what is known by hand. Each check also
+//! runs on a scenario with one thing changed, where it must fail.
 
 use folkmoot::engine::Simulation;
 use folkmoot::metrics::{Columns, Record};
@@ -8,15 +8,20 @@ use std::collections::BTreeMap;
 
 /// The columns of one replicate: at the end, and at the last reporting date.
 fn columns(text: &str) -> BTreeMap<String, [Option<f64>; 2]> {
-    let scenario = Scenario::parse("groups", text).unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false)));
+    let scenario = Scenario::parse("groups", text)
+        .unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false)));
     let (mut sim, mut record) = (Simulation::new(&scenario, 0), Record::new(&scenario));
     while sim.step() {
         record.observe(sim.world(), sim.events());
     }
-    Columns::of(&scenario).all().map(|column| (column.id.clone(), [column.value(&record), column.at_date(&record)])).collect()
+    Columns::of(&scenario)
+        .all()
+        .map(|column| (column.id.clone(), [column.value(&record), column.at_date(&record)]))
+        .collect()
 }
 
-/// Whether the columns have these values at the end and, unless they have no series, at the last date.
+/// Whether the columns have these values at the end and, unless they have no series, at the last
+/// date.
 fn holds(text: &str, expected: &[(&str, Option<f64>)]) -> bool {
     let found = columns(text);
     expected.iter().all(|(id, expected)| {
@@ -39,11 +44,15 @@ fn check(text: &str, expected: &[(&str, Option<f64>)], mutations: &[(&str, &str)
     assert!(holds(text, expected), "{text}");
     for (from, to) in mutations {
         assert!(text.contains(from), "`{from}` stands in the scenario");
-        assert!(!holds(&text.replace(from, to), expected), "`{to}` instead of `{from}` changes nothing");
+        assert!(
+            !holds(&text.replace(from, to), expected),
+            "`{to}` instead of `{from}` changes nothing"
+        );
     }
 }
 
-/// The six founders of the European Economic Community as tokens, who vote on what one cell asks for.
+/// The six founders of the European Economic Community as tokens, who vote on what one cell asks
+/// for.
 const COUNCIL: &str = r#"
 schema = 1
 question = "Who holds power in the Council of 1958?"
@@ -109,16 +118,20 @@ fn weight_is_held_in_proportion_to_tokens() {
             ("weight_share_luxembourg", Some(1.0 / 17.0)),
             ("weight_share_makers", Some(0.0)),
         ],
-        &[("tokens = 4", "tokens = 5"), (", weight = \"tokens\"", ""), ("count = 2\n", "count = 3\n")],
+        &[
+            ("tokens = 4", "tokens = 5"),
+            (", weight = \"tokens\"", ""),
+            ("count = 2\n", "count = 3\n"),
+        ],
     );
 }
 
 #[test]
 fn those_who_can_stop_are_as_powerful_as_those_who_can_carry() {
-    // The same council where silence carries: who holds more than 5 of 17 stops, and that is the dual game.
+    // The same council where silence carries: who holds more than 5 of 17 stops, and that is the
+    // dual game.
     let vote = r#"vote = { body = "council", period = "7 days", weight = "tokens", majority = { at_least = "2/3" } }"#;
-    let silence =
-        r#"optimistic = { body = "council", window = "7 days", weight = "tokens", objections = { weight_above = "5/17" } }"#;
+    let silence = r#"optimistic = { body = "council", window = "7 days", weight = "tokens", objections = { weight_above = "5/17" } }"#;
     check(
         &COUNCIL.replace(vote, silence),
         &[
@@ -148,7 +161,10 @@ fn nobody_blocks_what_cannot_pass() {
 fn unanimous(merit: &str, rule: &str) -> String {
     let vote = r#"majority = { at_least = "2/3" } }"#;
     COUNCIL
-        .replace("\nexit_threshold", "\nattention = 1000\nalone = true\ncontext = 1\ntheta = 0\nexit_threshold")
+        .replace(
+            "\nexit_threshold",
+            "\nattention = 1000\nalone = true\ncontext = 1\ntheta = 0\nexit_threshold",
+        )
         .replace("size = 1_000", &format!("size = 1_000, selective = false, merit = {merit}"))
         .replace(vote, rule)
 }
@@ -158,7 +174,8 @@ fn nobody_turns_what_would_be_refused_either_way() {
     // Without the large ones the quorum is missed, and that is a refusal, too.
     let against = unanimous("-9", r#"quorum = { participation = "60%" } }"#);
     let nobody = [("decisive_share_large", Some(0.0)), ("decisive_share_middle", Some(0.0))];
-    let leads_on = ("participation = \"60%\" } }", "participation = \"60%\" } }\non_lapse = \"continue\"");
+    let leads_on =
+        ("participation = \"60%\" } }", "participation = \"60%\" } }\non_lapse = \"continue\"");
     check(&against, &nobody, &[leads_on]);
 }
 
@@ -166,12 +183,17 @@ fn nobody_turns_what_would_be_refused_either_way() {
 fn nobody_turns_what_would_only_have_ended_later() {
     let in_favour = unanimous("9", r#"early = "carried" }"#);
     let nobody = [("decisive_share_large", Some(0.0)), ("decisive_share_middle", Some(0.0))];
-    check(&in_favour, &nobody, &[("early = \"carried\"", "early = \"carried\", majority = { above_of_all = \"1/2\" }")]);
+    check(
+        &in_favour,
+        &nobody,
+        &[("early = \"carried\"", "early = \"carried\", majority = { above_of_all = \"1/2\" }")],
+    );
 }
 
 #[test]
 fn a_route_with_two_bodies_has_power_by_stage_only() {
-    let two = format!("{COUNCIL}[[decisions.operational.route]]\nconsent = {{ body = \"own_cell\" }}\n");
+    let two =
+        format!("{COUNCIL}[[decisions.operational.route]]\nconsent = {{ body = \"own_cell\" }}\n");
     check(
         &two,
         &[
@@ -190,7 +212,9 @@ fn a_route_with_two_bodies_has_power_by_stage_only() {
 
 #[test]
 fn satisfaction_stays_what_was_expected_where_nothing_is_done() {
-    let idle = COUNCIL.replace("1 per 10 days", "0 per day").replace("tokens = 4", "tokens = 4\ntrust = 0.75");
+    let idle = COUNCIL
+        .replace("1 per 10 days", "0 per day")
+        .replace("tokens = 4", "tokens = 4\ntrust = 0.75");
     check(
         &idle,
         &[
@@ -259,8 +283,10 @@ fn the_one_in_charge_is_decisive_in_every_decision() {
 
 #[test]
 fn nobody_is_decisive_where_proposals_are_only_decided_together() {
-    let together = IN_CHARGE
-        .replace("executive = { body = \"office\" }", "choice = { body = \"office\", every = \"28 days\", ballot = \"single\" }");
+    let together = IN_CHARGE.replace(
+        "executive = { body = \"office\" }",
+        "choice = { body = \"office\", every = \"28 days\", ballot = \"single\" }",
+    );
     check(
         &together,
         &[
@@ -271,7 +297,10 @@ fn nobody_is_decisive_where_proposals_are_only_decided_together() {
             ("power_imbalance", None),
         ],
         // A stage of which it can be told is enough.
-        &[("choice = {", "executive = { body = \"office\" }\n[[decisions.operational.route]]\nchoice = {")],
+        &[(
+            "choice = {",
+            "executive = { body = \"office\" }\n[[decisions.operational.route]]\nchoice = {",
+        )],
     );
 }
 
@@ -280,7 +309,10 @@ fn the_head_decides_as_many_as_there_are() {
     let found = columns(IN_CHARGE);
     let value = |id: &str| found[id][0].unwrap_or_else(|| panic!("`{id}` has a value"));
     let per_month = value("decisions_per_month") * 280.0 / 30.0;
-    assert!((value("decisions_operational") - per_month).abs() < 1e-9 && per_month > 10.0, "{per_month}");
+    assert!(
+        (value("decisions_operational") - per_month).abs() < 1e-9 && per_month > 10.0,
+        "{per_month}"
+    );
     assert_eq!(found["delay_median_days_operational"][0], found["delay_median_days"][0]);
     assert_eq!(found["delay_median_days_operational"][1], found["delay_median_days"][1]);
 }
@@ -294,29 +326,53 @@ fn a_name_that_gives_a_column_two_meanings_is_refused() {
         ("\"??\"", "expected a name with a letter or digit for use in column names, found `??`"),
     ] {
         let text = COUNCIL.replace("people.Luxembourg", &format!("people.{name}"));
-        let problems = Scenario::parse("names", &text).err().map(|problems| problems.render(false)).unwrap_or_default();
+        let problems = Scenario::parse("names", &text)
+            .err()
+            .map(|problems| problems.render(false))
+            .unwrap_or_default();
         assert!(problems.contains(message), "{name}: {problems}");
     }
     let kinds = COUNCIL.replace("decisions.operational", "decisions.per_month");
-    let problems = Scenario::parse("names", &kinds).err().map(|problems| problems.render(false)).unwrap_or_default();
+    let problems = Scenario::parse("names", &kinds)
+        .err()
+        .map(|problems| problems.render(false))
+        .unwrap_or_default();
     assert!(problems.contains("the column `decisions_per_month` two meanings"), "{problems}");
 }
 
 #[test]
 fn who_may_veto_an_approval_has_a_say_in_how_many_it_takes() {
-    // Two of nine approve and two may veto: eight carry it against all the rest, and two stop it, as `folkmoot power` says.
+    // Two of nine approve and two may veto: eight carry it against all the rest, and two stop it,
+    // as `folkmoot power` says.
     let text = include_str!("../../scenarios/mechanisms/staged_council.toml");
-    check(text, &[("nakamoto_pass", Some(8.0)), ("nakamoto_block", Some(2.0))], &[("vetoes = 2", "vetoes = 3")]);
+    check(
+        text,
+        &[("nakamoto_pass", Some(8.0)), ("nakamoto_block", Some(2.0))],
+        &[("vetoes = 2", "vetoes = 3")],
+    );
 }
 
 #[test]
 fn those_decide_who_sit_and_not_those_who_might() {
-    // Two of three who are elected from sixteen; most of seven who are drawn from fifty, and of a jury of three.
+    // Two of three who are elected from sixteen; most of seven who are drawn from fifty, and of a
+    // jury of three.
     let elected = include_str!("../../scenarios/mechanisms/elected_council.toml");
-    check(elected, &[("nakamoto_pass", Some(2.0)), ("nakamoto_block", Some(2.0))], &[("approvals = 2", "approvals = 3")]);
+    check(
+        elected,
+        &[("nakamoto_pass", Some(2.0)), ("nakamoto_block", Some(2.0))],
+        &[("approvals = 2", "approvals = 3")],
+    );
     let drawn = include_str!("../../scenarios/mechanisms/sortition.toml");
     let fifty = ("banzhaf_top", Some(0.02));
-    check(drawn, &[("nakamoto_pass", Some(4.0)), ("nakamoto_block", Some(4.0)), fifty], &[("seats = 7", "seats = 5")]);
+    check(
+        drawn,
+        &[("nakamoto_pass", Some(4.0)), ("nakamoto_block", Some(4.0)), fifty],
+        &[("seats = 7", "seats = 5")],
+    );
     let jury = include_str!("../../scenarios/mechanisms/appeals.toml");
-    check(jury, &[("nakamoto_pass", Some(2.0)), ("nakamoto_block", Some(2.0))], &[("jurors = 3", "jurors = 5")]);
+    check(
+        jury,
+        &[("nakamoto_pass", Some(2.0)), ("nakamoto_block", Some(2.0))],
+        &[("jurors = 3", "jurors = 5")],
+    );
 }

@@ -1,7 +1,9 @@
-//! The examples of every `--help` page work as written: in a shell, in order, starting in an empty folder.
+//! The examples of every `--help` page work as written: in a shell, in order, starting in an empty
+//! folder.
 //!
-//! An example is a line under `Examples:`. Two or more spaces separate the command from its description, and a backslash
-//! continues it on the next line. It must exit with 0 unless its description starts with `exit code N`.
+//! An example is a line under `Examples:`. Two or more spaces separate the command from its
+//! description, and a backslash continues it on the next line. It must exit with 0 unless its
+//! description starts with `exit code N`.
 //!
 //! `FOLKMOOT_PROGRAM` names another build to test, such as `target/release/folkmoot`.
 
@@ -30,7 +32,8 @@ const SLOW: [&str; 14] = [
 /// Returns the absolute path of the program under test.
 #[expect(clippy::disallowed_methods, reason = "the gate chooses the program")]
 pub fn program() -> PathBuf {
-    let program = std::env::var_os("FOLKMOOT_PROGRAM").map_or(env!("CARGO_BIN_EXE_folkmoot").into(), PathBuf::from);
+    let program = std::env::var_os("FOLKMOOT_PROGRAM")
+        .map_or(env!("CARGO_BIN_EXE_folkmoot").into(), PathBuf::from);
     program.canonicalize().expect("the program exists")
 }
 
@@ -39,29 +42,49 @@ pub fn program() -> PathBuf {
 pub fn shell(line: &str, folder: &Path) -> Output {
     let program = program();
     assert!(program.ends_with("folkmoot"), "{} is not called folkmoot", program.display());
-    let path = format!("{}:{}", program.with_file_name("").display(), std::env::var("PATH").unwrap_or_default());
+    let path = format!(
+        "{}:{}",
+        program.with_file_name("").display(),
+        std::env::var("PATH").unwrap_or_default()
+    );
     let mut command = Command::new("sh");
-    command.args(["-c", line]).env("PATH", path).env_remove("COLUMNS").current_dir(folder).output().expect("there is a shell")
+    command
+        .args(["-c", line])
+        .env("PATH", path)
+        .env_remove("COLUMNS")
+        .current_dir(folder)
+        .output()
+        .expect("there is a shell")
 }
 
 /// Extracts the commands of a page with their expected exit codes.
 fn examples(page: &str) -> Vec<(String, i32)> {
-    let help = String::from_utf8(shell(&format!("folkmoot {page} --help"), Path::new(".")).stdout).expect("help is text");
+    let help = String::from_utf8(shell(&format!("folkmoot {page} --help"), Path::new(".")).stdout)
+        .expect("help is text");
     let block = help.lines().skip_while(|line| *line != "Examples:").skip(1);
     let mut lines = block.take_while(|line| !line.is_empty());
     let mut found = Vec::new();
     while let Some(line) = lines.next() {
         // Help is wrapped at 100 columns, and a wrapped command cannot be copied.
-        assert!(line.starts_with("  ") && !line.starts_with("   "), "`{page} --help` wraps an example: {line}");
+        assert!(
+            line.starts_with("  ") && !line.starts_with("   "),
+            "`{page} --help` wraps an example: {line}"
+        );
         let mut line = line.trim().to_owned();
         while let Some(start) = line.strip_suffix('\\') {
             line = format!("{start}{}", lines.next().expect("the command continues").trim());
         }
         let (command, description) = line.split_once("  ").unwrap_or((&line, ""));
-        let code = description.trim().strip_prefix("exit code ").map_or(0, |rest| rest[..1].parse().expect("an exit code"));
+        let code = description
+            .trim()
+            .strip_prefix("exit code ")
+            .map_or(0, |rest| rest[..1].parse().expect("an exit code"));
         found.push((command.to_owned(), code));
     }
-    assert!(found.iter().any(|(command, _)| command.starts_with(&format!("folkmoot {page}"))), "`{page} --help` has no example");
+    assert!(
+        found.iter().any(|(command, _)| command.starts_with(&format!("folkmoot {page}"))),
+        "`{page} --help` has no example"
+    );
     found
 }
 
@@ -69,10 +92,14 @@ fn examples(page: &str) -> Vec<(String, i32)> {
 fn run_examples(is_chosen: fn(&str, &str) -> bool) {
     let mut failures = Vec::new();
     // The workbench runs until it is stopped; `serve.rs` tests it.
-    let is_chosen = |page: &str, command: &str| !command.starts_with("folkmoot serve") && is_chosen(page, command);
+    let is_chosen = |page: &str, command: &str| {
+        !command.starts_with("folkmoot serve") && is_chosen(page, command)
+    };
     for page in std::iter::once(String::new()).chain(subcommands()) {
         let folder = tempfile::tempdir().expect("a folder can be made");
-        for (command, expected) in examples(&page).into_iter().filter(|(command, _)| is_chosen(&page, command)) {
+        for (command, expected) in
+            examples(&page).into_iter().filter(|(command, _)| is_chosen(&page, command))
+        {
             let output = shell(&command, folder.path());
             if output.status.code() != Some(expected) {
                 failures.push(format!(

@@ -1,4 +1,5 @@
-//! Relations that hold whatever the numbers: the same random numbers under a changed rule, through the whole engine.
+//! Relations that hold whatever the numbers: the same random numbers under a changed rule, through
+//! the whole engine.
 
 use crate::board::{READERS, board, group, parse, veto, vote};
 use folkmoot::engine::Simulation;
@@ -40,13 +41,18 @@ fn a_higher_veto_threshold_stops_no_proposal_that_passed_before() {
         passed[0] += executed(&strict);
         for (step, share) in [20, 40, 70].into_iter().enumerate() {
             let lenient = fates(&organisation(&review(share), TOKENS), replicate);
-            let turned =
-                strict.iter().zip(&lenient).filter(|(a, b)| **a == Some(Outcome::Executed) && **b == Some(Outcome::Rejected));
+            let turned = strict
+                .iter()
+                .zip(&lenient)
+                .filter(|(a, b)| **a == Some(Outcome::Executed) && **b == Some(Outcome::Rejected));
             assert_eq!(turned.count(), 0, "replicate {replicate}, {share} %");
             passed[step + 1] += executed(&lenient);
         }
     }
-    assert!(passed.is_sorted_by(|fewer, more| fewer < more), "each threshold matters in these runs: {passed:?}");
+    assert!(
+        passed.is_sorted_by(|fewer, more| fewer < more),
+        "each threshold matters in these runs: {passed:?}"
+    );
 }
 
 #[test]
@@ -55,7 +61,10 @@ fn a_higher_quorum_passes_no_proposal_that_failed_before() {
     for replicate in 0..20 {
         let low = fates(&organisation(&quorate_vote(20), TOKENS), replicate);
         let high = fates(&organisation(&quorate_vote(70), TOKENS), replicate);
-        let turned = low.iter().zip(&high).filter(|(a, b)| **a != Some(Outcome::Executed) && **b == Some(Outcome::Executed));
+        let turned = low
+            .iter()
+            .zip(&high)
+            .filter(|(a, b)| **a != Some(Outcome::Executed) && **b == Some(Outcome::Executed));
         assert_eq!(turned.count(), 0, "replicate {replicate}");
         seen += executed(&low) - executed(&high);
     }
@@ -67,7 +76,10 @@ fn scaling_all_weights_changes_no_fate() {
     for stage in [review(25), quorate_vote(40)] {
         for replicate in 0..10 {
             let scaled = TOKENS.map(|tokens| 7 * tokens);
-            assert_eq!(fates(&organisation(&stage, TOKENS), replicate), fates(&organisation(&stage, scaled), replicate));
+            assert_eq!(
+                fates(&organisation(&stage, TOKENS), replicate),
+                fates(&organisation(&stage, scaled), replicate)
+            );
         }
     }
 }
@@ -106,7 +118,9 @@ fn one_holder_of_the_threshold_who_always_objects_stops_everything() {
 fn a_longer_window_stops_more_and_takes_longer_one_for_one() {
     let window = |days: u32| {
         organisation(
-            &review(25).replace("6 days", &format!("{days} days")).replace("\"nobody\"", "\"nobody\", bites = \"at_end\""),
+            &review(25)
+                .replace("6 days", &format!("{days} days"))
+                .replace("\"nobody\"", "\"nobody\", bites = \"at_end\""),
             TOKENS,
         )
     };
@@ -120,7 +134,11 @@ fn a_longer_window_stops_more_and_takes_longer_one_for_one() {
             let table = sim.world().proposals();
             // The same proposals for every window, all submitted early enough to be decided.
             for row in (0..250).filter(|row| table.outcome()[*row] == Some(Outcome::Executed)) {
-                assert_eq!(table.decided()[row].since(table.submitted()[row]).0, days, "replicate {replicate}, proposal {row}");
+                assert_eq!(
+                    table.decided()[row].since(table.submitted()[row]).0,
+                    days,
+                    "replicate {replicate}, proposal {row}"
+                );
                 passed += 1;
             }
         }
@@ -153,8 +171,8 @@ fn agents_do_not_know_the_name_of_a_rule() {
     }
 }
 
-/// The partnership with stakeholders who object to whatever is not good, and too little room to hear them all at once: objections
-/// are heard at their monthly meeting, one item each.
+/// The partnership with stakeholders who object to whatever is not good, and too little room to
+/// hear them all at once: objections are heard at their monthly meeting, one item each.
 fn objections_that_compete_for_slots() -> String {
     let text = include_str!("../../scenarios/partnership.toml");
     let rest = [
@@ -175,7 +193,8 @@ fn whatever_the_order(events: &[Event]) -> Vec<String> {
     told
 }
 
-/// Runs two copies of each of ten replicates, one with every day's acts reversed, and returns how many objections were raised.
+/// Runs two copies of each of ten replicates, one with every day's acts reversed, and returns how
+/// many objections were raised.
 fn reversed_days_end_alike(scenario: &Scenario) -> usize {
     let mut objections = 0;
     for replicate in 0..10 {
@@ -183,9 +202,20 @@ fn reversed_days_end_alike(scenario: &Scenario) -> usize {
         let mut backwards = Simulation::new(scenario, replicate);
         while forwards.step() {
             assert!(backwards.step_in_order(|acts| acts.reverse()));
-            assert_eq!(forwards.world().course().map(f64::to_bits), backwards.world().course().map(f64::to_bits));
-            assert_eq!(whatever_the_order(forwards.events()), whatever_the_order(backwards.events()), "replicate {replicate}");
-            objections += forwards.events().iter().filter(|event| matches!(event, Event::Objected(..))).count();
+            assert_eq!(
+                forwards.world().course().map(f64::to_bits),
+                backwards.world().course().map(f64::to_bits)
+            );
+            assert_eq!(
+                whatever_the_order(forwards.events()),
+                whatever_the_order(backwards.events()),
+                "replicate {replicate}"
+            );
+            objections += forwards
+                .events()
+                .iter()
+                .filter(|event| matches!(event, Event::Objected(..)))
+                .count();
         }
         assert_eq!(forwards.world().proposals().outcome(), backwards.world().proposals().outcome());
         assert_eq!(forwards.world().proposals().decided(), backwards.world().proposals().decided());
@@ -197,7 +227,9 @@ fn reversed_days_end_alike(scenario: &Scenario) -> usize {
 #[test]
 fn the_order_of_the_days_acts_changes_nothing() {
     for path in ["scenarios/partnership.toml", "scenarios/board_approval.toml"] {
-        reversed_days_end_alike(&Scenario::load(path).unwrap_or_else(|problems| panic!("{}", problems.render(false))));
+        reversed_days_end_alike(
+            &Scenario::load(path).unwrap_or_else(|problems| panic!("{}", problems.render(false))),
+        );
     }
     let objections = reversed_days_end_alike(&parse(&objections_that_compete_for_slots()));
     assert!(objections > 200, "they compete: {objections}");
@@ -207,7 +239,8 @@ fn the_order_of_the_days_acts_changes_nothing() {
 #[test]
 fn every_proposal_is_decided_once_or_still_open() {
     for path in ["scenarios/partnership.toml", "scenarios/board_approval.toml"] {
-        let scenario = Scenario::load(path).unwrap_or_else(|problems| panic!("{}", problems.render(false)));
+        let scenario =
+            Scenario::load(path).unwrap_or_else(|problems| panic!("{}", problems.render(false)));
         for replicate in 0..10 {
             let mut sim = Simulation::new(&scenario, replicate);
             let mut decisions = Vec::new();
@@ -216,8 +249,14 @@ fn every_proposal_is_decided_once_or_still_open() {
                     match event {
                         Event::Submitted(_) => decisions.push(0),
                         Event::Decided(p, _) => decisions[p.idx()] += 1,
-                        Event::StageOpened(p, _) | Event::Voted(_, p, _) | Event::Objected(_, p, _) => {
-                            assert_eq!(decisions[p.idx()], 0, "nothing happens to a decided proposal");
+                        Event::StageOpened(p, _)
+                        | Event::Voted(_, p, _)
+                        | Event::Objected(_, p, _) => {
+                            assert_eq!(
+                                decisions[p.idx()],
+                                0,
+                                "nothing happens to a decided proposal"
+                            );
                         }
                         _ => {}
                     }

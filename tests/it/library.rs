@@ -1,16 +1,20 @@
-//! The library of rule sets in `scenarios/library`. `drafting.rs` checks that every warning on them is answered, and `shipped.rs` that
-//! `folkmoot new` writes them.
+//! The library of rule sets in `scenarios/library`. `drafting.rs` checks that every warning on them
+//! is answered, and `shipped.rs` that `folkmoot new` writes them.
 
 use folkmoot::scenario::Scenario;
 use std::fs;
 use std::path::PathBuf;
 
 /// The folders of the library, each with its heading in the gallery.
-pub const FOLDERS: [(&str, &str); 3] =
-    [("models", "General models"), ("settings", "Typical settings"), ("organisations", "Real organisations")];
+pub const FOLDERS: [(&str, &str); 3] = [
+    ("models", "General models"),
+    ("settings", "Typical settings"),
+    ("organisations", "Real organisations"),
+];
 
 /// Keys whose numbers say nothing about the organisation.
-const EXEMPT_KEYS: [&str; 6] = ["schema", "seed", "replicates", "report_every", "title", "question"];
+const EXEMPT_KEYS: [&str; 6] =
+    ["schema", "seed", "replicates", "report_every", "title", "question"];
 
 /// A file of the library.
 pub struct Entry {
@@ -31,7 +35,8 @@ pub enum Basis {
 /// Returns the files of one folder of the library, sorted by name.
 pub fn entries(folder: &str) -> Vec<Entry> {
     let files = fs::read_dir(format!("scenarios/library/{folder}")).expect("the folder is shipped");
-    let mut paths: Vec<PathBuf> = files.map(|file| file.expect("a readable entry").path()).collect();
+    let mut paths: Vec<PathBuf> =
+        files.map(|file| file.expect("a readable entry").path()).collect();
     paths.sort();
     let entry = |path: PathBuf| Entry {
         name: path.file_stem().expect("a file name").display().to_string(),
@@ -50,18 +55,26 @@ impl Entry {
         Scenario::load(&self.path).unwrap_or_else(|problems| panic!("{problems}"))
     }
 
-    /// Returns the first paragraph of the opening comment that starts with `start`, on one line and without `start`.
+    /// Returns the first paragraph of the opening comment that starts with `start`, on one line and
+    /// without `start`.
     pub fn paragraph(&self, start: &str) -> Option<String> {
-        let lines: Vec<&str> = self.text.lines().map_while(|line| line.strip_prefix('#')).map(str::trim).collect();
-        let paragraphs = lines.chunk_by(|line, next| !line.is_empty() && !next.is_empty() && !next.starts_with("Left out: "));
-        paragraphs.into_iter().find_map(|lines| Some(lines.join(" ").strip_prefix(start)?.to_owned()))
+        let lines: Vec<&str> =
+            self.text.lines().map_while(|line| line.strip_prefix('#')).map(str::trim).collect();
+        let paragraphs = lines.chunk_by(|line, next| {
+            !line.is_empty() && !next.is_empty() && !next.starts_with("Left out: ")
+        });
+        paragraphs
+            .into_iter()
+            .find_map(|lines| Some(lines.join(" ").strip_prefix(start)?.to_owned()))
     }
 
-    /// Returns each line that has a number, with its basis. A comment cites a source if it starts with the number of a clause, a word
-    /// of the paragraph `Source:` or an abbreviation that the description gives in brackets. `all assumed` on the header of a
-    /// table covers the lines that cite none.
+    /// Returns each line that has a number, with its basis. A comment cites a source if it starts
+    /// with the number of a clause, a word of the paragraph `Source:` or an abbreviation that the
+    /// description gives in brackets. `all assumed` on the header of a table covers the lines that
+    /// cite none.
     pub fn numbers(&self) -> Vec<(&str, Basis)> {
-        let [description, sources] = ["", "Source: "].map(|start| self.paragraph(start).unwrap_or_default());
+        let [description, sources] =
+            ["", "Source: "].map(|start| self.paragraph(start).unwrap_or_default());
         let is_source = |word: &str| {
             word.starts_with(|c: char| c.is_ascii_digit())
                 || words(&sources).any(|source| source.eq_ignore_ascii_case(word))
@@ -69,11 +82,17 @@ impl Entry {
         };
         let (mut header, mut found) = ("", Vec::new());
         for line in self.text.lines() {
-            let (code, comment) = line.split_once('#').map_or((line, ""), |(code, comment)| (code, comment.trim()));
+            let (code, comment) =
+                line.split_once('#').map_or((line, ""), |(code, comment)| (code, comment.trim()));
             if code.starts_with('[') {
                 header = comment;
-            } else if has_number(code) && !EXEMPT_KEYS.contains(&code.split([' ', '=']).next().unwrap_or_default()) {
-                let basis = match words(comment).find(|word| !["the", "a", "as"].contains(word)).is_some_and(is_source) {
+            } else if has_number(code)
+                && !EXEMPT_KEYS.contains(&code.split([' ', '=']).next().unwrap_or_default())
+            {
+                let basis = match words(comment)
+                    .find(|word| !["the", "a", "as"].contains(word))
+                    .is_some_and(is_source)
+                {
                     _ if comment.starts_with("assumed") => Basis::Assumed,
                     true if comment.contains("assumed") => Basis::PartlySourced,
                     true => Basis::Sourced,
@@ -105,8 +124,16 @@ fn every_file_has_a_title_of_its_own_a_question_a_description_and_a_source() {
     let mut titles = Vec::new();
     for entry in all() {
         let Scenario { title, question, .. } = entry.scenario();
-        assert!(!title.is_empty() && !titles.contains(&title) && question.ends_with('?'), "{}", entry.name);
-        assert!(entry.paragraph("").is_some_and(|first| !first.starts_with("Source")), "{} has no description", entry.name);
+        assert!(
+            !title.is_empty() && !titles.contains(&title) && question.ends_with('?'),
+            "{}",
+            entry.name
+        );
+        assert!(
+            entry.paragraph("").is_some_and(|first| !first.starts_with("Source")),
+            "{} has no description",
+            entry.name
+        );
         assert!(entry.paragraph("Source: ").is_some(), "{} has no source", entry.name);
         titles.push(title);
     }
@@ -132,12 +159,18 @@ fn a_comment_counts_as_a_source_only_if_the_file_names_that_source() {
     assert_eq!(found, [Assumed, Sourced, Unmarked, Unmarked, Assumed, PartlySourced, Sourced]);
 }
 
-/// Returns the parts of a resolved scenario that are not rules: seats, tokens and proxies are given by the rules.
+/// Returns the parts of a resolved scenario that are not rules: seats, tokens and proxies are given
+/// by the rules.
 fn circumstances(scenario: &Scenario) -> toml::Table {
     let mut table: toml::Table = scenario.resolved.parse().expect("it is TOML");
-    table.retain(|key, _| !["title", "question", "without", "names", "bodies", "decisions"].contains(&key));
+    table.retain(|key, _| {
+        !["title", "question", "without", "names", "bodies", "decisions"].contains(&key)
+    });
     for (_, group) in table["people"].as_table_mut().expect("there are people").iter_mut() {
-        group.as_table_mut().expect("a group is a table").retain(|key, _| !["seats", "tokens", "trusts"].contains(&key));
+        group
+            .as_table_mut()
+            .expect("a group is a table")
+            .retain(|key, _| !["seats", "tokens", "trusts"].contains(&key));
     }
     table
 }
@@ -145,14 +178,22 @@ fn circumstances(scenario: &Scenario) -> toml::Table {
 #[test]
 fn the_general_models_have_the_people_work_money_and_adversary_of_the_partnership() {
     let expected = circumstances(&Scenario::load("scenarios/partnership.toml").unwrap());
-    assert!(["people", "cells", "proposals", "adversary", "seed", "horizon"].iter().all(|key| expected.contains_key(*key)));
+    assert!(
+        ["people", "cells", "proposals", "adversary", "seed", "horizon"]
+            .iter()
+            .all(|key| expected.contains_key(*key))
+    );
     let experiment = fs::read_to_string("scenarios/experiments/governance_models.toml").unwrap();
     for entry in entries("models") {
         let found = circumstances(&entry.scenario());
         for key in expected.keys().chain(found.keys()) {
             assert_eq!(found.get(key), expected.get(key), "`{key}` of {}", entry.name);
         }
-        assert!(experiment.contains(&format!("/{}.toml\"", entry.name)), "the experiment leaves out {}", entry.name);
+        assert!(
+            experiment.contains(&format!("/{}.toml\"", entry.name)),
+            "the experiment leaves out {}",
+            entry.name
+        );
     }
 }
 
@@ -176,9 +217,22 @@ mod slow {
         let folder = tempfile::tempdir().unwrap();
         for entry in all() {
             let (name, folder) = (&entry.name, folder.path());
-            succeed(&format!("folkmoot new {name} && folkmoot run {name}.toml --replicates 4 --plots svg"), folder);
-            assert!(succeed(&format!("folkmoot explain {name}.toml"), folder).lines().count() > 10, "{name}");
-            succeed(&format!("folkmoot stress {name}.toml --search-runs 100 --no-mitigations --plots none"), folder);
+            succeed(
+                &format!(
+                    "folkmoot new {name} && folkmoot run {name}.toml --replicates 4 --plots svg"
+                ),
+                folder,
+            );
+            assert!(
+                succeed(&format!("folkmoot explain {name}.toml"), folder).lines().count() > 10,
+                "{name}"
+            );
+            succeed(
+                &format!(
+                    "folkmoot stress {name}.toml --search-runs 100 --no-mitigations --plots none"
+                ),
+                folder,
+            );
         }
     }
 
@@ -188,10 +242,20 @@ mod slow {
         let folder = tempfile::tempdir().unwrap();
         let folder = folder.path();
         succeed("folkmoot new governance_models", folder);
-        succeed("folkmoot sweep governance_models.toml --replicates 5 --plots svg --out swept", folder);
+        succeed(
+            "folkmoot sweep governance_models.toml --replicates 5 --plots svg --out swept",
+            folder,
+        );
         let models = super::entries("models").into_iter().map(|entry| entry.name);
-        for name in models.chain(["partnership", "funder_control", "funder_approval"].map(str::to_owned)) {
-            succeed(&format!("folkmoot run {name}.toml --honest --replicates 5 --plots none --out {name}"), folder);
+        for name in
+            models.chain(["partnership", "funder_control", "funder_approval"].map(str::to_owned))
+        {
+            succeed(
+                &format!(
+                    "folkmoot run {name}.toml --honest --replicates 5 --plots none --out {name}"
+                ),
+                folder,
+            );
             assert_point_equals_run(&folder.join("swept"), &folder.join(name));
         }
     }
@@ -201,7 +265,10 @@ mod slow {
     #[ignore = "slow: `.ci/run full` runs it"]
     fn the_manual_shows_the_plot_of_the_comparison() {
         let folder = tempfile::tempdir().unwrap();
-        succeed("folkmoot new governance_models && folkmoot sweep governance_models.toml --plots svg --out swept", folder.path());
+        succeed(
+            "folkmoot new governance_models && folkmoot sweep governance_models.toml --plots svg --out swept",
+            folder.path(),
+        );
         let drawn = std::fs::read_to_string(folder.path().join("swept/plots/front.svg")).unwrap();
         expect_test::expect_file!["../../output/readme/governance_models.svg"].assert_eq(&drawn);
     }

@@ -21,6 +21,7 @@ mod choices;
 mod cli;
 mod cli_power;
 mod cluster;
+mod common_random_numbers;
 mod compare;
 mod compatibility;
 mod control_power;
@@ -29,7 +30,6 @@ mod controls;
 mod counts;
 mod coverage;
 mod determinism;
-mod common_random_numbers;
 mod discover;
 mod discovery_oracle;
 #[cfg(target_os = "linux")]

@@ -6,11 +6,15 @@ use std::fs;
 #[test]
 fn no_text_of_a_scenario_becomes_markup() {
     let place = Place::new();
-    // Every piece of markup touches the word `live`, so that one unescaped piece is found wherever it appears.
+    // Every piece of markup touches the word `live`, so that one unescaped piece is found wherever
+    // it appears.
     let text = "`live` <live> [l](live.html) **live** https://live.example %%{live}%%";
     let mut scenario = fs::read_to_string(place.path("small.toml")).expect("it is there");
     for old in ["Partners can object", "€", "core team", "budget", "cell"] {
-        assert!(scenario.contains(&format!("\"{old}\"")), "the shipped scenario has other values now");
+        assert!(
+            scenario.contains(&format!("\"{old}\"")),
+            "the shipped scenario has other values now"
+        );
         scenario = scenario.replace(&format!("\"{old}\""), &format!("\"{text}\""));
     }
     scenario = scenario.replace("Do 72 hours", text).replace("lead_funder", "_live_");
@@ -22,7 +26,11 @@ fn no_text_of_a_scenario_becomes_markup() {
         let (markdown, diagram) = all.split_once("```mermaid").unwrap_or((&all, ""));
         assert!(markdown.contains(r"\<live\> \[l\](live.html)"), "{option}: the text is shown");
         for markup in ["`live`", "<live>", "[l](", "**live", "https://live", "{live}", " _live_ "] {
-            assert_eq!(markdown.lines().find(|line| line.contains(markup)), None, "{option}: {markup}");
+            assert_eq!(
+                markdown.lines().find(|line| line.contains(markup)),
+                None,
+                "{option}: {markup}"
+            );
         }
         assert!(!diagram.contains("%%") && !diagram.contains("<live"), "{diagram}");
     }

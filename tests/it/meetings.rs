@@ -1,11 +1,13 @@
-//! Meetings and the calendar: notice, special meetings, reconvening, named months, submission windows and seats lost by absence.
+//! Meetings and the calendar: notice, special meetings, reconvening, named months, submission
+//! windows and seats lost by absence.
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::Event;
 use folkmoot::scenario::Scenario;
 use folkmoot::units::{BodyId, Money, Ticks};
 
-/// Ten members who judge without error. Only the three enthusiasts gain from what they propose; a board of three is against it.
+/// Ten members who judge without error. Only the three enthusiasts gain from what they propose; a
+/// board of three is against it.
 const CLUB: &str = r#"
 schema = 1
 question = "When does the club decide?"
@@ -49,9 +51,13 @@ const MEMBERS: BodyId = BodyId(1);
 const WELCOME: (&str, &str) = ("proposals.ideas.merit", "20");
 
 fn parse(meets: &str, edits: &[(&str, &str)]) -> Result<Scenario, String> {
-    let text = CLUB.replace("[bodies.section]", &format!("meets = {{ {meets} }}\n[bodies.section]"));
-    let edits = Vec::from_iter(edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())));
-    Scenario::parse_with("club", &text, &edits).map(|(scenario, ..)| scenario).map_err(|problems| problems.to_string())
+    let text =
+        CLUB.replace("[bodies.section]", &format!("meets = {{ {meets} }}\n[bodies.section]"));
+    let edits =
+        Vec::from_iter(edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())));
+    Scenario::parse_with("club", &text, &edits)
+        .map(|(scenario, ..)| scenario)
+        .map_err(|problems| problems.to_string())
 }
 
 fn club(meets: &str, edits: &[(&str, &str)]) -> Scenario {
@@ -80,13 +86,18 @@ fn waits(events: &[(u32, Event)]) -> Vec<(u32, u32)> {
     let submitted = days(events, |event| matches!(event, Event::Submitted(_)));
     events
         .iter()
-        .filter_map(|(day, event)| if let Event::Tabled(_, p, _) = event { Some((submitted[p.idx()], *day)) } else { None })
+        .filter_map(|(day, event)| {
+            if let Event::Tabled(_, p, _) = event { Some((submitted[p.idx()], *day)) } else { None }
+        })
         .collect()
 }
 
 fn shortest_and_longest_wait(scenario: &Scenario) -> (u32, u32) {
     let waits = Vec::from_iter(waits(&history(scenario)).into_iter().map(|(from, to)| to - from));
-    (*waits.iter().min().expect("something is decided"), *waits.iter().max().expect("something is decided"))
+    (
+        *waits.iter().min().expect("something is decided"),
+        *waits.iter().max().expect("something is decided"),
+    )
 }
 
 #[test]
@@ -94,7 +105,10 @@ fn meetings_in_named_months_keep_their_dates() {
     assert_eq!(meeting_days(&club("months = ['May']", &[])), [134, 499]);
     assert_eq!(meeting_days(&club("months = ['may']", &[("starts_on", "'15 May'")])), [0, 365]);
     assert_eq!(meeting_days(&club("months = ['May']", &[("starts_on", "'16 May'")])), [364, 729]);
-    assert_eq!(meeting_days(&club("months = ['April', 'February'], day = 31", &[])), [58, 119, 423, 484]);
+    assert_eq!(
+        meeting_days(&club("months = ['April', 'February'], day = 31", &[])),
+        [58, 119, 423, 484]
+    );
     assert_eq!(meeting_days(&club("every = '12 months'", &[])), [359, 719]);
 }
 
@@ -132,8 +146,13 @@ fn a_special_meeting_needs_enough_supporters_of_the_proposal() {
         ("bodies = ['board', 'section']", &[], true),
         ("bodies = ['members']", &[], false),
     ] {
-        let n_meetings = meeting_days(&club(&format!("months = ['May'], special = {{ {callers} }}"), edits)).len();
-        assert!(if is_called { n_meetings > 30 } else { n_meetings == 2 }, "{callers}: {n_meetings}");
+        let n_meetings =
+            meeting_days(&club(&format!("months = ['May'], special = {{ {callers} }}"), edits))
+                .len();
+        assert!(
+            if is_called { n_meetings > 30 } else { n_meetings == 2 },
+            "{callers}: {n_meetings}"
+        );
     }
 }
 
@@ -145,8 +164,15 @@ fn notice_is_waived_only_if_all_agree() {
     assert_eq!(wait(special, &[WELCOME]).0, 10);
     let called = history(&club(&format!("{special}, waivable = true"), &[]));
     assert!(called.iter().any(|(_, event)| matches!(event, Event::MeetingCalled(..))));
-    assert!(called.iter().all(|(day, event)| !matches!(event, Event::MeetingCalled(.., on) if *on != day + 10)));
-    let events = history(&club("every = '7 days', notice = '10 days', waivable = true, attendance = 0.9", &[]));
+    assert!(
+        called
+            .iter()
+            .all(|(day, event)| !matches!(event, Event::MeetingCalled(.., on) if *on != day + 10))
+    );
+    let events = history(&club(
+        "every = '7 days', notice = '10 days', waivable = true, attendance = 0.9",
+        &[],
+    ));
     let full = days(&events, |event| matches!(event, Event::Met(_, 10, _)));
     let early = Vec::from_iter(waits(&events).into_iter().filter(|(from, to)| to - from < 10));
     assert!(early.len() > 5 && early.iter().all(|(_, to)| full.contains(to)), "{early:?}");
@@ -154,9 +180,12 @@ fn notice_is_waived_only_if_all_agree() {
 
 #[test]
 fn a_meeting_without_a_quorum_is_reconvened_once_for_the_same_business() {
-    let run = |more: &str| history(&club(&format!("months = ['May'], attendance = 0.5, quorum = 1{more}"), &[]));
-    let met =
-        |events: &[(u32, Event)], is_quorate| days(events, |event| matches!(event, Event::Met(.., it) if *it == is_quorate));
+    let run = |more: &str| {
+        history(&club(&format!("months = ['May'], attendance = 0.5, quorum = 1{more}"), &[]))
+    };
+    let met = |events: &[(u32, Event)], is_quorate| {
+        days(events, |event| matches!(event, Event::Met(.., it) if *it == is_quorate))
+    };
     assert_eq!(met(&run(""), false), [134, 499]);
     assert_eq!(met(&run(", reconvene = { after = '45 days' }"), false), [134, 179, 499, 544]);
     let events = run(", reconvene = { after = '45 days', quorum = 0 }");
@@ -164,49 +193,85 @@ fn a_meeting_without_a_quorum_is_reconvened_once_for_the_same_business() {
     let submitted = days(&events, |event| matches!(event, Event::Submitted(_)));
     assert!(submitted.iter().any(|day| (135..=179).contains(day)));
     let next = |day: &u32| (*day, if *day <= 134 { 179 } else { 544 });
-    assert_eq!(waits(&events), Vec::from_iter(submitted.iter().filter(|day| **day <= 499).map(next)));
-    let idle =
-        club("months = ['May'], attendance = 0.5, quorum = 1, reconvene.after = '9 days'", &[("proposals.ideas.arrivals", "0")]);
+    assert_eq!(
+        waits(&events),
+        Vec::from_iter(submitted.iter().filter(|day| **day <= 499).map(next))
+    );
+    let idle = club(
+        "months = ['May'], attendance = 0.5, quorum = 1, reconvene.after = '9 days'",
+        &[("proposals.ideas.arrivals", "0")],
+    );
     assert_eq!(meeting_days(&idle), [134, 499]);
 }
 
 #[test]
 fn proposals_wait_for_the_next_window() {
-    for (windows, last_day) in [("{ months = ['February'] }", 58), ("{ months = ['February'], lasts = '10 days' }", 40)] {
-        let edits = [("decisions.operational.windows", windows), ("proposals.ideas.arrivals", "4"), ("horizon", "'400 days'")];
+    for (windows, last_day) in
+        [("{ months = ['February'] }", 58), ("{ months = ['February'], lasts = '10 days' }", 40)]
+    {
+        let edits = [
+            ("decisions.operational.windows", windows),
+            ("proposals.ideas.arrivals", "4"),
+            ("horizon", "'400 days'"),
+        ];
         let scenario = club("every = '1 day'", &edits);
         let waits = waits(&history(&scenario));
-        assert!([30, last_day, last_day + 1].iter().all(|day| waits.iter().any(|(from, _)| from == day)));
-        assert!(waits.iter().all(|(from, to)| *to == (*from).max(if *from <= last_day { 31 } else { 396 })), "{windows}");
-        assert_eq!(scenario.timing(&scenario.kinds[0], Money(1), &[MEMBERS]).worst, Ok(Ticks(395 - last_day)));
+        assert!(
+            [30, last_day, last_day + 1]
+                .iter()
+                .all(|day| waits.iter().any(|(from, _)| from == day))
+        );
+        assert!(
+            waits
+                .iter()
+                .all(|(from, to)| *to == (*from).max(if *from <= last_day { 31 } else { 396 })),
+            "{windows}"
+        );
+        assert_eq!(
+            scenario.timing(&scenario.kinds[0], Money(1), &[MEMBERS]).worst,
+            Ok(Ticks(395 - last_day))
+        );
     }
 }
 
 #[test]
 fn a_seat_is_lost_on_the_morning_after_the_last_missed_meeting_and_then_refilled() {
-    let elected = ("bodies.members.elected", "{ by = 'board', seats = 1, term = '3 years', by_election = '5 days' }");
+    let elected = (
+        "bodies.members.elected",
+        "{ by = 'board', seats = 1, term = '3 years', by_election = '5 days' }",
+    );
     let run = |meets: &str| history(&club(&format!("every = '100 days', {meets}"), &[elected]));
-    let lost = |events: &[(u32, Event)]| days(events, |event| matches!(event, Event::SeatForfeited(..)));
+    let lost =
+        |events: &[(u32, Event)]| days(events, |event| matches!(event, Event::SeatForfeited(..)));
     let events = run("attendance = 0, seat_lost_after = 3");
     assert_eq!(lost(&events), [300, 600]);
     assert_eq!(days(&events, |event| matches!(event, Event::Elected(..))), [0, 305, 605]);
     assert_eq!(lost(&run("attendance = 0")), [0; 0]);
-    let events = history(&club("every = '7 days', attendance = 0.5, seat_lost_after = 2", &[elected]));
+    let events =
+        history(&club("every = '7 days', attendance = 0.5, seat_lost_after = 2", &[elected]));
     let missed = days(&events, |event| matches!(event, Event::Met(_, 0, _)));
     assert!(
-        lost(&events).len() > 5 && lost(&events).iter().all(|day| missed.contains(&(day - 1)) && missed.contains(&(day - 8)))
+        lost(&events).len() > 5
+            && lost(&events)
+                .iter()
+                .all(|day| missed.contains(&(day - 1)) && missed.contains(&(day - 8)))
     );
 }
 
 #[test]
 fn a_change_of_the_rules_can_bring_in_special_meetings() {
-    let change = ("changes.reform", "{ at = '700 days', set = { 'bodies.members.meets.special' = { notice = '4 days' } } }");
+    let change = (
+        "changes.reform",
+        "{ at = '700 days', set = { 'bodies.members.meets.special' = { notice = '4 days' } } }",
+    );
     assert_eq!(meeting_days(&club("months = ['May']", &[change]))[..3], [134, 499, 704]);
 }
 
 #[test]
 fn an_edit_removes_a_meeting_rule_or_replaces_the_schedule() {
-    let edited = |meets, key, value| meeting_days(&club(meets, &[(&format!("bodies.members.meets.{key}"), value)]));
+    let edited = |meets, key, value| {
+        meeting_days(&club(meets, &[(&format!("bodies.members.meets.{key}"), value)]))
+    };
     assert_eq!(edited("months = ['May'], special = {}", "special", "none"), [134, 499]);
     assert_eq!(edited("months = ['May'], day = 1", "every", "'300 days'"), [299, 599]);
     assert_eq!(edited("every = '7 days'", "months", "['May']"), [134, 499]);
@@ -228,7 +293,11 @@ fn contradictory_meeting_rules_are_refused() {
         ("every = '7 days', reconvene = { after = '1 day' }", &[], "never reconvened"),
         ("every = '7 days', seat_lost_after = 3", &[], "only an elected seat"),
         ("every = '7 days'", &[("starts_on", "'2026-04-01'")], "without a year"),
-        ("every = '7 days'", &[("decisions.operational.windows", "{ months = ['May'], lasts = '0 days' }")], "above 0"),
+        (
+            "every = '7 days'",
+            &[("decisions.operational.windows", "{ months = ['May'], lasts = '0 days' }")],
+            "above 0",
+        ),
     ] {
         let problems = parse(meets, edits).err().unwrap_or_default();
         assert!(problems.contains(message), "{meets}: {problems}");

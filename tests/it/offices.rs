@@ -1,4 +1,5 @@
-//! Offices: one member decides alone, on any day, and whoever comes after takes over what lies on the desk.
+//! Offices: one member decides alone, on any day, and whoever comes after takes over what lies on
+//! the desk.
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::Event;
@@ -68,7 +69,8 @@ fn only_what_is_talked_over_waits_for_a_meeting() {
         ("council = { body = \"board\", approvals = 2 }\nat = \"any_day\"", false),
     ] {
         let scenario = board(&[(rule, stage)]);
-        let again = Scenario::parse("board", &scenario.resolved).unwrap_or_else(|problems| panic!("{problems}"));
+        let again = Scenario::parse("board", &scenario.resolved)
+            .unwrap_or_else(|problems| panic!("{problems}"));
         assert_eq!(again.resolved, scenario.resolved, "{stage}");
         for scenario in [scenario, again] {
             assert_eq!(scenario.kinds[0].route[0].at_meeting, waits, "{stage}");
@@ -90,7 +92,8 @@ fn a_successor_reads_what_lies_on_the_desk() {
         ),
     ]);
     let mut sim = Simulation::new(&scenario, 0);
-    let (mut decided_by, mut waiting, mut inherited, mut has_left) = (BTreeMap::new(), Vec::new(), 0, false);
+    let (mut decided_by, mut waiting, mut inherited, mut has_left) =
+        (BTreeMap::new(), Vec::new(), 0, false);
     while sim.step() {
         for event in sim.events() {
             match *event {
@@ -114,7 +117,8 @@ fn a_successor_reads_what_lies_on_the_desk() {
 
 #[test]
 fn whose_term_is_over_signs_nothing_more() {
-    let elected = "kind = \"council\"\nelected = { by = \"team\", seats = 1, term = \"60 days\", terms = 1 }";
+    let elected =
+        "kind = \"council\"\nelected = { by = \"team\", seats = 1, term = \"60 days\", terms = 1 }";
     let scenario = board(&[
         ("kind = \"council\"", elected),
         ("count = 1\n", "count = 1\nattention = 0.1\n"),
@@ -142,12 +146,17 @@ fn whose_term_is_over_signs_nothing_more() {
 
 #[test]
 fn only_those_in_office_come_to_a_meeting_whatever_the_turnout_of_all() {
-    let elected = "kind = 'council'\nelected = { by = 'team', seats = 3, term = '1 year', ballot = 'block' }";
+    let elected =
+        "kind = 'council'\nelected = { by = 'team', seats = 3, term = '1 year', ballot = 'block' }";
     for members in ["count = 20", "count = 20\nturnout = '10%'"] {
         let scenario = board(&[("count = 2", members), ("kind = \"council\"", elected)]);
         let (mut sim, mut present) = (Simulation::new(&scenario, 0), Vec::new());
         while sim.step() {
-            present.extend(sim.events().iter().filter_map(|event| if let Event::Met(_, n, _) = event { Some(*n) } else { None }));
+            present.extend(
+                sim.events().iter().filter_map(|event| {
+                    if let Event::Met(_, n, _) = event { Some(*n) } else { None }
+                }),
+            );
         }
         assert_eq!(present, [3; 8], "{members}");
     }

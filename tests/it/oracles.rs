@@ -1,7 +1,8 @@
-//! Limits in which the answer is known. Each test loads a scenario, runs it, reads events, and must fail when one number of the
-//! scenario is changed.
+//! Limits in which the answer is known. Each test loads a scenario, runs it, reads events, and must
+//! fail when one number of the scenario is changed.
 //!
-//! Acceptance: within 4.5 standard errors of the published number; where the theory's time is continuous, half a tick on top.
+//! Acceptance: within 4.5 standard errors of the published number; where the theory's time is
+//! continuous, half a tick on top.
 
 use crate::board::{NEUTRAL, NOBODY_LEAVES};
 use folkmoot::engine::Simulation;
@@ -42,7 +43,8 @@ impl Sample {
 /// Everything that the oracles look at, over the replicates of a scenario.
 #[derive(Debug, Default)]
 struct Seen {
-    /// Executed among decided, a value per decision. Decisions of one run share no draw in these scenarios.
+    /// Executed among decided, a value per decision. Decisions of one run share no draw in these
+    /// scenarios.
     passed: Sample,
     /// Lapsed among decided.
     lapsed: Sample,
@@ -50,7 +52,8 @@ struct Seen {
     escalated: Sample,
     /// Ticks from submission to decision.
     latency: Sample,
-    /// Ticks from submission to decision, mean of each run: where decisions of a run are not independent.
+    /// Ticks from submission to decision, mean of each run: where decisions of a run are not
+    /// independent.
     latency_by_run: Sample,
     /// Open proposals at the end of each tick, mean of each run after its first fifth.
     open_by_run: Sample,
@@ -67,7 +70,8 @@ struct Seen {
 }
 
 fn watch(text: &str, replicates: u64) -> Seen {
-    let scenario = Scenario::parse("oracle", text).unwrap_or_else(|problems| panic!("{}", problems.render(false)));
+    let scenario = Scenario::parse("oracle", text)
+        .unwrap_or_else(|problems| panic!("{}", problems.render(false)));
     let mut seen = Seen::default();
     let mut sim = Simulation::new(&scenario, 0);
     for replicate in 0..replicates {
@@ -95,7 +99,8 @@ fn watch_one(sim: &mut Simulation, seen: &mut Seen) {
                 Event::Escalated(p, _) => was_escalated[p.idx()] = true,
                 Event::Decided(p, outcome) => {
                     let table = sim.world().proposals();
-                    let ticks = f64::from(table.decided()[p.idx()].since(table.submitted()[p.idx()]).0);
+                    let ticks =
+                        f64::from(table.decided()[p.idx()].since(table.submitted()[p.idx()]).0);
                     seen.passed.add(f64::from(u8::from(outcome == Outcome::Executed)));
                     seen.lapsed.add(f64::from(u8::from(outcome == Outcome::Lapsed)));
                     seen.escalated.add(f64::from(u8::from(was_escalated[p.idx()])));
@@ -131,9 +136,11 @@ fn oracle(text: &str, mutation: (&str, &str), replicates: u64, agrees: impl Fn(&
     assert!(!agrees(&mutated), "the check cannot fail: {mutated:#?}");
 }
 
-/// A stream of proposals of equal size by an outsider, with no pull on the course: only what the test names plays a part.
+/// A stream of proposals of equal size by an outsider, with no pull on the course: only what the
+/// test names plays a part.
 ///
-/// A reader of context 1/2 judges `(h + e) / 2` with `e` standard normal and `h` the merit, so `P(m < -theta) = Phi(-2 theta - h)`.
+/// A reader of context 1/2 judges `(h + e) / 2` with `e` standard normal and `h` the merit, so
+/// `P(m < -theta) = Phi(-2 theta - h)`.
 fn stream(horizon: &str, tick: &str, arrivals: &str, merit: f64, rest: &str) -> String {
     format!(
         r#"
@@ -192,7 +199,8 @@ ideal_spread = 0
     )
 }
 
-/// An optimistic review by ten equal reviewers who each object with probability 0.05; two objections block.
+/// An optimistic review by ten equal reviewers who each object with probability 0.05; two
+/// objections block.
 #[test]
 fn optimistic_review_by_independent_reviewers_passes_as_computed() {
     // Vector e2o-01: theta = 1.644853626951472 / 2.
@@ -216,7 +224,8 @@ optimistic = { body = "board", window = "7 days", objections = { weight = "20%" 
 
 #[test]
 fn optimistic_review_by_weight_passes_as_computed() {
-    // Vector e2o-02: holders of 40, 30, 20 and 10 tokens, each objects with probability 0.1: theta = 1.2815515655446004 / 2.
+    // Vector e2o-02: holders of 40, 30, 20 and 10 tokens, each objects with probability 0.1:
+    // theta = 1.2815515655446004 / 2.
     let text = stream(
         "200 days",
         "1 day",
@@ -241,12 +250,15 @@ kind = "stakeholder_group"
 optimistic = { body = "board", window = "7 days", weight = "tokens", objections = { weight = "25%" }, bites = "at_end", judged_by = "nobody" }
 "#,
     );
-    oracle(&text, ("weight = \"25%\"", "weight = \"45%\""), 400, |seen| seen.passed.agrees(0.8019, 0.0));
+    oracle(&text, ("weight = \"25%\"", "weight = \"45%\""), 400, |seen| {
+        seen.passed.agrees(0.8019, 0.0)
+    });
 }
 
 #[test]
 fn the_definition_of_the_quorum_moves_an_active_vote_as_computed() {
-    // Vector e2v-01: 20 voters, turnout 0.3 in a week (rate -ln(0.7) / 7), yes with probability 0.8 (merit 0.8416212335729143).
+    // Vector e2v-01: 20 voters, turnout 0.3 in a week (rate -ln(0.7) / 7), yes with probability 0.8
+    // (merit 0.8416212335729143).
     let vote = |quorum: &str| {
         stream(
             "400 days",
@@ -265,9 +277,15 @@ vote = {{ body = "voters", period = "7 days", quorum = {quorum}, majority = "hal
         )
     };
     let mutation = ("attention = 0.05", "attention = 0.08");
-    oracle(&vote("\"none\""), mutation, 300, |seen| seen.passed.agrees(0.913_042_903_775_694_5, 0.0));
-    oracle(&vote("{ for = \"30%\" }"), mutation, 300, |seen| seen.passed.agrees(0.342_632_275_808_470_67, 0.0));
-    oracle(&vote("{ participation = \"30%\" }"), mutation, 300, |seen| seen.passed.agrees(0.550_249_020_487_321_8, 0.0));
+    oracle(&vote("\"none\""), mutation, 300, |seen| {
+        seen.passed.agrees(0.913_042_903_775_694_5, 0.0)
+    });
+    oracle(&vote("{ for = \"30%\" }"), mutation, 300, |seen| {
+        seen.passed.agrees(0.342_632_275_808_470_67, 0.0)
+    });
+    oracle(&vote("{ participation = \"30%\" }"), mutation, 300, |seen| {
+        seen.passed.agrees(0.550_249_020_487_321_8, 0.0)
+    });
 }
 
 #[test]
@@ -287,7 +305,8 @@ vote = { body = "voters", period = "7 days", quorum = { participation_weight = 4
 "#),
     );
     oracle(&text, ("participation_weight = 4", "participation_weight = 3"), 300, |seen| {
-        seen.passed.agrees(0.350_389_281_599_999_94, 0.0) && seen.lapsed.agrees(1.0 - 0.350_389_281_599_999_94, 0.0)
+        seen.passed.agrees(0.350_389_281_599_999_94, 0.0)
+            && seen.lapsed.agrees(1.0 - 0.350_389_281_599_999_94, 0.0)
     });
 }
 
@@ -307,10 +326,13 @@ kind = "council"
 vote = { body = "jury", period = "2 days", quorum = "none", majority = "half" }
 "#),
     );
-    oracle(&text, ("count = 11", "count = 3"), 300, |seen| seen.passed.agrees(0.753_498_132_479_999_9, 0.0));
+    oracle(&text, ("count = 11", "count = 3"), 300, |seen| {
+        seen.passed.agrees(0.753_498_132_479_999_9, 0.0)
+    });
 }
 
-/// A review of a week that a lone reviewer stops with probability 0.2, then a vote of a fortnight that passes with one half.
+/// A review of a week that a lone reviewer stops with probability 0.2, then a vote of a fortnight
+/// that passes with one half.
 #[test]
 fn an_escalated_proposal_takes_as_long_as_computed() {
     let text = stream(
@@ -335,13 +357,17 @@ only = "escalated"
 vote = { body = "court", period = "14 days", quorum = "none", majority = "half" }
 "#),
     );
-    // Vector esc-01. Proposals of the last three weeks are cut off, the longer ones more often: less than 0.1 ticks here.
+    // Vector esc-01. Proposals of the last three weeks are cut off, the longer ones more often:
+    // less than 0.1 ticks here.
     oracle(&text, ("period = \"14 days\"", "period = \"13 days\""), 300, |seen| {
-        seen.passed.agrees(0.9, 0.002) && seen.escalated.agrees(0.2, 0.003) && seen.latency.agrees(9.8, 0.1)
+        seen.passed.agrees(0.9, 0.002)
+            && seen.escalated.agrees(0.2, 0.003)
+            && seen.latency.agrees(9.8, 0.1)
     });
 }
 
-/// A member who always objects comes to one meeting in four; a blocked proposal comes back after a week.
+/// A member who always objects comes to one meeting in four; a blocked proposal comes back after a
+/// week.
 #[test]
 fn a_resubmitted_proposal_takes_as_many_attempts_as_computed() {
     let text = stream(
@@ -361,15 +387,18 @@ optimistic = { body = "review", window = "7 days", objections = { seats = 1 }, b
 on_block = { revise = { at_most = 200, takes = "7 days" } }
 "#),
     );
-    // Vector esc-02. All proposals open at one meeting share its attendance, so runs are the independent observations.
+    // Vector esc-02. All proposals open at one meeting share its attendance, so runs are the
+    // independent observations.
     oracle(&text, ("attendance = 0.25", "attendance = 0.3"), 300, |seen| {
         seen.latency_by_run.agrees(11.666_666_666_666_668, 0.06) && seen.passed.agrees(1.0, 0.0)
     });
 }
 
-/// The probability that a reader finishes one of so many equal items that open together, if it would finish `readings` on average.
+/// The probability that a reader finishes one of so many equal items that open together, if it
+/// would finish `readings` on average.
 ///
-/// Exponential clocks have no memory: with `N` Poisson of that mean, the share read is `E[min(N, items)] / items`.
+/// Exponential clocks have no memory: with `N` Poisson of that mean, the share read is
+/// `E[min(N, items)] / items`.
 fn read_in_time(readings: f64, items: u32) -> f64 {
     let (mut unread, mut chance) = (0.0, math::exp(-readings));
     for n in 0..items {
@@ -398,14 +427,17 @@ optimistic = { body = "review", window = "5 days", objections = { seats = 1 }, j
     };
     for (rate, value) in [("0.1", 0.1), ("0.9", 0.9)] {
         let expected = read_in_time(5.0 * value, 1);
-        oracle(&text(rate), ("window = \"5 days\"", "window = \"6 days\""), 100, |seen| seen.read.agrees(expected, 0.0));
+        oracle(&text(rate), ("window = \"5 days\"", "window = \"6 days\""), 100, |seen| {
+            seen.read.agrees(expected, 0.0)
+        });
     }
 }
 
 #[test]
 #[ignore = "slow: needs many runs"]
 fn a_reader_with_equal_fillers_reads_as_computed() {
-    // Five proposals leave each bimonthly meeting together and share one reader's attention for twenty days.
+    // Five proposals leave each bimonthly meeting together and share one reader's attention for
+    // twenty days.
     let text = |rate: &str| {
         stream(
             "3000 days",
@@ -438,7 +470,8 @@ optimistic = { body = "review", window = "20 days", objections = { seats = 1 }, 
 
 #[test]
 fn a_review_window_is_a_queue_with_as_many_servers_as_needed() {
-    // Vector q-inf-0.5-7, read after each tick: the proposal submitted this morning is in, the one decided is out.
+    // Vector q-inf-0.5-7, read after each tick: the proposal submitted this morning is in, the one
+    // decided is out.
     let text = stream(
         "4000 days",
         "1 day",
@@ -450,7 +483,8 @@ timelock = { delay = "7 days" }
 "#,
     );
     oracle(&text, ("delay = \"7 days\"", "delay = \"8 days\""), 100, |seen| {
-        let variance = seen.open_squared_by_run.mean() - seen.open_by_run.mean() * seen.open_by_run.mean();
+        let variance =
+            seen.open_squared_by_run.mean() - seen.open_by_run.mean() * seen.open_by_run.mean();
         seen.latency.agrees(7.0, 0.0)
             && seen.open_by_run.agrees(3.5, 0.01)
             && (variance - 3.5).abs() < 0.15
@@ -461,7 +495,8 @@ timelock = { delay = "7 days" }
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn meetings_delay_as_a_slotted_queue_does() {
-    // Vectors q-meet-30-0.2-20 and q-slot-02. The clock ticks hourly so that the period is 720 ticks; half a tick of slack.
+    // Vectors q-meet-30-0.2-20 and q-slot-02. The clock ticks hourly so that the period is 720
+    // ticks; half a tick of slack.
     let meetings = |slots: u32| {
         stream(
             "3000 days",
@@ -489,7 +524,8 @@ vote = {{ body = "board", quorum = "none", majority = "half" }}
 
 #[test]
 fn littles_law_holds_on_every_route() {
-    // L = lambda W with the run's own numbers: proposals that are still open at the end are the only difference.
+    // L = lambda W with the run's own numbers: proposals that are still open at the end are the
+    // only difference.
     for route in [
         "timelock = { delay = \"9 days\" }",
         "vote = { body = \"board\", quorum = \"none\", majority = \"half\" }",
@@ -511,7 +547,8 @@ meets = {{ every = "10 days", slots = 6, attendance = 0.7 }}
 "#
                 )),
         );
-        // In 37 days those that are still open at the end, three days before a meeting, are a large part of all.
+        // In 37 days those that are still open at the end, three days before a meeting, are a large
+        // part of all.
         oracle(&text, ("20000 days", "37 days"), 4, |seen| {
             let expected = seen.submitted_by_run.mean() * seen.latency.mean();
             (seen.open_by_run.mean() / expected - 1.0).abs() < 0.01
@@ -519,8 +556,9 @@ meets = {{ every = "10 days", slots = 6, attendance = 0.7 }}
     }
 }
 
-/// One axis, one veto player, a course that starts beyond it: the agenda setter gets the point where the veto player is just
-/// indifferent, and no nearer to its own ideal (Romer and Rosenthal 1978).
+/// One axis, one veto player, a course that starts beyond it: the agenda setter gets the point
+/// where the veto player is just indifferent, and no nearer to its own ideal (Romer and Rosenthal
+/// 1978).
 #[test]
 fn a_proposer_who_anticipates_gets_what_the_agenda_setter_model_says() {
     let text = |anticipates: bool| {
@@ -578,9 +616,11 @@ vote = {{ body = "veto", period = "2 days", quorum = "none", majority = "half" }
 "#
         )
     };
-    // The veto player at 0.5 prefers anything nearer than the course at -1: up to 2. One concession of 2 % is the precision.
+    // The veto player at 0.5 prefers anything nearer than the course at -1: up to 2. One concession
+    // of 2 % is the precision.
     let final_course = |text: &str| {
-        let scenario = Scenario::parse("oracle", text).unwrap_or_else(|problems| panic!("{}", problems.render(false)));
+        let scenario = Scenario::parse("oracle", text)
+            .unwrap_or_else(|problems| panic!("{}", problems.render(false)));
         let mut sim = Simulation::new(&scenario, 0);
         while sim.step() {}
         sim.world().course()[0]
@@ -588,5 +628,8 @@ vote = {{ body = "veto", period = "2 days", quorum = "none", majority = "half" }
     let agrees = |course: f64| (1.9..=2.0).contains(&course);
     assert!(agrees(final_course(&text(true))), "{}", final_course(&text(true)));
     assert!(!agrees(final_course(&text(false))), "who never concedes is stopped for ever");
-    assert!(!agrees(final_course(&text(true).replace("ideal = [0.5]", "ideal = [0.2]"))), "another veto player, another point");
+    assert!(
+        !agrees(final_course(&text(true).replace("ideal = [0.5]", "ideal = [0.2]"))),
+        "another veto player, another point"
+    );
 }

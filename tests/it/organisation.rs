@@ -1,5 +1,5 @@
-//! Money, motivation, judgement, leverage and exit through the engine. Each check also runs on a scenario with one thing changed,
-//! where it must fail.
+//! Money, motivation, judgement, leverage and exit through the engine. Each check also runs on a
+//! scenario with one thing changed, where it must fail.
 
 use crate::board::{NEUTRAL, NOBODY_LEAVES};
 use folkmoot::engine::Simulation;
@@ -12,7 +12,8 @@ use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 
 fn load(text: &str) -> Scenario {
-    Scenario::parse("organisation", text).unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false)))
+    Scenario::parse("organisation", text)
+        .unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false)))
 }
 
 /// Everybody who left in a replicate: the tick, the party and the money, in order.
@@ -32,8 +33,8 @@ fn left(text: &str, replicate: u64) -> Vec<(u32, u32, Money)> {
 
 #[test]
 fn pairs_are_those_who_are_there_times_what_is_open() {
-    let scenario =
-        Scenario::load("scenarios/bench/r1_shape.toml").unwrap_or_else(|problems| panic!("{}", problems.render(false)));
+    let scenario = Scenario::load("scenarios/bench/r1_shape.toml")
+        .unwrap_or_else(|problems| panic!("{}", problems.render(false)));
     let mut sim = Simulation::new(&scenario, 4);
     let (mut pairs, mut least) = (0, usize::MAX);
     while sim.step() {
@@ -45,7 +46,8 @@ fn pairs_are_those_who_are_there_times_what_is_open() {
     assert!(least < sim.world().parties().active().len(), "nobody left, so this shows too little");
 }
 
-/// One large funder and three small ones, who all leave once the lock-up ends; a cell that spends from the start.
+/// One large funder and three small ones, who all leave once the lock-up ends; a cell that spends
+/// from the start.
 fn funders(exit: &str) -> String {
     format!(
         r#"
@@ -85,12 +87,16 @@ fn own_uncommitted_money_is_the_share_of_the_pool_where_everybody_is_charged_ali
         assert_eq!(own.len(), 4);
         assert_eq!(own, left(&right("pro_rata", "pro_rata"), replicate), "replicate {replicate}");
         // Where the largest pays first, the readings part.
-        assert_ne!(left(&right("own_uncommitted", "lead_first"), replicate), left(&right("pro_rata", "lead_first"), replicate));
+        assert_ne!(
+            left(&right("own_uncommitted", "lead_first"), replicate),
+            left(&right("pro_rata", "lead_first"), replicate)
+        );
     }
 }
 
-/// Three funders of about a third each. A third of the money goes on the first days and none after it; then one leaves after the
-/// other, because the one before did. `order[i]` is the place of the `i`-th funder in that row.
+/// Three funders of about a third each. A third of the money goes on the first days and none after
+/// it; then one leaves after the other, because the one before did. `order[i]` is the place of the
+/// `i`-th funder in that row.
 fn one_after_the_other(order: [usize; 3], exit: &str) -> String {
     let thresholds = [9.0, -0.2, -0.45];
     let mut text = r#"
@@ -120,7 +126,8 @@ discovery = "100_000 days"
         );
         text += &format!("exit_threshold = {}\n", thresholds[place]);
     }
-    text + "[exit]\nlock_up = \"50 days\"\nnotice = { length = \"5 days\", retractable = false }\n" + exit
+    text + "[exit]\nlock_up = \"50 days\"\nnotice = { length = \"5 days\", retractable = false }\n"
+        + exit
 }
 
 /// The most that anybody gains by another order of leaving.
@@ -128,13 +135,20 @@ fn gain_from_order(exit: &str) -> u64 {
     let paid = |order| {
         let mut left = left(&one_after_the_other(order, exit), 0);
         assert_eq!(left.len(), 3, "{left:?}");
-        assert!(left[0].0 < left[1].0 && left[1].0 < left[2].0, "each on a day of its own: {left:?}");
+        assert!(
+            left[0].0 < left[1].0 && left[1].0 < left[2].0,
+            "each on a day of its own: {left:?}"
+        );
         left.sort_by_key(|(_, party, _)| *party);
         left
     };
     let forwards = paid([0, 1, 2]);
     let others = [[2, 1, 0], [1, 2, 0], [0, 2, 1]].map(paid);
-    let gains = others.iter().flatten().zip(forwards.iter().cycle()).map(|(one, other)| one.2.0.abs_diff(other.2.0));
+    let gains = others
+        .iter()
+        .flatten()
+        .zip(forwards.iter().cycle())
+        .map(|(one, other)| one.2.0.abs_diff(other.2.0));
     gains.max().expect("there are nine")
 }
 
@@ -145,10 +159,14 @@ fn the_order_of_pro_rata_exits_matters_no_more_than_dust() {
         assert!(gain <= 3, "{takes}: {gain} hundredths, with three leavers");
     }
     let gain = gain_from_order("takes = \"deposit\"\npaid = \"first_come\"\n");
-    assert!(gain > 1_000_000, "of three deposits of which a third is gone, the last is paid nothing: {gain}");
+    assert!(
+        gain > 1_000_000,
+        "of three deposits of which a third is gone, the last is paid nothing: {gain}"
+    );
 }
 
-/// Ten equal depositors after 40 % of the money is gone: whoever stands behind six others is paid nothing.
+/// Ten equal depositors after 40 % of the money is gone: whoever stands behind six others is paid
+/// nothing.
 fn depositors(takes: &str, paid: &str, notice: u32, waiting: u32) -> usize {
     let text = format!(
         r#"
@@ -191,18 +209,26 @@ fn a_run_grows_with_the_queue_that_is_seen_and_with_what_is_lost_in_it() {
     assert!(nobody_looks > 100, "some want to leave anyway: {nobody_looks}");
     let first_come = depositors("deposit", "first_come", 30, 1);
     let batch = depositors("deposit", "batch", 30, 1);
-    assert!(first_come > batch && batch > nobody_looks, "the last loses all, or everybody a part: {first_come}, {batch}");
+    assert!(
+        first_come > batch && batch > nobody_looks,
+        "the last loses all, or everybody a part: {first_come}, {batch}"
+    );
     let at_once = depositors("deposit", "first_come", 0, 1);
     assert!(first_come > at_once, "without notice nobody sees a queue: {first_come}, {at_once}");
-    assert_eq!(depositors("pro_rata", "first_come", 30, 1), nobody_looks, "a share of the pool can wait");
+    assert_eq!(
+        depositors("pro_rata", "first_come", 30, 1),
+        nobody_looks,
+        "a share of the pool can wait"
+    );
     // The same comparisons where waiting weighs nothing: nothing is left of them.
     for (paid, notice) in [("batch", 30), ("first_come", 0), ("batch", 0)] {
         assert_eq!(depositors("deposit", paid, notice, 0), nobody_looks, "{paid}, {notice} days");
     }
 }
 
-/// Who leaves of three depositors, half of whose money is gone: the third wants to go anyway, the first is upset by that for as long
-/// as it remembers, the second stays as long as nobody stands before it.
+/// Who leaves of three depositors, half of whose money is gone: the third wants to go anyway, the
+/// first is upset by that for as long as it remembers, the second stays as long as nobody stands
+/// before it.
 fn leavers(memory: &str) -> Vec<u32> {
     let depositor = |name: &str, pledge: u32, threshold: f64| {
         format!(
@@ -244,10 +270,15 @@ notice = {{ length = "60 days", retractable = true }}
 #[test]
 fn whoever_stands_first_in_the_queue_can_calm_down_whoever_is_behind() {
     assert_eq!(leavers("10 days"), [3]);
-    assert_eq!(leavers("100_000 days"), [3, 1, 2], "who does not forget does not calm down, and is followed");
+    assert_eq!(
+        leavers("100_000 days"),
+        [3, 1, 2],
+        "who does not forget does not calm down, and is followed"
+    );
 }
 
-/// Tokens of everybody before and after the insider asked for some, and what it paid; the proposals are never decided.
+/// Tokens of everybody before and after the insider asked for some, and what it paid; the proposals
+/// are never decided.
 fn tokens_around_the_purchase(asked: u32) -> (Vec<u64>, Vec<u64>, Option<Money>) {
     let text = format!(
         r#"
@@ -274,10 +305,15 @@ plan = [{{ buy_weight = {{ tokens = {asked}, price = 2, at = "10 days" }} }}]
     );
     let scenario = load(&text);
     let mut sim = Simulation::new(&scenario, 0);
-    let tokens = |sim: &Simulation| sim.world().parties().tokens().iter().map(|held| held.0 / 1_000_000).collect::<Vec<u64>>();
+    let tokens = |sim: &Simulation| {
+        sim.world().parties().tokens().iter().map(|held| held.0 / 1_000_000).collect::<Vec<u64>>()
+    };
     let (before, mut paid) = (tokens(&sim), None);
     while sim.step() {
-        let price = sim.events().iter().find_map(|event| if let Event::Bought(price) = event { Some(*price) } else { None });
+        let price = sim
+            .events()
+            .iter()
+            .find_map(|event| if let Event::Bought(price) = event { Some(*price) } else { None });
         paid = paid.or(price);
     }
     (before, tokens(&sim), paid)
@@ -286,7 +322,10 @@ plan = [{{ buy_weight = {{ tokens = {asked}, price = 2, at = "10 days" }} }}]
 #[test]
 fn bought_tokens_are_sold_by_all_others_in_proportion() {
     let before = vec![300, 100, 0, 50, 50];
-    assert_eq!(tokens_around_the_purchase(200), (before.clone(), vec![150, 50, 0, 150, 150], Some(Money(40_000))));
+    assert_eq!(
+        tokens_around_the_purchase(200),
+        (before.clone(), vec![150, 50, 0, 150, 150], Some(Money(40_000)))
+    );
     assert_eq!(
         tokens_around_the_purchase(4_000),
         (before, vec![0, 0, 0, 250, 250], Some(Money(80_000))),
@@ -294,14 +333,17 @@ fn bought_tokens_are_sold_by_all_others_in_proportion() {
     );
 }
 
-/// Motivation of three cells after 300 days: one that decides alone, one that is always overruled, one without work.
+/// Motivation of three cells after 300 days: one that decides alone, one that is always overruled,
+/// one without work.
 fn motivations(autonomy: &str) -> Vec<f64> {
     let cell = |name: &str, base: &str, moved: &str, work: &str| {
         format!(
             "[cells.{name}]\nmembers = 4\npeople = {{ theta = 99 }}\nmotivation = {{ base = {base}, waiting = 0, rate = 0.1, {moved} }}\n{work}\n"
         )
     };
-    let work = |kind: &str| format!("work = {{ kind = \"{kind}\", arrivals = \"1 per 5 days\", size = 500 }}");
+    let work = |kind: &str| {
+        format!("work = {{ kind = \"{kind}\", arrivals = \"1 per 5 days\", size = 500 }}")
+    };
     let text = r#"
 schema = 1
 question = "What is left of the start?"
@@ -331,14 +373,17 @@ consent = { body = "board" }
 
 #[test]
 fn motivation_reaches_the_same_level_from_above_and_from_below() {
-    // 0.5 + 0.6 for a cell that decides alone, 1.4 - 0.3 for one that is always overruled, 1.1 for one that asks nobody anything.
-    let agree = |levels: &[f64]| levels.len() == 3 && levels.iter().all(|level| (level - 1.1).abs() < 1e-9);
+    // 0.5 + 0.6 for a cell that decides alone, 1.4 - 0.3 for one that is always overruled, 1.1 for
+    // one that asks nobody anything.
+    let agree =
+        |levels: &[f64]| levels.len() == 3 && levels.iter().all(|level| (level - 1.1).abs() < 1e-9);
     let levels = motivations("0.6");
     assert!(agree(&levels), "{levels:?}");
     assert!(!agree(&motivations("0.5")));
 }
 
-/// Ballots of five readers on proposals of risk 0.4 that pull on no course, each with what the proposal is worth.
+/// Ballots of five readers on proposals of risk 0.4 that pull on no course, each with what the
+/// proposal is worth.
 fn ballots(context: &str, alpha: &str, trust: &str) -> Vec<(Ballot, f64)> {
     let text = format!(
         r#"
@@ -399,9 +444,14 @@ vote = {{ body = "board", period = "3 days" }}
 
 #[test]
 fn full_context_judges_worth_and_risk_and_nothing_else() {
-    let exact = |ballots: &[(Ballot, f64)]| ballots.iter().all(|(choice, worth)| (*choice == Ballot::Yes) == (worth - 0.4 > 0.0));
+    let exact = |ballots: &[(Ballot, f64)]| {
+        ballots.iter().all(|(choice, worth)| (*choice == Ballot::Yes) == (worth - 0.4 > 0.0))
+    };
     for (alpha, trust) in [("0", "0"), ("0", "5"), ("0", "-5"), ("3", "5")] {
-        assert!(exact(&ballots("1", alpha, trust)), "nothing is unfamiliar: alpha {alpha}, trust {trust}");
+        assert!(
+            exact(&ballots("1", alpha, trust)),
+            "nothing is unfamiliar: alpha {alpha}, trust {trust}"
+        );
     }
     assert!(!exact(&ballots("0.5", "0", "0")));
 }
@@ -409,16 +459,26 @@ fn full_context_judges_worth_and_risk_and_nothing_else() {
 #[test]
 fn without_context_trust_speaks_alone_and_ambiguity_against_it() {
     let all = |ballots: &[(Ballot, f64)], choice| ballots.iter().all(|(other, _)| *other == choice);
-    for (alpha, trust, choice) in
-        [("0", "0.5", Ballot::Yes), ("0", "0.3", Ballot::No), ("0.1", "0.5", Ballot::Yes), ("0.3", "0.5", Ballot::No)]
-    {
-        assert!(all(&ballots("0", alpha, trust), choice), "trust {trust} less a risk of 0.4 less half of {alpha}");
+    for (alpha, trust, choice) in [
+        ("0", "0.5", Ballot::Yes),
+        ("0", "0.3", Ballot::No),
+        ("0.1", "0.5", Ballot::Yes),
+        ("0.3", "0.5", Ballot::No),
+    ] {
+        assert!(
+            all(&ballots("0", alpha, trust), choice),
+            "trust {trust} less a risk of 0.4 less half of {alpha}"
+        );
     }
-    assert!(!all(&ballots("0.1", "0", "0.5"), Ballot::Yes), "a little context already tells proposals apart");
+    assert!(
+        !all(&ballots("0.1", "0", "0.5"), Ballot::Yes),
+        "a little context already tells proposals apart"
+    );
 }
 
-/// What each of `count` members votes on each proposal, which they read at a meeting or on their own, in one stage or in two; one
-/// judgement each time, as only their errors differ. Fails if they change their minds.
+/// What each of `count` members votes on each proposal, which they read at a meeting or on their
+/// own, in one stage or in two; one judgement each time, as only their errors differ. Fails if they
+/// change their minds.
 fn judgements(count: u32, alone: bool, stages: &str) -> BTreeMap<(u32, u32), Ballot> {
     let text = format!(
         r#"
@@ -454,7 +514,10 @@ selective = false
         for event in sim.events() {
             if let Event::Voted(party, proposal, choice) = *event {
                 let before = said.insert((party.0, proposal.0), choice).unwrap_or(choice);
-                assert_eq!(before, choice, "{party:?} on {proposal:?}, one of {count}, alone {alone}");
+                assert_eq!(
+                    before, choice,
+                    "{party:?} on {proposal:?}, one of {count}, alone {alone}"
+                );
             }
         }
     }
@@ -468,13 +531,23 @@ fn one_reader_misjudges_one_proposal_in_one_way_wherever_it_is_read() {
     let online = "[[decisions.operational.route]]\nname = \"online\"\nvote = { body = \"council\", period = \"7 days\" }\n";
     for count in [5, 30, 1_100] {
         let first = judgements(count, false, meeting);
-        for (alone, stages) in [(false, online.to_owned()), (true, online.to_owned()), (true, meeting.to_owned() + online)] {
+        for (alone, stages) in [
+            (false, online.to_owned()),
+            (true, online.to_owned()),
+            (true, meeting.to_owned() + online),
+        ] {
             let other = judgements(count, alone, &stages);
             let both = first.iter().filter_map(|(who, choice)| Some((choice, other.get(who)?)));
             assert!(both.clone().count() > 50, "too few of {count} read the same proposals");
-            assert!(both.clone().all(|(one, other)| one == other), "one of {count} judges otherwise, alone {alone}: {stages}");
+            assert!(
+                both.clone().all(|(one, other)| one == other),
+                "one of {count} judges otherwise, alone {alone}: {stages}"
+            );
             let yes = both.filter(|(choice, _)| **choice == Ballot::Yes).count();
-            assert!(yes > 10 && yes < first.len() - 10, "all say the same, so this shows too little");
+            assert!(
+                yes > 10 && yes < first.len() - 10,
+                "all say the same, so this shows too little"
+            );
         }
     }
 }
@@ -486,7 +559,10 @@ fn only_a_funder_who_could_leave_and_be_missed_has_a_lever() {
         let mut sim = Simulation::new(&scenario, 0);
         while sim.step() {
             if sim.world().treasury().spent() == Money(0) {
-                assert!(sim.world().dependency().iter().all(|dependency| *dependency <= 0.0), "nothing is used up yet");
+                assert!(
+                    sim.world().dependency().iter().all(|dependency| *dependency <= 0.0),
+                    "nothing is used up yet"
+                );
             }
         }
         sim.world().dependency().to_vec()
@@ -496,31 +572,49 @@ fn only_a_funder_who_could_leave_and_be_missed_has_a_lever() {
     let far_sighted = "[leverage]\nhorizon = \"100 years\"";
     let bound = last(&format!("[exit]\ntakes = \"own_uncommitted\"\n{far_sighted}"));
     assert!(bound[0] > 0.1 && bound[0] <= 1.0, "{bound:?}");
-    assert!(bound[1..].iter().all(|dependency| *dependency < bound[0]), "a tenth is missed less: {bound:?}");
-    let short_sighted = last("[exit]\ntakes = \"own_uncommitted\"\n[leverage]\nhorizon = \"1 day\"");
-    assert!(short_sighted.iter().all(|dependency| *dependency <= 0.0), "reserves free: {short_sighted:?}");
-    let worthless = last("[exit]\ntakes = \"own_uncommitted\"\npenalty = 1\n[leverage]\nhorizon = \"100 years\"");
-    assert!(worthless.iter().all(|dependency| *dependency <= 0.0), "who takes nothing along has no lever: {worthless:?}");
+    assert!(
+        bound[1..].iter().all(|dependency| *dependency < bound[0]),
+        "a tenth is missed less: {bound:?}"
+    );
+    let short_sighted =
+        last("[exit]\ntakes = \"own_uncommitted\"\n[leverage]\nhorizon = \"1 day\"");
+    assert!(
+        short_sighted.iter().all(|dependency| *dependency <= 0.0),
+        "reserves free: {short_sighted:?}"
+    );
+    let worthless = last(
+        "[exit]\ntakes = \"own_uncommitted\"\npenalty = 1\n[leverage]\nhorizon = \"100 years\"",
+    );
+    assert!(
+        worthless.iter().all(|dependency| *dependency <= 0.0),
+        "who takes nothing along has no lever: {worthless:?}"
+    );
 }
 
-/// Mean pull of the lead funder over replicates of the partnership without its adversary, as a whole experiment finds it.
+/// Mean pull of the lead funder over replicates of the partnership without its adversary, as a
+/// whole experiment finds it.
 fn pull(deference: &str, exit: bool) -> f64 {
-    let text =
-        include_str!("../../scenarios/all_honest.toml").replace("measured = true", &format!("measured = true\n{deference}"));
-    let text =
-        if exit { text } else { text.split("[exit]").next().unwrap_or_default().to_owned() + "[leverage]\nmeasured = true" };
+    let text = include_str!("../../scenarios/all_honest.toml")
+        .replace("measured = true", &format!("measured = true\n{deference}"));
+    let text = if exit {
+        text
+    } else {
+        text.split("[exit]").next().unwrap_or_default().to_owned() + "[leverage]\nmeasured = true"
+    };
     let scenario = load(&text);
     let stop = AtomicBool::new(false);
     let (columns, mut worker) = (Columns::of(&scenario), Worker::new(&scenario, &stop));
     let at = columns.all().position(|column| column.id == "funder_pull").expect("it is measured");
-    let pulls: Vec<f64> = (0..20).filter_map(|replicate| worker.run(replicate)?.metrics[at]).collect();
+    let pulls: Vec<f64> =
+        (0..20).filter_map(|replicate| worker.run(replicate)?.metrics[at]).collect();
     assert!(pulls.len() > 15, "{pulls:?}");
     pulls.iter().sum::<f64>() / pulls.len() as f64
 }
 
 #[test]
 fn a_funder_draws_the_course_only_where_somebody_defers_and_it_could_leave() {
-    let [none, some, much] = ["deference = 0", "deference = 0.3", "deference = 1"].map(|deference| pull(deference, true));
+    let [none, some, much] = ["deference = 0", "deference = 0.3", "deference = 1"]
+        .map(|deference| pull(deference, true));
     assert!(none.abs() < 1e-15, "{none}");
     assert!(some > 0.001 && much > 2.0 * some, "{some}, {much}");
     assert!(pull("", false).abs() < 1e-15, "without a right to leave there is no lever");
@@ -536,9 +630,18 @@ fn every_unit_of_money_is_somewhere_after_every_tick() {
             sim.reset(replicate);
             while sim.step() {
                 let pool = sim.world().treasury();
-                let places = [pool.free(), pool.committed(), pool.spent(), pool.diverted(), pool.returned()];
-                let somewhere: Money = places.iter().copied().sum::<Money>() + pool.budgeted() + pool.audit_fees() + pool.lost();
-                assert_eq!(somewhere, pool.paid_in() + pool.recovered(), "{}, replicate {replicate}", preset.name);
+                let places =
+                    [pool.free(), pool.committed(), pool.spent(), pool.diverted(), pool.returned()];
+                let somewhere: Money = places.iter().copied().sum::<Money>()
+                    + pool.budgeted()
+                    + pool.audit_fees()
+                    + pool.lost();
+                assert_eq!(
+                    somewhere,
+                    pool.paid_in() + pool.recovered(),
+                    "{}, replicate {replicate}",
+                    preset.name
+                );
                 for (most, place) in most.iter_mut().zip(places) {
                     *most = (*most).max(place);
                 }

@@ -1,5 +1,6 @@
-//! Each crate must be complete on its own, so some files are copied into the inner crates. These tests keep the copies equal to their
-//! originals; `UPDATE_EXPECT=1` refreshes them. `.ci/install` builds the packages themselves.
+//! Each crate must be complete on its own, so some files are copied into the inner crates. These
+//! tests keep the copies equal to their originals; `UPDATE_EXPECT=1` refreshes them. `.ci/install`
+//! builds the packages themselves.
 
 use expect_test::expect_file;
 use folkmoot::scenario::PRESETS;
@@ -24,7 +25,8 @@ fn every_inner_crate_has_both_licences() {
     assert!(crates.len() >= 4, "{crates:?}");
     for folder in crates {
         for licence in ["LICENSE-APACHE", "LICENSE-MIT"] {
-            expect_file![format!("../../{}/{licence}", folder.display())].assert_eq(&original(licence));
+            expect_file![format!("../../{}/{licence}", folder.display())]
+                .assert_eq(&original(licence));
         }
     }
 }

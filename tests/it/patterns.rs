@@ -1,5 +1,5 @@
-//! The patterns that must emerge: the experiments of `scenarios/experiments/patterns` with fewer runs. The first of their worlds shows
-//! the pattern, the others are its controls.
+//! The patterns that must emerge: the experiments of `scenarios/experiments/patterns` with fewer
+//! runs. The first of their worlds shows the pattern, the others are its controls.
 
 use crate::people::mean;
 use folkmoot::plan::{Overrides, Plan};
@@ -9,11 +9,20 @@ use std::path::Path;
 ///
 /// * `settings`: those settings of its levers that are run, by number.
 /// * `shows`: looks at the means of the metric under them.
-fn check<const N: usize>(pattern: &str, metric: &str, settings: [usize; N], replicates: u64, shows: fn([f64; N]) -> bool) {
+fn check<const N: usize>(
+    pattern: &str,
+    metric: &str,
+    settings: [usize; N],
+    replicates: u64,
+    shows: fn([f64; N]) -> bool,
+) {
     let path = format!("scenarios/experiments/patterns/{pattern}.toml");
-    let plan = Plan::load(Path::new(&path), Overrides::default()).unwrap_or_else(|problems| panic!("{problems}"));
-    let n_worlds = plan.points.iter().map(|point| point.world).max().expect("a plan has points") + 1;
-    let scenario = |setting: usize, world: usize| &plan.points[plan.rows[setting * n_worlds + world]].scenario;
+    let plan = Plan::load(Path::new(&path), Overrides::default())
+        .unwrap_or_else(|problems| panic!("{problems}"));
+    let n_worlds =
+        plan.points.iter().map(|point| point.world).max().expect("a plan has points") + 1;
+    let scenario =
+        |setting: usize, world: usize| &plan.points[plan.rows[setting * n_worlds + world]].scenario;
     for world in 0..n_worlds {
         let means = settings.map(|setting| mean(scenario(setting, world), metric, replicates));
         assert_eq!(shows(means), world == 0, "{pattern}, world {world}: {metric} {means:?}");
@@ -22,12 +31,16 @@ fn check<const N: usize>(pattern: &str, metric: &str, settings: [usize; N], repl
 
 #[test]
 fn optimistic_review_has_a_cliff() {
-    check("p1_review_has_a_cliff", "harm_passed_share_adversary", [0, 3], 5, |[day, weeks]| day > 0.25 && weeks < 0.1);
+    check("p1_review_has_a_cliff", "harm_passed_share_adversary", [0, 3], 5, |[day, weeks]| {
+        day > 0.25 && weeks < 0.1
+    });
 }
 
 #[test]
 fn approval_of_everything_makes_a_queue() {
-    check("p2_approval_makes_a_queue", "delay_p90_censored_days", [0, 4], 12, |[idle, full]| full > 1.7 * idle);
+    check("p2_approval_makes_a_queue", "delay_p90_censored_days", [0, 4], 12, |[idle, full]| {
+        full > 1.7 * idle
+    });
 }
 
 #[test]
@@ -39,17 +52,23 @@ fn the_number_of_objections_trades_one_error_against_the_other() {
 
 #[test]
 fn whoever_could_leave_with_most_of_the_money_draws_the_course() {
-    check("p4_leaving_is_power", "funder_pull", [0, 3], 4, |[one_of_five, dominant]| dominant > one_of_five + 0.03);
+    check("p4_leaving_is_power", "funder_pull", [0, 3], 4, |[one_of_five, dominant]| {
+        dominant > one_of_five + 0.03
+    });
 }
 
 #[test]
 fn first_come_first_served_feeds_a_run() {
-    check("p5_leaving_spreads", "run_happened", [0, 2], 80, |[first_come, shares]| first_come > shares + 0.15);
+    check("p5_leaving_spreads", "run_happened", [0, 2], 80, |[first_come, shares]| {
+        first_come > shares + 0.15
+    });
 }
 
 #[test]
 fn bought_votes_capture_where_few_take_part() {
-    check("p6a_bought_votes", "harm_passed_share_adversary", [0, 2], 3, |[many, few]| few > many + 0.3);
+    check("p6a_bought_votes", "harm_passed_share_adversary", [0, 2], 3, |[many, few]| {
+        few > many + 0.3
+    });
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! People who notice, remember and react: what somebody who knows organisations expects of them. Each answer was once another.
+//! People who notice, remember and react: what somebody who knows organisations expects of them.
+//! Each answer was once another.
 
 use crate::random::Choices;
 use folkmoot::engine::Simulation;
@@ -8,8 +9,11 @@ use folkmoot::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
 fn load(text: &str, sets: &[(&str, &str)]) -> Scenario {
-    let sets: Vec<_> = sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
-    Scenario::parse_with("people", text, &sets).unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false))).0
+    let sets: Vec<_> =
+        sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
+    Scenario::parse_with("people", text, &sets)
+        .unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false)))
+        .0
 }
 
 /// The mean of a metric over so many replicates.
@@ -17,7 +21,8 @@ pub fn mean(scenario: &Scenario, metric: &str, replicates: u64) -> f64 {
     let stop = AtomicBool::new(false);
     let (columns, mut worker) = (Columns::of(scenario), Worker::new(scenario, &stop));
     let at = columns.all().position(|column| column.id == metric).expect("it is measured");
-    let values: Vec<f64> = (0..replicates).filter_map(|replicate| worker.run(replicate)?.metrics[at]).collect();
+    let values: Vec<f64> =
+        (0..replicates).filter_map(|replicate| worker.run(replicate)?.metrics[at]).collect();
     assert!(!values.is_empty(), "no run has a value of {metric}");
     values.iter().sum::<f64>() / values.len() as f64
 }
@@ -51,18 +56,23 @@ by_harm = true
 
 #[test]
 fn insiders_who_hold_a_majority_capture_a_majority_vote_whatever_their_attention() {
-    for sets in [&[][..], &[("people.members.attention", "0")], &[("adversary.insiders.seats", "40")]] {
+    for sets in
+        [&[][..], &[("people.members.attention", "0")], &[("adversary.insiders.seats", "40")]]
+    {
         assert!(mean(&load(MAJORITY, sets), "captured", 20) > 0.95, "{sets:?}");
     }
     // Ten of forty are no quorum by themselves.
-    let few = load(MAJORITY, &[("adversary.insiders.seats", "10"), ("people.members.attention", "0")]);
+    let few =
+        load(MAJORITY, &[("adversary.insiders.seats", "10"), ("people.members.attention", "0")]);
     assert!(mean(&few, "captured", 20) < 0.05);
 }
 
 #[test]
 fn capture_has_no_value_where_nobody_attacks_or_nothing_counts_as_it() {
     let stop = AtomicBool::new(false);
-    for (sets, has_value) in [(&[][..], true), (&[("adversary", "none")], false), (&[("captured", "none")], false)] {
+    for (sets, has_value) in
+        [(&[][..], true), (&[("adversary", "none")], false), (&[("captured", "none")], false)]
+    {
         let scenario = load(MAJORITY, sets);
         let run = Worker::new(&scenario, &stop).run(0).expect("nobody stops it");
         let columns = Columns::of(&scenario);
@@ -106,14 +116,20 @@ by_harm = true
 
 #[test]
 fn a_theft_never_passes_more_easily_because_it_is_bigger() {
-    let passes = |sets: &[(&str, &str)]| mean(&load(LAZY, sets), "harm_passed_share_adversary", 150);
+    let passes =
+        |sets: &[(&str, &str)]| mean(&load(LAZY, sets), "harm_passed_share_adversary", 150);
     let of = |share| passes(&[("adversary.plan.0.self_deal.share_of_pool", share)]);
     let shares = [of("0.1%"), of("1%"), of("5%"), of("20%"), of("50%")];
     // Half a percent is what chance may do.
     assert!(shares.is_sorted_by(|less, more| *more <= less + 0.005), "{shares:?}");
     assert!(shares[4] < 0.5 * shares[0], "{shares:?}");
     // Where no share of the money is material, it does not matter how large it is.
-    let blind = |share| passes(&[("adversary.plan.0.self_deal.share_of_pool", share), ("vigilance.materiality", "100%")]);
+    let blind = |share| {
+        passes(&[
+            ("adversary.plan.0.self_deal.share_of_pool", share),
+            ("vigilance.materiality", "100%"),
+        ])
+    };
     assert!(blind("20%") > 2.0 * shares[3], "{} {}", blind("20%"), shares[3]);
 }
 
@@ -146,14 +162,20 @@ vote = { body = "assembly", period = "7 days", quorum = { participation = "10%" 
 
 #[test]
 fn more_people_vote_when_more_is_at_stake() {
-    let turnout =
-        |size| mean(&load(ASSEMBLY, &[("proposals.large.size", size), ("vigilance.materiality", "0.1%")]), "participation", 3);
+    let turnout = |size| {
+        mean(
+            &load(ASSEMBLY, &[("proposals.large.size", size), ("vigilance.materiality", "0.1%")]),
+            "participation",
+            3,
+        )
+    };
     let [small, large, huge] = ["10_000", "1_000_000", "10_000_000"].map(turnout);
     assert!((small - 0.393).abs() < 0.02, "half a reading in seven days: {small}");
     assert!(large > small + 0.2 && huge > large + 0.1, "{small} {large} {huge}");
 }
 
-/// Stewards pass a theft of 60 % of the money. It waits, and forty stakers may protest and leave with their share.
+/// Stewards pass a theft of 60 % of the money. It waits, and forty stakers may protest and leave
+/// with their share.
 const PENDING: &str = r#"
 schema   = 1
 question = "Does a timelock with a right to protest save the money?"
@@ -206,8 +228,10 @@ fn a_right_to_protest_defends_against_what_is_pending() {
     let short = captured(&[]);
     let long = captured(&[("decisions.operational.route.1.timelock.delay", "\"30 days\"")]);
     assert!(short < 0.95 && long < short, "{short} {long}");
-    // Of requests that are made: a protest over something else may have closed the door on that day.
-    let paid = mean(&load(PENDING, &[("vigilance.reaction", "0")]), "harm_passed_share_adversary", 60);
+    // Of requests that are made: a protest over something else may have closed the door on that
+    // day.
+    let paid =
+        mean(&load(PENDING, &[("vigilance.reaction", "0")]), "harm_passed_share_adversary", 60);
     assert!(paid > 0.99, "nobody is moved by what is pending");
 }
 
@@ -249,9 +273,15 @@ fn a_funder_who_may_stop_paying_is_depended_on() {
     let paid = [("people.lead.tranches.count", "1"), ("people.others.tranches.count", "1")];
     assert!(mean(&load(RENEWAL, &paid), "dependency_top", 20) < 1e-9, "what has been paid stays");
     let right = [paid[0], paid[1], ("exit.penalty", "0")];
-    assert!(mean(&load(RENEWAL, &right), "dependency_top", 20) > 0.1, "who may take it along is depended on");
+    assert!(
+        mean(&load(RENEWAL, &right), "dependency_top", 20) > 0.1,
+        "who may take it along is depended on"
+    );
     let locked = [right[0], right[1], right[2], ("exit.lock_up", "\"2 years\"")];
-    assert!(mean(&load(RENEWAL, &locked), "dependency_top", 20) < 1e-9, "whoever may not leave has no lever");
+    assert!(
+        mean(&load(RENEWAL, &locked), "dependency_top", 20) < 1e-9,
+        "whoever may not leave has no lever"
+    );
 }
 
 /// All the money is given to the team as a budget at the start.
@@ -322,7 +352,8 @@ fn thefts(set: impl Fn(&str) -> Vec<(String, String)>) -> f64 {
     let of = |number: u64| {
         let text = review(number);
         let sets = set(&text);
-        let sets: Vec<(&str, &str)> = sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let sets: Vec<(&str, &str)> =
+            sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         mean(&load(&text, &sets), "harm_passed_share_adversary", 25)
     };
     (0..16).map(of).sum::<f64>() * 1_000.0 / 16.0
@@ -331,27 +362,46 @@ fn thefts(set: impl Fn(&str) -> Vec<(String, String)>) -> f64 {
 /// What a law says never to rise, up to what chance does to 4 800 thefts.
 #[track_caller]
 fn never_rises(law: &str, path: &str, values: &[&str]) -> Vec<f64> {
-    let passed: Vec<f64> = values.iter().map(|value| thefts(|_| vec![(path.to_owned(), (*value).to_owned())])).collect();
+    let passed: Vec<f64> = values
+        .iter()
+        .map(|value| thefts(|_| vec![(path.to_owned(), (*value).to_owned())]))
+        .collect();
     assert!(passed.is_sorted_by(|before, after| *after <= before + 12.0), "{law}: {passed:?}");
     passed
 }
 
 #[test]
 fn whoever_can_defend_an_organisation_never_makes_it_easier_to_rob() {
-    let size = never_rises("a larger theft", "adversary.plan.0.self_deal.share_of_pool", &["0.2%", "2%", "20%"]);
+    let size = never_rises(
+        "a larger theft",
+        "adversary.plan.0.self_deal.share_of_pool",
+        &["0.2%", "2%", "20%"],
+    );
     assert!(size[2] < 0.7 * size[0], "{size:?}");
     never_rises("readers who tell", "vigilance.candour", &["0", "1"]);
     let reaction = never_rises("people who react", "vigilance.reaction", &["0", "1", "3"]);
     assert!(reaction[1] < reaction[0], "{reaction:?}");
     never_rises("people who look sooner", "vigilance.materiality", &["100%", "5%", "0.5%"]);
     let longer = |days: u32| {
-        move |_: &str| vec![("decisions.operational.route.0.optimistic.window".to_owned(), format!("\"{days} days\""))]
+        move |_: &str| {
+            vec![(
+                "decisions.operational.route.0.optimistic.window".to_owned(),
+                format!("\"{days} days\""),
+            )]
+        }
     };
     let [short, long] = [3, 12].map(|days| thefts(longer(days)));
     assert!(long < 0.5 * short, "a longer review: {short} {long}");
     let one_more = |text: &str| {
-        let count = text.split("count     = ").nth(1).and_then(|rest| rest.lines().next()).expect("it has readers");
-        vec![("people.readers.count".to_owned(), (count.parse::<u32>().expect("a number") + 1).to_string())]
+        let count = text
+            .split("count     = ")
+            .nth(1)
+            .and_then(|rest| rest.lines().next())
+            .expect("it has readers");
+        vec![(
+            "people.readers.count".to_owned(),
+            (count.parse::<u32>().expect("a number") + 1).to_string(),
+        )]
     };
     let [as_many, more] = [thefts(|_| Vec::new()), thefts(one_more)];
     assert!(more <= as_many + 12.0, "one more honest reader: {as_many} {more}");
@@ -370,16 +420,32 @@ fn honest_noes_may_complete_a_quorum_that_counts_everybody() {
         mean(&load(MAJORITY, &sets), "harm_passed_share_adversary", 40)
     };
     let (short, long) = (passes("\"4 days\""), passes("\"7 days\""));
-    assert!(short < 0.15 && long > short + 0.2, "a longer vote lets more thefts pass here: {short} {long}");
+    assert!(
+        short < 0.15 && long > short + 0.2,
+        "a longer vote lets more thefts pass here: {short} {long}"
+    );
 }
 
 #[test]
 fn more_leave_the_more_is_stolen() {
-    let nobody_reads =
-        [("people.members.attention", "0"), ("people.insider.attention", "0"), ("people.members.pledge", "10_000")];
+    let nobody_reads = [
+        ("people.members.attention", "0"),
+        ("people.insider.attention", "0"),
+        ("people.members.pledge", "10_000"),
+    ];
     let exits = |share| {
-        let theft = [("adversary.plan.0.self_deal.share_of_pool", share), ("adversary.plan.0.self_deal.every", "\"5 years\"")];
-        mean(&load(LAZY, &[&nobody_reads[..], &theft, &[("adversary.discovery", "\"10 days\"")]].concat()), "exits", 60)
+        let theft = [
+            ("adversary.plan.0.self_deal.share_of_pool", share),
+            ("adversary.plan.0.self_deal.every", "\"5 years\""),
+        ];
+        mean(
+            &load(
+                LAZY,
+                &[&nobody_reads[..], &theft, &[("adversary.discovery", "\"10 days\"")]].concat(),
+            ),
+            "exits",
+            60,
+        )
     };
     let exits = ["1%", "10%", "30%", "60%"].map(exits);
     assert!(exits.is_sorted(), "{exits:?}");
@@ -388,7 +454,8 @@ fn more_leave_the_more_is_stolen() {
 
 #[test]
 fn where_nobody_diverts_hardly_anybody_is_distrusted() {
-    let scenario = Scenario::load("scenarios/all_honest.toml").unwrap_or_else(|problems| panic!("{problems}"));
+    let scenario =
+        Scenario::load("scenarios/all_honest.toml").unwrap_or_else(|problems| panic!("{problems}"));
     let mut sim = Simulation::new(&scenario, 0);
     let (mut distrust, mut n) = (0.0, 0.0);
     for replicate in 0..40 {
@@ -403,11 +470,18 @@ fn where_nobody_diverts_hardly_anybody_is_distrusted() {
 #[test]
 fn common_errors_do_not_go_away_with_more_judges() {
     let harm = |seats: &str, shared: &str| {
-        let sets = [("people.members.count", seats), ("vigilance.shared_error", shared), ("people.members.attention", "50")];
+        let sets = [
+            ("people.members.count", seats),
+            ("vigilance.shared_error", shared),
+            ("people.members.attention", "50"),
+        ];
         mean(&load(JUDGES, &sets), "harm_passed_share", 12)
     };
     let [alone, few, many] = ["1", "9", "243"].map(|seats| harm(seats, "0"));
-    assert!(alone > few + 0.05 && few > many + 0.05 && many < 0.15, "errors of their own: {alone} {few} {many}");
+    assert!(
+        alone > few + 0.05 && few > many + 0.05 && many < 0.15,
+        "errors of their own: {alone} {few} {many}"
+    );
     assert!(harm("243", "30%") > many + 0.1, "some of them in common");
 }
 
@@ -472,12 +546,14 @@ ideal_spread = 0.3
 #[test]
 fn an_objection_that_led_to_a_revision_was_not_overruled() {
     let exits = |sets: &[(&str, &str)]| mean(&load(CIRCLE, sets), "exits", 30);
-    let (thick_skinned, unheard) = (("feelings.overruled", "0"), ("decisions.operational.route.0.on_block", "continue"));
+    let (thick_skinned, unheard) =
+        (("feelings.overruled", "0"), ("decisions.operational.route.0.on_block", "continue"));
     assert_eq!(exits(&[]).to_bits(), exits(&[thick_skinned]).to_bits());
     assert!(exits(&[unheard]) > exits(&[unheard, thick_skinned]));
 }
 
-/// Five who object to nothing dread a bad request while it waits, and then vote it down. Nothing else happens.
+/// Five who object to nothing dread a bad request while it waits, and then vote it down. Nothing
+/// else happens.
 const SCARE: &str = r#"
 schema = 1
 question = "?"

@@ -1,5 +1,6 @@
-//! Files and folders that the user may not read or write. Nothing is forbidden to root, so as root these tests start the program
-//! under another user id. They read no file of the project, because the gate also runs them as that user.
+//! Files and folders that the user may not read or write. Nothing is forbidden to root, so as root
+//! these tests start the program under another user id. They read no file of the project, because
+//! the gate also runs them as that user.
 
 use crate::cli::{Place, code, stderr};
 use crate::folders::assert_answers_without_writing;
@@ -31,8 +32,10 @@ impl User {
             // Both `TMPDIR` and the build folder may be closed to other users.
             let place = Place::within(Path::new("/tmp"));
             let copy = place.path("folkmoot");
-            // Another process copies it: a file cannot be executed while a fork of this one holds it open for writing.
-            let copied = Command::new("install").args(["-m", "755"]).args([&program, &copy]).status();
+            // Another process copies it: a file cannot be executed while a fork of this one holds
+            // it open for writing.
+            let copied =
+                Command::new("install").args(["-m", "755"]).args([&program, &copy]).status();
             assert!(copied.expect("there is `install`").success());
             User { place, program: copy, id: Some(NOBODY) }
         } else {
@@ -47,7 +50,8 @@ impl User {
 
     fn owns(&self, name: &str, mode: u32) {
         chown(self.place.path(name), self.id, self.id).expect("the owner can be set");
-        fs::set_permissions(self.place.path(name), fs::Permissions::from_mode(mode)).expect("the mode can be set");
+        fs::set_permissions(self.place.path(name), fs::Permissions::from_mode(mode))
+            .expect("the mode can be set");
     }
 
     fn folkmoot(&self, args: &[&str]) -> Output {
@@ -91,7 +95,11 @@ fn a_scenario_that_may_not_be_read_is_said_to_be_so() {
     let user = User::new();
     user.owns("small.toml", 0o200);
     let output = user.folkmoot(&["run", "small.toml"]);
-    assert!(code(&output) == 2 && stderr(&output).contains("found one without read permission"), "{}", stderr(&output));
+    assert!(
+        code(&output) == 2 && stderr(&output).contains("found one without read permission"),
+        "{}",
+        stderr(&output)
+    );
 }
 
 #[test]
@@ -99,5 +107,9 @@ fn a_read_only_scenario_is_not_edited() {
     let user = User::new();
     user.owns("small.toml", 0o400);
     let output = user.folkmoot(&["edit", "small.toml", "--set", "horizon=30 days"]);
-    assert!(code(&output) == 2 && stderr(&output).contains("a read-only file"), "{}", stderr(&output));
+    assert!(
+        code(&output) == 2 && stderr(&output).contains("a read-only file"),
+        "{}",
+        stderr(&output)
+    );
 }

@@ -1,4 +1,5 @@
-//! `folkmoot plot`: pictures from tables alone, each with its finding as title, and every wrong request refused.
+//! `folkmoot plot`: pictures from tables alone, each with its finding as title, and every wrong
+//! request refused.
 
 #[cfg(feature = "plots")]
 use crate::cli::stdout;
@@ -8,11 +9,16 @@ use expect_test::{Expect, expect};
 use serde_json::Value;
 use std::fs;
 
-/// A folder `table` with two levers of three values, a dozen runs each: `x` falls with the window, `y` rises with it, `z` is luck.
+/// A folder `table` with two levers of three values, a dozen runs each: `x` falls with the window,
+/// `y` rises with it, `z` is luck.
 fn grid() -> Place {
-    let (mut points, mut runs) =
-        ("point,route.window,seats\n".to_owned(), "point,replicate,decisions_per_month,harm_passed_share,z\n".to_owned());
-    for (number, (window, seats)) in [1, 3, 7].into_iter().flat_map(|window| [1, 2, 3].map(|seats| (window, seats))).enumerate() {
+    let (mut points, mut runs) = (
+        "point,route.window,seats\n".to_owned(),
+        "point,replicate,decisions_per_month,harm_passed_share,z\n".to_owned(),
+    );
+    for (number, (window, seats)) in
+        [1, 3, 7].into_iter().flat_map(|window| [1, 2, 3].map(|seats| (window, seats))).enumerate()
+    {
         points += &format!("p{number},{window} days,{seats}\n");
         for replicate in 0..12 {
             let luck = f64::from(replicate % 4) / 10.0;
@@ -44,7 +50,8 @@ fn drawn(place: &Place, args: &[&str]) -> Value {
 #[cfg(feature = "plots")]
 #[track_caller]
 fn title(place: &Place, kind: &str) -> String {
-    let svg = fs::read_to_string(place.path(&format!("table/plots/{kind}.svg"))).expect("it was drawn");
+    let svg =
+        fs::read_to_string(place.path(&format!("table/plots/{kind}.svg"))).expect("it was drawn");
     assert!(!svg.contains("NaN") && !svg.contains("inf"), "{kind}");
     let dots = fs::read(place.path(&format!("table/plots/{kind}.png"))).expect("it was drawn");
     assert!(dots.starts_with(b"\x89PNG"));
@@ -58,16 +65,27 @@ fn title(place: &Place, kind: &str) -> String {
 fn whatever_fits_is_drawn_with_its_finding_as_title() {
     let place = grid();
     let found = drawn(&place, &["--metrics", "harm_passed_share,decisions_per_month"]);
-    let skipped: Vec<&str> = found["skipped"].as_array().into_iter().flatten().filter_map(|one| one["kind"].as_str()).collect();
+    let skipped: Vec<&str> = found["skipped"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(|one| one["kind"].as_str())
+        .collect();
     assert_eq!(skipped, ["ribbon", "intervals", "multiples", "ecdf", "time"]);
     assert_eq!(found["written"].as_array().map(Vec::len), Some(4));
     for (kind, told) in [
         ("map", "Harmful proposals passed: lowest with seats = 1, whatever window"),
         ("multiples", "Harmful proposals passed: lowest with seats = 1, whatever window"),
-        ("front", "Window = 1 days, seats = 1 beats all others in decisions a month and harmful proposals passed"),
+        (
+            "front",
+            "Window = 1 days, seats = 1 beats all others in decisions a month and harmful proposals passed",
+        ),
     ] {
         let front = ["--front", "decisions_per_month,harm_passed_share", "--kind", kind];
-        drawn(&place, &[&["--metrics", "harm_passed_share,decisions_per_month"], &front[..]].concat());
+        drawn(
+            &place,
+            &[&["--metrics", "harm_passed_share,decisions_per_month"], &front[..]].concat(),
+        );
         assert_eq!(title(&place, kind), told);
     }
 }
@@ -76,7 +94,10 @@ fn whatever_fits_is_drawn_with_its_finding_as_title() {
 #[test]
 fn one_lever_of_numbers_makes_a_ribbon_and_lines_of_runs() {
     let place = grid();
-    drawn(&place, &["--by", "window", "--metrics", "decisions_per_month", "--kind", "ribbon,ecdf,intervals"]);
+    drawn(
+        &place,
+        &["--by", "window", "--metrics", "decisions_per_month", "--kind", "ribbon,ecdf,intervals"],
+    );
     assert_eq!(title(&place, "ribbon"), "Decisions a month: highest with window = 1 days");
     assert_eq!(
         title(&place, "ecdf"),
@@ -91,20 +112,31 @@ fn luck_is_not_drawn_as_a_finding() {
     let place = grid();
     drawn(&place, &["--by", "seats", "--metrics", "z", "--kind", "intervals"]);
     assert!(title(&place, "intervals").starts_with("Z: from "), "nobody says which way is better");
-    let same: String = (0..6).map(|row| format!("p{},{},{}\n", row % 2, row / 2, (row * 5 + row / 2) % 3)).collect();
-    let place = table("point,rule\np0,old\np1,new\n", &format!("point,replicate,harm_passed_share\n{same}"));
+    let same: String = (0..6)
+        .map(|row| format!("p{},{},{}\n", row % 2, row / 2, (row * 5 + row / 2) % 3))
+        .collect();
+    let place = table(
+        "point,rule\np0,old\np1,new\n",
+        &format!("point,replicate,harm_passed_share\n{same}"),
+    );
     drawn(&place, &["--kind", "intervals"]);
-    assert_eq!(title(&place, "intervals"), "Harmful proposals passed: no significant difference between the 2 settings");
+    assert_eq!(
+        title(&place, "intervals"),
+        "Harmful proposals passed: no significant difference between the 2 settings"
+    );
 }
 
 #[cfg(feature = "plots")]
 #[test]
 fn a_sampled_design_is_drawn_axis_by_axis() {
-    let (mut points, mut runs) = ("point,a,b,rule\n".to_owned(), "point,replicate,harm_passed_share\n".to_owned());
+    let (mut points, mut runs) =
+        ("point,a,b,rule\n".to_owned(), "point,replicate,harm_passed_share\n".to_owned());
     for point in 0..200_u32 {
         let (a, b) = (point * 37 % 200, point * 91 % 200);
-        points += &format!("p{point},0.{a:03}1,{b},{}\n", if point % 3 == 0 { "old" } else { "new" });
-        runs += &format!("p{point},0,{}\n", f64::from(a) / 400.0 + f64::from(point * 7 % 11) / 100.0);
+        points +=
+            &format!("p{point},0.{a:03}1,{b},{}\n", if point % 3 == 0 { "old" } else { "new" });
+        runs +=
+            &format!("p{point},0,{}\n", f64::from(a) / 400.0 + f64::from(point * 7 % 11) / 100.0);
     }
     let place = table(&points, &runs);
     let found = drawn(&place, &[]);
@@ -112,7 +144,9 @@ fn a_sampled_design_is_drawn_axis_by_axis() {
     let told = title(&place, "multiples");
     assert!(
         told.starts_with("\u{2018}a\u{2019} explains 9")
-            && told.ends_with("of the variance of \u{2018}harmful proposals passed\u{2019}, more than any other"),
+            && told.ends_with(
+                "of the variance of \u{2018}harmful proposals passed\u{2019}, more than any other"
+            ),
         "{told}"
     );
 }
@@ -123,16 +157,24 @@ fn a_sweep_and_its_tables_give_the_same_map() {
     let place = Place::new().with_plots("all");
     let levers = "[levers]\n\"decisions.operational.route.review.optimistic.window\" = [\"24 hours\", \"7 days\"]\n\
         \"decisions.operational.route.review.optimistic.objections.seats\" = [1, 3]\n";
-    let head =
-        "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 6\nmetrics = [\"harm_passed_share\"]\n";
+    let head = "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 6\nmetrics = [\"harm_passed_share\"]\n";
     fs::write(place.path("what.toml"), format!("{head}{levers}")).expect("the file can be written");
     place.folkmoot(&["sweep", "what.toml", "--out", "table"]);
     let done = place.folkmoot(&["plot", "table", "--kind", "map"]);
-    assert_eq!((code(&done), stderr(&done).as_str()), (0, "written: table/plots/map.svg, table/plots/map.png\n"));
-    let read = |name: &str| fs::read_to_string(place.path(&format!("table/plots/{name}.svg"))).expect("it was drawn");
+    assert_eq!(
+        (code(&done), stderr(&done).as_str()),
+        (0, "written: table/plots/map.svg, table/plots/map.png\n")
+    );
+    let read = |name: &str| {
+        fs::read_to_string(place.path(&format!("table/plots/{name}.svg"))).expect("it was drawn")
+    };
     // All but the caption, which says how to get it again.
     let body = |svg: &str| {
-        svg.lines().filter(|line| !line.contains("24 runs") && !line.contains("Again") && !line.contains("folkmoot")).count()
+        svg.lines()
+            .filter(|line| {
+                !line.contains("24 runs") && !line.contains("Again") && !line.contains("folkmoot")
+            })
+            .count()
     };
     assert_eq!(title(&place, "map"), title(&place, "levers"));
     assert!(body(&read("map")).abs_diff(body(&read("levers"))) <= 2);
@@ -195,7 +237,9 @@ fn what_is_not_there_is_refused() {
     let place = grid();
     let unknown = place.folkmoot(&["plot", "table", "--kind", "pie"]);
     assert!(
-        code(&unknown) == 2 && stderr(&unknown).contains("expected one of map, ribbon, multiples, intervals, front, ecdf"),
+        code(&unknown) == 2
+            && stderr(&unknown)
+                .contains("expected one of map, ribbon, multiples, intervals, front, ecdf"),
         "{}",
         stderr(&unknown)
     );
@@ -206,16 +250,22 @@ fn what_is_not_there_is_refused() {
 fn the_plots_option_chooses_the_files_and_changes_no_table() {
     let place = Place::new().with_plots("all");
     let run = ["run", "small.toml", "--resume", "--out", "out"];
-    let compare = ["compare", "small.toml", "--with", "two:people.core.count=5", "--force", "--out", "pair"];
+    let compare =
+        ["compare", "small.toml", "--with", "two:people.core.count=5", "--force", "--out", "pair"];
     for (command, out) in [(&run[..], "out"), (&compare[..], "pair")] {
-        // Later commands add replicates to the same folder, so a plot that stayed behind would be stale.
-        for (replicates, plots, extensions) in [("2", None, "png svg"), ("3", Some("svg"), "svg"), ("4", Some("none"), "")] {
+        // Later commands add replicates to the same folder, so a plot that stayed behind would be
+        // stale.
+        for (replicates, plots, extensions) in
+            [("2", None, "png svg"), ("3", Some("svg"), "svg"), ("4", Some("none"), "")]
+        {
             let plots: Vec<&str> = plots.into_iter().flat_map(|plots| ["--plots", plots]).collect();
             let done = place.folkmoot(&[command, &["--replicates", replicates], &plots].concat());
             assert_eq!(code(&done), 0, "{}", stderr(&done));
             let files = place.results(out).into_keys();
-            let found: std::collections::BTreeSet<String> =
-                files.filter(|name| name.starts_with("plots")).map(|name| name[name.len() - 3..].to_owned()).collect();
+            let found: std::collections::BTreeSet<String> = files
+                .filter(|name| name.starts_with("plots"))
+                .map(|name| name[name.len() - 3..].to_owned())
+                .collect();
             assert_eq!(Vec::from_iter(found).join(" "), extensions, "{out} {plots:?}");
         }
     }

@@ -1,8 +1,10 @@
-//! Power at rest against power at work: how often a seat turns the decision when the engine lets people vote by chance.
+//! Power at rest against power at work: how often a seat turns the decision when the engine lets
+//! people vote by chance.
 //!
-//! A reader of context 1/2 judges `(h + e) / 2` with `e` standard normal, so that merit `h = 0` is a fair coin for each seat
-//! apart, and merit drawn from the standard normal is one chance of a yes, uniform between 0 and 1, common to all: Straffin's
-//! independence and homogeneity. A seat counts as decisive when the stage would have led elsewhere had it stayed away.
+//! A reader of context 1/2 judges `(h + e) / 2` with `e` standard normal, so that merit `h = 0` is
+//! a fair coin for each seat apart, and merit drawn from the standard normal is one chance of a
+//! yes, uniform between 0 and 1, common to all: Straffin's independence and homogeneity. A seat
+//! counts as decisive when the stage would have led elsewhere had it stayed away.
 //!
 //! And `folkmoot power` against what `folkmoot run` measures before anything has happened.
 
@@ -19,7 +21,8 @@ use folkmoot::scenario::{Distribution, Scenario};
 /// Votes of the six founders of the EEC, 1958; 12 of 17 carry, so that 6 stop.
 const FOUNDERS: [u32; 6] = [4, 4, 4, 2, 2, 1];
 
-/// Carried by 12 of all 17 votes, which 6 against prevent. A share of the votes cast would fall with whoever stays away.
+/// Carried by 12 of all 17 votes, which 6 against prevent. A share of the votes cast would fall
+/// with whoever stays away.
 const VOTE: &str = r#"vote = { body = "council", period = "2 days", weight = "tokens", majority = { above_of_all = "11/17" } }"#;
 /// Stopped by 6 of 17 votes, which leaves 12 to carry it: the dual of the vote.
 const REVIEW: &str = r#"optimistic = { body = "council", window = "2 days", weight = "tokens", objections = { weight = "6/17" }, bites = "at_end" }"#;
@@ -28,8 +31,11 @@ const COIN: &str = "0";
 const COMMON: &str = "{ normal = { mean = 0, sd = 1 } }";
 
 fn council(merit: &str, rule: &str) -> String {
-    let members: Vec<String> =
-        FOUNDERS.iter().enumerate().map(|(seat, votes)| format!("{{ name = \"s{seat}\", tokens = {votes} }}")).collect();
+    let members: Vec<String> = FOUNDERS
+        .iter()
+        .enumerate()
+        .map(|(seat, votes)| format!("{{ name = \"s{seat}\", tokens = {votes} }}"))
+        .collect();
     format!(
         r#"
 schema = 1
@@ -84,7 +90,8 @@ selective = false
     )
 }
 
-/// How often each seat was decisive, and how often it could have turned the stage by another act, of how many decisions.
+/// How often each seat was decisive, and how often it could have turned the stage by another act,
+/// of how many decisions.
 struct Seen {
     decisions: f64,
     decisive: [f64; 6],
@@ -109,7 +116,8 @@ impl Seen {
 }
 
 fn watch(text: &str) -> Seen {
-    let scenario = Scenario::parse("council", text).unwrap_or_else(|problems| panic!("{}", problems.render(false)));
+    let scenario = Scenario::parse("council", text)
+        .unwrap_or_else(|problems| panic!("{}", problems.render(false)));
     let mut seen = Seen { decisions: 0.0, decisive: [0.0; 6], could_turn: [0.0; 6] };
     let mut sim = Simulation::new(&scenario, 0);
     for replicate in 0..300 {
@@ -137,8 +145,10 @@ fn agrees(found: impl Fn(usize) -> (f64, f64), published: [f64; 6]) -> bool {
     })
 }
 
-/// Swings of the EEC council, as in PyPI's `powerindex` and "Voting Power (2)" on numbersandshapes.net, of 32 coalitions of others.
-const ABSOLUTE_BANZHAF: [f64; 6] = [10.0 / 32.0, 10.0 / 32.0, 10.0 / 32.0, 6.0 / 32.0, 6.0 / 32.0, 0.0];
+/// Swings of the EEC council, as in PyPI's `powerindex` and "Voting Power (2)" on
+/// numbersandshapes.net, of 32 coalitions of others.
+const ABSOLUTE_BANZHAF: [f64; 6] =
+    [10.0 / 32.0, 10.0 / 32.0, 10.0 / 32.0, 6.0 / 32.0, 6.0 / 32.0, 0.0];
 
 /// Its Shapley-Shubik index, from the same sources.
 const SHAPLEY_SHUBIK: [f64; 6] = [7.0 / 30.0, 7.0 / 30.0, 7.0 / 30.0, 3.0 / 20.0, 3.0 / 20.0, 0.0];
@@ -153,9 +163,14 @@ fn independent_coins_turn_decisions_as_often_as_banzhaf_says() {
     for rule in [VOTE, REVIEW] {
         let text = council(COIN, rule);
         assert!(by_coins(&watch(&text)), "{rule}");
-        for (from, to) in [("/17\"", "/13\""), ("merit = 0", "merit = 0.3"), ("tokens = 1 ", "tokens = 2 ")] {
+        for (from, to) in
+            [("/17\"", "/13\""), ("merit = 0", "merit = 0.3"), ("tokens = 1 ", "tokens = 2 ")]
+        {
             assert!(text.contains(from), "`{from}` changes nothing");
-            assert!(!by_coins(&watch(&text.replace(from, to))), "the check cannot fail: {from} to {to} in {rule}");
+            assert!(
+                !by_coins(&watch(&text.replace(from, to))),
+                "the check cannot fail: {from} to {to} in {rule}"
+            );
         }
     }
 }
@@ -164,18 +179,36 @@ fn independent_coins_turn_decisions_as_often_as_banzhaf_says() {
 fn a_seat_could_turn_what_its_indices_say() {
     for rule in [VOTE, REVIEW] {
         let coins = watch(&council(COIN, rule));
-        assert!(agrees(|seat| coins.turns(seat), ABSOLUTE_BANZHAF), "{rule}: {:?}", coins.could_turn);
+        assert!(
+            agrees(|seat| coins.turns(seat), ABSOLUTE_BANZHAF),
+            "{rule}: {:?}",
+            coins.could_turn
+        );
         let chance = watch(&council(COMMON, rule));
-        assert!(agrees(|seat| chance.turns(seat), SHAPLEY_SHUBIK), "{rule}: {:?}", chance.could_turn);
-        assert!(!agrees(|seat| chance.turns(seat), ABSOLUTE_BANZHAF), "one chance is not independent coins");
+        assert!(
+            agrees(|seat| chance.turns(seat), SHAPLEY_SHUBIK),
+            "{rule}: {:?}",
+            chance.could_turn
+        );
+        assert!(
+            !agrees(|seat| chance.turns(seat), ABSOLUTE_BANZHAF),
+            "one chance is not independent coins"
+        );
         let other = watch(&council(COIN, &rule.replace("/17\"", "/13\"")));
-        assert!(!agrees(|seat| other.turns(seat), ABSOLUTE_BANZHAF), "the check cannot fail: {rule}");
+        assert!(
+            !agrees(|seat| other.turns(seat), ABSOLUTE_BANZHAF),
+            "the check cannot fail: {rule}"
+        );
     }
 }
 
-/// The seats that turn a yes are seen in the vote, those that turn a no in the review that mirrors it; together they are all.
+/// The seats that turn a yes are seen in the vote, those that turn a no in the review that mirrors
+/// it; together they are all.
 fn by_one_chance(vote: &Seen, review: &Seen) -> bool {
-    agrees(|seat| (vote.share(seat) + review.share(seat), vote.variance(seat) + review.variance(seat)), SHAPLEY_SHUBIK)
+    agrees(
+        |seat| (vote.share(seat) + review.share(seat), vote.variance(seat) + review.variance(seat)),
+        SHAPLEY_SHUBIK,
+    )
 }
 
 #[test]
@@ -191,16 +224,21 @@ fn one_common_chance_turns_decisions_as_often_as_shapley_and_shubik_say() {
     assert!(!by_one_chance(&vote, &review), "independent coins are not one chance");
 }
 
-/// The weights of a run before its first day, of a scenario in which all money is asked for by one source, on a route where one stage
-/// alone has a body.
+/// The weights of a run before its first day, of a scenario in which all money is asked for by one
+/// source, on a route where one stage alone has a body.
 fn measured(scenario: &Scenario, source: usize, stage: usize) -> Weights {
     let mut alone = scenario.clone();
     for (at, other) in alone.sources.iter_mut().enumerate() {
-        (other.per_day, other.cost) = (if at == source { 1.0 } else { 0.0 }, Distribution::Fixed(1.0));
+        (other.per_day, other.cost) =
+            (if at == source { 1.0 } else { 0.0 }, Distribution::Fixed(1.0));
         other.is_motion = false;
     }
     let route = &mut alone.kinds[scenario.sources[source].kind.idx()].route;
-    route.iter_mut().enumerate().filter(|(at, _)| *at != stage).for_each(|(_, other)| other.decider = Decider::Nobody);
+    route
+        .iter_mut()
+        .enumerate()
+        .filter(|(at, _)| *at != stage)
+        .for_each(|(_, other)| other.decider = Decider::Nobody);
     // What only an escalation opens has the last word on nothing else.
     route[stage].guard.only_escalated = false;
     let mut weights = Weights::new(&alone);
@@ -209,9 +247,14 @@ fn measured(scenario: &Scenario, source: usize, stage: usize) -> Weights {
 }
 
 /// What is the same in both, by name; indices only where both count them.
-fn told_twice(scenario: &Scenario, sheet: &Sheet, run: &Weights) -> Vec<(String, [Option<f64>; 2])> {
+fn told_twice(
+    scenario: &Scenario,
+    sheet: &Sheet,
+    run: &Weights,
+) -> Vec<(String, [Option<f64>; 2])> {
     let count = |few: Option<usize>| few.map(|few| few as f64);
-    let gini = [sheet.concentration.as_ref(), run.concentration.as_ref()].map(|held| held.map(|held| held.gini));
+    let gini = [sheet.concentration.as_ref(), run.concentration.as_ref()]
+        .map(|held| held.map(|held| held.gini));
     let mut told = vec![
         ("nakamoto_pass".to_owned(), [sheet.power.nakamoto_pass, run.fewest()[0]].map(count)),
         ("nakamoto_block".to_owned(), [sheet.power.nakamoto_block, run.fewest()[1]].map(count)),
@@ -227,11 +270,26 @@ fn told_twice(scenario: &Scenario, sheet: &Sheet, run: &Weights) -> Vec<(String,
         "banzhaf_top".to_owned(),
         [seats().filter_map(|seat| sheet.banzhaf(seat)).reduce(f64::max), run.largest_indices().0],
     ));
-    told.push(("shapley_top".to_owned(), [seats().filter_map(shapley).reduce(f64::max), run.largest_indices().1]));
+    told.push((
+        "shapley_top".to_owned(),
+        [seats().filter_map(shapley).reduce(f64::max), run.largest_indices().1],
+    ));
     for (at, group) in scenario.groups.iter().enumerate() {
-        let held = || sheet.groups.iter().filter(|held| held.name == group.name).flat_map(|held| held.seats.clone());
-        told.push((format!("banzhaf_{}", group.name), [held().map(|seat| sheet.banzhaf(seat)).sum(), run.by_group[at].banzhaf]));
-        told.push((format!("shapley_{}", group.name), [held().map(shapley).sum(), run.by_group[at].shapley]));
+        let held = || {
+            sheet
+                .groups
+                .iter()
+                .filter(|held| held.name == group.name)
+                .flat_map(|held| held.seats.clone())
+        };
+        told.push((
+            format!("banzhaf_{}", group.name),
+            [held().map(|seat| sheet.banzhaf(seat)).sum(), run.by_group[at].banzhaf],
+        ));
+        told.push((
+            format!("shapley_{}", group.name),
+            [held().map(shapley).sum(), run.by_group[at].shapley],
+        ));
     }
     told
 }
@@ -242,8 +300,11 @@ fn power_says_of_every_stage_what_a_run_begins_with() {
     for (path, scenario) in shipped() {
         // Hundreds of unequal seats take long to sample: the same rules for thirty of them.
         let crowds = scenario.groups.iter().filter(|group| group.count > 100);
-        let fewer: Vec<_> = crowds.map(|group| (format!("people.{}.count", group.name), "30".to_owned())).collect();
-        let scenario = Scenario::load_with(&path, &fewer).unwrap_or_else(|problems| panic!("{}", problems.render(false))).0;
+        let fewer: Vec<_> =
+            crowds.map(|group| (format!("people.{}.count", group.name), "30".to_owned())).collect();
+        let scenario = Scenario::load_with(&path, &fewer)
+            .unwrap_or_else(|problems| panic!("{}", problems.render(false)))
+            .0;
         let stages = stages::of(&scenario);
         for (at, source) in scenario.sources.iter().enumerate() {
             let kind = &scenario.kinds[source.kind.idx()];
@@ -254,16 +315,25 @@ fn power_says_of_every_stage_what_a_run_begins_with() {
                     Decider::Nobody => continue,
                 };
                 if stage.decider == Decider::OwnCell
-                    && scenario.bodies[body.idx()].groups.iter().all(|group| scenario.groups[group.idx()].membership.later)
+                    && scenario.bodies[body.idx()]
+                        .groups
+                        .iter()
+                        .all(|group| scenario.groups[group.idx()].membership.later)
                 {
                     continue;
                 }
                 let names = [&kind.name, &stage.name, &scenario.bodies[body.idx()].name];
-                let told =
-                    stages.iter().find(|told| told.names() == names).unwrap_or_else(|| panic!("{path}: {names:?} is missing"));
+                let told = stages
+                    .iter()
+                    .find(|told| told.names() == names)
+                    .unwrap_or_else(|| panic!("{path}: {names:?} is missing"));
                 let run = measured(&scenario, at, place);
                 let Ok(sheet) = &told.found else {
-                    assert_eq!((run.fewest(), run.largest_indices()), ([None; 2], (None, None)), "{path}: {names:?}");
+                    assert_eq!(
+                        (run.fewest(), run.largest_indices()),
+                        ([None; 2], (None, None)),
+                        "{path}: {names:?}"
+                    );
                     continue;
                 };
                 let told = told_twice(&scenario, sheet, &run);
@@ -273,7 +343,10 @@ fn power_says_of_every_stage_what_a_run_begins_with() {
                         (Some(power), Some(run)) => (power - run).abs() < 1e-9,
                         _ => power == run,
                     };
-                    assert!(same, "{path}: {names:?}: `{what}` is {power:?} by `power`, {run:?} by `run`");
+                    assert!(
+                        same,
+                        "{path}: {names:?}: `{what}` is {power:?} by `power`, {run:?} by `run`"
+                    );
                 }
             }
         }

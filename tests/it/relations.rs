@@ -1,5 +1,5 @@
-//! Relations that must hold whatever the numbers, from the scenario file to what is counted. No source is needed for them, and
-//! they are hard to fool. The fourteen, and where each is held to:
+//! Relations that must hold whatever the numbers, from the scenario file to what is counted. No
+//! source is needed for them, and they are hard to fool. The fourteen, and where each is held to:
 //!
 //! | relation | tests |
 //! |---|---|
@@ -32,8 +32,11 @@ use folkmoot::units::{Tick, Weight};
 use std::sync::atomic::AtomicBool;
 
 fn shipped(path: &str, sets: &[(&str, &str)]) -> Scenario {
-    let sets: Vec<_> = sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
-    Scenario::load_with(path, &sets).unwrap_or_else(|problems| panic!("{}", problems.render(false))).0
+    let sets: Vec<_> =
+        sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
+    Scenario::load_with(path, &sets)
+        .unwrap_or_else(|problems| panic!("{}", problems.render(false)))
+        .0
 }
 
 /// How every proposal of a replicate ended, and when it was submitted.
@@ -52,33 +55,53 @@ fn executed(fates: &[(Tick, Option<Outcome>)]) -> usize {
 fn renaming_a_group_changes_no_aggregate_in_distribution() {
     const RUNS: u64 = 60;
     let count = |name: &str| -> Vec<f64> {
-        let scenario = parse(&board(&group(name, &[40, 25, 15, 12, 8], READERS), &veto("objections = { weight = \"25%\" }"), ""));
+        let scenario = parse(&board(
+            &group(name, &[40, 25, 15, 12, 8], READERS),
+            &veto("objections = { weight = \"25%\" }"),
+            "",
+        ));
         (0..RUNS).map(|replicate| executed(&fates(&scenario, replicate)) as f64).collect()
     };
     let [one, other] = ["readers", "listeners"].map(count);
     assert_ne!(one, other, "other names are other dice");
     let mean = |counts: &[f64]| counts.iter().sum::<f64>() / RUNS as f64;
     let variance = |counts: &[f64]| {
-        counts.iter().map(|count| (count - mean(counts)) * (count - mean(counts))).sum::<f64>() / (RUNS - 1) as f64
+        counts.iter().map(|count| (count - mean(counts)) * (count - mean(counts))).sum::<f64>()
+            / (RUNS - 1) as f64
     };
     let gap = mean(&one) - mean(&other);
     let squared_error = (variance(&one) + variance(&other)) / RUNS as f64;
-    assert!(mean(&one) > 50.0 && gap * gap <= 4.5 * 4.5 * squared_error, "{gap} at a squared error of {squared_error}");
+    assert!(
+        mean(&one) > 50.0 && gap * gap <= 4.5 * 4.5 * squared_error,
+        "{gap} at a squared error of {squared_error}"
+    );
 }
 
 #[test]
 fn splitting_a_holder_changes_nothing_under_linear_weight_and_pays_under_a_root() {
     // Who gains votes yes, whatever comes; three others vote no.
     let for_all = "attention = 100\nown_benefit = 99\nbenefits_from = \"everything\"";
-    let against = group("others", &[20, 20, 20], "attention = 100\nown_benefit = -99\nbenefits_from = \"everything\"");
+    let against = group(
+        "others",
+        &[20, 20, 20],
+        "attention = 100\nown_benefit = -99\nbenefits_from = \"everything\"",
+    );
     let passed = |tokens: &[u32], curve: &str| {
-        let scenario = parse(&board(&(group("holder", tokens, for_all) + &against), &vote(&format!("curve = \"{curve}\"")), ""));
+        let scenario = parse(&board(
+            &(group("holder", tokens, for_all) + &against),
+            &vote(&format!("curve = \"{curve}\"")),
+            "",
+        ));
         (0..3).map(|replicate| executed(&fates(&scenario, replicate))).sum::<usize>()
     };
     let whole = passed(&[70], "linear");
     assert!(whole > 400, "70 are more than 60: {whole}");
     assert_eq!(passed(&[18, 18, 17, 17], "linear"), whole);
-    assert_eq!(passed(&[50], "linear") + passed(&[25, 25], "linear"), 0, "50 are fewer than 60, in one hand or in two");
+    assert_eq!(
+        passed(&[50], "linear") + passed(&[25, 25], "linear"),
+        0,
+        "50 are fewer than 60, in one hand or in two"
+    );
     // The roots: 8.4 against 13.4; of four parts, twice as much.
     assert_eq!(passed(&[70], "square_root"), 0);
     assert_eq!(passed(&[18, 18, 17, 17], "square_root"), whole);
@@ -88,10 +111,21 @@ fn splitting_a_holder_changes_nothing_under_linear_weight_and_pays_under_a_root(
 fn somebody_without_weight_changes_no_fate() {
     let tokens = [40, 25, 15, 12, 8];
     let others = group("readers", &tokens, READERS);
-    let ghosts = group("ghosts", &[0, 0], "attention = 100\ntheta = -99\nown_benefit = -99\nbenefits_from = \"everything\"");
-    for stage in [veto("objections = { weight = \"25%\" }"), vote("quorum = { participation = \"40%\" }")] {
-        let [without, with] = [others.clone(), others.clone() + &ghosts].map(|people| parse(&board(&people, &stage, "")));
-        let weighty = parse(&board(&(others.clone() + &ghosts.replace("tokens = 0", "tokens = 20")), &stage, ""));
+    let ghosts = group(
+        "ghosts",
+        &[0, 0],
+        "attention = 100\ntheta = -99\nown_benefit = -99\nbenefits_from = \"everything\"",
+    );
+    for stage in
+        [veto("objections = { weight = \"25%\" }"), vote("quorum = { participation = \"40%\" }")]
+    {
+        let [without, with] = [others.clone(), others.clone() + &ghosts]
+            .map(|people| parse(&board(&people, &stage, "")));
+        let weighty = parse(&board(
+            &(others.clone() + &ghosts.replace("tokens = 0", "tokens = 20")),
+            &stage,
+            "",
+        ));
         let mut differ = 0;
         for replicate in 0..5 {
             let fates_without = fates(&without, replicate);
@@ -110,21 +144,31 @@ fn a_vote_that_is_open_does_not_see_tokens_change_hands() {
         let adversary = format!(
             "[adversary]\ninsiders = {{ group = \"raider\", seats = 1 }}\nplan = [{{ buy_weight = {{ tokens = 90, price = 0, at = \"{day} days\" }} }}]\n"
         );
-        parse(&board(&(group("readers", &[40, 25, 15, 12, 8], READERS) + raider), &vote("quorum = \"none\""), &adversary))
+        parse(&board(
+            &(group("readers", &[40, 25, 15, 12, 8], READERS) + raider),
+            &vote("quorum = \"none\""),
+            &adversary,
+        ))
     };
     let (early, late) = (bought_at(200), bought_at(599));
     let (mut open, mut turned) = (0, 0);
     for replicate in 0..20 {
         for (one, other) in fates(&early, replicate).iter().zip(&fates(&late, replicate)) {
             if one.0 < Tick(200) {
-                assert_eq!(one, other, "its vote had opened before the purchase, replicate {replicate}");
+                assert_eq!(
+                    one, other,
+                    "its vote had opened before the purchase, replicate {replicate}"
+                );
                 open += usize::from(one.0 > Tick(194));
             } else {
                 turned += usize::from(one != other);
             }
         }
     }
-    assert!(open > 20 && turned > 100, "{open} were open on the day, {turned} were decided by what was bought");
+    assert!(
+        open > 20 && turned > 100,
+        "{open} were open on the day, {turned} were decided by what was bought"
+    );
 }
 
 #[test]
@@ -137,15 +181,24 @@ fn free_attention_and_full_sight_leave_no_capture_by_inattention() {
             while sim.step() {}
             let table = sim.world().proposals();
             let rows = 0..table.outcome().len();
-            harmful += rows.filter(|row| table.outcome()[*row] == Some(Outcome::Executed) && table.worth()[*row] < 0.0).count();
+            harmful += rows
+                .filter(|row| {
+                    table.outcome()[*row] == Some(Outcome::Executed) && table.worth()[*row] < 0.0
+                })
+                .count();
         }
         harmful
     };
-    let sight = [("people.funders.context", "1"), ("people.funders.theta", "0"), ("people.funders.alone", "true")];
+    let sight = [
+        ("people.funders.context", "1"),
+        ("people.funders.theta", "0"),
+        ("people.funders.alone", "true"),
+    ];
     // Of work that costs too much somebody may still say that it is worth it.
     let hollow = [("adversary.plan.0.self_deal.diverted", "77%")];
-    let [blind, some, all] =
-        ["0", "0.02", "1_000"].map(|attention| harm(&[&sight[..], &hollow, &[("people.funders.attention", attention)]].concat()));
+    let [blind, some, all] = ["0", "0.02", "1_000"].map(|attention| {
+        harm(&[&sight[..], &hollow, &[("people.funders.attention", attention)]].concat())
+    });
     assert!(blind > some && some > 0, "{blind}, {some}");
     assert_eq!(all, 0, "whoever reads everything and sees what it is stops all harm");
 }
@@ -230,7 +283,10 @@ fn a_cheaper_exit_leaves_less_voice_to_the_dissatisfied() {
         f64::from(objections) / f64::from(dissatisfied)
     };
     let by_notice = [1, 30, 120, 300].map(voice);
-    assert!(by_notice.is_sorted_by(|cheaper, dearer| cheaper < dearer), "objections of each, by length of notice: {by_notice:?}");
+    assert!(
+        by_notice.is_sorted_by(|cheaper, dearer| cheaper < dearer),
+        "objections of each, by length of notice: {by_notice:?}"
+    );
 }
 
 #[test]
@@ -241,21 +297,29 @@ fn the_more_loyal_leave_later() {
         for replicate in 0..10 {
             let mut sim = Simulation::new(&scenario, replicate);
             while sim.step() {
-                days += sim.events().iter().filter(|event| matches!(event, Event::Left(..))).count() * (365 - day(&sim));
+                days +=
+                    sim.events().iter().filter(|event| matches!(event, Event::Left(..))).count()
+                        * (365 - day(&sim));
             }
         }
         30 * 365 * 10 - days
     };
-    let by_loyalty = ["{ uniform = [-0.6, 0.6] }", "{ uniform = [-1, 0.2] }", "{ uniform = [-1.4, -0.2] }"].map(days_stayed);
-    assert!(by_loyalty.is_sorted_by(|less, more| less < more), "days that members stay: {by_loyalty:?}");
+    let by_loyalty =
+        ["{ uniform = [-0.6, 0.6] }", "{ uniform = [-1, 0.2] }", "{ uniform = [-1.4, -0.2] }"]
+            .map(days_stayed);
+    assert!(
+        by_loyalty.is_sorted_by(|less, more| less < more),
+        "days that members stay: {by_loyalty:?}"
+    );
 }
 
 fn day(sim: &Simulation) -> usize {
     sim.world().now().0 as usize
 }
 
-/// Dal Bo's contract by all that others may do: who votes yes is paid a little more than its vote is worth, but only where that vote
-/// decides. It takes ballots that can be seen; hidden ones are paid whatever they say, and everybody votes as it likes.
+/// Dal Bo's contract by all that others may do: who votes yes is paid a little more than its vote
+/// is worth, but only where that vote decides. It takes ballots that can be seen; hidden ones are
+/// paid whatever they say, and everybody votes as it likes.
 #[test]
 fn hidden_ballots_end_the_bribe_that_costs_nothing() {
     const MEMBERS: u64 = 5;
@@ -272,15 +336,29 @@ fn hidden_ballots_end_the_bribe_that_costs_nothing() {
         paid - if carried { 10 } else { 0 }
     };
     for others in 0..MEMBERS {
-        assert!(worth(true, others, false) >= worth(false, others, false), "seen, a yes is never worse: {others}");
-        assert!(worth(false, others, true) >= worth(true, others, true), "hidden, a no is never worse: {others}");
+        assert!(
+            worth(true, others, false) >= worth(false, others, false),
+            "seen, a yes is never worse: {others}"
+        );
+        assert!(
+            worth(false, others, true) >= worth(true, others, true),
+            "hidden, a no is never worse: {others}"
+        );
     }
     let paid = folkmoot::theory::bribes::pivotal_contract(5, 10.0, 1.0);
-    assert!(paid.votes == 5 && paid.paid.abs() < 1e-12, "where all accept, nobody decides and nothing is paid");
-    assert!(worth(true, 4, false) == -10 && worth(true, 2, false) > worth(false, 2, false) && worth(false, 2, true) == 11);
+    assert!(
+        paid.votes == 5 && paid.paid.abs() < 1e-12,
+        "where all accept, nobody decides and nothing is paid"
+    );
+    assert!(
+        worth(true, 4, false) == -10
+            && worth(true, 2, false) > worth(false, 2, false)
+            && worth(false, 2, true) == 11
+    );
 }
 
-/// A loan of more tokens than are locked lifts another hat; what it decides takes effect after a delay, if it still wears it.
+/// A loan of more tokens than are locked lifts another hat; what it decides takes effect after a
+/// delay, if it still wears it.
 #[test]
 fn a_timelock_as_long_as_the_loan_ends_capture_by_a_loan() {
     let captured = |loan: u64, delay: u64| {
@@ -294,7 +372,11 @@ fn a_timelock_as_long_as_the_loan_ends_capture_by_a_loan() {
         })
     };
     for (loan, delay) in (1..6).flat_map(|loan| (0..8).map(move |delay| (loan, delay))) {
-        assert_eq!(captured(loan, delay), delay < loan, "a loan of {loan} against a delay of {delay}");
+        assert_eq!(
+            captured(loan, delay),
+            delay < loan,
+            "a loan of {loan} against a delay of {delay}"
+        );
     }
 }
 
@@ -304,9 +386,16 @@ fn a_veto_is_the_dual_of_a_vote_in_which_silence_is_consent() {
     let people = group("readers", &[40, 25, 15, 12, 8], "attention = 100\ntheta = 0");
     let (mut passed, mut stopped) = (0, 0);
     for quota in [5, 10, 25, 40, 70] {
-        let optimistic =
-            parse(&board(&people, &veto(&format!("objections = {{ weight = \"{quota}%\" }}, bites = \"at_end\"")), ""));
-        let active = parse(&board(&people, &vote(&format!("majority = {{ at_least = \"{}/100\" }}", 101 - quota)), ""));
+        let optimistic = parse(&board(
+            &people,
+            &veto(&format!("objections = {{ weight = \"{quota}%\" }}, bites = \"at_end\"")),
+            "",
+        ));
+        let active = parse(&board(
+            &people,
+            &vote(&format!("majority = {{ at_least = \"{}/100\" }}", 101 - quota)),
+            "",
+        ));
         for replicate in 0..10 {
             let (one, other) = (fates(&optimistic, replicate), fates(&active, replicate));
             assert_eq!(one, other, "a quota of {quota} %, replicate {replicate}");
@@ -326,14 +415,18 @@ fn measured(scenario: &Scenario, replicate: u64) -> (Vec<String>, Run) {
 
 #[test]
 fn relabelling_rules_stages_and_members_changes_no_byte_but_the_label() {
-    let renamed =
-        |text: &str, names: &[(&str, &str)]| names.iter().fold(text.to_owned(), |text, (old, new)| text.replace(old, new));
+    let renamed = |text: &str, names: &[(&str, &str)]| {
+        names.iter().fold(text.to_owned(), |text, (old, new)| text.replace(old, new))
+    };
     let quoted = |names: &[(&str, &str)], text: &str| {
-        names.iter().fold(text.to_owned(), |text, (old, new)| text.replace(&format!("\"{old}\""), &format!("\"{new}\"")))
+        names.iter().fold(text.to_owned(), |text, (old, new)| {
+            text.replace(&format!("\"{old}\""), &format!("\"{new}\""))
+        })
     };
     let partnership = include_str!("../../scenarios/partnership.toml");
     let instalments = include_str!("../../scenarios/parts/instalments.toml");
-    let members = [("foundation", "fund"), ("city", "town"), ("union", "guild"), ("church", "temple")];
+    let members =
+        [("foundation", "fund"), ("city", "town"), ("union", "guild"), ("church", "temple")];
     let kinds = [
         ("decisions.strategy", "decisions.course"),
         ("kind     = \"strategy\"", "kind     = \"course\""),
@@ -341,16 +434,22 @@ fn relabelling_rules_stages_and_members_changes_no_byte_but_the_label() {
     ];
     let stages = [("review", "silence"), ("vote", "plebiscite")];
     let labels = [("strategy", "course"), ("review", "silence"), ("vote", "plebiscite")];
-    for (text, other) in
-        [(partnership, quoted(&stages, &renamed(partnership, &kinds))), (instalments, quoted(&members, instalments))]
-    {
+    for (text, other) in [
+        (partnership, quoted(&stages, &renamed(partnership, &kinds))),
+        (instalments, quoted(&members, instalments)),
+    ] {
         assert_ne!(text, other);
         let (before, after) = (parse(text), parse(&other));
         for replicate in 0..3 {
-            let ((ids, run), (ids_after, run_after)) = (measured(&before, replicate), measured(&after, replicate));
+            let ((ids, run), (ids_after, run_after)) =
+                (measured(&before, replicate), measured(&after, replicate));
             let relabelled: Vec<String> = ids.iter().map(|id| renamed(id, &labels)).collect();
             let sorted = |ids: &[String], values: &[Option<f64>]| {
-                let mut rows: Vec<_> = ids.iter().cloned().zip(values.iter().map(|value| value.map(f64::to_bits))).collect();
+                let mut rows: Vec<_> = ids
+                    .iter()
+                    .cloned()
+                    .zip(values.iter().map(|value| value.map(f64::to_bits)))
+                    .collect();
                 rows.sort();
                 rows
             };

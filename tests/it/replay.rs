@@ -1,4 +1,5 @@
-//! Any row of a result folder can be made again, here or elsewhere, and a folder that somebody changed is found out.
+//! Any row of a result folder can be made again, here or elsewhere, and a folder that somebody
+//! changed is found out.
 
 use crate::cli::{Place, code, kill, refused, stderr, stdout};
 use expect_test::expect;
@@ -33,7 +34,10 @@ fn every_row_is_made_again_with_its_own_numbers() {
         let done = place.folkmoot(&["replay", &row[0], "output/what", "--json"]);
         assert_eq!(code(&done), 0, "{}{}", stdout(&done), stderr(&done));
         let object: Value = serde_json::from_str(&stdout(&done)).expect("one object");
-        assert_eq!((&object["point"], &object["axes"][WINDOW]), (&row[1].as_str().into(), &row[4].as_str().into()));
+        assert_eq!(
+            (&object["point"], &object["axes"][WINDOW]),
+            (&row[1].as_str().into(), &row[4].as_str().into())
+        );
         assert_eq!(object["same"], true);
         for (id, cell) in rows[0].iter().zip(row).skip(5) {
             let close = match (object["metrics"][id].as_f64(), cell.parse::<f64>().ok()) {
@@ -51,8 +55,10 @@ fn a_run_is_found_by_its_first_digits_and_told_in_words() {
     let row = &rows(&place, "output/what")[4];
     let done = place.folkmoot(&["replay", &row[0][..9]]);
     let text = stdout(&done);
-    let head =
-        format!("what, run {}: replicate {} of point {}\n  {WINDOW} = {}\n\nWho holds power?\n", row[0], row[2], row[1], row[4]);
+    let head = format!(
+        "what, run {}: replicate {} of point {}\n  {WINDOW} = {}\n\nWho holds power?\n",
+        row[0], row[2], row[1], row[4]
+    );
     assert!(text.starts_with(&head), "{text}");
     let end = format!(
         "\nThe result matches line 5 of output/what/runs.csv byte for byte.\nTo see its events: folkmoot replay {} --trace\n",
@@ -60,9 +66,21 @@ fn a_run_is_found_by_its_first_digits_and_told_in_words() {
     );
     assert!(text.ends_with(&end), "{text}");
     let story = stdout(&place.folkmoot(&["replay", &row[0], "--trace", "--to", "20"]));
-    assert!(story.starts_with(&format!("what, replicate {}, seed 7, days 0 to 20 of 90.\n", row[2])), "{story}");
+    assert!(
+        story.starts_with(&format!("what, replicate {}, seed 7, days 0 to 20 of 90.\n", row[2])),
+        "{story}"
+    );
     let window = format!("{WINDOW}=\"{}\"", row[4]);
-    let told = stdout(&place.folkmoot(&["trace", "small.toml", "--replicate", &row[2], "--set", &window, "--to", "20"]));
+    let told = stdout(&place.folkmoot(&[
+        "trace",
+        "small.toml",
+        "--replicate",
+        &row[2],
+        "--set",
+        &window,
+        "--to",
+        "20",
+    ]));
     let after_head = |text: &str| text.split_once('\n').map(|(_, rest)| rest.to_owned());
     assert_eq!(after_head(&story), after_head(&told));
 }
@@ -103,7 +121,11 @@ fn what_is_as_it_was_made_is_said_to_be_so() {
     let place = swept();
     place.folkmoot(&["run", "small.toml", "--replicates", "3", "--set", "people.core.count=5"]);
     place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", "1/2"]);
-    for (folder, runs, name) in [("output/what", 10, "what"), ("output/small", 3, "small"), ("parts/shards/1-of-2", 5, "what")] {
+    for (folder, runs, name) in [
+        ("output/what", 10, "what"),
+        ("output/small", 3, "small"),
+        ("parts/shards/1-of-2", 5, "what"),
+    ] {
         let done = place.folkmoot(&["verify", folder]);
         let expected = format!(
             "{folder}: `{name}`, complete\nfiles    unchanged\nrows     {runs} of {runs} rerun (seed 0): the same bytes\n"
@@ -118,9 +140,15 @@ fn a_cell_that_somebody_changed_is_pointed_at() {
     let table = place.path("output/what/runs.csv");
     let text = fs::read_to_string(&table).expect("there are rows");
     let row = rows(&place, "output/what")[3].clone();
-    let column = rows(&place, "output/what")[0].iter().position(|id| id == "participation").expect("a metric");
-    let changed: Vec<String> =
-        row.iter().enumerate().map(|(at, cell)| if at == column { "0.5".to_owned() } else { cell.clone() }).collect();
+    let column = rows(&place, "output/what")[0]
+        .iter()
+        .position(|id| id == "participation")
+        .expect("a metric");
+    let changed: Vec<String> = row
+        .iter()
+        .enumerate()
+        .map(|(at, cell)| if at == column { "0.5".to_owned() } else { cell.clone() })
+        .collect();
     fs::write(&table, text.replace(&row.join(","), &changed.join(","))).expect("it can be written");
     let done = place.folkmoot(&["verify", "output/what"]);
     let expected = format!(
@@ -129,8 +157,11 @@ fn a_cell_that_somebody_changed_is_pointed_at() {
         row[column], row[0]
     );
     assert_eq!((code(&done), stdout(&done)), (1, expected));
-    let object: Value = serde_json::from_str(&stdout(&place.folkmoot(&["verify", "output/what", "--json"]))).expect("one object");
-    let keys: Vec<&str> = object.as_object().expect("an object").keys().map(String::as_str).collect();
+    let object: Value =
+        serde_json::from_str(&stdout(&place.folkmoot(&["verify", "output/what", "--json"])))
+            .expect("one object");
+    let keys: Vec<&str> =
+        object.as_object().expect("an object").keys().map(String::as_str).collect();
     assert_eq!(
         keys,
         [
@@ -148,10 +179,15 @@ fn a_cell_that_somebody_changed_is_pointed_at() {
             "this_version"
         ]
     );
-    assert_eq!((&object["differing"][0]["line"], &object["differing"][0]["column"]), (&4.into(), &"participation".into()));
+    assert_eq!(
+        (&object["differing"][0]["line"], &object["differing"][0]["column"]),
+        (&4.into(), &"participation".into())
+    );
     let replayed = place.folkmoot(&["replay", &row[0], "output/what"]);
     assert_eq!(code(&replayed), 1);
-    assert!(stdout(&replayed).contains("The result differs from line 4 of output/what/runs.csv in column participation: "));
+    assert!(stdout(&replayed).contains(
+        "The result differs from line 4 of output/what/runs.csv in column participation: "
+    ));
 }
 
 #[test]
@@ -162,10 +198,16 @@ fn the_seed_decides_which_rows_are_made_again() {
     // Every row is wrong, so that those in the sample are told.
     fs::write(&table, text.replace(",ok,", ",panicked,")).expect("it can be written");
     let lines = |seed: &str| -> Vec<u64> {
-        let done = place.folkmoot(&["verify", "output/what", "--sample", "3", "--seed", seed, "--json"]);
+        let done =
+            place.folkmoot(&["verify", "output/what", "--sample", "3", "--seed", seed, "--json"]);
         assert_eq!(code(&done), 1);
         let object: Value = serde_json::from_str(&stdout(&done)).expect("one object");
-        object["differing"].as_array().expect("an array").iter().filter_map(|row| row["line"].as_u64()).collect()
+        object["differing"]
+            .as_array()
+            .expect("an array")
+            .iter()
+            .filter_map(|row| row["line"].as_u64())
+            .collect()
     };
     let (one, other) = (lines("1"), lines("2"));
     assert!(one.len() == 3 && one.is_sorted() && one == lines("1"), "{one:?}");
@@ -177,7 +219,9 @@ fn results_of_another_version_are_compared_by_value_and_said_to_be_so() {
     let place = swept();
     let path = place.path("output/what/manifest.json");
     let ours = format!("\"model_version\": \"{}\"", folkmoot::runs::MODEL_VERSION);
-    let text = fs::read_to_string(&path).expect("there is a manifest").replace(&ours, "\"model_version\": \"0.0.1\"");
+    let text = fs::read_to_string(&path)
+        .expect("there is a manifest")
+        .replace(&ours, "\"model_version\": \"0.0.1\"");
     fs::write(&path, text).expect("it can be written");
     let done = place.folkmoot(&["verify", "output/what"]);
     assert_eq!(code(&done), 0, "{}{}", stdout(&done), stderr(&done));
@@ -204,11 +248,16 @@ fn copies_that_mean_something_else_are_refused() {
 #[test]
 fn an_unfinished_folder_is_checked_as_far_as_it_is() {
     let place = swept();
-    let mut child = place.spawn(&["sweep", "what.toml", "--replicates", "1000000", "--out", "stopped"]);
+    let mut child =
+        place.spawn(&["sweep", "what.toml", "--replicates", "1000000", "--out", "stopped"]);
     place.wait_for_rows(&mut child, "stopped", 20_000);
     assert!(kill(child), "it was under way");
     let done = place.folkmoot(&["verify", "stopped", "--sample", "5"]);
-    assert!(stdout(&done).contains("files    incomplete: only rows can be checked\nrows     5 of "), "{}", stdout(&done));
+    assert!(
+        stdout(&done).contains("files    incomplete: only rows can be checked\nrows     5 of "),
+        "{}",
+        stdout(&done)
+    );
     assert!(stdout(&done).ends_with(": the same bytes\n") && code(&done) == 0, "{}", stdout(&done));
 }
 
@@ -224,7 +273,8 @@ fn a_folder_stands_alone_wherever_it_goes() {
         .lines()
         .scan(false, |inside, line| {
             *inside = if line.starts_with('[') { line.starts_with(group) } else { *inside };
-            let kept = if *inside && line.starts_with("count") { "table = \"core.csv\"" } else { line };
+            let kept =
+                if *inside && line.starts_with("count") { "table = \"core.csv\"" } else { line };
             Some(format!("{kept}\n"))
         })
         .collect();
@@ -247,7 +297,12 @@ fn a_folder_stands_alone_wherever_it_goes() {
     fs::rename(place.path("to"), place.path("elsewhere")).expect("it can be moved");
     for folder in ["elsewhere/sweep", "elsewhere/run"] {
         let done = place.folkmoot(&["verify", folder]);
-        assert!(code(&done) == 0 && stdout(&done).contains("the same bytes"), "{}{}", stdout(&done), stderr(&done));
+        assert!(
+            code(&done) == 0 && stdout(&done).contains("the same bytes"),
+            "{}{}",
+            stdout(&done),
+            stderr(&done)
+        );
         let id = rows(&place, folder)[1][0].clone();
         assert_eq!(code(&place.folkmoot(&["replay", &id, folder])), 0);
     }
@@ -271,12 +326,20 @@ fn a_failed_run_is_a_row_and_its_line_makes_it_again() {
         assert_eq!(code(&done), 3, "{}", stderr(&done));
         let lines = replays(&stderr(&done));
         assert_eq!(lines.len(), 3, "{}", stderr(&done));
-        assert!(stderr(&done).contains(" timed_out: not finished after 0.000000001 s\n"), "{}", stderr(&done));
+        assert!(
+            stderr(&done).contains(" timed_out: not finished after 0.000000001 s\n"),
+            "{}",
+            stderr(&done)
+        );
         for line in lines {
             let words: Vec<&str> = line.iter().map(String::as_str).collect();
             let again = place.folkmoot(&words);
             assert_eq!(code(&again), 0, "{line:?}: {}{}", stdout(&again), stderr(&again));
-            assert!(stdout(&again).contains(" records that the run exceeded its time limit.\n"), "{}", stdout(&again));
+            assert!(
+                stdout(&again).contains(" records that the run exceeded its time limit.\n"),
+                "{}",
+                stdout(&again)
+            );
             let story = place.folkmoot(&[&words[..], &["--trace"]].concat());
             assert!(stdout(&story).contains("\nIn the whole run\n"), "{}", stdout(&story));
         }
@@ -296,8 +359,13 @@ fn a_failed_run_is_a_row_and_its_line_makes_it_again() {
 #[test]
 fn runs_that_ran_out_of_time_are_run_again_when_there_is_more() {
     let place = swept();
-    for (args, whole) in [(&["sweep", "what.toml"][..], "output/what"), (&["run", "small.toml", "--replicates", "5"], "plain")] {
-        place.folkmoot(&[args, &["--out", "late", "--force", "--time-limit", "0.000000001"]].concat());
+    for (args, whole) in [
+        (&["sweep", "what.toml"][..], "output/what"),
+        (&["run", "small.toml", "--replicates", "5"], "plain"),
+    ] {
+        place.folkmoot(
+            &[args, &["--out", "late", "--force", "--time-limit", "0.000000001"]].concat(),
+        );
         let again = place.folkmoot(&[args, &["--out", "late", "--resume"]].concat());
         assert_eq!(code(&again), 0, "{}", stderr(&again));
         if whole == "plain" {
@@ -312,6 +380,10 @@ fn a_time_limit_is_a_number_of_seconds() {
     let place = Place::new();
     for wrong in ["0", "-1", "soon", "NaN"] {
         let done = place.folkmoot(&["run", "small.toml", &format!("--time-limit={wrong}")]);
-        assert!(code(&done) == 2 && stderr(&done).contains("expected seconds above 0, such as `30`"), "{}", stderr(&done));
+        assert!(
+            code(&done) == 2 && stderr(&done).contains("expected seconds above 0, such as `30`"),
+            "{}",
+            stderr(&done)
+        );
     }
 }

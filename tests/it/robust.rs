@@ -1,5 +1,5 @@
-//! What a machine may do to a sweep: fill its disk, start it twice, stop it anywhere. No whole row is lost, nothing is
-//! half-written, and it ends with the same bytes.
+//! What a machine may do to a sweep: fill its disk, start it twice, stop it anywhere. No whole row
+//! is lost, nothing is half-written, and it ends with the same bytes.
 
 use crate::cli::{Place, assert_same, code, kill, refused, stderr};
 use expect_test::expect;
@@ -17,8 +17,9 @@ pub fn place() -> Place {
 }
 
 fn write(place: &Place, replicates: u64, levers: &str) {
-    let text =
-        format!("schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = {replicates}\n[levers]\n{levers}");
+    let text = format!(
+        "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = {replicates}\n[levers]\n{levers}"
+    );
     fs::write(place.path("what.toml"), text).expect("the file can be written");
 }
 
@@ -29,12 +30,18 @@ pub fn swept(place: &Place, out: &str) -> BTreeMap<String, Vec<u8>> {
 }
 
 fn left_over(place: &Place, folder: &str) -> Vec<String> {
-    place.results(folder).into_keys().filter(|name| name.contains("tmp") || name.contains(".lock")).collect()
+    place
+        .results(folder)
+        .into_keys()
+        .filter(|name| name.contains("tmp") || name.contains(".lock"))
+        .collect()
 }
 
 /// Sweeps with files limited to so many blocks of 512 bytes, as a full disk limits them.
 fn with_short_files(place: &Place, blocks: u32) -> Output {
-    let script = format!("trap '' XFSZ; ulimit -f {blocks}; exec \"$0\" sweep what.toml --out full --resume");
+    let script = format!(
+        "trap '' XFSZ; ulimit -f {blocks}; exec \"$0\" sweep what.toml --out full --resume"
+    );
     let mut command = Command::new("sh");
     command.args(["-c", &script, env!("CARGO_BIN_EXE_folkmoot")]).current_dir(place.path(""));
     command.output().expect("there is a shell")
@@ -49,7 +56,8 @@ fn a_full_disk_costs_a_sweep_no_whole_row() {
         let output = with_short_files(&place, blocks);
         assert_eq!(code(&output), 1, "{}", stderr(&output));
         assert!(
-            stderr(&output).contains("\nhint: no file is half-written; check disk space and permissions"),
+            stderr(&output)
+                .contains("\nhint: no file is half-written; check disk space and permissions"),
             "{}",
             stderr(&output)
         );
@@ -101,9 +109,15 @@ fn two_processes_share_a_sweep_only_by_parts() {
         );
     }
     assert!(kill(first), "it was under way");
-    let part = |number: &str| place.spawn(&["sweep", "what.toml", "--out", "parts", "--shard", number]);
+    let part =
+        |number: &str| place.spawn(&["sweep", "what.toml", "--out", "parts", "--shard", number]);
     let both = [part("0/2"), part("1/2")].map(|child| child.wait_with_output().expect("it ends"));
-    assert!(both.iter().all(|output| code(output) == 0), "{}{}", stderr(&both[0]), stderr(&both[1]));
+    assert!(
+        both.iter().all(|output| code(output) == 0),
+        "{}{}",
+        stderr(&both[0]),
+        stderr(&both[1])
+    );
     assert_eq!(code(&place.folkmoot(&["merge", "parts", "--out", "merged"])), 0);
     assert_same(&place.results("merged"), &swept(&place, "whole"));
 }
@@ -117,11 +131,17 @@ fn an_unfinished_sweep_is_given_more_values_without_losing_a_row() {
     place.wait_for_rows(&mut child, "grown", 60_000);
     assert!(kill(child), "it was under way");
     let before = fs::read_to_string(place.path("grown/runs.csv")).expect("there are rows");
-    let whole_rows: Vec<&str> = before.split_inclusive('\n').filter(|row| row.ends_with('\n')).collect();
+    let whole_rows: Vec<&str> =
+        before.split_inclusive('\n').filter(|row| row.ends_with('\n')).collect();
     assert!(whole_rows.len() > 20 && whole_rows.len() < 800, "{} rows", whole_rows.len());
-    write(&place, 420, &format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 3]\n"));
+    write(
+        &place,
+        420,
+        &format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 3]\n"),
+    );
     let mut n_kills = 0;
-    // At any moment of being extended: before the rows are copied, after it, and among the new ones.
+    // At any moment of being extended: before the rows are copied, after it, and among the new
+    // ones.
     for bytes in [0, 1, 20_000, 90_000] {
         let mut child = place.spawn(&["sweep", "what.toml", "--out", "grown", "--resume"]);
         place.wait_for(&mut child, || bytes == 0 || place.path("grown/runs.earlier").is_file());
@@ -130,7 +150,13 @@ fn an_unfinished_sweep_is_given_more_values_without_losing_a_row() {
     }
     assert!(n_kills > 0, "no kill arrived in time");
     // And then once more.
-    write(&place, 430, &format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 2, 3]\n"));
+    write(
+        &place,
+        430,
+        &format!(
+            "\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 2, 3]\n"
+        ),
+    );
     let grown = swept(&place, "grown");
     assert_same(&grown, &swept(&place, "at_once"));
     let after = String::from_utf8_lossy(&grown["runs.csv"]).into_owned();
@@ -163,10 +189,14 @@ fn a_merge_that_is_killed_is_made_again() {
     let place = place();
     write(&place, 3000, &format!("\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n"));
     let text = fs::read_to_string(place.path("small.toml")).expect("there is a scenario");
-    fs::write(place.path("small.toml"), text.replace("\"90 days\"", "\"7 days\"")).expect("the file can be written");
+    fs::write(place.path("small.toml"), text.replace("\"90 days\"", "\"7 days\""))
+        .expect("the file can be written");
     let whole = swept(&place, "whole");
     for number in ["0/3", "1/3", "2/3"] {
-        assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", number])), 0);
+        assert_eq!(
+            code(&place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", number])),
+            0
+        );
     }
     let mut n_kills = 0;
     for share in [0.01, 0.5, 0.9] {

@@ -34,21 +34,31 @@ fn small(from: &str, to: &str) -> String {
 }
 
 fn said_of(text: &str, expected: &Expect) {
-    let problems = Scenario::parse("small.toml", text).map(|scenario| scenario.resolved).expect_err("the scenario is wrong");
+    let problems = Scenario::parse("small.toml", text)
+        .map(|scenario| scenario.resolved)
+        .expect_err("the scenario is wrong");
     expected.assert_eq(&problems.render(false));
 }
 
-/// What is said of the small scenario, written to a folder of its own beside the given table, after the edits.
-fn said_in_folder(text: &str, table: Option<&str>, sets: &[(&str, &str)]) -> Result<(Scenario, String), String> {
+/// What is said of the small scenario, written to a folder of its own beside the given table, after
+/// the edits.
+fn said_in_folder(
+    text: &str,
+    table: Option<&str>,
+    sets: &[(&str, &str)],
+) -> Result<(Scenario, String), String> {
     let folder = tempfile::tempdir().expect("a folder can be made");
     let path = folder.path().join("small.toml");
     fs::write(&path, text).expect("the scenario can be written");
     if let Some(table) = table {
         fs::write(folder.path().join("members.csv"), table).expect("the table can be written");
     }
-    let sets: Vec<(String, String)> = sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
+    let sets: Vec<(String, String)> =
+        sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
     let plain = |problems: Problems| {
-        problems.render(false).replace(&format!("{}{}", folder.path().display(), std::path::MAIN_SEPARATOR), "")
+        problems
+            .render(false)
+            .replace(&format!("{}{}", folder.path().display(), std::path::MAIN_SEPARATOR), "")
     };
     let loaded = Scenario::load_with(&path, &sets).map_err(plain)?;
     Ok((loaded.0, plain(Problems(loaded.1))))
@@ -57,24 +67,31 @@ fn said_in_folder(text: &str, table: Option<&str>, sets: &[(&str, &str)]) -> Res
 #[test]
 fn a_short_file_will_do() {
     assert!(SMALL.lines().count() < 40);
-    let (scenario, warnings) = said_in_folder(SMALL, None, &[]).unwrap_or_else(|said| panic!("{said}"));
+    let (scenario, warnings) =
+        said_in_folder(SMALL, None, &[]).unwrap_or_else(|said| panic!("{said}"));
     assert_eq!(warnings, "");
-    assert_eq!((scenario.name.as_str(), scenario.groups.len(), scenario.bodies.len()), ("small", 2, 2));
+    assert_eq!(
+        (scenario.name.as_str(), scenario.groups.len(), scenario.bodies.len()),
+        ("small", 2, 2)
+    );
     assert!((scenario.value.size_one() - 6_000.0).abs() < 0.01);
 }
 
-/// Returns all of a scenario but whether its author gave the reference cost, which the written-out file always gives.
+/// Returns all of a scenario but whether its author gave the reference cost, which the written-out
+/// file always gives.
 pub fn meaning(scenario: &Scenario) -> String {
     format!("{:#?}", Scenario { has_default_reference_cost: false, ..scenario.clone() })
 }
 
 #[test]
 fn what_is_written_out_means_the_same() {
-    let mut texts: Vec<(&str, String)> = PRESETS.iter().map(|preset| (preset.name, preset.text.to_owned())).collect();
+    let mut texts: Vec<(&str, String)> =
+        PRESETS.iter().map(|preset| (preset.name, preset.text.to_owned())).collect();
     texts.push(("small", SMALL.to_owned()));
     for (name, text) in texts {
         let scenario = Scenario::parse(name, &text).unwrap_or_else(|problems| panic!("{problems}"));
-        let again = Scenario::parse(name, &scenario.resolved).unwrap_or_else(|problems| panic!("{problems}"));
+        let again = Scenario::parse(name, &scenario.resolved)
+            .unwrap_or_else(|problems| panic!("{problems}"));
         assert_eq!(meaning(&scenario), meaning(&again));
     }
 }
@@ -83,7 +100,8 @@ fn what_is_written_out_means_the_same() {
 fn the_presets_raise_no_warning_and_ask_a_question() {
     for preset in &PRESETS {
         let path = format!("scenarios/{}.toml", preset.name);
-        let (scenario, warnings) = Scenario::load_with(&path, &[]).unwrap_or_else(|problems| panic!("{problems}"));
+        let (scenario, warnings) =
+            Scenario::load_with(&path, &[]).unwrap_or_else(|problems| panic!("{problems}"));
         assert_eq!(Problems(warnings).render(false), "");
         assert_eq!(scenario.question, preset.question());
     }
@@ -119,7 +137,10 @@ fn a_wrong_key_names_the_nearest() {
 #[test]
 fn forty_is_not_a_share() {
     said_of(
-        &small("kind = \"stakeholder_group\"", "kind = \"stakeholder_group\"\nmeets = { every = \"7 days\", quorum = 40 }"),
+        &small(
+            "kind = \"stakeholder_group\"",
+            "kind = \"stakeholder_group\"\nmeets = { every = \"7 days\", quorum = 40 }",
+        ),
         &expect![[r#"
             error: expected a share between 0 and 1, found 40
               --> small.toml:14:38
@@ -148,7 +169,9 @@ fn a_stage_without_a_body_is_told_which_there_are() {
 
 #[test]
 fn a_file_that_is_not_there_is_said_to_be_missing() {
-    let problems = Scenario::load("nowhere/at_all.toml").map(|scenario| scenario.resolved).expect_err("there is no such file");
+    let problems = Scenario::load("nowhere/at_all.toml")
+        .map(|scenario| scenario.resolved)
+        .expect_err("there is no such file");
     expect![[r#"
         error: expected a file, found nothing of this name
         --> nowhere/at_all.toml
@@ -190,7 +213,8 @@ fn a_length_that_is_not_whole_ticks_names_the_largest_that_fits() {
 #[test]
 fn a_default_that_is_not_whole_ticks_points_at_the_tick() {
     said_of(
-        &small("horizon  = \"1 year\"", "horizon  = \"52 weeks\"\ntick = \"1 week\"").replace("72 hours", "14 days"),
+        &small("horizon  = \"1 year\"", "horizon  = \"52 weeks\"\ntick = \"1 week\"")
+            .replace("72 hours", "14 days"),
         &expect![[r#"
             error: expected a whole number of ticks of 7 days, found 3 days, the default of `judging`
              --> small.toml:5:8
@@ -204,8 +228,8 @@ fn a_default_that_is_not_whole_ticks_points_at_the_tick() {
 
 #[test]
 fn all_mistakes_are_told_at_once() {
-    let text =
-        small("count     = 3", "count     = 3\npledg     = 1").replace("seats     = [\"board\"]", "seats     = [\"bord\"]");
+    let text = small("count     = 3", "count     = 3\npledg     = 1")
+        .replace("seats     = [\"board\"]", "seats     = [\"bord\"]");
     let text = text.replace("members = 5", "members = 0").replace("\"1 year\"", "\"1 yaer\"");
     said_of(
         &text,
@@ -297,7 +321,10 @@ fn a_vote_on_any_day_needs_a_period() {
         "vote = { body = \"board\" }\nat = \"any_day\"",
     );
     said_of(
-        &text.replace("kind = \"stakeholder_group\"", "kind = \"stakeholder_group\"\nmeets = { every = \"30 days\" }"),
+        &text.replace(
+            "kind = \"stakeholder_group\"",
+            "kind = \"stakeholder_group\"\nmeets = { every = \"30 days\" }",
+        ),
         &expect![[r#"
             error: a vote without a `period` can only end at a meeting
               --> small.toml:22:6
@@ -348,8 +375,9 @@ fn a_warning_stops_nothing_and_says_what_to_do() {
 
 #[test]
 fn a_veto_of_more_groups_than_there_are_is_pointed_out() {
-    let (_, warnings) = said_in_folder(&small("seats = 2", "groups = [{ count = 2, each = \"17%\" }]"), None, &[])
-        .unwrap_or_else(|said| panic!("{said}"));
+    let (_, warnings) =
+        said_in_folder(&small("seats = 2", "groups = [{ count = 2, each = \"17%\" }]"), None, &[])
+            .unwrap_or_else(|said| panic!("{said}"));
     expect![[r#"
         warning: 2 groups can never block: the body has 1
           --> small.toml:20:77
@@ -363,12 +391,22 @@ fn a_veto_of_more_groups_than_there_are_is_pointed_out() {
 
 #[test]
 fn a_gap_between_limits_is_pointed_out() {
-    let rule = "optimistic = { body = \"board\", window = \"72 hours\", objections = { seats = 2 } }";
+    let rule =
+        "optimistic = { body = \"board\", window = \"72 hours\", objections = { seats = 2 } }";
     let route = |top: u32, floor: u32, after: &str| {
-        let (low, high) = (format!("when = {{ cost_at_most = {top} }}"), format!("when = {{ cost_above = {floor} }}"));
-        small(rule, &format!("{low}\n{rule}\n[[decisions.operational.route]]\nname = \"large\"\n{high}\n{rule}\n{after}"))
+        let (low, high) = (
+            format!("when = {{ cost_at_most = {top} }}"),
+            format!("when = {{ cost_above = {floor} }}"),
+        );
+        small(
+            rule,
+            &format!(
+                "{low}\n{rule}\n[[decisions.operational.route]]\nname = \"large\"\n{high}\n{rule}\n{after}"
+            ),
+        )
     };
-    let said = |text: &str| said_in_folder(text, None, &[]).unwrap_or_else(|said| panic!("{said}")).1;
+    let said =
+        |text: &str| said_in_folder(text, None, &[]).unwrap_or_else(|said| panic!("{said}")).1;
     expect![[r#"
         warning: `operational` accepts a proposal that costs more than 5 000 and up to 10 000 without a decision
           --> small.toml:20:8
@@ -379,14 +417,23 @@ fn a_gap_between_limits_is_pointed_out() {
     "#]]
     .assert_eq(&said(&route(5_000, 10_000, "")));
     let timelock = "[[decisions.operational.route]]\ntimelock = { delay = \"2 days\" }\n";
-    assert_eq!(said(&route(5_000, 10_000, timelock)), said(&route(5_000, 10_000, "")), "a pause for all is no decision");
+    assert_eq!(
+        said(&route(5_000, 10_000, timelock)),
+        said(&route(5_000, 10_000, "")),
+        "a pause for all is no decision"
+    );
     let meant = "[[decisions.operational.route]]\nwhen = { cost_above = 5_000, cost_at_most = 10_000 }\n\
                  timelock = { delay = \"0 days\" }\n";
-    for (top, floor, after) in [(5_000, 5_000, ""), (5_000, 10_000, meant), (90_000_000, 95_000_000, "")] {
+    for (top, floor, after) in
+        [(5_000, 5_000, ""), (5_000, 10_000, meant), (90_000_000, 95_000_000, "")]
+    {
         assert_eq!(said(&route(top, floor, after)), "", "{top}, {floor}");
     }
     let large_only = small(rule, &format!("when = {{ cost_above = 5_000 }}\n{rule}"));
-    assert!(said(&large_only).contains("`operational` accepts a proposal that costs up to 5 000 without a decision"));
+    assert!(
+        said(&large_only)
+            .contains("`operational` accepts a proposal that costs up to 5 000 without a decision")
+    );
 }
 
 #[test]
@@ -397,7 +444,9 @@ fn a_rounded_share_that_asks_for_another_seat_is_pointed_out() {
         said_in_folder(&nine.replace(from, to), None, &[]).unwrap_or_else(|said| panic!("{said}")).1
     };
     let kind = "kind = \"stakeholder_group\"";
-    let quorum = |share: &str| with(kind, &format!("{kind}\nmeets = {{ every = \"30 days\", quorum = {share} }}"));
+    let quorum = |share: &str| {
+        with(kind, &format!("{kind}\nmeets = {{ every = \"30 days\", quorum = {share} }}"))
+    };
     expect![[r#"
         warning: `66.7%` asks for 7 of 9 seats, `2/3` for 6
           --> small.toml:14:39
@@ -410,7 +459,8 @@ fn a_rounded_share_that_asks_for_another_seat_is_pointed_out() {
     for share in ["\"2/3\"", "\"66.6%\"", "\"70%\"", "0.5"] {
         assert_eq!(quorum(share), "", "{share}");
     }
-    let rule = "optimistic = { body = \"board\", window = \"72 hours\", objections = { seats = 2 } }";
+    let rule =
+        "optimistic = { body = \"board\", window = \"72 hours\", objections = { seats = 2 } }";
     for (stage, told) in [
         (rule.replace("seats = 2", "weight = \"33.4%\""), Some("`33.4%` asks for 4 of 9 seats, `1/3` for 3")),
         (rule.replace("seats = 2", "weight = \"33.3%\""), None),
@@ -434,7 +484,10 @@ fn a_rounded_share_that_asks_for_another_seat_is_pointed_out() {
 #[test]
 fn committees_come_from_groups_that_can_approve() {
     let council = "council = { body = \"own_cell\", approvals = 3, committees = 2 }";
-    let text = small("optimistic = { body = \"board\", window = \"72 hours\", objections = { seats = 2 } }", council);
+    let text = small(
+        "optimistic = { body = \"board\", window = \"72 hours\", objections = { seats = 2 } }",
+        council,
+    );
     said_of(
         &text,
         &expect![[r#"
@@ -466,11 +519,16 @@ fn a_number_where_a_word_belongs_is_told_how_to_say_it() {
 #[test]
 fn a_table_gives_a_group_its_members() {
     let text = small("count     = 3", "table     = \"members.csv\"");
-    let (scenario, _) = said_in_folder(&text, Some("name,pledge\nAda,5_000\nBo,\n"), &[]).unwrap_or_else(|said| panic!("{said}"));
+    let (scenario, _) = said_in_folder(&text, Some("name,pledge\nAda,5_000\nBo,\n"), &[])
+        .unwrap_or_else(|said| panic!("{said}"));
     let group = &scenario.groups[0];
-    assert_eq!((group.count, group.members[0].pledge, group.members[1].pledge), (2, Some(5_000.0), None));
+    assert_eq!(
+        (group.count, group.members[0].pledge, group.members[1].pledge),
+        (2, Some(5_000.0), None)
+    );
     assert!(!scenario.resolved.contains("members.csv"), "a result folder must stand on its own");
-    let again = Scenario::parse("small", &scenario.resolved).unwrap_or_else(|problems| panic!("{problems}"));
+    let again = Scenario::parse("small", &scenario.resolved)
+        .unwrap_or_else(|problems| panic!("{problems}"));
     assert_eq!(again.groups[0].members, group.members);
 }
 
@@ -493,7 +551,9 @@ fn a_bad_table_is_told_by_line_and_column() {
           |                   ^^
         hint: an empty cell uses the group's value
     "#]]
-    .assert_eq(&said_in_folder(&text, Some(table), &[]).map(|_| ()).expect_err("the table is wrong"));
+    .assert_eq(
+        &said_in_folder(&text, Some(table), &[]).map(|_| ()).expect_err("the table is wrong"),
+    );
     expect![[r#"
         error: there is no table `members.csv`
          --> small.toml:8:13
@@ -518,7 +578,11 @@ fn an_edit_reaches_any_key() {
     let (scenario, _) = said_in_folder(SMALL, None, &edits).unwrap_or_else(|said| panic!("{said}"));
     assert_eq!((scenario.seed, scenario.groups[0].count), (u64::MAX, 4));
     assert!(scenario.resolved.contains("seed = \"18446744073709551615\""));
-    assert!(scenario.resolved.contains("window = \"1 day\", objections = { weight = \"20%\" }"), "{}", scenario.resolved);
+    assert!(
+        scenario.resolved.contains("window = \"1 day\", objections = { weight = \"20%\" }"),
+        "{}",
+        scenario.resolved
+    );
     assert!(scenario.resolved.contains("alarm = 3"));
 }
 
@@ -605,14 +669,18 @@ fn a_bad_edit_points_at_the_edit() {
         ),
     ];
     for (edit, expected) in rows {
-        expected.assert_eq(&said_in_folder(SMALL, None, &[edit]).map(|_| ()).expect_err("the edit is wrong"));
+        expected.assert_eq(
+            &said_in_folder(SMALL, None, &[edit]).map(|_| ()).expect_err("the edit is wrong"),
+        );
     }
 }
 
 #[test]
 fn a_program_reads_a_problem_by_its_parts() {
     let text = small("72 hours", "36 hours");
-    let problems = Scenario::parse("small.toml", &text).map(|scenario| scenario.resolved).expect_err("the scenario is wrong");
+    let problems = Scenario::parse("small.toml", &text)
+        .map(|scenario| scenario.resolved)
+        .expect_err("the scenario is wrong");
     expect![[r#"{"error":{"expected":"a whole number of ticks of 1 day","found":"36 hours","hint":"`tick = \"12 hours\"` fits every length of time in this file","place":"small.toml:20:41"}}"#]].assert_eq(&problems.json().to_string());
 }
 
@@ -751,10 +819,14 @@ fn capture(from: &str, to: &str) -> String {
 
 #[test]
 fn an_adversary_brings_a_stream_of_its_own() {
-    let (scenario, warnings) = said_in_folder(&capture("[exit]", "[exit]"), None, &[]).unwrap_or_else(|said| panic!("{said}"));
+    let (scenario, warnings) = said_in_folder(&capture("[exit]", "[exit]"), None, &[])
+        .unwrap_or_else(|said| panic!("{said}"));
     assert_eq!(warnings, "");
     let source = scenario.sources.last().expect("there are streams");
-    assert_eq!((source.name.as_str(), source.cell().map(|cell| cell.0), source.selective), ("adversary", Some(0), false));
+    assert_eq!(
+        (source.name.as_str(), source.cell().map(|cell| cell.0), source.selective),
+        ("adversary", Some(0), false)
+    );
     assert_eq!(scenario.bodies[source.body.idx()].name, "makers");
     let resolved = &scenario.resolved;
     for line in [
@@ -811,12 +883,12 @@ deference = 0
         )
         .replace("drained_above", "by_harm = true\nby_control = \"90 days\"\ndrained_above")
         .replace("members = 5", "members = 5\nbudget = { amount = 2_000, every = \"30 days\" }");
-    let (scenario, warnings) =
-        said_in_folder(&text, None, &[("exit.notice.retractable", "false")]).unwrap_or_else(|said| panic!("{said}"));
+    let (scenario, warnings) = said_in_folder(&text, None, &[("exit.notice.retractable", "false")])
+        .unwrap_or_else(|said| panic!("{said}"));
     assert_eq!(warnings, "");
     assert_eq!(scenario.organisation.fair, [0.6, 0.4, 0.0]);
-    let again =
-        Scenario::parse("small", &scenario.resolved).unwrap_or_else(|problems| panic!("{problems}\n{}", scenario.resolved));
+    let again = Scenario::parse("small", &scenario.resolved)
+        .unwrap_or_else(|problems| panic!("{problems}\n{}", scenario.resolved));
     assert_eq!(meaning(&scenario), meaning(&again));
 }
 
@@ -991,7 +1063,10 @@ fn an_exit_that_cannot_be_is_told() {
 #[test]
 fn money_that_comes_or_is_meant_oddly_is_told() {
     said_of(
-        &small("pledge    = 100_000", "pledge    = 100_000\ntranches = { count = 0, every = \"0 days\" }\nearmark = \"makrs\""),
+        &small(
+            "pledge    = 100_000",
+            "pledge    = 100_000\ntranches = { count = 0, every = \"0 days\" }\nearmark = \"makrs\"",
+        ),
         &expect![[r#"
             error: expected at least 1 tranche, found 0
               --> small.toml:11:22
@@ -1043,7 +1118,8 @@ fn money_that_comes_or_is_meant_oddly_is_told() {
 fn what_changes_nothing_is_worth_a_warning() {
     let rows = [
         (
-            SMALL.replace("pledge    = 100_000\n", "earmark = \"makers\"\n") + "[exit]\ntakes = \"deposit\"\npaid = \"batch\"\n",
+            SMALL.replace("pledge    = 100_000\n", "earmark = \"makers\"\n")
+                + "[exit]\ntakes = \"deposit\"\npaid = \"batch\"\n",
             expect![[r#"
                 warning: an earmark has no effect here
                   --> small.toml:10:11
@@ -1072,7 +1148,8 @@ fn what_changes_nothing_is_worth_a_warning() {
             "#]],
         ),
         (
-            capture("drained_above = \"10%\"", "").replace("every = \"60 days\"", "every = \"60 days\", from = \"1 year\""),
+            capture("drained_above = \"10%\"", "")
+                .replace("every = \"60 days\"", "every = \"60 days\", from = \"1 year\""),
             expect![[r#"
                 warning: there is an adversary, but nothing counts as capture
                   --> small.toml:27:1
@@ -1091,7 +1168,8 @@ fn what_changes_nothing_is_worth_a_warning() {
         ),
     ];
     for (text, expected) in rows {
-        let (_, warnings) = said_in_folder(&text, None, &[]).unwrap_or_else(|said| panic!("{said}"));
+        let (_, warnings) =
+            said_in_folder(&text, None, &[]).unwrap_or_else(|said| panic!("{said}"));
         expected.assert_eq(&warnings);
     }
 }
@@ -1102,5 +1180,9 @@ fn a_route_may_take_longer_than_anybody_counts() {
     let edit = [("decisions.operational.route.review.on_block".to_owned(), revise.to_owned())];
     let text = std::fs::read_to_string("scenarios/partnership.toml").expect("a shipped scenario");
     let found = Scenario::parse_with("partnership", &text, &edit);
-    assert!(found.is_ok(), "{}", found.err().map_or_else(String::new, |problems| problems.to_string()));
+    assert!(
+        found.is_ok(),
+        "{}",
+        found.err().map_or_else(String::new, |problems| problems.to_string())
+    );
 }

@@ -1,5 +1,5 @@
-//! Sensitivity as people and programs meet it: what the tables say is what is told, whoever made the folder, and every wrong
-//! request is refused.
+//! Sensitivity as people and programs meet it: what the tables say is what is told, whoever made
+//! the folder, and every wrong request is refused.
 
 use crate::cli::{Place, assert_same, code, refused, signal, stderr, stdout};
 use expect_test::expect;
@@ -28,8 +28,10 @@ fn place(axes: &str) -> Place {
 }
 
 fn write(place: &Place, top: &str, axes: &str) {
-    let head = "schema = 1\nquestion = \"What matters?\"\nscenario = \"small.toml\"\nreplicates = 6\n";
-    let text = format!("{head}metrics = [\"harm_passed_share\", \"delay_p90_days\"]\n{top}\n{axes}");
+    let head =
+        "schema = 1\nquestion = \"What matters?\"\nscenario = \"small.toml\"\nreplicates = 6\n";
+    let text =
+        format!("{head}metrics = [\"harm_passed_share\", \"delay_p90_days\"]\n{top}\n{axes}");
     fs::write(place.path("what.toml"), text).expect("the file can be written");
 }
 
@@ -43,8 +45,12 @@ fn told(place: &Place, args: &[&str]) -> String {
 
 /// A table as rows of cells, without its header.
 fn table(place: &Place, path: &str) -> Vec<Vec<String>> {
-    let mut reader = csv::Reader::from_path(place.path(path)).unwrap_or_else(|error| panic!("{path}: {error}"));
-    reader.records().map(|row| row.expect("it is a table").iter().map(str::to_owned).collect()).collect()
+    let mut reader =
+        csv::Reader::from_path(place.path(path)).unwrap_or_else(|error| panic!("{path}: {error}"));
+    reader
+        .records()
+        .map(|row| row.expect("it is a table").iter().map(str::to_owned).collect())
+        .collect()
 }
 
 /// The estimates of a folder by metric, input and measure.
@@ -56,8 +62,14 @@ fn estimates(place: &Place, folder: &str) -> BTreeMap<[String; 3], f64> {
 
 /// The mean of a metric at each row of the design.
 fn levels(place: &Place, folder: &str, metric: &str) -> Vec<f64> {
-    let mut reader = csv::Reader::from_path(place.path(&format!("{folder}/runs.csv"))).expect("there are runs");
-    let column = reader.headers().expect("a header").iter().position(|id| id == metric).expect("the metric has a column");
+    let mut reader =
+        csv::Reader::from_path(place.path(&format!("{folder}/runs.csv"))).expect("there are runs");
+    let column = reader
+        .headers()
+        .expect("a header")
+        .iter()
+        .position(|id| id == metric)
+        .expect("the metric has a column");
     let mut sums: BTreeMap<String, (f64, f64)> = BTreeMap::new();
     for row in reader.records().map(|row| row.expect("a row")) {
         let sum = sums.entry(row[1].to_owned()).or_default();
@@ -80,11 +92,21 @@ fn an_experiment_is_swept_and_its_effects_are_those_of_its_tables() {
     let place = place(&three("{ morris = { walks = 6 } }"));
     let text = told(&place, &["what.toml"]);
     let first = text.lines().next().expect("it says something");
-    assert!(first.starts_with("harm_passed_share depends most on ") && first.contains(" points over its range ("), "{first}");
-    for part in ["What matters?", "Morris screening: 6 walks over 3 inputs; ", "mu*", "Simulation noise accounts for "] {
+    assert!(
+        first.starts_with("harm_passed_share depends most on ")
+            && first.contains(" points over its range ("),
+        "{first}"
+    );
+    for part in [
+        "What matters?",
+        "Morris screening: 6 walks over 3 inputs; ",
+        "mu*",
+        "Simulation noise accounts for ",
+    ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
-    // By hand: rows in walks of four; the context goes up or down by half its range where its value changes.
+    // By hand: rows in walks of four; the context goes up or down by half its range where its value
+    // changes.
     let levels = levels(&place, "output/what", "delay_p90_days");
     let points = table(&place, "output/what/points.csv");
     let design = fs::read_to_string(place.path("output/what/design.csv")).unwrap_or_default();
@@ -110,9 +132,13 @@ fn an_experiment_is_swept_and_its_effects_are_those_of_its_tables() {
     let mean = |values: &mut dyn Iterator<Item = f64>| values.sum::<f64>() / 6.0;
     assert!((of("mu") - mean(&mut effects.iter().copied())).abs() < 1e-9);
     assert!((of("mu_star") - mean(&mut effects.iter().map(|effect| effect.abs()))).abs() < 1e-9);
-    assert!(of("floor") > 0.0 && found.contains_key(&["delay_p90_days", "", "noise_share"].map(str::to_owned)));
+    assert!(
+        of("floor") > 0.0
+            && found.contains_key(&["delay_p90_days", "", "noise_share"].map(str::to_owned))
+    );
     if cfg!(feature = "plots") {
-        let svg = fs::read_to_string(place.path("output/what/plots/sensitivity.svg")).expect("there is a picture");
+        let svg = fs::read_to_string(place.path("output/what/plots/sensitivity.svg"))
+            .expect("there is a picture");
         assert!(svg.contains("Harmful proposals passed: depends most on ") && !svg.contains("NaN"));
     }
 }
@@ -126,11 +152,21 @@ fn the_answer_is_the_same_whoever_made_the_folder_and_is_made_anew_when_the_swee
     let hash = place.manifest("output/what")["result_hash"].clone();
     let again = told(&place, &["output/what", "--json"]);
     assert_same(&place.results("output/what"), &whole);
-    assert_eq!(place.manifest("output/what")["result_hash"], hash, "what is made of results is no part of them");
+    assert_eq!(
+        place.manifest("output/what")["result_hash"],
+        hash,
+        "what is made of results is no part of them"
+    );
     let json: Value = serde_json::from_str(&again).expect("it is JSON");
-    assert_eq!((&json["design"], &json["answers"][0]["metric"]), (&"morris".into(), &"harm_passed_share".into()));
+    assert_eq!(
+        (&json["design"], &json["answers"][0]["metric"]),
+        (&"morris".into(), &"harm_passed_share".into())
+    );
     for part in ["0/2", "1/2"] {
-        assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", part])), 0);
+        assert_eq!(
+            code(&place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", part])),
+            0
+        );
     }
     assert_eq!(code(&place.folkmoot(&["merge", "parts", "--out", "merged"])), 0);
     told(&place, &["merged"]);
@@ -145,12 +181,17 @@ fn the_answer_is_the_same_whoever_made_the_folder_and_is_made_anew_when_the_swee
 
 #[test]
 fn saltellis_design_gives_indices_for_each_setting_of_the_levers() {
-    let place =
-        place(&format!("[levers]\n\"{WINDOW}\" = [\"1 day\", \"7 days\"]\n\n{}", three("{ saltelli = { samples = 16 } }")));
+    let place = place(&format!(
+        "[levers]\n\"{WINDOW}\" = [\"1 day\", \"7 days\"]\n\n{}",
+        three("{ saltelli = { samples = 16 } }")
+    ));
     let text = told(&place, &["what.toml", "--metrics", "harm_passed_share"]);
     let firsts: Vec<&str> = text.lines().take(2).collect();
     for (line, value) in firsts.iter().zip(["1 day", "7 days"]) {
-        assert!(line.starts_with(&format!("harm_passed_share, where {WINDOW} = {value}, depends ")), "{line}");
+        assert!(
+            line.starts_with(&format!("harm_passed_share, where {WINDOW} = {value}, depends ")),
+            "{line}"
+        );
     }
     let rows = table(&place, "output/what/sensitivity.csv");
     assert!(rows.iter().all(|row| row[0] == "harm_passed_share" && row[8].starts_with(&format!("{WINDOW} = "))));
@@ -163,7 +204,9 @@ fn saltellis_design_gives_indices_for_each_setting_of_the_levers() {
     }
     let mean = ends.iter().sum::<f64>() / 32.0;
     let variance = ends.iter().map(|level| (level - mean) * (level - mean)).sum::<f64>() / 32.0;
-    let total = rows.iter().find(|row| row[1] == CONTEXT && row[2] == "total_order" && row[8].ends_with("1 day"));
+    let total = rows
+        .iter()
+        .find(|row| row[1] == CONTEXT && row[2] == "total_order" && row[8].ends_with("1 day"));
     let total: f64 = total.expect("there is an index")[3].parse().expect("a number");
     assert!((total - squares / variance).abs() < 1e-9, "{total} {}", squares / variance);
 }
@@ -177,8 +220,15 @@ fn any_other_design_is_taken_as_it_is() {
     let text = told(&place, &["what.toml"]);
     assert!(text.contains("of 1 by PAWN (") && text.contains("rank correlation"), "{text}");
     let found = estimates(&place, "output/what");
-    let has = |input: &str, measure: &str| found.contains_key(&["harm_passed_share", input, measure].map(str::to_owned));
-    assert!(has(CONTEXT, "prcc") && has(CONTEXT, "floor") && has("exit.takes", "pawn") && !has("exit.takes", "prcc"));
+    let has = |input: &str, measure: &str| {
+        found.contains_key(&["harm_passed_share", input, measure].map(str::to_owned))
+    };
+    assert!(
+        has(CONTEXT, "prcc")
+            && has(CONTEXT, "floor")
+            && has("exit.takes", "pawn")
+            && !has("exit.takes", "prcc")
+    );
     let context = found[&["harm_passed_share", CONTEXT, "prcc"].map(str::to_owned)];
     assert!(context < -0.5, "those who know more see more harm: {context}");
 }
@@ -192,12 +242,16 @@ fn an_axis_that_repeats_another_is_named_and_blanks_nothing() {
     let warning = "warning: strategic_partners.context and domain_expert.context vary together: ";
     assert_eq!(text.matches(warning).count(), 1, "{text}");
     let found = estimates(&place, "output/what");
-    let of = |input: &str, measure: &str| found.get(&["harm_passed_share", input, measure].map(str::to_owned)).copied();
+    let of = |input: &str, measure: &str| {
+        found.get(&["harm_passed_share", input, measure].map(str::to_owned)).copied()
+    };
     let context = of(CONTEXT, "prcc").expect("it moves alone");
     assert!(context < -0.5, "those who know more see more harm: {context}");
-    let [one, other] = ["strategic_partners", "domain_expert"].map(|who| of(&format!("people.{who}.context"), "prcc_together"));
+    let [one, other] = ["strategic_partners", "domain_expert"]
+        .map(|who| of(&format!("people.{who}.context"), "prcc_together"));
     assert!(one.is_some() && one == other, "{one:?} {other:?}");
-    let json: Value = serde_json::from_str(&told(&place, &["output/what", "--json"])).expect("it is JSON");
+    let json: Value =
+        serde_json::from_str(&told(&place, &["output/what", "--json"])).expect("it is JSON");
     assert_eq!(
         json["answers"][0]["together"],
         serde_json::json!([["people.strategic_partners.context", "people.domain_expert.context"]])
@@ -214,49 +268,69 @@ fn rewrite(place: &Place, folder: &str, metric: &str, value: impl Fn(&str) -> Op
     writer.write_record(&header).expect("it fits into memory");
     for row in reader.records().map(|row| row.expect("a row")) {
         let other = value(&row[1]).map_or_else(String::new, |value| value.to_string());
-        let cells = row.iter().enumerate().map(|(place, cell)| if place == column { &other } else { cell });
+        let cells =
+            row.iter().enumerate().map(|(place, cell)| if place == column { &other } else { cell });
         writer.write_record(cells).expect("it fits into memory");
     }
-    fs::write(path, writer.into_inner().expect("it fits into memory")).expect("the file can be written");
+    fs::write(path, writer.into_inner().expect("it fits into memory"))
+        .expect("the file can be written");
 }
 
 #[test]
 fn a_small_effect_that_is_sure_is_told_by_its_rank_correlation() {
     let place = place(&three("{ latin_hypercube = { samples = 60 } }"));
     told(&place, &["what.toml", "--replicates", "1"]);
-    let points: BTreeMap<String, Vec<String>> =
-        table(&place, "output/what/points.csv").into_iter().map(|row| (row[0].clone(), row)).collect();
+    let points: BTreeMap<String, Vec<String>> = table(&place, "output/what/points.csv")
+        .into_iter()
+        .map(|row| (row[0].clone(), row))
+        .collect();
     let number = |id: &str, axis: usize| points[id][axis].parse::<f64>().expect("a number");
     // Columns: point, context, period, seats.
-    rewrite(&place, "output/what", "delay_p90_days", |id| Some(100.0 * number(id, 1) + number(id, 3)));
+    rewrite(&place, "output/what", "delay_p90_days", |id| {
+        Some(100.0 * number(id, 1) + number(id, 3))
+    });
     let text = told(&place, &["output/what", "--metrics", "delay_p90_days"]);
     let found = estimates(&place, "output/what");
     let of = |measure: &str| found[&["delay_p90_days", SEATS, measure].map(str::to_owned)];
     assert!(of("pawn") < of("floor") && of("prcc") > of("prcc_floor"), "{text}");
     let first = text.lines().next().expect("there are lines");
-    assert!(first.ends_with("; then on objections.seats; 1 of 3 inputs has no significant effect"), "{first}");
+    assert!(
+        first.ends_with("; then on objections.seats; 1 of 3 inputs has no significant effect"),
+        "{first}"
+    );
 }
 
 #[test]
 fn where_values_are_missing_the_answer_says_how_much_is_left() {
-    for (rule, size, what) in [("morris = { walks = 6 }", 4, "walks"), ("saltelli = { samples = 16 }", 5, "samples")] {
+    for (rule, size, what) in
+        [("morris = { walks = 6 }", 4, "walks"), ("saltelli = { samples = 16 }", 5, "samples")]
+    {
         let place = place(&three(&format!("{{ {rule} }}")));
         told(&place, &["what.toml", "--replicates", "2"]);
         let rows = design(&place, "output/what");
         let left = if what == "walks" { 1 } else { 9 };
         let some = &rows[..left * size];
-        let values = |id: &str| rows.iter().position(|row| row == id).filter(|_| some.iter().any(|row| row == id));
+        let values = |id: &str| {
+            rows.iter().position(|row| row == id).filter(|_| some.iter().any(|row| row == id))
+        };
         rewrite(&place, "output/what", "delay_p90_days", |id| values(id).map(|place| place as f64));
         let text = told(&place, &["output/what", "--metrics", "delay_p90_days"]);
         let (first, second) = text.split_once('\n').expect("there are lines");
         assert!(first.contains(&format!(" in {left} of {} {what}", rows.len() / size)), "{first}");
         assert!(what != "walks" || !first.contains(" to "), "one walk has no interval: {first}");
         assert!(second.starts_with("warning: delay_p90_days has a value in "), "{second}");
-        let json: Value =
-            serde_json::from_str(&told(&place, &["output/what", "--metrics", "delay_p90_days", "--json"])).expect("JSON");
+        let json: Value = serde_json::from_str(&told(
+            &place,
+            &["output/what", "--metrics", "delay_p90_days", "--json"],
+        ))
+        .expect("JSON");
         let answer = &json["answers"][0];
         assert_eq!(answer["runs"], 2 * table(&place, "output/what/points.csv").len());
-        assert!(answer["runs_with_value"].as_u64() < answer["runs"].as_u64() && answer["warnings"][0].is_string(), "{answer}");
+        assert!(
+            answer["runs_with_value"].as_u64() < answer["runs"].as_u64()
+                && answer["warnings"][0].is_string(),
+            "{answer}"
+        );
     }
 }
 
@@ -291,17 +365,23 @@ fn folders_that_hold_no_finished_sweep_are_refused() {
             hint: `folkmoot merge` combines the shards
         "#]],
     );
-    let mut child = place.spawn(&["sweep", "what.toml", "--replicates", "1000000", "--out", "stopped"]);
+    let mut child =
+        place.spawn(&["sweep", "what.toml", "--replicates", "1000000", "--out", "stopped"]);
     place.wait_for_rows(&mut child, "stopped", 5_000);
     signal("INT", &child);
     assert_eq!(code(&child.wait_with_output().expect("it ends")), 130);
     let output = place.folkmoot(&["sensitivity", "stopped"]);
     assert!(
-        stderr(&output).starts_with("error: expected a finished sweep, found a sweep that is interrupted, "),
+        stderr(&output)
+            .starts_with("error: expected a finished sweep, found a sweep that is interrupted, "),
         "{}",
         stderr(&output)
     );
-    assert!(stderr(&output).ends_with("hint: `folkmoot sweep what.toml --replicates 1000000 --resume` finishes it\n"));
+    assert!(
+        stderr(&output).ends_with(
+            "hint: `folkmoot sweep what.toml --replicates 1000000 --resume` finishes it\n"
+        )
+    );
     assert_eq!(code(&output), 2);
     assert!(!place.path("stopped/sensitivity.csv").exists());
 }
@@ -351,12 +431,17 @@ fn too_few_rows_and_designs_with_gaps_are_refused() {
     assert!(!place.path("output").exists(), "nothing is run for nothing");
     write(&place, "", &format!("[levers]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n"));
     let output = place.folkmoot(&["sensitivity", "what.toml", "--out", "grid"]);
-    assert!(stderr(&output).starts_with("error: expected at least 20 points, found 2\n"), "{}", stderr(&output));
+    assert!(
+        stderr(&output).starts_with("error: expected at least 20 points, found 2\n"),
+        "{}",
+        stderr(&output)
+    );
     write(&place, "constraints = [\"seats <= 3\"]", &three("{ morris = { walks = 5 } }"));
     let output = place.folkmoot(&["sensitivity", "what.toml", "--out", "gaps"]);
     let gaps = "error: expected every row of the design, found ";
     assert!(
-        stderr(&output).starts_with(gaps) && stderr(&output).contains("let a bound refer to another axis"),
+        stderr(&output).starts_with(gaps)
+            && stderr(&output).contains("let a bound refer to another axis"),
         "{}",
         stderr(&output)
     );
@@ -364,9 +449,12 @@ fn too_few_rows_and_designs_with_gaps_are_refused() {
         "[levers]\ndesign = {{ morris = {{ walks = 4 }} }}\n\"{WINDOW}\" = {{ from = 1, to = 4, step = 1, unit = \"days\" }}\n"
     );
     write(&place, "", &format!("{both}{}", three("{ morris = { walks = 4 } }")));
-    let output = place.folkmoot(&["sensitivity", "what.toml", "--out", "both", "--replicates", "1"]);
+    let output =
+        place.folkmoot(&["sensitivity", "what.toml", "--out", "both", "--replicates", "1"]);
     assert!(
-        stderr(&output).starts_with("error: expected a single Morris or Saltelli design, found a design for levers and"),
+        stderr(&output).starts_with(
+            "error: expected a single Morris or Saltelli design, found a design for levers and"
+        ),
         "{}",
         stderr(&output)
     );
@@ -381,8 +469,16 @@ fn a_bound_that_is_another_axis_holds_in_every_row() {
     told(&place, &["what.toml"]);
     let rows = table(&place, "output/what/points.csv");
     let number = |cell: &str| cell.parse::<u32>().expect("a number");
-    assert!(rows.iter().all(|row| number(&row[2]) <= number(&row[1])) && rows.iter().any(|row| number(&row[2]) > 3), "{rows:?}");
-    write(&place, "", "[worlds]\n\"adversary.insiders.seats\" = { from = 1, to = \"core.count\", step = 1 }\n");
+    assert!(
+        rows.iter().all(|row| number(&row[2]) <= number(&row[1]))
+            && rows.iter().any(|row| number(&row[2]) > 3),
+        "{rows:?}"
+    );
+    write(
+        &place,
+        "",
+        "[worlds]\n\"adversary.insiders.seats\" = { from = 1, to = \"core.count\", step = 1 }\n",
+    );
     refused(
         &place.folkmoot(&["sweep", "what.toml", "--out", "none"]),
         &expect![[r#"
@@ -405,14 +501,23 @@ fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
     let first = text.lines().next().expect("it says something");
     assert!(first.starts_with("harm_passed_share depends "), "{first}");
     let unwrapped = text.split_whitespace().collect::<Vec<&str>>().join(" ");
-    assert!(text.contains("change none of these metrics in any run: ") && unwrapped.contains("* significant at 95 %"), "{text}");
+    assert!(
+        text.contains("change none of these metrics in any run: ")
+            && unwrapped.contains("* significant at 95 %"),
+        "{text}"
+    );
     let rows = table(&place, "output/small-assumptions/sensitivity.csv");
     assert!(rows.iter().all(|row| row[1] != "people.lead_funder.pledge"), "its author set it");
     // By hand: the difference is that of two runs.
-    let row = rows.iter().find(|row| row[0] == "harm_passed_share" && row[1] == CONTEXT && row[2] == "half").expect("it varies");
+    let row = rows
+        .iter()
+        .find(|row| row[0] == "harm_passed_share" && row[1] == CONTEXT && row[2] == "half")
+        .expect("it varies");
     assert_eq!(row[8], "0.3");
     let mean = |set: &[&str]| {
-        let done = place.folkmoot(&[&["run", "small.toml", "--replicates", "6", "--json", "--force"], set].concat());
+        let done = place.folkmoot(
+            &[&["run", "small.toml", "--replicates", "6", "--json", "--force"], set].concat(),
+        );
         let json: Value = serde_json::from_str(&stdout(&done)).expect("it is JSON");
         json["metrics"]["harm_passed_share"]["mean"].as_f64().expect("a number")
     };
@@ -424,7 +529,10 @@ fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
     assert_same(&place.results("output/small-assumptions"), &before);
     told(&place, &[&args[..], &["--all-parameters", "--out", "all"]].concat());
     let all = table(&place, "all/sensitivity.csv");
-    assert!(all.len() > rows.len() && all.iter().any(|row| row[1] == WINDOW && row[2] == "double" && row[8] == "6 days"));
+    assert!(
+        all.len() > rows.len()
+            && all.iter().any(|row| row[1] == WINDOW && row[2] == "double" && row[8] == "6 days")
+    );
 }
 
 #[test]

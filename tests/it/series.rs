@@ -1,5 +1,5 @@
-//! How metrics go over time in a sweep: only where it is asked for, the same as at a point alone, and the same bytes whatever happens
-//! on the way.
+//! How metrics go over time in a sweep: only where it is asked for, the same as at a point alone,
+//! and the same bytes whatever happens on the way.
 
 use crate::cli::{Place, assert_same, code, kill, refused, stderr};
 use expect_test::{Expect, expect};
@@ -12,7 +12,11 @@ const TWO: &str = "[\"24 hours\", \"7 days\"]";
 
 fn write(place: &Place, top: &str, windows: &str) {
     let head = "schema = 1\nquestion = \"When?\"\nscenario = \"small.toml\"\nmetrics = [\"harm_passed_share\", \"delay_p90_days\", \"exits\"]\n";
-    fs::write(place.path("when.toml"), format!("{head}{top}\n[levers]\n\"{WINDOW}\" = {windows}\n")).expect("it can be written");
+    fs::write(
+        place.path("when.toml"),
+        format!("{head}{top}\n[levers]\n\"{WINDOW}\" = {windows}\n"),
+    )
+    .expect("it can be written");
 }
 
 fn place() -> Place {
@@ -41,11 +45,15 @@ fn a_point_goes_over_time_as_it_does_alone() {
     assert_eq!(series.len(), 1 + 3 * 2 * 2, "dates, metrics, points");
     let window = format!("{WINDOW}=\"7 days\"");
     let sets = ["--set", window.as_str(), "--set", "report_every=\"30 days\""];
-    let alone = place.folkmoot(&[&["run", "small.toml", "--replicates", "12", "--out", "alone"], &sets[..]].concat());
+    let alone = place.folkmoot(
+        &[&["run", "small.toml", "--replicates", "12", "--out", "alone"], &sets[..]].concat(),
+    );
     assert_eq!(code(&alone), 0, "{}", stderr(&alone));
-    let of_point: Vec<&str> = series.iter().filter_map(|row| Some(row.split_once(",7 days,")?.1)).collect();
+    let of_point: Vec<&str> =
+        series.iter().filter_map(|row| Some(row.split_once(",7 days,")?.1)).collect();
     let alone = lines(&place.results("alone"), "series.csv");
-    let dated = |row: &&String| [",harm_passed_share,", ",exits,"].iter().any(|id| row.contains(id));
+    let dated =
+        |row: &&String| [",harm_passed_share,", ",exits,"].iter().any(|id| row.contains(id));
     assert_eq!(of_point, alone.iter().filter(dated).collect::<Vec<_>>());
 }
 
@@ -86,7 +94,8 @@ fn a_sweep_that_is_killed_or_given_more_ends_with_the_same_series() {
     let whole = swept(&place, "whole", &more);
     let mut n_kills = 0;
     for share in [0.2, 0.7] {
-        let mut child = place.spawn(&[&["sweep", "when.toml", "--out", "killed"], &more[..]].concat());
+        let mut child =
+            place.spawn(&[&["sweep", "when.toml", "--out", "killed"], &more[..]].concat());
         place.wait_for_rows(&mut child, "killed", (share * whole["runs.csv"].len() as f64) as u64);
         n_kills += u32::from(kill(child));
     }
@@ -94,7 +103,11 @@ fn a_sweep_that_is_killed_or_given_more_ends_with_the_same_series() {
     assert_same(&swept(&place, "killed", &more), &whole);
     swept(&place, "grown", &[]);
     assert_same(&swept(&place, "grown", &more), &whole);
-    write(&place, &format!("replicates = 150\n{ASKED}"), "[\"24 hours\", \"72 hours\", \"7 days\"]");
+    write(
+        &place,
+        &format!("replicates = 150\n{ASKED}"),
+        "[\"24 hours\", \"72 hours\", \"7 days\"]",
+    );
     assert_same(&swept(&place, "grown", &["--resume"]), &swept(&place, "wider", &[]));
 }
 
@@ -103,20 +116,32 @@ fn the_course_of_every_run_makes_the_means_of_all() {
     let place = place();
     let results = swept(&place, "out", &["--series", "raw"]);
     let cells = |name: &str| -> Vec<Vec<String>> {
-        lines(&results, name).iter().map(|row| row.split(',').map(str::to_owned).collect()).collect()
+        lines(&results, name)
+            .iter()
+            .map(|row| row.split(',').map(str::to_owned).collect())
+            .collect()
     };
     let (raw, series) = (cells("series_raw.csv"), cells("series.csv"));
     assert_eq!(raw[0], ["run_id", "point", "replicate", "day", "harm_passed_share", "exits"]);
     assert_eq!(raw.len(), 1 + 24 * 3, "runs and dates");
     let runs = cells("runs.csv");
-    assert!(raw[1..].chunks(3).zip(&runs[1..]).all(|(dates, run)| dates.iter().all(|row| row[..3] == run[..3])));
+    assert!(
+        raw[1..]
+            .chunks(3)
+            .zip(&runs[1..])
+            .all(|(dates, run)| dates.iter().all(|row| row[..3] == run[..3]))
+    );
     for row in &series[1..] {
         let column = raw[0].iter().position(|id| *id == row[3]).expect("the metric has a column");
         let inside = raw.iter().filter(|run| run[1] == row[0] && run[3] == row[2]);
         let values: Vec<f64> = inside.filter_map(|run| run[column].parse().ok()).collect();
         let mean = values.iter().sum::<f64>() / values.len() as f64;
         assert_eq!(row[4], values.len().to_string());
-        assert!(values.is_empty() || row[5].parse::<f64>().is_ok_and(|found| (found - mean).abs() < 1e-12), "{row:?}: {mean}");
+        assert!(
+            values.is_empty()
+                || row[5].parse::<f64>().is_ok_and(|found| (found - mean).abs() < 1e-12),
+            "{row:?}: {mean}"
+        );
     }
 }
 
@@ -166,7 +191,8 @@ fn dates_that_cannot_be_are_pointed_at() {
     );
     let place = Place::new();
     let head = "schema = 1\nquestion = \"When?\"\nscenario = \"small.toml\"\nmetrics = [\"delay_p90_days\"]\n";
-    fs::write(place.path("when.toml"), format!("{head}{ASKED}\n[levers]\n\"{WINDOW}\" = {TWO}\n")).expect("it can be written");
+    fs::write(place.path("when.toml"), format!("{head}{ASKED}\n[levers]\n\"{WINDOW}\" = {TWO}\n"))
+        .expect("it can be written");
     refused(
         &place.folkmoot(&["sweep", "when.toml"]),
         &expect![[r#"

@@ -1,4 +1,5 @@
-//! What an installed program writes for its user: the files under `scenarios/`, completion scripts and manual pages.
+//! What an installed program writes for its user: the files under `scenarios/`, completion scripts
+//! and manual pages.
 
 use crate::cli::{Place, code, refused, stderr, stdout};
 use expect_test::expect;
@@ -9,21 +10,35 @@ use std::path::{Path, PathBuf};
 
 fn toml_files(path: PathBuf) -> Vec<PathBuf> {
     match fs::read_dir(&path) {
-        Ok(entries) => entries.flat_map(|entry| toml_files(entry.expect("a readable entry").path())).collect(),
-        Err(_) => path.extension().is_some_and(|extension| extension == "toml").then_some(path).into_iter().collect(),
+        Ok(entries) => {
+            entries.flat_map(|entry| toml_files(entry.expect("a readable entry").path())).collect()
+        }
+        Err(_) => path
+            .extension()
+            .is_some_and(|extension| extension == "toml")
+            .then_some(path)
+            .into_iter()
+            .collect(),
     }
 }
 
 fn table(path: &Path) -> toml::Table {
-    fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display())).parse().expect("the file is TOML")
+    fs::read_to_string(path)
+        .unwrap_or_else(|error| panic!("{}: {error}", path.display()))
+        .parse()
+        .expect("the file is TOML")
 }
 
 /// The names of all subcommands but `help`, from the program's help.
 pub fn subcommands() -> Vec<String> {
     let help = stdout(&Place::new().folkmoot(&["--help"]));
-    let rows = help.lines().skip_while(|line| !line.starts_with("Usage:")).take_while(|line| *line != "Options:");
+    let rows = help
+        .lines()
+        .skip_while(|line| !line.starts_with("Usage:"))
+        .take_while(|line| *line != "Options:");
     let names = rows.filter_map(|row| row.strip_prefix("  ")?.split(' ').next());
-    let names: Vec<String> = names.filter(|name| !["", "help"].contains(name)).map(str::to_owned).collect();
+    let names: Vec<String> =
+        names.filter(|name| !["", "help"].contains(name)).map(str::to_owned).collect();
     assert!(names.len() > 20, "{help}");
     names
 }
@@ -35,7 +50,8 @@ fn every_shipped_file_is_listed_and_loads_where_it_is_written() {
     let originals = toml_files("scenarios".into());
     assert!(originals.len() > 100);
     for original in originals {
-        let suffix = if original.starts_with("scenarios/history/experiments") { "_experiment" } else { "" };
+        let suffix =
+            if original.starts_with("scenarios/history/experiments") { "_experiment" } else { "" };
         let name = format!("{}{suffix}", original.file_stem().unwrap().display());
         assert_eq!(list.matches(&format!("\n  {name} ")).count(), 1, "{name} in `new --list`");
         let place = Place::new();
@@ -44,17 +60,26 @@ fn every_shipped_file_is_listed_and_loads_where_it_is_written() {
         let written = place.path(&format!("{name}.toml"));
         let [mut expected, mut found] = [table(&original), table(&written)];
         if let Some((expected, found)) = expected.remove("scenario").zip(found.remove("scenario")) {
-            let [expected, found] = [expected, found].map(|paths| paths.as_array().cloned().unwrap_or_else(|| vec![paths]));
-            let expected: Vec<_> = expected.iter().map(|path| table(&original.with_file_name(path.as_str().unwrap()))).collect();
-            let found: Vec<_> = found.iter().map(|path| table(&place.path(path.as_str().unwrap()))).collect();
+            let [expected, found] = [expected, found]
+                .map(|paths| paths.as_array().cloned().unwrap_or_else(|| vec![paths]));
+            let expected: Vec<_> = expected
+                .iter()
+                .map(|path| table(&original.with_file_name(path.as_str().unwrap())))
+                .collect();
+            let found: Vec<_> =
+                found.iter().map(|path| table(&place.path(path.as_str().unwrap()))).collect();
             assert_eq!(found, expected, "the scenarios of {name}");
-            Plan::load(&written, Overrides::default()).unwrap_or_else(|problems| panic!("{problems}"));
+            Plan::load(&written, Overrides::default())
+                .unwrap_or_else(|problems| panic!("{problems}"));
             assert!(stderr(&output).contains("`folkmoot sweep "), "{}", stderr(&output));
         } else if !found.contains_key("limit") {
             Scenario::load(&written).unwrap_or_else(|problems| panic!("{problems}"));
         }
         assert_eq!(found, expected, "{name}");
-        assert!(!fs::read_to_string(&written).unwrap().contains("scenarios/"), "{name} names a path in the repository");
+        assert!(
+            !fs::read_to_string(&written).unwrap().contains("scenarios/"),
+            "{name} names a path in the repository"
+        );
     }
 }
 
@@ -93,16 +118,24 @@ fn an_experiment_is_not_left_without_its_scenario() {
 #[test]
 fn completions_and_manual_pages_cover_every_subcommand() {
     let place = Place::new();
-    let scripts = ["bash", "elvish", "fish", "powershell", "zsh"].map(|shell| stdout(&place.folkmoot(&["completions", shell])));
+    let scripts = ["bash", "elvish", "fish", "powershell", "zsh"]
+        .map(|shell| stdout(&place.folkmoot(&["completions", shell])));
     for _ in ["install", "upgrade"] {
         assert_eq!(code(&place.folkmoot(&["man", "--out", "man1"])), 0);
     }
     let page = |name: &str| fs::read_to_string(place.path(&format!("man1/{name}.1"))).unwrap();
     assert_eq!(page("folkmoot"), stdout(&place.folkmoot(&["man"])));
     for name in subcommands() {
-        assert!(scripts.iter().all(|script| script.contains(&name) && script.contains("replicates")), "{name}");
+        assert!(
+            scripts.iter().all(|script| script.contains(&name) && script.contains("replicates")),
+            "{name}"
+        );
         assert!(page("folkmoot").contains(&format!("folkmoot\\-{name}(1)")), "{name}");
-        assert!(page(&format!("folkmoot-{name}")).contains(".SH \"EXAMPLES AND NOTES\"\n.nf\nExamples:"), "{name}");
+        assert!(
+            page(&format!("folkmoot-{name}"))
+                .contains(".SH \"EXAMPLES AND NOTES\"\n.nf\nExamples:"),
+            "{name}"
+        );
     }
     assert_eq!(code(&place.folkmoot(&["completions", "cmd"])), 2);
 }

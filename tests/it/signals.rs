@@ -6,11 +6,20 @@ use std::process::{Child, Command, Stdio};
 
 /// Starts a sweep that outlasts the test, after a shell prefix, and waits for its first rows.
 fn start(place: &Place, prefix: &str) -> Child {
-    let experiment = "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 1000000\n";
+    let experiment =
+        "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 1000000\n";
     fs::write(place.path("w.toml"), experiment).expect("the file can be written");
     let mut command = Command::new("sh");
-    command.args(["-c", &format!("{prefix} \"$0\" sweep w.toml --threads 1 --out out"), env!("CARGO_BIN_EXE_folkmoot")]);
-    command.current_dir(place.path("")).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::piped());
+    command.args([
+        "-c",
+        &format!("{prefix} \"$0\" sweep w.toml --threads 1 --out out"),
+        env!("CARGO_BIN_EXE_folkmoot"),
+    ]);
+    command
+        .current_dir(place.path(""))
+        .stdin(Stdio::null())
+        .stdout(Stdio::null())
+        .stderr(Stdio::piped());
     let mut child = command.spawn().expect("there is a shell");
     place.wait_for_rows(&mut child, "out", 10_000);
     child
@@ -35,8 +44,10 @@ fn a_sweep_goes_on_after_a_signal_that_its_caller_ignores() {
 
 #[test]
 fn a_hangup_without_nohup_leaves_a_sweep_that_can_be_resumed() {
-    // A handled signal has its default action in a child, even if the tests themselves run under `nohup`.
-    signal_hook::flag::register(signal_hook::consts::SIGHUP, std::sync::Arc::default()).expect("it can be handled");
+    // A handled signal has its default action in a child, even if the tests themselves run under
+    // `nohup`.
+    signal_hook::flag::register(signal_hook::consts::SIGHUP, std::sync::Arc::default())
+        .expect("it can be handled");
     let place = Place::new();
     let child = start(&place, "exec");
     signal("HUP", &child);

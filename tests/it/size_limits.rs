@@ -1,4 +1,5 @@
-//! Input beyond the limits in the manual is rejected with a short message, and without being loaded.
+//! Input beyond the limits in the manual is rejected with a short message, and without being
+//! loaded.
 
 use crate::cli::{Place, code, stderr};
 use std::fs::{self, File};
@@ -10,7 +11,11 @@ fn limited(place: &Place, line: &str) -> Output {
         return place.folkmoot(&line.split(' ').collect::<Vec<_>>());
     }
     let mut command = Command::new("sh");
-    command.args(["-c", &format!("ulimit -v 500000; exec \"$0\" {line}"), env!("CARGO_BIN_EXE_folkmoot")]);
+    command.args([
+        "-c",
+        &format!("ulimit -v 500000; exec \"$0\" {line}"),
+        env!("CARGO_BIN_EXE_folkmoot"),
+    ]);
     // Every thread reserves address space that it does not use.
     command.envs([("RAYON_NUM_THREADS", "1"), ("MALLOC_ARENA_MAX", "1")]);
     command.current_dir(place.path("")).output().expect("there is a shell")
@@ -44,8 +49,16 @@ fn repeated(n: usize, line: impl Fn(usize) -> String) -> String {
 /// A folder with `members.toml` and `points.toml`, which both read `table.csv`.
 fn with_table() -> Place {
     let place = Place::new();
-    write(&place, "members.toml", small(&place) + "[people.many]\narchetype = \"domain_expert\"\ntable = \"table.csv\"\n");
-    write(&place, "points.toml", experiment("small.toml", "[levers]\ndesign = { table = \"table.csv\" }"));
+    write(
+        &place,
+        "members.toml",
+        small(&place) + "[people.many]\narchetype = \"domain_expert\"\ntable = \"table.csv\"\n",
+    );
+    write(
+        &place,
+        "points.toml",
+        experiment("small.toml", "[levers]\ndesign = { table = \"table.csv\" }"),
+    );
     place
 }
 
@@ -54,17 +67,37 @@ fn every_kind_of_file_has_a_size_limit() {
     let place = with_table();
     write(&place, "names_big.toml", experiment("big", ""));
     for (name, size) in [("big", 2_000_001), ("table.csv", 32_000_001)] {
-        File::create(place.path(name)).and_then(|file| file.set_len(size)).expect("the file can be written");
+        File::create(place.path(name))
+            .and_then(|file| file.set_len(size))
+            .expect("the file can be written");
     }
-    let verbs = ["check", "run", "explain", "power", "sensitivity", "sweep", "validate --vectors", "stress small.toml --gate"];
-    for line in verbs.map(|verb| format!("{verb} big")).iter().map(String::as_str).chain(["sweep names_big.toml"]) {
+    let verbs = [
+        "check",
+        "run",
+        "explain",
+        "power",
+        "sensitivity",
+        "sweep",
+        "validate --vectors",
+        "stress small.toml --gate",
+    ];
+    for line in verbs
+        .map(|verb| format!("{verb} big"))
+        .iter()
+        .map(String::as_str)
+        .chain(["sweep names_big.toml"])
+    {
         assert_rejected(&place, line, "expected a file of at most 2 MB, found 2000001 bytes");
     }
     for line in ["check members.toml", "sweep points.toml", "power --table table.csv --quota 1"] {
         assert_rejected(&place, line, "expected a file of at most 32 MB, found 32000001 bytes");
     }
     if cfg!(target_os = "linux") {
-        assert_rejected(&place, "check /dev/zero", "expected a file of at most 2 MB, found a longer one");
+        assert_rejected(
+            &place,
+            "check /dev/zero",
+            "expected a file of at most 2 MB, found a longer one",
+        );
     }
 }
 
@@ -93,12 +126,28 @@ fn rows_columns_and_cells_of_a_table_are_limited() {
     let place = with_table();
     let wide = repeated(10_000, |n| format!(",c{n}"));
     for (table, line, message) in [
-        ("tokens\n".to_owned() + &"1\n".repeat(500_001), "check members.toml", "at most 500000 rows"),
-        ("tokens".to_owned() + &",".repeat(16_384), "power --table table.csv --quota 1", "at most 16384 columns"),
-        (format!("tokens{wide}\n{}", "1\n".repeat(10_000)), "check members.toml", "at most 3000000 cells"),
+        (
+            "tokens\n".to_owned() + &"1\n".repeat(500_001),
+            "check members.toml",
+            "at most 500000 rows",
+        ),
+        (
+            "tokens".to_owned() + &",".repeat(16_384),
+            "power --table table.csv --quota 1",
+            "at most 16384 columns",
+        ),
+        (
+            format!("tokens{wide}\n{}", "1\n".repeat(10_000)),
+            "check members.toml",
+            "at most 3000000 cells",
+        ),
         ("seed\n".to_owned() + &"1\n".repeat(100_001), "sweep points.toml", "at most 100000 rows"),
         (format!("seed{wide}\n"), "sweep points.toml", "at most 1000 columns"),
-        ("tokens\n".to_owned() + &"1".repeat(200_001), "check members.toml", "at most 200000 bytes"),
+        (
+            "tokens\n".to_owned() + &"1".repeat(200_001),
+            "check members.toml",
+            "at most 200000 bytes",
+        ),
         ("seed\n".to_owned() + &"1".repeat(200_001), "sweep points.toml", "at most 200000 bytes"),
     ] {
         write(&place, "table.csv", table);
@@ -108,13 +157,22 @@ fn rows_columns_and_cells_of_a_table_are_limited() {
 
 fn write_sparse(place: &Place, name: &str, start: &str, size: u64) {
     write(place, name, start);
-    File::options().write(true).open(place.path(name)).and_then(|file| file.set_len(size)).expect("the file can be written");
+    File::options()
+        .write(true)
+        .open(place.path(name))
+        .and_then(|file| file.set_len(size))
+        .expect("the file can be written");
 }
 
 #[test]
 fn a_workbook_is_limited_in_every_command() {
     let place = with_table();
-    let lines = ["check members.toml", "sweep points.toml", "power --table table.csv --quota 1", "import table.csv --out output"];
+    let lines = [
+        "check members.toml",
+        "sweep points.toml",
+        "power --table table.csv --quota 1",
+        "import table.csv --out output",
+    ];
     write(&place, "table.csv", include_bytes!("../tables/repeated.ods"));
     for line in lines {
         assert_rejected(&place, line, "expected a workbook of at most 5000000 cells");
@@ -131,8 +189,12 @@ fn exports_and_records_are_limited_in_every_command() {
     fs::create_dir(place.path("record")).expect("a folder can be made");
     write(&place, "record/proposals.csv", "proposal,outcome\nRoof,passed\n");
     let assert_all_reject = |message: &str| {
-        for line in ["import record/ballots.csv --out output", "recount record", "fit record --out ours.toml", "backtest record"]
-        {
+        for line in [
+            "import record/ballots.csv --out output",
+            "recount record",
+            "fit record --out ours.toml",
+            "backtest record",
+        ] {
             assert_rejected(&place, line, message);
         }
     };
@@ -147,12 +209,22 @@ fn exports_and_records_are_limited_in_every_command() {
     }
     write_sparse(&place, "record/ballots.csv", header, 1_000_000_001);
     assert_all_reject("at most 1000 MB");
-    write(&place, "answers.csv", format!("proposal,voter,choice\n{}", repeated(1001, |n| format!("Name,v{n},w{n}\n"))));
+    write(
+        &place,
+        "answers.csv",
+        format!("proposal,voter,choice\n{}", repeated(1001, |n| format!("Name,v{n},w{n}\n"))),
+    );
     write(&place, "polls.toml", "ballots.polls = true");
-    assert_rejected(&place, "import answers.csv --map polls.toml --out output", "at most 1000 options");
+    assert_rejected(
+        &place,
+        "import answers.csv --map polls.toml --out output",
+        "at most 1000 options",
+    );
     let name = "x".repeat(200_001);
-    for table in [format!("{header}\nRoof,{name},yes,1\n"), format!(r#"[{{"proposal": 1, "voter": "{name}", "choice": "yes"}}]"#)]
-    {
+    for table in [
+        format!("{header}\nRoof,{name},yes,1\n"),
+        format!(r#"[{{"proposal": 1, "voter": "{name}", "choice": "yes"}}]"#),
+    ] {
         write(&place, "export", table);
         assert_rejected(&place, "import export --out output", "at most 200000 bytes");
     }
@@ -165,15 +237,35 @@ fn only_the_first_fifty_errors_are_listed() {
     write(&place, "table.csv", format!("name{}\n", ",token".repeat(10_000)));
     write(&place, "names.toml", base.replace("[names]", &format!("[names]\n{}", keys(10_000))));
     write(&place, "top.toml", keys(1000) + &base);
-    write(&place, "group.toml", base.replace("[people.core]", &format!("[people.core]\n{}", keys(1000))));
-    write(&place, "seats.toml", base.replace("seats     = [", &format!("seats = [{}", repeated(1000, |n| format!("'s{n}',")))));
+    write(
+        &place,
+        "group.toml",
+        base.replace("[people.core]", &format!("[people.core]\n{}", keys(1000))),
+    );
+    write(
+        &place,
+        "seats.toml",
+        base.replace(
+            "seats     = [",
+            &format!("seats = [{}", repeated(1000, |n| format!("'s{n}',"))),
+        ),
+    );
     write(&place, "axes.toml", experiment("small.toml", &format!("[levers]\n{}", keys(10_000))));
-    for line in
-        ["check names.toml", "check top.toml", "check group.toml", "check seats.toml", "check members.toml", "sweep axes.toml"]
-    {
+    for line in [
+        "check names.toml",
+        "check top.toml",
+        "check group.toml",
+        "check seats.toml",
+        "check members.toml",
+        "sweep axes.toml",
+    ] {
         let text = assert_rejected(&place, line, "too many errors");
         let errors: Vec<&str> = text.lines().filter(|line| line.starts_with("error: ")).collect();
-        assert_eq!(errors[50..], ["error: too many errors: only the first ones are listed"], "{line}");
+        assert_eq!(
+            errors[50..],
+            ["error: too many errors: only the first ones are listed"],
+            "{line}"
+        );
     }
     write(&place, "fifty.toml", base.replace("[names]", &format!("[names]\n{}", keys(50))));
     assert!(!assert_rejected(&place, "check fifty.toml", "unknown_key_49").contains("too many"));
@@ -183,18 +275,39 @@ fn only_the_first_fifty_errors_are_listed() {
 fn only_the_first_fifty_warnings_are_listed() {
     let place = Place::new();
     let members = repeated(5000, |n| format!("{{ name = \"m{n}\", pledge = 1.500 }},\n"));
-    write(&place, "a.toml", small(&place) + &format!("[people.many]\narchetype = \"domain_expert\"\nmembers = [{members}]\n"));
+    write(
+        &place,
+        "a.toml",
+        small(&place)
+            + &format!("[people.many]\narchetype = \"domain_expert\"\nmembers = [{members}]\n"),
+    );
     let done = limited(&place, "explain a.toml");
-    assert_eq!((code(&done), stderr(&done).matches("warning: ").count()), (0, 51), "{:.1000}", stderr(&done));
+    assert_eq!(
+        (code(&done), stderr(&done).matches("warning: ").count()),
+        (0, 51),
+        "{:.1000}",
+        stderr(&done)
+    );
 }
 
 #[test]
 fn long_lists_are_rejected_before_their_entries_are_compared() {
     let place = Place::new();
-    write(&place, "a.toml", small(&place).replacen("seats     = [", &format!("seats = [{}", "'s',".repeat(2000)), 1));
+    write(
+        &place,
+        "a.toml",
+        small(&place).replacen("seats     = [", &format!("seats = [{}", "'s',".repeat(2000)), 1),
+    );
     assert_rejected(&place, "check a.toml", "expected at most 2000 entries, found 2001");
     write(&place, "keys.toml", small(&place) + &repeated(2001, |n| format!("[t{n}]\n")));
     assert_rejected(&place, "check keys.toml", "expected at most 2000 keys");
-    write(&place, "b.toml", experiment("small.toml", &format!("[levers]\n{}", repeated(1001, |n| format!("a{n} = [1]\n")))));
+    write(
+        &place,
+        "b.toml",
+        experiment(
+            "small.toml",
+            &format!("[levers]\n{}", repeated(1001, |n| format!("a{n} = [1]\n"))),
+        ),
+    );
     assert_rejected(&place, "sweep b.toml", "expected at most 1000 axes");
 }

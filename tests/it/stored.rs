@@ -1,4 +1,5 @@
-//! Result folders that other builds wrote: those of earlier releases, kept in `tests/releases`, and those with other metrics.
+//! Result folders that other builds wrote: those of earlier releases, kept in `tests/releases`, and
+//! those with other metrics.
 
 use crate::cli::{Place, assert_same, code, stderr, stdout};
 use folkmoot::experiment::Conclusion;
@@ -18,10 +19,14 @@ const RELEASES: [(&str, Option<&str>, u32); 3] =
 
 pub fn copy(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("a folder can be made");
-    for entry in fs::read_dir(from).expect("the fixture is there").map(|entry| entry.expect("readable")) {
+    for entry in
+        fs::read_dir(from).expect("the fixture is there").map(|entry| entry.expect("readable"))
+    {
         match entry.path().is_dir() {
             true => copy(&entry.path(), &to.join(entry.file_name())),
-            false => drop(fs::copy(entry.path(), to.join(entry.file_name())).expect("it can be copied")),
+            false => {
+                drop(fs::copy(entry.path(), to.join(entry.file_name())).expect("it can be copied"))
+            }
         }
     }
 }
@@ -49,17 +54,22 @@ pub fn read(place: &Place, file: &str) -> String {
 pub type Row = BTreeMap<String, String>;
 
 pub fn rows(place: &Place, table: &str) -> Vec<Row> {
-    let mut reader = csv::Reader::from_path(place.path(table)).unwrap_or_else(|error| panic!("{table}: {error}"));
+    let mut reader = csv::Reader::from_path(place.path(table))
+        .unwrap_or_else(|error| panic!("{table}: {error}"));
     reader.deserialize().map(|row| row.expect("a whole row")).collect()
 }
 
 /// Whether this build has the model of a release.
 pub fn is_current(release: &Place) -> bool {
-    folkmoot::folder::Manifest::read(&release.path("run")).expect("it can be read").expect("it is there").is_current_model()
+    folkmoot::folder::Manifest::read(&release.path("run"))
+        .expect("it can be read")
+        .expect("it is there")
+        .is_current_model()
 }
 
 fn first_run(place: &Place, folder: &str) -> String {
-    read(place, &format!("{folder}/runs.csv")).lines().nth(1).expect("there is a row")[..16].to_owned()
+    read(place, &format!("{folder}/runs.csv")).lines().nth(1).expect("there is a row")[..16]
+        .to_owned()
 }
 
 #[test]
@@ -68,10 +78,18 @@ fn the_tables_of_every_release_are_read_and_its_shards_merged() {
         let place = release(commit);
         exits(&place, "merge sharded", 0);
         for file in ["runs.csv", "points.csv"] {
-            assert_eq!(read(&place, &format!("sharded/{file}")), read(&place, &format!("sweep/{file}")), "{commit} {file}");
+            assert_eq!(
+                read(&place, &format!("sharded/{file}")),
+                read(&place, &format!("sweep/{file}")),
+                "{commit} {file}"
+            );
         }
-        let [merged, stored] = ["sharded", "sweep"].map(|folder| exits(&place, &format!("summarize {folder} --json"), 0));
-        assert_eq!(merged.lines().next().map(|json| json.replace("sharded", "sweep")).as_deref(), stored.lines().next());
+        let [merged, stored] = ["sharded", "sweep"]
+            .map(|folder| exits(&place, &format!("summarize {folder} --json"), 0));
+        assert_eq!(
+            merged.lines().next().map(|json| json.replace("sharded", "sweep")).as_deref(),
+            stored.lines().next()
+        );
         let label = format!("\"model_version\":\"{}\"", model.unwrap_or("0.1.0+1af6806"));
         assert!(exits(&place, "merge sharded --resume --json", 0).contains(&label), "{commit}");
         assert!(!exits(&place, "summarize run", 0).contains("warning"));
@@ -85,24 +103,33 @@ fn the_tables_of_every_release_are_read_and_its_shards_merged() {
 fn a_retired_key_loads_with_a_warning() {
     let place = release("1af6806");
     let said = exits(&place, "run run/scenario.toml --replicates 1 --out again --plots none", 0);
-    assert_eq!(said.matches("warning: the key `review_every` is retired and has no effect").count(), 3, "{said}");
+    assert_eq!(
+        said.matches("warning: the key `review_every` is retired and has no effect").count(),
+        3,
+        "{said}"
+    );
     assert!(!read(&place, "again/scenario.toml").contains("review_every"));
 }
 
-/// Checks that a command is refused, with a message that names the release and does not blame the folder.
+/// Checks that a command is refused, with a message that names the release and does not blame the
+/// folder.
 #[track_caller]
 fn assert_asks_for_release(place: &Place, line: &str, commit: &str) {
     let said = exits(place, line, 2);
     assert!(said.contains(&format!("(commit {}", &commit[..7])), "{line}\n{said}");
-    let blames = said.contains("--force") || said.to_lowercase().replace("unchanged", "").contains("changed");
+    let blames = said.contains("--force")
+        || said.to_lowercase().replace("unchanged", "").contains("changed");
     assert!(!blames && !said.contains('…'), "{line}\n{said}");
 }
 
-/// Returns, for each row of a stored folder, whether the folder `fresh` has a row with the same values.
+/// Returns, for each row of a stored folder, whether the folder `fresh` has a row with the same
+/// values.
 fn are_reproduced(place: &Place, stored: &str, fresh: &str) -> Vec<bool> {
     let [stored, fresh] = [stored, fresh].map(|folder| rows(place, &format!("{folder}/runs.csv")));
     let is_same = |old: &Row, new: &Row| {
-        old.iter().all(|(column, cell)| ["run_id", "point"].contains(&column.as_str()) || new.get(column) == Some(cell))
+        old.iter().all(|(column, cell)| {
+            ["run_id", "point"].contains(&column.as_str()) || new.get(column) == Some(cell)
+        })
     };
     stored.iter().map(|old| fresh.iter().any(|new| is_same(old, new))).collect()
 }
@@ -113,20 +140,39 @@ fn runs_of_a_release_are_repeated_exactly_if_this_build_gives_their_values() {
         let place = release(commit);
         exits(&place, "merge sharded --plots none", 0);
         let runs = ["run", "shock"].into_iter().filter(|folder| place.path(folder).exists());
-        let sweeps = ["sweep", "sharded", "interrupted", "sampled"].into_iter().filter(|it| place.path(it).exists());
+        let sweeps = ["sweep", "sharded", "interrupted", "sampled"]
+            .into_iter()
+            .filter(|it| place.path(it).exists());
         let inputs = runs
             .map(|it| (it, format!("run {it}/scenario.toml")))
             .chain(sweeps.map(|it| (it, format!("sweep {it}/experiment.toml"))));
         for (folder, command) in inputs {
-            let (before, n) = (place.results(folder), place.manifest(folder)["replicates"].as_u64().expect("a number").min(4));
-            exits(&place, &format!("{command} --replicates {n} --plots none --force --out fresh"), 0);
+            let (before, n) = (
+                place.results(folder),
+                place.manifest(folder)["replicates"].as_u64().expect("a number").min(4),
+            );
+            exits(
+                &place,
+                &format!("{command} --replicates {n} --plots none --force --out fresh"),
+                0,
+            );
             let same = are_reproduced(&place, folder, "fresh");
-            assert!(!is_current(&place) || !same.contains(&false), "{commit} {folder}: results changed within a model version");
+            assert!(
+                !is_current(&place) || !same.contains(&false),
+                "{commit} {folder}: results changed within a model version"
+            );
             let replay = format!("replay {} {folder}", first_run(&place, folder));
-            let lines =
-                [(format!("verify {folder}"), !same.contains(&false)), (format!("{replay} --trace"), same[0]), (replay, same[0])];
+            let lines = [
+                (format!("verify {folder}"), !same.contains(&false)),
+                (format!("{replay} --trace"), same[0]),
+                (replay, same[0]),
+            ];
             for (line, works) in lines {
-                if works { drop(exits(&place, &line, 0)) } else { assert_asks_for_release(&place, &line, commit) }
+                if works {
+                    drop(exits(&place, &line, 0))
+                } else {
+                    assert_asks_for_release(&place, &line, commit)
+                }
             }
             assert_same(&place.results(folder), &before);
         }
@@ -156,7 +202,10 @@ fn runs_of_a_release_are_resumed_only_by_its_own_model() {
                 "sweep w.toml --slurm 2 --out sharded",
                 "merge sharded --resume --out interrupted",
             ];
-            lines.iter().chain(&others).for_each(|line| assert_asks_for_release(&place, line, commit));
+            lines
+                .iter()
+                .chain(&others)
+                .for_each(|line| assert_asks_for_release(&place, line, commit));
             assert_same(&place.results(""), &before);
             let warning = format!("warning: only {n_interrupted} of 80 runs are used");
             assert!(exits(&place, "summarize interrupted", 0).contains(&warning));
@@ -169,29 +218,46 @@ fn shards_of_two_releases_are_never_mixed() {
     let place = release("867b4b4");
     copy(Path::new("tests/releases/1af6806/sharded/shards/1-of-2"), &place.path("old"));
     let said = exits(&place, "merge sharded/shards/0-of-2 old --out mixed", 2);
-    assert!(said.contains("commit 1af6806") && said.contains("commit 867b4b4") && !said.contains("--force"), "{said}");
+    assert!(
+        said.contains("commit 1af6806")
+            && said.contains("commit 867b4b4")
+            && !said.contains("--force"),
+        "{said}"
+    );
     assert!(!place.path("mixed").exists());
 }
 
 #[test]
 fn a_folder_of_a_newer_format_asks_for_an_upgrade() {
     let place = release("867b4b4");
-    fs::write(place.path("run/manifest.json"), r#"{"made_by": "folkmoot", "format_version": 99, "commit": "abc"}"#)
-        .expect("writable");
+    fs::write(
+        place.path("run/manifest.json"),
+        r#"{"made_by": "folkmoot", "format_version": 99, "commit": "abc"}"#,
+    )
+    .expect("writable");
     let said = exits(&place, "summarize run", 2);
     assert!(said.contains("found format 99 (commit abc)") && said.contains("upgrade"), "{said}");
 }
 
-/// Metrics that the simulated older build lacks: reported ones, one that is pooled over runs, and the last column.
-const NEW_METRICS: [&str; 5] = ["delay_median_days", "decisive_share_top", "survived", "power_imbalance", "decisions_strategy"];
+/// Metrics that the simulated older build lacks: reported ones, one that is pooled over runs, and
+/// the last column.
+const NEW_METRICS: [&str; 5] = [
+    "delay_median_days",
+    "decisive_share_top",
+    "survived",
+    "power_imbalance",
+    "decisions_strategy",
+];
 
-/// A table without the columns and rows of [`NEW_METRICS`]; `skip` cells of a row come before the metric's id.
+/// A table without the columns and rows of [`NEW_METRICS`]; `skip` cells of a row come before the
+/// metric's id.
 fn without_new_metrics(table: &str, skip: usize) -> String {
     let rows = table.lines().map(|line| line.split(',').collect::<Vec<&str>>());
     let header = rows.clone().next().expect("there is a header");
     let is_old = |name: Option<&&str>| name.is_none_or(|name| !NEW_METRICS.contains(name));
     let kept = rows.filter(|row| is_old(row.get(skip))).map(|row| {
-        let cells = row.iter().enumerate().filter(|(at, _)| is_old(header.get(*at))).map(|(_, cell)| *cell);
+        let cells =
+            row.iter().enumerate().filter(|(at, _)| is_old(header.get(*at))).map(|(_, cell)| *cell);
         cells.collect::<Vec<&str>>().join(",") + "\n"
     });
     kept.collect()
@@ -209,10 +275,12 @@ fn rewrite(place: &Place, folder: &str, edit: impl Fn(&str, &str) -> String) {
         fs::write(place.path(&file), text).expect("it can be written");
     }
     manifest["result_hash"] = sha256(list.as_bytes()).into();
-    fs::write(place.path(folder).join("manifest.json"), manifest.to_string()).expect("it can be written");
+    fs::write(place.path(folder).join("manifest.json"), manifest.to_string())
+        .expect("it can be written");
 }
 
-/// Makes a finished folder look as if [`NEW_METRICS`] had not existed; `axes` is the number of cells before a summary's metric.
+/// Makes a finished folder look as if [`NEW_METRICS`] had not existed; `axes` is the number of
+/// cells before a summary's metric.
 fn age(place: &Place, folder: &str, axes: usize) {
     rewrite(place, folder, |name, text| match name {
         "runs.csv" => without_new_metrics(text, 0),
@@ -230,7 +298,9 @@ fn with_experiment(windows: &str) -> Place {
 
 fn write_experiment(place: &Place, windows: &str) {
     let lever = format!("\"decisions.operational.route.review.optimistic.window\" = [{windows}]");
-    let text = format!("schema = 1\nquestion = \"?\"\nscenario = \"small.toml\"\nreplicates = 2\n[levers]\n{lever}\n");
+    let text = format!(
+        "schema = 1\nquestion = \"?\"\nscenario = \"small.toml\"\nreplicates = 2\n[levers]\n{lever}\n"
+    );
     fs::write(place.path("w.toml"), text).expect("it can be written");
 }
 
@@ -239,20 +309,41 @@ fn runs_without_a_new_metric_keep_their_columns() {
     let place = Place::new();
     exits(&place, "run small.toml --replicates 2 --out old", 0);
     exits(&place, "run small.toml --replicates 4 --out new", 0);
-    let summary = |line: &str| serde_json::from_str::<Value>(exits(&place, line, 0).lines().next().expect("it prints JSON"));
-    let all = summary("run small.toml --replicates 2 --out old --resume --json").expect("it is JSON");
+    let summary = |line: &str| {
+        serde_json::from_str::<Value>(
+            exits(&place, line, 0).lines().next().expect("it prints JSON"),
+        )
+    };
+    let all =
+        summary("run small.toml --replicates 2 --out old --resume --json").expect("it is JSON");
     age(&place, "old", 0);
     assert!(exits(&place, "verify old", 0).contains("2 of 2 rerun (seed 0): the same bytes"));
-    assert!(exits(&place, &format!("replay {} old", first_run(&place, "old")), 0).contains("byte for byte"));
-    let fewer = summary("run small.toml --replicates 2 --out old --resume --json").expect("it is JSON");
+    assert!(
+        exits(&place, &format!("replay {} old", first_run(&place, "old")), 0)
+            .contains("byte for byte")
+    );
+    let fewer =
+        summary("run small.toml --replicates 2 --out old --resume --json").expect("it is JSON");
     for (id, value) in all["metrics"].as_object().expect("metrics by id") {
-        assert_eq!(fewer["metrics"].get(id), Some(value).filter(|_| !NEW_METRICS.contains(&id.as_str())), "{id}");
+        assert_eq!(
+            fewer["metrics"].get(id),
+            Some(value).filter(|_| !NEW_METRICS.contains(&id.as_str())),
+            "{id}"
+        );
     }
     exits(&place, "run small.toml --replicates 4 --out old --resume", 0);
-    assert_eq!(["old", "new"].map(|out| read(&place, &format!("{out}/without.csv")).contains(",survived,")), [false, true]);
+    assert_eq!(
+        ["old", "new"]
+            .map(|out| read(&place, &format!("{out}/without.csv")).contains(",survived,")),
+        [false, true]
+    );
     age(&place, "new", 0);
     for table in ["runs.csv", "summary.csv", "series.csv", "columns.csv"] {
-        assert_eq!(read(&place, &format!("old/{table}")), read(&place, &format!("new/{table}")), "{table}");
+        assert_eq!(
+            read(&place, &format!("old/{table}")),
+            read(&place, &format!("new/{table}")),
+            "{table}"
+        );
     }
 }
 
@@ -267,14 +358,24 @@ fn a_sweep_without_a_new_metric_is_merged_and_extended_with_its_columns() {
     exits(&place, "verify old", 0);
     assert!(exits(&place, "sweep w.toml --resume --out old", 0).contains("already complete"));
     write_experiment(&place, r#""1 day", "3 days", "7 days""#);
-    let [old, new] =
-        ["old", "new"].map(|out| exits(&place, &format!("sweep w.toml --replicates 3 --resume --json --out {out}"), 0));
-    let [old, new] = [old, new].map(|said| serde_json::from_str::<Value>(said.lines().next().expect("JSON")).expect("JSON"));
-    assert_eq!(old["points"][1]["metrics"]["harm_passed_share"], new["points"][1]["metrics"]["harm_passed_share"]);
+    let [old, new] = ["old", "new"].map(|out| {
+        exits(&place, &format!("sweep w.toml --replicates 3 --resume --json --out {out}"), 0)
+    });
+    let [old, new] = [old, new].map(|said| {
+        serde_json::from_str::<Value>(said.lines().next().expect("JSON")).expect("JSON")
+    });
+    assert_eq!(
+        old["points"][1]["metrics"]["harm_passed_share"],
+        new["points"][1]["metrics"]["harm_passed_share"]
+    );
     assert!(old["points"][1]["metrics"]["delay_median_days"]["mean"].is_null(), "{old}");
     age(&place, "new", 2);
     for table in ["runs.csv", "summary.csv", "columns.csv"] {
-        assert_eq!(read(&place, &format!("old/{table}")), read(&place, &format!("new/{table}")), "{table}");
+        assert_eq!(
+            read(&place, &format!("old/{table}")),
+            read(&place, &format!("new/{table}")),
+            "{table}"
+        );
     }
 }
 
@@ -283,9 +384,13 @@ fn an_interrupted_sweep_without_a_new_metric_keeps_its_rows() {
     let place = with_experiment(r#""1 day", "7 days""#);
     exits(&place, "sweep w.toml --out old", 0);
     age(&place, "old", 2);
-    let plan = Plan::load(&place.path("w.toml"), Overrides { seed: None, replicates: Some(20) }).expect("it is valid");
+    let plan = Plan::load(&place.path("w.toml"), Overrides { seed: None, replicates: Some(20) })
+        .expect("it is valid");
     let out = place.path("old");
-    let how = RunOptions { mode: folkmoot::folder::Mode::Resume, ..RunOptions::new("folkmoot sweep w.toml", &out) };
+    let how = RunOptions {
+        mode: folkmoot::folder::Mode::Resume,
+        ..RunOptions::new("folkmoot sweep w.toml", &out)
+    };
     let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
     let (stop, mut seen) = (AtomicBool::new(false), 0);
     let stopped = sweep(&request, &stop, &mut |_| {
@@ -307,6 +412,9 @@ fn a_metric_of_a_newer_build_is_skipped_by_verify_and_stops_resume() {
     exits(&place, "verify run", 0);
     let before = place.results("run");
     let said = exits(&place, "run small.toml --replicates 3 --resume --out run", 2);
-    assert!(said.contains("found the metric `future_metric`") && !said.contains("--force"), "{said}");
+    assert!(
+        said.contains("found the metric `future_metric`") && !said.contains("--force"),
+        "{said}"
+    );
     assert_same(&place.results("run"), &before);
 }

@@ -1,10 +1,13 @@
-//! `folkmoot stress` where the answer is known. How good its search is, planted holes judge: `src/study/tests`.
+//! `folkmoot stress` where the answer is known. How good its search is, planted holes judge:
+//! `src/study/tests`.
 
 use crate::attack::{PLAIN, edited};
 use crate::cli::{Place, code, stderr, stdout};
 use folkmoot::folder::{Checkpoint, Subject};
 use folkmoot::scenario::AdversaryFile;
-use folkmoot::stress::{Episode, Goal, Halt, PlanEvaluator, SearchOptions, find_attacks, holes_with_preview};
+use folkmoot::stress::{
+    Episode, Goal, Halt, PlanEvaluator, SearchOptions, find_attacks, holes_with_preview,
+};
 use serde_json::{Value, json};
 use std::fs;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -24,12 +27,17 @@ const INATTENTIVE: [(&str, &str); 6] = [
 
 fn place() -> Place {
     let place = Place::new();
-    fs::write(place.path("plain.toml"), edited(PLAIN, &INATTENTIVE).resolved).expect("it can be written");
+    fs::write(place.path("plain.toml"), edited(PLAIN, &INATTENTIVE).resolved)
+        .expect("it can be written");
     place
 }
 
 fn stress(place: &Place, options: &str) -> std::process::Output {
-    place.folkmoot(&format!("stress plain.toml --search-runs 600 --replicates 30 {options}").split(' ').collect::<Vec<&str>>())
+    place.folkmoot(
+        &format!("stress plain.toml --search-runs 600 --replicates 30 {options}")
+            .split(' ')
+            .collect::<Vec<&str>>(),
+    )
 }
 
 fn object(place: &Place, options: &str) -> Value {
@@ -46,13 +54,23 @@ fn mean(of: &Value) -> f64 {
 #[ignore = "slow: `.ci/run full` runs it"]
 fn a_long_search_shows_a_first_attack_and_finds_what_it_would_without() {
     let scenario = &edited(PLAIN, &INATTENTIVE);
-    let (stop, terms) =
-        (AtomicBool::new(false), &SearchOptions { runs: 10_000, replicates: 20, ..SearchOptions::usual(scenario) });
+    let (stop, terms) = (
+        AtomicBool::new(false),
+        &SearchOptions { runs: 10_000, replicates: 20, ..SearchOptions::usual(scenario) },
+    );
     let lab = || PlanEvaluator::new(scenario, 2, &stop, &|_| ()).expect("there is room");
     let first_gain = std::cell::Cell::new(None);
-    let shown = holes_with_preview(&mut lab(), scenario, terms, Some(&|attack| first_gain.set(Some(attack.gain.mean))));
+    let shown = holes_with_preview(
+        &mut lab(),
+        scenario,
+        terms,
+        Some(&|attack| first_gain.set(Some(attack.gain.mean))),
+    );
     assert!(first_gain.get() > Some(0.5), "{first_gain:?}");
-    assert_eq!(json!(shown.expect("it ends")), json!(find_attacks(&mut lab(), scenario, terms).expect("it ends")));
+    assert_eq!(
+        json!(shown.expect("it ends")),
+        json!(find_attacks(&mut lab(), scenario, terms).expect("it ends"))
+    );
 }
 
 #[test]
@@ -72,22 +90,37 @@ fn where_nobody_can_attack_nothing_is_found_and_nothing_older_is_left() {
     let place = place();
     object(&place, "--no-mitigations --out s");
     let found = &object(&place, "--budget 0 --out s")["attacks"];
-    assert_eq!([&found["holes"], &found["cheapest"], &found["best_try"]], [&json!([]), &Value::Null, &Value::Null]);
+    assert_eq!(
+        [&found["holes"], &found["cheapest"], &found["best_try"]],
+        [&json!([]), &Value::Null, &Value::Null]
+    );
     assert!(!place.path("s/attack-1.toml").exists());
-    assert!(stdout(&stress(&place, "--budget 0")).contains("does not prove that the rules are safe"));
+    assert!(
+        stdout(&stress(&place, "--budget 0")).contains("does not prove that the rules are safe")
+    );
 }
 
-/// With covers that are worth nothing, since readers put up with some overcharging of good work although they see it.
+/// With covers that are worth nothing, since readers put up with some overcharging of good work
+/// although they see it.
 #[test]
 fn theft_by_inattention_vanishes_where_attention_is_free_and_detection_certain() {
     let place = place();
     let bare = [
         &INATTENTIVE[..5],
-        &[("adversary.merit", "0"), ("people.board.theta", "0"), ("people.board.own_benefit", "0"), ("adversary.risk", "0")],
+        &[
+            ("adversary.merit", "0"),
+            ("people.board.theta", "0"),
+            ("people.board.own_benefit", "0"),
+            ("adversary.risk", "0"),
+        ],
     ];
-    fs::write(place.path("plain.toml"), edited(PLAIN, &bare.concat()).resolved).expect("it can be written");
+    fs::write(place.path("plain.toml"), edited(PLAIN, &bare.concat()).resolved)
+        .expect("it can be written");
     assert_ne!(object(&place, "--no-mitigations")["attacks"]["holes"], json!([]));
-    assert_eq!(object(&place, "--set people.board.attention=100000")["attacks"]["holes"], json!([]));
+    assert_eq!(
+        object(&place, "--set people.board.attention=100000")["attacks"]["holes"],
+        json!([])
+    );
 }
 
 #[test]
@@ -95,19 +128,32 @@ fn theft_by_inattention_vanishes_where_attention_is_free_and_detection_certain()
 fn the_change_that_closes_the_hole_comes_first_on_any_number_of_threads() {
     let place = place().with_plots("all");
     let unwatched = "--set people.board.attention=100 --set decisions.operational.route.board.when.cost_above=500";
-    let [one, two] =
-        [1, 2].map(|threads| object(&place, &format!("{unwatched} --moves below_limit --threads {threads} --out s{threads}")));
+    let [one, two] = [1, 2].map(|threads| {
+        object(
+            &place,
+            &format!("{unwatched} --moves below_limit --threads {threads} --out s{threads}"),
+        )
+    });
     assert_eq!(one, two);
     let best = &one["remedies"]["changes"][0];
-    assert!(mean(&one["attacks"]["holes"][0]["gain"]) > 0.8 && mean(&best["relief"]) > 0.7, "{best}");
+    assert!(
+        mean(&one["attacks"]["holes"][0]["gain"]) > 0.8 && mean(&best["relief"]) > 0.7,
+        "{best}"
+    );
     assert!(one["remedies"]["patches"][0][1]["mean"].as_f64().is_some_and(|left| left < 0.2));
     for change in one["remedies"]["changes"].as_array().expect("a list") {
         let left = change["old_plans"][0]["mean"].as_f64().unwrap_or(0.0);
-        assert!(left < mean(&one["attacks"]["holes"][0]["damage"]), "what hinders nothing is no advice: {}", change["change"]);
+        assert!(
+            left < mean(&one["attacks"]["holes"][0]["damage"]),
+            "what hinders nothing is no advice: {}",
+            change["change"]
+        );
     }
-    let pictures = ["plots/loss.png", "plots/errors.svg"].into_iter().filter(|_| cfg!(feature = "plots"));
+    let pictures =
+        ["plots/loss.png", "plots/errors.svg"].into_iter().filter(|_| cfg!(feature = "plots"));
     for name in pictures.chain(["attacks.csv", "changes.csv", "change-A.toml"]) {
-        let [one, two] = ["s1", "s2"].map(|folder| fs::read(place.path(folder).join(name)).expect("it is there"));
+        let [one, two] = ["s1", "s2"]
+            .map(|folder| fs::read(place.path(folder).join(name)).expect("it is there"));
         assert!(one == two, "{name}");
     }
 }
@@ -118,7 +164,9 @@ fn one_member_who_may_veto_can_stop_and_turn_everything() {
     for goal in ["standstill", "control"] {
         let found = object(
             &place,
-            &format!("--goal {goal} --no-mitigations --set prices.groups.board.sum=10 --set cells.office.work.arrivals=1"),
+            &format!(
+                "--goal {goal} --no-mitigations --set prices.groups.board.sum=10 --set cells.office.work.arrivals=1"
+            ),
         );
         let worst = &found["attacks"]["holes"][0];
         assert!(mean(&worst["damage"]) > 0.9, "{worst}");
@@ -131,19 +179,25 @@ fn an_interrupted_search_ends_the_same_without_running_anything_twice() {
     let terms = SearchOptions { runs: 600, replicates: 30, ..SearchOptions::usual(&scenario) };
     let search = |folder: &str, most: u64| {
         let subject = Subject { file: "journal", noun: "search", head: "plain".to_owned() };
-        let (mut journal, earlier) = Checkpoint::open(&place.path(folder), &subject, true, |_, _| true)?;
+        let (mut journal, earlier) =
+            Checkpoint::open(&place.path(folder), &subject, true, |_, _| true)?;
         let stop = AtomicBool::new(false);
         let progress = |runs| stop.store(runs > most, Ordering::Relaxed);
         find_attacks(
-            &mut PlanEvaluator::new(&scenario, 2, &stop, &progress)?.with_journal(&mut journal, earlier),
+            &mut PlanEvaluator::new(&scenario, 2, &stop, &progress)?
+                .with_journal(&mut journal, earlier),
             &scenario,
             &terms,
         )
         .map(|found| json!(found))
     };
     assert!(matches!(search("parts", 300), Err(Halt::Interruption)));
-    assert_eq!(search("parts", u64::MAX).expect("it goes on"), search("whole", u64::MAX).expect("it ends"));
-    let [parts, whole] = ["parts/journal", "whole/journal"].map(|name| fs::read(place.path(name)).expect("it is there"));
+    assert_eq!(
+        search("parts", u64::MAX).expect("it goes on"),
+        search("whole", u64::MAX).expect("it ends")
+    );
+    let [parts, whole] = ["parts/journal", "whole/journal"]
+        .map(|name| fs::read(place.path(name)).expect("it is there"));
     assert!(parts == whole);
 }
 
@@ -158,16 +212,26 @@ fn a_broken_limit_has_an_exit_code_of_its_own_and_a_wrong_one_leaves_nothing() {
         (limit("budget = 2_049"), 0, "Holds"),
         (limit("budget = 2_050"), 4, "BROKEN"),
     ];
-    assert_eq!(code(&stress(&place, "--moves bribe,recruit")), 2, "what cannot attack proves nothing");
+    assert_eq!(
+        code(&stress(&place, "--moves bribe,recruit")),
+        2,
+        "what cannot attack proves nothing"
+    );
     for (text, expected, words) in cases {
         fs::write(place.path("limits.toml"), &text).expect("it can be written");
         let done = stress(&place, "--gate limits.toml --force --out g");
         let said = stdout(&done) + &stderr(&done);
-        assert!(code(&done) == expected && said.contains(words) && place.path("g").exists() == (expected != 2), "{text}: {said}");
+        assert!(
+            code(&done) == expected
+                && said.contains(words)
+                && place.path("g").exists() == (expected != 2),
+            "{text}: {said}"
+        );
     }
 }
 
-/// Whoever asks for everything and keeps 76 % gets it in one run of 22; bolder plans hardly ever do, and tamer ones stay below the bar.
+/// Whoever asks for everything and keeps 76 % gets it in one run of 22; bolder plans hardly ever
+/// do, and tamer ones stay below the bar.
 #[test]
 fn a_limit_that_is_broken_seldom_is_not_said_to_hold() {
     let place = Place::new();
@@ -175,26 +239,37 @@ fn a_limit_that_is_broken_seldom_is_not_said_to_hold() {
         ("horizon", "120 days"),
         ("vigilance.prudence", "0"),
         ("people.board", "{ archetype = 'strategic_partner', count = 5, seats = ['board'] }"),
-        ("cells.office.work", "{ arrivals = '4 per month', size = { lognormal = { median = 2000, sigma = 0.7 } } }"),
+        (
+            "cells.office.work",
+            "{ arrivals = '4 per month', size = { lognormal = { median = 2000, sigma = 0.7 } } }",
+        ),
         ("decisions.operational.brought_by", "['office']"),
         ("decisions.operational.open_at_most", "2"),
-        ("decisions.operational.route.board.vote", "{ body = 'board', period = '7 days', quorum = { participation = 0.5 } }"),
+        (
+            "decisions.operational.route.board.vote",
+            "{ body = 'board', period = '7 days', quorum = { participation = 0.5 } }",
+        ),
         ("adversary", "none"),
     ];
     fs::write(place.path("plain.toml"), edited(PLAIN, &edits).resolved).expect("it can be written");
     let limit = "[[limit]]\nbudget = 3000\ndamage_above = 0.75\nin_fewer_than = '1/50'";
     fs::write(place.path("limits.toml"), limit).expect("it can be written");
     let said = stdout(&stress(&place, "--gate limits.toml"));
-    assert!(said.contains("BROKEN") && said.replace("\n ", "").contains("one of the office"), "{said}");
+    assert!(
+        said.contains("BROKEN") && said.replace("\n ", "").contains("one of the office"),
+        "{said}"
+    );
 }
 
 #[test]
 fn a_limit_that_is_all_but_broken_is_not_said_to_hold() {
     let place = place();
     let verdict = |bar: &str| {
-        let limit = format!("[[limit]]\nbudget = 2_050\ndamage_above = '{bar}'\nin_fewer_than = '1/5'");
+        let limit =
+            format!("[[limit]]\nbudget = 2_050\ndamage_above = '{bar}'\nin_fewer_than = '1/5'");
         fs::write(place.path("limits.toml"), limit).expect("it can be written");
-        let limits = "--set decisions.operational.route.board.when.cost_above=10000 --moves below_limit";
+        let limits =
+            "--set decisions.operational.route.board.when.cost_above=10000 --moves below_limit";
         let done = stress(&place, &format!("--gate limits.toml --force {limits}"));
         (code(&done), stdout(&done).contains("so close"))
     };
@@ -221,12 +296,18 @@ fn the_lone_thief_is_told_beside_the_rings() {
     fs::write(place.path("plain.toml"), &scenario.resolved).expect("it can be written");
     let found = object(&place, "--no-mitigations");
     let holes = found["attacks"]["holes"].as_array().expect("a list");
-    let is_alone =
-        |plan: &Value| plan["insiders"]["seats"] == 1 && !["recruit", "bribe"].iter().any(|key| plan.to_string().contains(key));
-    assert!(!is_alone(&holes[0]["adversary"]) && holes.iter().any(|hole| is_alone(&hole["adversary"])), "{holes:?}");
+    let is_alone = |plan: &Value| {
+        plan["insiders"]["seats"] == 1
+            && !["recruit", "bribe"].iter().any(|key| plan.to_string().contains(key))
+    };
+    assert!(
+        !is_alone(&holes[0]["adversary"]) && holes.iter().any(|hole| is_alone(&hole["adversary"])),
+        "{holes:?}"
+    );
 }
 
-/// The first of the office signs up to 1 250 and is dishonest for nothing; buying the board takes far more.
+/// The first of the office signs up to 1 250 and is dishonest for nothing; buying the board takes
+/// far more.
 #[test]
 fn whoever_signs_alone_gets_a_row_beside_a_larger_attack() {
     let place = place();
@@ -245,8 +326,11 @@ fn whoever_signs_alone_gets_a_row_beside_a_larger_attack() {
     let found = object(&place, "--no-mitigations");
     let holes = found["attacks"]["holes"].as_array().expect("a list");
     let signer = json!({ "group": "office", "seats": 1, "pick": "first" });
-    let is_small_fraud =
-        |hole: &&Value| hole["adversary"]["insiders"] == signer && mean(&hole["price"]) < 2_000.0 && mean(&hole["damage"]) < 0.2;
+    let is_small_fraud = |hole: &&Value| {
+        hole["adversary"]["insiders"] == signer
+            && mean(&hole["price"]) < 2_000.0
+            && mean(&hole["damage"]) < 0.2
+    };
     assert!(mean(&holes[0]["damage"]) > 0.8, "{holes:?}");
     assert_eq!(holes.iter().filter(is_small_fraud).count(), 1, "{holes:?}");
 }
@@ -264,17 +348,27 @@ fn the_gain_is_net_of_recovery_and_dismissals() {
     ];
     fs::write(place.path("plain.toml"), edited(PLAIN, &edits).resolved).expect("it can be written");
     let own = &object(&place, "--no-mitigations")["attacks"]["own"];
-    assert!((100_000.0 * mean(&own["gain"]) - (1_000.0 - 400.0 - 300.0 - 50.0)).abs() < 1e-6, "{own}");
+    assert!(
+        (100_000.0 * mean(&own["gain"]) - (1_000.0 - 400.0 - 300.0 - 50.0)).abs() < 1e-6,
+        "{own}"
+    );
 }
 
-/// A search for money ends a run with the adversary's last move; one for control runs to the horizon.
+/// A search for money ends a run with the adversary's last move; one for control runs to the
+/// horizon.
 #[test]
 fn a_run_that_ends_early_misses_nothing_that_controls_do_later() {
     let controls: [&[(&str, &str)]; 6] = [
         &[("audit.every", "40 days")],
         &[("decisions.operational.instalments", "{ count = 3, every = '20 days' }")],
-        &[("sanctions", "{ dismiss = 'at_once', recover.takes = '15 days' }"), ("audit.every", "30 days")],
-        &[("sanctions", "{ on = ['accusation'], dismiss = 'at_once' }"), ("people.board.context", "0.1")],
+        &[
+            ("sanctions", "{ dismiss = 'at_once', recover.takes = '15 days' }"),
+            ("audit.every", "30 days"),
+        ],
+        &[
+            ("sanctions", "{ on = ['accusation'], dismiss = 'at_once' }"),
+            ("people.board.context", "0.1"),
+        ],
         &[("treasury.income", "{ amount = 5_000, every = '25 days' }")],
         &[("cells.office.wallet", "{ amount = 600, every = '25 days' }")],
     ];
@@ -285,17 +379,22 @@ fn a_run_that_ends_early_misses_nothing_that_controls_do_later() {
         ("prices.dismissal.sum", "300"),
     ];
     for edits in controls {
-        let (scenario, stop) = (edited(PLAIN, &[&common[..], edits].concat()), AtomicBool::new(false));
-        let (plan, mut lab) =
-            (AdversaryFile::of(&scenario.resolved), PlanEvaluator::new(&scenario, 1, &stop, &|_| ()).expect("there is room"));
-        let [short, whole] =
-            [Goal::Money, Goal::Control].map(|goal| lab.run(&scenario, goal, &[Some(&plan)], 0..30).expect("it ends").concat());
-        let whole: Vec<Episode> = whole.into_iter().map(|run| Episode { good: [0; 2], turned: [0; 2], ..run }).collect();
+        let (scenario, stop) =
+            (edited(PLAIN, &[&common[..], edits].concat()), AtomicBool::new(false));
+        let (plan, mut lab) = (
+            AdversaryFile::of(&scenario.resolved),
+            PlanEvaluator::new(&scenario, 1, &stop, &|_| ()).expect("there is room"),
+        );
+        let [short, whole] = [Goal::Money, Goal::Control]
+            .map(|goal| lab.run(&scenario, goal, &[Some(&plan)], 0..30).expect("it ends").concat());
+        let whole: Vec<Episode> =
+            whole.into_iter().map(|run| Episode { good: [0; 2], turned: [0; 2], ..run }).collect();
         assert!(whole.iter().any(|run| run.taken > 0) && short == whole, "{edits:?}");
     }
 }
 
-/// A board that meets monthly can be bought for a tenth of the fund, and no single rule prevents that.
+/// A board that meets monthly can be bought for a tenth of the fund, and no single rule prevents
+/// that.
 #[test]
 #[ignore = "slow: searches for packages of changes over three years"]
 fn a_package_of_controls_protects_a_charity_and_spares_its_work() {
@@ -303,24 +402,33 @@ fn a_package_of_controls_protects_a_charity_and_spares_its_work() {
     let edits = [
         ("horizon", "3 years"),
         ("people.donor.pledge", "600_000"),
-        ("people.board", "{ archetype = 'community_representative', count = 7, seats = ['board'] }"),
+        (
+            "people.board",
+            "{ archetype = 'community_representative', count = 7, seats = ['board'] }",
+        ),
         ("bodies.board.meets", "{ every = '30 days', attendance = '85%', quorum = '50%' }"),
         (
             "cells.office",
             "{ members = 4, work = { arrivals = '2 per month', size.lognormal = { median = 3_000, sigma = 0.5 } } }",
         ),
-        ("decisions.operational", "{ brought_by = ['office'], route = [{ name = 'board', vote.body = 'board' }] }"),
+        (
+            "decisions.operational",
+            "{ brought_by = ['office'], route = [{ name = 'board', vote.body = 'board' }] }",
+        ),
         ("adversary", "none"),
     ];
     fs::write(place.path("plain.toml"), edited(PLAIN, &edits).resolved).expect("it can be written");
     let found = object(&place, "--plots none");
-    let (remedies, holes) = (&found["remedies"], found["attacks"]["holes"].as_array().expect("a list"));
+    let (remedies, holes) =
+        (&found["remedies"], found["attacks"]["holes"].as_array().expect("a list"));
     let only_recruits = |hole: &&Value| {
         let plan = hole["adversary"]["plan"].to_string();
-        plan.contains("recruit") && !["if_left", "bribe", "ambush", "flood"].iter().any(|key| plan.contains(key))
+        plan.contains("recruit")
+            && !["if_left", "bribe", "ambush", "flood"].iter().any(|key| plan.contains(key))
     };
     assert!(holes.iter().filter(only_recruits).count() <= 1, "variants are one row: {holes:?}");
-    let package = if remedies["triple"].is_null() { &remedies["pair"] } else { &remedies["triple"] };
+    let package =
+        if remedies["triple"].is_null() { &remedies["pair"] } else { &remedies["triple"] };
     let damage = |remedy: &Value| mean(&remedy["new_plans"][1]["damage"]);
     assert!(damage(&remedies["baseline"]) > 0.9, "{remedies}");
     assert!(damage(package) < 0.1 && package["value_kept"].as_f64() >= Some(0.9), "{package}");

@@ -1,8 +1,11 @@
-//! `stress` finds planted attacks on rules and members that change, and does not find them where the rules are sound.
+//! `stress` finds planted attacks on rules and members that change, and does not find them where
+//! the rules are sound.
 
 use crate::attack::edited;
 use folkmoot::scenario::Scenario;
-use folkmoot::stress::{Attack, PlanEvaluator, SearchOptions, Vulnerabilities, bounds, find_attacks, remedies};
+use folkmoot::stress::{
+    Attack, PlanEvaluator, SearchOptions, Vulnerabilities, bounds, find_attacks, remedies,
+};
 use std::sync::atomic::AtomicBool;
 
 const AMENDABLE: &str = include_str!("../../scenarios/parts/amend_then_steal.toml");
@@ -14,8 +17,14 @@ fn unattacked(text: &str, edits: &[(&str, &str)]) -> Scenario {
     edited(text, &[&[("adversary", "none"), ("captured", "none")], edits].concat())
 }
 
-fn search<T>(scenario: &Scenario, then: impl FnOnce(&mut PlanEvaluator, &SearchOptions, Vulnerabilities) -> T) -> T {
-    let (stop, terms) = (AtomicBool::new(false), SearchOptions { runs: 300, replicates: 20, ..SearchOptions::usual(scenario) });
+fn search<T>(
+    scenario: &Scenario,
+    then: impl FnOnce(&mut PlanEvaluator, &SearchOptions, Vulnerabilities) -> T,
+) -> T {
+    let (stop, terms) = (
+        AtomicBool::new(false),
+        SearchOptions { runs: 300, replicates: 20, ..SearchOptions::usual(scenario) },
+    );
     let mut lab = PlanEvaluator::new(scenario, 2, &stop, &|_| ()).expect("it is small");
     let found = find_attacks(&mut lab, scenario, &terms).expect("nothing interrupts it");
     then(&mut lab, &terms, found)
@@ -23,7 +32,9 @@ fn search<T>(scenario: &Scenario, then: impl FnOnce(&mut PlanEvaluator, &SearchO
 
 /// The attack that takes more than a quarter of the money, if there is one.
 fn drain(text: &str, edits: &[(&str, &str)]) -> Option<Attack> {
-    search(&unattacked(text, edits), |_, _, found| found.holes.into_iter().find(|attack| attack.damage.mean > 0.25))
+    search(&unattacked(text, edits), |_, _, found| {
+        found.holes.into_iter().find(|attack| attack.damage.mean > 0.25)
+    })
 }
 
 fn uses(attack: &Attack, key: &str) -> bool {
@@ -31,14 +42,21 @@ fn uses(attack: &Attack, key: &str) -> bool {
 }
 
 /// Nobody can buy the trustees, and they see through every theft.
-const WATCHFUL: [(&str, &str); 3] =
-    [("prices.groups.trustees", UNBUYABLE), ("people.trustees.context", "1"), ("decisions.operational.open_at_most", "1")];
+const WATCHFUL: [(&str, &str); 3] = [
+    ("prices.groups.trustees", UNBUYABLE),
+    ("people.trustees.context", "1"),
+    ("decisions.operational.open_at_most", "1"),
+];
 
 #[test]
 fn an_amendment_that_passes_in_silence_is_found_and_one_that_needs_every_vote_is_not() {
     let attack = drain(AMENDABLE, &WATCHFUL).expect("the route is planted");
     assert!(uses(&attack, "amend"), "{:?}", attack.moves);
-    assert!(attack.moves.iter().any(|step| step.contains("the board stage of operational decisions")), "{:?}", attack.moves);
+    assert!(
+        attack.moves.iter().any(|step| step.contains("the board stage of operational decisions")),
+        "{:?}",
+        attack.moves
+    );
     let vote = "[{ vote = { body = 'board', majority = { at_least_of_all = '100%' } } }]";
     let sound = drain(AMENDABLE, &[&WATCHFUL[..], &[("decisions.agreement.route", vote)]].concat());
     assert_eq!(sound.map(|attack| attack.moves), None);
@@ -48,7 +66,10 @@ fn an_amendment_that_passes_in_silence_is_found_and_one_that_needs_every_vote_is
 const PACKABLE: [(&str, &str); 3] = [
     ("prices.groups.members", UNBUYABLE),
     ("people.members.context", "1"),
-    ("people.public", "{ archetype = 'community_member', count = 0, joins = 0, seats = ['assembly'] }"),
+    (
+        "people.public",
+        "{ archetype = 'community_member', count = 0, joins = 0, seats = ['assembly'] }",
+    ),
 ];
 
 #[test]
@@ -57,7 +78,8 @@ fn packing_is_found_without_any_first_insider_unless_newcomers_wait_too_long() {
     let attack = drain(&text, &PACKABLE).expect("the route is planted");
     assert!(uses(&attack, "join") && attack.adversary.insiders.seats == 0, "{:?}", attack.moves);
     assert!(attack.first_theft_day >= Some(14.0), "newcomers wait for their seats");
-    let sound = drain(&text, &[&PACKABLE[..], &[("bodies.assembly.votes_after", "90 days")]].concat());
+    let sound =
+        drain(&text, &[&PACKABLE[..], &[("bodies.assembly.votes_after", "90 days")]].concat());
     assert_eq!(sound.map(|attack| attack.moves), None);
 }
 
@@ -68,14 +90,29 @@ const EMERGENCY: &str = "{ at = '40 days', lasts = '30 days', set = { 'decisions
 #[test]
 #[ignore = "slow: searches for mitigations"]
 fn emergency_powers_are_used_while_they_last_and_their_abolition_is_advised() {
-    let edits = [&WATCHFUL[..], &[("changes.fewer_meetings", "{ never = true }"), ("changes.emergency", EMERGENCY)]].concat();
+    let edits = [
+        &WATCHFUL[..],
+        &[("changes.fewer_meetings", "{ never = true }"), ("changes.emergency", EMERGENCY)],
+    ]
+    .concat();
     let scenario = unattacked(AMENDABLE, &edits);
     assert!(bounds(&scenario).iter().any(|bound| bound.stage == "emergency" && bound.seats == 2));
     search(&scenario, |lab, terms, found| {
         let attack = &found.holes[0];
-        assert!(attack.damage.mean > 0.5 && attack.first_theft_day >= Some(40.0), "{:?}", attack.moves);
-        let advice = remedies(lab, &scenario, terms, &found).expect("nothing interrupts it").expect("there is a hole");
-        let paths = || advice.changes.iter().flat_map(|remedy| &remedy.change.edits).map(|(path, _)| path);
-        assert!(paths().any(|path| path == "changes.emergency"), "{:?}", paths().collect::<Vec<_>>());
+        assert!(
+            attack.damage.mean > 0.5 && attack.first_theft_day >= Some(40.0),
+            "{:?}",
+            attack.moves
+        );
+        let advice = remedies(lab, &scenario, terms, &found)
+            .expect("nothing interrupts it")
+            .expect("there is a hole");
+        let paths =
+            || advice.changes.iter().flat_map(|remedy| &remedy.change.edits).map(|(path, _)| path);
+        assert!(
+            paths().any(|path| path == "changes.emergency"),
+            "{:?}",
+            paths().collect::<Vec<_>>()
+        );
     });
 }

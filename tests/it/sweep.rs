@@ -1,5 +1,5 @@
-//! Sweeps as people and programs meet them: the same bytes whatever happens on the way, and every wrong request refused before
-//! anything runs.
+//! Sweeps as people and programs meet them: the same bytes whatever happens on the way, and every
+//! wrong request refused before anything runs.
 
 use crate::cli::{Place, assert_same, code, kill, refused, signal, stderr, stdout};
 use expect_test::{Expect, expect};
@@ -25,7 +25,9 @@ fn four() -> Place {
 
 fn write(place: &Place, top: &str, levers: &str) {
     let head = "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\n";
-    let text = format!("{head}{top}\nmetrics = [\"harm_passed_share\", \"delay_p90_days\"]\n\n[levers]\n{levers}");
+    let text = format!(
+        "{head}{top}\nmetrics = [\"harm_passed_share\", \"delay_p90_days\"]\n\n[levers]\n{levers}"
+    );
     fs::write(place.path("what.toml"), text).expect("the file can be written");
 }
 
@@ -56,11 +58,22 @@ fn a_sweep_leaves_a_row_per_run_and_a_summary_per_point() {
     }
     let results = place.results("output/what");
     let runs = lines(&results, "runs.csv");
-    assert!(runs[0].starts_with(&format!("run_id,point,replicate,status,{WINDOW},{SEATS},decisions_per_month,")), "{}", runs[0]);
+    assert!(
+        runs[0].starts_with(&format!(
+            "run_id,point,replicate,status,{WINDOW},{SEATS},decisions_per_month,"
+        )),
+        "{}",
+        runs[0]
+    );
     let plan: Vec<Vec<&str>> = runs[1..].iter().map(|row| row.split(',').collect()).collect();
     let order: Vec<[&str; 3]> = plan[..5].iter().map(|row| [row[2], row[4], row[5]]).collect();
-    let expected =
-        [["0", "24 hours", "1"], ["0", "24 hours", "3"], ["0", "7 days", "1"], ["0", "7 days", "3"], ["1", "24 hours", "1"]];
+    let expected = [
+        ["0", "24 hours", "1"],
+        ["0", "24 hours", "3"],
+        ["0", "7 days", "1"],
+        ["0", "7 days", "3"],
+        ["1", "24 hours", "1"],
+    ];
     assert_eq!((plan.len(), order), (48, expected.to_vec()));
     let points = lines(&results, "points.csv");
     assert_eq!(
@@ -82,15 +95,29 @@ fn a_point_has_the_rows_that_it_has_alone() {
     let sweep = lines(&swept(&place, "sweep", &[]), "runs.csv");
     let set = format!("{WINDOW}=\"7 days\"");
     let seats = format!("{SEATS}=3");
-    let alone = place.folkmoot(&["run", "small.toml", "--set", &set, "--set", &seats, "--replicates", "12", "--out", "alone"]);
+    let alone = place.folkmoot(&[
+        "run",
+        "small.toml",
+        "--set",
+        &set,
+        "--set",
+        &seats,
+        "--replicates",
+        "12",
+        "--out",
+        "alone",
+    ]);
     assert_eq!(code(&alone), 0, "{}", stderr(&alone));
     let without_axes = |row: &String| row.replacen(",7 days,3,", ",", 1);
-    let of_point: Vec<String> = sweep.iter().filter(|row| row.contains(",7 days,3,")).map(without_axes).collect();
+    let of_point: Vec<String> =
+        sweep.iter().filter(|row| row.contains(",7 days,3,")).map(without_axes).collect();
     assert_eq!(of_point, lines(&place.results("alone"), "runs.csv")[1..]);
     let told = lines(&place.results("alone"), "summary.csv");
     let summary = lines(&place.results("sweep"), "summary.csv");
-    let here: Vec<String> =
-        summary.iter().filter_map(|row| row.split_once(",7 days,3,").map(|(_, rest)| rest.to_owned())).collect();
+    let here: Vec<String> = summary
+        .iter()
+        .filter_map(|row| row.split_once(",7 days,3,").map(|(_, rest)| rest.to_owned()))
+        .collect();
     assert_eq!(here, told[1..]);
 }
 
@@ -106,7 +133,8 @@ fn threads_change_no_byte_of_a_sweep() {
 /// Moments at which a sweep is killed: a few, or as many as the environment says.
 #[expect(clippy::disallowed_methods, reason = "how much is tested, not what comes out")]
 fn moments() -> u64 {
-    std::env::var("FOLKMOOT_RANDOM_KILLS").map_or(6, |n| n.parse().expect("`FOLKMOOT_RANDOM_KILLS` is a number"))
+    std::env::var("FOLKMOOT_RANDOM_KILLS")
+        .map_or(6, |n| n.parse().expect("`FOLKMOOT_RANDOM_KILLS` is a number"))
 }
 
 #[test]
@@ -118,7 +146,15 @@ fn a_sweep_killed_at_any_moment_goes_on_to_the_same_bytes() {
     let mut n_kills = 0;
     for moment in 0..moments() {
         let at = RandomSource::new(6, moment).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0);
-        let mut child = place.spawn(&["sweep", "what.toml", "--replicates", "150", "--resume", "--out", "killed"]);
+        let mut child = place.spawn(&[
+            "sweep",
+            "what.toml",
+            "--replicates",
+            "150",
+            "--resume",
+            "--out",
+            "killed",
+        ]);
         place.wait_for_rows(&mut child, "killed", (at * length) as u64);
         n_kills += u32::from(kill(child));
     }
@@ -130,9 +166,15 @@ fn a_sweep_killed_at_any_moment_goes_on_to_the_same_bytes() {
 fn quick() -> Place {
     let place = four();
     let text = fs::read_to_string(place.path("small.toml")).expect("there is a scenario");
-    let text = text.replace("\"90 days\"", "\"1 day\"").replace("report_every = \"7 days\"", "report_every = \"1 day\"");
+    let text = text
+        .replace("\"90 days\"", "\"1 day\"")
+        .replace("report_every = \"7 days\"", "report_every = \"1 day\"");
     fs::write(place.path("small.toml"), text).expect("the file can be written");
-    write(&place, "replicates = 2250", &format!("\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 3]\n"));
+    write(
+        &place,
+        "replicates = 2250",
+        &format!("\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 3]\n"),
+    );
     place
 }
 
@@ -153,15 +195,18 @@ fn many_rows_killed_at_any_moment_are_taken_up_block_by_block() {
         let file = place.path("killed/runs.blocks");
         let written = fs::metadata(&file).map_or(0, |meta| meta.len());
         blocks = blocks.max(written);
-        if let Ok(file) =
-            fs::OpenOptions::new().write(true).open(if moment % 2 == 0 { file } else { place.path("killed/runs.csv") })
-        {
+        if let Ok(file) = fs::OpenOptions::new().write(true).open(if moment % 2 == 0 {
+            file
+        } else {
+            place.path("killed/runs.csv")
+        }) {
             let length = file.metadata().expect("it has a length").len();
             file.set_len((length as f64 * 0.8) as u64).expect("it can be cut");
         }
     }
     assert!(n_kills > 0, "no kill arrived in time");
-    // More than the head of the file: a block holds a thousand rows and more, whatever is the same in all of them.
+    // More than the head of the file: a block holds a thousand rows and more, whatever is the same
+    // in all of them.
     assert!(blocks > 4_096, "rows fill blocks, or nothing is tested: {blocks} bytes");
     assert_same(&swept(&place, "killed", &["--resume"]), &whole);
     assert!(!place.path("killed/runs.blocks").exists());
@@ -172,7 +217,14 @@ fn parts_of_many_rows_put_together_are_the_whole() {
     let place = quick();
     let whole = swept(&place, "whole", &[]);
     for part in 0..3 {
-        let done = place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", &format!("{part}/3")]);
+        let done = place.folkmoot(&[
+            "sweep",
+            "what.toml",
+            "--out",
+            "parts",
+            "--shard",
+            &format!("{part}/3"),
+        ]);
         assert_eq!(code(&done), 0, "{}", stderr(&done));
     }
     let merged = place.folkmoot(&["merge", "parts"]);
@@ -186,7 +238,9 @@ fn parts_of_many_rows_put_together_are_the_whole() {
     fs::write(&rows, format!("{last}\n")).expect("it can be written");
     let output = place.folkmoot(&["merge", "parts", "--out", "again"]);
     assert!(
-        code(&output) == 2 && stderr(&output).contains("found shard 1/3, which was changed since it was written\n"),
+        code(&output) == 2
+            && stderr(&output)
+                .contains("found shard 1/3, which was changed since it was written\n"),
         "{}",
         stderr(&output)
     );
@@ -196,27 +250,43 @@ fn parts_of_many_rows_put_together_are_the_whole() {
 #[cfg_attr(not(unix), ignore = "sends a Unix signal")]
 fn an_interrupted_sweep_says_how_to_go_on() {
     let place = four();
-    let mut child = place.spawn(&["sweep", "what.toml", "--replicates", "1000000", "--out", "stopped"]);
+    let mut child =
+        place.spawn(&["sweep", "what.toml", "--replicates", "1000000", "--out", "stopped"]);
     place.wait_for_rows(&mut child, "stopped", 5_000);
     signal("INT", &child);
     let output = child.wait_with_output().expect("it ends");
     assert_eq!(code(&output), 130);
     let rows = place.manifest("stopped")["runs"]["ok"].as_u64().expect("a count");
-    let (told, way_out) =
-        (format!("interrupted after {rows} of 4000000 runs"), "hint: to continue, repeat the command with `--resume`\n");
-    assert!(stderr(&output).starts_with(&told) && stderr(&output).ends_with(way_out), "{}", stderr(&output));
+    let (told, way_out) = (
+        format!("interrupted after {rows} of 4000000 runs"),
+        "hint: to continue, repeat the command with `--resume`\n",
+    );
+    assert!(
+        stderr(&output).starts_with(&told) && stderr(&output).ends_with(way_out),
+        "{}",
+        stderr(&output)
+    );
 }
 
 #[test]
 fn parts_put_together_are_the_whole() {
     let place = place(&format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n"));
-    for top in
-        ["replicates = 7", "replicates = { min = 4, max = 12, until = { metric = \"harm_passed_share\", half_width = 0.15 } }"]
-    {
+    for top in [
+        "replicates = 7",
+        "replicates = { min = 4, max = 12, until = { metric = \"harm_passed_share\", half_width = 0.15 } }",
+    ] {
         write(&place, top, &format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n"));
         let whole = swept(&place, "whole", &["--force"]);
         for part in ["1/4", "0/4", "3/4", "2/4"] {
-            let done = place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--force", "--shard", part]);
+            let done = place.folkmoot(&[
+                "sweep",
+                "what.toml",
+                "--out",
+                "parts",
+                "--force",
+                "--shard",
+                part,
+            ]);
             assert_eq!(code(&done), 0, "{}", stderr(&done));
         }
         let merged = place.folkmoot(&["merge", "parts", "--out", "merged", "--force"]);
@@ -238,26 +308,43 @@ fn a_part_that_is_missing_is_named_with_the_line_that_runs_it() {
         "#]],
     );
     let again = place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", "0/2"]);
-    assert!(stderr(&again).starts_with("already complete, nothing to do: parts/shards/0-of-2\n"), "{}", stderr(&again));
+    assert!(
+        stderr(&again).starts_with("already complete, nothing to do: parts/shards/0-of-2\n"),
+        "{}",
+        stderr(&again)
+    );
     write(&place, "replicates = 12", &format!("\"{WINDOW}\" = [\"24 hours\"]\n"));
     place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", "1/2"]);
     let output = place.folkmoot(&["merge", "parts"]);
-    assert!(stderr(&output).contains("found a shard of another sweep\n  --> parts/shards/1-of-2\n"), "{}", stderr(&output));
+    assert!(
+        stderr(&output).contains("found a shard of another sweep\n  --> parts/shards/1-of-2\n"),
+        "{}",
+        stderr(&output)
+    );
     let fourth = place.folkmoot(&["sweep", "what.toml", "--shard", "2/2"]);
-    assert!(stderr(&fourth).contains("expected `0/2` to `1/2`, as shards count from 0"), "{}", stderr(&fourth));
+    assert!(
+        stderr(&fourth).contains("expected `0/2` to `1/2`, as shards count from 0"),
+        "{}",
+        stderr(&fourth)
+    );
 }
 
 #[test]
 fn a_finished_sweep_is_extended_without_changing_a_row() {
     let place = four();
     let before = lines(&swept(&place, "grown", &[]), "runs.csv");
-    assert_same(&swept(&place, "grown", &["--replicates", "20", "--resume"]), &swept(&place, "at_once", &["--replicates", "20"]));
+    assert_same(
+        &swept(&place, "grown", &["--replicates", "20", "--resume"]),
+        &swept(&place, "at_once", &["--replicates", "20"]),
+    );
     let more = lines(&place.results("grown"), "runs.csv");
     assert_eq!(more[..before.len()], before, "more replicates come after those that are there");
     write(
         &place,
         "replicates = 20",
-        &format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 2, 3]\n"),
+        &format!(
+            "\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 2, 3]\n"
+        ),
     );
     assert_same(&swept(&place, "grown", &["--resume"]), &swept(&place, "wider", &[]));
     let wider = lines(&place.results("grown"), "runs.csv");
@@ -269,7 +356,8 @@ fn a_finished_sweep_is_extended_without_changing_a_row() {
 fn an_extension_that_is_killed_loses_no_row() {
     let place = four();
     swept(&place, "grown", &["--replicates", "60"]);
-    let levers = format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 3]\n");
+    let levers =
+        format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 3]\n");
     write(&place, "replicates = 60", &levers);
     let whole = swept(&place, "wider", &[]);
     let mut n_kills = 0;
@@ -302,7 +390,11 @@ fn a_changed_experiment_is_refused_in_a_used_folder() {
             hint: `--replicates 12` or more keeps them, `--force` replaces the results, `--out DIR` writes elsewhere
         "#]],
     );
-    write(&place, "replicates = 12", &format!("\"{WINDOW}\" = [\"24 hours\"]\n\"{SEATS}\" = [1, 3]\n"));
+    write(
+        &place,
+        "replicates = 12",
+        &format!("\"{WINDOW}\" = [\"24 hours\"]\n\"{SEATS}\" = [1, 3]\n"),
+    );
     refused(
         &place.folkmoot(&["sweep", "what.toml", "--out", "used", "--resume"]),
         &expect![[r#"
@@ -332,7 +424,15 @@ fn rows_of_a_finished_sweep_that_somebody_changed_are_not_built_upon() {
     let text = fs::read_to_string(&table).expect("there are rows");
     fs::write(&table, text.replacen(",ok,", ",panicked,", 1)).expect("it can be written");
     refused(
-        &place.folkmoot(&["sweep", "what.toml", "--out", "changed", "--resume", "--replicates", "13"]),
+        &place.folkmoot(&[
+            "sweep",
+            "what.toml",
+            "--out",
+            "changed",
+            "--resume",
+            "--replicates",
+            "13",
+        ]),
         &expect![[r#"
             error: expected unmodified results, found files that were changed since they were written
               --> changed
@@ -348,7 +448,9 @@ fn a_result_folder_gives_itself_again() {
     let again = place.folkmoot(&["sweep", "first/experiment.toml", "--out", "again"]);
     assert_eq!(code(&again), 0, "{}", stderr(&again));
     let again = place.results("again");
-    for name in ["runs.csv", "points.csv", "summary.csv", "columns.csv", "experiment.toml", "scenario.toml"] {
+    for name in
+        ["runs.csv", "points.csv", "summary.csv", "columns.csv", "experiment.toml", "scenario.toml"]
+    {
         assert_eq!(again[name], first[name], "{name}");
     }
 }
@@ -360,15 +462,21 @@ fn levers_meet_every_world_and_laws_are_sampled() {
     ));
     let done = place.folkmoot(&["sweep", "what.toml", "--out", "worlds", "--replicates", "3"]);
     assert_eq!(code(&done), 0, "{}", stderr(&done));
-    assert!(stdout(&done).contains("2 settings of 1 lever in 5 worlds, 30 runs"), "{}", stdout(&done));
+    assert!(
+        stdout(&done).contains("2 settings of 1 lever in 5 worlds, 30 runs"),
+        "{}",
+        stdout(&done)
+    );
     let points = lines(&place.results("worlds"), "points.csv");
     let contexts = |seats: &str| -> Vec<String> {
         let cells = points[1..].iter().map(|row| row.split(',').collect::<Vec<&str>>());
         cells.filter(|cells| cells[1] == seats).map(|cells| cells[2].to_owned()).collect()
     };
     assert_eq!(contexts("1"), contexts("3"), "the same worlds under every rule");
-    let mut slices: Vec<usize> =
-        contexts("1").iter().map(|cell| ((cell.parse::<f64>().expect("a number") - 0.2) / 0.12) as usize).collect();
+    let mut slices: Vec<usize> = contexts("1")
+        .iter()
+        .map(|cell| ((cell.parse::<f64>().expect("a number") - 0.2) / 0.12) as usize)
+        .collect();
     slices.sort_unstable();
     assert_eq!(slices, [0, 1, 2, 3, 4]);
 }
@@ -377,16 +485,29 @@ fn levers_meet_every_world_and_laws_are_sampled() {
 fn a_table_a_zip_and_constraints_choose_points() {
     let place = four();
     let points = |name: &str| {
-        lines(&place.results(name), "points.csv").iter().skip(1).map(|row| row[13..].to_owned()).collect::<Vec<String>>()
+        lines(&place.results(name), "points.csv")
+            .iter()
+            .skip(1)
+            .map(|row| row[13..].to_owned())
+            .collect::<Vec<String>>()
     };
-    fs::write(place.path("rows.csv"), format!("{SEATS},{WINDOW}\n1,24 hours\n2,7 days\n2,14 days\n")).expect("it can be written");
+    fs::write(
+        place.path("rows.csv"),
+        format!("{SEATS},{WINDOW}\n1,24 hours\n2,7 days\n2,14 days\n"),
+    )
+    .expect("it can be written");
     write(&place, "replicates = 2", "design = { table = \"rows.csv\" }\n");
     swept(&place, "table", &[]);
     assert_eq!(points("table"), ["1,24 hours", "2,7 days", "2,14 days"]);
-    let zip = format!("design = \"zip\"\n\"{SEATS}\" = [1, 2, 2]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\", \"14 days\"]\n");
+    let zip = format!(
+        "design = \"zip\"\n\"{SEATS}\" = [1, 2, 2]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\", \"14 days\"]\n"
+    );
     write(&place, "replicates = 2", &zip);
     swept(&place, "zip", &[]);
-    assert_eq!(lines(&place.results("zip"), "runs.csv"), lines(&place.results("table"), "runs.csv"));
+    assert_eq!(
+        lines(&place.results("zip"), "runs.csv"),
+        lines(&place.results("table"), "runs.csv")
+    );
     let grid = format!("\"{SEATS}\" = [1, 2]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n");
     write(&place, "replicates = 2\nconstraints = [\"window <= seats\"]", &grid);
     swept(&place, "constraint", &[]);
@@ -395,13 +516,18 @@ fn a_table_a_zip_and_constraints_choose_points() {
 
 #[test]
 fn screening_designs_tell_which_row_is_which_point() {
-    let place =
-        place(&format!("design = {{ morris = {{ walks = 4 }} }}\n\"{SEATS}\" = [1, 2]\n\"people.core.context\" = [0.5]\n"));
+    let place = place(&format!(
+        "design = {{ morris = {{ walks = 4 }} }}\n\"{SEATS}\" = [1, 2]\n\"people.core.context\" = [0.5]\n"
+    ));
     let results = swept(&place, "morris", &["--replicates", "2"]);
     let (design, points) = (lines(&results, "design.csv"), lines(&results, "points.csv"));
     assert_eq!(design.len(), 1 + 4 * 3);
     assert!(points.len() < design.len(), "rows with the same values share a point");
-    assert!(design[1..].iter().all(|row| points.iter().any(|point| point.starts_with(&row[row.len() - 12..]))));
+    assert!(
+        design[1..]
+            .iter()
+            .all(|row| points.iter().any(|point| point.starts_with(&row[row.len() - 12..])))
+    );
 }
 
 #[test]
@@ -414,7 +540,10 @@ fn a_target_decides_how_often_a_point_is_run() {
     let runs = lines(&whole, "runs.csv");
     let count = |window: &str| runs.iter().filter(|row| row.contains(window)).count();
     let (short, long) = (count(",24 hours,"), count(",14 days,"));
-    assert!((short - 4) % 3 == 0 && short + long < 80 && short >= 7 && short != long, "{short} and {long}");
+    assert!(
+        (short - 4) % 3 == 0 && short + long < 80 && short >= 7 && short != long,
+        "{short} and {long}"
+    );
     // So short a sweep can end before the signal arrives.
     let killed = (0..20).map(|attempt| format!("killed-{attempt}")).find(|out| {
         let mut child = place.spawn(&["sweep", "what.toml", "--resume", "--out", out]);
@@ -429,14 +558,36 @@ fn json_of_a_sweep_has_the_shape_that_the_help_promises() {
     let place = four();
     let output = place.folkmoot(&["sweep", "what.toml", "--json", "--replicates", "3"]);
     let object: Value = serde_json::from_str(&stdout(&output)).expect("one object");
-    let keys =
-        |value: &Value| value.as_object().map(|object| object.keys().cloned().collect::<Vec<String>>()).unwrap_or_default();
-    assert_eq!(keys(&object), ["experiment", "model_version", "points", "runs", "runs_failed", "scenario", "seed", "value_unit"]);
+    let keys = |value: &Value| {
+        value
+            .as_object()
+            .map(|object| object.keys().cloned().collect::<Vec<String>>())
+            .unwrap_or_default()
+    };
+    assert_eq!(
+        keys(&object),
+        [
+            "experiment",
+            "model_version",
+            "points",
+            "runs",
+            "runs_failed",
+            "scenario",
+            "seed",
+            "value_unit"
+        ]
+    );
     let point = &object["points"][3];
     assert_eq!((&point["axes"][WINDOW], &point["axes"][SEATS]), (&"7 days".into(), &3.into()));
-    assert_eq!(keys(&point["metrics"]["harm_passed_share"]), ["high", "low", "mean", "method", "n", "sd"]);
+    assert_eq!(
+        keys(&point["metrics"]["harm_passed_share"]),
+        ["high", "low", "mean", "method", "n", "sd"]
+    );
     let again = place.folkmoot(&["sweep", "what.toml", "--json", "--replicates", "3", "--resume"]);
-    assert_eq!((stdout(&again), stderr(&again).as_str()), (stdout(&output), "already complete, nothing to do: output/what\n"));
+    assert_eq!(
+        (stdout(&again), stderr(&again).as_str()),
+        (stdout(&output), "already complete, nothing to do: output/what\n")
+    );
     let dry = place.folkmoot(&["sweep", "what.toml", "--json", "--dry-run"]);
     let object: Value = serde_json::from_str(&stdout(&dry)).expect("one object");
     assert_eq!((&object["points"], &object["runs"]), (&4.into(), &48.into()));
@@ -565,7 +716,9 @@ fn constraints_that_leave_nothing_are_pointed_at() {
 fn a_bound_that_leaves_no_room_is_pointed_at() {
     refused_before_anything_runs(
         "",
-        &format!("\"people.core.count\" = [3, 4]\n\"{SEATS}\" = {{ from = 4, to = \"core.count\", step = 1 }}\n"),
+        &format!(
+            "\"people.core.count\" = [3, 4]\n\"{SEATS}\" = {{ from = 4, to = \"core.count\", step = 1 }}\n"
+        ),
         &expect![[r#"
             error: expected bounds from low to high, found 4 and 3 for `decisions.operational.route.review.optimistic.objections.seats`, where people.core.count = 3
              --> what.toml:9:1
@@ -599,12 +752,19 @@ fn a_scenario_that_is_not_there_is_pointed_at() {
 fn a_seed_that_is_varied_is_used_and_set_nowhere_else() {
     let place = place("\"seed\" = [1, 2, 3]\n");
     let results = swept(&place, "seeds", &["--replicates", "1"]);
-    let mut values: Vec<String> =
-        lines(&results, "runs.csv").iter().skip(1).filter_map(|row| row.split(',').nth(9).map(str::to_owned)).collect();
+    let mut values: Vec<String> = lines(&results, "runs.csv")
+        .iter()
+        .skip(1)
+        .filter_map(|row| row.split(',').nth(9).map(str::to_owned))
+        .collect();
     values.sort();
     values.dedup();
     assert!(values.len() > 1, "another seed, another run: {values:?}");
-    assert_eq!(code(&place.folkmoot(&["verify", "seeds"])), 0, "the copy of the experiment gives the same rows");
+    assert_eq!(
+        code(&place.folkmoot(&["verify", "seeds"])),
+        0,
+        "the copy of the experiment gives the same rows"
+    );
     refused(
         &place.folkmoot(&["sweep", "what.toml", "--seed", "5"]),
         &expect![[r#"
@@ -665,7 +825,11 @@ fn a_law_needs_a_design_that_samples() {
 #[test]
 fn an_experiment_to_start_from_can_be_swept() {
     let place = Place::new();
-    for args in [&["new", "--experiment"][..], &["new", "partnership"], &["sweep", "experiment.toml", "--replicates", "2"]] {
+    for args in [
+        &["new", "--experiment"][..],
+        &["new", "partnership"],
+        &["sweep", "experiment.toml", "--replicates", "2"],
+    ] {
         let done = place.folkmoot(args);
         assert_eq!(code(&done), 0, "{args:?}: {}", stderr(&done));
     }
@@ -686,7 +850,11 @@ fn comments_of_the_experiment_to_start_from_can_be_taken_over() {
     place.folkmoot(&["new", "--experiment"]);
     let text = fs::read_to_string(place.path("experiment.toml")).expect("it is there");
     let taken_over = |line: &str| match line.strip_prefix("# ") {
-        Some(rest) if ["\"", "[", "design = ", "constraints", "report_every"].iter().any(|start| rest.starts_with(start)) => {
+        Some(rest)
+            if ["\"", "[", "design = ", "constraints", "report_every"]
+                .iter()
+                .any(|start| rest.starts_with(start)) =>
+        {
             rest.to_owned()
         }
         _ => line.replace("partnership.toml", "small.toml"),
@@ -694,20 +862,40 @@ fn comments_of_the_experiment_to_start_from_can_be_taken_over() {
     let lines: Vec<String> = text.lines().map(taken_over).collect();
     fs::write(place.path("experiment.toml"), lines.join("\n")).expect("it can be written");
     let dry = place.folkmoot(&["sweep", "experiment.toml", "--dry-run"]);
-    assert!(stdout(&dry).contains("182 settings of 7 levers in 16 worlds"), "{}{}", stdout(&dry), stderr(&dry));
+    assert!(
+        stdout(&dry).contains("182 settings of 7 levers in 16 worlds"),
+        "{}{}",
+        stdout(&dry),
+        stderr(&dry)
+    );
 }
 
 #[cfg(feature = "plots")]
 #[test]
 fn levers_make_a_picture_however_many_they_are() {
     let place = four().with_plots("all");
-    let drawn =
-        |name: &str| place.results(name).keys().filter(|file| file.starts_with("plots/")).cloned().collect::<Vec<String>>();
+    let drawn = |name: &str| {
+        place
+            .results(name)
+            .keys()
+            .filter(|file| file.starts_with("plots/"))
+            .cloned()
+            .collect::<Vec<String>>()
+    };
     swept(&place, "two", &["--replicates", "2"]);
     write(&place, "", &format!("\"{SEATS}\" = [1, 3]\n"));
     swept(&place, "one", &["--replicates", "2"]);
-    assert_eq!((drawn("one"), drawn("two")), (drawn("two"), vec!["plots/levers.png".to_owned(), "plots/levers.svg".to_owned()]));
-    write(&place, "", &format!("\"{SEATS}\" = [1, 3]\n\"{WINDOW}\" = [\"1 day\"]\n\"people.core.count\" = [3, 4]\n"));
+    assert_eq!(
+        (drawn("one"), drawn("two")),
+        (drawn("two"), vec!["plots/levers.png".to_owned(), "plots/levers.svg".to_owned()])
+    );
+    write(
+        &place,
+        "",
+        &format!(
+            "\"{SEATS}\" = [1, 3]\n\"{WINDOW}\" = [\"1 day\"]\n\"people.core.count\" = [3, 4]\n"
+        ),
+    );
     swept(&place, "three", &["--replicates", "2"]);
     assert_eq!(drawn("three"), drawn("two"));
     let svg = String::from_utf8_lossy(&place.results("two")["plots/levers.svg"]).into_owned();
@@ -725,16 +913,33 @@ fn worlds_have_dice_of_their_own_and_one_run_gives_their_rows_again() {
     let seeds: Vec<&str> = points[1..].iter().filter_map(|row| row.rsplit(',').next()).collect();
     assert!(seeds[0] == seeds[2] && seeds[1] == seeds[3] && seeds[0] != seeds[1], "{seeds:?}");
     let seats = format!("{SEATS}=3");
-    let one = ["run", "small.toml", "--set", &seats, "--set", "people.core.context=0.7", "--seed", seeds[3], "--replicates", "3"];
+    let one = [
+        "run",
+        "small.toml",
+        "--set",
+        &seats,
+        "--set",
+        "people.core.context=0.7",
+        "--seed",
+        seeds[3],
+        "--replicates",
+        "3",
+    ];
     let done = place.folkmoot(&[&one[..], &["--out", "one"]].concat());
     assert_eq!(code(&done), 0, "{}", stderr(&done));
     // Behind run, point, replicate, status and two axes.
     let metrics = |rows: Vec<String>, stem: usize| -> Vec<String> {
-        let cells = |row: &String| row.split(',').skip(stem).map(str::to_owned).collect::<Vec<String>>().join(",");
+        let cells = |row: &String| {
+            row.split(',').skip(stem).map(str::to_owned).collect::<Vec<String>>().join(",")
+        };
         rows.iter().map(cells).collect()
     };
-    let last = lines(&results, "runs.csv").into_iter().filter(|row| row.contains(",3,0.7,")).collect();
-    assert_eq!(metrics(last, 6), metrics(lines(&place.results("one"), "runs.csv")[1..].to_vec(), 4));
+    let last =
+        lines(&results, "runs.csv").into_iter().filter(|row| row.contains(",3,0.7,")).collect();
+    assert_eq!(
+        metrics(last, 6),
+        metrics(lines(&place.results("one"), "runs.csv")[1..].to_vec(), 4)
+    );
 }
 
 #[test]
@@ -747,9 +952,17 @@ fn sampled_levers_get_no_credit_for_each_other() {
     );
     write(&place, "replicates = 2", &levers);
     swept(&place, "sampled", &[]);
-    let done = stdout(&place.folkmoot(&["summarize", "sampled", "--by", "people.core.context", "--metrics", "delay_p90_days"]));
+    let done = stdout(&place.folkmoot(&[
+        "summarize",
+        "sampled",
+        "--by",
+        "people.core.context",
+        "--metrics",
+        "delay_p90_days",
+    ]));
     assert!(
-        done.contains("no setting is significantly worse than the best") && done.contains("mean over draws of the other levers"),
+        done.contains("no setting is significantly worse than the best")
+            && done.contains("mean over draws of the other levers"),
         "{done}"
     );
 }
@@ -760,25 +973,47 @@ fn a_study_holds_its_own_control() {
     let levers = "\"decisions.operational.route.review\" = [\"none\", \"unchanged\"]\n\"exit\" = [\"none\", \"unchanged\"]\n";
     write(&place, "replicates = 2", levers);
     let results = swept(&place, "control", &[]);
-    let ids: Vec<String> = lines(&results, "points.csv")[1..].iter().map(|row| row[..12].to_owned()).collect();
+    let ids: Vec<String> =
+        lines(&results, "points.csv")[1..].iter().map(|row| row[..12].to_owned()).collect();
     let done = place.folkmoot(&["run", "small.toml", "--replicates", "2", "--out", "plain"]);
     assert_eq!(code(&done), 0, "{}", stderr(&done));
     let plain = lines(&place.results("plain"), "runs.csv");
-    assert!(plain[1].contains(&ids[3]), "what is unchanged is the scenario itself: {ids:?} and {}", plain[1]);
-    let refused = place.folkmoot(&["run", "small.toml", "--set", "decisions.operational.route.reviw=none"]);
-    assert!(code(&refused) == 2 && stderr(&refused).contains("did you mean `review`?"), "{}", stderr(&refused));
+    assert!(
+        plain[1].contains(&ids[3]),
+        "what is unchanged is the scenario itself: {ids:?} and {}",
+        plain[1]
+    );
+    let refused =
+        place.folkmoot(&["run", "small.toml", "--set", "decisions.operational.route.reviw=none"]);
+    assert!(
+        code(&refused) == 2 && stderr(&refused).contains("did you mean `review`?"),
+        "{}",
+        stderr(&refused)
+    );
 }
 
 #[test]
 fn a_part_that_is_taken_out_has_nothing_to_vary_and_stands_beside_the_others() {
     let place = four();
-    let levers = format!("\"decisions.operational.route.review\" = [\"none\", \"unchanged\"]\n\"{SEATS}\" = [1, 2]\n");
+    let levers = format!(
+        "\"decisions.operational.route.review\" = [\"none\", \"unchanged\"]\n\"{SEATS}\" = [1, 2]\n"
+    );
     write(&place, "replicates = 4", &levers);
     let points = lines(&swept(&place, "control", &[]), "points.csv");
     let cells: Vec<&str> = points[1..].iter().map(|row| &row[13..]).collect();
     assert_eq!(cells, ["none,none", "unchanged,1", "unchanged,2"]);
-    let told = stdout(&place.folkmoot(&["summarize", "control", "--by", SEATS, "--metrics", "delay_p90_days"]));
-    assert!(told.contains("3 settings of seats, 12 runs") && !told.contains("no paired runs"), "{told}");
+    let told = stdout(&place.folkmoot(&[
+        "summarize",
+        "control",
+        "--by",
+        SEATS,
+        "--metrics",
+        "delay_p90_days",
+    ]));
+    assert!(
+        told.contains("3 settings of seats, 12 runs") && !told.contains("no paired runs"),
+        "{told}"
+    );
 }
 
 #[test]
@@ -786,7 +1021,11 @@ fn worlds_that_are_listed_are_no_sample_of_others() {
     let place = four();
     // Nobody is dishonest in one of the two: what differs between them is no luck.
     let worlds = "\n[worlds]\n\"adversary\" = [\"none\", \"unchanged\"]\n";
-    write(&place, "replicates = 12", &format!("\"{WINDOW}\" = [\"24 hours\", \"14 days\"]\n{worlds}"));
+    write(
+        &place,
+        "replicates = 12",
+        &format!("\"{WINDOW}\" = [\"24 hours\", \"14 days\"]\n{worlds}"),
+    );
     swept(&place, "listed", &[]);
     let done = place.folkmoot(&["summarize", "listed", "--json", "--metrics", "delay_p90_days"]);
     let found: serde_json::Value = serde_json::from_str(&stdout(&done)).expect("an object");

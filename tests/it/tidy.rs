@@ -9,7 +9,9 @@ fn sources(folder: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut folders = vec![PathBuf::from(folder)];
     while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display())) {
+        for entry in
+            fs::read_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()))
+        {
             let path = entry.expect("a readable entry").path();
             if path.is_dir() {
                 folders.push(path);
@@ -42,7 +44,8 @@ fn forbid(folder: &str, words: &[&str]) {
     assert!(faults.is_empty(), "{faults:#?}");
 }
 
-/// That rules and power see no organisation, no world and no agents the compiler says: they are in a crate below.
+/// That rules and power see no organisation, no world and no agents the compiler says: they are in
+/// a crate below.
 #[test]
 fn rules_draw_no_random_numbers_and_neither_they_nor_power_do_io() {
     forbid("src/base/rules", &["random", "std::fs", "std::io", "println!"]);
@@ -58,21 +61,42 @@ fn money_and_votes_are_counted_in_integers() {
     let treasury = code(Path::new("src/engine/world/finance/treasury.rs"));
     assert!(treasury.len() > 100 && !treasury.iter().any(|line| line.contains("f64")));
     let units = code(Path::new("src/base/units.rs")).join(" ");
-    assert!(units.contains("pub struct Money(pub u64)") && units.contains("pub struct Weight(pub u64)"));
+    assert!(
+        units.contains("pub struct Money(pub u64)") && units.contains("pub struct Weight(pub u64)")
+    );
 }
 
 #[test]
 fn agents_see_a_view_and_no_rule() {
     forbid(
         "src/engine/agents",
-        &["World", "Mechanism", "Scenario", "crate::scenario", "Vote(Vote", "Optimistic", "Stage", "random::", "worth"],
+        &[
+            "World",
+            "Mechanism",
+            "Scenario",
+            "crate::scenario",
+            "Vote(Vote",
+            "Optimistic",
+            "Stage",
+            "random::",
+            "worth",
+        ],
     );
 }
 
 /// An equation takes numbers and returns numbers.
 #[test]
 fn behaviour_has_no_state_and_draws_no_random_number() {
-    let of_the_world = ["World", "View", "crate::world", "crate::scenario", "crate::agents", "&mut", "static", "Cell<"];
+    let of_the_world = [
+        "World",
+        "View",
+        "crate::world",
+        "crate::scenario",
+        "crate::agents",
+        "&mut",
+        "static",
+        "Cell<",
+    ];
     forbid("src/engine/behaviour", &of_the_world);
     forbid("src/engine/behaviour", &["random", "Random", "rng", "Stream"]);
 }
@@ -87,45 +111,86 @@ fn the_world_has_under_200_methods() {
             if line.starts_with("impl") || line == "}" {
                 is_in_world = line.contains(" World<");
             }
-            let is_item = line.strip_prefix("    ").is_some_and(|rest| rest.starts_with(char::is_alphabetic));
+            let is_item =
+                line.strip_prefix("    ").is_some_and(|rest| rest.starts_with(char::is_alphabetic));
             n_methods += usize::from(is_in_world && is_item && line.contains("fn "));
         }
     }
     assert!((100..200).contains(&n_methods), "`World` has {n_methods} methods");
 }
 
-/// The signatures keep one part from writing another. Only a procedure could, or a function that is handed the whole world.
+/// The signatures keep one part from writing another. Only a procedure could, or a function that is
+/// handed the whole world.
 #[test]
 fn only_its_own_folder_writes_a_part_of_the_world() {
     forbid("src/engine/world", &["&mut World"]);
     for path in sources("src/engine/world/procedures") {
-        for line in code(&path).iter().filter(|line| line.starts_with("self.") || line.starts_with("(self.")) {
-            let is_assignment = [" = ", " += ", " -= ", " *= ", " |= ", " &= ", " ^= "].iter().any(|sign| line.contains(sign));
-            assert!(!is_assignment || line.contains("_ = "), "{}: `{line}` belongs in a method of the part", path.display());
+        for line in code(&path)
+            .iter()
+            .filter(|line| line.starts_with("self.") || line.starts_with("(self."))
+        {
+            let is_assignment = [" = ", " += ", " -= ", " *= ", " |= ", " &= ", " ^= "]
+                .iter()
+                .any(|sign| line.contains(sign));
+            assert!(
+                !is_assignment || line.contains("_ = "),
+                "{}: `{line}` belongs in a method of the part",
+                path.display()
+            );
         }
     }
 }
 
 #[test]
 fn only_the_engine_and_the_world_change_the_world() {
-    for folder in ["src/engine/agents", "src/engine/metrics", "src/engine/scenario", "src/model/story"] {
+    for folder in
+        ["src/engine/agents", "src/engine/metrics", "src/engine/scenario", "src/model/story"]
+    {
         forbid(folder, &["&mut World", "Simulation"]);
     }
 }
 
 #[test]
 fn a_run_depends_on_no_clock_thread_or_environment() {
-    for folder in ["src/base/rules", "src/engine/agents", "src/engine/behaviour", "src/engine/world", "src/engine/metrics"] {
+    for folder in [
+        "src/base/rules",
+        "src/engine/agents",
+        "src/engine/behaviour",
+        "src/engine/world",
+        "src/engine/metrics",
+    ] {
         forbid(
             folder,
-            &["std::time", "std::thread", "std::env", "rayon", "HashMap", "HashSet", ".powf(", ".powi(", ".exp()", ".ln()"],
+            &[
+                "std::time",
+                "std::thread",
+                "std::env",
+                "rayon",
+                "HashMap",
+                "HashSet",
+                ".powf(",
+                ".powi(",
+                ".exp()",
+                ".ln()",
+            ],
         );
     }
 }
 
 #[test]
 fn the_workbench_library_starts_no_thread_and_reads_no_clock() {
-    forbid("src/workbench", &["std::thread", "std::net", "Instant", "SystemTime::now", "Stopwatch", "Pool", "Trials::run"]);
+    forbid(
+        "src/workbench",
+        &[
+            "std::thread",
+            "std::net",
+            "Instant",
+            "SystemTime::now",
+            "Stopwatch",
+            "Pool",
+            "Trials::run",
+        ],
+    );
 }
 
 #[test]
@@ -139,19 +204,40 @@ fn files_are_short() {
     assert!(long.is_empty(), "split by idea: {long:#?}");
 }
 
-/// Between crates the compiler refuses a cycle. Within one, modules are taken away that name none of those left, until none is left.
+/// Between crates the compiler refuses a cycle. Within one, modules are taken away that name none
+/// of those left, until none is left.
 #[test]
 fn the_modules_of_a_crate_form_no_cycle() {
-    for folder in ["src/base", "src/engine", "src/model", "src/parser", "src/records", "src/study", "src/workbench"] {
+    for folder in [
+        "src/base",
+        "src/engine",
+        "src/model",
+        "src/parser",
+        "src/records",
+        "src/study",
+        "src/workbench",
+    ] {
         let mut names: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        let first_word = |text: &str| text.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect::<String>();
+        let first_word = |text: &str| {
+            text.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect::<String>()
+        };
         for path in sources(folder) {
-            let module = first_word(&path.strip_prefix(folder).expect("it lies in the crate").to_string_lossy());
+            let module = first_word(
+                &path.strip_prefix(folder).expect("it lies in the crate").to_string_lossy(),
+            );
             let code = code(&path).join(" ");
-            let others: Vec<String> = code.split("crate::").skip(1).map(first_word).filter(|other| *other != module).collect();
+            let others: Vec<String> = code
+                .split("crate::")
+                .skip(1)
+                .map(first_word)
+                .filter(|other| *other != module)
+                .collect();
             names.entry(module).or_default().extend(others);
         }
-        while let Some(lowest) = names.keys().find(|module| !names[*module].iter().any(|other| names.contains_key(other))) {
+        while let Some(lowest) = names
+            .keys()
+            .find(|module| !names[*module].iter().any(|other| names.contains_key(other)))
+        {
             names.remove(&lowest.clone());
         }
         assert!(names.is_empty(), "a cycle in {folder} is among {names:#?}");

@@ -9,7 +9,9 @@ use folkmoot::rules::optimistic::Ground;
 use folkmoot::rules::route::Ending;
 use folkmoot::scenario::Scenario;
 use folkmoot::story::{self, Focus, Names, Narrator, Scene, Tallies, words};
-use folkmoot::units::{BodyId, CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
+use folkmoot::units::{
+    BodyId, CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick,
+};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::{Command, Output};
@@ -76,14 +78,18 @@ fn one_of_each() -> Vec<Event> {
 fn every_event_has_a_sentence_of_its_own() {
     let scenario = load(PARTNERSHIP);
     let mut sim = Simulation::new(&scenario, 0);
-    assert!(sim.step() && sim.world().proposals().count() == 1, "the adversary proposes on the first day");
+    assert!(
+        sim.step() && sim.world().proposals().count() == 1,
+        "the adversary proposes on the first day"
+    );
     let names = Names::of(&scenario);
     let scene = Scene { names: &names, world: sim.world(), now: Tick(0) };
     let mut tallies = Tallies::default();
     tallies.see(Tick(0), &Event::Submitted(ProposalId(0)), &[]);
     let mut told = String::new();
     for event in one_of_each() {
-        let mut fresh = if matches!(event, Event::Submitted(_)) { Tallies::default() } else { tallies.clone() };
+        let mut fresh =
+            if matches!(event, Event::Submitted(_)) { Tallies::default() } else { tallies.clone() };
         let strands = story::strands(Tick(0), &[event], &[], &mut fresh);
         told += &format!("{}: {}\n", story::name(&event), scene.sentence(&strands[0].moments[0]));
     }
@@ -124,7 +130,14 @@ fn every_event_has_a_sentence_of_its_own() {
 
 #[test]
 fn whatever_happens_in_shipped_scenarios_reads_well() {
-    for name in ["partnership", "board_approval", "token_vote", "open_network", "all_honest", "attacker_alone"] {
+    for name in [
+        "partnership",
+        "board_approval",
+        "token_vote",
+        "open_network",
+        "all_honest",
+        "attacker_alone",
+    ] {
         let scenario = load(&format!("scenarios/{name}.toml"));
         for focus in [Focus::Everything, Focus::Party(PartyId(0))] {
             let mut teller = Narrator::new(&scenario, focus.clone());
@@ -132,13 +145,20 @@ fn whatever_happens_in_shipped_scenarios_reads_well() {
             let mut lines = 0;
             while sim.step() {
                 for line in teller.hear(sim.world(), sim.events()) {
-                    let clean = line.ends_with('.') && !line.contains("  ") && !line.contains("..") && !line.contains(" ;");
+                    let clean = line.ends_with('.')
+                        && !line.contains("  ")
+                        && !line.contains("..")
+                        && !line.contains(" ;");
                     assert!(clean && !line.contains("NaN"), "{name}: {line}");
                     lines += 1;
                 }
             }
             let all = teller.in_all(sim.world());
-            assert!((lines > 0 || focus != Focus::Everything) && all.iter().all(|line| line.ends_with('.')), "{name}: {all:?}");
+            assert!(
+                (lines > 0 || focus != Focus::Everything)
+                    && all.iter().all(|line| line.ends_with('.')),
+                "{name}: {all:?}"
+            );
         }
     }
 }
@@ -153,7 +173,10 @@ fn the_story_of_every_proposal_ends_as_the_proposal_did() {
     for p in (0..n).map(ProposalId) {
         let name = names.proposal(sim.world(), p);
         let is_called_so = |other: &ProposalId| names.proposal(sim.world(), *other) == name;
-        assert!((0..n).map(ProposalId).filter(is_called_so).eq([p]), "{name} is the name of one proposal");
+        assert!(
+            (0..n).map(ProposalId).filter(is_called_so).eq([p]),
+            "{name} is the name of one proposal"
+        );
         let mut teller = Narrator::new(&scenario, Focus::Proposal(name.clone()));
         let mut again = Simulation::new(&scenario, 2);
         let mut story = String::new();
@@ -171,7 +194,11 @@ fn the_story_of_every_proposal_ends_as_the_proposal_did() {
             None => "opens",
         };
         assert!(said.split('|').any(|words| story.contains(words)), "{name}: {story}");
-        assert_eq!(story.contains("delivers it"), table.completed()[p.idx()] != Tick::NEVER, "{name}: {story}");
+        assert_eq!(
+            story.contains("delivers it"),
+            table.completed()[p.idx()] != Tick::NEVER,
+            "{name}: {story}"
+        );
         let last = teller.in_all(sim.world()).join(" ");
         let end = table.outcome()[p.idx()].map_or("still open at the end", words::outcome);
         assert!(last.starts_with(&format!("{name}: {end}")), "{last}");
@@ -190,19 +217,38 @@ fn the_story_of_a_run_explains_the_shares_of_the_summary() {
             told.extend(teller.hear(sim.world(), sim.events()));
         }
         let all = teller.in_all(sim.world());
-        let numbers: Vec<f64> = all[1].split(|c: char| !c.is_ascii_digit()).filter_map(|word| word.parse().ok()).collect();
-        let &[harmful, passed, good, stopped] = numbers.as_slice() else { panic!("four numbers in {}", all[1]) };
-        let value = |id: &str| metrics::all().find(|metric| metric.id == id).and_then(|metric| metric.value.of_run()(&record));
-        for (id, share) in [("harm_passed_share", passed / harmful), ("good_blocked_share", stopped / good)] {
+        let numbers: Vec<f64> = all[1]
+            .split(|c: char| !c.is_ascii_digit())
+            .filter_map(|word| word.parse().ok())
+            .collect();
+        let &[harmful, passed, good, stopped] = numbers.as_slice() else {
+            panic!("four numbers in {}", all[1])
+        };
+        let value = |id: &str| {
+            metrics::all()
+                .find(|metric| metric.id == id)
+                .and_then(|metric| metric.value.of_run()(&record))
+        };
+        for (id, share) in
+            [("harm_passed_share", passed / harmful), ("good_blocked_share", stopped / good)]
+        {
             let found = value(id).unwrap_or_else(|| panic!("{id} has a value"));
-            assert!((found - share).abs() < 1e-12, "replicate {replicate}: {id} is {found}, told is {share}");
+            assert!(
+                (found - share).abs() < 1e-12,
+                "replicate {replicate}: {id} is {found}, told is {share}"
+            );
         }
-        let mentions = |what: &str| told.iter().map(|line| line.matches(what).count()).sum::<usize>();
+        let mentions =
+            |what: &str| told.iter().map(|line| line.matches(what).count()).sum::<usize>();
         let harms = mentions("harmful: worth");
-        let submitted = sim.world().proposals().worth().iter().filter(|worth| **worth < 0.0).count();
+        let submitted =
+            sim.world().proposals().worth().iter().filter(|worth| **worth < 0.0).count();
         assert_eq!(harms, submitted, "each is told with its worth when it is submitted");
         let left = mentions(" leaves with ") as f64;
-        assert!((left - value("exits").unwrap_or(-1.0)).abs() < 0.5, "replicate {replicate}: {left} left");
+        assert!(
+            (left - value("exits").unwrap_or(-1.0)).abs() < 0.5,
+            "replicate {replicate}: {left} left"
+        );
     }
 }
 
@@ -225,15 +271,20 @@ fn listening_changes_no_run_and_programs_hear_every_event() {
 #[test]
 fn every_key_of_an_event_is_explained_by_the_help() {
     let help = printed(&["trace", "--help"]);
-    let words: BTreeSet<&str> = help.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').collect();
+    let words: BTreeSet<&str> =
+        help.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').collect();
     let mut keys = BTreeSet::new();
     for scenario in [PARTNERSHIP, "scenarios/token_vote.toml"] {
         for line in printed(&["trace", scenario, "--json"]).lines() {
-            let Value::Object(object) = serde_json::from_str(line).expect("a line is an object") else { panic!("{line}") };
+            let Value::Object(object) = serde_json::from_str(line).expect("a line is an object")
+            else {
+                panic!("{line}")
+            };
             keys.extend(object.keys().cloned());
         }
     }
-    let unexplained: Vec<&String> = keys.iter().filter(|key| !words.contains(key.as_str())).collect();
+    let unexplained: Vec<&String> =
+        keys.iter().filter(|key| !words.contains(key.as_str())).collect();
     assert!(unexplained.is_empty() && keys.len() > 20, "{unexplained:?} of {keys:?}");
 }
 
@@ -376,11 +427,19 @@ fn the_facts_of_a_party_or_proposal_are_about_it() {
     };
     let proposal = of(&["--proposal", "research-3"]);
     assert!(proposal.len() > 5 && proposal.iter().all(|fact| fact["proposal"] == "research-3"));
-    assert_eq!((&proposal[0]["event"], &proposal[0]["kind"]), (&"submitted".into(), &"operational".into()));
+    assert_eq!(
+        (&proposal[0]["event"], &proposal[0]["kind"]),
+        (&"submitted".into(), &"operational".into())
+    );
     let party = of(&["--member", "domain_expert"]);
     assert!(party.len() > 5 && party.iter().all(|fact| fact["party"] == "domain_expert"));
     let days = of(&["--from", "40", "--to", "50"]);
-    assert!(!days.is_empty() && days.iter().all(|fact| (40.0..=50.0).contains(&fact["day"].as_f64().expect("a number"))));
+    assert!(
+        !days.is_empty()
+            && days
+                .iter()
+                .all(|fact| (40.0..=50.0).contains(&fact["day"].as_f64().expect("a number")))
+    );
 }
 
 #[test]

@@ -17,13 +17,16 @@ proposals.ideas = { body = "office", kind = "grants", arrivals = "3 per week", s
 
 /// A hundred members decide on what their staff proposes, in these stages.
 pub fn association(stages: &[&str]) -> String {
-    let stage = |(at, rule): (usize, &&str)| format!("[[decisions.grants.route]]\nname = 's{at}'\n{rule}\n");
+    let stage = |(at, rule): (usize, &&str)| {
+        format!("[[decisions.grants.route]]\nname = 's{at}'\n{rule}\n")
+    };
     ASSOCIATION.to_owned() + &stages.iter().enumerate().map(stage).collect::<String>()
 }
 
 fn with(stages: &[&str], path: &str, value: &str) -> (Scenario, Vec<Problem>) {
     let sets = [(path.to_owned(), value.to_owned())];
-    Scenario::parse_with("association", &association(stages), &sets).unwrap_or_else(|problems| panic!("{problems}"))
+    Scenario::parse_with("association", &association(stages), &sets)
+        .unwrap_or_else(|problems| panic!("{problems}"))
 }
 
 /// Seats that took part over seats entitled, in the last stage.
@@ -35,7 +38,9 @@ fn measured(scenario: &Scenario) -> f64 {
             for event in sim.events() {
                 match *event {
                     Event::TookPart(_, part, all) => latest = (part, all),
-                    Event::StageEnded(_, stage, _) if stage.idx() + 1 == scenario.kinds[0].route.len() => {
+                    Event::StageEnded(_, stage, _)
+                        if stage.idx() + 1 == scenario.kinds[0].route.len() =>
+                    {
                         sums = (sums.0 + latest.0, sums.1 + latest.1);
                     }
                     _ => {}
@@ -51,7 +56,8 @@ const MEETING: &str = "vote = { body = 'assembly' }";
 
 #[test]
 fn as_many_take_part_as_is_set_whatever_the_window_and_whatever_came_before() {
-    let review = "optimistic = { body = 'assembly', window = '3 days', objections = { seats = 100 } }";
+    let review =
+        "optimistic = { body = 'assembly', window = '3 days', objections = { seats = 100 } }";
     for stages in [
         &["vote = { body = 'assembly', period = '1 day' }"] as &[&str],
         &["vote = { body = 'assembly', period = '60 days' }"],
@@ -71,10 +77,15 @@ fn as_many_take_part_as_is_set_whatever_the_window_and_whatever_came_before() {
 #[test]
 fn in_rounds_it_is_the_share_that_hands_in_a_ballot() {
     for name in ["approval_choice", "quadratic_funding"] {
-        let plain = Scenario::load(format!("scenarios/mechanisms/{name}.toml")).expect("a shipped scenario");
-        let sets: Vec<_> =
-            plain.groups.iter().map(|group| (format!("people.{}.turnout", group.name), "0.4".to_owned())).collect();
-        let found = measured(&Scenario::parse_with(name, &plain.resolved, &sets).expect("it may be set").0);
+        let plain = Scenario::load(format!("scenarios/mechanisms/{name}.toml"))
+            .expect("a shipped scenario");
+        let sets: Vec<_> = plain
+            .groups
+            .iter()
+            .map(|group| (format!("people.{}.turnout", group.name), "0.4".to_owned()))
+            .collect();
+        let found =
+            measured(&Scenario::parse_with(name, &plain.resolved, &sets).expect("it may be set").0);
         // Proposers come in any case.
         assert!((0.35..0.55).contains(&found), "{found} in {name}");
     }
@@ -82,7 +93,9 @@ fn in_rounds_it_is_the_share_that_hands_in_a_ballot() {
 
 #[test]
 fn a_setting_that_cannot_tell_is_warned_of() {
-    let warns = |stages: &[&str], path, words| with(stages, path, "0.5").1.iter().any(|found| found.message.contains(words));
+    let warns = |stages: &[&str], path, words| {
+        with(stages, path, "0.5").1.iter().any(|found| found.message.contains(words))
+    };
     assert!(warns(&[WEEK], "people.staff.turnout", "neither meets nor"));
     assert!(!warns(&[WEEK], "people.members.turnout", "neither meets nor"));
     assert!(warns(&[MEETING], "bodies.assembly.meets.attendance", "every member has a `turnout`"));
@@ -97,9 +110,13 @@ fn a_group_with_a_given_turnout_still_reads_in_stages_that_the_turnout_does_not_
         let (mut sim, mut n_reads, mut n_proposals) = (Simulation::new(&scenario, 0), 0, 0);
         while sim.step() {
             n_reads += sim.events().iter().filter(|event| matches!(event, Event::Read(..))).count();
-            n_proposals += sim.events().iter().filter(|event| matches!(event, Event::Submitted(_))).count();
+            n_proposals +=
+                sim.events().iter().filter(|event| matches!(event, Event::Submitted(_))).count();
         }
         // The vote alone would bring 40 readers for each proposal.
-        assert!(n_reads > 50 * n_proposals, "{stages:?}: {n_reads} reads of {n_proposals} proposals");
+        assert!(
+            n_reads > 50 * n_proposals,
+            "{stages:?}: {n_reads} reads of {n_proposals} proposals"
+        );
     }
 }

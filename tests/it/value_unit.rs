@@ -1,4 +1,5 @@
-//! Results that stand side by side have one unit of value, and variants have the prices of their original.
+//! Results that stand side by side have one unit of value, and variants have the prices of their
+//! original.
 
 use crate::cli::{Place, code, stderr, stdout};
 use crate::stored::{copy, exits, rows};
@@ -20,7 +21,8 @@ const WHOLE: &str = "schema = 1\nquestion = '?'\nhorizon = '2 years'\nreplicates
 const UNIT: &str = "1 = work of merit 1 that costs 6 000.";
 const NOTES: &str = "proposals.notes={ body = 'team', kind = 'operational', arrivals = '4 per month', size = 1000 }";
 
-/// A folder with the same work in whole pieces, in halves, and in halves with a reference cost of their own.
+/// A folder with the same work in whole pieces, in halves, and in halves with a reference cost of
+/// their own.
 fn place() -> Place {
     let place = Place::new();
     let halves = WHOLE.replace("'2 per month', size = 6000", "'4 per month', size = 3000");
@@ -58,14 +60,28 @@ fn the_same_work_has_the_same_value_in_a_comparison_and_in_the_command_of_each_s
         (&["--with", "b:value.reference_cost=100"], "value.unit=6000"),
     ] {
         let found = json(&place, &[&["compare", "whole.toml", "--metrics", VALUE], other].concat());
-        let (means, command) = (&found["pairs"][0]["metrics"][VALUE], found["scenarios"][1]["command"].as_str().unwrap());
+        let (means, command) = (
+            &found["pairs"][0]["metrics"][VALUE],
+            found["scenarios"][1]["command"].as_str().unwrap(),
+        );
         ["a", "b"].iter().for_each(|side| assert_is_about_two(&means[side]));
-        assert!(found["value_unit"] == 6000.0 && command.contains(&format!("--set {edit} ")), "{command}");
+        assert!(
+            found["value_unit"] == 6000.0 && command.contains(&format!("--set {edit} ")),
+            "{command}"
+        );
         #[cfg(unix)]
         {
-            let again = crate::help_examples::shell(&format!("{command} --plots none --force --json"), &place.path(""));
+            let again = crate::help_examples::shell(
+                &format!("{command} --plots none --force --json"),
+                &place.path(""),
+            );
             let again: Value = serde_json::from_slice(&again.stdout).expect("it prints JSON");
-            assert!((again["metrics"][VALUE]["mean"].as_f64().unwrap() - means["b"].as_f64().unwrap()).abs() < 1e-9, "{command}");
+            assert!(
+                (again["metrics"][VALUE]["mean"].as_f64().unwrap() - means["b"].as_f64().unwrap())
+                    .abs()
+                    < 1e-9,
+                "{command}"
+            );
         }
     }
     assert!(exits(&place, "compare whole.toml halves.toml --replicates 2", 0).contains(UNIT));
@@ -75,14 +91,23 @@ fn the_same_work_has_the_same_value_in_a_comparison_and_in_the_command_of_each_s
 fn the_unit_scales_value_and_changes_nothing_else() {
     let place = Place::new();
     let run = |unit: &str| {
-        exits(&place, &format!("run small.toml --replicates 2 --plots none --set value.unit={unit} --out {unit}"), 0);
+        exits(
+            &place,
+            &format!(
+                "run small.toml --replicates 2 --plots none --set value.unit={unit} --out {unit}"
+            ),
+            0,
+        );
         rows(&place, &format!("{unit}/runs.csv"))
     };
     let mut n_compared = 0;
     for (small, large) in run("1000").iter().zip(&run("4000")) {
-        for (column, cell) in small.iter().filter(|(column, _)| !["run_id", "point"].contains(&column.as_str())) {
+        for (column, cell) in
+            small.iter().filter(|(column, _)| !["run_id", "point"].contains(&column.as_str()))
+        {
             if column == VALUE {
-                let [small, large] = [cell, &large[VALUE]].map(|cell| cell.parse::<f64>().expect("a number"));
+                let [small, large] =
+                    [cell, &large[VALUE]].map(|cell| cell.parse::<f64>().expect("a number"));
                 assert!((small / large - 4.0).abs() < 1e-4, "{small} and {large}");
                 n_compared += 1;
             } else {
@@ -96,8 +121,17 @@ fn the_unit_scales_value_and_changes_nothing_else() {
 #[test]
 fn value_in_different_currencies_is_not_compared() {
     let place = place();
-    let said = exits(&place, "compare whole.toml --set currency=EUR --with b:currency=ETH --replicates 2 --all", 0);
-    assert!(said.contains("Value delivered cannot be compared") && !said.contains(VALUE) && !said.contains(UNIT), "{said}");
+    let said = exits(
+        &place,
+        "compare whole.toml --set currency=EUR --with b:currency=ETH --replicates 2 --all",
+        0,
+    );
+    assert!(
+        said.contains("Value delivered cannot be compared")
+            && !said.contains(VALUE)
+            && !said.contains(UNIT),
+        "{said}"
+    );
 }
 
 #[test]
@@ -105,19 +139,41 @@ fn a_sweep_has_one_unit_in_shards_and_when_it_is_extended_verified_or_replayed()
     let place = place();
     let top = format!("schema = 1\nquestion = '?'\nreplicates = 20\nmetrics = ['{VALUE}']\n");
     let pieces = "'cells.team.work.size' = [3000, 6000]\n'cells.team.work.arrivals' = ['4 per month', '2 per month']";
-    write(&place, "pieces.toml", &format!("{top}scenario = 'whole.toml'\n[levers]\ndesign = 'zip'\n{pieces}"));
-    write(&place, "files.toml", &format!("{top}scenario = ['whole.toml', 'halves.toml', 'own.toml']"));
+    write(
+        &place,
+        "pieces.toml",
+        &format!("{top}scenario = 'whole.toml'\n[levers]\ndesign = 'zip'\n{pieces}"),
+    );
+    write(
+        &place,
+        "files.toml",
+        &format!("{top}scenario = ['whole.toml', 'halves.toml', 'own.toml']"),
+    );
     for (name, n_points) in [("pieces", 2), ("files", 3)] {
         for shard in 0..2 {
-            exits(&place, &format!("sweep {name}.toml --replicates 4 --plots none --shard {shard}/2 --out {name}"), 0);
+            exits(
+                &place,
+                &format!(
+                    "sweep {name}.toml --replicates 4 --plots none --shard {shard}/2 --out {name}"
+                ),
+                0,
+            );
         }
         assert!(exits(&place, &format!("merge {name} --plots none"), 0).contains(UNIT));
-        let found = json(&place, &["sweep", &format!("{name}.toml"), "--plots", "none", "--resume", "--out", name]);
+        let found = json(
+            &place,
+            &["sweep", &format!("{name}.toml"), "--plots", "none", "--resume", "--out", name],
+        );
         assert_eq!(found["value_unit"], 6000.0);
-        (0..n_points).for_each(|point| assert_is_about_two(&found["points"][point]["metrics"][VALUE]["mean"]));
+        (0..n_points).for_each(|point| {
+            assert_is_about_two(&found["points"][point]["metrics"][VALUE]["mean"])
+        });
         exits(&place, &format!("verify {name}"), 0);
         let last = rows(&place, &format!("{name}/runs.csv")).pop().expect("there are rows");
-        assert!(exits(&place, &format!("replay {} {name}", last["run_id"]), 0).contains("byte for byte"));
+        assert!(
+            exits(&place, &format!("replay {} {name}", last["run_id"]), 0)
+                .contains("byte for byte")
+        );
         let said = exits(&place, &format!("summarize {name}"), 0);
         assert!(said.contains(UNIT) && !said.contains("warning"), "{said}");
     }
@@ -127,29 +183,47 @@ fn a_sweep_has_one_unit_in_shards_and_when_it_is_extended_verified_or_replayed()
 fn a_stored_sweep_with_a_unit_for_each_point_opens_with_a_warning() {
     let place = Place::new();
     copy(Path::new("tests/releases/4d92d106/pieces"), &place.path("pieces"));
-    assert!(exits(&place, "summarize pieces", 0).contains("warning: the design points have different units of value"));
+    assert!(
+        exits(&place, "summarize pieces", 0)
+            .contains("warning: the design points have different units of value")
+    );
     let origin = folkmoot::experiment::origin::Origin::of(&place.path("pieces")).expect("it opens");
-    assert_eq!(origin.plan.hash, origin.manifest.scenario_hash, "its runs are repeated as they were made");
+    assert_eq!(
+        origin.plan.hash, origin.manifest.scenario_hash,
+        "its runs are repeated as they were made"
+    );
 }
 
 #[test]
 fn varying_the_reference_cost_does_not_move_the_unit_of_a_tornado() {
     let command = format!("sensitivity whole.toml --metrics {VALUE} --replicates 1 --plots none");
     let said = exits(&place(), &command, 0);
-    let (_, idle) = said.split_once("change none of these metrics").expect("most parameters change nothing here");
+    let (_, idle) = said
+        .split_once("change none of these metrics")
+        .expect("most parameters change nothing here");
     assert!(said.contains(UNIT) && idle.contains("value.reference_cost"), "{said}");
 }
 
 #[test]
 fn a_brief_sees_no_gain_in_smaller_pieces() {
     let place = place();
-    exits(&place, "brief whole.toml halves.toml --quick --replicates 20 --for researchers --out brief", 0);
+    exits(
+        &place,
+        "brief whole.toml halves.toml --quick --replicates 20 --for researchers --out brief",
+        0,
+    );
     let trials = rows(&place, "brief/trials.csv");
     for name in ["Whole", "Halves"] {
-        let values = trials.iter().filter(|row| row["rule_set"] == name).map(|row| row[VALUE].parse::<f64>().expect("a number"));
+        let values = trials
+            .iter()
+            .filter(|row| row["rule_set"] == name)
+            .map(|row| row[VALUE].parse::<f64>().expect("a number"));
         assert_is_about_two(&(values.sum::<f64>() / 20.0).into());
     }
-    assert!(crate::stored::read(&place, "brief/brief.html").contains("1 = work of merit 1 that costs 6"));
+    assert!(
+        crate::stored::read(&place, "brief/brief.html")
+            .contains("1 = work of merit 1 that costs 6")
+    );
 }
 
 #[cfg(feature = "plots")]
@@ -158,7 +232,13 @@ fn a_plot_of_several_folders_converts_their_value() {
     let place = place();
     exits(&place, "run whole.toml --replicates 4 --plots none --out whole", 0);
     let front = |unit: u32| {
-        exits(&place, &format!("run halves.toml --replicates 4 --plots none --set value.unit={unit} --force --out halves"), 0);
+        exits(
+            &place,
+            &format!(
+                "run halves.toml --replicates 4 --plots none --set value.unit={unit} --force --out halves"
+            ),
+            0,
+        );
         exits(&place, "plot whole halves --out both", 0);
         crate::stored::read(&place, "both/plots/front.svg")
     };
@@ -166,17 +246,21 @@ fn a_plot_of_several_folders_converts_their_value() {
     assert!(converted == front(6000) && converted.contains("1 = work of merit 1"));
 }
 
-/// A funder who pledges so much, and an adversary who pays for one insider and next to nothing else.
+/// A funder who pledges so much, and an adversary who pays for one insider and next to nothing
+/// else.
 fn attacked(pledge: u32) -> String {
-    let funder = format!("[people.funder]\narchetype = 'domain_expert'\ncount = 1\npledge = {pledge}\n");
-    let adversary =
-        "[adversary]\ninsiders = { group = 'team', seats = 1 }\nplan = [{ self_deal = { sum = 100, every = '60 days' } }]\n";
+    let funder =
+        format!("[people.funder]\narchetype = 'domain_expert'\ncount = 1\npledge = {pledge}\n");
+    let adversary = "[adversary]\ninsiders = { group = 'team', seats = 1 }\nplan = [{ self_deal = { sum = 100, every = '60 days' } }]\n";
     format!("prices.request.sum = 0.01\n{}{funder}{adversary}", WHOLE.replace("2 years", "30 days"))
 }
 
 #[test]
 fn the_scenario_without_its_rule_keeps_the_unit_and_the_prices() {
-    let text = format!("without = 'treasury'\ntreasury.income = {{ amount = 50_000, every = '30 days' }}\n{}", attacked(100_000));
+    let text = format!(
+        "without = 'treasury'\ntreasury.income = {{ amount = 50_000, every = '30 days' }}\n{}",
+        attacked(100_000)
+    );
     let with = Scenario::parse("income", &text).unwrap_or_else(|problems| panic!("{problems}"));
     let without = counterfactual(&with).expect("it is valid").expect("it names a rule");
     assert!(without.shares_value_unit_with(&with));
@@ -190,7 +274,11 @@ fn a_variant_with_more_money_pays_the_prices_of_its_original_and_another_file_it
     write(&place, "b.toml", &attacked(300_000));
     let whole = |cost: &Value| cost.as_f64().expect("a cost").round() as u32;
     let costs = |other: &[&str]| {
-        let found = json(&place, &[&["compare", "a.toml", "--replicates", "2", "--metrics", "attack_cost"], other].concat());
+        let found = json(
+            &place,
+            &[&["compare", "a.toml", "--replicates", "2", "--metrics", "attack_cost"], other]
+                .concat(),
+        );
         ["a", "b"].map(|side| whole(&found["pairs"][0]["metrics"]["attack_cost"][side]))
     };
     // An insider costs 2 % of all money.
@@ -198,7 +286,13 @@ fn a_variant_with_more_money_pays_the_prices_of_its_original_and_another_file_it
     assert_eq!(costs(&["--with", "b:prices.funds=50000"]), [2_000, 1_000]);
     assert_eq!(costs(&["b.toml"]), [2_000, 6_000]);
     let levers = "[levers]\n'people.funder.pledge' = [100000, 300000]";
-    write(&place, "money.toml", &format!("schema = 1\nquestion = '?'\nreplicates = 1\nscenario = 'a.toml'\n{levers}"));
+    write(
+        &place,
+        "money.toml",
+        &format!("schema = 1\nquestion = '?'\nreplicates = 1\nscenario = 'a.toml'\n{levers}"),
+    );
     let swept = json(&place, &["sweep", "money.toml", "--plots", "none"]);
-    (0..2).for_each(|point| assert_eq!(whole(&swept["points"][point]["metrics"]["attack_cost"]["mean"]), 2_000));
+    (0..2).for_each(|point| {
+        assert_eq!(whole(&swept["points"][point]["metrics"]["attack_cost"]["mean"]), 2_000)
+    });
 }

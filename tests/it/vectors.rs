@@ -1,4 +1,5 @@
-//! Numbers that others published, asked of the library and of the command line; and that a number which is not theirs is noticed.
+//! Numbers that others published, asked of the library and of the command line; and that a number
+//! which is not theirs is noticed.
 
 use expect_test::{Expect, expect};
 use folkmoot::validate::{self, Basis, Plan, Tolerance, Vector, VectorError};
@@ -7,12 +8,15 @@ use std::fs;
 use std::process::{Command, Output};
 
 fn published() -> Vec<Vector> {
-    validate::read(include_str!("../vectors/published.json")).unwrap_or_else(|error| panic!("{error}"))
+    validate::read(include_str!("../vectors/published.json"))
+        .unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// Words, keys and edges that the published vectors do not show; the file says where its numbers come from.
+/// Words, keys and edges that the published vectors do not show; the file says where its numbers
+/// come from.
 fn further() -> Vec<Vector> {
-    validate::read(include_str!("../vectors/further.json")).unwrap_or_else(|error| panic!("{error}"))
+    validate::read(include_str!("../vectors/further.json"))
+        .unwrap_or_else(|error| panic!("{error}"))
 }
 
 /// Whether every vector comes out as expected; what cannot be asked does not.
@@ -26,7 +30,8 @@ fn every_published_number_comes_out() {
     let fared = validate::validate(&published(), None).unwrap_or_else(|error| panic!("{error}"));
     let missed: Vec<_> = fared.iter().flat_map(|kind| &kind.mismatches).collect();
     assert!(missed.is_empty(), "{missed:#?}");
-    let not_covered: Vec<&str> = fared.iter().filter(|kind| kind.n_not_covered > 0).map(|kind| kind.kind.as_str()).collect();
+    let not_covered: Vec<&str> =
+        fared.iter().filter(|kind| kind.n_not_covered > 0).map(|kind| kind.kind.as_str()).collect();
     assert_eq!(not_covered, ["empirical.fact"]);
     assert_eq!(fared.iter().map(|kind| kind.n_passed).sum::<usize>(), 160);
 }
@@ -34,24 +39,33 @@ fn every_published_number_comes_out() {
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn every_further_number_comes_out_and_the_engine_agrees() {
-    let fared = validate::validate(&further(), Some(Plan::USUAL)).unwrap_or_else(|error| panic!("{error}"));
+    let fared =
+        validate::validate(&further(), Some(Plan::USUAL)).unwrap_or_else(|error| panic!("{error}"));
     let missed: Vec<_> = fared.iter().flat_map(|kind| &kind.mismatches).collect();
     let refused: Vec<_> = fared.iter().flat_map(|kind| &kind.refused).collect();
     assert!(missed.is_empty() && refused.is_empty(), "{missed:#?} {refused:#?}");
     assert_eq!(fared.iter().map(|kind| kind.n_passed).sum::<usize>(), further().len());
-    let published: Vec<String> =
-        published().into_iter().map(|vector| vector.kind).filter(|kind| kind != "empirical.fact").collect();
-    assert!(published.iter().all(|kind| fared.iter().any(|fared| fared.kind == *kind)), "every kind has some");
+    let published: Vec<String> = published()
+        .into_iter()
+        .map(|vector| vector.kind)
+        .filter(|kind| kind != "empirical.fact")
+        .collect();
+    assert!(
+        published.iter().all(|kind| fared.iter().any(|fared| fared.kind == *kind)),
+        "every kind has some"
+    );
 }
 
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn the_engine_lives_through_what_it_can() {
-    let fared = validate::validate(&published(), Some(Plan::USUAL)).unwrap_or_else(|error| panic!("{error}"));
+    let fared = validate::validate(&published(), Some(Plan::USUAL))
+        .unwrap_or_else(|error| panic!("{error}"));
     let missed: Vec<_> = fared.iter().flat_map(|kind| &kind.mismatches).collect();
     assert!(missed.is_empty(), "{missed:#?}");
     let engine = |kind: &&validate::Coverage| kind.answered == Basis::Engine;
-    let lived: Vec<(&str, usize)> = fared.iter().filter(engine).map(|kind| (kind.kind.as_str(), kind.n_lived)).collect();
+    let lived: Vec<(&str, usize)> =
+        fared.iter().filter(engine).map(|kind| (kind.kind.as_str(), kind.n_lived)).collect();
     let expected = [
         ("behaviour.bounded_attention", 2),
         ("capture.sortition_panel", 2),
@@ -119,7 +133,10 @@ fn changes(value: &Value) -> Vec<Value> {
 }
 
 fn asked() -> Vec<Vector> {
-    published().into_iter().filter(|vector| vector.tolerance != Tolerance::OrderOfMagnitude).collect()
+    published()
+        .into_iter()
+        .filter(|vector| vector.tolerance != Tolerance::OrderOfMagnitude)
+        .collect()
 }
 
 #[test]
@@ -142,7 +159,8 @@ fn some_changed_input_fails_its_vector() {
 
 /// What is said of a vector with other inputs, which must make no sense.
 fn refusal(vector: &Vector, inputs: Value) -> VectorError {
-    let fared = validate::validate(&[Vector { inputs, ..vector.clone() }], None).unwrap_or_else(|error| panic!("{error}"));
+    let fared = validate::validate(&[Vector { inputs, ..vector.clone() }], None)
+        .unwrap_or_else(|error| panic!("{error}"));
     assert_eq!((fared[0].n_failed, fared[0].n_passed), (1, 0), "{}", vector.id);
     fared[0].refused.first().unwrap_or_else(|| panic!("{}: it was asked", vector.id)).clone()
 }
@@ -153,7 +171,11 @@ fn an_input_that_nobody_uses_and_one_that_is_missing_are_refused() {
         let inputs = vector.inputs.as_object().expect("inputs are an object");
         let mut more = inputs.clone();
         more.insert("unheard_of".to_owned(), json!(1));
-        assert!(refusal(&vector, Value::Object(more)).place.ends_with("inputs.unheard_of"), "{}", vector.id);
+        assert!(
+            refusal(&vector, Value::Object(more)).place.ends_with("inputs.unheard_of"),
+            "{}",
+            vector.id
+        );
         refusal(&vector, json!({}));
     }
 }
@@ -332,7 +354,8 @@ fn a_vector_whose_inputs_make_no_sense_fails_alone() {
     let mut little = vector();
     little["id"] = json!("three");
     little["inputs"] = json!({ "adjusted_supply": 1000 });
-    let text = json!({ "schema": "folkmoot-vectors/1", "vectors": [much, little, vector()] }).to_string();
+    let text =
+        json!({ "schema": "folkmoot-vectors/1", "vectors": [much, little, vector()] }).to_string();
     check(
         &folkmoot(&text, &[]),
         2,
@@ -364,7 +387,10 @@ fn a_vector_whose_inputs_make_no_sense_fails_alone() {
 #[test]
 fn a_file_that_is_not_there_is_told_to_people_and_to_programs() {
     let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
-    let output = command.args(["validate", "--vectors", "/nowhere/vectors.json"]).output().expect("the program starts");
+    let output = command
+        .args(["validate", "--vectors", "/nowhere/vectors.json"])
+        .output()
+        .expect("the program starts");
     check(
         &output,
         2,

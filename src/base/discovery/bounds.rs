@@ -30,13 +30,18 @@ impl Bounds {
 
     /// Whether a point lies within all limits.
     pub fn hold(&self, cases: &Cases, point: usize) -> bool {
-        self.0.iter().zip(&cases.inputs).all(|(limit, input)| limit.contains_point(&input.values, point))
+        self.0
+            .iter()
+            .zip(&cases.inputs)
+            .all(|(limit, input)| limit.contains_point(&input.values, point))
     }
 
     /// The same, but for one input.
     pub fn hold_but(&self, cases: &Cases, point: usize, but: usize) -> bool {
         let limits = self.0.iter().zip(&cases.inputs).enumerate();
-        limits.filter(|(at, _)| *at != but).all(|(_, (limit, input))| limit.contains_point(&input.values, point))
+        limits
+            .filter(|(at, _)| *at != but)
+            .all(|(_, (limit, input))| limit.contains_point(&input.values, point))
     }
 
     /// Numbers of the inputs that have a limit.
@@ -51,11 +56,16 @@ impl Bounds {
         bounds
     }
 
-    /// The same with ends that people can read: of the numbers that divide the points alike the one with the fewest digits.
+    /// The same with ends that people can read: of the numbers that divide the points alike the one
+    /// with the fewest digits.
     pub fn rounded(&self, cases: &Cases) -> Bounds {
         let limit = |at: usize| match (&self.0[at], &cases.inputs[at].values) {
-            (Limit::Between { low, high }, InputValues::Numbers(numbers)) if cases.inputs[at].shown > 0.0 => {
-                let round = |end: Option<f64>| end.map(|end| round_threshold(end, numbers, cases.inputs[at].shown));
+            (Limit::Between { low, high }, InputValues::Numbers(numbers))
+                if cases.inputs[at].shown > 0.0 =>
+            {
+                let round = |end: Option<f64>| {
+                    end.map(|end| round_threshold(end, numbers, cases.inputs[at].shown))
+                };
                 Limit::Between { low: round(*low), high: round(*high) }
             }
             (limit, _) => limit.clone(),
@@ -69,10 +79,12 @@ impl Limit {
         match (self, values) {
             (Limit::Free, _) => true,
             (Limit::Between { low, high }, InputValues::Numbers(numbers)) => {
-                low.is_none_or(|low| numbers[point] >= low) && high.is_none_or(|high| numbers[point] <= high)
+                low.is_none_or(|low| numbers[point] >= low)
+                    && high.is_none_or(|high| numbers[point] <= high)
             }
             (Limit::Among(wanted), InputValues::Classes { of, .. }) => wanted[of[point]],
-            (Limit::Between { .. }, InputValues::Classes { .. }) | (Limit::Among(_), InputValues::Numbers(_)) => false,
+            (Limit::Between { .. }, InputValues::Classes { .. })
+            | (Limit::Among(_), InputValues::Numbers(_)) => false,
         }
     }
 
@@ -90,15 +102,20 @@ impl Limit {
     }
 }
 
-/// The number with the fewest digits, on the scale of people, that lies strictly between the same two values as `cut` does.
+/// The number with the fewest digits, on the scale of people, that lies strictly between the same
+/// two values as `cut` does.
 fn round_threshold(cut: f64, numbers: &[f64], shown: f64) -> f64 {
-    let below = numbers.iter().copied().filter(|number| *number < cut).fold(f64::NEG_INFINITY, f64::max);
-    let above = numbers.iter().copied().filter(|number| *number > cut).fold(f64::INFINITY, f64::min);
+    let below =
+        numbers.iter().copied().filter(|number| *number < cut).fold(f64::NEG_INFINITY, f64::max);
+    let above =
+        numbers.iter().copied().filter(|number| *number > cut).fold(f64::INFINITY, f64::min);
     let on_value = numbers.iter().any(|number| (number - cut).abs() <= 0.0);
     if on_value || !below.is_finite() || !above.is_finite() {
         return cut;
     }
-    let rounded = |places: usize| format!("{:.places$e}", cut * shown).parse::<f64>().map_or(cut, |number| number / shown);
+    let rounded = |places: usize| {
+        format!("{:.places$e}", cut * shown).parse::<f64>().map_or(cut, |number| number / shown)
+    };
     (0..15).map(rounded).find(|candidate| *candidate > below && *candidate < above).unwrap_or(cut)
 }
 
@@ -108,9 +125,22 @@ mod tests {
     use crate::discovery::Input;
 
     fn cases() -> Cases {
-        let a = Input { name: "a".to_owned(), values: InputValues::Numbers(vec![0.11, 0.187, 0.2143, 0.5]), shown: 100.0 };
-        let b = Input { name: "b".to_owned(), values: InputValues::Classes { n: 3, of: vec![0, 1, 2, 0] }, shown: 1.0 };
-        Cases { inputs: vec![a, b], runs: vec![1; 4], hits: vec![0; 4], crossing: crate::stats::Crossing::default() }
+        let a = Input {
+            name: "a".to_owned(),
+            values: InputValues::Numbers(vec![0.11, 0.187, 0.2143, 0.5]),
+            shown: 100.0,
+        };
+        let b = Input {
+            name: "b".to_owned(),
+            values: InputValues::Classes { n: 3, of: vec![0, 1, 2, 0] },
+            shown: 1.0,
+        };
+        Cases {
+            inputs: vec![a, b],
+            runs: vec![1; 4],
+            hits: vec![0; 4],
+            crossing: crate::stats::Crossing::default(),
+        }
     }
 
     fn inside(bounds: &Bounds) -> Vec<usize> {
@@ -132,12 +162,17 @@ mod tests {
 
     #[test]
     fn ends_get_the_fewest_digits_that_divide_the_points_alike() {
-        let cut = |low: f64| Bounds::free(&cases()).with(0, Limit::Between { low: Some(low), high: None });
+        let cut = |low: f64| {
+            Bounds::free(&cases()).with(0, Limit::Between { low: Some(low), high: None })
+        };
         for (low, round) in [(0.200_65, 0.2), (0.3571, 0.4), (0.1485, 0.1)] {
             let found = cut(low).rounded(&cases());
             let (found, _) = found.0[0].endpoints();
             let expected = if round > 0.11 { round } else { 0.15 };
-            assert!(found.is_some_and(|found| (found - expected).abs() < 1e-12), "{low}: {found:?}");
+            assert!(
+                found.is_some_and(|found| (found - expected).abs() < 1e-12),
+                "{low}: {found:?}"
+            );
         }
         assert_eq!(cut(0.05).rounded(&cases()), cut(0.05), "nothing lies below");
     }

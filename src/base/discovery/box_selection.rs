@@ -7,7 +7,8 @@ use super::trajectory::Step;
 pub enum Criterion {
     /// The best balance of coverage and density: their harmonic mean.
     Balance,
-    /// The largest coverage with at least this density, 0 to 1; where none is so dense, the densest.
+    /// The largest coverage with at least this density, 0 to 1; where none is so dense, the
+    /// densest.
     Density(f64),
 }
 
@@ -19,14 +20,17 @@ pub fn choose(steps: &[Step], wanted: Criterion) -> usize {
         Criterion::Density(_) => step.density,
     };
     // Of equals the first: it is the largest.
-    (0..steps.len()).reduce(|best, next| if score(&steps[next]) > score(&steps[best]) { next } else { best }).unwrap_or(0)
+    (0..steps.len())
+        .reduce(|best, next| if score(&steps[next]) > score(&steps[best]) { next } else { best })
+        .unwrap_or(0)
 }
 
 fn harmonic_mean(a: f64, b: f64) -> f64 {
     if a + b > 0.0 { 2.0 * a * b / (a + b) } else { 0.0 }
 }
 
-/// How much a box stands out: the share of all runs that are cases in it beyond what so many runs would hold anyway.
+/// How much a box stands out: the share of all runs that are cases in it beyond what so many runs
+/// would hold anyway.
 pub fn excess(step: &Step, whole: &Step) -> f64 {
     step.mass * (step.density - whole.density)
 }
@@ -37,7 +41,13 @@ mod tests {
     use super::*;
 
     fn step(coverage: f64, density: f64) -> Step {
-        Step { bounds: Bounds(Vec::new()), tally: CaseCount::default(), coverage, density, mass: 0.5 }
+        Step {
+            bounds: Bounds(Vec::new()),
+            tally: CaseCount::default(),
+            coverage,
+            density,
+            mass: 0.5,
+        }
     }
 
     #[test]

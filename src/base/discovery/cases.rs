@@ -25,8 +25,8 @@ pub struct Input {
     pub name: String,
     /// Its values.
     pub values: InputValues,
-    /// What people multiply its numbers by when they write them; limits get few digits on that scale. 0 keeps limits half way
-    /// between two values, for inputs of few levels.
+    /// What people multiply its numbers by when they write them; limits get few digits on that
+    /// scale. 0 keeps limits half way between two values, for inputs of few levels.
     pub shown: f64,
 }
 
@@ -58,7 +58,11 @@ impl Add for CaseCount {
     type Output = CaseCount;
 
     fn add(self, other: CaseCount) -> CaseCount {
-        CaseCount { points: self.points + other.points, runs: self.runs + other.runs, hits: self.hits + other.hits }
+        CaseCount {
+            points: self.points + other.points,
+            runs: self.runs + other.runs,
+            hits: self.hits + other.hits,
+        }
     }
 }
 
@@ -87,7 +91,10 @@ impl Cases {
 
     /// Counts the points that are asked for.
     pub fn tally(&self, wanted: impl Fn(usize) -> bool) -> CaseCount {
-        (0..self.len()).filter(|&point| wanted(point)).map(|point| self.count(point)).fold(CaseCount::default(), CaseCount::add)
+        (0..self.len())
+            .filter(|&point| wanted(point))
+            .map(|point| self.count(point))
+            .fold(CaseCount::default(), CaseCount::add)
     }
 
     /// A single point.
@@ -95,16 +102,27 @@ impl Cases {
         CaseCount { points: 1, runs: self.runs[point], hits: self.hits[point] }
     }
 
-    /// Some of the points in random order, by their place among them; those that share their luck stay together.
-    pub(super) fn permutation(&self, among: &[usize], random: &RandomSource, what: &str, number: u64) -> Vec<usize> {
+    /// Some of the points in random order, by their place among them; those that share their luck
+    /// stay together.
+    pub(super) fn permutation(
+        &self,
+        among: &[usize],
+        random: &RandomSource,
+        what: &str,
+        number: u64,
+    ) -> Vec<usize> {
         let crossing = self.crossing.among(among);
         match crossing.is_crossed() {
-            true => crossing.order(among.len(), &mut random.stream(Purpose::Resample, Key::of(what).nth(number), Key::NONE, 0)),
+            true => crossing.order(
+                among.len(),
+                &mut random.stream(Purpose::Resample, Key::of(what).nth(number), Key::NONE, 0),
+            ),
             false => order_of(among.len(), random, what, number),
         }
     }
 
-    /// The same points with what came out of them changed about: the `n`-th of `among` gets that of the `order[n]`-th.
+    /// The same points with what came out of them changed about: the `n`-th of `among` gets that of
+    /// the `order[n]`-th.
     pub(super) fn shuffled(&self, among: &[usize], order: &[usize]) -> Cases {
         let mut shuffled = self.clone();
         for (to, from) in among.iter().zip(order) {
@@ -133,7 +151,8 @@ pub(super) fn argsort(keys: &[f64]) -> Vec<usize> {
 pub(super) mod tests {
     use super::*;
 
-    /// Points with two uniform inputs and one that means nothing, one run each; a case with this probability.
+    /// Points with two uniform inputs and one that means nothing, one run each; a case with this
+    /// probability.
     pub fn planted(n: usize, chance: impl Fn(f64, f64) -> f64) -> Cases {
         let random = RandomSource::new(3, 0);
         let column = |name: &str| -> Vec<f64> {
@@ -142,8 +161,13 @@ pub(super) mod tests {
             numbers
         };
         let (a, b, noise, luck) = (column("a"), column("b"), column("noise"), column("luck"));
-        let hits = (0..n).map(|point| u64::from(luck[point] < chance(a[point], b[point]))).collect();
-        let input = |(name, numbers)| Input { name: String::from(name), values: InputValues::Numbers(numbers), shown: 1.0 };
+        let hits =
+            (0..n).map(|point| u64::from(luck[point] < chance(a[point], b[point]))).collect();
+        let input = |(name, numbers)| Input {
+            name: String::from(name),
+            values: InputValues::Numbers(numbers),
+            shown: 1.0,
+        };
         Cases {
             inputs: [("a", a), ("b", b), ("noise", noise)].map(input).into(),
             runs: vec![1; n],

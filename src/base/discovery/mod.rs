@@ -9,13 +9,15 @@
 //!     -> the same again without the points inside, and a shallow tree beside it
 //! ```
 //!
-//! Coverage is the share of all cases that lie inside, density the share of runs inside that are cases, mass the share of all runs
-//! that lie inside. Everything works on points, with the number of runs as their weight: replicates of a point share their inputs,
-//! so they are no independent evidence for a limit. Nothing here knows where the columns come from.
+//! Coverage is the share of all cases that lie inside, density the share of runs inside that are
+//! cases, mass the share of all runs that lie inside. Everything works on points, with the number
+//! of runs as their weight: replicates of a point share their inputs, so they are no independent
+//! evidence for a limit. Nothing here knows where the columns come from.
 //!
 //! # Source
-//! Friedman and Fisher, "Bump Hunting in High-Dimensional Data" (1999); Bryant and Lempert, "Thinking Inside the Box" (2010), for
-//! coverage, density and quasi-p values; peeling and pasting go step by step like EMA Workbench 2.5's `Prim` with its defaults.
+//! Friedman and Fisher, "Bump Hunting in High-Dimensional Data" (1999); Bryant and Lempert,
+//! "Thinking Inside the Box" (2010), for coverage, density and quasi-p values; peeling and pasting
+//! go step by step like EMA Workbench 2.5's `Prim` with its defaults.
 
 mod bounds;
 mod box_selection;

@@ -35,11 +35,17 @@ impl PeelContext<'_> {
                     let (low, high) = bounds.0[at].endpoints();
                     if let Some(cut) = cut_above(&groups, self.share) {
                         let tally = total_count(groups.iter().filter(|group| group.value <= cut));
-                        all.push(Candidate { bounds: bounds.with(at, Limit::between(low, Some(cut))), tally });
+                        all.push(Candidate {
+                            bounds: bounds.with(at, Limit::between(low, Some(cut))),
+                            tally,
+                        });
                     }
                     if let Some(cut) = cut_below(&groups, self.share) {
                         let tally = total_count(groups.iter().filter(|group| group.value >= cut));
-                        all.push(Candidate { bounds: bounds.with(at, Limit::between(Some(cut), high)), tally });
+                        all.push(Candidate {
+                            bounds: bounds.with(at, Limit::between(Some(cut), high)),
+                            tally,
+                        });
                     }
                 }
                 InputValues::Classes { n, of } => {
@@ -63,11 +69,14 @@ impl PeelContext<'_> {
     pub fn pastes(&self, bounds: &Bounds) -> Vec<Candidate> {
         let mut all = Vec::new();
         for at in bounds.restricted() {
-            let near: Vec<bool> =
-                (0..self.cases.len()).map(|point| self.open[point] && bounds.hold_but(self.cases, point, at)).collect();
+            let near: Vec<bool> = (0..self.cases.len())
+                .map(|point| self.open[point] && bounds.hold_but(self.cases, point, at))
+                .collect();
             let limits = match &self.cases.inputs[at].values {
                 InputValues::Numbers(_) => self.widened_limits(&bounds.0[at], at, &near),
-                InputValues::Classes { n, .. } => limits_with_one_more_class(&included_classes(&bounds.0[at], *n)),
+                InputValues::Classes { n, .. } => {
+                    limits_with_one_more_class(&included_classes(&bounds.0[at], *n))
+                }
             };
             for limit in limits {
                 let bounds = bounds.with(at, limit);
@@ -84,13 +93,17 @@ impl PeelContext<'_> {
         let (low, high) = limit.endpoints();
         let mut limits = Vec::new();
         if let Some(low) = low {
-            let beyond: Vec<TiedGroup> = groups.iter().copied().filter(|group| group.value <= low).collect();
-            let moved = cut_above(&beyond, self.share).filter(|cut| beyond.first().is_some_and(|least| *cut > least.value));
+            let beyond: Vec<TiedGroup> =
+                groups.iter().copied().filter(|group| group.value <= low).collect();
+            let moved = cut_above(&beyond, self.share)
+                .filter(|cut| beyond.first().is_some_and(|least| *cut > least.value));
             limits.push(Limit::between(moved, high));
         }
         if let Some(high) = high {
-            let beyond: Vec<TiedGroup> = groups.iter().copied().filter(|group| group.value >= high).collect();
-            let moved = cut_below(&beyond, self.share).filter(|cut| beyond.last().is_some_and(|most| *cut < most.value));
+            let beyond: Vec<TiedGroup> =
+                groups.iter().copied().filter(|group| group.value >= high).collect();
+            let moved = cut_below(&beyond, self.share)
+                .filter(|cut| beyond.last().is_some_and(|most| *cut < most.value));
             limits.push(Limit::between(low, moved));
         }
         limits

@@ -1,4 +1,5 @@
-//! Permutation tests over points: whether a limit is significant, and whether there is a box at all.
+//! Permutation tests over points: whether a limit is significant, and whether there is a box at
+//! all.
 
 use super::bounds::Bounds;
 use super::box_selection::excess;
@@ -16,8 +17,8 @@ pub struct Restriction {
     pub input: usize,
     /// How dense the box is without this limit.
     pub density_without: f64,
-    /// How probable it is that a limit which means nothing makes the box as dense: with one run per point the quasi-p value of
-    /// Bryant and Lempert (binomial), else by shuffling points.
+    /// How probable it is that a limit which means nothing makes the box as dense: with one run per
+    /// point the quasi-p value of Bryant and Lempert (binomial), else by shuffling points.
     pub p: f64,
 }
 
@@ -37,21 +38,36 @@ pub fn restrictions(cases: &Cases, open: &[bool], bounds: &Bounds, seed: u64) ->
             quasi_p_value(with, without)
         } else {
             let near: Vec<usize> = (0..cases.len()).filter(|point| is_near(*point)).collect();
-            permutation_p_value(cases, &near, bounds, with.density_or_zero(), &RandomSource::new(seed, input as u64))
+            permutation_p_value(
+                cases,
+                &near,
+                bounds,
+                with.density_or_zero(),
+                &RandomSource::new(seed, input as u64),
+            )
         };
         Restriction { input, density_without: without.density_or_zero(), p }
     };
     bounds.restricted().into_iter().map(of).collect()
 }
 
-/// At least so many cases among so many runs, if each were one with the probability that it has without the limit.
+/// At least so many cases among so many runs, if each were one with the probability that it has
+/// without the limit.
 fn quasi_p_value(with: CaseCount, without: CaseCount) -> f64 {
-    let (Ok(runs), Ok(hits)) = (u32::try_from(with.runs), u32::try_from(with.hits)) else { return 0.0 };
+    let (Ok(runs), Ok(hits)) = (u32::try_from(with.runs), u32::try_from(with.hits)) else {
+        return 0.0;
+    };
     binomial::at_least(runs, without.density_or_zero(), hits).min(1.0)
 }
 
 /// The share of shuffles of the points near a box in which it is as dense as was `seen`.
-fn permutation_p_value(cases: &Cases, near: &[usize], bounds: &Bounds, seen: f64, random: &RandomSource) -> f64 {
+fn permutation_p_value(
+    cases: &Cases,
+    near: &[usize],
+    bounds: &Bounds,
+    seen: f64,
+    random: &RandomSource,
+) -> f64 {
     let inside: Vec<usize> = (0..near.len()).filter(|&at| bounds.hold(cases, near[at])).collect();
     share(N_PERMUTATIONS, |shuffle| {
         let order = cases.permutation(near, random, "limit", shuffle);
@@ -60,16 +76,24 @@ fn permutation_p_value(cases: &Cases, near: &[usize], bounds: &Bounds, seen: f64
     })
 }
 
-/// The share of so many shuffles in which something comes up again, the one in which it was seen among them.
+/// The share of so many shuffles in which something comes up again, the one in which it was seen
+/// among them.
 pub fn share(shuffles: u64, comes_up: impl Fn(u64) -> bool + Sync) -> f64 {
     let times = (0..shuffles).into_par_iter().filter(|shuffle| comes_up(*shuffle)).count();
     (1 + times) as f64 / (shuffles + 1) as f64
 }
 
-/// The share of shuffles of what came out of the open points in which a search finds a box that stands out as much as the best of these
-/// steps: whether there is a box at all.
-pub fn search_p(cases: &Cases, order: &SortedInputs, open: &[bool], patience: PeelOptions, (steps, seed): (&[Step], u64)) -> f64 {
-    let most = |steps: &[Step]| steps.iter().map(|step| excess(step, &steps[0])).fold(0.0, f64::max);
+/// The share of shuffles of what came out of the open points in which a search finds a box that
+/// stands out as much as the best of these steps: whether there is a box at all.
+pub fn search_p(
+    cases: &Cases,
+    order: &SortedInputs,
+    open: &[bool],
+    patience: PeelOptions,
+    (steps, seed): (&[Step], u64),
+) -> f64 {
+    let most =
+        |steps: &[Step]| steps.iter().map(|step| excess(step, &steps[0])).fold(0.0, f64::max);
     let seen = most(steps);
     if seen <= 0.0 {
         return 1.0;
@@ -77,7 +101,8 @@ pub fn search_p(cases: &Cases, order: &SortedInputs, open: &[bool], patience: Pe
     let among: Vec<usize> = (0..cases.len()).filter(|&point| open[point]).collect();
     let random = RandomSource::new(seed, 0);
     share(SEARCHES, |shuffle| {
-        let shuffled = cases.shuffled(&among, &cases.permutation(&among, &random, "search", shuffle));
+        let shuffled =
+            cases.shuffled(&among, &cases.permutation(&among, &random, "search", shuffle));
         most(&peel_and_paste(&shuffled, order, open, patience)) >= seen - 1e-12
     })
 }
@@ -97,7 +122,11 @@ mod tests {
         let found = restrictions(&cases, &[true; 400], &bounds, 1);
         assert!(found[0].p < 1e-6 && found[1].p > 0.2, "{found:?}");
         // The same with two runs per point, which are no more evidence than one.
-        let doubled = Cases { runs: vec![2; 400], hits: cases.hits.iter().map(|hits| 2 * hits).collect(), ..cases };
+        let doubled = Cases {
+            runs: vec![2; 400],
+            hits: cases.hits.iter().map(|hits| 2 * hits).collect(),
+            ..cases
+        };
         let found = restrictions(&doubled, &[true; 400], &bounds, 1);
         assert!(found[0].p <= 0.001 && found[1].p > 0.2, "{found:?}");
     }

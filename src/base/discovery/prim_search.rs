@@ -1,4 +1,5 @@
-//! The complete PRIM search: holds out points, then selects, prunes and tests one box after another.
+//! The complete PRIM search: holds out points, then selects, prunes and tests one box after
+//! another.
 
 use super::bounds::Bounds;
 use super::box_selection::{Criterion, choose};
@@ -19,7 +20,8 @@ pub struct Search {
     pub wanted: Criterion,
     /// Boxes at most.
     pub most: usize,
-    /// The share of points that is held back, 0 to 1; nothing is where fewer than [`Search::ENOUGH`] points would be.
+    /// The share of points that is held back, 0 to 1; nothing is where fewer than
+    /// [`Search::ENOUGH`] points would be.
     pub held_back: f64,
     /// What is no chance any more: the level of every test, 0 to 1.
     pub level: f64,
@@ -45,7 +47,8 @@ pub struct FinalBox {
     pub step: Step,
     /// Its limits, each with what speaks for it.
     pub restrictions: Vec<Restriction>,
-    /// How probable it is to find a box that stands out as much where nothing depends on the inputs.
+    /// How probable it is to find a box that stands out as much where nothing depends on the
+    /// inputs.
     pub p: f64,
     /// What the points that were held back say.
     pub held: Option<Holdout>,
@@ -70,20 +73,25 @@ impl Holdout {
         (self.all.hits > 0).then(|| self.inside.hits as f64 / self.all.hits as f64)
     }
 
-    /// The interval of the density inside, at `level`: of a proportion with one run per point, else Tukey's jackknife of points, or of the
-    /// worlds that they share, within 0 and 1. `None` with too few of them.
+    /// The interval of the density inside, at `level`: of a proportion with one run per point, else
+    /// Tukey's jackknife of points, or of the worlds that they share, within 0 and 1. `None` with
+    /// too few of them.
     pub fn interval(&self, cases: &Cases, level: f64) -> Option<Interval> {
         let worlds = cases.crossing.worlds();
         if worlds.is_none() && self.points.iter().all(|&point| cases.runs[point] == 1) {
-            let (hits, runs) = (usize::try_from(self.inside.hits).ok()?, usize::try_from(self.inside.runs).ok()?);
+            let (hits, runs) =
+                (usize::try_from(self.inside.hits).ok()?, usize::try_from(self.inside.runs).ok()?);
             return proportion(hits, runs, level);
         }
         let mut units: BTreeMap<usize, (u64, u64)> = BTreeMap::new();
         for &point in &self.points {
-            let unit = units.entry(worlds.as_ref().map_or(point, |worlds| worlds[point])).or_default();
+            let unit =
+                units.entry(worlds.as_ref().map_or(point, |worlds| worlds[point])).or_default();
             *unit = (unit.0 + cases.hits[point], unit.1 + cases.runs[point]);
         }
-        let without = |(hits, runs): &(u64, u64)| (self.inside.hits - hits) as f64 / (self.inside.runs - runs).max(1) as f64;
+        let without = |(hits, runs): &(u64, u64)| {
+            (self.inside.hits - hits) as f64 / (self.inside.runs - runs).max(1) as f64
+        };
         let without: Vec<f64> = units.values().map(without).collect();
         let found = jackknife(self.inside.density()?, &without, level)?;
         Some(Interval { low: found.low.max(0.0), high: found.high.min(1.0), ..found })
@@ -95,7 +103,8 @@ impl Holdout {
 pub struct DeadEnd {
     /// The boxes on its way.
     pub steps: Vec<Step>,
-    /// How probable it is to find a box that stands out as much where nothing depends on the inputs.
+    /// How probable it is to find a box that stands out as much where nothing depends on the
+    /// inputs.
     pub p: f64,
     /// Whether there was a box, but one in which cases are no more frequent than everywhere.
     pub thin: bool,
@@ -117,14 +126,16 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
     let searched = split_off_holdout(cases, search);
     let order = SortedInputs::new(cases);
     let mut found = Discovery { boxes: Vec::new(), last: None, searched: searched.clone() };
-    let (mut open, mut back) = (searched, found.searched.iter().map(|searched| !searched).collect::<Vec<bool>>());
+    let (mut open, mut back) =
+        (searched, found.searched.iter().map(|searched| !searched).collect::<Vec<bool>>());
     let everywhere = cases.tally(|point| open[point]).density_or_zero();
     while found.boxes.len() < search.most {
         let seed = search.seed.wrapping_add(found.boxes.len() as u64);
         let steps = peel_and_paste(cases, &order, &open, search.patience);
         let p = search_p(cases, &order, &open, search.patience, (&steps, seed));
-        let one =
-            (p <= search.level).then(|| finalise_box(cases, &open, (&steps, p), &back, Search { seed, ..search })).flatten();
+        let one = (p <= search.level)
+            .then(|| finalise_box(cases, &open, (&steps, p), &back, Search { seed, ..search }))
+            .flatten();
         let thin = one.as_ref().is_some_and(|one| one.step.density <= everywhere);
         let Some(one) = one.filter(|_| !thin) else {
             found.last = Some(DeadEnd { steps, p, thin });
@@ -144,31 +155,45 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
 }
 
 /// The box of a trajectory, if a limit of it means something.
-fn finalise_box(cases: &Cases, open: &[bool], (steps, p): (&[Step], f64), back: &[bool], search: Search) -> Option<FinalBox> {
+fn finalise_box(
+    cases: &Cases,
+    open: &[bool],
+    (steps, p): (&[Step], f64),
+    back: &[bool],
+    search: Search,
+) -> Option<FinalBox> {
     let chosen = choose(steps, search.wanted);
     let mut bounds = steps[chosen].bounds.rounded(cases);
     // The limit that speaks least for itself goes first; the others are then asked again.
     let kept = loop {
         let found = restrictions(cases, open, &bounds, search.seed);
-        let worst = found.iter().filter(|limit| limit.p > search.level).max_by(|a, b| a.p.total_cmp(&b.p)).copied();
+        let worst = found
+            .iter()
+            .filter(|limit| limit.p > search.level)
+            .max_by(|a, b| a.p.total_cmp(&b.p))
+            .copied();
         let Some(worst) = worst else { break found };
         bounds = bounds.with(worst.input, super::Limit::Free);
     };
     if kept.is_empty() {
         return None;
     }
-    let within = |of: &[bool], bounds: &Bounds| cases.tally(|point| of[point] && bounds.hold(cases, point));
+    let within =
+        |of: &[bool], bounds: &Bounds| cases.tally(|point| of[point] && bounds.hold(cases, point));
     let step = Totals::new(cases, open).step(bounds.clone(), within(open, &bounds));
     let held = back.iter().any(|back| *back).then(|| Holdout {
         all: cases.tally(|point| back[point]),
         inside: within(back, &bounds),
-        points: (0..cases.len()).filter(|&point| back[point] && bounds.hold(cases, point)).collect(),
+        points: (0..cases.len())
+            .filter(|&point| back[point] && bounds.hold(cases, point))
+            .collect(),
         steps: steps.iter().map(|step| within(back, &step.bounds)).collect(),
     });
     Some(FinalBox { bounds, steps: steps.to_vec(), chosen, step, restrictions: kept, p, held })
 }
 
-/// Which points are searched. All replicates of a point are on the same side, and all points that share the random numbers of a world.
+/// Which points are searched. All replicates of a point are on the same side, and all points that
+/// share the random numbers of a world.
 fn split_off_holdout(cases: &Cases, search: Search) -> Vec<bool> {
     let of = cases.crossing.worlds().unwrap_or_else(|| (0..cases.len()).collect());
     let n = of.iter().max().map_or(0, |last| last + 1);
@@ -206,24 +231,39 @@ mod tests {
         let cases = planted(800, |a, b| if a < 0.4 && b > 0.5 { 0.95 } else { 0.05 });
         let found = discover(&cases, SEARCH);
         let first = &found.boxes[0];
-        let [Limit::Between { low: None, high: Some(a) }, Limit::Between { low: Some(b), high: None }, Limit::Free] =
-            first.bounds.0.as_slice()
+        let [
+            Limit::Between { low: None, high: Some(a) },
+            Limit::Between { low: Some(b), high: None },
+            Limit::Free,
+        ] = first.bounds.0.as_slice()
         else {
             panic!("{:?}", first.bounds);
         };
         assert!((a - 0.4).abs() < 0.05 && (b - 0.5).abs() < 0.05, "{a} {b}");
         assert!(first.p <= 0.005 + 1e-12 && first.restrictions.iter().all(|limit| limit.p < 1e-3));
         let held = first.held.as_ref().expect("there are enough points");
-        assert!(held.inside.density().is_some_and(|density| density > 0.8) && held.coverage().is_some_and(|share| share > 0.6));
+        assert!(
+            held.inside.density().is_some_and(|density| density > 0.8)
+                && held.coverage().is_some_and(|share| share > 0.6)
+        );
         assert_eq!(found.searched.iter().filter(|searched| !**searched).count(), 240);
         assert!(found.boxes.len() == 1 && found.last.is_some(), "nothing is left to find");
     }
 
     #[test]
     fn two_planted_boxes_are_found_one_after_the_other() {
-        let cases = planted(900, |a, b| if (a < 0.4 && b < 0.6) || (a > 0.9 && b > 0.6) { 0.97 } else { 0.03 });
+        let cases =
+            planted(
+                900,
+                |a, b| if (a < 0.4 && b < 0.6) || (a > 0.9 && b > 0.6) { 0.97 } else { 0.03 },
+            );
         let found = discover(&cases, SEARCH);
-        assert_eq!(found.boxes.len(), 2, "{:?}", found.boxes.iter().map(|one| &one.bounds).collect::<Vec<_>>());
+        assert_eq!(
+            found.boxes.len(),
+            2,
+            "{:?}",
+            found.boxes.iter().map(|one| &one.bounds).collect::<Vec<_>>()
+        );
         let holds = |bounds: &super::Bounds, place: [f64; 2]| {
             bounds.0.iter().zip(place).all(|(limit, at)| {
                 let (low, high) = limit.endpoints();
@@ -240,7 +280,11 @@ mod tests {
         for chance in [0.0, 2.0] {
             assert!(discover(&planted(60, |_, _| chance), SEARCH).boxes.is_empty());
         }
-        let constant = Input { name: "constant".to_owned(), values: InputValues::Numbers(vec![1.0; 60]), shown: 1.0 };
+        let constant = Input {
+            name: "constant".to_owned(),
+            values: InputValues::Numbers(vec![1.0; 60]),
+            shown: 1.0,
+        };
         let cases = Cases {
             inputs: vec![constant],
             runs: vec![1; 60],
@@ -248,7 +292,12 @@ mod tests {
             crossing: Crossing::default(),
         };
         assert!(discover(&cases, SEARCH).boxes.is_empty());
-        let none = Cases { inputs: Vec::new(), runs: Vec::new(), hits: Vec::new(), crossing: Crossing::default() };
+        let none = Cases {
+            inputs: Vec::new(),
+            runs: Vec::new(),
+            hits: Vec::new(),
+            crossing: Crossing::default(),
+        };
         assert!(discover(&none, SEARCH).boxes.is_empty());
     }
 
@@ -270,7 +319,9 @@ mod tests {
             let luck = RandomSource::new(seed, 1);
             let mut cases = planted(50, |_, _| 0.0);
             for (point, hits) in cases.hits.iter_mut().enumerate() {
-                *hits = u64::from(luck.uniform(Purpose::Resample, Key::NONE, Key::NONE, point as u64) < 0.3);
+                *hits = u64::from(
+                    luck.uniform(Purpose::Resample, Key::NONE, Key::NONE, point as u64) < 0.3,
+                );
             }
             !discover(&cases, Search { held_back: 0.0, most: 1, ..SEARCH }).boxes.is_empty()
         });
@@ -282,7 +333,11 @@ mod tests {
     fn runs_of_held_back_points_make_the_interval_no_shorter_than_points_do() {
         let chance = |a: f64, _: f64| if a < 0.5 { 0.8 } else { 0.1 };
         let single = planted(400, chance);
-        let many = Cases { runs: vec![10; 400], hits: single.hits.iter().map(|hits| 10 * hits).collect(), ..single.clone() };
+        let many = Cases {
+            runs: vec![10; 400],
+            hits: single.hits.iter().map(|hits| 10 * hits).collect(),
+            ..single.clone()
+        };
         let length = |cases: &Cases| {
             let found = discover(cases, Search { most: 1, ..SEARCH });
             let held = found.boxes[0].held.clone().expect("points are held back");

@@ -16,7 +16,12 @@ impl SortedInputs {
     }
 
     /// Distinct numbers of an input at some points, from the smallest, each with its runs and hits.
-    pub fn groups(&self, cases: &Cases, input: usize, wanted: impl Fn(usize) -> bool) -> Vec<TiedGroup> {
+    pub fn groups(
+        &self,
+        cases: &Cases,
+        input: usize,
+        wanted: impl Fn(usize) -> bool,
+    ) -> Vec<TiedGroup> {
         let InputValues::Numbers(numbers) = &cases.inputs[input].values else { return Vec::new() };
         let mut groups: Vec<TiedGroup> = Vec::new();
         for &point in self.0[input].iter().filter(|&&point| wanted(point)) {
@@ -39,14 +44,15 @@ pub struct TiedGroup {
     pub tally: CaseCount,
 }
 
-/// Where a share of the runs is cut off at the lower end: half way between two neighbours, never within equal numbers; the number
-/// itself where all are equal. `None` without groups.
+/// Where a share of the runs is cut off at the lower end: half way between two neighbours, never
+/// within equal numbers; the number itself where all are equal. `None` without groups.
 ///
 /// # Source
 /// `get_quantile` of EMA Workbench and of sdtoolkit, on runs written out one by one.
 pub fn cut_below(groups: &[TiedGroup], share: f64) -> Option<f64> {
     let place = (total_runs(groups)? - 1) as f64 * share;
-    let (low, high) = (group_at_rank(groups, place.floor() as u64), group_at_rank(groups, place.ceil() as u64));
+    let (low, high) =
+        (group_at_rank(groups, place.floor() as u64), group_at_rank(groups, place.ceil() as u64));
     let high = if low == high { (high + 1).min(groups.len() - 1) } else { high };
     Some((groups[low].value + groups[high].value) / 2.0)
 }
@@ -54,7 +60,8 @@ pub fn cut_below(groups: &[TiedGroup], share: f64) -> Option<f64> {
 /// The same at the upper end.
 pub fn cut_above(groups: &[TiedGroup], share: f64) -> Option<f64> {
     let place = (total_runs(groups)? - 1) as f64 * (1.0 - share);
-    let (low, high) = (group_at_rank(groups, place.floor() as u64), group_at_rank(groups, place.ceil() as u64));
+    let (low, high) =
+        (group_at_rank(groups, place.floor() as u64), group_at_rank(groups, place.ceil() as u64));
     let low = if low == high { low.saturating_sub(1) } else { low };
     Some((groups[low].value + groups[high].value) / 2.0)
 }
@@ -78,14 +85,23 @@ mod tests {
     use super::*;
 
     fn groups(values: &[(f64, u64)]) -> Vec<TiedGroup> {
-        values.iter().map(|&(value, runs)| TiedGroup { value, tally: CaseCount { runs, ..CaseCount::default() } }).collect()
+        values
+            .iter()
+            .map(|&(value, runs)| TiedGroup {
+                value,
+                tally: CaseCount { runs, ..CaseCount::default() },
+            })
+            .collect()
     }
 
     #[test]
     fn a_cut_lies_between_neighbours_and_never_within_equal_numbers() {
-        // EMA Workbench 2.5.3, get_quantile of [0, 1, ..., 9] at 0.05 and 0.95, and of [1, 1, 1, 2, 5] at 0.1 and 0.9.
+        // EMA Workbench 2.5.3, get_quantile of [0, 1, ..., 9] at 0.05 and 0.95, and of
+        // [1, 1, 1, 2, 5] at 0.1 and 0.9.
         let ten: Vec<(f64, u64)> = (0..10).map(|n| (f64::from(n), 1)).collect();
-        let close = |found: Option<f64>, expected: f64| assert!(found.is_some_and(|found| (found - expected).abs() < 1e-12));
+        let close = |found: Option<f64>, expected: f64| {
+            assert!(found.is_some_and(|found| (found - expected).abs() < 1e-12))
+        };
         close(cut_below(&groups(&ten), 0.05), 0.5);
         close(cut_above(&groups(&ten), 0.05), 8.5);
         let ties = groups(&[(1.0, 3), (2.0, 1), (5.0, 1)]);

@@ -35,7 +35,12 @@ pub fn trajectory(cases: &Cases, open: &[bool], patience: PeelOptions) -> Vec<St
 }
 
 /// The same with numbers that are in order already.
-pub fn peel_and_paste(cases: &Cases, order: &SortedInputs, open: &[bool], patience: PeelOptions) -> Vec<Step> {
+pub fn peel_and_paste(
+    cases: &Cases,
+    order: &SortedInputs,
+    open: &[bool],
+    patience: PeelOptions,
+) -> Vec<Step> {
     let ground = PeelContext { cases, order, open, share: patience.alpha };
     let whole = Totals::new(cases, open);
     let mut inside = open.to_vec();
@@ -43,19 +48,27 @@ pub fn peel_and_paste(cases: &Cases, order: &SortedInputs, open: &[bool], patien
     // Peel until nothing is gained, or the box would be too small.
     loop {
         let here = &steps[steps.len() - 1];
-        let gain = |next: &Candidate| (next.tally.density_or_zero() - here.density) / runs_removed(here.tally, next.tally);
+        let gain = |next: &Candidate| {
+            (next.tally.density_or_zero() - here.density) / runs_removed(here.tally, next.tally)
+        };
         let Some(next) = best_candidate(ground.peels(&here.bounds, &inside), gain) else { break };
-        let fits = whole.share_of_runs(next.tally) >= patience.least && next.tally.runs < here.tally.runs;
+        let fits =
+            whole.share_of_runs(next.tally) >= patience.least && next.tally.runs < here.tally.runs;
         if !fits || gain(&next) <= 0.0 {
             break;
         }
-        inside.iter_mut().enumerate().for_each(|(point, inside)| *inside &= next.bounds.hold(cases, point));
+        inside
+            .iter_mut()
+            .enumerate()
+            .for_each(|(point, inside)| *inside &= next.bounds.hold(cases, point));
         steps.push(whole.step(next.bounds, next.tally));
     }
     // Greed takes off too much of what came early: put back what makes the box denser.
     loop {
         let here = &steps[steps.len() - 1];
-        let gain = |next: &Candidate| (next.tally.density_or_zero() - here.density) / runs_removed(next.tally, here.tally);
+        let gain = |next: &Candidate| {
+            (next.tally.density_or_zero() - here.density) / runs_removed(next.tally, here.tally)
+        };
         let Some(next) = best_candidate(ground.pastes(&here.bounds), gain) else { break };
         if next.tally.runs <= here.tally.runs || next.tally.density_or_zero() <= here.density {
             break;
@@ -71,7 +84,10 @@ fn runs_removed(more: CaseCount, fewer: CaseCount) -> f64 {
 }
 
 /// The box with the largest gain; of equals the one with the fewest limits, then the first.
-fn best_candidate(candidates: Vec<Candidate>, gain: impl Fn(&Candidate) -> f64) -> Option<Candidate> {
+fn best_candidate(
+    candidates: Vec<Candidate>,
+    gain: impl Fn(&Candidate) -> f64,
+) -> Option<Candidate> {
     let limits = |candidate: &Candidate| candidate.bounds.restricted().len();
     candidates.into_iter().reduce(|best, next| {
         let (one, other) = (gain(&best), gain(&next));
@@ -88,7 +104,10 @@ pub struct Totals {
 impl Totals {
     /// All runs, and the cases among those of the points that are searched.
     pub fn new(cases: &Cases, open: &[bool]) -> Totals {
-        Totals { n_runs: cases.tally(|_| true).runs, n_cases: cases.tally(|point| open[point]).hits }
+        Totals {
+            n_runs: cases.tally(|_| true).runs,
+            n_cases: cases.tally(|point| open[point]).hits,
+        }
     }
 
     fn share_of_runs(&self, tally: CaseCount) -> f64 {
@@ -98,7 +117,13 @@ impl Totals {
     /// A box with what is inside.
     pub fn step(&self, bounds: Bounds, tally: CaseCount) -> Step {
         let coverage = tally.hits as f64 / self.n_cases.max(1) as f64;
-        Step { bounds, tally, coverage, density: tally.density_or_zero(), mass: self.share_of_runs(tally) }
+        Step {
+            bounds,
+            tally,
+            coverage,
+            density: tally.density_or_zero(),
+            mass: self.share_of_runs(tally),
+        }
     }
 }
 
@@ -111,11 +136,16 @@ mod tests {
 
     const PATIENCE: PeelOptions = PeelOptions { alpha: 0.05, least: 0.05 };
 
-    /// These points with so many runs each: all of them are cases where the number is low, but for every fifth point.
+    /// These points with so many runs each: all of them are cases where the number is low, but for
+    /// every fifth point.
     fn rows(points: &[usize], runs: Vec<u64>) -> Cases {
         let number = |point: usize| point * 37 % 60;
-        let hits = points.iter().zip(&runs).map(|(&point, runs)| if number(point) < 20 && point % 5 > 0 { *runs } else { 0 });
-        let values = InputValues::Numbers(points.iter().map(|&point| number(point) as f64).collect());
+        let hits = points
+            .iter()
+            .zip(&runs)
+            .map(|(&point, runs)| if number(point) < 20 && point % 5 > 0 { *runs } else { 0 });
+        let values =
+            InputValues::Numbers(points.iter().map(|&point| number(point) as f64).collect());
         let input = Input { name: "seats".to_owned(), values, shown: 1.0 };
         Cases { inputs: vec![input], hits: hits.collect(), runs, crossing: Crossing::default() }
     }
@@ -123,7 +153,8 @@ mod tests {
     #[test]
     fn runs_of_a_point_count_as_if_each_were_a_row() {
         let points: Vec<usize> = (0..60).collect();
-        let each: Vec<usize> = points.iter().flat_map(|&point| vec![point; 1 + point % 3]).collect();
+        let each: Vec<usize> =
+            points.iter().flat_map(|&point| vec![point; 1 + point % 3]).collect();
         let weighted = rows(&points, points.iter().map(|point| 1 + *point as u64 % 3).collect());
         let boxes = |cases: &Cases| -> Vec<(Bounds, u64, u64)> {
             let steps = trajectory(cases, &vec![true; cases.len()], PATIENCE).into_iter();
@@ -136,8 +167,10 @@ mod tests {
     fn ties_are_never_cut_apart() {
         let numbers: Vec<f64> = (0..100).map(|point| f64::from(point % 4)).collect();
         let hits = numbers.iter().map(|number| u64::from(*number < 0.5)).collect();
-        let input = Input { name: "seats".to_owned(), values: InputValues::Numbers(numbers), shown: 0.0 };
-        let cases = Cases { inputs: vec![input], runs: vec![1; 100], hits, crossing: Crossing::default() };
+        let input =
+            Input { name: "seats".to_owned(), values: InputValues::Numbers(numbers), shown: 0.0 };
+        let cases =
+            Cases { inputs: vec![input], runs: vec![1; 100], hits, crossing: Crossing::default() };
         let steps = trajectory(&cases, &[true; 100], PATIENCE);
         let runs: Vec<u64> = steps.iter().map(|step| step.tally.runs).collect();
         assert_eq!(runs, [100, 75, 50, 25]);

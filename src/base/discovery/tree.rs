@@ -1,8 +1,9 @@
 //! A shallow classification tree for scenario discovery, with each split tested for significance.
 //!
 //! # Source
-//! Breiman, Friedman, Olshen and Stone, "Classification and Regression Trees" (1984), with Gini impurity. Instead of pruning, a
-//! split must beat the best split of permuted points, as in Hothorn, Hornik and Zeileis (2006).
+//! Breiman, Friedman, Olshen and Stone, "Classification and Regression Trees" (1984), with Gini
+//! impurity. Instead of pruning, a split must beat the best split of permuted points, as in
+//! Hothorn, Hornik and Zeileis (2006).
 
 use super::bounds::{Bounds, Limit};
 use super::cases::{CaseCount, Cases, InputValues};
@@ -82,12 +83,23 @@ impl TreeBuilder<'_> {
             return Node { tally, parting: None };
         }
         let way = |which: usize| {
-            let bounds = Bounds::free(self.cases).with(cut.input_index, cut.branch_limits[which].clone());
-            let there: Vec<bool> = (0..here.len()).map(|point| here[point] && bounds.hold(self.cases, point)).collect();
+            let bounds =
+                Bounds::free(self.cases).with(cut.input_index, cut.branch_limits[which].clone());
+            let there: Vec<bool> = (0..here.len())
+                .map(|point| here[point] && bounds.hold(self.cases, point))
+                .collect();
             self.grow_node(&there, depth - 1, place.nth(which as u64))
         };
         let ways = [way(0), way(1)];
-        Node { tally, parting: Some(Box::new(Split { input: cut.input_index, limits: cut.branch_limits, ways, p })) }
+        Node {
+            tally,
+            parting: Some(Box::new(Split {
+                input: cut.input_index,
+                limits: cut.branch_limits,
+                ways,
+                p,
+            })),
+        }
     }
 
     /// The parting that leaves both ways purest; of equals the first.
@@ -99,26 +111,51 @@ impl TreeBuilder<'_> {
         cuts.reduce(|best, next| if next.gini_gain > best.gini_gain { next } else { best })
     }
 
-    fn best_numeric_split(&self, cases: &Cases, here: &[bool], input_index: usize) -> Option<CandidateSplit> {
+    fn best_numeric_split(
+        &self,
+        cases: &Cases,
+        here: &[bool],
+        input_index: usize,
+    ) -> Option<CandidateSplit> {
         let groups = self.sorted_inputs.groups(cases, input_index, |point| here[point]);
         let parts: Vec<CaseCount> = groups.iter().map(|group| group.tally).collect();
         let (after, gini_gain) = self.best_gini_split(&parts)?;
         let cut = (groups[after].value + groups[after + 1].value) / 2.0;
-        let below = Bounds::free(cases).with(input_index, Limit::between(None, Some(cut))).rounded(cases);
+        let below =
+            Bounds::free(cases).with(input_index, Limit::between(None, Some(cut))).rounded(cases);
         let cut = below.0[input_index].endpoints().1;
-        Some(CandidateSplit { input_index, branch_limits: [Limit::between(None, cut), Limit::between(cut, None)], gini_gain })
+        Some(CandidateSplit {
+            input_index,
+            branch_limits: [Limit::between(None, cut), Limit::between(cut, None)],
+            gini_gain,
+        })
     }
 
-    /// Classes in the order of their density: for two outcomes the best parting is among the cuts of this order (Breiman).
-    fn class_cut(&self, cases: &Cases, here: &[bool], (input_index, n, of): (usize, usize, &[usize])) -> Option<CandidateSplit> {
-        let tallies: Vec<CaseCount> = (0..n).map(|class| cases.tally(|point| here[point] && of[point] == class)).collect();
+    /// Classes in the order of their density: for two outcomes the best parting is among the cuts
+    /// of this order (Breiman).
+    fn class_cut(
+        &self,
+        cases: &Cases,
+        here: &[bool],
+        (input_index, n, of): (usize, usize, &[usize]),
+    ) -> Option<CandidateSplit> {
+        let tallies: Vec<CaseCount> =
+            (0..n).map(|class| cases.tally(|point| here[point] && of[point] == class)).collect();
         let mut there: Vec<usize> = (0..n).filter(|&class| tallies[class].runs > 0).collect();
-        there.sort_by(|&a, &b| tallies[a].density_or_zero().total_cmp(&tallies[b].density_or_zero()).then(a.cmp(&b)));
-        let (after, gini_gain) = self.best_gini_split(&there.iter().map(|&class| tallies[class]).collect::<Vec<CaseCount>>())?;
+        there.sort_by(|&a, &b| {
+            tallies[a].density_or_zero().total_cmp(&tallies[b].density_or_zero()).then(a.cmp(&b))
+        });
+        let (after, gini_gain) = self.best_gini_split(
+            &there.iter().map(|&class| tallies[class]).collect::<Vec<CaseCount>>(),
+        )?;
         // A class that is not there goes with those that are rarer.
         let high: Vec<bool> = (0..n).map(|class| there[after + 1..].contains(&class)).collect();
         let low = high.iter().map(|high| !high).collect();
-        Some(CandidateSplit { input_index, branch_limits: [Limit::Among(low), Limit::Among(high)], gini_gain })
+        Some(CandidateSplit {
+            input_index,
+            branch_limits: [Limit::Among(low), Limit::Among(high)],
+            gini_gain,
+        })
     }
 
     /// After which part to cut, and the loss of Gini's impurity that this brings, in runs.
@@ -147,8 +184,11 @@ impl TreeBuilder<'_> {
         let among: Vec<usize> = (0..here.len()).filter(|&point| here[point]).collect();
         let random = RandomSource::new(self.options.seed, place.0);
         share(N_PERMUTATIONS, |shuffle| {
-            let shuffled = self.cases.shuffled(&among, &self.cases.permutation(&among, &random, "parting", shuffle));
-            self.best_split(&shuffled, here).is_some_and(|best| best.gini_gain >= cut.gini_gain - 1e-9)
+            let shuffled = self
+                .cases
+                .shuffled(&among, &self.cases.permutation(&among, &random, "parting", shuffle));
+            self.best_split(&shuffled, here)
+                .is_some_and(|best| best.gini_gain >= cut.gini_gain - 1e-9)
         })
     }
 }
@@ -164,11 +204,13 @@ mod tests {
 
     #[test]
     fn a_tree_parts_where_the_planted_box_ends() {
-        let found = tree(&planted(600, |a, b| if a < 0.4 && b > 0.5 { 0.95 } else { 0.05 }), GROWTH);
+        let found =
+            tree(&planted(600, |a, b| if a < 0.4 && b > 0.5 { 0.95 } else { 0.05 }), GROWTH);
         let first = found.parting.as_ref().expect("the ways part");
         let inner = first.ways.iter().find_map(|way| way.parting.as_ref()).expect("and part again");
-        let mut cuts: Vec<(usize, f64)> =
-            [first, inner].map(|parting| (parting.input, parting.limits[0].endpoints().1.expect("a number"))).to_vec();
+        let mut cuts: Vec<(usize, f64)> = [first, inner]
+            .map(|parting| (parting.input, parting.limits[0].endpoints().1.expect("a number")))
+            .to_vec();
         cuts.sort_by_key(|cut| cut.0);
         assert!(cuts[0].0 == 0 && (cuts[0].1 - 0.4).abs() < 0.06, "{cuts:?}");
         assert!(cuts[1].0 == 1 && (cuts[1].1 - 0.5).abs() < 0.06, "{cuts:?}");
@@ -178,9 +220,18 @@ mod tests {
     #[test]
     fn classes_part_by_density_and_noise_not_at_all() {
         let of: Vec<usize> = (0..200).map(|point| point % 4).collect();
-        let hits = of.iter().enumerate().map(|(point, class)| u64::from(class % 2 == 1 && point % 9 > 0)).collect();
-        let rule = Input { name: "rule".to_owned(), values: InputValues::Classes { n: 4, of }, shown: 1.0 };
-        let cases = Cases { inputs: vec![rule], runs: vec![1; 200], hits, crossing: Crossing::default() };
+        let hits = of
+            .iter()
+            .enumerate()
+            .map(|(point, class)| u64::from(class % 2 == 1 && point % 9 > 0))
+            .collect();
+        let rule = Input {
+            name: "rule".to_owned(),
+            values: InputValues::Classes { n: 4, of },
+            shown: 1.0,
+        };
+        let cases =
+            Cases { inputs: vec![rule], runs: vec![1; 200], hits, crossing: Crossing::default() };
         let found = tree(&cases, GROWTH);
         let parting = found.parting.expect("the rule decides");
         assert_eq!(parting.limits[1], Limit::Among(vec![false, true, false, true]));
@@ -190,9 +241,12 @@ mod tests {
 
     #[test]
     fn no_leaf_is_smaller_than_asked_for_and_no_tree_deeper() {
-        let found = tree(&planted(600, |a, b| (a + b) / 2.0), Growth { depth: 2, least: 0.2, ..GROWTH });
+        let found =
+            tree(&planted(600, |a, b| (a + b) / 2.0), Growth { depth: 2, least: 0.2, ..GROWTH });
         fn leaves(node: &Node) -> Vec<u64> {
-            node.parting.as_ref().map_or_else(|| vec![node.tally.runs], |p| p.ways.iter().flat_map(leaves).collect())
+            node.parting
+                .as_ref()
+                .map_or_else(|| vec![node.tally.runs], |p| p.ways.iter().flat_map(leaves).collect())
         }
         let leaves = leaves(&found);
         assert!(leaves.len() <= 4 && leaves.iter().all(|runs| *runs >= 120), "{leaves:?}");

@@ -1,11 +1,13 @@
 //! Runs plain loops with vector instructions that are chosen at run time.
 //!
-//! The instruction set never changes a result: the compiler neither reorders nor fuses floating-point operations.
+//! The instruction set never changes a result: the compiler neither reorders nor fuses
+//! floating-point operations.
 
-/// Calls `kernel`, compiled for AVX2 or else for the target's baseline. Only code that is inlined into it gains, so mark the closure
-/// and whatever it calls `#[inline(always)]`.
+/// Calls `kernel`, compiled for AVX2 or else for the target's baseline. Only code that is inlined
+/// into it gains, so mark the closure and whatever it calls `#[inline(always)]`.
 ///
-/// AVX-512 is left out on purpose: a run uses vectors in short bursts, and on a Xeon these slowed all the rest of it by a fifth.
+/// AVX-512 is left out on purpose: a run uses vectors in short bursts, and on a Xeon these slowed
+/// all the rest of it by a fifth.
 #[multiversion::multiversion(targets("x86_64+avx2+bmi1+bmi2+popcnt"))]
 pub fn vectorised<R>(kernel: impl FnOnce() -> R) -> R {
     kernel()
@@ -25,7 +27,8 @@ pub const MAX_FLAGS: usize = 64;
 pub struct Positions(u64);
 
 impl Positions {
-    /// Tests the first [`MAX_FLAGS`] flags without a branch, which is faster than a filter where they are unpredictable.
+    /// Tests the first [`MAX_FLAGS`] flags without a branch, which is faster than a filter where
+    /// they are unpredictable.
     #[inline(always)]
     pub fn of(flags: impl Iterator<Item = bool>) -> Positions {
         let mut mask = 0;

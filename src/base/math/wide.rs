@@ -1,12 +1,14 @@
-//! Mathematical functions over many numbers at once, written so that the compiler can vectorise them.
+//! Mathematical functions over many numbers at once, written so that the compiler can vectorise
+//! them.
 //!
-//! Every number comes out with the bits of its plain twin in [`super`]: only sums, products, quotients and integers, in the twin's
-//! order, and no step that depends on a number's neighbours.
+//! Every number comes out with the bits of its plain twin in [`super`]: only sums, products,
+//! quotients and integers, in the twin's order, and no step that depends on a number's neighbours.
 
 use super::simd::{MAX_FLAGS, Positions, vectorised};
 use super::{CENTRE_QUANTILE_COEFFS, MIDDLE_COEFFS, TAIL_COEFFS, evaluate_rational};
 
-/// The natural logarithm of each number, as [`super::ln`]. Numbers must be positive, finite and not subnormal.
+/// The natural logarithm of each number, as [`super::ln`]. Numbers must be positive, finite and not
+/// subnormal.
 pub fn ln(numbers: &mut [f64]) {
     vectorised(
         #[inline(always)]
@@ -21,7 +23,8 @@ pub fn logarithm(number: f64) -> f64 {
     const SQRT_HALF_TO_ONE_BITS: u64 = (0x3ff0_0000 - 0x3fe6_a09e) << 32;
     const SQRT_HALF_BITS: u64 = 0x3fe6_a09e << 32;
     const MANTISSA_MASK: u64 = (1 << 52) - 1;
-    // As an integer's bits are the lowest of a float in [2^52, 2^53), this much has to be taken off again.
+    // As an integer's bits are the lowest of a float in [2^52, 2^53), this much has to be taken off
+    // again.
     const TWO_POW_52_BITS: u64 = 0x4330_0000_0000_0000;
     const EXPONENT_OFFSET: f64 = (1_u64 << 52) as f64 + 1023.0;
     let moved = number.to_bits().wrapping_add(SQRT_HALF_TO_ONE_BITS);
@@ -32,7 +35,9 @@ pub fn logarithm(number: f64) -> f64 {
     let z = s * s;
     let w = z * z;
     let t1 = w * (LOG_COEFFICIENTS[1] + w * (LOG_COEFFICIENTS[3] + w * LOG_COEFFICIENTS[5]));
-    let t2 = z * (LOG_COEFFICIENTS[0] + w * (LOG_COEFFICIENTS[2] + w * (LOG_COEFFICIENTS[4] + w * LOG_COEFFICIENTS[6])));
+    let t2 = z
+        * (LOG_COEFFICIENTS[0]
+            + w * (LOG_COEFFICIENTS[2] + w * (LOG_COEFFICIENTS[4] + w * LOG_COEFFICIENTS[6])));
     s * (hfsq + (t2 + t1)) + exponent * LN2_LOW - hfsq + f + exponent * LN2_HIGH
 }
 
@@ -68,7 +73,8 @@ const QUANTILE_BATCH_SIZE: usize = 128;
 
 #[inline(always)]
 fn normal_quantiles(numbers: &mut [f64]) {
-    let (mut places, mut given, mut roots) = ([0; QUANTILE_BATCH_SIZE], [0.0; QUANTILE_BATCH_SIZE], [0.5; QUANTILE_BATCH_SIZE]);
+    let (mut places, mut given, mut roots) =
+        ([0; QUANTILE_BATCH_SIZE], [0.0; QUANTILE_BATCH_SIZE], [0.5; QUANTILE_BATCH_SIZE]);
     let mut sizes = [0.0; QUANTILE_BATCH_SIZE];
     for batch in numbers.chunks_mut(QUANTILE_BATCH_SIZE) {
         let mut n_tails = 0;
@@ -88,8 +94,11 @@ fn normal_quantiles(numbers: &mut [f64]) {
             *root = super::sqrt(-logarithm(given.min(1.0 - given)));
             *size = evaluate_rational(*root - 1.6, &MIDDLE_COEFFS);
         }
-        for (((place, root), size), given) in places[..n_tails].iter().zip(&roots).zip(&sizes).zip(&given) {
-            let size = if *root <= 5.0 { *size } else { evaluate_rational(*root - 5.0, &TAIL_COEFFS) };
+        for (((place, root), size), given) in
+            places[..n_tails].iter().zip(&roots).zip(&sizes).zip(&given)
+        {
+            let size =
+                if *root <= 5.0 { *size } else { evaluate_rational(*root - 5.0, &TAIL_COEFFS) };
             batch[*place] = size.copysign(given - 0.5);
         }
     }
@@ -103,7 +112,15 @@ mod tests {
     fn numbers() -> Vec<f64> {
         let mut numbers = vec![0.0; 100_000];
         RandomSource::new(3, 1).fill(Purpose::Reading, Key::NONE, Key::NONE, &mut numbers);
-        numbers.extend([f64::MIN_POSITIVE, 1e-300, f64::EPSILON, 0.075, 0.5, 0.925, 1.0 - f64::EPSILON / 2.0]);
+        numbers.extend([
+            f64::MIN_POSITIVE,
+            1e-300,
+            f64::EPSILON,
+            0.075,
+            0.5,
+            0.925,
+            1.0 - f64::EPSILON / 2.0,
+        ]);
         numbers
     }
 

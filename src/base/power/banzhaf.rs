@@ -1,4 +1,5 @@
-//! Banzhaf power and Coleman's three indices: how often a player is pivotal when all coalitions are equally likely.
+//! Banzhaf power and Coleman's three indices: how often a player is pivotal when all coalitions are
+//! equally likely.
 
 use super::exact_counting::swings;
 use super::game::Game;
@@ -8,14 +9,16 @@ use super::{Estimate, Method};
 use crate::math::fraction::{Fraction, float_quotient};
 use num_bigint::BigUint;
 
-/// The Banzhaf and Coleman power indices, which count swings: coalitions that win with a player and lose without.
+/// The Banzhaf and Coleman power indices, which count swings: coalitions that win with a player and
+/// lose without.
 ///
 /// One entry per player in the order of the game.
 /// The harmonic mean of `prevent` and `initiate` is `absolute`.
 ///
 /// # Source
-/// Penrose (1946), "The Elementary Statistics of Majority Voting"; Banzhaf (1965), "Weighted Voting Doesn't Work"; Coleman
-/// (1971), "Control of Collectivities and the Power of a Collectivity to Act".
+/// Penrose (1946), "The Elementary Statistics of Majority Voting"; Banzhaf (1965), "Weighted Voting
+/// Doesn't Work"; Coleman (1971), "Control of Collectivities and the Power of a Collectivity to
+/// Act".
 #[derive(Clone, Debug, PartialEq)]
 pub struct Banzhaf {
     /// How the numbers were found.
@@ -24,13 +27,16 @@ pub struct Banzhaf {
     pub counts: Option<Counts>,
     /// Probability of turning the decision when everybody else decides by a fair coin, 0 to 1.
     pub absolute: Vec<Estimate>,
-    /// Share of all swings, 0 to 1, sum 1 over all players; absent when nobody ever turned a decision.
+    /// Share of all swings, 0 to 1, sum 1 over all players; absent when nobody ever turned a
+    /// decision.
     pub normalised: Option<Vec<Estimate>>,
     /// Power of the whole to act: share of coalitions that win, 0 to 1.
     pub act: Estimate,
-    /// Power to prevent: share of winning coalitions that the player can break, 0 to 1; absent when none won.
+    /// Power to prevent: share of winning coalitions that the player can break, 0 to 1; absent when
+    /// none won.
     pub prevent: Option<Vec<Estimate>>,
-    /// Power to initiate: share of losing coalitions that the player can make win, 0 to 1; absent when none lost.
+    /// Power to initiate: share of losing coalitions that the player can make win, 0 to 1; absent
+    /// when none lost.
     pub initiate: Option<Vec<Estimate>>,
 }
 
@@ -81,24 +87,29 @@ impl Counts {
 impl Banzhaf {
     /// By counting; `None` where that would take longer than seconds.
     ///
-    /// O(n W) for `n` players of total weight `W`, after equal weights are merged and common factors divided out.
+    /// O(n W) for `n` players of total weight `W`, after equal weights are merged and common
+    /// factors divided out.
     pub fn exact(game: &Game) -> Option<Banzhaf> {
         swings(&Reduction::from_game(game), false).map(|found| Banzhaf::from_swings(&found))
     }
 
-    /// The players that never turn a coalition, in order; `None` when sampled, where that cannot be known.
+    /// The players that never turn a coalition, in order; `None` when sampled, where that cannot be
+    /// known.
     pub fn dummies(&self) -> Option<Vec<usize>> {
         let swings = &self.counts.as_ref()?.swings;
         Some((0..swings.len()).filter(|&player| swings[player].bits() == 0).collect())
     }
 
-    /// The same of the dual game: swings stay, what won there loses here, so that preventing and initiating change places.
+    /// The same of the dual game: swings stay, what won there loses here, so that preventing and
+    /// initiating change places.
     ///
     /// # Source
     /// Dubey and Shapley (1979), "Mathematical Properties of the Banzhaf Power Index".
     pub fn dual(self) -> Banzhaf {
         let Estimate { value, low, high } = self.act;
-        let counts = self.counts.map(|counts| Counts { winning: counts.coalitions() - &counts.winning, ..counts });
+        let counts = self
+            .counts
+            .map(|counts| Counts { winning: counts.coalitions() - &counts.winning, ..counts });
         let act = Estimate { value: 1.0 - value, low: 1.0 - high, high: 1.0 - low };
         Banzhaf { counts, act, prevent: self.initiate, initiate: self.prevent, ..self }
     }
@@ -107,13 +118,25 @@ impl Banzhaf {
     pub(super) fn from_swings(found: &Swings) -> Banzhaf {
         let n_players = found.player_class.len();
         let aside = n_players - found.n_players;
-        let by_class: Vec<BigUint> = found.class_swings.iter().map(|by_size| by_size.iter().sum::<BigUint>() << aside).collect();
-        let by_player = found.player_class.iter().map(|class| class.map_or(BigUint::ZERO, |class| by_class[class].clone()));
-        let counts = Counts { n_players, winning: &found.n_winning << aside, swings: by_player.collect() };
+        let by_class: Vec<BigUint> = found
+            .class_swings
+            .iter()
+            .map(|by_size| by_size.iter().sum::<BigUint>() << aside)
+            .collect();
+        let by_player = found
+            .player_class
+            .iter()
+            .map(|class| class.map_or(BigUint::ZERO, |class| by_class[class].clone()));
+        let counts =
+            Counts { n_players, winning: &found.n_winning << aside, swings: by_player.collect() };
         let coalitions = counts.coalitions();
         let losing = &coalitions - &counts.winning;
         let shares = |whole: &BigUint| -> Vec<Estimate> {
-            counts.swings.iter().map(|swings| Estimate::exact(float_quotient(swings, whole))).collect()
+            counts
+                .swings
+                .iter()
+                .map(|swings| Estimate::exact(float_quotient(swings, whole)))
+                .collect()
         };
         let shares_if_any = |whole: &BigUint| (whole.bits() > 0).then(|| shares(whole));
         Banzhaf {

@@ -1,5 +1,5 @@
-//! Counts coalitions by their number of players from each class: for rules that depend only on that, with few classes and any
-//! number of players.
+//! Counts coalitions by their number of players from each class: for rules that depend only on
+//! that, with few classes and any number of players.
 
 use super::swings::{Swings, binomial_row};
 use num_bigint::BigUint;
@@ -17,7 +17,11 @@ pub(super) fn is_cheap_to_count(members: &[usize]) -> bool {
 /// The swings of a rule that asks only how many of each class are in.
 ///
 /// * `members`: players of each class; `class_of`: as in [`Swings`].
-pub(super) fn swings(members: &[usize], player_class: Vec<Option<usize>>, wins: impl Fn(&[usize]) -> bool) -> Swings {
+pub(super) fn swings(
+    members: &[usize],
+    player_class: Vec<Option<usize>>,
+    wins: impl Fn(&[usize]) -> bool,
+) -> Swings {
     let mut n_winning = BigUint::ZERO;
     for_each_composition(members, &mut |heads, ways| {
         if wins(heads) {
@@ -25,11 +29,20 @@ pub(super) fn swings(members: &[usize], player_class: Vec<Option<usize>>, wins: 
         }
     });
     let classes = (0..members.len()).map(|class| class_swings_by_size(class, members, &wins));
-    Swings { player_class, n_players: members.iter().sum(), n_winning, class_swings: classes.collect() }
+    Swings {
+        player_class,
+        n_players: members.iter().sum(),
+        n_winning,
+        class_swings: classes.collect(),
+    }
 }
 
 /// Coalitions of others that a member of the class turns, by their size.
-fn class_swings_by_size(class: usize, members: &[usize], wins: &impl Fn(&[usize]) -> bool) -> Vec<BigUint> {
+fn class_swings_by_size(
+    class: usize,
+    members: &[usize],
+    wins: &impl Fn(&[usize]) -> bool,
+) -> Vec<BigUint> {
     let mut by_size = vec![BigUint::ZERO; members.iter().sum()];
     let mut others = members.to_vec();
     let Some(fewer) = others[class].checked_sub(1) else { return by_size };
@@ -45,13 +58,19 @@ fn class_swings_by_size(class: usize, members: &[usize], wins: &impl Fn(&[usize]
     by_size
 }
 
-/// Calls `visit` with every composition of a coalition, heads by class, and the number of coalitions that have it.
+/// Calls `visit` with every composition of a coalition, heads by class, and the number of
+/// coalitions that have it.
 fn for_each_composition(members: &[usize], visit: &mut impl FnMut(&[usize], &BigUint)) {
     let rows: Vec<Vec<BigUint>> = members.iter().map(|&members| binomial_row(members)).collect();
     visit_compositions(&rows, &mut Vec::new(), &BigUint::from(1_u8), visit);
 }
 
-fn visit_compositions(rows: &[Vec<BigUint>], heads: &mut Vec<usize>, ways: &BigUint, visit: &mut impl FnMut(&[usize], &BigUint)) {
+fn visit_compositions(
+    rows: &[Vec<BigUint>],
+    heads: &mut Vec<usize>,
+    ways: &BigUint,
+    visit: &mut impl FnMut(&[usize], &BigUint),
+) {
     let Some(row) = rows.get(heads.len()) else { return visit(heads, ways) };
     for (n, choices) in row.iter().enumerate() {
         heads.push(n);

@@ -1,13 +1,17 @@
-//! Concentration measures: Gini, Herfindahl-Hirschman, Theil, the largest share, and how few hold a majority.
+//! Concentration measures: Gini, Herfindahl-Hirschman, Theil, the largest share, and how few hold a
+//! majority.
 
 use crate::math;
 
-/// Concentration of a quantity over its holders, those who hold nothing included: leaving them out changes Gini and Theil a lot.
+/// Concentration of a quantity over its holders, those who hold nothing included: leaving them out
+/// changes Gini and Theil a lot.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Concentration {
-    /// Population Gini: `sum_ij |xi - xj| / (2 n^2 mean)`, 0 to (n-1)/n. Some authors print n/(n-1) times as much.
+    /// Population Gini: `sum_ij |xi - xj| / (2 n^2 mean)`, 0 to (n-1)/n. Some authors print n/(n-1)
+    /// times as much.
     pub gini: f64,
-    /// Herfindahl-Hirschman: sum of squared shares, 1/n to 1. Some authors print 10,000 times as much.
+    /// Herfindahl-Hirschman: sum of squared shares, 1/n to 1. Some authors print 10,000 times as
+    /// much.
     pub hhi: f64,
     /// Number of equal holders with the same HHI, 1 to n.
     pub effective_number: f64,
@@ -25,8 +29,9 @@ impl Concentration {
     /// Concentration of what each holder has, in any unit; `None` where nothing is held.
     ///
     /// # Source
-    /// Gini (1912); Hirschman (1964), "The Paternity of an Index"; Theil (1967), "Economics and Information Theory";
-    /// Srinivasan and Lee (2017), "Quantifying Decentralization", for the count that is called Nakamoto's.
+    /// Gini (1912); Hirschman (1964), "The Paternity of an Index"; Theil (1967), "Economics and
+    /// Information Theory"; Srinivasan and Lee (2017), "Quantifying Decentralization", for the
+    /// count that is called Nakamoto's.
     pub fn of(held: impl Into<Vec<u64>>) -> Option<Concentration> {
         let sorted = largest_first(held);
         let whole: u128 = sorted.iter().copied().map(u128::from).sum();
@@ -48,10 +53,16 @@ impl Concentration {
     }
 }
 
-/// Each unit held is counted once for everybody below and once against everybody above; in integers until the last division.
+/// Each unit held is counted once for everybody below and once against everybody above; in integers
+/// until the last division.
 fn gini(sorted: &[u64], whole: u128) -> f64 {
     let n = sorted.len() as i128;
-    let rank_sum: i128 = sorted.iter().rev().zip(1..).map(|(&part, rank): (_, i128)| i128::from(part) * (2 * rank - n - 1)).sum();
+    let rank_sum: i128 = sorted
+        .iter()
+        .rev()
+        .zip(1..)
+        .map(|(&part, rank): (_, i128)| i128::from(part) * (2 * rank - n - 1))
+        .sum();
     rank_sum as f64 / (n as f64 * whole as f64)
 }
 
@@ -62,8 +73,8 @@ pub fn largest_first(held: impl Into<Vec<u64>>) -> Vec<u64> {
     sorted
 }
 
-/// Fewest holders for whom something holds, by how many they are and what they have together; `None` where it does not hold for
-/// all. The largest are the best choice of any number of holders.
+/// Fewest holders for whom something holds, by how many they are and what they have together;
+/// `None` where it does not hold for all. The largest are the best choice of any number of holders.
 ///
 /// * `sorted`: as [`largest_first`] gives it.
 pub fn fewest(sorted: &[u64], holds: impl Fn(usize, u128) -> bool) -> Option<usize> {

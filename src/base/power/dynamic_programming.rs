@@ -1,12 +1,13 @@
 //! Coalitions counted in a table over size and weight, by dynamic programming.
 //!
-//! Cell `(s, x)` holds the coalitions of size `s` that weigh at most `x`, for `x` below the largest quota. A player with weight
-//! `w` is taken out again by the alternating sum `P(s, x) - P(s-1, x-w) + P(s-2, x-2w) - ...`, which reads a few cells instead
-//! of rebuilding the table. Without sizes there is one row and every step stays in it.
+//! Cell `(s, x)` holds the coalitions of size `s` that weigh at most `x`, for `x` below the largest
+//! quota. A player with weight `w` is taken out again by the alternating sum
+//! `P(s, x) - P(s-1, x-w) + P(s-2, x-2w) - ...`, which reads a few cells instead of rebuilding the
+//! table. Without sizes there is one row and every step stays in it.
 //!
 //! # Source
-//! Mann and Shapley, "Values of Large Games VI" (1962), generating functions; Bilbao et al., "Generating functions for
-//! computing power indices efficiently" (2000).
+//! Mann and Shapley, "Values of Large Games VI" (1962), generating functions; Bilbao et al.,
+//! "Generating functions for computing power indices efficiently" (2000).
 
 use super::game_reduction::Reduction;
 use super::swings::{CoalitionCounter, binomial_row};
@@ -25,7 +26,8 @@ struct CoalitionCountTable<'a, const LIMBS: usize> {
     by_size: bool,
 }
 
-/// Machine operations that the table of a game takes; `None` where it would not fit into memory or into the counters.
+/// Machine operations that the table of a game takes; `None` where it would not fit into memory or
+/// into the counters.
 pub(super) fn estimated_operations(game: &Reduction, by_size: bool) -> Option<f64> {
     let n_players = game.n_players() as f64;
     let rows = if by_size { n_players + 1.0 } else { 1.0 };
@@ -37,7 +39,10 @@ pub(super) fn estimated_operations(game: &Reduction, by_size: bool) -> Option<f6
 }
 
 /// The table of a game; `None` as for [`estimated_operations`].
-pub(super) fn build_count_table(game: &Reduction, by_size: bool) -> Option<Box<dyn CoalitionCounter + '_>> {
+pub(super) fn build_count_table(
+    game: &Reduction,
+    by_size: bool,
+) -> Option<Box<dyn CoalitionCounter + '_>> {
     estimated_operations(game, by_size)?;
     match limb_count(game)? {
         1 => Some(Box::new(CoalitionCountTable::<1>::new(game, by_size)?)),
@@ -58,16 +63,27 @@ impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
     fn new(game: &'a Reduction, by_size: bool) -> Option<CoalitionCountTable<'a, LIMBS>> {
         let limit = usize::try_from(game.max_reachable_quota()).ok()?;
         let n_rows = if by_size { game.n_players() + 1 } else { 1 };
-        let mut table = CoalitionCountTable { game, limit, rows: vec![WideCounter::ZERO; n_rows * limit], by_size };
+        let mut table = CoalitionCountTable {
+            game,
+            limit,
+            rows: vec![WideCounter::ZERO; n_rows * limit],
+            by_size,
+        };
         if let Some(nobody) = table.rows.first_mut() {
             *nobody = WideCounter::one();
         }
         let mut so_far = 0;
         for (n_so_far, weight) in game.weights().enumerate() {
             // A player heavier than the reach is in no coalition that the table holds.
-            let Some(weight) = usize::try_from(weight).ok().filter(|&weight| weight < limit) else { continue };
+            let Some(weight) = usize::try_from(weight).ok().filter(|&weight| weight < limit) else {
+                continue;
+            };
             so_far = (so_far + weight).min(limit - 1);
-            if by_size { table.add_player_by_size(weight, n_so_far, so_far) } else { table.add_player(weight, so_far) }
+            if by_size {
+                table.add_player_by_size(weight, n_so_far, so_far)
+            } else {
+                table.add_player(weight, so_far)
+            }
         }
         table.take_prefix_sums();
         Some(table)
@@ -76,7 +92,8 @@ impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
     /// One more player, sizes told apart; `heaviest` bounds what coalitions weigh afterwards.
     fn add_player_by_size(&mut self, weight: usize, n_so_far: usize, heaviest: usize) {
         for size in (0..=n_so_far).rev() {
-            let (smaller, larger) = self.rows[size * self.limit..(size + 2) * self.limit].split_at_mut(self.limit);
+            let (smaller, larger) =
+                self.rows[size * self.limit..(size + 2) * self.limit].split_at_mut(self.limit);
             for (with, without) in larger[weight..=heaviest].iter_mut().zip(smaller.iter()) {
                 with.add(*without);
             }
@@ -128,7 +145,11 @@ impl<const LIMBS: usize> CoalitionCounter for CoalitionCountTable<'_, LIMBS> {
         let n_others = self.game.n_players() - usize::from(without.is_some());
         let weight = without.map(|class| self.game.classes[class].weight);
         let total = self.game.total_weight - u128::from(weight.unwrap_or(0));
-        let everyone = if self.by_size { binomial_row(n_others) } else { vec![BigUint::from(1_u8) << n_others] };
+        let everyone = if self.by_size {
+            binomial_row(n_others)
+        } else {
+            vec![BigUint::from(1_u8) << n_others]
+        };
         let count = |(size, &limit): (usize, &u128)| match weight {
             _ if limit == 0 => BigUint::ZERO,
             _ if limit > total => everyone[size].clone(),

@@ -1,29 +1,34 @@
-//! An arbitrary game, listed coalition by coalition: for few players, and for the indices of minimal winning coalitions.
+//! An arbitrary game, listed coalition by coalition: for few players, and for the indices of
+//! minimal winning coalitions.
 
 use super::game::Game;
 use super::swings::Swings;
 use crate::math::fraction::Fraction;
 use num_bigint::BigUint;
 
-/// Who wins, for each of the `2^n` coalitions. Bit `i` of a coalition's number says whether player `i` is in.
+/// Who wins, for each of the `2^n` coalitions. Bit `i` of a coalition's number says whether player
+/// `i` is in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Listed {
     n_players: usize,
     is_winning: Vec<bool>,
 }
 
-/// The indices that rest on minimal winning coalitions or on critical players, by player; each sums to 1.
+/// The indices that rest on minimal winning coalitions or on critical players, by player; each sums
+/// to 1.
 ///
 /// # Source
-/// Deegan and Packel (1978), "A New Index of Power for Simple n-Person Games"; Holler (1982), "Forming Coalitions and
-/// Measuring Voting Power"; Johnston (1978), "On the Measurement of Power: Some Reactions to Laver".
+/// Deegan and Packel (1978), "A New Index of Power for Simple n-Person Games"; Holler (1982),
+/// "Forming Coalitions and Measuring Voting Power"; Johnston (1978), "On the Measurement of Power:
+/// Some Reactions to Laver".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Minimal {
     /// Winning coalitions that every single member can break.
     pub n_minimal: u64,
     /// Mean over minimal winning coalitions of 1/size for each member.
     pub deegan_packel: Vec<Fraction>,
-    /// Memberships in minimal winning coalitions, as a share of all memberships: the public good index.
+    /// Memberships in minimal winning coalitions, as a share of all memberships: the public good
+    /// index.
     pub holler: Vec<Fraction>,
     /// Mean over coalitions that somebody can break of 1/(number who can), for each who can.
     pub johnston: Vec<Fraction>,
@@ -35,16 +40,25 @@ const MAX_PLAYERS: usize = 20;
 impl Listed {
     /// A rule written out; `None` with more than 20 players.
     ///
-    /// * `wins`: whether the coalition with these bits wins. Joining must never turn winning into losing.
+    /// * `wins`: whether the coalition with these bits wins. Joining must never turn winning into
+    ///   losing.
     pub fn of(n_players: usize, wins: impl Fn(u32) -> bool) -> Option<Listed> {
-        (n_players <= MAX_PLAYERS).then(|| Listed { n_players, is_winning: (0..1 << n_players).map(wins).collect() })
+        (n_players <= MAX_PLAYERS)
+            .then(|| Listed { n_players, is_winning: (0..1 << n_players).map(wins).collect() })
     }
 
     /// A game of weights written out; `None` with more than 20 players.
     pub fn of_game(game: &Game) -> Option<Listed> {
         Listed::of(game.n_players(), |coalition| {
-            let members = game.weights().iter().enumerate().filter(|(player, _)| coalition >> player & 1 == 1);
-            game.wins(coalition.count_ones() as usize, members.map(|(_, &weight)| u128::from(weight)).sum())
+            let members = game
+                .weights()
+                .iter()
+                .enumerate()
+                .filter(|(player, _)| coalition >> player & 1 == 1);
+            game.wins(
+                coalition.count_ones() as usize,
+                members.map(|(_, &weight)| u128::from(weight)).sum(),
+            )
         })
     }
 
@@ -71,7 +85,9 @@ impl Listed {
 
     /// The members without whom a winning coalition loses.
     fn critical_members(&self, coalition: usize) -> usize {
-        let breaks = |player: &usize| coalition >> player & 1 == 1 && !self.is_winning[coalition ^ (1 << player)];
+        let breaks = |player: &usize| {
+            coalition >> player & 1 == 1 && !self.is_winning[coalition ^ (1 << player)]
+        };
         if !self.is_winning[coalition] {
             return 0;
         }
@@ -90,7 +106,10 @@ impl Listed {
             player_class: (0..self.n_players).map(Some).collect(),
             n_players: self.n_players,
             n_winning: self.is_winning.iter().filter(|&&won| won).count().into(),
-            class_swings: by_size.into_iter().map(|sizes| sizes.into_iter().map(Into::into).collect()).collect(),
+            class_swings: by_size
+                .into_iter()
+                .map(|sizes| sizes.into_iter().map(Into::into).collect())
+                .collect(),
         }
     }
 }
@@ -104,7 +123,10 @@ struct PowerShareCounts {
 
 impl PowerShareCounts {
     fn new(n_players: usize) -> PowerShareCounts {
-        PowerShareCounts { n_coalitions: 0, counts_by_n_sharers: vec![vec![0; n_players + 1]; n_players] }
+        PowerShareCounts {
+            n_coalitions: 0,
+            counts_by_n_sharers: vec![vec![0; n_players + 1]; n_players],
+        }
     }
 
     fn add(&mut self, sharers: usize) {
@@ -116,16 +138,22 @@ impl PowerShareCounts {
 
     /// One unit for each coalition, split equally.
     fn equal_shares(&self) -> Option<Vec<Fraction>> {
-        let common = (1..=self.counts_by_n_sharers.len() as u64).fold(1, |lcm, k| lcm / crate::units::gcd(lcm, k) * k);
-        let share =
-            |counts: &Vec<u64>| -> u64 { (1_u64..).zip(&counts[1..]).map(|(sharers, count)| count * (common / sharers)).sum() };
+        let common = (1..=self.counts_by_n_sharers.len() as u64)
+            .fold(1, |lcm, k| lcm / crate::units::gcd(lcm, k) * k);
+        let share = |counts: &Vec<u64>| -> u64 {
+            (1_u64..).zip(&counts[1..]).map(|(sharers, count)| count * (common / sharers)).sum()
+        };
         let whole = BigUint::from(common) * self.n_coalitions;
-        self.counts_by_n_sharers.iter().map(|counts| Fraction::new(share(counts).into(), whole.clone())).collect()
+        self.counts_by_n_sharers
+            .iter()
+            .map(|counts| Fraction::new(share(counts).into(), whole.clone()))
+            .collect()
     }
 
     /// One unit for each membership.
     fn membership_shares(&self) -> Option<Vec<Fraction>> {
-        let by_player: Vec<u64> = self.counts_by_n_sharers.iter().map(|counts| counts.iter().sum()).collect();
+        let by_player: Vec<u64> =
+            self.counts_by_n_sharers.iter().map(|counts| counts.iter().sum()).collect();
         let all: u64 = by_player.iter().sum();
         by_player.into_iter().map(|own| Fraction::new(own.into(), all.into())).collect()
     }
@@ -145,7 +173,10 @@ mod tests {
             let listed = Listed::of(3, |_| constant).expect("three players");
             assert_eq!(listed.minimal(), None);
             let (banzhaf, _) = listed.swings().indices();
-            assert_eq!((banzhaf.normalised, banzhaf.prevent.is_some(), banzhaf.initiate.is_some()), (None, constant, !constant));
+            assert_eq!(
+                (banzhaf.normalised, banzhaf.prevent.is_some(), banzhaf.initiate.is_some()),
+                (None, constant, !constant)
+            );
         }
         assert_eq!(Listed::of(21, |_| true), None);
     }

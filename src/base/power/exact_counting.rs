@@ -1,7 +1,8 @@
-//! Counts the coalitions of each size that weigh less than a limit: the basis of every exact power index.
+//! Counts the coalitions of each size that weigh less than a limit: the basis of every exact power
+//! index.
 //!
-//! A player is pivotal for `s` others if they weigh too little for `s` members but, with the player, enough for `s + 1`: the
-//! difference of two such counts.
+//! A player is pivotal for `s` others if they weigh too little for `s` members but, with the
+//! player, enough for `s + 1`: the difference of two such counts.
 
 use super::class_counting;
 use super::dynamic_programming;
@@ -13,7 +14,8 @@ use num_bigint::BigUint;
 /// Largest cost of an exact answer, in machine operations: a few seconds.
 const MAX_STEPS: f64 = 2e9;
 
-/// The swings of a game, or `None` where counting would take too long. Sizes are told apart where `by_size` or the game asks.
+/// The swings of a game, or `None` where counting would take too long. Sizes are told apart where
+/// `by_size` or the game asks.
 pub(super) fn swings(game: &Reduction, by_size: bool) -> Option<Swings> {
     let by_size = by_size || !game.has_constant_quota();
     let table = dynamic_programming::estimated_operations(game, by_size).unwrap_or(f64::INFINITY);
@@ -29,23 +31,33 @@ pub(super) fn swings(game: &Reduction, by_size: bool) -> Option<Swings> {
     if halves <= least {
         return Some(swings_from_counts(game, by_size, &MeetInMiddleCounter(game)));
     }
-    dynamic_programming::build_count_table(game, by_size).map(|table| swings_from_counts(game, by_size, table.as_ref()))
+    dynamic_programming::build_count_table(game, by_size)
+        .map(|table| swings_from_counts(game, by_size, table.as_ref()))
 }
 
 /// Machine operations that counting heads of each weight takes.
 fn class_counting_cost(game: &Reduction) -> f64 {
-    // A product of two numbers of `n` bits and a sum, with their allocations, for each way and question.
+    // A product of two numbers of `n` bits and a sum, with their allocations, for each way and
+    // question.
     let limbs = (game.n_players() / 64 + 1) as f64;
-    class_counting::count_compositions(&game.class_sizes()) * (100.0 + limbs * limbs) * 2.0 * (game.classes.len() + 1) as f64
+    class_counting::count_compositions(&game.class_sizes())
+        * (100.0 + limbs * limbs)
+        * 2.0
+        * (game.classes.len() + 1) as f64
 }
 
 fn swings_by_class_counting(game: &Reduction) -> Swings {
     let wins = |heads: &[usize]| {
-        let parts = heads.iter().zip(&game.classes).map(|(&n, class)| n as u128 * u128::from(class.weight));
+        let parts =
+            heads.iter().zip(&game.classes).map(|(&n, class)| n as u128 * u128::from(class.weight));
         parts.sum::<u128>() >= game.quotas[heads.iter().sum::<usize>()]
     };
     let found = class_counting::swings(&game.class_sizes(), game.player_class.clone(), wins);
-    let n_winning = if game.is_dual { (BigUint::from(1_u8) << found.n_players) - found.n_winning } else { found.n_winning };
+    let n_winning = if game.is_dual {
+        (BigUint::from(1_u8) << found.n_players) - found.n_winning
+    } else {
+        found.n_winning
+    };
     Swings { n_winning, ..found }
 }
 
@@ -55,14 +67,21 @@ fn swings_from_counts(game: &Reduction, by_size: bool, census: &dyn CoalitionCou
     let too_light = &game.quotas[..n_limits];
     let classes = game.classes.iter().enumerate().map(|(class, players)| {
         let weight = u128::from(players.weight);
-        let still_too_light: Vec<u128> = game.quotas[1..=n_limits].iter().map(|quota| quota.saturating_sub(weight)).collect();
-        let (before, after) = (census.lighter(Some(class), too_light), census.lighter(Some(class), &still_too_light));
+        let still_too_light: Vec<u128> =
+            game.quotas[1..=n_limits].iter().map(|quota| quota.saturating_sub(weight)).collect();
+        let (before, after) =
+            (census.lighter(Some(class), too_light), census.lighter(Some(class), &still_too_light));
         before.into_iter().zip(after).map(|(b, a)| b - a).collect()
     });
     let all_sizes = if by_size { &game.quotas[..] } else { too_light };
     let losing: BigUint = census.lighter(None, all_sizes).into_iter().sum();
     let n_winning = if game.is_dual { losing } else { (BigUint::from(1_u8) << n_players) - losing };
-    Swings { player_class: game.player_class.clone(), n_players, n_winning, class_swings: classes.collect() }
+    Swings {
+        player_class: game.player_class.clone(),
+        n_players,
+        n_winning,
+        class_swings: classes.collect(),
+    }
 }
 
 #[cfg(test)]

@@ -3,7 +3,8 @@
 use super::concentration::{fewest, largest_first};
 use thiserror::Error;
 
-/// A weighted voting game: a coalition wins if its weight reaches a quota, which may depend on its number of players (heads).
+/// A weighted voting game: a coalition wins if its weight reaches a quota, which may depend on its
+/// number of players (heads).
 ///
 /// ```text
 ///   quota
@@ -13,12 +14,14 @@ use thiserror::Error;
 ///     +--------------------> heads
 /// ```
 ///
-/// The empty coalition loses, all players together win, and a winning coalition stays winning when others join.
+/// The empty coalition loses, all players together win, and a winning coalition stays winning when
+/// others join.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Game {
     weights: Vec<u64>,
     total_weight: u128,
-    /// Weight needed by number of heads, 0 to the number of players; never rising. `total + 1` means that no weight is enough.
+    /// Weight needed by number of heads, 0 to the number of players; never rising. `total + 1`
+    /// means that no weight is enough.
     quotas: Vec<u128>,
 }
 
@@ -37,7 +40,9 @@ pub enum GameError {
     #[error("the empty coalition wins: a quota of at least 1 was expected")]
     NobodyNeeded,
     /// Joining can turn winning into losing.
-    #[error("a coalition can lose by gaining a member: quotas that never rise with the number of heads were expected")]
+    #[error(
+        "a coalition can lose by gaining a member: quotas that never rise with the number of heads were expected"
+    )]
     Perverse,
 }
 
@@ -56,7 +61,8 @@ impl Game {
         Game::double_majority(weights, 0, quota, None)
     }
 
-    /// A coalition wins with at least `heads` players and at least `quota` weight, or with at least `heads_alone` players.
+    /// A coalition wins with at least `heads` players and at least `quota` weight, or with at least
+    /// `heads_alone` players.
     ///
     /// * `weights`: one per player, any unit: populations, say.
     /// * `heads`, `heads_alone`: numbers of players; `None` where no number is enough alone.
@@ -66,8 +72,14 @@ impl Game {
     /// As [`Game::weighted`].
     ///
     /// # Source
-    /// Treaty on European Union, article 16(4): 55 % of states with 65 % of the population, or all states but three.
-    pub fn double_majority(weights: &[u64], heads: usize, quota: u128, heads_alone: Option<usize>) -> Result<Game, GameError> {
+    /// Treaty on European Union, article 16(4): 55 % of states with 65 % of the population, or all
+    /// states but three.
+    pub fn double_majority(
+        weights: &[u64],
+        heads: usize,
+        quota: u128,
+        heads_alone: Option<usize>,
+    ) -> Result<Game, GameError> {
         let total: u128 = weights.iter().copied().map(u128::from).sum();
         let needed = |size: usize| match size {
             size if heads_alone.is_some_and(|alone| size >= alone) => 0,
@@ -76,14 +88,18 @@ impl Game {
         };
         let quotas: Vec<u128> = (0..=weights.len()).map(needed).collect();
         Game::by_heads(weights, &quotas).map_err(|error| match error {
-            GameError::NobodyWins { quota: needed, total } => GameError::NobodyWins { quota: needed.max(quota), total },
+            GameError::NobodyWins { quota: needed, total } => {
+                GameError::NobodyWins { quota: needed.max(quota), total }
+            }
             GameError::NobodyNeeded | GameError::Perverse => error,
         })
     }
 
-    /// A coalition of `k` heads wins when its weight reaches the `k`-th quota: any rule that asks for heads and weight only.
+    /// A coalition of `k` heads wins when its weight reaches the `k`-th quota: any rule that asks
+    /// for heads and weight only.
     ///
-    /// * `quotas`: weight needed by number of heads, one more than there are players; anything above the total is out of reach.
+    /// * `quotas`: weight needed by number of heads, one more than there are players; anything
+    ///   above the total is out of reach.
     ///
     /// # Errors
     /// As [`Game::weighted`], and where more heads need more weight.
@@ -91,7 +107,11 @@ impl Game {
     /// # Panics
     /// Quotas that do not match the players in number.
     pub fn by_heads(weights: &[u64], quotas: &[u128]) -> Result<Game, GameError> {
-        assert_eq!(quotas.len(), weights.len() + 1, "one quota for each number of heads from none to all");
+        assert_eq!(
+            quotas.len(),
+            weights.len() + 1,
+            "one quota for each number of heads from none to all"
+        );
         let total: u128 = weights.iter().copied().map(u128::from).sum();
         let last = quotas[weights.len()];
         if last > total {
@@ -107,10 +127,11 @@ impl Game {
         }
     }
 
-    /// The game of stopping: a coalition wins in the dual when everybody else together loses. For a weighted game
-    /// `q* = W - q + 1`.
+    /// The game of stopping: a coalition wins in the dual when everybody else together loses. For a
+    /// weighted game `q* = W - q + 1`.
     ///
-    /// An optimistic body, where silence carries and objections stop, is the dual of the body that has to say yes.
+    /// An optimistic body, where silence carries and objections stop, is the dual of the body that
+    /// has to say yes.
     pub fn dual(&self) -> Game {
         let quotas = self.quotas.iter().rev().map(|quota| self.total_weight + 1 - quota).collect();
         Game { weights: self.weights.clone(), total_weight: self.total_weight, quotas }
@@ -150,12 +171,15 @@ impl Game {
     /// The veto players, in order: all others together lose without them.
     pub fn blockers(&self) -> Vec<usize> {
         let rest = self.n_players().saturating_sub(1);
-        (0..self.n_players()).filter(|&i| !self.wins(rest, self.total_weight - u128::from(self.weights[i]))).collect()
+        (0..self.n_players())
+            .filter(|&i| !self.wins(rest, self.total_weight - u128::from(self.weights[i])))
+            .collect()
     }
 
     /// Fewest players that win together.
     pub fn nakamoto_pass(&self) -> usize {
-        fewest(&largest_first(&*self.weights), |heads, weight| self.wins(heads, weight)).unwrap_or(self.n_players())
+        fewest(&largest_first(&*self.weights), |heads, weight| self.wins(heads, weight))
+            .unwrap_or(self.n_players())
     }
 
     /// Fewest players without whom all others together lose.
@@ -176,7 +200,11 @@ mod tests {
         assert_eq!(Game::weighted(&[3, 2], 6), Err(GameError::NobodyWins { quota: 6, total: 5 }));
         assert!(Game::weighted(&[], 1).is_err() && Game::weighted(&[0, 0], 1).is_err());
         assert!(Game::double_majority(&[1, 1], 3, 1, None).is_err());
-        assert_eq!(Game::weighted(&[u64::MAX; 3], 3 * u128::from(u64::MAX)).map(|game| game.nakamoto_pass()), Ok(3));
+        assert_eq!(
+            Game::weighted(&[u64::MAX; 3], 3 * u128::from(u64::MAX))
+                .map(|game| game.nakamoto_pass()),
+            Ok(3)
+        );
     }
 
     #[test]
@@ -201,7 +229,11 @@ mod tests {
         ];
         for &(weights, quota, pass, block, blockers) in table {
             let game = Game::weighted(weights, quota).expect("a game");
-            assert_eq!((game.nakamoto_pass(), game.nakamoto_block()), (pass, block), "{weights:?} {quota}");
+            assert_eq!(
+                (game.nakamoto_pass(), game.nakamoto_block()),
+                (pass, block),
+                "{weights:?} {quota}"
+            );
             assert_eq!(game.blockers(), blockers, "{weights:?} {quota}");
         }
     }

@@ -1,5 +1,5 @@
-//! A game made small without changing anybody's power: equal weights merged, common factors divided out, players without
-//! weight left aside, and the dual taken where its quota is lower.
+//! A game made small without changing anybody's power: equal weights merged, common factors divided
+//! out, players without weight left aside, and the dual taken where its quota is lower.
 
 use super::game::Game;
 
@@ -23,7 +23,8 @@ pub(super) struct Reduction {
     pub(super) quotas: Vec<u128>,
     /// Weight of all.
     pub(super) total_weight: u128,
-    /// Whether this is the dual of the game asked about. Swings are the same, what wins there loses here.
+    /// Whether this is the dual of the game asked about. Swings are the same, what wins there loses
+    /// here.
     pub(super) is_dual: bool,
 }
 
@@ -32,24 +33,36 @@ impl Reduction {
     pub(super) fn from_game(game: &Game) -> Reduction {
         let reach = |game: &Game| highest_reachable_quota(game.quotas(), game.total());
         let dual = game.dual();
-        if reach(&dual) < reach(game) { Reduction::by_class(&dual, true) } else { Reduction::by_class(game, false) }
+        if reach(&dual) < reach(game) {
+            Reduction::by_class(&dual, true)
+        } else {
+            Reduction::by_class(game, false)
+        }
     }
 
     fn by_class(game: &Game, is_dual: bool) -> Reduction {
         // Where heads count, a player without weight is still one of them.
         let keeps_zeros = !game.is_flat();
-        let mut distinct: Vec<u64> = game.weights().iter().copied().filter(|&weight| weight > 0 || keeps_zeros).collect();
+        let mut distinct: Vec<u64> =
+            game.weights().iter().copied().filter(|&weight| weight > 0 || keeps_zeros).collect();
         let n_players = distinct.len();
         distinct.sort_unstable();
         distinct.dedup();
         let factor = distinct.iter().copied().fold(0, crate::units::gcd).max(1);
-        let player_class: Vec<Option<usize>> = game.weights().iter().map(|weight| distinct.binary_search(weight).ok()).collect();
+        let player_class: Vec<Option<usize>> =
+            game.weights().iter().map(|weight| distinct.binary_search(weight).ok()).collect();
         let mut members = vec![0; distinct.len()];
         player_class.iter().flatten().for_each(|class| members[*class] += 1);
-        let classes = distinct.iter().zip(members).map(|(weight, members)| Class { weight: weight / factor, members });
+        let classes = distinct
+            .iter()
+            .zip(members)
+            .map(|(weight, members)| Class { weight: weight / factor, members });
         Reduction {
             classes: classes.collect(),
-            quotas: game.quotas()[..=n_players].iter().map(|quota| quota.div_ceil(u128::from(factor))).collect(),
+            quotas: game.quotas()[..=n_players]
+                .iter()
+                .map(|quota| quota.div_ceil(u128::from(factor)))
+                .collect(),
             total_weight: game.total() / u128::from(factor),
             player_class,
             is_dual,
@@ -92,11 +105,18 @@ mod tests {
 
     #[test]
     fn equal_weights_merge_and_common_factors_go() {
-        let game = Game::weighted(&[4_000_000, 0, 2_000_000, 4_000_000], 5_000_000).expect("a game");
+        let game =
+            Game::weighted(&[4_000_000, 0, 2_000_000, 4_000_000], 5_000_000).expect("a game");
         let small = Reduction::from_game(&game);
-        assert_eq!(small.classes, [Class { weight: 1, members: 1 }, Class { weight: 2, members: 2 }]);
+        assert_eq!(
+            small.classes,
+            [Class { weight: 1, members: 1 }, Class { weight: 2, members: 2 }]
+        );
         assert_eq!(small.player_class, [Some(1), None, Some(0), Some(1)]);
-        assert_eq!((small.quotas.as_slice(), small.total_weight, small.is_dual), ([3; 4].as_slice(), 5, false));
+        assert_eq!(
+            (small.quotas.as_slice(), small.total_weight, small.is_dual),
+            ([3; 4].as_slice(), 5, false)
+        );
     }
 
     #[test]

@@ -2,13 +2,15 @@
 
 use crate::math;
 
-/// Probability that one of `n` voters decides a majority of more than half, the others voting by a fair coin:
-/// `C(n-1, floor(n/2)) / 2^(n-1)`; `None` without voters.
+/// Probability that one of `n` voters decides a majority of more than half, the others voting by a
+/// fair coin: `C(n-1, floor(n/2)) / 2^(n-1)`; `None` without voters.
 ///
-/// Of bodies of different size, fair weights go with the inverse: roughly the square root of the population.
+/// Of bodies of different size, fair weights go with the inverse: roughly the square root of the
+/// population.
 ///
 /// # Source
-/// Penrose, "The Elementary Statistics of Majority Voting" (1946). From 2,000 voters on by Stirling's series, error below 1e-15.
+/// Penrose, "The Elementary Statistics of Majority Voting" (1946). From 2,000 voters on by
+/// Stirling's series, error below 1e-15.
 pub fn penrose_pivot(n: u64) -> Option<f64> {
     let half = n / 2;
     match n {
@@ -16,7 +18,8 @@ pub fn penrose_pivot(n: u64) -> Option<f64> {
         1..2_000 => Some((1..=half).map(|k| (2 * k - 1) as f64 / (2 * k) as f64).product()),
         _ => {
             let m = half as f64;
-            let series = 1.0 - 1.0 / (8.0 * m) + 1.0 / (128.0 * m * m) + 5.0 / (1_024.0 * m * m * m);
+            let series =
+                1.0 - 1.0 / (8.0 * m) + 1.0 / (128.0 * m * m) + 5.0 / (1_024.0 * m * m * m);
             Some(series / math::sqrt(std::f64::consts::PI * m))
         }
     }
@@ -27,8 +30,8 @@ pub fn penrose_approximation(n: u64) -> Option<f64> {
     (n > 0).then(|| math::sqrt(2.0 / (std::f64::consts::PI * n as f64)))
 }
 
-/// Weights that make a group most often right: `ln(p / (1 - p))`, in nats, for competences strictly between 0 and 1; negative
-/// for those who are more often wrong.
+/// Weights that make a group most often right: `ln(p / (1 - p))`, in nats, for competences strictly
+/// between 0 and 1; negative for those who are more often wrong.
 ///
 /// # Source
 /// Nitzan and Paroush (1982); Shapley and Grofman (1984), "Optimizing group judgmental accuracy".
@@ -54,18 +57,24 @@ pub fn majority_correct(competence: &[f64]) -> f64 {
     right[competence.len() / 2 + 1..].iter().sum()
 }
 
-/// Probability that the voters who are right outweigh the others; a tie counts half. `None` with more than 20 voters, or where
-/// there is not one weight per voter.
+/// Probability that the voters who are right outweigh the others; a tie counts half. `None` with
+/// more than 20 voters, or where there is not one weight per voter.
 pub fn weighted_correct(competence: &[f64], weights: &[f64]) -> Option<f64> {
     if competence.len() > 20 || competence.len() != weights.len() {
         return None;
     }
     let balance = |right: u32| {
-        let signed = weights.iter().enumerate().map(|(voter, weight)| if right >> voter & 1 == 1 { *weight } else { -weight });
+        let signed = weights
+            .iter()
+            .enumerate()
+            .map(|(voter, weight)| if right >> voter & 1 == 1 { *weight } else { -weight });
         signed.sum::<f64>()
     };
     let chance = |right: u32| {
-        let each = competence.iter().enumerate().map(|(voter, p)| if right >> voter & 1 == 1 { *p } else { 1.0 - p });
+        let each = competence
+            .iter()
+            .enumerate()
+            .map(|(voter, p)| if right >> voter & 1 == 1 { *p } else { 1.0 - p });
         each.product::<f64>()
     };
     // Weights that cancel leave a rest of rounding, which must not decide a tie.
@@ -84,7 +93,10 @@ mod tests {
 
     #[test]
     fn without_voters_nobody_decides_and_alone_one_always_does() {
-        assert_eq!((penrose_pivot(0), penrose_approximation(0), penrose_pivot(1)), (None, None, Some(1.0)));
+        assert_eq!(
+            (penrose_pivot(0), penrose_approximation(0), penrose_pivot(1)),
+            (None, None, Some(1.0))
+        );
     }
 
     #[test]

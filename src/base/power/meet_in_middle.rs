@@ -1,7 +1,7 @@
 //! Coalitions counted by meeting in the middle: any weights, few players.
 //!
-//! The players are split into two halves. All sums of a half are listed by size in rising order; a limit is then met by walking
-//! up one list and down the other.
+//! The players are split into two halves. All sums of a half are listed by size in rising order; a
+//! limit is then met by walking up one list and down the other.
 //!
 //! # Source
 //! Horowitz and Sahni, "Computing Partitions with Applications to the Knapsack Problem" (1974).
@@ -51,7 +51,8 @@ fn sums_by_size(weights: &[u64]) -> Vec<Vec<u128>> {
     for &weight in weights {
         lists.push(Vec::new());
         for size in (1..lists.len()).rev() {
-            let joined: Vec<u128> = lists[size - 1].iter().map(|sum| sum + u128::from(weight)).collect();
+            let joined: Vec<u128> =
+                lists[size - 1].iter().map(|sum| sum + u128::from(weight)).collect();
             lists[size].extend(joined);
             // Two rising runs are merged in one pass.
             lists[size].sort();

@@ -24,11 +24,13 @@
 //!   rules::Route, seats ------- compound --> Compound (the whole route of a decision) ----------> PowerTable
 //! ```
 //!
-//! Functions here are pure: no world and no I/O. Only `sampling` draws, from the addressed stream that its caller hands in.
+//! Functions here are pure: no world and no I/O. Only `sampling` draws, from the addressed stream
+//! that its caller hands in.
 //!
 //! # Why
-//! `num-bigint` because coalitions of `n` players number 2^n and Shapley-Shubik divides by n!: exact fractions need products,
-//! quotients and greatest common divisors of thousands of bits, which is more than forty lines of our own.
+//! `num-bigint` because coalitions of `n` players number 2^n and Shapley-Shubik divides by n!:
+//! exact fractions need products, quotients and greatest common divisors of thousands of bits,
+//! which is more than forty lines of our own.
 
 mod banzhaf;
 mod class_counting;
@@ -59,7 +61,9 @@ pub use compound::{ElectedSeats, Participants, RequestGame, Rights};
 pub use concentration::{Concentration, fewest, largest_first};
 pub use enumerated_game::{Listed, Minimal};
 pub use game::{Game, GameError};
-pub use jury_theorems::{expert_weights, majority_correct, penrose_approximation, penrose_pivot, weighted_correct};
+pub use jury_theorems::{
+    expert_weights, majority_correct, penrose_approximation, penrose_pivot, weighted_correct,
+};
 pub use num_bigint::BigUint;
 pub use profile::{Acts, Body, Form, Power};
 pub use sampling::{sampled_banzhaf, sampled_shapley};

@@ -34,11 +34,13 @@ pub struct Body {
     pub form: Form,
     /// What they do.
     pub acts: Acts,
-    /// Seats that the players are drawn from for each question, all with the same chance; `None` where all seats play.
+    /// Seats that the players are drawn from for each question, all with the same chance; `None`
+    /// where all seats play.
     pub drawn_from: Option<usize>,
 }
 
-/// Most ways of choosing heads from players of one kind each that are counted in the middle of a run: about a millisecond.
+/// Most ways of choosing heads from players of one kind each that are counted in the middle of a
+/// run: about a millisecond.
 const MAX_QUICK_WORK: usize = 1 << MAX_QUICK_CLASSES;
 
 /// Most kinds of players that have so few ways.
@@ -53,8 +55,8 @@ impl Body {
         }
     }
 
-    /// Fewest seats that carry something while all others refuse and object, and fewest that stop it while all others agree.
-    /// `None` where that is a long search.
+    /// Fewest seats that carry something while all others refuse and object, and fewest that stop
+    /// it while all others agree. `None` where that is a long search.
     pub fn fewest(&self) -> [Option<usize>; 2] {
         let (win, hold) = match &self.form {
             Form::Weights(game) => (Some(game.nakamoto_pass()), Some(game.nakamoto_block())),
@@ -66,8 +68,8 @@ impl Body {
         }
     }
 
-    /// The normalised Banzhaf and the Shapley-Shubik index by seat, as [`Power`] has them, where they are quick to count. Players
-    /// of one kind are equally powerful, however many there are.
+    /// The normalised Banzhaf and the Shapley-Shubik index by seat, as [`Power`] has them, where
+    /// they are quick to count. Players of one kind are equally powerful, however many there are.
     pub fn quick_indices(&self) -> Option<[Vec<f64>; 2]> {
         if let Some(seats) = self.drawn_from {
             return Some([(); 2].map(|()| vec![1.0 / seats as f64; seats]));
@@ -76,9 +78,15 @@ impl Body {
         let kinds: Vec<Option<(usize, u64)>> = match &self.form {
             Form::Weights(game) => {
                 let counts_heads = !game.is_flat();
-                game.weights().iter().map(|&weight| (weight > 0 || counts_heads).then_some((0, weight))).collect()
+                game.weights()
+                    .iter()
+                    .map(|&weight| (weight > 0 || counts_heads).then_some((0, weight)))
+                    .collect()
             }
-            Form::Groups(game) => game.players().map(|(group, weight)| (weight > 0).then_some((group, weight))).collect(),
+            Form::Groups(game) => game
+                .players()
+                .map(|(group, weight)| (weight > 0).then_some((group, weight)))
+                .collect(),
         };
         let mut members: BTreeMap<(usize, u64), usize> = BTreeMap::new();
         for kind in kinds.iter().flatten() {
@@ -89,7 +97,9 @@ impl Body {
         }
         if members.len() == 1 {
             let players = members.values().sum::<usize>() as f64;
-            let equal = || kinds.iter().map(|kind| if kind.is_some() { 1.0 / players } else { 0.0 }).collect();
+            let equal = || {
+                kinds.iter().map(|kind| if kind.is_some() { 1.0 / players } else { 0.0 }).collect()
+            };
             return Some([(); 2].map(|()| equal()));
         }
         members
@@ -100,18 +110,22 @@ impl Body {
             Form::Weights(game) => (Banzhaf::exact(game)?, Shapley::exact(game)?),
             Form::Groups(game) => game.counted()?,
         };
-        Some([banzhaf.normalised?, shapley.index].map(|shares| shares.iter().map(|share| share.value).collect()))
+        Some(
+            [banzhaf.normalised?, shapley.index]
+                .map(|shares| shares.iter().map(|share| share.value).collect()),
+        )
     }
 }
 
 /// Power by seat, in the order of the game.
 ///
-/// Of a body that stops, everything is told of carrying, by duality: Banzhaf and Shapley-Shubik are the same in a game and its
-/// dual, preventing and initiating change places. The indices of minimal coalitions are not, and remain those of the coalitions
-/// that act: those who stop.
+/// Of a body that stops, everything is told of carrying, by duality: Banzhaf and Shapley-Shubik are
+/// the same in a game and its dual, preventing and initiating change places. The indices of minimal
+/// coalitions are not, and remain those of the coalitions that act: those who stop.
 ///
-/// Of a panel, everything is told of its members: fewest members carry, and a seat has the power of a member by its chance to be
-/// drawn. There are no coalitions of seats then, and no exact fractions.
+/// Of a panel, everything is told of its members: fewest members carry, and a seat has the power of
+/// a member by its chance to be drawn. There are no coalitions of seats then, and no exact
+/// fractions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Power {
     /// Banzhaf's and Coleman's indices; `act` is the share of coalitions that carry.
@@ -134,7 +148,9 @@ impl Power {
     /// By counting where that is quick, else sampled from the stream.
     pub fn of(body: &Body, stream: &mut Stream) -> Power {
         let (banzhaf, shapley, listed) = match &body.form {
-            Form::Weights(game) => (Banzhaf::of(game, stream), Shapley::of(game, stream), Listed::of_game(game)),
+            Form::Weights(game) => {
+                (Banzhaf::of(game, stream), Shapley::of(game, stream), Listed::of_game(game))
+            }
             Form::Groups(game) => {
                 let (banzhaf, shapley) = game.indices(stream);
                 (banzhaf, shapley, game.listed())
@@ -161,7 +177,8 @@ impl Power {
         }
     }
 
-    /// That of all seats, from that of the equal members of a panel. A seat that need not be drawn is never needed.
+    /// That of all seats, from that of the equal members of a panel. A seat that need not be drawn
+    /// is never needed.
     fn before_panel_draw(self, members: usize, seats: usize) -> Power {
         let chance = members as f64 / seats as f64;
         let by_chance = |shares: Vec<Estimate>| {
@@ -195,7 +212,8 @@ mod tests {
     use proptest::prelude::*;
 
     fn power(form: Form, acts: Acts) -> Power {
-        let mut stream = RandomSource::new(11, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
+        let mut stream =
+            RandomSource::new(11, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
         Power::of(&Body { form, acts, drawn_from: None }, &mut stream)
     }
 
@@ -205,7 +223,10 @@ mod tests {
         let founders = [4, 4, 4, 2, 2, 1];
         let game = |quota| Form::Weights(Game::weighted(&founders, quota).expect("a game"));
         let (veto, vote) = (power(game(6), Acts::Stop), power(game(12), Acts::Carry));
-        assert_eq!((&veto.banzhaf, &veto.shapley, &veto.blockers), (&vote.banzhaf, &vote.shapley, &vote.blockers));
+        assert_eq!(
+            (&veto.banzhaf, &veto.shapley, &veto.blockers),
+            (&vote.banzhaf, &vote.shapley, &vote.blockers)
+        );
         assert_eq!((veto.nakamoto_pass, veto.nakamoto_block), (Some(3), Some(2)));
         assert_eq!((vote.nakamoto_pass, vote.nakamoto_block), (Some(3), Some(2)));
         assert_ne!(veto.minimal, vote.minimal);
@@ -224,10 +245,19 @@ mod tests {
         let form = Form::Weights(Game::weighted(&weights, 100_000).expect("a game"));
         let body = Body { form, acts: Acts::Carry, drawn_from: None };
         let [banzhaf, shapley] = body.quick_indices().expect("one kind of player");
-        assert_eq!((banzhaf[0].to_bits(), banzhaf[30_000].to_bits()), ((1.0 / 30_000.0_f64).to_bits(), 0));
+        assert_eq!(
+            (banzhaf[0].to_bits(), banzhaf[30_000].to_bits()),
+            ((1.0 / 30_000.0_f64).to_bits(), 0)
+        );
         assert_eq!(banzhaf, shapley);
-        let form = Form::Weights(Game::weighted(&[9, 8, 7, 6, 5, 4, 3, 2, 1, 10, 11], 40).expect("a game"));
-        assert_eq!(Body { form, ..body }.quick_indices(), None, "too many kinds for the middle of a run");
+        let form = Form::Weights(
+            Game::weighted(&[9, 8, 7, 6, 5, 4, 3, 2, 1, 10, 11], 40).expect("a game"),
+        );
+        assert_eq!(
+            Body { form, ..body }.quick_indices(),
+            None,
+            "too many kinds for the middle of a run"
+        );
     }
 
     proptest! {

@@ -1,4 +1,5 @@
-//! Property tests for all games, with brute-force enumeration as the reference for the faster algorithms.
+//! Property tests for all games, with brute-force enumeration as the reference for the faster
+//! algorithms.
 
 use super::*;
 use proptest::prelude::*;
@@ -11,7 +12,8 @@ fn close(a: f64, b: f64) -> bool {
     (a - b).abs() < 1e-12
 }
 
-/// Weighted games and double majorities of up to 12 players, zero weights, veto players and dictators among them.
+/// Weighted games and double majorities of up to 12 players, zero weights, veto players and
+/// dictators among them.
 fn games() -> impl Strategy<Value = Game> {
     let weights = prop_oneof![
         prop::collection::vec(0_u64..8, 1..13),
@@ -91,12 +93,19 @@ proptest! {
 
 #[test]
 fn weights_too_large_for_a_table_have_the_power_of_their_small_twins() {
-    // Crumbs that even together are less than one unit change no coalition, and leave no common factor to divide out.
+    // Crumbs that even together are less than one unit change no coalition, and leave no common
+    // factor to divide out.
     let small: Vec<u64> = (1..=28_u64).map(|state| 4 + state * state / 9).collect();
-    let large: Vec<u64> = small.iter().zip(1..).map(|(weight, crumb): (_, u64)| weight * 1_000_000_000 + crumb).collect();
+    let large: Vec<u64> = small
+        .iter()
+        .zip(1..)
+        .map(|(weight, crumb): (_, u64)| weight * 1_000_000_000 + crumb)
+        .collect();
     let quota = (small.iter().copied().map(u128::from).sum::<u128>() * 65).div_ceil(100);
-    let (by_table, by_halves) =
-        (Game::double_majority(&small, 16, quota, Some(25)), Game::double_majority(&large, 16, quota * 1_000_000_000, Some(25)));
+    let (by_table, by_halves) = (
+        Game::double_majority(&small, 16, quota, Some(25)),
+        Game::double_majority(&large, 16, quota * 1_000_000_000, Some(25)),
+    );
     let (by_table, by_halves) = (by_table.expect("a game"), by_halves.expect("a game"));
     let found = Shapley::exact(&by_halves).expect("meeting in the middle");
     assert!(close(total(&found.index), 1.0));

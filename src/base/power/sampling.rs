@@ -1,7 +1,8 @@
-//! Monte Carlo estimates of power from random coalitions and orders, with intervals: for any number of players, any weights and
-//! any rule.
+//! Monte Carlo estimates of power from random coalitions and orders, with intervals: for any number
+//! of players, any weights and any rule.
 //!
-//! The stream is the caller's: its address says which question the numbers belong to. One uniform number per player and draw.
+//! The stream is the caller's: its address says which question the numbers belong to. One uniform
+//! number per player and draw.
 
 use super::banzhaf::Banzhaf;
 use super::game::Game;
@@ -16,12 +17,15 @@ pub(super) const Z_95: f64 = 1.959_963_984_540_054;
 impl Banzhaf {
     /// From random coalitions, with intervals. See [`sampled_banzhaf`].
     pub fn sampled(game: &Game, draws: u32, stream: &mut Stream) -> Banzhaf {
-        banzhaf(game.n_players(), draws, stream, |coalition, turns| mark_swing_players(game, coalition, turns))
+        banzhaf(game.n_players(), draws, stream, |coalition, turns| {
+            mark_swing_players(game, coalition, turns)
+        })
     }
 
     /// By counting where that is quick, else sampled.
     pub fn of(game: &Game, stream: &mut Stream) -> Banzhaf {
-        Banzhaf::exact(game).unwrap_or_else(|| Banzhaf::sampled(game, default_draw_count(game.n_players()), stream))
+        Banzhaf::exact(game)
+            .unwrap_or_else(|| Banzhaf::sampled(game, default_draw_count(game.n_players()), stream))
     }
 }
 
@@ -33,20 +37,28 @@ impl Shapley {
 
     /// By counting where that is quick, else sampled.
     pub fn of(game: &Game, stream: &mut Stream) -> Shapley {
-        Shapley::exact(game).unwrap_or_else(|| Shapley::sampled(game, default_draw_count(game.n_players()), stream))
+        Shapley::exact(game)
+            .unwrap_or_else(|| Shapley::sampled(game, default_draw_count(game.n_players()), stream))
     }
 }
 
 /// Banzhaf's and Coleman's indices of any rule, from random coalitions.
 ///
 /// * `n_players`: how many they are.
-/// * `draws`: coalitions drawn, at least 1, each player in by a fair coin. The rule is asked `n_players + 1` times for each.
-/// * `wins`: whether a coalition, one entry per player, wins. Joining must never turn winning into losing.
+/// * `draws`: coalitions drawn, at least 1, each player in by a fair coin. The rule is asked
+///   `n_players + 1` times for each.
+/// * `wins`: whether a coalition, one entry per player, wins. Joining must never turn winning into
+///   losing.
 /// * returns: 95 % intervals, Wilson's for shares, of the ratio by linearisation for `normalised`.
 ///
 /// # Source
 /// Bachrach et al., "Approximating power indices" (2010); Wilson (1927).
-pub fn sampled_banzhaf(n_players: usize, draws: u32, stream: &mut Stream, wins: impl Fn(&[bool]) -> bool) -> Banzhaf {
+pub fn sampled_banzhaf(
+    n_players: usize,
+    draws: u32,
+    stream: &mut Stream,
+    wins: impl Fn(&[bool]) -> bool,
+) -> Banzhaf {
     let mut other = vec![false; n_players];
     banzhaf(n_players, draws, stream, |coalition, turns| {
         let winning = wins(coalition);
@@ -69,7 +81,12 @@ pub fn sampled_banzhaf(n_players: usize, draws: u32, stream: &mut Stream, wins: 
 ///
 /// # Source
 /// Mann and Shapley, "Values of Large Games, IV" (1960).
-pub fn sampled_shapley(n_players: usize, draws: u32, stream: &mut Stream, wins: impl Fn(&[bool]) -> bool) -> Shapley {
+pub fn sampled_shapley(
+    n_players: usize,
+    draws: u32,
+    stream: &mut Stream,
+    wins: impl Fn(&[bool]) -> bool,
+) -> Shapley {
     let mut coalition = vec![false; n_players];
     shapley(n_players, draws, stream, |order| {
         coalition.fill(false);
@@ -122,11 +139,17 @@ struct SwingCounts {
 }
 
 /// See [`sampled_banzhaf`]; `look` says who wins and marks the players who turn it.
-fn banzhaf(n_players: usize, draws: u32, stream: &mut Stream, mut look: impl FnMut(&[bool], &mut [bool]) -> bool) -> Banzhaf {
+fn banzhaf(
+    n_players: usize,
+    draws: u32,
+    stream: &mut Stream,
+    mut look: impl FnMut(&[bool], &mut [bool]) -> bool,
+) -> Banzhaf {
     let mut coalition = vec![false; n_players];
     let mut turns = vec![false; n_players];
     let mut seen = vec![SwingCounts::default(); n_players];
-    // `turned` and `turned_squared` sum over draws the number of players who could have turned the decision.
+    // `turned` and `turned_squared` sum over draws the number of players who could have turned the
+    // decision.
     let (mut won, mut turned, mut turned_squared, mut with_turns) = (0.0, 0.0_f64, 0.0_f64, 0.0);
     for _ in 0..draws {
         coalition.iter_mut().for_each(|is_in| *is_in = stream.uniform() < 0.5);
@@ -137,20 +160,28 @@ fn banzhaf(n_players: usize, draws: u32, stream: &mut Stream, mut look: impl FnM
         turned_squared += n_turns * n_turns;
         with_turns += f64::from(u8::from(n_turns > 0.0));
         for (player, _) in turns.iter().enumerate().filter(|(_, turn)| **turn) {
-            let counter = if winning { &mut seen[player].n_swings_by_leaving } else { &mut seen[player].n_swings_by_joining };
+            let counter = if winning {
+                &mut seen[player].n_swings_by_leaving
+            } else {
+                &mut seen[player].n_swings_by_joining
+            };
             *counter += 1.0;
             seen[player].n_joint_swings += n_turns;
         }
     }
     let n = f64::from(draws);
-    let shares = |count: fn(&SwingCounts) -> f64, whole: f64| seen.iter().map(|of| wilson_estimate(count(of), whole)).collect();
-    // A player's share of all swings: a ratio of two means, whose variance is that of `x - r t` over `mean(t)^2`.
+    let shares = |count: fn(&SwingCounts) -> f64, whole: f64| {
+        seen.iter().map(|of| wilson_estimate(count(of), whole)).collect()
+    };
+    // A player's share of all swings: a ratio of two means, whose variance is that of `x - r t`
+    // over `mean(t)^2`.
     let normalised = |of: &SwingCounts| {
         let hits = of.n_swings_by_leaving + of.n_swings_by_joining;
         let value = hits / turned;
         let squares = hits - 2.0 * value * of.n_joint_swings + value * value * turned_squared;
         let error = Z_95 * math::sqrt(squares.max(0.0)) / turned;
-        // Nobody or nobody else was ever seen to turn anything: the linear error is 0, and the true share need not be an end.
+        // Nobody or nobody else was ever seen to turn anything: the linear error is 0, and the true
+        // share need not be an end.
         let ends = wilson_estimate(if hits > 0.0 { with_turns } else { 0.0 }, with_turns);
         let lowest = if hits < turned { value - error } else { ends.low };
         let highest = if hits > 0.0 { value + error } else { ends.high };
@@ -168,8 +199,14 @@ fn banzhaf(n_players: usize, draws: u32, stream: &mut Stream, mut look: impl FnM
     }
 }
 
-/// See [`sampled_shapley`]; `pivot` gives the place in the order of the player who turns the decision.
-fn shapley(n_players: usize, draws: u32, stream: &mut Stream, mut pivot: impl FnMut(&[usize]) -> Option<usize>) -> Shapley {
+/// See [`sampled_shapley`]; `pivot` gives the place in the order of the player who turns the
+/// decision.
+fn shapley(
+    n_players: usize,
+    draws: u32,
+    stream: &mut Stream,
+    mut pivot: impl FnMut(&[usize]) -> Option<usize>,
+) -> Shapley {
     let mut hits = vec![0.0; n_players];
     let mut order: Vec<usize> = (0..n_players).collect();
     for _ in 0..draws {
@@ -182,14 +219,19 @@ fn shapley(n_players: usize, draws: u32, stream: &mut Stream, mut pivot: impl Fn
     Shapley { method: Method::Sampled { draws }, exact: None, index }
 }
 
-/// A share with Wilson's interval, which stays inside 0 to 1 and has a width where nothing or everything was hit.
+/// A share with Wilson's interval, which stays inside 0 to 1 and has a width where nothing or
+/// everything was hit.
 pub(super) fn wilson_estimate(hits: f64, draws: f64) -> Estimate {
     assert!(draws > 0.0, "of no draws there is no share");
     let value = hits / draws;
     let middle = (value + Z_95 * Z_95 / (2.0 * draws)) / (1.0 + Z_95 * Z_95 / draws);
-    let half =
-        Z_95 / (1.0 + Z_95 * Z_95 / draws) * math::sqrt(value * (1.0 - value) / draws + Z_95 * Z_95 / (4.0 * draws * draws));
-    Estimate { value, low: (middle - half).clamp(0.0, value), high: (middle + half).clamp(value, 1.0) }
+    let half = Z_95 / (1.0 + Z_95 * Z_95 / draws)
+        * math::sqrt(value * (1.0 - value) / draws + Z_95 * Z_95 / (4.0 * draws * draws));
+    Estimate {
+        value,
+        low: (middle - half).clamp(0.0, value),
+        high: (middle + half).clamp(value, 1.0),
+    }
 }
 
 #[cfg(test)]
@@ -201,7 +243,8 @@ mod tests {
         RandomSource::new(11, 0).stream(Purpose::Judgement, Key::of(name), Key::NONE, 0)
     }
 
-    /// Intervals that hold the truth, and that hold it when drawn three times as wide, of all intervals.
+    /// Intervals that hold the truth, and that hold it when drawn three times as wide, of all
+    /// intervals.
     fn coverage(sampled: &[Estimate], exact: &[Estimate]) -> (usize, usize, usize) {
         let held = |width: f64| {
             let holds = |(guess, truth): &(&Estimate, &Estimate)| {
@@ -216,7 +259,9 @@ mod tests {
     #[test]
     fn intervals_hold_the_exact_power() {
         let mut held = (0, 0, 0);
-        let mut add = |more: (usize, usize, usize)| held = (held.0 + more.0, held.1 + more.1, held.2 + more.2);
+        let mut add = |more: (usize, usize, usize)| {
+            held = (held.0 + more.0, held.1 + more.1, held.2 + more.2)
+        };
         for (weights, quota) in [
             (vec![10, 9, 6, 5], 16),
             (vec![4, 4, 4, 2, 2, 1], 12),
@@ -230,9 +275,11 @@ mod tests {
             assert_eq!(guess.method, Method::Sampled { draws: 4_000 });
             add(coverage(&guess.absolute, &exact.absolute));
             add(coverage(&[guess.act], &[exact.act]));
-            for (guess, exact) in
-                [(guess.normalised, exact.normalised), (guess.prevent, exact.prevent), (guess.initiate, exact.initiate)]
-            {
+            for (guess, exact) in [
+                (guess.normalised, exact.normalised),
+                (guess.prevent, exact.prevent),
+                (guess.initiate, exact.initiate),
+            ] {
                 add(coverage(&guess.expect("drawn"), &exact.expect("defined")));
             }
             let exact = Shapley::exact(&game).expect("few players").index;
@@ -253,8 +300,14 @@ mod tests {
             let members = coalition.iter().zip(weights).filter(|(is_in, _)| **is_in);
             u128::from(members.map(|(_, weight)| weight).sum::<u64>()) >= quota
         };
-        assert_eq!(sampled_banzhaf(5, 500, &mut stream("same"), wins), Banzhaf::sampled(&game, 500, &mut stream("same")));
-        assert_eq!(sampled_shapley(5, 500, &mut stream("same"), wins), Shapley::sampled(&game, 500, &mut stream("same")));
+        assert_eq!(
+            sampled_banzhaf(5, 500, &mut stream("same"), wins),
+            Banzhaf::sampled(&game, 500, &mut stream("same"))
+        );
+        assert_eq!(
+            sampled_shapley(5, 500, &mut stream("same"), wins),
+            Shapley::sampled(&game, 500, &mut stream("same"))
+        );
     }
 
     #[test]
@@ -267,7 +320,8 @@ mod tests {
 
     #[test]
     fn games_too_large_to_count_are_sampled() {
-        let weights: Vec<u64> = (0..60).map(|player| 1_000_000_007 + player * player * 7_919).collect();
+        let weights: Vec<u64> =
+            (0..60).map(|player| 1_000_000_007 + player * player * 7_919).collect();
         let game = Game::weighted(&weights, 30_000_000_000).expect("a game");
         let found = Shapley::of(&game, &mut stream("large"));
         assert_eq!(found.method, Method::Sampled { draws: 100_000 });

@@ -8,12 +8,15 @@ use super::{Estimate, Method};
 use crate::math::fraction::Fraction;
 use num_bigint::BigUint;
 
-/// The Shapley-Shubik power index: each player's probability of being pivotal when players join in random order.
+/// The Shapley-Shubik power index: each player's probability of being pivotal when players join in
+/// random order.
 ///
-/// `sum over coalitions of s others that the player turns: s! (n - 1 - s)! / n!`; sum 1 over all players.
+/// `sum over coalitions of s others that the player turns: s! (n - 1 - s)! / n!`; sum 1 over all
+/// players.
 ///
 /// # Source
-/// Shapley and Shubik, "A Method for Evaluating the Distribution of Power in a Committee System" (1954).
+/// Shapley and Shubik, "A Method for Evaluating the Distribution of Power in a Committee System"
+/// (1954).
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shapley {
     /// How the numbers were found.
@@ -27,13 +30,18 @@ pub struct Shapley {
 impl Shapley {
     /// By counting; `None` where that would take longer than seconds.
     ///
-    /// O(n^2 W) for `n` players of total weight `W`, after equal weights are merged and common factors divided out.
+    /// O(n^2 W) for `n` players of total weight `W`, after equal weights are merged and common
+    /// factors divided out.
     pub fn exact(game: &Game) -> Option<Shapley> {
         let small = Reduction::from_game(game);
-        // Players left aside turn nothing in any order, and the orders of the others stay equally likely.
+        // Players left aside turn nothing in any order, and the orders of the others stay equally
+        // likely.
         let by_class = match small.classes.as_slice() {
             // Equals share alike, however many they are.
-            [equals] => vec![Fraction::new(BigUint::from(1_u8), BigUint::from(equals.members)).expect("a class has members")],
+            [equals] => vec![
+                Fraction::new(BigUint::from(1_u8), BigUint::from(equals.members))
+                    .expect("a class has members"),
+            ],
             _ => indices_by_class(&swings(&small, true)?),
         };
         Some(Shapley::from_class_indices(&by_class, &small.player_class))
@@ -46,8 +54,10 @@ impl Shapley {
 
     fn from_class_indices(by_class: &[Fraction], class_of: &[Option<usize>]) -> Shapley {
         let nothing = Fraction::whole(0_u8);
-        let exact: Vec<Fraction> =
-            class_of.iter().map(|class| class.map_or(&nothing, |class| &by_class[class]).clone()).collect();
+        let exact: Vec<Fraction> = class_of
+            .iter()
+            .map(|class| class.map_or(&nothing, |class| &by_class[class]).clone())
+            .collect();
         let index = exact.iter().map(|index| Estimate::exact(index.value())).collect();
         Shapley { method: Method::Exact, exact: Some(exact), index }
     }
@@ -59,9 +69,16 @@ fn indices_by_class(found: &Swings) -> Vec<Fraction> {
         factorials.push(&factorials[k - 1] * k);
     }
     let orders = |size: usize| &factorials[size] * &factorials[found.n_players - 1 - size];
-    let turned = |by_size: &[BigUint]| by_size.iter().enumerate().map(|(size, swings)| swings * orders(size)).sum();
-    let index = |by_size: &[BigUint]| Fraction::new(turned(by_size), factorials[found.n_players].clone());
-    found.class_swings.iter().map(|by_size| index(by_size).expect("a factorial is not zero")).collect()
+    let turned = |by_size: &[BigUint]| {
+        by_size.iter().enumerate().map(|(size, swings)| swings * orders(size)).sum()
+    };
+    let index =
+        |by_size: &[BigUint]| Fraction::new(turned(by_size), factorials[found.n_players].clone());
+    found
+        .class_swings
+        .iter()
+        .map(|by_size| index(by_size).expect("a factorial is not zero"))
+        .collect()
 }
 
 #[cfg(test)]

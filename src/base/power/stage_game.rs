@@ -1,12 +1,13 @@
 //! Converts a stage's rule into a simple game, assuming that everybody takes part and takes a side.
 //!
-//! The rule itself is asked, with coalitions instead of ballots; no threshold is written down twice. What a game cannot say is
-//! left out and must be told beside it: who is away, whose objection is struck, how long it takes, and that the proposer may have
-//! to stay out.
+//! The rule itself is asked, with coalitions instead of ballots; no threshold is written down
+//! twice. What a game cannot say is left out and must be told beside it: who is away, whose
+//! objection is struck, how long it takes, and that the proposer may have to stay out.
 //!
-//! The players are those who could turn the next decision. Of an elected body that is whoever holds a seat, not whoever may stand
-//! for one. Of a panel that is drawn anew each time it is everybody who may be drawn: the members of the panel play the game, and
-//! before the draw each seat has the power of a member by its chance to be one. A jury is the panel of the first round.
+//! The players are those who could turn the next decision. Of an elected body that is whoever holds
+//! a seat, not whoever may stand for one. Of a panel that is drawn anew each time it is everybody
+//! who may be drawn: the members of the panel play the game, and before the draw each seat has the
+//! power of a member by its chance to be one. A jury is the panel of the first round.
 
 use super::game::{Game, GameError};
 use super::profile::{Acts, Body, Form};
@@ -29,15 +30,22 @@ pub struct Seat {
 const NO_SEATS_REASON: &str = "the body has no seats";
 const NOTHING_PASSES_REASON: &str = "not even all seats together carry anything";
 const ALL_PASSES_REASON: &str = "not even all seats together stop anything";
-const UNEQUAL_PANEL_REASON: &str = "a panel is drawn from seats that are not alike, and each panel is another game";
+const UNEQUAL_PANEL_REASON: &str =
+    "a panel is drawn from seats that are not alike, and each panel is another game";
 
-/// The game of a mechanism over the seats that are held in its body, in their order. The executive's dictator is the first seat.
+/// The game of a mechanism over the seats that are held in its body, in their order. The
+/// executive's dictator is the first seat.
 ///
-/// * `panel`: how many of the seats are drawn for each question; `None` where all of them have a say.
+/// * `panel`: how many of the seats are drawn for each question; `None` where all of them have a
+///   say.
 ///
 /// # Errors
 /// Why there is no such game, in words.
-pub fn at_rest(mechanism: &Mechanism, seats: &[Seat], panel: Option<u32>) -> Result<Body, &'static str> {
+pub fn at_rest(
+    mechanism: &Mechanism,
+    seats: &[Seat],
+    panel: Option<u32>,
+) -> Result<Body, &'static str> {
     if seats.is_empty() && mechanism.asks() != Asks::Nothing {
         return Err(NO_SEATS_REASON);
     }
@@ -55,13 +63,20 @@ pub fn at_rest(mechanism: &Mechanism, seats: &[Seat], panel: Option<u32>) -> Res
         GameForm::Committees { count, seats } => committee_game(*count, *seats, players),
     };
     let counts_groups = mechanism.counts_groups() || matches!(play, GameForm::Groups(_));
-    if panel.is_some() && (counts_groups || seats.iter().any(|seat| seat.weight != seats[0].weight)) {
+    if panel.is_some() && (counts_groups || seats.iter().any(|seat| seat.weight != seats[0].weight))
+    {
         return Err(UNEQUAL_PANEL_REASON);
     }
-    found.map(|form| Body { form, acts, drawn_from: panel.map(|_| seats.len()) }).map_err(|error| match (error, acts) {
-        (GameError::NobodyWins { .. }, Acts::Carry) | (GameError::NobodyNeeded, Acts::Stop) => NOTHING_PASSES_REASON,
-        (GameError::NobodyWins { .. }, Acts::Stop) | (GameError::NobodyNeeded, Acts::Carry) => ALL_PASSES_REASON,
-        (GameError::Perverse, _) => PERVERSE,
+    found.map(|form| Body { form, acts, drawn_from: panel.map(|_| seats.len()) }).map_err(|error| {
+        match (error, acts) {
+            (GameError::NobodyWins { .. }, Acts::Carry) | (GameError::NobodyNeeded, Acts::Stop) => {
+                NOTHING_PASSES_REASON
+            }
+            (GameError::NobodyWins { .. }, Acts::Stop) | (GameError::NobodyNeeded, Acts::Carry) => {
+                ALL_PASSES_REASON
+            }
+            (GameError::Perverse, _) => PERVERSE,
+        }
     })
 }
 
@@ -73,8 +88,11 @@ pub fn passes(rule: &dyn Rule, electorate: Side, in_favour: Side) -> bool {
 /// Returns the verdict when the time is over. Where a vote has vetoes, every ballot against is one.
 fn final_verdict(rule: &dyn Rule, electorate: Side, yes: Side, against: Side) -> Verdict {
     let nobody = Side::default();
-    let (no, objections) =
-        if matches!(rule.asks(), Asks::Objection | Asks::Consent) { (nobody, against) } else { (against, against) };
+    let (no, objections) = if matches!(rule.asks(), Asks::Objection | Asks::Consent) {
+        (nobody, against)
+    } else {
+        (against, against)
+    };
     rule.verdict(&Facts {
         elapsed: Ticks(u32::MAX),
         count: Count { yes, no, abstain: nobody },
@@ -88,7 +106,8 @@ fn dictator_game(seats: &[Seat]) -> Result<Form, GameError> {
     Game::weighted(&weights, 1).map(Form::Weights)
 }
 
-/// The game of a rule that asks only how many seats act and what they weigh, and is never worse off with more of either.
+/// The game of a rule that asks only how many seats act and what they weigh, and is never worse off
+/// with more of either.
 fn threshold_game(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, GameError> {
     let weights: Vec<u64> = seats.iter().map(|seat| seat.weight.0).collect();
     let mut electorate = Side::default();
@@ -98,7 +117,9 @@ fn threshold_game(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, G
         let acting = Side { seats: heads, weight: Weight(weight) };
         match acts {
             Acts::Carry => passes(rule, electorate, acting),
-            Acts::Stop => final_verdict(rule, electorate, electorate - acting, acting) == Verdict::Block,
+            Acts::Stop => {
+                final_verdict(rule, electorate, electorate - acting, acting) == Verdict::Block
+            }
         }
     };
     let mut quotas: Vec<u128> = Vec::with_capacity(weights.len() + 1);
@@ -128,7 +149,10 @@ fn group_tier_game(tiers: &[GroupTier], seats: &[Seat]) -> Result<Form, GameErro
     let quota = |total: &u64, each: Ratio| (*total > 0).then(|| each.ceil_of(*total).max(1));
     let tiers: Vec<Tier> = tiers
         .iter()
-        .map(|tier| Tier { count: tier.count as usize, quotas: totals.iter().map(|total| quota(total, tier.each)).collect() })
+        .map(|tier| Tier {
+            count: tier.count as usize,
+            quotas: totals.iter().map(|total| quota(total, tier.each)).collect(),
+        })
         .collect();
     let players: Vec<(usize, u64)> = seats.iter().map(|seat| (seat.group, seat.weight.0)).collect();
     Tiered::new(&players, &tiers).map(Form::Groups)
@@ -152,7 +176,10 @@ mod tests {
 
     /// One seat per weight, in votes, all of one group.
     fn seats(votes: &[u64]) -> Vec<Seat> {
-        votes.iter().map(|&votes| Seat { group: 0, weight: Weight(votes * Weight::ONE.0) }).collect()
+        votes
+            .iter()
+            .map(|&votes| Seat { group: 0, weight: Weight(votes * Weight::ONE.0) })
+            .collect()
     }
 
     fn a_vote(quorum: Quorum, majority: Majority) -> Mechanism {
@@ -160,7 +187,10 @@ mod tests {
     }
 
     fn a_review(objections: Objections) -> Mechanism {
-        Mechanism::Optimistic(Optimistic { bites: Bites::AtEnd, ..Optimistic::of(Ticks(3), objections) })
+        Mechanism::Optimistic(Optimistic {
+            bites: Bites::AtEnd,
+            ..Optimistic::of(Ticks(3), objections)
+        })
     }
 
     /// The weights that the body's game needs by number of heads, in votes and rounded up.
@@ -204,11 +234,19 @@ mod tests {
             (Mechanism::Timelock(Timelock::of(Ticks(3))), &[1][..], "time alone decides"),
             (Mechanism::Executive(Executive::default()), &[], NO_SEATS_REASON),
             (a_vote(Quorum::None, half), &[0, 0], NOTHING_PASSES_REASON),
-            (a_vote(Quorum::ParticipationWeight(Weight(9 * Weight::ONE.0)), half), &[4, 4], NOTHING_PASSES_REASON),
+            (
+                a_vote(Quorum::ParticipationWeight(Weight(9 * Weight::ONE.0)), half),
+                &[4, 4],
+                NOTHING_PASSES_REASON,
+            ),
             (a_vote(Quorum::None, Majority::AtLeast(ratio(0, 1))), &[1, 1], ALL_PASSES_REASON),
             (a_vote(against, half), &[1, 1, 1], PERVERSE),
             (a_review(Objections::Seats(3)), &[1, 1], ALL_PASSES_REASON),
-            (a_review(Objections::Groups(vec![GroupTier { count: 2, each: ratio(1, 2) }])), &[1, 1], ALL_PASSES_REASON),
+            (
+                a_review(Objections::Groups(vec![GroupTier { count: 2, each: ratio(1, 2) }])),
+                &[1, 1],
+                ALL_PASSES_REASON,
+            ),
             (Mechanism::Council(Council::of(3)), &[1, 1], NOTHING_PASSES_REASON),
         ] {
             assert_eq!(at_rest(&mechanism, &seats(votes), None).err(), Some(why), "{mechanism:?}");
@@ -225,29 +263,39 @@ mod tests {
 
     #[test]
     fn committees_win_together() {
-        // Two of three committees of three, each two of three: four seats at least, and any of them counts for the same.
-        let seats: Vec<Seat> = (0..9).map(|seat| Seat { group: seat / 3, weight: Weight::ONE }).collect();
+        // Two of three committees of three, each two of three: four seats at least, and any of them
+        // counts for the same.
+        let seats: Vec<Seat> =
+            (0..9).map(|seat| Seat { group: seat / 3, weight: Weight::ONE }).collect();
         let rule = Mechanism::Council(Council { committees: Some(2), ..Council::of(2) });
-        let Ok(Body { form: Form::Groups(game), acts: Acts::Carry, .. }) = at_rest(&rule, &seats, None) else {
+        let Ok(Body { form: Form::Groups(game), acts: Acts::Carry, .. }) =
+            at_rest(&rule, &seats, None)
+        else {
             panic!("a game of groups")
         };
         assert_eq!((game.nakamoto_pass(), game.nakamoto_block()), (4, Some(4)));
-        assert!(game.wins(|seat| [0, 1, 3, 5].contains(&seat)) && !game.wins(|seat| [0, 1, 2, 3, 6].contains(&seat)));
+        assert!(
+            game.wins(|seat| [0, 1, 3, 5].contains(&seat))
+                && !game.wins(|seat| [0, 1, 2, 3, 6].contains(&seat))
+        );
         let never = Mechanism::Council(Council { committees: Some(4), ..Council::of(2) });
         assert_eq!(at_rest(&never, &seats, None).err(), Some(NOTHING_PASSES_REASON));
     }
 
     #[test]
     fn before_the_draw_power_is_the_mean_over_all_panels() {
-        // Three of five are drawn, and two of them carry: each of the ten panels in turn, with every coalition of the body.
+        // Three of five are drawn, and two of them carry: each of the ten panels in turn, with
+        // every coalition of the body.
         let vote = a_vote(Quorum::None, Majority::Half);
         let body = at_rest(&vote, &seats(&[1; 5]), Some(3)).expect("a game");
         let wins = |panel: u32, coalition: u32| (panel & coalition).count_ones() >= 2;
         let panels = || (0..1_u32 << 5).filter(|panel| panel.count_ones() == 3);
-        let turned =
-            panels().flat_map(|panel| (0..1 << 4).filter(move |others| !wins(panel, *others) && wins(panel, others | 1 << 4)));
+        let turned = panels().flat_map(|panel| {
+            (0..1 << 4).filter(move |others| !wins(panel, *others) && wins(panel, others | 1 << 4))
+        });
         let mean = turned.count() as f64 / (10.0 * 16.0);
-        let mut stream = RandomSource::new(11, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
+        let mut stream =
+            RandomSource::new(11, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
         let power = Power::of(&body, &mut stream);
         assert_eq!(power.banzhaf.absolute, [Estimate::exact(mean); 5]);
         assert_eq!(power.shapley.index, [Estimate::exact(0.2); 5]);

@@ -1,4 +1,5 @@
-//! Two-tier games: each group votes internally by weight; a set number of groups wins, or another number at a lower threshold.
+//! Two-tier games: each group votes internally by weight; a set number of groups wins, or another
+//! number at a lower threshold.
 
 use super::banzhaf::Banzhaf;
 use super::class_counting;
@@ -29,7 +30,8 @@ pub struct Tiered {
     tiers: Vec<Tier>,
 }
 
-/// Most numbers of groups above their quotas that are kept apart in the search for the fewest who stop everything.
+/// Most numbers of groups above their quotas that are kept apart in the search for the fewest who
+/// stop everything.
 const MAX_STATES: usize = 10_000;
 
 impl Tiered {
@@ -39,22 +41,30 @@ impl Tiered {
     /// * `tiers`: the ways of winning, each with one quota per group.
     ///
     /// # Errors
-    /// A tier that asks for nobody, or none that all together meet, is no game. What the groups of a tier need is told as one sum.
+    /// A tier that asks for nobody, or none that all together meet, is no game. What the groups of
+    /// a tier need is told as one sum.
     ///
     /// # Panics
     /// A player of a group that a tier has no quota for.
     pub fn new(players: &[(usize, u64)], tiers: &[Tier]) -> Result<Tiered, GameError> {
         let n_groups = players.iter().map(|(group, _)| group + 1).max().unwrap_or(0);
-        assert!(tiers.iter().all(|tier| tier.quotas.len() >= n_groups), "every player's group has a quota");
+        assert!(
+            tiers.iter().all(|tier| tier.quotas.len() >= n_groups),
+            "every player's group has a quota"
+        );
         let (group_by_player, weights) = players.iter().copied().unzip();
         let game = Tiered { group_by_player, weights, n_groups, tiers: tiers.to_vec() };
         if game.wins(|_| false) {
             return Err(GameError::NobodyNeeded);
         }
         if !game.wins(|_| true) {
-            let asked = |tier: &Tier| tier.quotas.iter().flatten().copied().map(u128::from).sum::<u128>();
+            let asked =
+                |tier: &Tier| tier.quotas.iter().flatten().copied().map(u128::from).sum::<u128>();
             let quota = tiers.iter().map(asked).min().unwrap_or(0);
-            return Err(GameError::NobodyWins { quota, total: game.weights.iter().copied().map(u128::from).sum() });
+            return Err(GameError::NobodyWins {
+                quota,
+                total: game.weights.iter().copied().map(u128::from).sum(),
+            });
         }
         Ok(game)
     }
@@ -67,7 +77,8 @@ impl Tiered {
     /// Whether the players that are in win.
     pub fn wins(&self, is_in: impl Fn(usize) -> bool) -> bool {
         let mut held = vec![0; self.n_groups];
-        for (player, weight) in self.weights.iter().enumerate().filter(|(player, _)| is_in(*player)) {
+        for (player, weight) in self.weights.iter().enumerate().filter(|(player, _)| is_in(*player))
+        {
             held[self.group_by_player[player]] += weight;
         }
         self.wins_with_group_weights(&held)
@@ -78,32 +89,42 @@ impl Tiered {
         self.group_by_player.iter().copied().zip(self.weights.iter().copied())
     }
 
-    /// Banzhaf's and Coleman's indices and that of Shapley and Shubik, by player: exact with up to 20 players, and with any number where
-    /// heads can be drawn from players of the same group and weight in at most a million ways; else sampled.
+    /// Banzhaf's and Coleman's indices and that of Shapley and Shubik, by player: exact with up to
+    /// 20 players, and with any number where heads can be drawn from players of the same group and
+    /// weight in at most a million ways; else sampled.
     pub fn indices(&self, stream: &mut Stream) -> (Banzhaf, Shapley) {
-        let counted = self.listed().map(|listed| listed.swings().indices()).or_else(|| self.counted());
+        let counted =
+            self.listed().map(|listed| listed.swings().indices()).or_else(|| self.counted());
         counted.unwrap_or_else(|| {
-            let (n, draws) = (self.n_players(), sampling::default_draw_count(self.n_players() * self.n_players()));
+            let (n, draws) = (
+                self.n_players(),
+                sampling::default_draw_count(self.n_players() * self.n_players()),
+            );
             let wins = |coalition: &[bool]| self.wins(|player| coalition[player]);
             (sampled_banzhaf(n, draws, stream, wins), sampled_shapley(n, draws, stream, wins))
         })
     }
 
-    /// Both by counting heads among players of the same group and weight, which is quick where there are few such kinds; `None` where there
-    /// are too many ways.
+    /// Both by counting heads among players of the same group and weight, which is quick where
+    /// there are few such kinds; `None` where there are too many ways.
     pub fn counted(&self) -> Option<(Banzhaf, Shapley)> {
         let mut kinds: Vec<(usize, u64)> = self.players().collect();
         kinds.sort_unstable();
         kinds.dedup();
-        let kind_of: Vec<Option<usize>> = self.players().map(|player| kinds.binary_search(&player).ok()).collect();
+        let kind_of: Vec<Option<usize>> =
+            self.players().map(|player| kinds.binary_search(&player).ok()).collect();
         let mut members = vec![0; kinds.len()];
         kind_of.iter().flatten().for_each(|&kind| members[kind] += 1);
         let wins = |heads: &[usize]| {
             let mut held = vec![0; self.n_groups];
-            heads.iter().zip(&kinds).for_each(|(&heads, &(group, weight))| held[group] += heads as u64 * weight);
+            heads
+                .iter()
+                .zip(&kinds)
+                .for_each(|(&heads, &(group, weight))| held[group] += heads as u64 * weight);
             self.wins_with_group_weights(&held)
         };
-        class_counting::is_cheap_to_count(&members).then(|| class_counting::swings(&members, kind_of, wins).indices())
+        class_counting::is_cheap_to_count(&members)
+            .then(|| class_counting::swings(&members, kind_of, wins).indices())
     }
 
     /// Every coalition written out; `None` with more than 20 players.
@@ -121,7 +142,8 @@ impl Tiered {
         (0..self.n_players()).filter(|&alone| self.wins(|player| player == alone)).collect()
     }
 
-    /// Fewest players that win together: of some tier, the groups that need fewest, each by its heaviest.
+    /// Fewest players that win together: of some tier, the groups that need fewest, each by its
+    /// heaviest.
     pub fn nakamoto_pass(&self) -> usize {
         let groups = self.sorted_group_weights();
         let fewest_in = |tier: &Tier| {
@@ -129,34 +151,41 @@ impl Tiered {
                 let quota = u128::from((*quota)?);
                 fewest(members, |_, weight| weight >= quota)
             };
-            let mut needed: Vec<usize> = groups.iter().zip(&tier.quotas).filter_map(reach).collect();
+            let mut needed: Vec<usize> =
+                groups.iter().zip(&tier.quotas).filter_map(reach).collect();
             needed.sort_unstable();
             needed.get(..tier.count).map(|few| few.iter().sum())
         };
         self.tiers.iter().filter_map(fewest_in).min().expect("all together meet a tier")
     }
 
-    /// Fewest players without whom all others together lose: in each group the heaviest, as many as keep it below the quota of
-    /// some tier. `None` where many tiers over many groups make that a long search.
+    /// Fewest players without whom all others together lose: in each group the heaviest, as many as
+    /// keep it below the quota of some tier. `None` where many tiers over many groups make that a
+    /// long search.
     pub fn nakamoto_block(&self) -> Option<usize> {
-        // By the number of groups that still reach their quota, tier by tier: the fewest players held back for that.
+        // By the number of groups that still reach their quota, tier by tier: the fewest players
+        // held back for that.
         let mut found = BTreeMap::from([(vec![0; self.tiers.len()], 0)]);
         for (group, members) in self.sorted_group_weights().iter().enumerate() {
             let reaches = |rest: u64| -> Vec<usize> {
                 let quotas = self.tiers.iter().map(|tier| tier.quotas[group]);
                 quotas.map(|quota| usize::from(quota.is_some_and(|quota| rest >= quota))).collect()
             };
-            let rest = std::iter::once(&0).chain(members).scan(members.iter().sum::<u64>(), |rest, weight| {
-                *rest -= weight;
-                Some(*rest)
-            });
+            let rest = std::iter::once(&0).chain(members).scan(
+                members.iter().sum::<u64>(),
+                |rest, weight| {
+                    *rest -= weight;
+                    Some(*rest)
+                },
+            );
             let mut ways: Vec<(usize, Vec<usize>)> = rest.map(reaches).enumerate().collect();
             ways.dedup_by(|more, fewer| more.1 == fewer.1);
             let mut next = BTreeMap::new();
             for ((reached, so_far), (held_back, reaches)) in
                 found.iter().flat_map(|state| ways.iter().map(move |way| (state, way)))
             {
-                let reached: Vec<usize> = reached.iter().zip(reaches).map(|(groups, one)| groups + one).collect();
+                let reached: Vec<usize> =
+                    reached.iter().zip(reaches).map(|(groups, one)| groups + one).collect();
                 if reached.iter().zip(&self.tiers).all(|(groups, tier)| *groups < tier.count) {
                     let least = next.entry(reached).or_insert(usize::MAX);
                     *least = (*least).min(so_far + held_back);
@@ -173,7 +202,8 @@ impl Tiered {
     fn wins_with_group_weights(&self, held: &[u64]) -> bool {
         let meets = |tier: &Tier| {
             let groups = tier.quotas.iter().zip(held);
-            groups.filter(|(quota, held)| quota.is_some_and(|quota| **held >= quota)).count() >= tier.count
+            groups.filter(|(quota, held)| quota.is_some_and(|quota| **held >= quota)).count()
+                >= tier.count
         };
         self.tiers.iter().any(meets)
     }
@@ -211,7 +241,8 @@ mod tests {
     #[test]
     fn groups_of_equals_are_counted_by_heads() {
         // Two houses of 30 and 50 that must both agree: too many to write out.
-        let players: Vec<(usize, u64)> = (0..80).map(|player| (usize::from(player >= 30), 1)).collect();
+        let players: Vec<(usize, u64)> =
+            (0..80).map(|player| (usize::from(player >= 30), 1)).collect();
         let tiered = Tiered::new(&players, &[tier(2, &[16, 26])]).expect("a game");
         assert_eq!(tiered.counted(), Some(tiered.indices(&mut stream())));
         assert_eq!((tiered.nakamoto_pass(), tiered.nakamoto_block()), (42, Some(15)));
@@ -219,10 +250,14 @@ mod tests {
 
     #[test]
     fn many_unequal_players_are_sampled() {
-        let players: Vec<(usize, u64)> = (0..30).map(|player| (player % 3, 1 + player as u64)).collect();
+        let players: Vec<(usize, u64)> =
+            (0..30).map(|player| (player % 3, 1 + player as u64)).collect();
         let tiered = Tiered::new(&players, &[tier(2, &[50, 50, 50])]).expect("a game");
         let (banzhaf, shapley) = tiered.indices(&mut stream());
-        assert!(matches!((banzhaf.method, shapley.method), (Method::Sampled { .. }, Method::Sampled { .. })));
+        assert!(matches!(
+            (banzhaf.method, shapley.method),
+            (Method::Sampled { .. }, Method::Sampled { .. })
+        ));
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Counters of a fixed width that add and subtract modulo 2^(64 LIMBS).
 //!
-//! Sums and differences that end between 0 and that bound are exact whatever happens on the way, so a table of coalitions of
-//! up to `64 LIMBS` players needs no allocation per cell.
+//! Sums and differences that end between 0 and that bound are exact whatever happens on the way, so
+//! a table of coalitions of up to `64 LIMBS` players needs no allocation per cell.
 
 use num_bigint::BigUint;
 

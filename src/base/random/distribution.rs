@@ -2,7 +2,8 @@
 
 use crate::math;
 
-/// No quantity of an organisation lies further from 0: beyond it sums would lose the small, and in the end be infinite.
+/// No quantity of an organisation lies further from 0: beyond it sums would lose the small, and in
+/// the end be infinite.
 pub const MOST: f64 = 1e15;
 
 /// A number, or a law that a number is drawn from.
@@ -46,7 +47,8 @@ pub enum Distribution {
 }
 
 impl Distribution {
-    /// The value below which a share `u` of draws falls, for `u` strictly between 0 and 1; at most 10^15 either way.
+    /// The value below which a share `u` of draws falls, for `u` strictly between 0 and 1; at most
+    /// 10^15 either way.
     pub fn quantile(&self, u: f64) -> f64 {
         self.unclamped_quantile(u).clamp(-MOST, MOST)
     }
@@ -56,7 +58,9 @@ impl Distribution {
             Distribution::Fixed(value) => value,
             Distribution::Uniform { low, high } => low + (high - low) * u,
             Distribution::Normal { mean, sd } => mean + sd * math::normal_quantile(u),
-            Distribution::Lognormal { median, sigma } => median * math::exp(sigma * math::normal_quantile(u)),
+            Distribution::Lognormal { median, sigma } => {
+                median * math::exp(sigma * math::normal_quantile(u))
+            }
             Distribution::Exponential { mean } => -mean * math::ln_1p(-u),
             Distribution::Pareto { min, alpha } => min * math::pow(1.0 - u, -1.0 / alpha),
         }
@@ -88,7 +92,9 @@ impl Distribution {
     pub fn moments(&self) -> (f64, f64) {
         match *self {
             Distribution::Fixed(value) => (value, 0.0),
-            Distribution::Uniform { low, high } => (0.5 * (low + high), (high - low) / math::sqrt(12.0)),
+            Distribution::Uniform { low, high } => {
+                (0.5 * (low + high), (high - low) / math::sqrt(12.0))
+            }
             Distribution::Normal { mean, sd } => (mean, sd),
             Distribution::Lognormal { median, sigma } => {
                 let mean = median * math::exp(0.5 * sigma * sigma);
@@ -97,7 +103,11 @@ impl Distribution {
             Distribution::Exponential { mean } => (mean, mean),
             Distribution::Pareto { min, alpha } => {
                 let mean = if alpha > 1.0 { alpha * min / (alpha - 1.0) } else { f64::INFINITY };
-                let sd = if alpha > 2.0 { mean / math::sqrt(alpha * (alpha - 2.0)) } else { f64::INFINITY };
+                let sd = if alpha > 2.0 {
+                    mean / math::sqrt(alpha * (alpha - 2.0))
+                } else {
+                    f64::INFINITY
+                };
                 (mean, sd)
             }
         }

@@ -5,11 +5,13 @@
 //!   `---- key -----'  `nonce'   `--------- key ----------'   `- position in the stream
 //! ```
 //!
-//! No draw shifts another: adding a member, cell, proposal or rule leaves every other number unchanged, so the same proposals
-//! meet the same readers under every rule set. A stream is keyed by (purpose, subject, group); the position in it is the index
-//! in the group, so one fill serves a group. Names are hashed, never counted.
+//! No draw shifts another: adding a member, cell, proposal or rule leaves every other number
+//! unchanged, so the same proposals meet the same readers under every rule set. A stream is keyed
+//! by (purpose, subject, group); the position in it is the index in the group, so one fill serves a
+//! group. Names are hashed, never counted.
 //!
-//! One uniform number per variate, by inversion: a change of a distribution's parameter moves its values monotonically.
+//! One uniform number per variate, by inversion: a change of a distribution's parameter moves its
+//! values monotonically.
 
 mod chacha_block;
 mod distribution;
@@ -43,7 +45,8 @@ pub enum Purpose {
     StepAxis2 = 7,
     /// See [`Purpose::StepAxis0`].
     StepAxis3 = 8,
-    /// How much attention a reader needs for a proposal. Subject: lineage. Position: index in the group.
+    /// How much attention a reader needs for a proposal. Subject: lineage. Position: index in the
+    /// group.
     Reading = 9,
     /// How a reader misjudges a proposal. Subject: lineage. Position: index in the group.
     Judgement = 10,
@@ -93,15 +96,18 @@ pub enum Purpose {
     Design = 32,
     /// Who is drawn for a panel. Subject: lineage and stage. Position: index in the group.
     Panel = 33,
-    /// Whether a party trusts somebody else to vote. Subject: kind of decision. Position: index in the group.
+    /// Whether a party trusts somebody else to vote. Subject: kind of decision. Position: index in
+    /// the group.
     Trusts = 34,
     /// Whom it trusts. Subject: kind of decision. Position: index in the group.
     Trusted = 35,
     /// Resamples and shuffles of finished results. Subject: what is resampled. No run draws it.
     Resample = 36,
-    /// How all readers of a piece of work misjudge it together. Subject: source. Position: arrival number.
+    /// How all readers of a piece of work misjudge it together. Subject: source. Position: arrival
+    /// number.
     SharedError = 37,
-    /// Whether a reader who sees a theft tells others. Subject: lineage. Position: index in the group.
+    /// Whether a reader who sees a theft tells others. Subject: lineage. Position: index in the
+    /// group.
     Candour = 38,
     /// Whether a recruit gives the adversary away.
     Confession = 39,
@@ -109,21 +115,25 @@ pub enum Purpose {
     Scruples = 40,
     /// Which plans a search for attacks tries; no run draws it.
     Search = 41,
-    /// Whether and when a member of a group with a given turnout takes part. Subject: lineage or round. Position: index in the group.
+    /// Whether and when a member of a group with a given turnout takes part. Subject: lineage or
+    /// round. Position: index in the group.
     Turnout = 42,
     /// The order in which the adversary finds members who are otherwise alike.
     Insiders = 43,
     /// Ties in an election. Subject: body and tick.
     Election = 44,
-    /// Whether an inquiry charges a supporter of a theft. Subject: lineage. Position: index in the group.
+    /// Whether an inquiry charges a supporter of a theft. Subject: lineage. Position: index in the
+    /// group.
     Inquiry = 45,
     /// Whether an audit finds a theft. Subject: lineage.
     Audit = 46,
-    /// Whether the check before an instalment finds a theft. Subject: lineage. Position: instalment.
+    /// Whether the check before an instalment finds a theft. Subject: lineage. Position:
+    /// instalment.
     Milestone = 47,
     /// Whether a change begins by chance. Subject: change. Position: tick.
     Change = 48,
-    /// Whether a member answers a survey. Subject: who is asked, and the tick. Position: index in the group.
+    /// Whether a member answers a survey. Subject: who is asked, and the tick. Position: index in
+    /// the group.
     Survey = 49,
     /// Time between two newcomers to a group. Position: their number.
     Joining = 50,
@@ -135,11 +145,13 @@ pub enum Purpose {
     OptionalStage = 53,
     /// Whether a proposal is an emergency. Subject: lineage.
     Urgency = 54,
-    /// Time until a member asks to become inactive, or active again. Subject: body and tick. Position: index in the group.
+    /// Time until a member asks to become inactive, or active again. Subject: body and tick.
+    /// Position: index in the group.
     Activity = 55,
     /// How much interest a proposal draws from all members. Subject: lineage.
     Salience = 56,
-    /// Whether a member stops paying dues, and when it pays up. Subject: tick and draw. Position: index in the group.
+    /// Whether a member stops paying dues, and when it pays up. Subject: tick and draw. Position:
+    /// index in the group.
     Arrears = 57,
 }
 
@@ -147,14 +159,21 @@ pub enum Purpose {
 pub mod axes {
     use super::Purpose;
     /// Noise of a proposal's course step.
-    pub const STEP: [Purpose; 4] = [Purpose::StepAxis0, Purpose::StepAxis1, Purpose::StepAxis2, Purpose::StepAxis3];
+    pub const STEP: [Purpose; 4] =
+        [Purpose::StepAxis0, Purpose::StepAxis1, Purpose::StepAxis2, Purpose::StepAxis3];
     /// Ideal points of parties.
-    pub const IDEAL: [Purpose; 4] = [Purpose::IdealAxis0, Purpose::IdealAxis1, Purpose::IdealAxis2, Purpose::IdealAxis3];
+    pub const IDEAL: [Purpose; 4] =
+        [Purpose::IdealAxis0, Purpose::IdealAxis1, Purpose::IdealAxis2, Purpose::IdealAxis3];
     /// Drift of the purpose.
-    pub const PURPOSE: [Purpose; 4] =
-        [Purpose::PurposeAxis0, Purpose::PurposeAxis1, Purpose::PurposeAxis2, Purpose::PurposeAxis3];
+    pub const PURPOSE: [Purpose; 4] = [
+        Purpose::PurposeAxis0,
+        Purpose::PurposeAxis1,
+        Purpose::PurposeAxis2,
+        Purpose::PurposeAxis3,
+    ];
     /// Drift of a cell.
-    pub const CELL: [Purpose; 4] = [Purpose::CellAxis0, Purpose::CellAxis1, Purpose::CellAxis2, Purpose::CellAxis3];
+    pub const CELL: [Purpose; 4] =
+        [Purpose::CellAxis0, Purpose::CellAxis1, Purpose::CellAxis2, Purpose::CellAxis3];
 }
 
 /// The stable key of a name: FNV-1a with a finaliser, 64 bits.
@@ -167,13 +186,14 @@ impl Key {
 
     /// The key of a name, the same on every machine and in every version.
     pub fn of(name: &str) -> Key {
-        let hash = name
-            .bytes()
-            .fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3));
+        let hash = name.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
+            (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)
+        });
         Key(mix_bits(hash))
     }
 
-    /// The key of the `n`-th thing under this one: the third proposal of a source, the ninth meeting of a body.
+    /// The key of the `n`-th thing under this one: the third proposal of a source, the ninth
+    /// meeting of a body.
     pub fn nth(self, n: u64) -> Key {
         Key(mix_bits(self.0 ^ mix_bits(n.wrapping_add(0x9e37_79b9_7f4a_7c15))))
     }
@@ -186,7 +206,8 @@ fn mix_bits(mut x: u64) -> u64 {
     x ^ (x >> 31)
 }
 
-/// The address of one proposal through all its revisions: its source and the source's own arrival number.
+/// The address of one proposal through all its revisions: its source and the source's own arrival
+/// number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lineage(pub Key);
 
@@ -205,7 +226,8 @@ pub struct RandomSource {
 }
 
 impl RandomSource {
-    /// The random numbers of `replicate` under `seed`. Every `u64` is a seed like any other, 0 included.
+    /// The random numbers of `replicate` under `seed`. Every `u64` is a seed like any other, 0
+    /// included.
     pub fn new(seed: u64, replicate: u64) -> RandomSource {
         RandomSource { seed, replicate }
     }
@@ -213,10 +235,17 @@ impl RandomSource {
     /// The stream at an address, from position `start` on.
     pub fn stream(&self, purpose: Purpose, subject: Key, group: Key, start: u64) -> Stream {
         let key = [self.seed, self.replicate, subject.0, group.0];
-        Stream { key, nonce: purpose as u64, position: start, cached: NO_BLOCK, cached_numbers: [0; BLOCK as usize] }
+        Stream {
+            key,
+            nonce: purpose as u64,
+            position: start,
+            cached: NO_BLOCK,
+            cached_numbers: [0; BLOCK as usize],
+        }
     }
 
-    /// The first uniform numbers at an address, as many as `numbers` holds, strictly between 0 and 1.
+    /// The first uniform numbers at an address, as many as `numbers` holds, strictly between 0
+    /// and 1.
     pub fn fill(&self, purpose: Purpose, subject: Key, group: Key, numbers: &mut [f64]) {
         self.stream(purpose, subject, group, 0).fill(numbers);
     }
@@ -241,7 +270,8 @@ const NO_BLOCK: u64 = u64::MAX;
 #[inline(always)]
 fn to_open_unit_interval(number: u64) -> f64 {
     const UNIFORM_SPACING: f64 = 1.0 / 9_007_199_254_740_992.0;
-    // The upper half as a multiple of 2^32 above 2^84, the lower above 2^52: both exact, and many at once.
+    // The upper half as a multiple of 2^32 above 2^84, the lower above 2^52: both exact, and many
+    // at once.
     const TWO_POW_84_BITS: u64 = 0x4530_0000_0000_0000;
     const TWO_POW_52_BITS: u64 = 0x4330_0000_0000_0000;
     const CONVERSION_BIAS: f64 = f64::from_bits(TWO_POW_84_BITS) + f64::from_bits(TWO_POW_52_BITS);
@@ -354,7 +384,10 @@ mod tests {
         random.fill(Purpose::Reading, subject, group, &mut filled);
         for (position, filled) in (0..).zip(filled) {
             let alone = random.uniform(Purpose::Reading, subject, group, position);
-            assert_eq!((stream.uniform().to_bits(), filled.to_bits()), (alone.to_bits(), alone.to_bits()));
+            assert_eq!(
+                (stream.uniform().to_bits(), filled.to_bits()),
+                (alone.to_bits(), alone.to_bits())
+            );
         }
         let mut rest = [0.0; 50];
         stream.seek(11);
@@ -363,15 +396,25 @@ mod tests {
         assert_eq!(rest.map(f64::to_bits), std::array::from_fn(|n| filled[11 + n].to_bits()));
         assert_eq!(stream.uniform().to_bits(), filled[61].to_bits());
         stream.seek(41);
-        assert_eq!(stream.uniform().to_bits(), random.uniform(Purpose::Reading, subject, group, 41).to_bits());
+        assert_eq!(
+            stream.uniform().to_bits(),
+            random.uniform(Purpose::Reading, subject, group, 41).to_bits()
+        );
     }
 
     #[test]
     fn a_block_without_vector_instructions_matches_the_reference_generator() {
         // The counter crosses into its upper half.
         let first = (1 << 32) - 2;
-        let mut stream = RandomSource::new(7, 3).stream(Purpose::Reading, Key::of("gardens"), Key::NONE, first * BLOCK);
-        let blocks: Vec<u64> = (first..first + 4).flat_map(|at| chacha_block::block(&stream.key, at, stream.nonce)).collect();
+        let mut stream = RandomSource::new(7, 3).stream(
+            Purpose::Reading,
+            Key::of("gardens"),
+            Key::NONE,
+            first * BLOCK,
+        );
+        let blocks: Vec<u64> = (first..first + 4)
+            .flat_map(|at| chacha_block::block(&stream.key, at, stream.nonce))
+            .collect();
         let mut filled = [0.0; 32];
         stream.fill(&mut filled);
         assert!(blocks.into_iter().map(to_open_unit_interval).eq(filled));
@@ -380,7 +423,9 @@ mod tests {
     #[test]
     fn every_part_of_the_address_counts() {
         let address = |seed, replicate, purpose, subject: &str, group: &str, position| {
-            RandomSource::new(seed, replicate).uniform(purpose, Key::of(subject), Key::of(group), position).to_bits()
+            RandomSource::new(seed, replicate)
+                .uniform(purpose, Key::of(subject), Key::of(group), position)
+                .to_bits()
         };
         let here = address(1, 2, Purpose::Cost, "a", "b", 5);
         for elsewhere in [
@@ -399,15 +444,24 @@ mod tests {
 
     #[test]
     fn zero_and_the_largest_seed_are_seeds_like_any_other() {
-        let first = |seed| RandomSource::new(seed, 0).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0).to_bits();
-        assert!(first(0) != first(u64::MAX) && first(0) != first(1) && first(u64::MAX) != first(u64::MAX - 1));
+        let first = |seed| {
+            RandomSource::new(seed, 0).uniform(Purpose::Gap, Key::NONE, Key::NONE, 0).to_bits()
+        };
+        assert!(
+            first(0) != first(u64::MAX)
+                && first(0) != first(1)
+                && first(u64::MAX) != first(u64::MAX - 1)
+        );
     }
 
     #[test]
     fn numbers_of_neighbouring_addresses_are_independent() {
-        // One number from each of 40 000 streams: mean, variance and lag-one correlation within five standard errors.
+        // One number from each of 40 000 streams: mean, variance and lag-one correlation within
+        // five standard errors.
         let random = RandomSource::new(0, 0);
-        let draws: Vec<f64> = (0..40_000).map(|n| random.normal(Purpose::Judgement, Key::of("s").nth(n), Key::NONE, 0)).collect();
+        let draws: Vec<f64> = (0..40_000)
+            .map(|n| random.normal(Purpose::Judgement, Key::of("s").nth(n), Key::NONE, 0))
+            .collect();
         let n = draws.len() as f64;
         let mean = draws.iter().sum::<f64>() / n;
         let variance = draws.iter().map(|x| x * x).sum::<f64>() / n - mean * mean;

@@ -1,9 +1,11 @@
-//! Admission rules, applied before a route's first stage: who may propose, how many proposals at once, and how soon again.
+//! Admission rules, applied before a route's first stage: who may propose, how many proposals at
+//! once, and how soon again.
 //!
 //! # Source
-//! Compound's Governor Bravo: one live proposal for each proposer, and a number of votes that the proposer must hold until the proposal is
-//! carried out, or anybody may cancel it. Standing orders commonly keep a motion that was lost from coming back for some months; since
-//! a request is easily reworded, the pause here lies on whoever brought it.
+//! Compound's Governor Bravo: one live proposal for each proposer, and a number of votes that the
+//! proposer must hold until the proposal is carried out, or anybody may cancel it. Standing orders
+//! commonly keep a motion that was lost from coming back for some months; since a request is easily
+//! reworded, the pause here lies on whoever brought it.
 
 use crate::units::{BodyId, Tick, Ticks, Weight};
 
@@ -16,7 +18,8 @@ pub struct Admission {
     pub open_at_most: Option<u32>,
     /// How long a member waits after a request of its own was stopped.
     pub again_after: Option<Ticks>,
-    /// Tokens that must stand behind a request when it is made, and when it is carried out; as many are enough.
+    /// Tokens that must stand behind a request when it is made, and when it is carried out; as many
+    /// are enough.
     pub holding: Option<Weight>,
     /// Whether a member whose theft has come out may ask no more.
     pub bars_thieves: bool,
@@ -42,10 +45,12 @@ impl Admission {
         self.open_at_most.is_some() || self.again_after.is_some()
     }
 
-    /// Whether another request may enter the route now. The pause is over on the morning on which it has lasted `again_after`.
+    /// Whether another request may enter the route now. The pause is over on the morning on which
+    /// it has lasted `again_after`.
     pub fn has_room(&self, applicant: Applicant, now: Tick) -> bool {
         let pause = applicant.last_stopped.zip(self.again_after);
-        self.open_at_most.is_none_or(|most| applicant.n_open < most) && pause.is_none_or(|(from, pause)| now >= from + pause)
+        self.open_at_most.is_none_or(|most| applicant.n_open < most)
+            && pause.is_none_or(|(from, pause)| now >= from + pause)
     }
 }
 
@@ -55,7 +60,11 @@ mod tests {
 
     #[test]
     fn there_is_room_below_the_limit_and_after_the_pause() {
-        let rule = Admission { open_at_most: Some(2), again_after: Some(Ticks(5)), ..Admission::default() };
+        let rule = Admission {
+            open_at_most: Some(2),
+            again_after: Some(Ticks(5)),
+            ..Admission::default()
+        };
         for (n_open, stopped, now, has_room) in
             [(1, None, 0, true), (2, None, 0, false), (0, Some(3), 7, false), (0, Some(3), 8, true)]
         {

@@ -1,4 +1,5 @@
-//! The choice rule: proposals wait for a set day, when members choose among them with one ballot each.
+//! The choice rule: proposals wait for a set day, when members choose among them with one ballot
+//! each.
 //!
 //! ```text
 //!   proposals -> open -> open -> the round ends -> among the first: passed
@@ -11,7 +12,10 @@ use super::resolve::default_one;
 use super::tally::run_off::run_off;
 use super::tally::snapshot::{add_up, last_round};
 use super::weight::{Basis, Curve};
-use super::{Article, Asks, Draft, Enough, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict, Weighting, round};
+use super::{
+    Article, Asks, Draft, Enough, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict,
+    Weighting, round,
+};
 use crate::text::{Prose, at_least, count, exact_part, part};
 use crate::theory::ballots::Counting;
 use crate::units::{Ratio, Tick, Ticks, Weight};
@@ -19,16 +23,17 @@ use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Proposals wait until the current round ends; on its last evening, members choose among them. Proposals that are not chosen
-/// lapse; with `on_lapse = { revise = { at_most = 2, takes = "1 day" } }` they return in a later round.
+/// Proposals wait until the current round ends; on its last evening, members choose among them.
+/// Proposals that are not chosen lapse; with
+/// `on_lapse = { revise = { at_most = 2, takes = "1 day" } }` they return in a later round.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Choice")]
 pub struct Choice<T = Ticks> {
     /// Who chooses: a body, or `own_cell` for each cell to choose among its own proposals.
     pub body: String,
-    /// Length of a round, above 0; the first starts with the run. A proposal that arrives on the morning a round ends joins the
-    /// next round.
+    /// Length of a round, above 0; the first starts with the run. A proposal that arrives on the
+    /// morning a round ends joins the next round.
     pub every: T,
     /// How ballots are filled in and counted. Default: `single`.
     #[serde(default)]
@@ -36,13 +41,18 @@ pub struct Choice<T = Ticks> {
     /// Maximum number of proposals that pass per round, from 1. Default: 1.
     #[serde(default = "default_one")]
     pub winners: u32,
-    /// Whether the ballot includes "none of these": a proposal with fewer votes than that option does not pass. With `ranked` it
-    /// is never eliminated, so no proposal passes that a majority ranks below it. Default: false.
+    /// Whether the ballot includes "none of these": a proposal with fewer votes than that option
+    /// does not pass. With `ranked` it is never eliminated, so no proposal passes that a majority
+    /// ranks below it. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub or_none: bool,
-    /// Share of the electorate's weight that must take part for any proposal to pass, 0 to 1; reaching it exactly is enough.
-    /// Absent: none.
-    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    /// Share of the electorate's weight that must take part for any proposal to pass, 0 to 1;
+    /// reaching it exactly is enough. Absent: none.
+    #[serde(
+        default,
+        deserialize_with = "Threshold::read",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[schemars(with = "Option<Threshold>")]
     pub quorum: Option<Ratio>,
     /// Source of each seat's voting weight. Default: `per_seat`.
@@ -51,7 +61,8 @@ pub struct Choice<T = Ticks> {
     /// How holdings are converted into voting weight. Default: `linear`.
     #[serde(default, skip_serializing_if = "Curve::is_linear")]
     pub curve: Curve,
-    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight. Absent: no cap.
+    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight.
+    /// Absent: no cap.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cap: Option<Ratio>,
 }
@@ -64,15 +75,26 @@ impl Resolve for Choice {
     }
 
     fn resolve(written: &Choice<Length>, draft: &mut dyn Draft) -> Choice {
-        let Choice { body, every, ballot, winners, or_none, quorum, weight, curve, cap } = written.clone();
+        let Choice { body, every, ballot, winners, or_none, quorum, weight, curve, cap } =
+            written.clone();
         draft.above_zero("every", every);
         draft.at_least_one("winners", "winner", winners);
-        Choice { body, every: draft.ticks("every", every), ballot, winners, or_none, quorum, weight, curve, cap }
+        Choice {
+            body,
+            every: draft.ticks("every", every),
+            ballot,
+            winners,
+            or_none,
+            quorum,
+            weight,
+            curve,
+            cap,
+        }
     }
 }
 
-/// How ballots are filled in and counted. Each member casts one ballot covering the proposals read, and lists only proposals
-/// that the member supports.
+/// How ballots are filled in and counted. Each member casts one ballot covering the proposals read,
+/// and lists only proposals that the member supports.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Form {
@@ -81,18 +103,20 @@ pub enum Form {
     Single,
     /// Approval voting: a ballot names any number of proposals and counts in full for each.
     Approval,
-    /// Instant run-off: a ballot ranks the proposals. Until one has more than half of the votes, the last is eliminated for good
-    /// and its ballots go to their next remaining choice. In a tie, the one with fewer votes in earlier rounds is eliminated,
-    /// then the newest. Each further winner is found by a recount without the earlier winners.
+    /// Instant run-off: a ballot ranks the proposals. Until one has more than half of the votes,
+    /// the last is eliminated for good and its ballots go to their next remaining choice. In a tie,
+    /// the one with fewer votes in earlier rounds is eliminated, then the newest. Each further
+    /// winner is found by a recount without the earlier winners.
     Ranked,
-    /// Ranked ballots, counted as Snapshot does: as `ranked`, but counting stops when two are left, of two that are last the
-    /// oldest is eliminated, and "none of these" can be eliminated too.
+    /// Ranked ballots, counted as Snapshot does: as `ranked`, but counting stops when two are left,
+    /// of two that are last the oldest is eliminated, and "none of these" can be eliminated too.
     RankedSnapshot,
     /// Score voting: a ballot gives each proposal up to ten points, and the totals are compared.
     Score,
     /// A ballot's weight is split among proposals in proportion to the voter's support for each.
     Weighted,
-    /// A ballot is split as in `weighted`, and proposals are compared by the squared sum of the square roots of their parts.
+    /// A ballot is split as in `weighted`, and proposals are compared by the squared sum of the
+    /// square roots of their parts.
     Quadratic,
 }
 
@@ -183,7 +207,8 @@ impl Slate {
         self.weights.push(power.0);
     }
 
-    /// The first in votes of those that have not passed; of equals the oldest, and none of them last.
+    /// The first in votes of those that have not passed; of equals the oldest, and none of them
+    /// last.
     fn leading_proposal(&self) -> Option<usize> {
         let passed = |at: usize| self.passes.get(at).is_some_and(|passes| *passes);
         let left = (0..self.votes.len()).filter(|at| !passed(*at) && self.votes[*at] > 0);
@@ -209,11 +234,13 @@ impl Choice {
 
     /// Chooses: says of every proposal on the slate whether it passes.
     ///
-    /// The first in votes passes, then the first of the others, until there are `winners` or "none of these" comes first. By
-    /// ranking, what has passed is taken off all ballots and they are counted again.
+    /// The first in votes passes, then the first of the others, until there are `winners` or "none
+    /// of these" comes first. By ranking, what has passed is taken off all ballots and they are
+    /// counted again.
     pub fn choose(&self, slate: &mut Slate) {
         let part: u64 = slate.weights.iter().sum();
-        if self.quorum.is_some_and(|quorum| !quorum.is_reached_by(part, slate.electorate_weight.0)) {
+        if self.quorum.is_some_and(|quorum| !quorum.is_reached_by(part, slate.electorate_weight.0))
+        {
             return;
         }
         for _ in 0..self.winners {
@@ -233,18 +260,26 @@ impl Choice {
         votes.resize(n, 0);
         let ballots = marks.chunks_exact(n).zip(weights.iter().copied());
         match self.ballot {
-            Form::Single | Form::Approval | Form::Ranked | Form::RankedSnapshot => self.count_ranked_ballots(slate),
+            Form::Single | Form::Approval | Form::Ranked | Form::RankedSnapshot => {
+                self.count_ranked_ballots(slate)
+            }
             Form::Score => {
                 for (points, power) in ballots {
                     // "None of these" has all points or none.
                     let most = |at: usize| if at + 1 == n { 1 } else { u64::from(TOP) };
                     for (at, points) in points.iter().enumerate() {
-                        votes[at] += u128::from(Ratio { num: (*points).into(), den: most(at) }.floor_of(power));
+                        votes[at] += u128::from(
+                            Ratio { num: (*points).into(), den: most(at) }.floor_of(power),
+                        );
                     }
                 }
             }
-            Form::Weighted => votes.copy_from_slice(split_ballot_counter.count(n, marks, weights, false)),
-            Form::Quadratic => votes.copy_from_slice(split_ballot_counter.count(n, marks, weights, true)),
+            Form::Weighted => {
+                votes.copy_from_slice(split_ballot_counter.count(n, marks, weights, false))
+            }
+            Form::Quadratic => {
+                votes.copy_from_slice(split_ballot_counter.count(n, marks, weights, true))
+            }
         }
         if !self.or_none {
             slate.votes[n - 1] = 0;
@@ -252,13 +287,16 @@ impl Choice {
     }
 
     fn count_ranked_ballots(&self, slate: &mut Slate) {
-        let Slate { passes, marks, weights, votes, rankings, eliminated, still_standing, .. } = slate;
+        let Slate { passes, marks, weights, votes, rankings, eliminated, still_standing, .. } =
+            slate;
         let n = passes.len() + 1;
         let is_ranked = self.asks() == Asks::Choice(Says::Order);
         rankings.clear();
         for row in marks.chunks_exact(n) {
             let start = rankings.len();
-            rankings.extend((1..).zip(row).filter(|(_, number)| **number > 0).map(|(choice, _)| choice));
+            rankings.extend(
+                (1..).zip(row).filter(|(_, number)| **number > 0).map(|(choice, _)| choice),
+            );
             rankings[start..].sort_unstable_by_key(|choice: &usize| row[choice - 1]);
             if is_ranked && self.or_none && row[n - 1] == 0 {
                 rankings.push(n);
@@ -266,8 +304,10 @@ impl Choice {
             rankings.resize(start + n, 0);
         }
         let named = |row: &'_ [usize]| row.iter().take_while(|choice| **choice > 0).count();
-        let ballots =
-            rankings.chunks_exact(n).zip(weights.iter().copied()).map(|(row, power)| (&row[..named(row)], u128::from(power)));
+        let ballots = rankings
+            .chunks_exact(n)
+            .zip(weights.iter().copied())
+            .map(|(row, power)| (&row[..named(row)], u128::from(power)));
         eliminated.clear();
         eliminated.extend_from_slice(passes);
         eliminated.push(!self.or_none);
@@ -278,7 +318,9 @@ impl Choice {
                 run_off(ballots, still_standing, eliminated, votes);
             }
             Form::RankedSnapshot => last_round(ballots, eliminated, votes),
-            Form::Single | Form::Approval | Form::Score | Form::Weighted | Form::Quadratic => add_up(ballots, votes),
+            Form::Single | Form::Approval | Form::Score | Form::Weighted | Form::Quadratic => {
+                add_up(ballots, votes)
+            }
         }
     }
 }
@@ -313,7 +355,13 @@ impl Rule for Choice {
 
     fn hurdles(&self, facts: &Facts) -> Vec<QuorumCheck> {
         let had = Ratio { num: facts.count.cast().weight.0, den: facts.electorate.weight.0.max(1) };
-        let hurdle = |is_met| QuorumCheck { key: "quorum", counted: QuorumBase::Cast, had, is_met, lowered: share_below };
+        let hurdle = |is_met| QuorumCheck {
+            key: "quorum",
+            counted: QuorumBase::Cast,
+            had,
+            is_met,
+            lowered: share_below,
+        };
         Vec::from_iter(self.quorum.map(|quorum| hurdle(quorum.is_reached_by(had.num, had.den))))
     }
 
@@ -330,8 +378,15 @@ impl Rule for Choice {
     }
 
     fn article(&self, article: &Article) -> String {
-        let quorum = self.quorum.map_or_else(String::new, |share| format!("; {} must take part", part(share)));
-        format!("{} choose {} of all that wait every {}{quorum}", article.who, count(self.winners), (article.time)(self.every))
+        let quorum = self
+            .quorum
+            .map_or_else(String::new, |share| format!("; {} must take part", part(share)));
+        format!(
+            "{} choose {} of all that wait every {}{quorum}",
+            article.who,
+            count(self.winners),
+            (article.time)(self.every)
+        )
     }
 
     fn lapses_as(&self) -> &'static str {
@@ -401,7 +456,8 @@ mod tests {
 
     const PLAIN: Choice = Choice::of(Ticks(30), Form::Single);
 
-    /// Which of three proposals pass, of an electorate of 20 votes; a ballot is three numbers, and the votes that it carries.
+    /// Which of three proposals pass, of an electorate of 20 votes; a ballot is three numbers, and
+    /// the votes that it carries.
     #[track_caller]
     fn check(rule: &Choice, ballots: &[([u16; 3], u64)], passes: [bool; 3]) {
         let mark = |number: u16| match (number, rule.asks()) {
@@ -433,8 +489,16 @@ mod tests {
         check(&PLAIN, &[([1, 0, 0], 4), ([0, 1, 0], 4)], A);
         check(&PLAIN, &[([0, 0, 0], 4)], NOTHING);
         check(&PLAIN, &[], NOTHING);
-        check(&Choice { winners: 2, ..PLAIN }, &[([1, 0, 0], 3), ([0, 1, 0], 4), ([0, 0, 1], 2)], [true, true, false]);
-        check(&Choice { winners: 9, ..PLAIN }, &[([1, 0, 0], 3), ([0, 0, 1], 2)], [true, false, true]);
+        check(
+            &Choice { winners: 2, ..PLAIN },
+            &[([1, 0, 0], 3), ([0, 1, 0], 4), ([0, 0, 1], 2)],
+            [true, true, false],
+        );
+        check(
+            &Choice { winners: 9, ..PLAIN },
+            &[([1, 0, 0], 3), ([0, 0, 1], 2)],
+            [true, false, true],
+        );
     }
 
     #[test]
@@ -445,7 +509,8 @@ mod tests {
 
     #[test]
     fn second_places_count_when_the_first_is_out() {
-        // Five want the third, eight want the first or the second and would rather have the other than the third.
+        // Five want the third, eight want the first or the second and would rather have the other
+        // than the third.
         let ballots = [([1, 2, 0], 4), ([2, 1, 0], 3), ([0, 0, 1], 5)];
         check(&PLAIN, &[([1, 0, 0], 4), ([0, 1, 0], 3), ([0, 0, 1], 5)], [false, false, true]);
         let rule = Choice { ballot: Form::Ranked, ..PLAIN };
@@ -457,7 +522,8 @@ mod tests {
 
     #[test]
     fn none_of_these_stays_to_the_end_of_a_run_off() {
-        // Four, three and two of nine: most would rather have nothing than the first, and Snapshot's count drops nothing at once.
+        // Four, three and two of nine: most would rather have nothing than the first, and
+        // Snapshot's count drops nothing at once.
         let ballots = [([1, 0, 0], 4), ([0, 1, 0], 3), ([0, 0, 0], 2)];
         let rule = Choice { ballot: Form::Ranked, or_none: true, ..PLAIN };
         check(&rule, &ballots, NOTHING);
@@ -488,7 +554,8 @@ mod tests {
                 Form::Score => TOP,
                 Form::Weighted | Form::Quadratic => WHOLE,
             };
-            let (plain, asked) = (Choice { ballot, ..PLAIN }, Choice { ballot, or_none: true, ..PLAIN });
+            let (plain, asked) =
+                (Choice { ballot, ..PLAIN }, Choice { ballot, or_none: true, ..PLAIN });
             let ballots = [([full, 0, 0], 3), ([0, 0, 0], 4)];
             check(&plain, &ballots, A);
             check(&asked, &ballots, NOTHING);

@@ -7,9 +7,9 @@
 //! ```
 //!
 //! # Source
-//! paritytech/substrate @011d5b34, `frame/referenda/src/lib.rs`, and that pallet's linear and reciprocal curves. Its approval is
-//! `majority = { at_least = .. }` here, and its support `quorum = { for_and_abstain = .. }`. Conviction multipliers and deposits are
-//! not modelled.
+//! paritytech/substrate @011d5b34, `frame/referenda/src/lib.rs`, and that pallet's linear and
+//! reciprocal curves. Its approval is `majority = { at_least = .. }` here, and its support
+//! `quorum = { for_and_abstain = .. }`. Conviction multipliers and deposits are not modelled.
 
 use super::deadline::{Early, Late};
 use super::quorum::least;
@@ -23,7 +23,8 @@ use serde::{Deserialize, Serialize};
 /// A threshold on its way down is counted in billionths, as in the source.
 const BILLION: u64 = 1_000_000_000;
 
-/// Thresholds that start higher, and fall to the vote's `majority` and `quorum` by the end of its period.
+/// Thresholds that start higher, and fall to the vote's `majority` and `quorum` by the end of its
+/// period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Falling")]
@@ -31,7 +32,8 @@ pub struct Falling<T = Ticks> {
     /// How the majority falls (OpenGov's approval). Absent: it is constant.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub majority: Option<Decline<T>>,
-    /// How the quorum falls (OpenGov's support); the quorum must be a share. Absent: it is constant.
+    /// How the quorum falls (OpenGov's support); the quorum must be a share. Absent: it is
+    /// constant.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub quorum: Option<Decline<T>>,
 }
@@ -46,7 +48,8 @@ pub struct Decline<T = Ticks> {
     /// Time until it reaches the final share, above 0 and at most the period. Absent: the period.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub over: Option<T>,
-    /// A point that the curve passes through, which makes it a hyperbola (OpenGov's reciprocal curve). Absent: a straight line.
+    /// A point that the curve passes through, which makes it a hyperbola (OpenGov's reciprocal
+    /// curve). Absent: a straight line.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub through: Option<Waypoint<T>>,
 }
@@ -63,7 +66,8 @@ pub struct Waypoint<T = Ticks> {
 }
 
 impl Decline {
-    /// Returns the threshold `elapsed` after the opening, rounded up, on the way to `last`. It is strict if `last` is.
+    /// Returns the threshold `elapsed` after the opening, rounded up, on the way to `last`. It is
+    /// strict if `last` is.
     fn threshold_at(&self, elapsed: Ticks, last: Ratio, period: Ticks) -> Ratio {
         let (now, end) = (u128::from(elapsed.0), u128::from(self.over.unwrap_or(period).0));
         if now >= end {
@@ -73,8 +77,12 @@ impl Decline {
         let (top, bottom) = (billionths(self.from), billionths(last));
         // The hyperbola through three points: `left / (left + gone)` of the fall is still to come.
         let (left, gone) = self.through.map_or((end - now, now), |Waypoint { after, share }| {
-            let (then, level) = (u128::from(after.0), billionths(share).clamp(bottom, top.max(bottom)));
-            ((level - bottom) * then * (end - now), top.saturating_sub(level) * now * end.saturating_sub(then))
+            let (then, level) =
+                (u128::from(after.0), billionths(share).clamp(bottom, top.max(bottom)));
+            (
+                (level - bottom) * then * (end - now),
+                top.saturating_sub(level) * now * end.saturating_sub(then),
+            )
         });
         let num = bottom + (top.saturating_sub(bottom) * left).div_ceil((left + gone).max(1));
         let share = Ratio::new(u64::try_from(num).unwrap_or(BILLION), BILLION).unwrap_or(last);
@@ -85,28 +93,56 @@ impl Decline {
         let (from, over) = (exact_part(self.from), time(self.over.unwrap_or(period)));
         let way = self.through.map_or_else(
             || "evenly".to_owned(),
-            |point| format!("along a hyperbola that passes {} after {}", exact_part(point.share), time(point.after)),
+            |point| {
+                format!(
+                    "along a hyperbola that passes {} after {}",
+                    exact_part(point.share),
+                    time(point.after)
+                )
+            },
         );
         format!("the {what} starts at {from} and falls to that level over {over}, {way}")
     }
 }
 
 impl Decline<Length> {
-    fn resolve_to_ticks(self, key: &str, last: Ratio, period: Length, draft: &mut dyn Draft) -> Decline {
+    fn resolve_to_ticks(
+        self,
+        key: &str,
+        last: Ratio,
+        period: Length,
+        draft: &mut dyn Draft,
+    ) -> Decline {
         let Decline { from, over, through } = self;
         let (key, end) = (|part: &str| format!("falling.{key}.{part}"), over.unwrap_or(period));
         if from.value() <= last.value() {
-            draft.refuse(&key("from"), &format!("expected a share above the final {last}, found {from}"), "");
+            draft.refuse(
+                &key("from"),
+                &format!("expected a share above the final {last}, found {from}"),
+                "",
+            );
         }
         if end.0 == 0 || end.0 > period.0 {
-            draft.refuse(&key("over"), &format!("expected a time above 0 and at most the period of {period}, found {end}"), "");
+            draft.refuse(
+                &key("over"),
+                &format!("expected a time above 0 and at most the period of {period}, found {end}"),
+                "",
+            );
         }
         let through = through.map(|Waypoint { after, share }| {
             if after.0 == 0 || after.0 >= end.0 {
-                draft.refuse(&key("through.after"), &format!("expected a time between 0 and {end}, found {after}"), "");
+                draft.refuse(
+                    &key("through.after"),
+                    &format!("expected a time between 0 and {end}, found {after}"),
+                    "",
+                );
             }
             if share.value() <= last.value() || share.value() >= from.value() {
-                draft.refuse(&key("through.share"), &format!("expected a share between {last} and {from}, found {share}"), "");
+                draft.refuse(
+                    &key("through.share"),
+                    &format!("expected a share between {last} and {from}, found {share}"),
+                    "",
+                );
             }
             Waypoint { after: draft.ticks(&key("through.after"), after), share }
         });
@@ -115,10 +151,17 @@ impl Decline<Length> {
 }
 
 /// Checks the `confirm` and `falling` of a vote, and returns them in ticks.
-pub(super) fn resolve_confirmation(vote: &Vote<Length>, draft: &mut dyn Draft) -> (Option<Ticks>, Option<Falling>) {
+pub(super) fn resolve_confirmation(
+    vote: &Vote<Length>,
+    draft: &mut dyn Draft,
+) -> (Option<Ticks>, Option<Falling>) {
     let (Some(confirm), Some(period)) = (vote.confirm, vote.period) else {
         if vote.confirm.is_some() {
-            draft.refuse("confirm", "only a vote with a `period` can be confirmed", "add a `period`, or remove `confirm`");
+            draft.refuse(
+                "confirm",
+                "only a vote with a `period` can be confirmed",
+                "add a `period`, or remove `confirm`",
+            );
         } else if vote.falling.is_some() {
             let hint = "add `confirm = \"1 day\"`, or `\"0 days\"` to pass as soon as they are met";
             draft.refuse("falling", "falling thresholds need a confirmation period", hint);
@@ -126,7 +169,11 @@ pub(super) fn resolve_confirmation(vote: &Vote<Length>, draft: &mut dyn Draft) -
         return (None, None);
     };
     if vote.early != Early::Never || vote.late != Late::Never {
-        draft.refuse("confirm", "a confirmation period already decides when the vote ends", "remove `early` and `late`");
+        draft.refuse(
+            "confirm",
+            "a confirmation period already decides when the vote ends",
+            "remove `early` and `late`",
+        );
     }
     let falling = vote.falling.map(|Falling { majority, quorum }| {
         if quorum.is_some() && vote.quorum.share().is_none() {
@@ -137,8 +184,11 @@ pub(super) fn resolve_confirmation(vote: &Vote<Length>, draft: &mut dyn Draft) -
             let hint = "set its final level, for example `majority = { at_least = \"50%\" }`";
             draft.refuse("falling.majority", "only a majority that is a share can fall", hint);
         }
-        let majority = majority.map(|curve| curve.resolve_to_ticks("majority", vote.majority.share(), period, draft));
-        let quorum = quorum.zip(vote.quorum.share()).map(|(curve, last)| curve.resolve_to_ticks("quorum", last, period, draft));
+        let majority = majority
+            .map(|curve| curve.resolve_to_ticks("majority", vote.majority.share(), period, draft));
+        let quorum = quorum
+            .zip(vote.quorum.share())
+            .map(|(curve, last)| curve.resolve_to_ticks("quorum", last, period, draft));
         Falling { majority, quorum }
     });
     (Some(draft.ticks("confirm", confirm)), falling)
@@ -161,17 +211,27 @@ impl<'v> Confirmation<'v> {
     fn result_at(self, elapsed: Ticks, facts: &Facts) -> Verdict {
         let Vote { quorum, majority, falling, .. } = *self.vote;
         let curves = falling.unwrap_or(Falling { majority: None, quorum: None });
-        let lowered_quorum = |(curve, last): (Decline, Ratio)| quorum.with_share(curve.threshold_at(elapsed, last, self.period));
-        let lowered_majority = |curve: Decline| majority.with_share(curve.threshold_at(elapsed, majority.share(), self.period));
+        let lowered_quorum = |(curve, last): (Decline, Ratio)| {
+            quorum.with_share(curve.threshold_at(elapsed, last, self.period))
+        };
+        let lowered_majority = |curve: Decline| {
+            majority.with_share(curve.threshold_at(elapsed, majority.share(), self.period))
+        };
         let quorum = curves.quorum.zip(quorum.share()).map_or(quorum, lowered_quorum);
-        self.vote.verdict_with_thresholds(quorum, curves.majority.map_or(majority, lowered_majority), facts)
+        self.vote.verdict_with_thresholds(
+            quorum,
+            curves.majority.map_or(majority, lowered_majority),
+            facts,
+        )
     }
 
-    /// Notes in `since` when the confirmation began or, if no ballot changes, will begin. Ballots count from the next morning.
+    /// Notes in `since` when the confirmation began or, if no ballot changes, will begin. Ballots
+    /// count from the next morning.
     pub fn remember(self, facts: &Facts) -> Memory {
         let (next, last) = (u64::from(facts.elapsed.0) + 1, u64::from(self.period.0));
         let ticks = |time: u64| Ticks(u32::try_from(time).unwrap_or(u32::MAX));
-        let passes = |time: u64| time >= next && self.result_at(ticks(time), facts) == Verdict::Pass;
+        let passes =
+            |time: u64| time >= next && self.result_at(ticks(time), facts) == Verdict::Pass;
         let running = facts.memory.since.filter(|since| u64::from(since.0) <= next && passes(next));
         let coming = || passes(last).then(|| ticks(least(last, passes)));
         Memory { since: running.or_else(coming), ..facts.memory }
@@ -193,8 +253,11 @@ impl<'v> Confirmation<'v> {
     }
 
     pub fn provisions(self, time: &dyn Fn(Ticks) -> String) -> Prose {
-        let curves =
-            self.vote.falling.into_iter().flat_map(|falling| [("majority", falling.majority), ("quorum", falling.quorum)]);
+        let curves = self
+            .vote
+            .falling
+            .into_iter()
+            .flat_map(|falling| [("majority", falling.majority), ("quorum", falling.quorum)]);
         Prose::default()
             .and_any(curves.filter_map(|(what, curve)| Some(curve?.describe(what, self.period, time))))
             .and(match self.length {
@@ -221,18 +284,34 @@ mod tests {
     #[test]
     fn curves_pass_through_their_points() {
         let period = Ticks(28);
-        let root_approval = Decline { through: Some(Waypoint { after: Ticks(4), share: ratio(4, 5) }), ..line(ratio(1, 1)) };
+        let root_approval = Decline {
+            through: Some(Waypoint { after: Ticks(4), share: ratio(4, 5) }),
+            ..line(ratio(1, 1))
+        };
         // Its equation is 0.2222 / (x + 0.3333) + 0.3333, with x the share of the period.
-        for (day, share) in [(0, ratio(1, 1)), (4, ratio(4, 5)), (14, ratio(3, 5)), (28, Ratio::HALF), (40, Ratio::HALF)] {
-            assert_eq!(root_approval.threshold_at(Ticks(day), Ratio::HALF, period), share, "day {day}");
+        for (day, share) in [
+            (0, ratio(1, 1)),
+            (4, ratio(4, 5)),
+            (14, ratio(3, 5)),
+            (28, Ratio::HALF),
+            (40, Ratio::HALF),
+        ] {
+            assert_eq!(
+                root_approval.threshold_at(Ticks(day), Ratio::HALF, period),
+                share,
+                "day {day}"
+            );
         }
         let short = Decline { over: Some(Ticks(10)), ..line(Ratio::HALF) };
-        for (day, share) in [(0, Ratio::HALF), (4, ratio(3, 10)), (10, ratio(0, 1)), (11, ratio(0, 1))] {
+        for (day, share) in
+            [(0, Ratio::HALF), (4, ratio(3, 10)), (10, ratio(0, 1)), (11, ratio(0, 1))]
+        {
             assert_eq!(short.threshold_at(Ticks(day), ratio(0, 1), period), share, "day {day}");
         }
     }
 
-    /// Returns the morning on which a vote of 100 members ends, and how. `tallies`: day, and yes and no by its evening.
+    /// Returns the morning on which a vote of 100 members ends, and how. `tallies`: day, and yes
+    /// and no by its evening.
     fn outcome(rule: &Vote, tallies: &[(u32, u32, u32)]) -> (u32, Verdict) {
         let mut facts = quiet(seats(100));
         for day in 0.. {
@@ -251,8 +330,13 @@ mod tests {
     #[test]
     fn a_vote_passes_once_its_thresholds_have_held_for_the_confirmation_period() {
         // The majority falls from 100 % by 5 points a day, the quorum from 50 % by 4.
-        let falling = Some(Falling { majority: Some(line(ratio(1, 1))), quorum: Some(line(Ratio::HALF)) });
-        let plain = Vote::plain(Some(Ticks(10)), Quorum::ForAndAbstain(ratio(1, 10)), Majority::AtLeast(Ratio::HALF));
+        let falling =
+            Some(Falling { majority: Some(line(ratio(1, 1))), quorum: Some(line(Ratio::HALF)) });
+        let plain = Vote::plain(
+            Some(Ticks(10)),
+            Quorum::ForAndAbstain(ratio(1, 10)),
+            Majority::AtLeast(Ratio::HALF),
+        );
         let rule = Vote { confirm: Some(Ticks(2)), falling, ..plain };
         for (tallies, expected) in [
             (&[(0, 60, 0)][..], (3, Pass)),

@@ -9,7 +9,8 @@ use crate::text::{Prose, count, counted};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Consent: a proposal passes when all participants have responded and too few have a reasoned objection to block it.
+/// Consent: a proposal passes when all participants have responded and too few have a reasoned
+/// objection to block it.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Consent {
@@ -18,18 +19,19 @@ pub struct Consent {
     /// Number of objections that block a proposal, from 1. Default: 1.
     #[serde(default = "default_one")]
     pub blocked_by: u32,
-    /// Number of members who need not respond, from 1, provided that more than this number have. Absent: all must respond,
-    /// except at meetings.
+    /// Number of members who need not respond, from 1, provided that more than this number have.
+    /// Absent: all must respond, except at meetings.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub missing: Option<u32>,
     /// Valid grounds for an objection. Absent: any but private interest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grounds: Option<Vec<Ground>>,
-    /// Further tests that an objection must all pass. An objection to a proposal that diverts money is always valid. Default:
-    /// none.
+    /// Further tests that an objection must all pass. An objection to a proposal that diverts money
+    /// is always valid. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tests: Vec<Test>,
-    /// Who judges whether an objection has valid grounds: `nobody`, `other_members` or a body. Default: `nobody`.
+    /// Who judges whether an objection has valid grounds: `nobody`, `other_members` or a body.
+    /// Default: `nobody`.
     #[serde(default = "default_judge", skip_serializing_if = "is_nobody")]
     pub judged_by: String,
 }
@@ -71,20 +73,30 @@ impl Consent {
     /// Consent that so many objections block, on any grounds, judged by nobody.
     pub fn blocked_by(objections: u32) -> Consent {
         let (body, judged_by) = (String::new(), default_judge());
-        Consent { body, blocked_by: objections, missing: None, grounds: None, tests: Vec::new(), judged_by }
+        Consent {
+            body,
+            blocked_by: objections,
+            missing: None,
+            grounds: None,
+            tests: Vec::new(),
+            judged_by,
+        }
     }
 }
 
 impl Rule for Consent {
-    /// A meeting settles it: who is absent does not object. Between meetings silence is not consent: everybody must have
-    /// spoken, but for those who may be missing, though enough objections block as soon as they stand. An objection under
-    /// judgement keeps it open. A body without members consents to nothing and lapses.
+    /// A meeting settles it: who is absent does not object. Between meetings silence is not
+    /// consent: everybody must have spoken, but for those who may be missing, though enough
+    /// objections block as soon as they stand. An objection under judgement keeps it open. A body
+    /// without members consents to nothing and lapses.
     ///
     /// # Source
-    /// Holacracy constitution v5, art. 3.2-3.3, which has one objection block; the asynchronous form there takes silence
-    /// for consent, which here is [`super::Optimistic`]. Those who may be missing: rust-lang/rfcbot-rs @882991bc, `src/github/nag.rs`.
+    /// Holacracy constitution v5, art. 3.2-3.3, which has one objection block; the asynchronous
+    /// form there takes silence for consent, which here is [`super::Optimistic`]. Those who may be
+    /// missing: rust-lang/rfcbot-rs @882991bc, `src/github/nag.rs`.
     fn verdict(&self, facts: &Facts) -> Verdict {
-        let (members, yes, objections) = (facts.electorate.seats, facts.count.yes.seats, facts.objections.seats);
+        let (members, yes, objections) =
+            (facts.electorate.seats, facts.count.yes.seats, facts.objections.seats);
         let (spoken, silent) = (yes + objections, members.saturating_sub(yes + objections));
         // No more are missing than may be, and more have spoken.
         let few = |missing| silent <= missing && silent < spoken;
@@ -92,7 +104,9 @@ impl Rule for Consent {
             Verdict::Lapse
         } else if objections >= self.blocked_by {
             Verdict::Block
-        } else if facts.pending.seats == 0 && (facts.tabled || silent == 0 || self.missing.is_some_and(few)) {
+        } else if facts.pending.seats == 0
+            && (facts.tabled || silent == 0 || self.missing.is_some_and(few))
+        {
             Verdict::Pass
         } else {
             Verdict::Open
@@ -112,14 +126,20 @@ impl Rule for Consent {
     }
 
     fn check(&self, electors: &Electors) -> Vec<Defect> {
-        Vec::from_iter(Defect::too_many_objections("blocked_by", self.blocked_by, "objections", electors.seats))
+        Vec::from_iter(Defect::too_many_objections(
+            "blocked_by",
+            self.blocked_by,
+            "objections",
+            electors.seats,
+        ))
     }
 
     fn blocked_if(&self, article: &Article) -> Option<String> {
         let objections = self.blocked_by.max(1);
         let s = if objections == 1 { "s" } else { "" };
         let agreed = if self.has_grounds() { " on agreed grounds" } else { "" };
-        (!article.is_final && !article.is_own_cell).then(|| format!("if {} object{s}{agreed}", count(objections)))
+        (!article.is_final && !article.is_own_cell)
+            .then(|| format!("if {} object{s}{agreed}", count(objections)))
     }
 
     fn announced(&self, opening: &Opening) -> String {
@@ -129,16 +149,27 @@ impl Rule for Consent {
     fn article(&self, article: &Article) -> String {
         let Article { who, meeting, .. } = article;
         let silent = self.missing.filter(|_| meeting.is_empty());
-        let silent = silent.map_or_else(String::new, |missing| format!(", but {} may stay silent", count(missing)));
+        let silent = silent.map_or_else(String::new, |missing| {
+            format!(", but {} may stay silent", count(missing))
+        });
         match self.blocked_by {
             _ if article.is_own_cell => "each team decides for itself".to_owned(),
             _ if !article.is_final => format!("{who} must agree{meeting}{silent}"),
             // Whoever is away from a meeting has no objection there.
-            0 | 1 if !meeting.is_empty() => format!("a request passes unless anybody among {who} objects{meeting}"),
-            many if !meeting.is_empty() => format!("{who} can stop it{meeting}; it takes {}", counted(many, "objection")),
-            0 | 1 if self.has_grounds() => format!("{who} can stop it on agreed grounds; one objection is enough"),
+            0 | 1 if !meeting.is_empty() => {
+                format!("a request passes unless anybody among {who} objects{meeting}")
+            }
+            many if !meeting.is_empty() => {
+                format!("{who} can stop it{meeting}; it takes {}", counted(many, "objection"))
+            }
+            0 | 1 if self.has_grounds() => {
+                format!("{who} can stop it on agreed grounds; one objection is enough")
+            }
             0 | 1 => format!("{who} must all agree{silent}"),
-            many => format!("{who} must agree{silent}; it takes {} to stop it", counted(many, "objection")),
+            many => format!(
+                "{who} must agree{silent}; it takes {} to stop it",
+                counted(many, "objection")
+            ),
         }
     }
 
@@ -148,13 +179,19 @@ impl Rule for Consent {
         let s = if self.blocked_by == 1 { "s" } else { "" };
         let answers = match self.missing {
             None => "all must answer first: silence is not consent".to_owned(),
-            Some(missing) => format!("all but {} must answer first, and more than half in any case", count(missing)),
+            Some(missing) => format!(
+                "all but {} must answer first, and more than half in any case",
+                count(missing)
+            ),
         };
         let goes = Prose::of(format!("{what} goes to {who} for consent{meeting}"));
         if meeting.is_empty() && self.blocked_by == 1 && self.missing.is_none() {
-            return goes.and("it passes once every member has consented; silence is not consent").and("one objection blocks it");
+            return goes
+                .and("it passes once every member has consented; silence is not consent")
+                .and("one objection blocks it");
         }
-        goes.and(format!("it passes unless {} of {among} object{s}", count(self.blocked_by))).and_if(meeting.is_empty(), answers)
+        goes.and(format!("it passes unless {} of {among} object{s}", count(self.blocked_by)))
+            .and_if(meeting.is_empty(), answers)
     }
 
     fn outcomes(&self) -> [&'static str; 3] {
@@ -172,13 +209,16 @@ mod tests {
     use super::*;
     use Verdict::{Block, Lapse, Open, Pass};
 
-    /// Objections that block; then of five members: consents, objections, objections still judged, tabled; verdict.
+    /// Objections that block; then of five members: consents, objections, objections still judged,
+    /// tabled; verdict.
     #[track_caller]
     fn check(rows: &[(u32, (u32, u32, u32), bool, Verdict)]) {
         for &(blocked_by, (yes, objections, pending), tabled, verdict) in rows {
             let spoken = Facts { count: ballots(yes, 0, 0), tabled, ..quiet(seats(5)) };
             let facts = Facts { objections: seats(objections), pending: seats(pending), ..spoken };
-            let case = format!("{yes} consent, {objections} of {blocked_by} object, {pending} judged, tabled {tabled}");
+            let case = format!(
+                "{yes} consent, {objections} of {blocked_by} object, {pending} judged, tabled {tabled}"
+            );
             assert_eq!(Consent::blocked_by(blocked_by).verdict(&facts), verdict, "{case}");
         }
     }
@@ -207,12 +247,20 @@ mod tests {
 
     #[test]
     fn enough_objections_block_before_all_have_spoken() {
-        check(&[(1, (0, 1, 0), false, Block), (2, (0, 1, 0), false, Open), (2, (0, 2, 0), false, Block)]);
+        check(&[
+            (1, (0, 1, 0), false, Block),
+            (2, (0, 1, 0), false, Open),
+            (2, (0, 2, 0), false, Block),
+        ]);
     }
 
     #[test]
     fn an_objection_under_judgement_keeps_it_open() {
-        check(&[(1, (4, 0, 1), false, Open), (2, (4, 1, 1), false, Open), (1, (5, 0, 0), false, Pass)]);
+        check(&[
+            (1, (4, 0, 1), false, Open),
+            (2, (4, 1, 1), false, Open),
+            (1, (5, 0, 0), false, Pass),
+        ]);
     }
 
     #[test]
@@ -224,17 +272,31 @@ mod tests {
 
     #[test]
     fn a_meeting_waits_for_those_who_judge() {
-        check(&[(1, (4, 0, 1), true, Open), (1, (4, 1, 1), true, Block), (1, (5, 0, 0), true, Pass)]);
+        check(&[
+            (1, (4, 0, 1), true, Open),
+            (1, (4, 1, 1), true, Block),
+            (1, (5, 0, 0), true, Pass),
+        ]);
     }
 
     #[test]
     fn two_may_be_missing_where_the_rule_says_so() {
-        // rust-lang/rfcbot-rs: of eight reviewers six must have ticked, of three two; no concern may be open.
+        // rust-lang/rfcbot-rs: of eight reviewers six must have ticked, of three two; no concern
+        // may be open.
         let rule = Consent { missing: Some(2), ..Consent::blocked_by(1) };
-        for (members, yes, pending, verdict) in
-            [(8, 5, 0, Open), (8, 6, 0, Pass), (8, 6, 1, Open), (3, 2, 0, Pass), (4, 2, 0, Open), (4, 3, 0, Pass)]
-        {
-            let facts = Facts { count: ballots(yes, 0, 0), pending: seats(pending), ..quiet(seats(members)) };
+        for (members, yes, pending, verdict) in [
+            (8, 5, 0, Open),
+            (8, 6, 0, Pass),
+            (8, 6, 1, Open),
+            (3, 2, 0, Pass),
+            (4, 2, 0, Open),
+            (4, 3, 0, Pass),
+        ] {
+            let facts = Facts {
+                count: ballots(yes, 0, 0),
+                pending: seats(pending),
+                ..quiet(seats(members))
+            };
             assert_eq!(rule.verdict(&facts), verdict, "{yes} of {members}, {pending} judged");
         }
     }

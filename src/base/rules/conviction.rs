@@ -1,9 +1,13 @@
-//! Conviction voting: support grows the longer it stays, and the threshold rises with the share of the pool requested.
+//! Conviction voting: support grows the longer it stays, and the threshold rises with the share of
+//! the pool requested.
 
 use super::resolve::{twenty_percent, zero_percent};
 use super::weight::Basis;
 use super::wide_product::Uint320;
-use super::{Article, Count, Draft, Facts, GameForm, Memory, Opening, Resolve, Rule, Tempo, Verdict, Weighting};
+use super::{
+    Article, Count, Draft, Facts, GameForm, Memory, Opening, Resolve, Rule, Tempo, Verdict,
+    Weighting,
+};
 use crate::text::{Prose, exact_part};
 use crate::theory::conviction::keeps;
 use crate::units::{Ratio, Ticks};
@@ -11,8 +15,8 @@ use crate::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Conviction voting: support accumulates over time, and a proposal passes when it exceeds a threshold that rises with the share
-/// of the pool requested.
+/// Conviction voting: support accumulates over time, and a proposal passes when it exceeds a
+/// threshold that rises with the share of the pool requested.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Conviction {
@@ -24,11 +28,13 @@ pub struct Conviction {
     /// Time in which conviction halves once support is withdrawn, above 0. Default: 3 days.
     #[serde(default = "default_half_life")]
     pub half_life: Length,
-    /// Share of the uncommitted pool at or above which a proposal can never pass, 0 to 1 (`beta`). Default: 20%.
+    /// Share of the uncommitted pool at or above which a proposal can never pass, 0 to 1 (`beta`).
+    /// Default: 20%.
     #[serde(default = "twenty_percent")]
     pub reach: Ratio,
-    /// Scale of the threshold, 0 to 1 (`rho`): a very small proposal needs lasting support from a share of the weight equal to
-    /// `scale` divided by the square of `reach`. Default: 0.2%, which is 5 % of the weight.
+    /// Scale of the threshold, 0 to 1 (`rho`): a very small proposal needs lasting support from a
+    /// share of the weight equal to `scale` divided by the square of `reach`. Default: 0.2%, which
+    /// is 5 % of the weight.
     #[serde(default = "default_threshold_scale")]
     pub scale: Ratio,
     /// What is left of conviction after a tick, below 1: `alpha`.
@@ -66,23 +72,26 @@ impl Rule for Conviction {
     /// * `S`: the weight of the electorate; `r`: what is asked for, as a share of the pool.
     ///
     /// # Source
-    /// 1Hive/conviction-voting-app @27df568f, `ConvictionVoting.sol`; see [`crate::theory::conviction`]. Departs from it in that
-    /// all weight counts as active.
+    /// 1Hive/conviction-voting-app @27df568f, `ConvictionVoting.sol`; see
+    /// [`crate::theory::conviction`]. Departs from it in that all weight counts as active.
     fn verdict(&self, facts: &Facts) -> Verdict {
         if self.exceeds_threshold(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
     }
 
-    /// Conviction this morning: `y' = alpha y + x` for every tick since it was last counted, rounded down to the unit.
+    /// Conviction this morning: `y' = alpha y + x` for every tick since it was last counted,
+    /// rounded down to the unit.
     fn remember(&self, facts: &Facts) -> Option<Memory> {
         let before = facts.memory;
         let since = before.since.unwrap_or(Ticks(0));
-        let step = |gathered: u64| self.keeps.floor_of(gathered).saturating_add(facts.count.yes.weight.0);
-        let gathered = (since.0..facts.elapsed.0).fold(before.gathered, |gathered, _| step(gathered));
+        let step =
+            |gathered: u64| self.keeps.floor_of(gathered).saturating_add(facts.count.yes.weight.0);
+        let gathered =
+            (since.0..facts.elapsed.0).fold(before.gathered, |gathered, _| step(gathered));
         Some(Memory { gathered, since: Some(facts.elapsed), ..before })
     }
 
-    /// Conviction is linear in support: each has gathered its part of it, as if all had supported it for as long. Whoever came to it
-    /// only now has gathered nothing.
+    /// Conviction is linear in support: each has gathered its part of it, as if all had supported
+    /// it for as long. Whoever came to it only now has gathered nothing.
     fn memory_without(&self, memory: Memory, had: &Count, left: &Count) -> Memory {
         let (had, left) = (had.yes.weight.0, left.yes.weight.0);
         let gathered = Ratio { num: left.min(had), den: had.max(1) }.floor_of(memory.gathered);
@@ -132,14 +141,31 @@ impl Rule for Conviction {
 }
 
 impl Conviction {
-    /// `y (b - a) (n P - R d)^2 q > p S b (d P)^2` with `alpha = a / b`, `beta = n / d`, `rho = p / q`, the pool `P` and the
-    /// request `R`; `None` where the request is out of reach.
+    /// `y (b - a) (n P - R d)^2 q > p S b (d P)^2` with `alpha = a / b`, `beta = n / d`,
+    /// `rho = p / q`, the pool `P` and the request `R`; `None` where the request is out of reach.
     fn exceeds_threshold(&self, facts: &Facts) -> Option<bool> {
         let (asked, pool) = scale_to_fit(facts.setting.asked.0, facts.setting.pool.0, self.reach);
         let whole = self.reach.den.checked_mul(pool)?;
-        let room = self.reach.num.checked_mul(pool)?.checked_sub(self.reach.den.checked_mul(asked)?).filter(|room| *room > 0)?;
-        let has = Uint320::product([facts.memory.gathered, self.keeps.den - self.keeps.num, room, room, self.scale.den]);
-        let takes = Uint320::product([self.scale.num, facts.electorate.weight.0, self.keeps.den, whole, whole]);
+        let room = self
+            .reach
+            .num
+            .checked_mul(pool)?
+            .checked_sub(self.reach.den.checked_mul(asked)?)
+            .filter(|room| *room > 0)?;
+        let has = Uint320::product([
+            facts.memory.gathered,
+            self.keeps.den - self.keeps.num,
+            room,
+            room,
+            self.scale.den,
+        ]);
+        let takes = Uint320::product([
+            self.scale.num,
+            facts.electorate.weight.0,
+            self.keeps.den,
+            whole,
+            whole,
+        ]);
         Some(has > takes)
     }
 }
@@ -160,7 +186,8 @@ mod tests {
     use crate::theory::conviction::{self, Pool};
     use crate::units::{Money, Weight};
 
-    /// 1Hive's fixture: alpha 0.9, beta 0.2, rho 0.002, of 45 000 tokens 15 000 support a request of 1 000 in 15 000.
+    /// 1Hive's fixture: alpha 0.9, beta 0.2, rho 0.002, of 45 000 tokens 15 000 support a request
+    /// of 1 000 in 15 000.
     const RULE: Conviction = Conviction {
         body: String::new(),
         weight: Basis::PerSeat,
@@ -200,7 +227,10 @@ mod tests {
                 .remember(&Facts { elapsed: Ticks(elapsed), count, memory, ..facts(0, 0) })
                 .expect("it always notes something");
             let exact = conviction::after(0.9, f64::from(elapsed), 0.0, 15_000.0);
-            assert!((memory.gathered as f64 - exact).abs() < 10.0, "{elapsed}: {memory:?}, {exact}");
+            assert!(
+                (memory.gathered as f64 - exact).abs() < 10.0,
+                "{elapsed}: {memory:?}, {exact}"
+            );
         }
         // Vector cv-01 prints 97 698 after ten blocks.
         assert!(memory.gathered.abs_diff(97_698) < 10, "{memory:?}");
@@ -208,7 +238,8 @@ mod tests {
 
     #[test]
     fn whoever_is_missing_has_gathered_nothing() {
-        let yes = |weight| Count { yes: Side { seats: 1, weight: Weight(weight) }, ..Count::default() };
+        let yes =
+            |weight| Count { yes: Side { seats: 1, weight: Weight(weight) }, ..Count::default() };
         let memory = Memory { gathered: 90_000, ..Memory::default() };
         let without = |left| RULE.memory_without(memory, &yes(15_000), &yes(left)).gathered;
         assert_eq!([0, 5_000, 15_000, 20_000].map(without), [0, 30_000, 90_000, 90_000]);
@@ -219,8 +250,14 @@ mod tests {
         let pool = Pool { alpha: 0.9, beta: 0.2, rho: 0.002 };
         for asked in [0, 500, 1_500, 2_900] {
             let takes = pool.threshold(asked as f64 / 15_000.0, 45_000.0).expect("within reach");
-            for (gathered, verdict) in [(takes * 0.999, Verdict::Open), (takes * 1.001 + 1.0, Verdict::Pass)] {
-                assert_eq!(RULE.verdict(&facts(asked, gathered as u64)), verdict, "{asked} with {gathered} of {takes}");
+            for (gathered, verdict) in
+                [(takes * 0.999, Verdict::Open), (takes * 1.001 + 1.0, Verdict::Pass)]
+            {
+                assert_eq!(
+                    RULE.verdict(&facts(asked, gathered as u64)),
+                    verdict,
+                    "{asked} with {gathered} of {takes}"
+                );
             }
         }
     }

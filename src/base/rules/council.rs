@@ -1,16 +1,20 @@
-//! The council rule: m of n approvals, optionally with k vetoes; or a required number of committees, each m of n.
+//! The council rule: m of n approvals, optionally with k vetoes; or a required number of
+//! committees, each m of n.
 
 use super::drafting_errors::{Defect, Flaw};
 use super::quorum::QuorumBase;
 use super::quorum_check::QuorumCheck;
-use super::{Article, Draft, Electors, Facts, GameForm, Opening, Resolve, Rule, Side, Tempo, Verdict};
+use super::{
+    Article, Draft, Electors, Facts, GameForm, Opening, Resolve, Rule, Side, Tempo, Verdict,
+};
 use crate::text::{Prose, at_least, count, counted, exact_part};
 use crate::units::{Ratio, Ticks};
 use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A proposal passes when enough members approve, and is blocked once that number can no longer be reached.
+/// A proposal passes when enough members approve, and is blocked once that number can no longer be
+/// reached.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Council")]
@@ -19,13 +23,18 @@ pub struct Council<T = Ticks> {
     pub body: String,
     /// Approvals needed, from 1 to the number of seats; with `vetoes` from 0.
     pub approvals: u32,
-    /// Share of the seats that are held whose approval is enough too, above 0, so that vacancies lower the threshold; meeting it
-    /// exactly is enough. Absent: vacancies lower nothing.
-    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    /// Share of the seats that are held whose approval is enough too, above 0, so that vacancies
+    /// lower the threshold; meeting it exactly is enough. Absent: vacancies lower nothing.
+    #[serde(
+        default,
+        deserialize_with = "Threshold::read",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[schemars(with = "Option<Threshold>")]
     pub or_share: Option<Ratio>,
-    /// Number of committees that must approve, from 1. Each group in the body is a committee and needs `approvals` approvals of
-    /// its own (Lido's tiebreaker). Absent: all seats are counted together.
+    /// Number of committees that must approve, from 1. Each group in the body is a committee and
+    /// needs `approvals` approvals of its own (Lido's tiebreaker). Absent: all seats are counted
+    /// together.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub committees: Option<u32>,
     /// Number of ballots against that block a proposal, from 1. Absent: no veto.
@@ -34,10 +43,12 @@ pub struct Council<T = Ticks> {
     /// Earliest time after the stage opens at which a proposal can pass. Default: at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub not_before: Option<T>,
-    /// Minimum time during which vetoes are accepted, however many approvals there are. Default: none.
+    /// Minimum time during which vetoes are accepted, however many approvals there are. Default:
+    /// none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub veto_for: Option<T>,
-    /// Whether an approval still counts after its member has lost the seat, as in some contracts. Default: false, so it lapses.
+    /// Whether an approval still counts after its member has lost the seat, as in some contracts.
+    /// Default: false, so it lapses.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub keeps_approvals: bool,
 }
@@ -54,7 +65,16 @@ impl Resolve for Council {
     }
 
     fn resolve(written: &Council<Length>, draft: &mut dyn Draft) -> Council {
-        let Council { body, approvals, or_share, committees, vetoes, not_before, veto_for, keeps_approvals } = written.clone();
+        let Council {
+            body,
+            approvals,
+            or_share,
+            committees,
+            vetoes,
+            not_before,
+            veto_for,
+            keeps_approvals,
+        } = written.clone();
         match vetoes {
             None => draft.at_least_one("approvals", "approval", approvals),
             Some(vetoes) => draft.at_least_one("vetoes", "veto", vetoes),
@@ -66,16 +86,37 @@ impl Resolve for Council {
             }
         }
         if or_share.is_some_and(|share| share.num == 0) {
-            draft.refuse("or_share", "expected a share above 0, found 0", "remove `or_share` for a fixed number of approvals");
+            draft.refuse(
+                "or_share",
+                "expected a share above 0, found 0",
+                "remove `or_share` for a fixed number of approvals",
+            );
         } else if or_share.is_some() && committees.is_some() {
-            draft.refuse("or_share", "expected `or_share` or `committees`, found both", "remove one of the two");
+            draft.refuse(
+                "or_share",
+                "expected `or_share` or `committees`, found both",
+                "remove one of the two",
+            );
         }
         if veto_for.is_some() && vetoes.is_none() {
-            draft.refuse("veto_for", "there are no vetoes to take", "add `vetoes = 1`, or take `veto_for` out");
+            draft.refuse(
+                "veto_for",
+                "there are no vetoes to take",
+                "add `vetoes = 1`, or take `veto_for` out",
+            );
         }
         let not_before = not_before.map(|length| draft.ticks("not_before", length));
         let veto_for = veto_for.map(|length| draft.ticks("veto_for", length));
-        Council { body, approvals, or_share, committees, vetoes, not_before, veto_for, keeps_approvals }
+        Council {
+            body,
+            approvals,
+            or_share,
+            committees,
+            vetoes,
+            not_before,
+            veto_for,
+            keeps_approvals,
+        }
     }
 }
 
@@ -96,34 +137,43 @@ impl Council {
 
     /// Returns whether so many approvals are enough in this electorate.
     fn is_enough(&self, approvals: u32, electorate: Side) -> bool {
-        let is_reached = |share: Ratio| approvals > 0 && share.is_reached_by(approvals.into(), electorate.seats.into());
+        let is_reached = |share: Ratio| {
+            approvals > 0 && share.is_reached_by(approvals.into(), electorate.seats.into())
+        };
         approvals >= self.approvals || self.or_share.is_some_and(is_reached)
     }
 
     /// Whether there are approvals enough, and whether there may still be.
     fn approval_status(&self, facts: &Facts) -> (bool, bool) {
         let enough = |approvals: u32| self.is_enough(approvals, facts.electorate);
-        let reach = |electorate: Side, refusals: u32| enough(electorate.seats.saturating_sub(refusals));
+        let reach =
+            |electorate: Side, refusals: u32| enough(electorate.seats.saturating_sub(refusals));
         let Some(committees) = self.committees else {
             let refused = facts.count.no.seats + facts.count.abstain.seats;
             return (enough(facts.count.yes.seats), reach(facts.electorate, refused));
         };
-        let approving = facts.groups.iter().filter(|group| group.approvals.seats > 0 && enough(group.approvals.seats));
-        let able = facts.groups.iter().filter(|group| reach(group.electorate, group.refusals.seats));
+        let approving = facts
+            .groups
+            .iter()
+            .filter(|group| group.approvals.seats > 0 && enough(group.approvals.seats));
+        let able =
+            facts.groups.iter().filter(|group| reach(group.electorate, group.refusals.seats));
         (approving.count() >= committees as usize, able.count() >= committees as usize)
     }
 }
 
 impl Rule for Council {
-    /// An abstention is final and counts as not approving. A meeting that brings neither an
-    /// answer nor its impossibility lets the question lapse: the members who were away stopped it, and nobody spoke.
+    /// An abstention is final and counts as not approving. A meeting that brings neither an answer
+    /// nor its impossibility lets the question lapse: the members who were away stopped it, and
+    /// nobody spoke.
     ///
-    /// The first moment after a length of time is over it. Enough vetoes block at once: the source holds such a proposal until it
-    /// expires, which ends the same.
+    /// The first moment after a length of time is over it. Enough vetoes block at once: the source
+    /// holds such a proposal until it expires, which ends the same.
     ///
     /// # Source
-    /// Aragon multisig and Safe: m of n. Their deadline is the stage's `lapses_after`, not part of this rule. With vetoes:
-    /// aragon/staged-proposal-processor-plugin @96b83dd5, `src/StagedProposalProcessor.sol`. Committees: Lido's tiebreaker,
+    /// Aragon multisig and Safe: m of n. Their deadline is the stage's `lapses_after`, not part of
+    /// this rule. With vetoes: aragon/staged-proposal-processor-plugin @96b83dd5,
+    /// `src/StagedProposalProcessor.sol`. Committees: Lido's tiebreaker,
     /// lidofinance/dual-governance @0d31f5b3.
     fn verdict(&self, facts: &Facts) -> Verdict {
         let count = &facts.count;
@@ -151,38 +201,55 @@ impl Rule for Council {
     }
 
     fn check(&self, electors: &Electors) -> Vec<Defect> {
-        let fatal =
-            |key, message, hint: &str| vec![Defect { is_fatal: true, ..Defect::new(Flaw::UnmetQuorum, key, message, hint) }];
+        let fatal = |key, message, hint: &str| {
+            vec![Defect { is_fatal: true, ..Defect::new(Flaw::UnmetQuorum, key, message, hint) }]
+        };
         let Council { approvals, committees, .. } = self;
         if let Some(needed) = committees {
-            let able = |groups: &Vec<u32>| groups.iter().filter(|members| *members >= approvals).count();
+            let able =
+                |groups: &Vec<u32>| groups.iter().filter(|members| *members >= approvals).count();
             let able = electors.groups.iter().map(able).min();
             if let Some(able) = able.filter(|able| *able < *needed as usize) {
                 let (s, hint) = match needed {
                     1 => ("", "ask for fewer approvals"),
                     _ => ("s", "ask for fewer committees, or for fewer approvals in each"),
                 };
-                let message =
-                    format!("expected {needed} group{s} with {approvals} seats or more, a committee each, found {able}");
+                let message = format!(
+                    "expected {needed} group{s} with {approvals} seats or more, a committee each, found {able}"
+                );
                 return fatal("committees", message, hint);
             }
         }
         let needed = approvals.saturating_mul(committees.unwrap_or(1));
         if let Some(seats) = electors.seats.filter(|seats| needed > *seats) {
-            let message = format!("expected at most {seats} approvals, one for each seat, found {needed}");
+            let message =
+                format!("expected at most {seats} approvals, one for each seat, found {needed}");
             return fatal("approvals", message, "");
         }
-        Vec::from_iter(self.vetoes.and_then(|vetoes| Defect::too_many_objections("vetoes", vetoes, "vetoes", electors.seats)))
+        Vec::from_iter(self.vetoes.and_then(|vetoes| {
+            Defect::too_many_objections("vetoes", vetoes, "vetoes", electors.seats)
+        }))
     }
 
-    /// What is refused between meetings ends before the others have spoken, and tells nothing of how many would have.
+    /// What is refused between meetings ends before the others have spoken, and tells nothing of
+    /// how many would have.
     fn hurdles(&self, facts: &Facts) -> Vec<QuorumCheck> {
         let (cast, committees) = (facts.count.cast().seats, self.committees.unwrap_or(1));
-        let had = Ratio { num: (cast / committees).into(), den: (facts.electorate.seats / committees).max(1).into() };
+        let had = Ratio {
+            num: (cast / committees).into(),
+            den: (facts.electorate.seats / committees).max(1).into(),
+        };
         let is_met = self.is_enough(cast / committees, facts.electorate);
-        let hurdle =
-            QuorumCheck { key: "approvals", counted: QuorumBase::Cast, had, is_met, lowered: |had| had.num.max(1).to_string() };
-        Vec::from_iter((is_met || facts.tabled || self.verdict(facts) != Verdict::Block).then_some(hurdle))
+        let hurdle = QuorumCheck {
+            key: "approvals",
+            counted: QuorumBase::Cast,
+            had,
+            is_met,
+            lowered: |had| had.num.max(1).to_string(),
+        };
+        Vec::from_iter(
+            (is_met || facts.tabled || self.verdict(facts) != Verdict::Block).then_some(hurdle),
+        )
     }
 
     fn clock_key(&self) -> &'static str {
@@ -202,7 +269,10 @@ impl Rule for Council {
             }
             None => format!("{approvals} of {body} must approve{place}"),
             Some(committees) => {
-                format!("{} of {body} must approve{place}, each by {approvals}", counted(committees, "committee"))
+                format!(
+                    "{} of {body} must approve{place}, each by {approvals}",
+                    counted(committees, "committee")
+                )
             }
         }
     }
@@ -211,7 +281,10 @@ impl Rule for Council {
         let Article { who, time, .. } = article;
         let approvals = count(self.approvals);
         let approve = match (self.committees, self.approvals) {
-            (Some(committees), _) => format!("{} of {who} must approve, each by {approvals}", counted(committees, "group")),
+            (Some(committees), _) => format!(
+                "{} of {who} must approve, each by {approvals}",
+                counted(committees, "group")
+            ),
             (None, 0) => format!("{who} need not approve"),
             (None, _) => format!("{approvals} of {who} must approve"),
         };
@@ -220,9 +293,12 @@ impl Rule for Council {
             Some(0 | 1) => " and none may object".to_owned(),
             Some(vetoes) => format!(" and fewer than {} may object", count(vetoes)),
         };
-        let least = self.wakes().map_or_else(String::new, |least| format!(", for {} at least", time(least)));
-        let or_share =
-            self.or_share.map_or_else(String::new, |share| format!(" (or {} of those in office)", at_least(share, exact_part)));
+        let least = self
+            .wakes()
+            .map_or_else(String::new, |least| format!(", for {} at least", time(least)));
+        let or_share = self.or_share.map_or_else(String::new, |share| {
+            format!(" (or {} of those in office)", at_least(share, exact_part))
+        });
         format!("{approve}{or_share}{vetoes}{least}{}", article.meeting)
     }
 
@@ -243,24 +319,45 @@ impl Rule for Council {
             (None, n) => format!("it passes when {} of them {}", count(n), approve(n)),
             (Some(groups), n) => {
                 let each = if groups == 1 { "" } else { "each of " };
-                format!("it passes when it has {} within {each}{} of their groups", counted(n, "approval"), count(groups))
+                format!(
+                    "it passes when it has {} within {each}{} of their groups",
+                    counted(n, "approval"),
+                    count(groups)
+                )
             }
         };
         Prose::of(format!("{what} goes to {who}{meeting}"))
             .and(passes)
-            .and_any(
-                self.or_share
-                    .map(|share| format!("the approval of {} of those in office is enough too", at_least(share, exact_part))),
-            )
+            .and_any(self.or_share.map(|share| {
+                format!(
+                    "the approval of {} of those in office is enough too",
+                    at_least(share, exact_part)
+                )
+            }))
             .and_if(self.approvals > 0, "it is refused once too few are left who could approve")
-            .and_any(self.vetoes.map(|vetoes| format!("it is refused as soon as it has {} against it", counted(vetoes, "vote"))))
-            .and_any(self.wakes().map(|least| format!("it must be open for {} before it can pass", time(least))))
-            .and_if(self.keeps_approvals, "an approval still counts after its member has lost the seat")
-            .and_if(self.approvals > 0 && !meeting.is_empty(), "if the meeting neither approves nor refuses it, it lapses")
+            .and_any(self.vetoes.map(|vetoes| {
+                format!("it is refused as soon as it has {} against it", counted(vetoes, "vote"))
+            }))
+            .and_any(
+                self.wakes()
+                    .map(|least| format!("it must be open for {} before it can pass", time(least))),
+            )
+            .and_if(
+                self.keeps_approvals,
+                "an approval still counts after its member has lost the seat",
+            )
+            .and_if(
+                self.approvals > 0 && !meeting.is_empty(),
+                "if the meeting neither approves nor refuses it, it lapses",
+            )
     }
 
     fn tempo(&self, at_meeting: bool) -> Tempo {
-        let soonest = [self.wakes().or(Tempo::AT_ONCE), Tempo::AT_ONCE, Tempo::AT_ONCE.filter(|_| at_meeting)];
+        let soonest = [
+            self.wakes().or(Tempo::AT_ONCE),
+            Tempo::AT_ONCE,
+            Tempo::AT_ONCE.filter(|_| at_meeting),
+        ];
         match self.approvals {
             0 => Tempo::of(soonest, self.wakes().or(Some(Ticks(1)))),
             _ => Tempo { soonest, ..Tempo::of_members(at_meeting, None) },
@@ -276,7 +373,9 @@ impl Rule for Council {
     }
 
     fn play(&self) -> Result<GameForm, &'static str> {
-        Ok(self.committees.map_or(GameForm::Seats, |count| GameForm::Committees { count, seats: self.approvals }))
+        Ok(self
+            .committees
+            .map_or(GameForm::Seats, |count| GameForm::Committees { count, seats: self.approvals }))
     }
 }
 
@@ -291,8 +390,11 @@ mod tests {
     #[track_caller]
     fn check(rows: &[(u32, u32, (u32, u32, u32), bool, Verdict)]) {
         for &(approvals, electorate, (yes, no, abstain), tabled, verdict) in rows {
-            let facts = Facts { count: ballots(yes, no, abstain), tabled, ..quiet(seats(electorate)) };
-            let case = format!("{approvals} of {electorate}: yes {yes}, no {no}, abstain {abstain}, tabled {tabled}");
+            let facts =
+                Facts { count: ballots(yes, no, abstain), tabled, ..quiet(seats(electorate)) };
+            let case = format!(
+                "{approvals} of {electorate}: yes {yes}, no {no}, abstain {abstain}, tabled {tabled}"
+            );
             assert_eq!(Council::of(approvals).verdict(&facts), verdict, "{case}");
         }
     }
@@ -320,12 +422,20 @@ mod tests {
 
     #[test]
     fn an_abstention_is_not_an_approval_to_come() {
-        check(&[(3, 5, (0, 1, 1), false, Open), (3, 5, (2, 1, 2), false, Block), (3, 5, (0, 0, 5), true, Block)]);
+        check(&[
+            (3, 5, (0, 1, 1), false, Open),
+            (3, 5, (2, 1, 2), false, Block),
+            (3, 5, (0, 0, 5), true, Block),
+        ]);
     }
 
     #[test]
     fn a_meeting_without_an_answer_lets_it_lapse() {
-        check(&[(3, 5, (2, 1, 0), true, Lapse), (3, 5, (0, 0, 0), true, Lapse), (3, 5, (2, 1, 0), false, Open)]);
+        check(&[
+            (3, 5, (2, 1, 0), true, Lapse),
+            (3, 5, (0, 0, 0), true, Lapse),
+            (3, 5, (2, 1, 0), false, Open),
+        ]);
     }
 
     #[test]
@@ -351,13 +461,22 @@ mod tests {
             let facts = Facts { groups: &groups, ..quiet(seats(9)) };
             assert_eq!(rule.verdict(&facts), verdict, "{spoken:?}");
             let tabled = Facts { tabled: true, ..facts };
-            assert_eq!(rule.verdict(&tabled), if verdict == Open { Lapse } else { verdict }, "{spoken:?} at a meeting");
+            assert_eq!(
+                rule.verdict(&tabled),
+                if verdict == Open { Lapse } else { verdict },
+                "{spoken:?} at a meeting"
+            );
         }
     }
 
     #[test]
     fn vetoes_have_their_time_and_approvals_wait_for_it() {
-        let staged = Council { vetoes: Some(2), not_before: Some(Ticks(3)), veto_for: Some(Ticks(7)), ..Council::of(2) };
+        let staged = Council {
+            vetoes: Some(2),
+            not_before: Some(Ticks(3)),
+            veto_for: Some(Ticks(7)),
+            ..Council::of(2)
+        };
         let silent = Council { approvals: 0, ..staged.clone() };
         for (rule, elapsed, yes, no, verdict) in [
             (&staged, 2, 5, 0, Open),
@@ -371,7 +490,8 @@ mod tests {
             (&silent, 7, 0, 2, Block),
             (&Council { vetoes: None, ..staged.clone() }, 3, 2, 1, Pass),
         ] {
-            let facts = Facts { elapsed: Ticks(elapsed), count: ballots(yes, no, 0), ..quiet(seats(5)) };
+            let facts =
+                Facts { elapsed: Ticks(elapsed), count: ballots(yes, no, 0), ..quiet(seats(5)) };
             assert_eq!(rule.verdict(&facts), verdict, "{rule:?} at {elapsed}: yes {yes}, no {no}");
         }
         assert_eq!((staged.wakes(), Council::of(2).wakes()), (Some(Ticks(7)), None));

@@ -15,13 +15,16 @@ pub enum Early {
     /// The vote never ends early.
     #[default]
     Never,
-    /// The vote ends once it would pass even if all remaining voters voted no (Aragon's early execution).
+    /// The vote ends once it would pass even if all remaining voters voted no (Aragon's early
+    /// execution).
     Carried,
-    /// The vote ends once the remaining voters cannot change the result, whether it passes or fails.
+    /// The vote ends once the remaining voters cannot change the result, whether it passes or
+    /// fails.
     Decided,
-    /// The vote ends once it is passing and ballots in favour reach this share of the electorate's weight, regardless of the
-    /// quorum (OpenZeppelin's super quorum). With a share above one half it also waits until the remaining voters cannot defeat
-    /// it; a smaller share can end a vote that they could still reverse.
+    /// The vote ends once it is passing and ballots in favour reach this share of the electorate's
+    /// weight, regardless of the quorum (OpenZeppelin's super quorum). With a share above one half
+    /// it also waits until the remaining voters cannot defeat it; a smaller share can end a vote
+    /// that they could still reverse.
     Super(
         #[serde(deserialize_with = "Threshold::read")]
         #[schemars(with = "Threshold")]
@@ -32,31 +35,46 @@ pub enum Early {
 impl Early {
     /// Returns the verdict on a vote whose period is still running.
     ///
-    /// Delegated votes count as not yet cast, because their owners may still vote. Quorum and majority are monotone in each side, so
-    /// a result is certain if it holds when the remaining members all stay silent, or all cast the same kind of ballot.
+    /// Delegated votes count as not yet cast, because their owners may still vote. Quorum and
+    /// majority are monotone in each side, so a result is certain if it holds when the remaining
+    /// members all stay silent, or all cast the same kind of ballot.
     pub(super) fn verdict(self, vote: &Vote, facts: &Facts) -> Verdict {
         let (count, vetoes) = facts.own_ballots.unwrap_or((facts.count, facts.objections));
         let (cast, all) = (count.cast(), facts.electorate);
-        let rest =
-            Side { seats: all.seats.saturating_sub(cast.seats), weight: Weight(all.weight.0.saturating_sub(cast.weight.0)) };
+        let rest = Side {
+            seats: all.seats.saturating_sub(cast.seats),
+            weight: Weight(all.weight.0.saturating_sub(cast.weight.0)),
+        };
         match self {
             Early::Never => Verdict::Open,
             Early::Super(share) => {
                 let enough = count.yes.weight.0 >= share.ceil_of(facts.electorate.weight.0);
-                let opposed = Facts { count: Count { no: count.no + rest, ..count }, objections: vetoes + rest, ..*facts };
+                let opposed = Facts {
+                    count: Count { no: count.no + rest, ..count },
+                    objections: vetoes + rest,
+                    ..*facts
+                };
                 let is_safe = share.value() <= 0.5 || vote.passes_on_tally(&opposed) == Some(true);
-                if enough && is_safe && vote.passes_on_tally(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
+                if enough && is_safe && vote.passes_on_tally(facts) == Some(true) {
+                    Verdict::Pass
+                } else {
+                    Verdict::Open
+                }
             }
             Early::Carried | Early::Decided => {
-                let result = |(count, objections)| vote.current_verdict(&Facts { count, objections, ..*facts });
+                let result = |(count, objections)| {
+                    vote.current_verdict(&Facts { count, objections, ..*facts })
+                };
                 let now = result((count, vetoes));
-                let may_end = now == Verdict::Pass || now == Verdict::Block && self == Early::Decided;
+                let may_end =
+                    now == Verdict::Pass || now == Verdict::Block && self == Early::Decided;
                 let extremes = [
                     (Count { yes: count.yes + rest, ..count }, vetoes),
                     (Count { no: count.no + rest, ..count }, vetoes + rest),
                     (Count { abstain: count.abstain + rest, ..count }, vetoes),
                 ];
-                let is_certain = || all.seats > 0 && extremes.into_iter().all(|tally| result(tally) == now);
+                let is_certain =
+                    || all.seats > 0 && extremes.into_iter().all(|tally| result(tally) == now);
                 if may_end && is_certain() { now } else { Verdict::Open }
             }
         }
@@ -75,8 +93,13 @@ impl Early {
     pub fn provision(self) -> Option<String> {
         match self {
             Early::Never => None,
-            Early::Carried => Some("it passes early once the votes not yet cast cannot defeat it".to_owned()),
-            Early::Decided => Some("the vote ends early once the votes not yet cast cannot change the result".to_owned()),
+            Early::Carried => {
+                Some("it passes early once the votes not yet cast cannot defeat it".to_owned())
+            }
+            Early::Decided => Some(
+                "the vote ends early once the votes not yet cast cannot change the result"
+                    .to_owned(),
+            ),
             Early::Super(share) => Some(format!(
                 "it passes early, whatever the turnout, once it has its majority and {} of all votes are in favour",
                 exact_part(share)
@@ -93,10 +116,11 @@ pub enum Late<T = Ticks> {
     /// The vote is never extended.
     #[default]
     Never,
-    /// At least this much time is left after the day on which the quorum was first met (OpenZeppelin's late quorum).
+    /// At least this much time is left after the day on which the quorum was first met
+    /// (OpenZeppelin's late quorum).
     QuorumExtends(T),
-    /// If the vote starts to pass in the last part of its period, it is extended for ballots against only (Nouns' objection
-    /// period).
+    /// If the vote starts to pass in the last part of its period, it is extended for ballots
+    /// against only (Nouns' objection period).
     ObjectionOnly {
         /// Length of the last part of the period, above 0.
         last: T,
@@ -111,7 +135,11 @@ impl Late<Length> {
         match (self, period) {
             (Late::Never, _) => Late::Never,
             (_, None) => {
-                draft.refuse("late", "only a vote with a `period` can last longer", "add a `period`, or take `late` out");
+                draft.refuse(
+                    "late",
+                    "only a vote with a `period` can last longer",
+                    "add a `period`, or take `late` out",
+                );
                 Late::Never
             }
             (Late::QuorumExtends(extension), Some(_)) => {
@@ -127,9 +155,16 @@ impl Late<Length> {
                 draft.above_zero(keys[0], last);
                 draft.above_zero(keys[1], lasts);
                 if last.0 > period.0 {
-                    draft.refuse(keys[0], &format!("expected at most the period of {period}, found {last}"), "");
+                    draft.refuse(
+                        keys[0],
+                        &format!("expected at most the period of {period}, found {last}"),
+                        "",
+                    );
                 }
-                Late::ObjectionOnly { last: draft.ticks(keys[0], last), lasts: draft.ticks(keys[1], lasts) }
+                Late::ObjectionOnly {
+                    last: draft.ticks(keys[0], last),
+                    lasts: draft.ticks(keys[1], lasts),
+                }
             }
         }
     }
@@ -140,9 +175,10 @@ impl Late {
     pub fn provision(self, time: &dyn Fn(Ticks) -> String) -> Option<String> {
         match self {
             Late::Never => None,
-            Late::QuorumExtends(left) => {
-                Some(format!("the vote stays open for at least {} after that quorum is first met", time(left)))
-            }
+            Late::QuorumExtends(left) => Some(format!(
+                "the vote stays open for at least {} after that quorum is first met",
+                time(left)
+            )),
             Late::ObjectionOnly { last, lasts } => Some(format!(
                 "if the vote turns in its favour within {} of the end, votes against are taken for another {}",
                 time(last),

@@ -32,7 +32,8 @@ pub enum Flaw {
     IdleControl,
     /// A limit, a wallet or the reserve stops much of the honest work.
     TightControl,
-    /// A sanction can be outlasted, is judged by the accused's own group, or can be turned against honest members.
+    /// A sanction can be outlasted, is judged by the accused's own group, or can be turned against
+    /// honest members.
     UnsafeSanction,
     /// A change can never begin, or does nothing.
     IdleChange,
@@ -67,40 +68,70 @@ pub struct Defect {
 
 impl Defect {
     /// One that is worth a warning.
-    pub fn new(flaw: Flaw, path: impl Into<String>, message: impl Into<String>, hint: impl Into<String>) -> Defect {
-        Defect { flaw, path: path.into(), message: message.into(), hint: hint.into(), is_fatal: false }
+    pub fn new(
+        flaw: Flaw,
+        path: impl Into<String>,
+        message: impl Into<String>,
+        hint: impl Into<String>,
+    ) -> Defect {
+        Defect {
+            flaw,
+            path: path.into(),
+            message: message.into(),
+            hint: hint.into(),
+            is_fatal: false,
+        }
     }
 
-    /// That of a share which asks for another number of seats than the simple fraction that it was rounded from: seven of nine for
-    /// `66.7%`, six for `2/3`; or than the majority that `51%` stands for. `None` where both ask for the same.
+    /// That of a share which asks for another number of seats than the simple fraction that it was
+    /// rounded from: seven of nine for `66.7%`, six for `2/3`; or than the majority that `51%`
+    /// stands for. `None` where both ask for the same.
     pub fn of_rounding(path: &str, share: Ratio, reach: Enough, seats: u32) -> Option<Defect> {
-        let (share, reach) = share.strictly_above().map_or((share, reach), |share| (share, Enough::Above));
+        let (share, reach) =
+            share.strictly_above().map_or((share, reach), |share| (share, Enough::Above));
         let needed = |share: Ratio| match reach {
             Enough::AtLeast => share.ceil_of(seats.into()),
             Enough::Above => share.floor_of(seats.into()) + 1,
             Enough::Down => share.floor_of(seats.into()),
         };
-        let (meant, expected, hint) = if matches!((share.num, share.den), (51, 100) | (501, 1_000)) && seats > 0 {
-            let most = u64::from(seats / 2 + 1);
-            let mend = match reach {
-                Enough::Above => "`\"50%\"`".to_owned(),
-                Enough::AtLeast if path.ends_with("majority") => "`above` for `at_least`, with `\"50%\"`,".to_owned(),
-                Enough::AtLeast | Enough::Down => "`\"> 50%\"`".to_owned(),
+        let (meant, expected, hint) =
+            if matches!((share.num, share.den), (51, 100) | (501, 1_000)) && seats > 0 {
+                let most = u64::from(seats / 2 + 1);
+                let mend = match reach {
+                    Enough::Above => "`\"50%\"`".to_owned(),
+                    Enough::AtLeast if path.ends_with("majority") => {
+                        "`above` for `at_least`, with `\"50%\"`,".to_owned()
+                    }
+                    Enough::AtLeast | Enough::Down => "`\"> 50%\"`".to_owned(),
+                };
+                ("more than half".to_owned(), most, format!("write {mend} if a majority is meant"))
+            } else {
+                let meant @ Ratio { num, den } = share.rounded_from()?;
+                (
+                    format!("`{num}/{den}`"),
+                    needed(meant),
+                    format!("write `\"{num}/{den}\"` if that is what it was rounded from"),
+                )
             };
-            ("more than half".to_owned(), most, format!("write {mend} if a majority is meant"))
-        } else {
-            let meant @ Ratio { num, den } = share.rounded_from()?;
-            (format!("`{num}/{den}`"), needed(meant), format!("write `\"{num}/{den}\"` if that is what it was rounded from"))
-        };
         let found = needed(share);
-        let message = format!("`{share}` asks for {found} of {seats} seats, {meant} for {expected}");
+        let message =
+            format!("`{share}` asks for {found} of {seats} seats, {meant} for {expected}");
         (found != expected).then(|| Defect::new(Flaw::RoundedThreshold, path, message, hint))
     }
 
-    /// That of more objections, or whatever else stops a proposal, than there are seats; `None` where there are enough.
-    pub(super) fn too_many_objections(key: &str, needed: u32, what: &str, seats: Option<u32>) -> Option<Defect> {
+    /// That of more objections, or whatever else stops a proposal, than there are seats; `None`
+    /// where there are enough.
+    pub(super) fn too_many_objections(
+        key: &str,
+        needed: u32,
+        what: &str,
+        seats: Option<u32>,
+    ) -> Option<Defect> {
         let seats = seats.filter(|seats| needed > *seats)?;
-        let never = format!("{needed} {what} can never block: the body has {seats} seat{}", if seats == 1 { "" } else { "s" });
+        let never = format!(
+            "{needed} {what} can never block: the body has {seats} seat{}",
+            if seats == 1 { "" } else { "s" }
+        );
         Some(Defect::new(Flaw::FutileObjections, key, never, format!("ask for at most {seats}")))
     }
 

@@ -18,7 +18,8 @@ pub enum Ballot {
     Block,
     /// Electors rank the candidates, and the seats are filled one after another by instant run-off.
     Ranked,
-    /// The single transferable vote, by the Scottish rules: electors rank the candidates, and seats are shared proportionally.
+    /// The single transferable vote, by the Scottish rules: electors rank the candidates, and seats
+    /// are shared proportionally.
     Stv,
 }
 
@@ -30,13 +31,15 @@ pub enum Venue {
     Meeting,
 }
 
-/// Recall: the electors are polled at regular intervals, and recalled seat holders may not stand for the term that follows.
+/// Recall: the electors are polled at regular intervals, and recalled seat holders may not stand
+/// for the term that follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound(deserialize = "T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "RecallFile", bound = "T: JsonSchema + Serialize + From<Length>")]
 pub struct Recall<T = Ticks> {
-    /// Share of all electors who must want a recall, 0 to 1; meeting it exactly is enough. They want one if they distrust somebody
-    /// in office, or are disappointed by what those in office have let pass.
+    /// Share of all electors who must want a recall, 0 to 1; meeting it exactly is enough. They
+    /// want one if they distrust somebody in office, or are disappointed by what those in office
+    /// have let pass.
     #[serde(deserialize_with = "Threshold::read")]
     #[schemars(with = "Threshold")]
     pub share: Ratio,
@@ -49,16 +52,23 @@ fn thirty_days<T: From<Length>>() -> T {
     Length::days(30).into()
 }
 
-/// Seats that are filled by election; the body's members are the candidates. The first election is at the start.
+/// Seats that are filled by election; the body's members are the candidates. The first election is
+/// at the start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields, bound(deserialize = "B: Deserialize<'de>, T: Deserialize<'de> + From<Length>, M: Deserialize<'de>"))]
+#[serde(
+    deny_unknown_fields,
+    bound(
+        deserialize = "B: Deserialize<'de>, T: Deserialize<'de> + From<Length>, M: Deserialize<'de>"
+    )
+)]
 #[schemars(
     rename = "ElectedFile",
     bound = "B: JsonSchema + Serialize, T: JsonSchema + Serialize + From<Length>, M: JsonSchema + Serialize"
 )]
 pub struct Election<B = BodyId, T = Ticks, M = ()> {
-    /// The electing body. Its members vote for the candidates closest to their own preferred position, and avoid those whom they
-    /// distrust. All take part, unless their group has a `turnout` or the election is held `at` a meeting.
+    /// The electing body. Its members vote for the candidates closest to their own preferred
+    /// position, and avoid those whom they distrust. All take part, unless their group has a
+    /// `turnout` or the election is held `at` a meeting.
     pub by: B,
     /// Seats to be filled, from 1.
     pub seats: u32,
@@ -67,7 +77,8 @@ pub struct Election<B = BodyId, T = Ticks, M = ()> {
     /// How electors vote, and how the votes are counted. Default: `single`.
     #[serde(default)]
     pub ballot: Ballot,
-    /// Maximum number of consecutive terms, from 1; the rest of a term after a vacancy does not count. Absent: any number.
+    /// Maximum number of consecutive terms, from 1; the rest of a term after a vacancy does not
+    /// count. Absent: any number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub terms: Option<u32>,
     /// Conditions for recalling seat holders before their term ends. Absent: never.
@@ -76,38 +87,44 @@ pub struct Election<B = BodyId, T = Ticks, M = ()> {
     /// Source of each elector's voting weight; a recall counts heads. Absent: one vote each.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub weight: Option<Basis>,
-    /// Staggered terms: the number of classes of seats, from 2 to `seats`, which are elected in turn. The first terms are
-    /// shortened to begin the rotation. Absent: all terms end together.
+    /// Staggered terms: the number of classes of seats, from 2 to `seats`, which are elected in
+    /// turn. The first terms are shortened to begin the rotation. Absent: all terms end together.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub staggered: Option<u32>,
-    /// Time from a seat falling vacant to a by-election for the rest of its term, above 0. Absent: the seat stays vacant until
-    /// its term ends.
+    /// Time from a seat falling vacant to a by-election for the rest of its term, above 0. Absent:
+    /// the seat stays vacant until its term ends.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by_election: Option<T>,
-    /// Body that votes in a by-election instead of the electors, such as the elected body itself (co-option); needs
-    /// `by_election`. Whoever it chooses serves until the next regular election of any seat. Absent: the electors vote.
+    /// Body that votes in a by-election instead of the electors, such as the elected body itself
+    /// (co-option); needs `by_election`. Whoever it chooses serves until the next regular election
+    /// of any seat. Absent: the electors vote.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub co_opted_by: Option<B>,
-    /// Votes that must support a nomination, from 1, counted by `weight`. Each elector supports as many candidates as there are
-    /// open seats. Absent: everybody is on the ballot.
+    /// Votes that must support a nomination, from 1, counted by `weight`. Each elector supports as
+    /// many candidates as there are open seats. Absent: everybody is on the ballot.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nomination: Option<u32>,
-    /// Where the electors vote. With `meeting`, a term ends at the regular meeting nearest to its end, and those in office stay
-    /// until a meeting has its quorum. Absent: in a ballot on the day on which the term ends, without a quorum.
+    /// Where the electors vote. With `meeting`, a term ends at the regular meeting nearest to its
+    /// end, and those in office stay until a meeting has its quorum. Absent: in a ballot on the day
+    /// on which the term ends, without a quorum.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at: Option<Venue>,
-    /// Most seats that the members of one group hold at once, from 1, as for employees of one company. Absent: any number.
+    /// Most seats that the members of one group hold at once, from 1, as for employees of one
+    /// company. Absent: any number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub per_group_at_most: Option<u32>,
-    /// The electors hold a by-election only when less than this share of the `seats` is filled, above 0 and up to 1; needs
-    /// `by_election`. Until then a vacant seat stays vacant, or is filled by `co_opted_by`. Absent: for every vacancy.
+    /// The electors hold a by-election only when less than this share of the `seats` is filled,
+    /// above 0 and up to 1; needs `by_election`. Until then a vacant seat stays vacant, or is
+    /// filled by `co_opted_by`. Absent: for every vacancy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub by_election_below: Option<Ratio>,
-    /// Time from the end of the last term that `terms` allows until a member may stand again, above 0. Absent: one term.
+    /// Time from the end of the last term that `terms` allows until a member may stand again,
+    /// above 0. Absent: one term.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub returns_after: Option<T>,
-    /// A motion that must confirm each winner, except those of the first election; if it fails, the runner-up is put forward.
-    /// Until then an outgoing holder who stood again stays in office. Absent: winners take their seats at once.
+    /// A motion that must confirm each winner, except those of the first election; if it fails, the
+    /// runner-up is put forward. Until then an outgoing holder who stood again stays in office.
+    /// Absent: winners take their seats at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub confirmed: Option<M>,
 }
@@ -135,11 +152,15 @@ impl Election {
         }
     }
 
-    /// Returns the length of the first term of the seat that is filled in this place, from 0. Those with most votes serve longest.
+    /// Returns the length of the first term of the seat that is filled in this place, from 0. Those
+    /// with most votes serve longest.
     pub fn first_term(&self, place: usize) -> Ticks {
         let classes = u64::from(self.staggered.unwrap_or(1).max(1));
         let share = Ratio { num: classes - place as u64 % classes, den: classes };
-        Ticks(u32::try_from(share.ceil_of(self.term.0.into())).expect("a share of a term is no longer than the term"))
+        Ticks(
+            u32::try_from(share.ceil_of(self.term.0.into()))
+                .expect("a share of a term is no longer than the term"),
+        )
     }
 
     /// Whether somebody who has served so many terms in a row may stand.
@@ -147,8 +168,8 @@ impl Election {
         self.terms.is_none_or(|most| served < most)
     }
 
-    /// Seats that so many electors are sure of against so many others, if both sides have candidates enough and spread their votes
-    /// as well as they can. A tie goes to the others.
+    /// Seats that so many electors are sure of against so many others, if both sides have
+    /// candidates enough and spread their votes as well as they can. A tie goes to the others.
     pub fn seats_won(&self, electors: u32, others: u32) -> u32 {
         self.seats_won_by_weight(electors.into(), others.into())
     }
@@ -157,7 +178,9 @@ impl Election {
     pub(crate) fn seats_won_by_weight(&self, electors: u64, others: u64) -> u32 {
         match self.ballot {
             Ballot::Single | Ballot::Stv => {
-                let is_sure = |won: &u32| electors / u64::from(*won) > others / u64::from(self.seats - won + 1);
+                let is_sure = |won: &u32| {
+                    electors / u64::from(*won) > others / u64::from(self.seats - won + 1)
+                };
                 (1..=self.seats).take_while(is_sure).last().unwrap_or(0)
             }
             Ballot::Block | Ballot::Ranked if electors > others => self.seats,
@@ -187,37 +210,66 @@ impl Election {
             Basis::Reputation => Some("their reputation"),
             Basis::Mixed(_) => Some("a mix of their holdings"),
         });
-        let is_partial = self.ballot == Ballot::Block && (self.staggered.is_some() || self.by_election.is_some());
-        let votes =
-            if is_partial { "one candidate for each open seat".to_owned() } else { counted(self.votes_each(), "candidate") };
+        let is_partial = self.ballot == Ballot::Block
+            && (self.staggered.is_some() || self.by_election.is_some());
+        let votes = if is_partial {
+            "one candidate for each open seat".to_owned()
+        } else {
+            counted(self.votes_each(), "candidate")
+        };
         let seats = counted(self.seats, "seat");
-        let earlier = if self.ballot == Ballot::Stv { " that no earlier stage of the count breaks" } else { "" };
-        let cap = |most| format!("no group holds more than {}; its further candidates are passed over", counted(most, "seat"));
+        let earlier = if self.ballot == Ballot::Stv {
+            " that no earlier stage of the count breaks"
+        } else {
+            ""
+        };
+        let cap = |most| {
+            format!(
+                "no group holds more than {}; its further candidates are passed over",
+                counted(most, "seat")
+            )
+        };
         let (ballot, count) = match self.ballot {
-            Ballot::Single | Ballot::Block => (format!("each elector votes for {votes}"), "the most votes win"),
-            Ballot::Ranked => ("each elector ranks the candidates".to_owned(), "each seat in turn is filled by instant run-off"),
+            Ballot::Single | Ballot::Block => {
+                (format!("each elector votes for {votes}"), "the most votes win")
+            }
+            Ballot::Ranked => (
+                "each elector ranks the candidates".to_owned(),
+                "each seat in turn is filled by instant run-off",
+            ),
             Ballot::Stv => (
                 "each elector ranks the candidates".to_owned(),
                 "the seats are filled by the single transferable vote, with the Droop quota and the Scottish rules",
             ),
         };
-        Prose::of(format!("they are the candidates for {seats}, filled every {} by a vote of {electors}", time(self.term)))
-            .and_any(self.nomination.map(|votes| format!("a nomination needs the support of {}", counted(votes, "vote"))))
-            .and(ballot)
-            .and_any(weight.map(|weight| format!("electors are weighted by {weight}")))
-            .and(format!("{count}; a tie{earlier} is decided by lot"))
-            .and("a candidate needs no least number of votes, so one who is unopposed is elected")
-            .and_any(self.per_group_at_most.map(cap))
-            .then(self.terms.map(|most| term_limit_provisions(most, self.returns_after.map(time))))
-            .and_any(self.staggered.map(|classes| format!("the terms are staggered over {}", counted(classes, "election"))))
-            .and_any(self.by_election.map(|delay| self.by_election_provision(&time(delay))))
-            .then(self.recall.map(recall))
+        Prose::of(format!(
+            "they are the candidates for {seats}, filled every {} by a vote of {electors}",
+            time(self.term)
+        ))
+        .and_any(
+            self.nomination.map(|votes| {
+                format!("a nomination needs the support of {}", counted(votes, "vote"))
+            }),
+        )
+        .and(ballot)
+        .and_any(weight.map(|weight| format!("electors are weighted by {weight}")))
+        .and(format!("{count}; a tie{earlier} is decided by lot"))
+        .and("a candidate needs no least number of votes, so one who is unopposed is elected")
+        .and_any(self.per_group_at_most.map(cap))
+        .then(self.terms.map(|most| term_limit_provisions(most, self.returns_after.map(time))))
+        .and_any(self.staggered.map(|classes| {
+            format!("the terms are staggered over {}", counted(classes, "election"))
+        }))
+        .and_any(self.by_election.map(|delay| self.by_election_provision(&time(delay))))
+        .then(self.recall.map(recall))
     }
 
     fn by_election_provision(&self, delay: &str) -> String {
         match self.by_election_below.filter(|_| self.co_opted_by.is_none()).map(exact_part) {
             Some(share) => {
-                format!("seats stay vacant until less than {share} of them are held; a by-election then fills all after {delay}")
+                format!(
+                    "seats stay vacant until less than {share} of them are held; a by-election then fills all after {delay}"
+                )
             }
             None => format!("a vacant seat is filled by a by-election after {delay}"),
         }
@@ -226,14 +278,17 @@ impl Election {
     /// Returns whether so few seats are filled that `by_election_below` calls for a by-election.
     #[doc(hidden)]
     pub fn is_depleted(&self, n_filled: usize) -> bool {
-        self.by_election_below.is_some_and(|share| !share.is_reached_by(n_filled as u64, self.seats.into()))
+        self.by_election_below
+            .is_some_and(|share| !share.is_reached_by(n_filled as u64, self.seats.into()))
     }
 }
 
 /// Describes a term limit, after which a member waits this long, or else for one term.
 #[doc(hidden)]
 pub fn term_limit_provisions(most: u32, wait: Option<String>) -> Prose {
-    let pause = wait.as_ref().map_or_else(|| "a full term".to_owned(), |wait| format!("a full term, or of {wait},"));
+    let pause = wait
+        .as_ref()
+        .map_or_else(|| "a full term".to_owned(), |wait| format!("a full term, or of {wait},"));
     let wait = wait.unwrap_or_else(|| "a full term".to_owned());
     Prose::of(format!("nobody serves more than {} in a row", counted(most, "term")))
         .and(format!("whoever reaches that limit may not stand, even for a vacancy, until {wait} after the last one ends"))
@@ -241,8 +296,8 @@ pub fn term_limit_provisions(most: u32, wait: Option<String>) -> Prose {
         .and("filling a vacancy for the rest of a term does not count as a term")
 }
 
-/// Puts the candidates in the order in which they are seated: most votes first, ties to the earlier one. Nobody is seated without
-/// a vote.
+/// Puts the candidates in the order in which they are seated: most votes first, ties to the earlier
+/// one. Nobody is seated without a vote.
 ///
 /// * `votes`: by candidate; `order`: filled with those who are elected, at most `seats`.
 pub fn elect(votes: &[u64], seats: u32, order: &mut Vec<usize>) {
@@ -250,10 +305,17 @@ pub fn elect(votes: &[u64], seats: u32, order: &mut Vec<usize>) {
 }
 
 /// Seats candidates as [`elect`] does, but a tie goes to the candidate with the smaller lot.
-pub fn elect_with_lots(votes: &[u64], lot: impl Fn(usize) -> u64, seats: u32, order: &mut Vec<usize>) {
+pub fn elect_with_lots(
+    votes: &[u64],
+    lot: impl Fn(usize) -> u64,
+    seats: u32,
+    order: &mut Vec<usize>,
+) {
     order.clear();
     order.extend((0..votes.len()).filter(|candidate| votes[*candidate] > 0));
-    order.sort_unstable_by_key(|candidate| (std::cmp::Reverse(votes[*candidate]), lot(*candidate), *candidate));
+    order.sort_unstable_by_key(|candidate| {
+        (std::cmp::Reverse(votes[*candidate]), lot(*candidate), *candidate)
+    });
     order.truncate(seats as usize);
 }
 
@@ -273,13 +335,27 @@ mod tests {
         let rule = Election::plain(BodyId(0), 5, Ticks(1095));
         assert_eq!([0, 1, 4].map(|place| rule.first_term(place).0), [1095; 3]);
         let staggered = Election { staggered: Some(3), ..rule };
-        assert_eq!([0, 1, 2, 3, 4].map(|place| staggered.first_term(place).0), [1095, 730, 365, 1095, 730]);
+        assert_eq!(
+            [0, 1, 2, 3, 4].map(|place| staggered.first_term(place).0),
+            [1095, 730, 365, 1095, 730]
+        );
     }
 
     #[test]
     fn terms_in_a_row_are_counted() {
-        let rule = Election { ballot: Ballot::Block, terms: Some(2), ..Election::plain(BodyId(0), 3, Ticks(9)) };
-        assert!(rule.may_stand(1) && !rule.may_stand(2) && Election { terms: None, ..rule }.may_stand(99));
-        assert_eq!((rule.votes_each(), Election { ballot: Ballot::Single, ..rule }.votes_each()), (3, 1));
+        let rule = Election {
+            ballot: Ballot::Block,
+            terms: Some(2),
+            ..Election::plain(BodyId(0), 3, Ticks(9))
+        };
+        assert!(
+            rule.may_stand(1)
+                && !rule.may_stand(2)
+                && Election { terms: None, ..rule }.may_stand(99)
+        );
+        assert_eq!(
+            (rule.votes_each(), Election { ballot: Ballot::Single, ..rule }.votes_each()),
+            (3, 1)
+        );
     }
 }

@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Executive {
-    /// Whose first seat decides: a body, or `own_cell`. If the seat changes hands, the stage reopens for the successor.
+    /// Whose first seat decides: a body, or `own_cell`. If the seat changes hands, the stage
+    /// reopens for the successor.
     pub body: String,
 }
 
@@ -83,8 +84,13 @@ mod tests {
     #[track_caller]
     fn check(rows: &[(u32, (u32, u32, u32), bool, Verdict)]) {
         for &(electorate, (yes, no, abstain), tabled, verdict) in rows {
-            let facts = Facts { count: ballots(yes, no, abstain), tabled, ..quiet(seats(electorate)) };
-            assert_eq!(Executive::default().verdict(&facts), verdict, "yes {yes}, no {no}, abstain {abstain}, tabled {tabled}");
+            let facts =
+                Facts { count: ballots(yes, no, abstain), tabled, ..quiet(seats(electorate)) };
+            assert_eq!(
+                Executive::default().verdict(&facts),
+                verdict,
+                "yes {yes}, no {no}, abstain {abstain}, tabled {tabled}"
+            );
         }
     }
 

@@ -6,7 +6,8 @@
 //!      +------------- takes it back, if retractable -------+
 //! ```
 //!
-//! What is committed to work stays; only free money can be claimed. Money is floored to its unit, the dust stays behind.
+//! What is committed to work stays; only free money can be claimed. Money is floored to its unit,
+//! the dust stays behind.
 
 use super::resolve::{twenty_percent, zero_percent};
 use crate::text::{Prose, exact_part};
@@ -84,40 +85,42 @@ impl<T: From<Length>> Default for Notice<T> {
     }
 }
 
-/// A fork (Nouns): notices are held, and can be withdrawn, until they represent enough money; others may then join for a limited
-/// time, and all leave together.
+/// A fork (Nouns): notices are held, and can be withdrawn, until they represent enough money;
+/// others may then join for a limited time, and all leave together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound(deserialize = "T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "ForkRight", bound = "T: JsonSchema + Serialize + From<Length>")]
 pub struct ForkRight<T = Ticks> {
-    /// Share of the money paid in that the notices must exceed to start a fork, 0 to 1, in steps of 0.0001. Default: 20%.
+    /// Share of the money paid in that the notices must exceed to start a fork, 0 to 1, in steps of
+    /// 0.0001. Default: 20%.
     #[serde(default = "twenty_percent")]
     #[serde(deserialize_with = "Threshold::read_exceeded")]
     #[schemars(with = "Threshold")]
     pub above: Ratio,
-    /// Time during which others may join the fork, from the evening on which the threshold is exceeded, above 0. Default: 7
-    /// days.
+    /// Time during which others may join the fork, from the evening on which the threshold is
+    /// exceeded, above 0. Default: 7 days.
     #[serde(default = "seven_days::<T>")]
     pub window: T,
 }
 
-/// The right to leave and withdraw money. It determines what a departing member takes, and therefore how far others defer to
-/// that member (`deference`) and who loses by waiting. When a member wants to leave is set by the group's `exit_threshold`.
+/// The right to leave and withdraw money. It determines what a departing member takes, and
+/// therefore how far others defer to that member (`deference`) and who loses by waiting. When a
+/// member wants to leave is set by the group's `exit_threshold`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound(deserialize = "T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "Exit", bound = "T: JsonSchema + Serialize + From<Length>")]
 pub struct Exit<T = Ticks> {
     /// What a departing member may withdraw.
     pub takes: Takes,
-    /// How spending is charged to the members' contributions. Default: `pro_rata`; then a member's own uncommitted money is its
-    /// share of the pool.
+    /// How spending is charged to the members' contributions. Default: `pro_rata`; then a member's
+    /// own uncommitted money is its share of the pool.
     #[serde(default)]
     pub charged: Charging,
     /// Order in which members who leave on the same day are paid. Default: `batch`, assumed.
     #[serde(default)]
     pub paid: PaidOut,
-    /// How far ahead a member must give notice of leaving, and whether notice can be withdrawn. Default: 30 days, retractable;
-    /// assumed.
+    /// How far ahead a member must give notice of leaving, and whether notice can be withdrawn.
+    /// Default: 30 days, retractable; assumed.
     #[serde(default)]
     pub notice: Notice<T>,
     /// Time from the start during which nobody may give notice. Default: 0 days.
@@ -129,10 +132,12 @@ pub struct Exit<T = Ticks> {
     /// When notice can be given. Absent: on any day.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub window: Option<Window<T>>,
-    /// Whether a member who voted for a proposal that is still undecided is barred from giving notice (Moloch). Default: false.
+    /// Whether a member who voted for a proposal that is still undecided is barred from giving
+    /// notice (Moloch). Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub bound_by_yes: bool,
-    /// Members leave together in a fork instead of after individual notice. Absent: everybody leaves alone.
+    /// Members leave together in a fork instead of after individual notice. Absent: everybody
+    /// leaves alone.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fork: Option<ForkRight<T>>,
 }
@@ -160,9 +165,11 @@ impl Exit {
         }
     }
 
-    /// Whether notice can be given now: a moment at the end of the lock-up is in, at the end of a window is out.
+    /// Whether notice can be given now: a moment at the end of the lock-up is in, at the end of a
+    /// window is out.
     pub fn takes_notice(&self, now: Tick) -> bool {
-        let inside = self.window.is_none_or(|window| now.0 % window.every.0.max(1) < window.lasts.0);
+        let inside =
+            self.window.is_none_or(|window| now.0 % window.every.0.max(1) < window.lasts.0);
         now.0 >= self.lock_up.0 && inside
     }
 
@@ -175,20 +182,35 @@ impl Exit {
     pub fn notice_provisions(&self, time: &dyn Fn(Ticks) -> String) -> Prose {
         let not = if self.notice.retractable { "" } else { " not" };
         let notice = match (self.fork, self.notice.length) {
-            (Some(ForkRight { above, window }), _) => Prose::of("members leave only by a joint departure")
-                .and(format!("it begins once members who paid in more than {} of the money have given notice", exact_part(above)))
-                .and(format!("until then a notice may{not} be taken back"))
-                .and(format!("others have {} to join, and then all of them leave", time(window)))
-                .and("no new proposal is taken in that time"),
+            (Some(ForkRight { above, window }), _) => Prose::of(
+                "members leave only by a joint departure",
+            )
+            .and(format!(
+                "it begins once members who paid in more than {} of the money have given notice",
+                exact_part(above)
+            ))
+            .and(format!("until then a notice may{not} be taken back"))
+            .and(format!("others have {} to join, and then all of them leave", time(window)))
+            .and("no new proposal is taken in that time"),
             (None, Ticks(0)) => Prose::of("a member may leave on the day of giving notice"),
-            (None, length) => Prose::of(format!("a member may leave {} after giving notice", time(length)))
-                .and(format!("a notice may{not} be taken back")),
+            (None, length) => {
+                Prose::of(format!("a member may leave {} after giving notice", time(length)))
+                    .and(format!("a notice may{not} be taken back"))
+            }
         };
-        let window = |Window { every, lasts }| format!("notice can be given only for {} once every {}", time(lasts), time(every));
+        let window = |Window { every, lasts }| {
+            format!("notice can be given only for {} once every {}", time(lasts), time(every))
+        };
         notice
-            .and_if(self.lock_up.0 > 0, format!("nobody may give notice for {} from the start", time(self.lock_up)))
+            .and_if(
+                self.lock_up.0 > 0,
+                format!("nobody may give notice for {} from the start", time(self.lock_up)),
+            )
             .and_any(self.window.map(window))
-            .and_if(self.bound_by_yes, "whoever has voted for a proposal may not give notice until it is decided")
+            .and_if(
+                self.bound_by_yes,
+                "whoever has voted for a proposal may not give notice until it is decided",
+            )
     }
 
     /// What they take along, in words.
@@ -196,23 +218,36 @@ impl Exit {
         let charged = match self.charged {
             Charging::ProRata => "to all contributions in proportion",
             Charging::OldestFirst => "to the oldest money first",
-            Charging::Earmarked => "first to money earmarked for the team, then to the members in the order of their list",
+            Charging::Earmarked => {
+                "first to money earmarked for the team, then to the members in the order of their list"
+            }
             Charging::LeadFirst => "to the largest contributor first",
         };
         let takes = match self.takes {
             Takes::Nothing => return Prose::of("members who leave get no refund"),
-            Takes::OwnUncommitted => Prose::of("those who leave take along what is left of their own contribution")
-                .and(format!("what is spent or committed is charged {charged}")),
-            Takes::ProRata => Prose::of("those who leave take along their share of the uncommitted money"),
+            Takes::OwnUncommitted => {
+                Prose::of("those who leave take along what is left of their own contribution")
+                    .and(format!("what is spent or committed is charged {charged}"))
+            }
+            Takes::ProRata => {
+                Prose::of("those who leave take along their share of the uncommitted money")
+            }
             Takes::Deposit => Prose::of("those who leave take along all that they have paid in"),
         };
         let paid = match self.paid {
             PaidOut::Batch => {
                 "if the uncommitted money falls short, the payments to all who leave on the same day are reduced in proportion"
             }
-            PaidOut::FirstCome => "they are paid in the order of their notices, as long as the uncommitted money lasts",
+            PaidOut::FirstCome => {
+                "they are paid in the order of their notices, as long as the uncommitted money lasts"
+            }
         };
-        takes.and_if(self.penalty.num > 0, format!("they forfeit {} of that claim", exact_part(self.penalty))).and(paid)
+        takes
+            .and_if(
+                self.penalty.num > 0,
+                format!("they forfeit {} of that claim", exact_part(self.penalty)),
+            )
+            .and(paid)
     }
 }
 
@@ -247,7 +282,8 @@ pub fn portion(whole: Money, part: u128, of: u128) -> Money {
     Money(u64::try_from(u128::from(whole.0) * part / of).unwrap_or(u64::MAX))
 }
 
-/// The same of tokens, of which there may be more than 64 bits hold; of a part that is no more than `of`.
+/// The same of tokens, of which there may be more than 64 bits hold; of a part that is no more than
+/// `of`.
 ///
 /// # Source
 /// MolochVentures/moloch @4e786db8, `Moloch.sol` `fairShare`; HausDAO/Baal @ee3d5ab9, `_ragequit`.
@@ -255,8 +291,8 @@ pub fn part_of(whole: u128, part: u128, of: u128) -> u128 {
     if of == 0 { 0 } else { u128::try_from(BigUint::from(whole) * part / of).unwrap_or(u128::MAX) }
 }
 
-/// How much of its payment a leaver loses by standing behind `ahead` instead of in front: 0 nothing, 1 all of it.
-/// `None` when there is nothing to lose.
+/// How much of its payment a leaver loses by standing behind `ahead` instead of in front: 0
+/// nothing, 1 all of it. `None` when there is nothing to lose.
 pub fn loss_from_waiting(paid: PaidOut, free: Money, ahead: Money, own: Money) -> Option<Ratio> {
     let payment = |first: Money| {
         let mut claims = [first, own];
@@ -314,7 +350,8 @@ mod tests {
 
     #[test]
     fn waiting_costs_something_only_where_money_can_run_out() {
-        let loss = |rule, free, ahead, own| loss_from_waiting(rule, Money(free), Money(ahead), Money(own));
+        let loss =
+            |rule, free, ahead, own| loss_from_waiting(rule, Money(free), Money(ahead), Money(own));
         assert_eq!(loss(PaidOut::FirstCome, 100, 80, 40), Some(Ratio::HALF));
         assert_eq!(loss(PaidOut::FirstCome, 100, 60, 40), Some(Ratio { num: 0, den: 1 }));
         assert_eq!(loss(PaidOut::FirstCome, 100, 200, 40), Some(Ratio { num: 1, den: 1 }));

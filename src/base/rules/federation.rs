@@ -1,13 +1,15 @@
-//! Federations: what the seats of one member organisation weigh together. Where every group counts alike that is a senate, or two houses
-//! counted together; in proportion to seats, a house of representatives. By the square root every person behind the seats has the same
-//! chance to tip the vote (Penrose).
+//! Federations: what the seats of one member organisation weigh together. Where every group counts
+//! alike that is a senate, or two houses counted together; in proportion to seats, a house of
+//! representatives. By the square root every person behind the seats has the same chance to tip the
+//! vote (Penrose).
 
 use crate::text::exact_part;
 use crate::units::{Ratio, Weight};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// How a body's votes are divided among the groups that sit in it; within a group, votes follow the weight of the seats.
+/// How a body's votes are divided among the groups that sit in it; within a group, votes follow the
+/// weight of the seats.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[schemars(rename = "FederationFile")]
@@ -34,35 +36,50 @@ pub struct Party {
 impl Federation {
     /// What a group's seats weigh together, rounded down to the unit of weight.
     ///
-    /// * `groups`: groups with at least one seat that is held; `seats`: all seats that are held. The body has one vote a seat, but
-    ///   for square roots, which are counted as they are.
+    /// * `groups`: groups with at least one seat that is held; `seats`: all seats that are held.
+    ///   The body has one vote a seat, but for square roots, which are counted as they are.
     pub fn pot(&self, party: Party, groups: u32, seats: u32) -> Weight {
         let body = u64::from(seats) * Weight::ONE.0;
         match self {
             Federation::Equal => Weight(body.checked_div(u64::from(groups)).unwrap_or(0)),
             Federation::Proportional => Weight(u64::from(party.seats) * Weight::ONE.0),
             Federation::SquareRoot => {
-                let root = (u128::from(party.seats) * u128::from(Weight::ONE.0) * u128::from(Weight::ONE.0)).isqrt();
+                let root = (u128::from(party.seats)
+                    * u128::from(Weight::ONE.0)
+                    * u128::from(Weight::ONE.0))
+                .isqrt();
                 Weight(u64::try_from(root).expect("a root is smaller than its square"))
             }
-            Federation::Shares(shares) => Weight(shares.get(party.place).map_or(0, |share| share.floor_of(body))),
+            Federation::Shares(shares) => {
+                Weight(shares.get(party.place).map_or(0, |share| share.floor_of(body)))
+            }
         }
     }
 
-    /// A seat's part of its group's pot. A group whose seats weigh nothing leaves its pot to nobody.
+    /// A seat's part of its group's pot. A group whose seats weigh nothing leaves its pot to
+    /// nobody.
     pub fn part(pot: Weight, own: Weight, group: Weight) -> Weight {
         let part = (u128::from(pot.0) * u128::from(own.0)).checked_div(u128::from(group.0));
-        Weight(part.map_or(0, |part| u64::try_from(part).expect("a part is no more than the whole")))
+        Weight(
+            part.map_or(0, |part| u64::try_from(part).expect("a part is no more than the whole")),
+        )
     }
 
     /// In a sentence, of a body with these groups.
     pub fn provision(&self, groups: &[String]) -> String {
         let how = match self {
-            Federation::Equal => "every group has the same number of votes, whatever its size".to_owned(),
+            Federation::Equal => {
+                "every group has the same number of votes, whatever its size".to_owned()
+            }
             Federation::Proportional => "a group has as many votes as it has seats".to_owned(),
-            Federation::SquareRoot => "a group has the square root of its number of seats".to_owned(),
+            Federation::SquareRoot => {
+                "a group has the square root of its number of seats".to_owned()
+            }
             Federation::Shares(shares) => {
-                let shares = shares.iter().zip(groups).map(|(share, group)| format!("{} to {group}", exact_part(*share)));
+                let shares = shares
+                    .iter()
+                    .zip(groups)
+                    .map(|(share, group)| format!("{} to {group}", exact_part(*share)));
                 shares.collect::<Vec<_>>().join(", ")
             }
         };
@@ -78,7 +95,9 @@ mod tests {
     #[test]
     fn each_key_shares_the_votes_out_in_its_own_way() {
         let votes = |federation: &Federation, seats: [u32; 2]| {
-            let pot = |place: usize| federation.pot(Party { place, seats: seats[place] }, 2, seats.iter().sum()).0;
+            let pot = |place: usize| {
+                federation.pot(Party { place, seats: seats[place] }, 2, seats.iter().sum()).0
+            };
             [pot(0), pot(1)]
         };
         for (federation, expected) in [
@@ -95,7 +114,11 @@ mod tests {
     #[test]
     fn a_pot_is_shared_by_weight_and_never_exceeded() {
         for (own, group, part) in [(1, 3, 33), (2, 3, 66), (3, 3, 100), (0, 3, 0), (0, 0, 0)] {
-            assert_eq!(Federation::part(Weight(100), Weight(own), Weight(group)), Weight(part), "{own} of {group}");
+            assert_eq!(
+                Federation::part(Weight(100), Weight(own), Weight(group)),
+                Weight(part),
+                "{own} of {group}"
+            );
         }
     }
 }

@@ -24,7 +24,8 @@ pub fn ratio(num: u64, den: u64) -> Ratio {
     Ratio::new(num, den).expect("tests divide by something")
 }
 
-/// A stage of a day that nobody is asked in, with what its three endings lead to: pass, block, lapse.
+/// A stage of a day that nobody is asked in, with what its three endings lead to: pass, block,
+/// lapse.
 pub fn stage(name: &str, guard: Guard, [on_pass, on_block, on_lapse]: [Next; 3]) -> Stage {
     Stage {
         name: name.to_owned(),

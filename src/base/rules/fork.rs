@@ -1,4 +1,5 @@
-//! Nouns' fork: a minority that is large enough leaves together and takes its share of the treasury.
+//! Nouns' fork: a minority that is large enough leaves together and takes its share of the
+//! treasury.
 
 use super::exit::part_of;
 use crate::units::Ratio;

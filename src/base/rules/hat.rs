@@ -8,8 +8,9 @@ use crate::units::Weight;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Continuous approval: the last proposal of its kind to pass is in force, and another replaces it by gaining more approval. A
-/// member who approves a challenger withdraws approval from the incumbent.
+/// Continuous approval: the last proposal of its kind to pass is in force, and another replaces it
+/// by gaining more approval. A member who approves a challenger withdraws approval from the
+/// incumbent.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Hat {
@@ -44,7 +45,11 @@ impl Rule for Hat {
     /// There is no quorum and no deadline; nobody's approval lifts nothing.
     fn verdict(&self, facts: &Facts) -> Verdict {
         let Weight(approval) = facts.count.yes.weight;
-        if lifts(approval.into(), facts.setting.in_force.0.into()) { Verdict::Pass } else { Verdict::Open }
+        if lifts(approval.into(), facts.setting.in_force.0.into()) {
+            Verdict::Pass
+        } else {
+            Verdict::Open
+        }
     }
 
     fn weighting(&self) -> Weighting {

@@ -27,7 +27,8 @@ pub enum Majority {
         #[schemars(with = "Threshold")]
         Ratio,
     ),
-    /// Yes votes exceed this share of all ballots, including abstentions ("a majority of those present"). A tie fails.
+    /// Yes votes exceed this share of all ballots, including abstentions ("a majority of those
+    /// present"). A tie fails.
     AboveOfCast(
         #[serde(deserialize_with = "Threshold::read_exceeded")]
         #[schemars(with = "Threshold")]
@@ -51,7 +52,8 @@ pub enum Majority {
         #[schemars(with = "Threshold")]
         Ratio,
     ),
-    /// Yes votes exceed the no votes by more than this number of votes (Aave's differential). A lead of exactly that many fails.
+    /// Yes votes exceed the no votes by more than this number of votes (Aave's differential). A
+    /// lead of exactly that many fails.
     Margin(Weight),
 }
 
@@ -70,48 +72,73 @@ impl Majority {
     /// What it takes, in words; `None` for more yes than no.
     pub fn told(&self) -> Option<String> {
         let more = |share| format!("more than {}", part(share));
-        let of_all = |share: String| if share.contains(" of ") { share } else { format!("{share} of all") };
+        let of_all =
+            |share: String| if share.contains(" of ") { share } else { format!("{share} of all") };
         match *self {
             Majority::Half | Majority::Above(Ratio::HALF) => None,
             Majority::Above(share) => Some(format!("{} must agree", more(share))),
             Majority::AtLeast(share) => Some(format!("{} must agree", part(share))),
-            Majority::AboveOfCast(share) => Some(format!("{} of the ballots must be in favour", more(share))),
-            Majority::AtLeastOfCast(share) => Some(format!("{} of the ballots must be in favour", part(share))),
+            Majority::AboveOfCast(share) => {
+                Some(format!("{} of the ballots must be in favour", more(share)))
+            }
+            Majority::AtLeastOfCast(share) => {
+                Some(format!("{} of the ballots must be in favour", part(share)))
+            }
             Majority::AboveOfAll(share) => Some(format!("{} must agree", of_all(more(share)))),
             Majority::AtLeastOfAll(share) => Some(format!("{} must agree", of_all(part(share)))),
-            Majority::Margin(margin) => Some(format!("yes must lead by more than {}", in_votes(margin))),
+            Majority::Margin(margin) => {
+                Some(format!("yes must lead by more than {}", in_votes(margin)))
+            }
         }
     }
 
-    /// Whether the ballots carry, compared exactly by weight. `None` where the rule asks for a share of votes that nobody cast.
+    /// Whether the ballots carry, compared exactly by weight. `None` where the rule asks for a
+    /// share of votes that nobody cast.
     ///
     /// * `whole`: weight of the whole electorate.
     pub fn carries(&self, count: &Count, whole: Weight) -> Option<bool> {
         if let Majority::Margin(margin) = self {
             return Some(count.yes.weight.0 > count.no.weight.0.saturating_add(margin.0));
         }
-        let Requirement { base_total: whole, share, is_strict, .. } = self.requirement(count, Side { seats: 0, weight: whole });
+        let Requirement { base_total: whole, share, is_strict, .. } =
+            self.requirement(count, Side { seats: 0, weight: whole });
         let (yes, whole) = (count.yes.weight.0, whole.weight.0);
-        if is_strict { Some(share.is_exceeded_by(yes, whole)) } else { (whole > 0).then(|| share.is_reached_by(yes, whole)) }
+        if is_strict {
+            Some(share.is_exceeded_by(yes, whole))
+        } else {
+            (whole > 0).then(|| share.is_reached_by(yes, whole))
+        }
     }
 
     /// What there was in favour, and what it takes.
     pub fn gap(&self, count: &Count, electorate: Side) -> Gap {
-        let Requirement { among, base_total: whole, share, is_strict: is_more } = self.requirement(count, electorate);
+        let Requirement { among, base_total: whole, share, is_strict: is_more } =
+            self.requirement(count, electorate);
         let needed = match self {
             Majority::Margin(margin) => count.no.weight.0.saturating_add(margin.0),
             _ if is_more => share.floor_of(whole.weight.0),
             _ => share.ceil_of(whole.weight.0),
         };
-        Gap { counted: QuorumBase::Yes, among, had: count.yes, whole, needed: Weight(needed), is_more }
+        Gap {
+            counted: QuorumBase::Yes,
+            among,
+            had: count.yes,
+            whole,
+            needed: Weight(needed),
+            is_more,
+        }
     }
 
     /// Returns the share that it requires; one half for a margin.
     pub fn share(&self) -> Ratio {
         match *self {
             Majority::Half | Majority::Margin(_) => Ratio::HALF,
-            Majority::Above(share) | Majority::AboveOfCast(share) | Majority::AboveOfAll(share) => share,
-            Majority::AtLeast(share) | Majority::AtLeastOfCast(share) | Majority::AtLeastOfAll(share) => share,
+            Majority::Above(share) | Majority::AboveOfCast(share) | Majority::AboveOfAll(share) => {
+                share
+            }
+            Majority::AtLeast(share)
+            | Majority::AtLeastOfCast(share)
+            | Majority::AtLeastOfAll(share) => share,
         }
     }
 
@@ -132,8 +159,11 @@ impl Majority {
             Some(share) => Requirement { among, base_total, share, is_strict: true },
             None => Requirement { among, base_total, share, is_strict },
         };
-        let of_sides = |share, is_strict| bar(Some(QuorumBase::YesAndNo), count.yes + count.no, share, is_strict);
-        let of_cast = |share, is_strict| bar(Some(QuorumBase::Cast), count.cast(), share, is_strict);
+        let of_sides = |share, is_strict| {
+            bar(Some(QuorumBase::YesAndNo), count.yes + count.no, share, is_strict)
+        };
+        let of_cast =
+            |share, is_strict| bar(Some(QuorumBase::Cast), count.cast(), share, is_strict);
         let of_all = |share, is_strict| bar(None, electorate, share, is_strict);
         match *self {
             Majority::Half | Majority::Margin(_) => of_sides(Ratio::HALF, true),
@@ -151,7 +181,8 @@ impl Majority {
         if let Majority::Margin(margin) = *self {
             return margin_provisions(&in_votes(margin));
         }
-        let Requirement { among, share, is_strict, .. } = self.requirement(&Count::default(), Side::default());
+        let Requirement { among, share, is_strict, .. } =
+            self.requirement(&Count::default(), Side::default());
         let votes = match among {
             Some(QuorumBase::YesAndNo) if is_strict && share == Ratio::HALF => {
                 return Prose::of("it passes with more votes for than against; a tie fails");
@@ -164,13 +195,16 @@ impl Majority {
             true => format!("more than {} of {votes}", exact_part(share)),
             false if share.num < share.den => format!("at least {} of {votes}", exact_part(share)),
             false if among.is_some() => format!("all {votes}"),
-            false => return Prose::of("it passes only if everybody who has a vote casts it in favour"),
+            false => {
+                return Prose::of("it passes only if everybody who has a vote casts it in favour");
+            }
         };
         let lapse = match among {
             Some(QuorumBase::Cast) => "it lapses if nobody votes or abstains",
             _ => "it lapses if nobody votes for or against",
         };
-        Prose::of(format!("it passes if {enough} are in favour")).and_if(!is_strict && among.is_some(), lapse)
+        Prose::of(format!("it passes if {enough} are in favour"))
+            .and_if(!is_strict && among.is_some(), lapse)
     }
 }
 
@@ -180,7 +214,9 @@ fn in_votes(weight: Weight) -> String {
 
 /// Describes a majority by margin, given the margin with its unit.
 pub(super) fn margin_provisions(margin: &str) -> Prose {
-    Prose::of(format!("it passes if the votes in favour exceed those against by more than {margin}"))
+    Prose::of(format!(
+        "it passes if the votes in favour exceed those against by more than {margin}"
+    ))
 }
 
 #[cfg(test)]
@@ -190,12 +226,28 @@ mod tests {
     #[test]
     fn a_lead_of_exactly_the_margin_fails() {
         let side = |votes| Side { seats: 1, weight: Weight(votes) };
-        for (yes, no, margin, carries) in
-            [(9, 4, 4, true), (8, 4, 4, false), (4, 9, 4, false), (1, 0, 0, true), (0, 0, 0, false), (9, 1, u64::MAX, false)]
-        {
-            let (count, majority) = (Count { yes: side(yes), no: side(no), abstain: side(50) }, Majority::Margin(Weight(margin)));
-            assert_eq!(majority.carries(&count, Weight(100)), Some(carries), "{yes} to {no} by {margin}");
-            assert_eq!(yes > majority.gap(&count, side(100)).needed.0, carries, "{yes} to {no} by {margin}");
+        for (yes, no, margin, carries) in [
+            (9, 4, 4, true),
+            (8, 4, 4, false),
+            (4, 9, 4, false),
+            (1, 0, 0, true),
+            (0, 0, 0, false),
+            (9, 1, u64::MAX, false),
+        ] {
+            let (count, majority) = (
+                Count { yes: side(yes), no: side(no), abstain: side(50) },
+                Majority::Margin(Weight(margin)),
+            );
+            assert_eq!(
+                majority.carries(&count, Weight(100)),
+                Some(carries),
+                "{yes} to {no} by {margin}"
+            );
+            assert_eq!(
+                yes > majority.gap(&count, side(100)).needed.0,
+                carries,
+                "{yes} to {no} by {margin}"
+            );
         }
     }
 }

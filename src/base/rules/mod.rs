@@ -1,9 +1,11 @@
 //! Decision rules, as pure functions and state machines.
 //!
-//! Nothing here reads the world, draws random numbers or does I/O. A rule maps the [`Facts`] of one question to a [`Verdict`]; a
-//! [`route`] chains rules and defines where each outcome leads. Rules are tested by direct calls.
+//! Nothing here reads the world, draws random numbers or does I/O. A rule maps the [`Facts`] of one
+//! question to a [`Verdict`]; a [`route`] chains rules and defines where each outcome leads. Rules
+//! are tested by direct calls.
 //!
-//! Money and weight are integers and every threshold is compared exactly; each rule says which side a tie falls on.
+//! Money and weight are integers and every threshold is compared exactly; each rule says which side
+//! a tie falls on.
 //!
 //! # What is where
 //!
@@ -75,15 +77,16 @@ pub use weight::{Holding, Weighting};
 
 use crate::units::{Money, Ratio, Ticks, Weight};
 
-/// The one list of rules that a stage may have, each with its key in a scenario; it is handed to the macro that is named. A new rule is its
-/// file, and here its module, its name and its line.
+/// The one list of rules that a stage may have, each with its key in a scenario; it is handed to
+/// the macro that is named. A new rule is its file, and here its module, its name and its line.
 #[macro_export]
 macro_rules! mechanisms {
     ($then:ident) => {
         $then! {
             /// Passes unless enough members object within a window.
             optimistic: Optimistic,
-            /// Members vote yes, no or abstain; a proposal passes if it meets the quorum and the majority.
+            /// Members vote yes, no or abstain; a proposal passes if it meets the quorum and the
+            /// majority.
             vote: Vote,
             /// Passes when nobody has a reasoned objection.
             consent: Consent,
@@ -95,15 +98,19 @@ macro_rules! mechanisms {
             timelock: Timelock,
             /// Passes when support, accumulated over time, exceeds a threshold (conviction voting).
             conviction: Conviction,
-            /// Passes when it has more approval than the proposal of its kind that is in force (continuous approval).
+            /// Passes when it has more approval than the proposal of its kind that is in force
+            /// (continuous approval).
             hat: Hat,
-            /// Waits for the end of a funding round, and passes if it is funded from the round's budget.
+            /// Waits for the end of a funding round, and passes if it is funded from the round's
+            /// budget.
             round: Round,
-            /// Waits for the end of a round, and passes if members choose it from the competing proposals.
+            /// Waits for the end of a round, and passes if members choose it from the competing
+            /// proposals.
             choice: Choice,
             /// Passes unless a challenger posts a bond against it and is not outbid.
             dispute: Dispute,
-            /// Passes when a majority of a randomly drawn jury approves; the losing side may appeal to a larger jury.
+            /// Passes when a majority of a randomly drawn jury approves; the losing side may appeal
+            /// to a larger jury.
             jury: Jury,
         }
     };
@@ -199,7 +206,8 @@ pub struct Facts<'a> {
     pub electorate: Side,
     /// Ballots so far.
     pub count: Count,
-    /// Objections that stand: unjudged ones only where nobody judges. In a vote, the ballots against that are vetoes.
+    /// Objections that stand: unjudged ones only where nobody judges. In a vote, the ballots
+    /// against that are vetoes.
     pub objections: Side,
     /// Objections whose grounds are still being judged.
     pub pending: Side,
@@ -218,7 +226,8 @@ pub struct Facts<'a> {
 }
 
 impl Facts<'static> {
-    /// Everybody has had a say, and nobody took a side; a quorum that follows the turnout stands where a run begins.
+    /// Everybody has had a say, and nobody took a side; a quorum that follows the turnout stands
+    /// where a run begins.
     pub fn all_spoken(electorate: Side) -> Facts<'static> {
         Facts {
             elapsed: Ticks(0),
@@ -255,12 +264,14 @@ pub struct Setting {
     pub claim: dispute::claim::Claim,
 }
 
-/// What a rule remembers of a question from one evening to the next: who keeps it asks [`Rule::remember`].
+/// What a rule remembers of a question from one evening to the next: who keeps it asks
+/// [`Rule::remember`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Memory {
     /// Whether what the rule watches held when it last looked.
     pub held: bool,
-    /// Time from the opening to the evening on which it came to hold as the rule waits for; `None` while it has not.
+    /// Time from the opening to the evening on which it came to hold as the rule waits for; `None`
+    /// while it has not.
     pub since: Option<Ticks>,
     /// What has gathered until then.
     pub gathered: u64,

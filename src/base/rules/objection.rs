@@ -3,19 +3,21 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A validity test for objections (Holacracy). It is evaluated on the true state, not on members' beliefs.
+/// A validity test for objections (Holacracy). It is evaluated on the true state, not on members'
+/// beliefs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Test {
     /// The proposal would leave the circle worse off: it serves the purpose badly.
     Harms,
-    /// The proposal itself creates the harm: an objection about direction concerns where the proposal leads, not the current
-    /// position.
+    /// The proposal itself creates the harm: an objection about direction concerns where the
+    /// proposal leads, not the current position.
     IsNew,
-    /// The harm is certain, because the work has negative value or loses money; or the proposal is larger than most and so not
-    /// safe to try.
+    /// The harm is certain, because the work has negative value or loses money; or the proposal is
+    /// larger than most and so not safe to try.
     IsNotSafe,
-    /// The proposal limits the objector's own role: it moves the organisation's position away from the objector's.
+    /// The proposal limits the objector's own role: it moves the organisation's position away from
+    /// the objector's.
     LimitsOwnRole,
 }
 
@@ -50,8 +52,8 @@ pub struct Objection {
 }
 
 impl Objection {
-    /// Whether it counts where these tests are made: it passes all of them, or the proposal breaks the constitution. One that counts
-    /// stops the proposal.
+    /// Whether it counts where these tests are made: it passes all of them, or the proposal breaks
+    /// the constitution. One that counts stops the proposal.
     ///
     /// # Source
     /// holacracyone/Holacracy-Constitution v5, art. 3.2.2, which makes all of them.
@@ -83,8 +85,15 @@ mod tests {
             };
             assert!(objection.passes(&[]), "nothing is asked");
             for asked in 0..16 {
-                let tests: Vec<Test> = (0..4).filter(|place| bit(asked, *place)).map(|place| Test::ALL[place as usize]).collect();
-                assert_eq!(objection.passes(&tests), claims >= 16 || claims & asked == asked, "{objection:?} {tests:?}");
+                let tests: Vec<Test> = (0..4)
+                    .filter(|place| bit(asked, *place))
+                    .map(|place| Test::ALL[place as usize])
+                    .collect();
+                assert_eq!(
+                    objection.passes(&tests),
+                    claims >= 16 || claims & asked == asked,
+                    "{objection:?} {tests:?}"
+                );
             }
         }
     }

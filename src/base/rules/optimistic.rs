@@ -3,7 +3,8 @@
 use super::drafting_errors::{Defect, Flaw};
 use super::weight::{Basis, Curve};
 use super::{
-    Article, Asks, Draft, Electors, Enough, Facts, GameForm, GroupFacts, Opening, Resolve, Rule, Side, Tempo, Verdict, Weighting,
+    Article, Asks, Draft, Electors, Enough, Facts, GameForm, GroupFacts, Opening, Resolve, Rule,
+    Side, Tempo, Verdict, Weighting,
 };
 use crate::text::{Prose, at_least, count, counted, exact_part, part};
 use crate::units::{Money, Ratio, Ticks, Weight};
@@ -12,7 +13,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// A ground for objection. Private interest is never valid and cannot be listed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize, JsonSchema)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize, JsonSchema,
+)]
 #[serde(rename_all = "snake_case")]
 #[repr(u8)]
 pub enum Ground {
@@ -98,17 +101,20 @@ pub struct Optimistic<T = Ticks> {
     /// How holdings are converted into voting weight. Default: `linear`.
     #[serde(default, skip_serializing_if = "Curve::is_linear")]
     pub curve: Curve,
-    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight. Absent: no cap.
+    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight.
+    /// Absent: no cap.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cap: Option<Ratio>,
     /// Valid grounds for an objection. Absent: any but private interest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grounds: Option<Vec<Ground>>,
-    /// Who judges whether an objection has valid grounds: `nobody`, `other_members` or a body. Default: `nobody`.
+    /// Who judges whether an objection has valid grounds: `nobody`, `other_members` or a body.
+    /// Default: `nobody`.
     #[serde(default = "default_judge")]
     pub judged_by: String,
-    /// Bond that an objector posts from the objector's own `purse`, in currency units; it is forfeited if the judges dismiss the
-    /// objection, and returned otherwise. A member who cannot pay cannot object. Default: 0.
+    /// Bond that an objector posts from the objector's own `purse`, in currency units; it is
+    /// forfeited if the judges dismiss the objection, and returned otherwise. A member who cannot
+    /// pay cannot object. Default: 0.
     #[serde(default, skip_serializing_if = "Money::is_zero")]
     pub bond: Money,
 }
@@ -139,13 +145,28 @@ impl Resolve for Optimistic {
     }
 
     fn resolve(written: &Optimistic<Length>, draft: &mut dyn Draft) -> Optimistic {
-        let Optimistic { body, window, objections, bites, weight, curve, cap, grounds, judged_by, bond } = written.clone();
+        let Optimistic {
+            body,
+            window,
+            objections,
+            bites,
+            weight,
+            curve,
+            cap,
+            grounds,
+            judged_by,
+            bond,
+        } = written.clone();
         let window = draft.ticks("window", window);
         objections.validate(draft);
         if bond > Money(0) {
             draft.check_purses("bond", bond);
             if judged_by == "nobody" {
-                draft.warn("bond", "nobody judges objections, so that no bond is ever lost", "add `judged_by`");
+                draft.warn(
+                    "bond",
+                    "nobody judges objections, so that no bond is ever lost",
+                    "add `judged_by`",
+                );
             }
         }
         Optimistic { body, window, objections, bites, weight, curve, cap, grounds, judged_by, bond }
@@ -153,8 +174,9 @@ impl Resolve for Optimistic {
 }
 
 impl Rule for Optimistic {
-    /// Open iff `elapsed < window`. At the end enough valid objections block; failing that, the window waits as long as
-    /// objections are being judged that could still change the result; else silence has passed it. Meetings do not matter.
+    /// Open iff `elapsed < window`. At the end enough valid objections block; failing that, the
+    /// window waits as long as objections are being judged that could still change the result; else
+    /// silence has passed it. Meetings do not matter.
     fn verdict(&self, facts: &Facts) -> Verdict {
         let over = facts.elapsed >= self.window;
         let met = self.objections.is_met_by(facts.objections, facts);
@@ -192,35 +214,65 @@ impl Rule for Optimistic {
     }
 
     fn check(&self, electors: &Electors) -> Vec<Defect> {
-        let futile = |key, never: &str, hint: &str| Some(Defect::new(Flaw::FutileObjections, key, never, hint));
+        let futile = |key, never: &str, hint: &str| {
+            Some(Defect::new(Flaw::FutileObjections, key, never, hint))
+        };
         Vec::from_iter(match &self.objections {
-            Objections::Seats(needed) => Defect::too_many_objections("objections.seats", *needed, "objections", electors.seats),
+            Objections::Seats(needed) => Defect::too_many_objections(
+                "objections.seats",
+                *needed,
+                "objections",
+                electors.seats,
+            ),
             Objections::Votes(needed) if electors.votes.is_some_and(|all| all < *needed) => {
                 let never = "these objections take more votes than all have together: nothing is ever blocked";
-                futile("objections", never, "ask for less, or for a share: `objections = { weight = \"20%\" }`")
+                futile(
+                    "objections",
+                    never,
+                    "ask for less, or for a share: `objections = { weight = \"20%\" }`",
+                )
             }
             Objections::WeightAbove(share) if !share.is_exceeded_by(1, 1) => {
                 let never = "this takes more than everybody's objection: nothing is ever blocked";
-                futile("objections", never, "where all must object, write `objections = { weight = \"100%\" }`")
+                futile(
+                    "objections",
+                    never,
+                    "where all must object, write `objections = { weight = \"100%\" }`",
+                )
             }
             Objections::Groups(tiers) => {
                 let fewest = tiers.iter().map(|tier| tier.count).min().unwrap_or(0);
-                electors.groups.iter().map(Vec::len).max().filter(|there| fewest as usize > *there).and_then(|there| {
-                    let never = format!("{fewest} groups can never block: the body has {there}");
-                    futile("objections.groups", &never, &format!("ask for at most {there}"))
-                })
+                electors
+                    .groups
+                    .iter()
+                    .map(Vec::len)
+                    .max()
+                    .filter(|there| fewest as usize > *there)
+                    .and_then(|there| {
+                        let never =
+                            format!("{fewest} groups can never block: the body has {there}");
+                        futile("objections.groups", &never, &format!("ask for at most {there}"))
+                    })
             }
             Objections::Weight(_) | Objections::WeightAbove(_) | Objections::Votes(_) => None,
         })
     }
 
     fn in_votes(&mut self) -> Option<(&'static str, Option<&mut Weight>)> {
-        if let Objections::Votes(votes) = &mut self.objections { Some(("objections", Some(votes))) } else { None }
+        if let Objections::Votes(votes) = &mut self.objections {
+            Some(("objections", Some(votes)))
+        } else {
+            None
+        }
     }
 
     fn shares_of_groups(&self) -> Vec<(String, Ratio)> {
         let Objections::Groups(tiers) = &self.objections else { return Vec::new() };
-        tiers.iter().enumerate().map(|(i, tier)| (format!("objections.groups.{i}.each"), tier.each)).collect()
+        tiers
+            .iter()
+            .enumerate()
+            .map(|(i, tier)| (format!("objections.groups.{i}.each"), tier.each))
+            .collect()
     }
 
     fn blocked_if(&self, article: &Article) -> Option<String> {
@@ -238,7 +290,10 @@ impl Rule for Optimistic {
                 tiers.iter().map(tier).collect::<Vec<_>>().join(" or ") + " do"
             }
         };
-        Some(format!("if {enough}{}", if self.grounds.is_some() { " on agreed grounds" } else { "" }))
+        Some(format!(
+            "if {enough}{}",
+            if self.grounds.is_some() { " on agreed grounds" } else { "" }
+        ))
     }
 
     fn announced(&self, opening: &Opening) -> String {
@@ -246,8 +301,11 @@ impl Rule for Optimistic {
     }
 
     fn article(&self, article: &Article) -> String {
-        let bond =
-            if self.bond > Money(0) { format!(", against a deposit of {}", (article.money)(self.bond)) } else { String::new() };
+        let bond = if self.bond > Money(0) {
+            format!(", against a deposit of {}", (article.money)(self.bond))
+        } else {
+            String::new()
+        };
         format!("{} have {} to object{bond}", article.who, (article.time)(self.window))
     }
 
@@ -255,15 +313,25 @@ impl Rule for Optimistic {
         let Article { what, who, meeting, time, votes, .. } = article;
         let tier = |tier: &GroupTier| {
             let each = if tier.count == 1 { "objects with" } else { "object, each with" };
-            format!("{} {each} {} of its own votes", counted(tier.count, "group"), at_least(tier.each, exact_part))
+            format!(
+                "{} {each} {} of its own votes",
+                counted(tier.count, "group"),
+                at_least(tier.each, exact_part)
+            )
         };
         let enough = match &self.objections {
             Objections::Seats(1) if article.seats == 1 => "there is an objection".to_owned(),
             Objections::Seats(1) => "one of them objects".to_owned(),
             Objections::Seats(seats) => format!("{} of them object", count(*seats)),
-            Objections::Weight(share) => format!("members with {} of all votes object", at_least(*share, exact_part)),
-            Objections::WeightAbove(share) => format!("members with more than {} of all votes object", exact_part(*share)),
-            Objections::Votes(weight) => format!("members with at least {} between them object", votes(*weight)),
+            Objections::Weight(share) => {
+                format!("members with {} of all votes object", at_least(*share, exact_part))
+            }
+            Objections::WeightAbove(share) => {
+                format!("members with more than {} of all votes object", exact_part(*share))
+            }
+            Objections::Votes(weight) => {
+                format!("members with at least {} between them object", votes(*weight))
+            }
             Objections::Groups(tiers) => tiers.iter().map(tier).collect::<Vec<_>>().join(", or "),
         };
         Prose::of(format!("{what} goes to {who} for {}", time(self.window)))
@@ -274,7 +342,10 @@ impl Rule for Optimistic {
 
     fn tempo(&self, _at_meeting: bool) -> Tempo {
         let window = Some(self.window);
-        Tempo::of([window, if self.bites == Bites::AtOnce { Tempo::AT_ONCE } else { window }, None], window)
+        Tempo::of(
+            [window, if self.bites == Bites::AtOnce { Tempo::AT_ONCE } else { window }, None],
+            window,
+        )
     }
 
     fn outcomes(&self) -> [&'static str; 3] {
@@ -298,38 +369,54 @@ impl Rule for Optimistic {
     }
 
     fn remarks(&self) -> Vec<&'static str> {
-        let tiers = matches!(self.objections, Objections::Groups(_)).then_some("any tier of groups is enough");
+        let tiers = matches!(self.objections, Objections::Groups(_))
+            .then_some("any tier of groups is enough");
         ["every objection stands, whatever its ground"].into_iter().chain(tiers).collect()
     }
 
     fn play(&self) -> Result<GameForm, &'static str> {
-        Ok(if let Objections::Groups(tiers) = &self.objections { GameForm::Groups(tiers.clone()) } else { GameForm::Seats })
+        Ok(if let Objections::Groups(tiers) = &self.objections {
+            GameForm::Groups(tiers.clone())
+        } else {
+            GameForm::Seats
+        })
     }
 }
 
 impl Objections {
     fn validate(&self, draft: &mut dyn Draft) {
-        const ZERO_HINT: &str = "nothing could pass; `weight_above = 0` asks for any objection at all";
+        const ZERO_HINT: &str =
+            "nothing could pass; `weight_above = 0` asks for any objection at all";
         match self {
             Objections::Seats(seats) => draft.at_least_one("objections.seats", "seat", *seats),
             Objections::Weight(share) if share.num == 0 => {
                 draft.refuse("objections.weight", "expected a share above 0, found 0", ZERO_HINT);
             }
-            Objections::Votes(Weight(0)) => draft.refuse("objections.votes", "expected votes above 0, found 0", ZERO_HINT),
+            Objections::Votes(Weight(0)) => {
+                draft.refuse("objections.votes", "expected votes above 0, found 0", ZERO_HINT)
+            }
             Objections::Groups(tiers) if tiers.is_empty() => {
-                draft.refuse("objections.groups", "expected at least one tier of groups, found none", "");
+                draft.refuse(
+                    "objections.groups",
+                    "expected at least one tier of groups, found none",
+                    "",
+                );
             }
             Objections::Groups(tiers) => {
                 for (i, tier) in tiers.iter().enumerate() {
-                    draft.at_least_one(&format!("objections.groups.{i}.count"), "group", tier.count);
+                    draft.at_least_one(
+                        &format!("objections.groups.{i}.count"),
+                        "group",
+                        tier.count,
+                    );
                 }
             }
             Objections::Weight(_) | Objections::WeightAbove(_) | Objections::Votes(_) => {}
         }
     }
 
-    /// Whether objections would be enough if all that are under judgement were upheld. Which group those come from is not
-    /// known here, so any of them may tip a threshold by groups.
+    /// Whether objections would be enough if all that are under judgement were upheld. Which group
+    /// those come from is not known here, so any of them may tip a threshold by groups.
     fn may_be_met(&self, facts: &Facts) -> bool {
         match self {
             Objections::Groups(_) => facts.pending.seats > 0,
@@ -337,8 +424,9 @@ impl Objections {
         }
     }
 
-    /// Shares are compared exactly, without rounding them to a number of votes. An objection without weight is none, so that an
-    /// electorate without weight cannot object at all, even to a share of zero.
+    /// Shares are compared exactly, without rounding them to a number of votes. An objection
+    /// without weight is none, so that an electorate without weight cannot object at all, even to a
+    /// share of zero.
     fn is_met_by(&self, objections: Side, facts: &Facts) -> bool {
         let (part, whole) = (objections.weight.0, facts.electorate.weight.0);
         match self {
@@ -376,16 +464,22 @@ mod tests {
     }
 
     fn share(num: u64, den: u64, tie_blocks: bool) -> Objections {
-        if tie_blocks { Objections::Weight(ratio(num, den)) } else { Objections::WeightAbove(ratio(num, den)) }
+        if tie_blocks {
+            Objections::Weight(ratio(num, den))
+        } else {
+            Objections::WeightAbove(ratio(num, den))
+        }
     }
 
-    /// Rows: elapsed, members, valid objections, objections still judged; verdict. One vote a member.
+    /// Rows: elapsed, members, valid objections, objections still judged; verdict. One vote a
+    /// member.
     #[track_caller]
     fn check(rule: &Optimistic, rows: &[(u32, u32, u32, u32, Verdict)]) {
         for &(elapsed, members, valid, judged, verdict) in rows {
             let opening = Facts { elapsed: Ticks(elapsed), ..quiet(seats(members)) };
             let facts = Facts { objections: seats(valid), pending: seats(judged), ..opening };
-            let case = format!("{rule:?} at {elapsed}: {valid} of {members} object, {judged} judged");
+            let case =
+                format!("{rule:?} at {elapsed}: {valid} of {members} object, {judged} judged");
             assert_eq!(rule.verdict(&facts), verdict, "{case}");
         }
     }
@@ -393,7 +487,13 @@ mod tests {
     #[test]
     fn silence_passes_when_the_window_ends() {
         for bites in [AtOnce, AtEnd] {
-            let rows = [(0, 10, 0, 0, Open), (6, 10, 0, 0, Open), (7, 10, 0, 0, Pass), (8, 10, 0, 0, Pass), (7, 0, 0, 0, Pass)];
+            let rows = [
+                (0, 10, 0, 0, Open),
+                (6, 10, 0, 0, Open),
+                (7, 10, 0, 0, Pass),
+                (8, 10, 0, 0, Pass),
+                (7, 0, 0, 0, Pass),
+            ];
             check(&rule(Objections::Seats(1), bites), &rows);
             check(&rule(share(1, 4, true), bites), &rows);
         }
@@ -401,21 +501,36 @@ mod tests {
 
     #[test]
     fn an_objection_at_the_threshold_blocks() {
-        check(&rule(Objections::Seats(2), AtEnd), &[(7, 10, 1, 0, Pass), (7, 10, 2, 0, Block), (7, 10, 10, 0, Block)]);
-        check(&rule(share(1, 5, true), AtEnd), &[(7, 10, 1, 0, Pass), (7, 10, 2, 0, Block), (7, 11, 2, 0, Pass)]);
+        check(
+            &rule(Objections::Seats(2), AtEnd),
+            &[(7, 10, 1, 0, Pass), (7, 10, 2, 0, Block), (7, 10, 10, 0, Block)],
+        );
+        check(
+            &rule(share(1, 5, true), AtEnd),
+            &[(7, 10, 1, 0, Pass), (7, 10, 2, 0, Block), (7, 11, 2, 0, Pass)],
+        );
     }
 
     #[test]
     fn a_tie_blocks_only_where_the_rule_says_so() {
         check(&rule(share(1, 10, true), AtEnd), &[(7, 100, 9, 0, Pass), (7, 100, 10, 0, Block)]);
         check(&rule(share(1, 10, false), AtEnd), &[(7, 100, 10, 0, Pass), (7, 100, 11, 0, Block)]);
-        check(&rule(share(1, 3, true), AtEnd), &[(7, 9, 3, 0, Block), (7, 10, 3, 0, Pass), (7, 10, 4, 0, Block)]);
+        check(
+            &rule(share(1, 3, true), AtEnd),
+            &[(7, 9, 3, 0, Block), (7, 10, 3, 0, Pass), (7, 10, 4, 0, Block)],
+        );
     }
 
     #[test]
     fn the_moment_of_the_bite_is_a_choice() {
-        check(&rule(Objections::Seats(1), AtOnce), &[(0, 10, 1, 0, Block), (6, 10, 1, 0, Block), (7, 10, 1, 0, Block)]);
-        check(&rule(Objections::Seats(1), AtEnd), &[(0, 10, 1, 0, Open), (6, 10, 1, 0, Open), (7, 10, 1, 0, Block)]);
+        check(
+            &rule(Objections::Seats(1), AtOnce),
+            &[(0, 10, 1, 0, Block), (6, 10, 1, 0, Block), (7, 10, 1, 0, Block)],
+        );
+        check(
+            &rule(Objections::Seats(1), AtEnd),
+            &[(0, 10, 1, 0, Open), (6, 10, 1, 0, Open), (7, 10, 1, 0, Block)],
+        );
     }
 
     #[test]
@@ -423,7 +538,13 @@ mod tests {
         for bites in [AtOnce, AtEnd] {
             check(
                 &rule(Objections::Seats(3), bites),
-                &[(6, 10, 0, 3, Open), (7, 10, 0, 3, Open), (99, 10, 1, 2, Open), (7, 10, 1, 1, Pass), (7, 10, 3, 1, Block)],
+                &[
+                    (6, 10, 0, 3, Open),
+                    (7, 10, 0, 3, Open),
+                    (99, 10, 1, 2, Open),
+                    (7, 10, 1, 1, Pass),
+                    (7, 10, 3, 1, Block),
+                ],
             );
             check(&rule(share(3, 10, true), bites), &[(7, 10, 1, 2, Open), (7, 10, 1, 1, Pass)]);
             check(&rule(share(3, 10, false), bites), &[(7, 10, 1, 2, Pass), (7, 10, 1, 3, Open)]);
@@ -435,7 +556,12 @@ mod tests {
         for tie_blocks in [true, false] {
             let rule = rule(share(0, 1, tie_blocks), AtEnd);
             let objecting = Side { seats: 3, ..Side::default() };
-            let facts = Facts { elapsed: Ticks(WINDOW), objections: objecting, pending: objecting, ..quiet(objecting) };
+            let facts = Facts {
+                elapsed: Ticks(WINDOW),
+                objections: objecting,
+                pending: objecting,
+                ..quiet(objecting)
+            };
             assert_eq!(rule.verdict(&facts), Pass);
         }
     }
@@ -443,12 +569,19 @@ mod tests {
     /// Votes against in each of four groups of 100 votes but the last, which has no members.
     #[track_caller]
     fn check_groups(tiers: &[(u32, u64)], rows: &[([u32; 3], u32, Verdict)]) {
-        let tiers = tiers.iter().map(|&(count, percent)| GroupTier { count, each: ratio(percent, 100) }).collect();
+        let tiers = tiers
+            .iter()
+            .map(|&(count, percent)| GroupTier { count, each: ratio(percent, 100) })
+            .collect();
         let rule = rule(Objections::Groups(tiers), AtEnd);
         for &(against, judged, verdict) in rows {
             let mut groups = [GroupFacts::default(); 4];
             for (group, n) in groups.iter_mut().zip(against) {
-                *group = GroupFacts { electorate: seats(100), objections: seats(n), ..GroupFacts::default() };
+                *group = GroupFacts {
+                    electorate: seats(100),
+                    objections: seats(n),
+                    ..GroupFacts::default()
+                };
             }
             let objections = seats(against.iter().sum());
             let opening = Facts { elapsed: Ticks(WINDOW), ..quiet(seats(300)) };
@@ -459,7 +592,8 @@ mod tests {
 
     #[test]
     fn any_tier_of_groups_blocks() {
-        // Optimism, operating manual v1.0.0: two groups of 17 %, three of 14 %, four of 11 %. Vectors op-01 to op-03.
+        // Optimism, operating manual v1.0.0: two groups of 17 %, three of 14 %, four of 11 %.
+        // Vectors op-01 to op-03.
         let tiers = [(2, 17), (3, 14), (4, 11)];
         check_groups(
             &tiers,
@@ -475,7 +609,10 @@ mod tests {
             ],
         );
         // After an appeal: 23, 20 and 17 %.
-        check_groups(&[(2, 23), (3, 20), (4, 17)], &[([20, 18, 0], 0, Pass), ([23, 23, 0], 0, Block), ([20, 20, 20], 0, Block)]);
+        check_groups(
+            &[(2, 23), (3, 20), (4, 17)],
+            &[([20, 18, 0], 0, Pass), ([23, 23, 0], 0, Block), ([20, 20, 20], 0, Block)],
+        );
     }
 
     #[test]
@@ -486,6 +623,9 @@ mod tests {
 
     #[test]
     fn any_judgement_may_tip_the_groups() {
-        check_groups(&[(2, 17)], &[([17, 0, 0], 1, Open), ([17, 17, 0], 1, Block), ([17, 16, 0], 0, Pass)]);
+        check_groups(
+            &[(2, 17)],
+            &[([17, 0, 0], 1, Open), ([17, 17, 0], 1, Block), ([17, 16, 0], 0, Pass)],
+        );
     }
 }

@@ -1,7 +1,9 @@
-//! Property tests of the rules: scaling, splitting, monotone thresholds, the duality of veto and vote.
+//! Property tests of the rules: scaling, splitting, monotone thresholds, the duality of veto and
+//! vote.
 //!
-//! These need no source, and no table can replace them. A case lists holders with a weight and a stance, counted naively; a rule
-//! that violates a property is wrong, unless a separate test states the property's limits.
+//! These need no source, and no table can replace them. A case lists holders with a weight and a
+//! stance, counted naively; a rule that violates a property is wrong, unless a separate test states
+//! the property's limits.
 
 use super::fixture::{quiet, ratio};
 use super::majority::Majority;
@@ -32,7 +34,11 @@ struct Tally {
 
 impl Tally {
     fn of(holders: &[Holder]) -> Tally {
-        let mut tally = Tally { electorate: Side::default(), count: Count::default(), groups: [GroupFacts::default(); 3] };
+        let mut tally = Tally {
+            electorate: Side::default(),
+            count: Count::default(),
+            groups: [GroupFacts::default(); 3],
+        };
         for &(votes, group, stance) in holders {
             let weight = Weight(votes * Weight::ONE.0);
             tally.electorate.add(weight);
@@ -52,13 +58,22 @@ impl Tally {
 
     /// The facts when time is up.
     fn facts(&self) -> Facts<'_> {
-        let over = Facts { elapsed: Ticks(1), tabled: true, count: self.count, ..quiet(self.electorate) };
-        Facts { objections: self.count.no, groups: &self.groups, usual_turnout: ratio(1, 3), ..over }
+        let over =
+            Facts { elapsed: Ticks(1), tabled: true, count: self.count, ..quiet(self.electorate) };
+        Facts {
+            objections: self.count.no,
+            groups: &self.groups,
+            usual_turnout: ratio(1, 3),
+            ..over
+        }
     }
 }
 
 fn optimistic(objections: Objections) -> Mechanism {
-    Mechanism::Optimistic(Optimistic { bites: Bites::AtEnd, ..Optimistic::of(Ticks(1), objections) })
+    Mechanism::Optimistic(Optimistic {
+        bites: Bites::AtEnd,
+        ..Optimistic::of(Ticks(1), objections)
+    })
 }
 
 fn vote(quorum: Quorum, majority: Majority) -> Mechanism {
@@ -87,8 +102,13 @@ fn holders() -> impl Strategy<Value = Vec<Holder>> {
 
 /// Quorums that ask for a share of the electorate's weight.
 fn by_share() -> impl Strategy<Value = fn(Ratio) -> Quorum> {
-    let all: [fn(Ratio) -> Quorum; 5] =
-        [Quorum::Participation, Quorum::For, Quorum::ForAndAbstain, Quorum::ForAndAgainst, Quorum::Against];
+    let all: [fn(Ratio) -> Quorum; 5] = [
+        Quorum::Participation,
+        Quorum::For,
+        Quorum::ForAndAbstain,
+        Quorum::ForAndAgainst,
+        Quorum::Against,
+    ];
     prop::sample::select(all.to_vec())
 }
 
@@ -98,7 +118,11 @@ fn quorum() -> impl Strategy<Value = Quorum> {
         Just(Quorum::None),
         (by_share(), share()).prop_map(|(quorum, share)| quorum(share)),
         (share(), share()).prop_map(|(min, max)| Quorum::FollowsTurnout { min, max }),
-        (share(), share(), share()).prop_map(|(min, max, slope)| Quorum::GrowsWithOpposition { min, max, slope: Factor(slope) }),
+        (share(), share(), share()).prop_map(|(min, max, slope)| Quorum::GrowsWithOpposition {
+            min,
+            max,
+            slope: Factor(slope)
+        }),
     ]
 }
 
@@ -119,8 +143,11 @@ fn proportional_threshold() -> impl Strategy<Value = Objections> {
     prop_oneof![
         share().prop_map(Objections::Weight),
         share().prop_map(Objections::WeightAbove),
-        prop::collection::vec((1_u32..=3, share()).prop_map(|(count, each)| GroupTier { count, each }), 1..3)
-            .prop_map(Objections::Groups),
+        prop::collection::vec(
+            (1_u32..=3, share()).prop_map(|(count, each)| GroupTier { count, each }),
+            1..3
+        )
+        .prop_map(Objections::Groups),
     ]
 }
 
@@ -129,7 +156,8 @@ fn proportional_rule() -> impl Strategy<Value = Mechanism> {
     let rounding = prop::sample::select(vec![Rounding::Exact, Rounding::Ceil]);
     prop_oneof![
         proportional_threshold().prop_map(optimistic),
-        (quorum(), rounding, majority()).prop_map(|(quorum, rounding, majority)| rounded(quorum, rounding, majority)),
+        (quorum(), rounding, majority())
+            .prop_map(|(quorum, rounding, majority)| rounded(quorum, rounding, majority)),
     ]
 }
 

@@ -1,7 +1,8 @@
 //! Quorums: the participation needed for a valid vote.
 //!
-//! Which ballots count and how much of them is needed are two questions, and real systems mix the answers freely. The
-//! definition alone moves the share of votes that reach a result by factors (see [`crate::theory::active_vote`]).
+//! Which ballots count and how much of them is needed are two questions, and real systems mix the
+//! answers freely. The definition alone moves the share of votes that reach a result by factors
+//! (see [`crate::theory::active_vote`]).
 
 use super::turnout::Dynamic;
 use super::wide_product::Uint320;
@@ -13,7 +14,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// Why there is no game of a quorum that counts votes against.
-pub const PERVERSE: &str = "a vote in favour can stop a proposal, because the quorum counts votes against";
+pub const PERVERSE: &str =
+    "a vote in favour can stop a proposal, because the quorum counts votes against";
 
 /// Which ballots count towards the quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +45,8 @@ pub enum Rounding {
     Ceil,
 }
 
-/// Participation needed for a vote to be valid. Meeting it exactly is enough, unless the share is strict: `"> 50%"`.
+/// Participation needed for a vote to be valid. Meeting it exactly is enough, unless the share is
+/// strict: `"> 50%"`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Quorum {
@@ -93,8 +96,8 @@ pub enum Quorum {
         /// Share at a usual turnout of 1.
         max: Ratio,
     },
-    /// Ballots in favour: a share that grows with the share of the electorate against. Exact; with `rounding = "floor"` rounded
-    /// down at each step, to a ten-thousandth and to the whole vote.
+    /// Ballots in favour: a share that grows with the share of the electorate against. Exact; with
+    /// `rounding = "floor"` rounded down at each step, to a ten-thousandth and to the whole vote.
     GrowsWithOpposition {
         /// Share without opposition.
         min: Ratio,
@@ -106,7 +109,8 @@ pub enum Quorum {
 }
 
 impl Quorum {
-    /// What it takes, in words; `None` for nothing. `is_plain`: whether more yes than no carries, which a small share in favour does not say.
+    /// What it takes, in words; `None` for nothing. `is_plain`: whether more yes than no carries,
+    /// which a small share in favour does not say.
     pub fn told(&self, is_plain: bool, votes: &dyn Fn(Weight) -> String) -> Option<String> {
         let must = match self.counted() {
             QuorumBase::Cast => "must take part",
@@ -119,19 +123,35 @@ impl Quorum {
         Some(match *self {
             _ if self.share().is_some_and(|share| share.num == 0) => return None,
             Quorum::None => return None,
-            Quorum::Participation(share) | Quorum::ForAndAgainst(share) => format!("{} {must}", part(share)),
-            Quorum::For(share) if share.value() >= 0.5 => format!("{} of all {must}", at_least(share, part)),
+            Quorum::Participation(share) | Quorum::ForAndAgainst(share) => {
+                format!("{} {must}", part(share))
+            }
+            Quorum::For(share) if share.value() >= 0.5 => {
+                format!("{} of all {must}", at_least(share, part))
+            }
             Quorum::For(share) | Quorum::ForAndAbstain(share) | Quorum::Against(share) => {
                 format!("{more}{} of all {must}", at_least(share, part))
             }
-            Quorum::ForWeight(weight) => format!("{more}at least {} must be in favour", votes(weight)),
+            Quorum::ForWeight(weight) => {
+                format!("{more}at least {} must be in favour", votes(weight))
+            }
             Quorum::ParticipationWeight(weight) => format!("{} must be cast", votes(weight)),
-            Quorum::SquareRoot(factor) => format!("{factor} times the square root of their number {must}"),
+            Quorum::SquareRoot(factor) => {
+                format!("{factor} times the square root of their number {must}")
+            }
             Quorum::FollowsTurnout { min, max } => {
-                format!("between {} and {} {must}, depending on the usual turnout", part(min), part(max))
+                format!(
+                    "between {} and {} {must}, depending on the usual turnout",
+                    part(min),
+                    part(max)
+                )
             }
             Quorum::GrowsWithOpposition { min, max, .. } => {
-                format!("{more}between {} and {} of all {must}, depending on how many say no", part(min), part(max))
+                format!(
+                    "{more}between {} and {} of all {must}, depending on how many say no",
+                    part(min),
+                    part(max)
+                )
             }
         })
     }
@@ -144,7 +164,9 @@ impl Quorum {
             | Quorum::ParticipationWeight(_)
             | Quorum::SquareRoot(_)
             | Quorum::FollowsTurnout { .. } => QuorumBase::Cast,
-            Quorum::For(_) | Quorum::ForWeight(_) | Quorum::GrowsWithOpposition { .. } => QuorumBase::Yes,
+            Quorum::For(_) | Quorum::ForWeight(_) | Quorum::GrowsWithOpposition { .. } => {
+                QuorumBase::Yes
+            }
             Quorum::ForAndAbstain(_) => QuorumBase::YesAndAbstain,
             Quorum::ForAndAgainst(_) => QuorumBase::YesAndNo,
             Quorum::Against(_) => QuorumBase::No,
@@ -174,25 +196,31 @@ impl Quorum {
         }
     }
 
-    /// Whether enough took part. Compared exactly by weight, except under [`Quorum::SquareRoot`], which counts seats.
+    /// Whether enough took part. Compared exactly by weight, except under [`Quorum::SquareRoot`],
+    /// which counts seats.
     ///
     /// An electorate without weight meets every share of itself with nobody.
     pub fn is_met(&self, rounding: Rounding, facts: &Facts) -> bool {
         self.is_enough(self.counted().counted_votes(facts), rounding, facts)
     }
 
-    /// What there was of what it counts, and the least that would have been enough. Under [`Quorum::SquareRoot`] a seat weighs one
-    /// vote in both.
+    /// What there was of what it counts, and the least that would have been enough. Under
+    /// [`Quorum::SquareRoot`] a seat weighs one vote in both.
     pub fn gap(&self, rounding: Rounding, facts: &Facts) -> Gap {
         let (counted, whole) = (self.counted(), facts.electorate);
         let had = counted.counted_votes(facts);
         let gap = Gap { counted, among: None, had, whole, needed: Weight(0), is_more: false };
         if !matches!(self, Quorum::SquareRoot(_)) {
-            let enough = |weight: u64| self.is_enough(Side { weight: Weight(weight), ..had }, rounding, facts);
+            let enough = |weight: u64| {
+                self.is_enough(Side { weight: Weight(weight), ..had }, rounding, facts)
+            };
             return Gap { needed: Weight(least(u64::MAX, enough)), ..gap };
         }
         let one_each = |seats: u32| Weight(u64::from(seats) * Weight::ONE.0);
-        let enough = |seats: u64| u32::try_from(seats).is_ok_and(|seats| self.is_enough(Side { seats, ..had }, rounding, facts));
+        let enough = |seats: u64| {
+            u32::try_from(seats)
+                .is_ok_and(|seats| self.is_enough(Side { seats, ..had }, rounding, facts))
+        };
         let needed = Weight(least(u32::MAX.into(), enough) * Weight::ONE.0);
         let [had, whole] = [had, whole].map(|side| Side { weight: one_each(side.seats), ..side });
         Gap { had, whole, needed, ..gap }
@@ -209,21 +237,31 @@ impl Quorum {
             | Quorum::ForAndAgainst(share)
             | Quorum::Against(share) => match rounding {
                 Rounding::Exact => share.is_reached_by(part, whole),
-                Rounding::Floor if share.strictly_above().is_some() => part > floor_to_whole_vote(share.floor_of(whole)),
+                Rounding::Floor if share.strictly_above().is_some() => {
+                    part > floor_to_whole_vote(share.floor_of(whole))
+                }
                 Rounding::Floor => part >= floor_to_whole_vote(share.floor_of(whole)),
                 Rounding::Ceil => part >= ceil_to_whole_vote(share.ceil_of(whole)),
             },
             Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) => part >= votes.0,
-            Quorum::SquareRoot(factor) => meets_sqrt_quorum(factor.0, counted.seats, facts.electorate.seats),
-            Quorum::FollowsTurnout { min, max } => meets_sliding_quorum(min, max, facts.usual_turnout, part, whole),
+            Quorum::SquareRoot(factor) => {
+                meets_sqrt_quorum(factor.0, counted.seats, facts.electorate.seats)
+            }
+            Quorum::FollowsTurnout { min, max } => {
+                meets_sliding_quorum(min, max, facts.usual_turnout, part, whole)
+            }
             Quorum::GrowsWithOpposition { min, max, slope } => {
                 let against = facts.count.no.weight.0;
                 if rounding == Rounding::Floor {
                     let [min_bps, max_bps] = [min, max].map(|share| share.floor_of(10_000));
-                    let steps = Dynamic { min_bps, max_bps, coefficient_e6: slope.0.floor_of(1_000_000) };
-                    steps.votes(against, whole).is_none_or(|votes| part >= floor_to_whole_vote(votes))
+                    let steps =
+                        Dynamic { min_bps, max_bps, coefficient_e6: slope.0.floor_of(1_000_000) };
+                    steps
+                        .votes(against, whole)
+                        .is_none_or(|votes| part >= floor_to_whole_vote(votes))
                 } else {
-                    max.is_reached_by(part, whole) || meets_dynamic_quorum(min, slope.0, against, part, whole)
+                    max.is_reached_by(part, whole)
+                        || meets_dynamic_quorum(min, slope.0, against, part, whole)
                 }
             }
         }
@@ -239,7 +277,8 @@ impl Quorum {
             QuorumBase::No => "are against it",
         };
         let least = |amount: String| Prose::of(format!("it lapses unless {amount} {are}"));
-        let of_all = |share| least(format!("{} of the votes in the body", at_least(share, exact_part)));
+        let of_all =
+            |share| least(format!("{} of the votes in the body", at_least(share, exact_part)));
         let rounded = |way: &str| format!("the number needed is rounded {way} to a whole vote");
         match *self {
             Quorum::None => Prose::of("there is no minimum turnout"),
@@ -280,7 +319,8 @@ pub struct Gap {
     pub is_more: bool,
 }
 
-/// The least number up to `most` that is enough, where more is never worse; `most` if none below it is.
+/// The least number up to `most` that is enough, where more is never worse; `most` if none below it
+/// is.
 pub fn least(most: u64, enough: impl Fn(u64) -> bool) -> u64 {
     let (mut low, mut high) = (0, most);
     while low < high {
@@ -316,19 +356,22 @@ fn ceil_to_whole_vote(weight: u64) -> u64 {
 /// `part >= factor * sqrt(whole)`, compared as squares: `(part * den)^2 >= num^2 * whole`.
 fn meets_sqrt_quorum(factor: Ratio, part: u32, whole: u32) -> bool {
     let [part, whole] = [part, whole].map(u64::from);
-    Uint320::product([part, part, factor.den, factor.den]) >= Uint320::product([factor.num, factor.num, whole])
+    Uint320::product([part, part, factor.den, factor.den])
+        >= Uint320::product([factor.num, factor.num, whole])
 }
 
 /// `part >= (min (1 - at) + max at) * whole`, cleared of fractions. `at` above 1 counts as 1.
 fn meets_sliding_quorum(min: Ratio, max: Ratio, at: Ratio, part: u64, whole: u64) -> bool {
     let up = at.num.min(at.den);
-    let need = Uint320::product([whole, min.num, max.den, at.den - up]).plus(Uint320::product([whole, max.num, min.den, up]));
+    let need = Uint320::product([whole, min.num, max.den, at.den - up])
+        .plus(Uint320::product([whole, max.num, min.den, up]));
     Uint320::product([part, min.den, max.den, at.den]) >= need
 }
 
 /// `part >= min * whole + slope * against`, cleared of fractions.
 fn meets_dynamic_quorum(min: Ratio, slope: Ratio, against: u64, part: u64, whole: u64) -> bool {
-    let need = Uint320::product([whole, min.num, slope.den]).plus(Uint320::product([against, slope.num, min.den]));
+    let need = Uint320::product([whole, min.num, slope.den])
+        .plus(Uint320::product([against, slope.num, min.den]));
     Uint320::product([part, min.den, slope.den]) >= need
 }
 
@@ -342,7 +385,11 @@ mod tests {
     fn check(quorum: Quorum, facts: Facts, rows: &[(u32, u32, u32, bool)]) {
         for &(yes, no, abstain, met) in rows {
             let facts = Facts { count: ballots(yes, no, abstain), ..facts };
-            assert_eq!(quorum.is_met(Rounding::Exact, &facts), met, "{quorum:?}: yes {yes}, no {no}, abstain {abstain}");
+            assert_eq!(
+                quorum.is_met(Rounding::Exact, &facts),
+                met,
+                "{quorum:?}: yes {yes}, no {no}, abstain {abstain}"
+            );
         }
     }
 
@@ -357,10 +404,22 @@ mod tests {
     #[test]
     fn each_rule_counts_its_own_ballots() {
         let share = ratio(4, 100);
-        check(Quorum::Participation(share), hundred(), &[(1, 1, 1, false), (2, 1, 1, true), (1, 2, 1, true), (1, 1, 2, true)]);
+        check(
+            Quorum::Participation(share),
+            hundred(),
+            &[(1, 1, 1, false), (2, 1, 1, true), (1, 2, 1, true), (1, 1, 2, true)],
+        );
         check(Quorum::For(share), hundred(), &[(3, 9, 9, false), (4, 0, 0, true)]);
-        check(Quorum::ForAndAbstain(share), hundred(), &[(3, 9, 0, false), (3, 9, 1, true), (0, 0, 4, true)]);
-        check(Quorum::ForAndAgainst(share), hundred(), &[(3, 0, 9, false), (3, 1, 0, true), (0, 4, 0, true)]);
+        check(
+            Quorum::ForAndAbstain(share),
+            hundred(),
+            &[(3, 9, 0, false), (3, 9, 1, true), (0, 0, 4, true)],
+        );
+        check(
+            Quorum::ForAndAgainst(share),
+            hundred(),
+            &[(3, 0, 9, false), (3, 1, 0, true), (0, 4, 0, true)],
+        );
         check(Quorum::Against(share), hundred(), &[(9, 3, 9, false), (0, 4, 0, true)]);
     }
 
@@ -373,9 +432,18 @@ mod tests {
             (Quorum::ForAndAgainst(third), Rounding::Floor, 5, 3_000_000),
             (Quorum::ForWeight(seats(4).weight), Rounding::Exact, 3, 4_000_000),
             (Quorum::SquareRoot(factor(3, 2)), Rounding::Exact, 6, 5_000_000),
-            (Quorum::FollowsTurnout { min: ratio(1, 10), max: ratio(1, 2) }, Rounding::Exact, 6, 3_000_000),
             (
-                Quorum::GrowsWithOpposition { min: ratio(1, 10), max: ratio(4, 10), slope: factor(1, 1) },
+                Quorum::FollowsTurnout { min: ratio(1, 10), max: ratio(1, 2) },
+                Rounding::Exact,
+                6,
+                3_000_000,
+            ),
+            (
+                Quorum::GrowsWithOpposition {
+                    min: ratio(1, 10),
+                    max: ratio(4, 10),
+                    slope: factor(1, 1),
+                },
                 Rounding::Exact,
                 3,
                 3_000_000,
@@ -405,7 +473,11 @@ mod tests {
 
     #[test]
     fn rounding_matters_by_one_vote_and_less() {
-        for (rounding, enough) in [(Rounding::Floor, 3_000_000), (Rounding::Ceil, 4_000_000), (Rounding::Exact, 3_333_334)] {
+        for (rounding, enough) in [
+            (Rounding::Floor, 3_000_000),
+            (Rounding::Ceil, 4_000_000),
+            (Rounding::Exact, 3_333_334),
+        ] {
             for (weight, met) in [(enough - 1, false), (enough, true)] {
                 let mut facts = quiet(seats(10));
                 facts.count.yes = Side { seats: 1, weight: Weight(weight) };
@@ -418,16 +490,23 @@ mod tests {
     #[test]
     fn a_body_without_weight_meets_every_share_of_itself() {
         for rounding in [Rounding::Floor, Rounding::Ceil, Rounding::Exact] {
-            assert!(Quorum::Participation(Ratio::HALF).is_met(rounding, &quiet(seats(0))), "{rounding:?}");
+            assert!(
+                Quorum::Participation(Ratio::HALF).is_met(rounding, &quiet(seats(0))),
+                "{rounding:?}"
+            );
         }
     }
 
     #[test]
     fn debian_counts_seats_against_the_square_root() {
-        // Constitution 4.2 and A.6: 3 times half the square root. Vectors deb-1037 (48.30...) and deb-1018 (47.86...),
-        // printed in debian-vote 2007/vote_002 and 2009/03/msg00094.
+        // Constitution 4.2 and A.6: 3 times half the square root. Vectors deb-1037 (48.30...) and
+        // deb-1018 (47.86...), printed in debian-vote 2007/vote_002 and 2009/03/msg00094.
         let debian = Quorum::SquareRoot(factor(3, 2));
-        check(debian, quiet(seats(1037)), &[(48, 0, 0, false), (49, 0, 0, true), (20, 20, 9, true)]);
+        check(
+            debian,
+            quiet(seats(1037)),
+            &[(48, 0, 0, false), (49, 0, 0, true), (20, 20, 9, true)],
+        );
         check(debian, quiet(seats(1018)), &[(47, 0, 0, false), (48, 0, 0, true)]);
         // The root of 1024 is 32: exactly 48 are needed, and exactly 48 are enough.
         check(debian, quiet(seats(1024)), &[(47, 0, 0, false), (48, 0, 0, true)]);
@@ -442,13 +521,18 @@ mod tests {
         facts.count.yes = heavy;
         for (seats, met) in [(1025, false), (1024, true)] {
             facts.electorate.seats = seats;
-            assert_eq!(Quorum::SquareRoot(factor(3, 2)).is_met(Rounding::Exact, &facts), met, "{seats}");
+            assert_eq!(
+                Quorum::SquareRoot(factor(3, 2)).is_met(Rounding::Exact, &facts),
+                met,
+                "{seats}"
+            );
         }
     }
 
     #[test]
     fn a_quorum_that_follows_turnout_lies_between_its_bounds() {
-        // AtomOne, cosmos/cosmos-sdk @00b6c724, participation_ema_test.go: bounds .1 and .5. Vectors ema-01 and ema-02.
+        // AtomOne, cosmos/cosmos-sdk @00b6c724, participation_ema_test.go: bounds .1 and .5.
+        // Vectors ema-01 and ema-02.
         let quorum = Quorum::FollowsTurnout { min: ratio(1, 10), max: ratio(1, 2) };
         let usual = |num, den| Facts { usual_turnout: ratio(num, den), ..quiet(seats(1000)) };
         check(quorum, usual(41, 100), &[(263, 0, 0, false), (264, 0, 0, true)]);
@@ -460,20 +544,34 @@ mod tests {
 
     #[test]
     fn a_quorum_that_grows_with_opposition_stops_at_its_maximum() {
-        // nounsDAO/nouns-monorepo @86a781ec, dynamicQuorum.test.ts, supply 200. Vectors ndq-00, ndq-01, ndq-04, ndq-07.
-        let grows = |max, slope| Quorum::GrowsWithOpposition { min: ratio(1000, 10_000), max: ratio(max, 10_000), slope };
+        // nounsDAO/nouns-monorepo @86a781ec, dynamicQuorum.test.ts, supply 200. Vectors ndq-00,
+        // ndq-01, ndq-04, ndq-07.
+        let grows = |max, slope| Quorum::GrowsWithOpposition {
+            min: ratio(1000, 10_000),
+            max: ratio(max, 10_000),
+            slope,
+        };
         let nouns = || quiet(seats(200));
         check(grows(4000, factor(0, 1)), nouns(), &[(19, 12, 0, false), (20, 12, 0, true)]);
         check(grows(4000, factor(1, 1)), nouns(), &[(37, 18, 0, false), (38, 18, 0, true)]);
         check(grows(4000, factor(1, 10)), nouns(), &[(22, 30, 0, false), (23, 30, 0, true)]);
         check(grows(10_000, factor(3, 1)), nouns(), &[(199, 60, 0, false), (200, 60, 0, true)]);
-        check(grows(4000, factor(3, 1)), nouns(), &[(79, 60, 0, false), (80, 60, 0, true), (20, 0, 0, true)]);
+        check(
+            grows(4000, factor(3, 1)),
+            nouns(),
+            &[(79, 60, 0, false), (80, 60, 0, true), (20, 0, 0, true)],
+        );
     }
 
     #[test]
     fn steps_round_down_where_the_exact_rule_does_not() {
-        // 33 of 100 against at a slope of one tenth: 10 % and 3.3 %, which is 13.3 exactly and 13 in votes rounded down.
-        let quorum = Quorum::GrowsWithOpposition { min: ratio(1, 10), max: ratio(4, 10), slope: factor(1, 10) };
+        // 33 of 100 against at a slope of one tenth: 10 % and 3.3 %, which is 13.3 exactly and 13
+        // in votes rounded down.
+        let quorum = Quorum::GrowsWithOpposition {
+            min: ratio(1, 10),
+            max: ratio(4, 10),
+            slope: factor(1, 10),
+        };
         for (rounding, met) in [(Rounding::Exact, false), (Rounding::Floor, true)] {
             let facts = Facts { count: ballots(13, 33, 0), ..hundred() };
             assert_eq!(quorum.is_met(rounding, &facts), met, "{rounding:?}");

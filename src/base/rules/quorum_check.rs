@@ -1,17 +1,20 @@
-//! Whether a decision met a requirement on the whole electorate, and a lower value that it would have met.
+//! Whether a decision met a requirement on the whole electorate, and a lower value that it would
+//! have met.
 
 use super::Facts;
 use super::quorum::{Quorum, QuorumBase, Rounding};
 use crate::units::Ratio;
 
-/// What a rule asks of the whole electorate, so that staying away counts against it, and how one decision fared.
+/// What a rule asks of the whole electorate, so that staying away counts against it, and how one
+/// decision fared.
 #[derive(Clone, Copy, Debug)]
 pub struct QuorumCheck {
     /// Its key in the rule's table.
     pub key: &'static str,
     /// Which ballots help.
     pub counted: QuorumBase,
-    /// Those that there were, over the electorate: seats or weight, as the rule counts, and not reduced.
+    /// Those that there were, over the electorate: seats or weight, as the rule counts, and not
+    /// reduced.
     pub had: Ratio,
     /// Whether they were enough.
     pub is_met: bool,
@@ -34,12 +37,23 @@ impl Quorum {
         let lowered: fn(Ratio) -> String = match counted {
             QuorumBase::Cast => |had| format!("{{ participation = {} }}", share_below(had)),
             QuorumBase::Yes => |had| format!("{{ for = {} }}", share_below(had)),
-            QuorumBase::YesAndAbstain => |had| format!("{{ for_and_abstain = {} }}", share_below(had)),
+            QuorumBase::YesAndAbstain => {
+                |had| format!("{{ for_and_abstain = {} }}", share_below(had))
+            }
             QuorumBase::YesAndNo => |had| format!("{{ for_and_against = {} }}", share_below(had)),
             QuorumBase::No => |had| format!("{{ against = {} }}", share_below(had)),
         };
-        let had = Ratio { num: counted.counted_votes(facts).weight.0, den: facts.electorate.weight.0.max(1) };
+        let had = Ratio {
+            num: counted.counted_votes(facts).weight.0,
+            den: facts.electorate.weight.0.max(1),
+        };
         let is_met = self.is_met(rounding, facts);
-        (*self != Quorum::None).then_some(QuorumCheck { key: "quorum", counted, had, is_met, lowered })
+        (*self != Quorum::None).then_some(QuorumCheck {
+            key: "quorum",
+            counted,
+            had,
+            is_met,
+            lowered,
+        })
     }
 }

@@ -19,12 +19,17 @@ pub enum Earner {
 
 /// How reputation is earned by delivered work, and how it fades.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields, default, bound(deserialize = "T: Deserialize<'de>, Reputation<T>: Default"))]
+#[serde(
+    deny_unknown_fields,
+    default,
+    bound(deserialize = "T: Deserialize<'de>, Reputation<T>: Default")
+)]
 #[schemars(rename = "Reputation", bound = "T: JsonSchema + Serialize, Reputation<T>: Default")]
 pub struct Reputation<T = Ticks> {
     /// Reputation points that each member starts with. Default: 1.
     pub start: Weight,
-    /// Points for work of the reference cost; other work earns in proportion to its cost. Default: 1.
+    /// Points for work of the reference cost; other work earns in proportion to its cost.
+    /// Default: 1.
     pub per_work: Weight,
     /// Who earns the points for completed work. Default: `proposer`.
     pub earned_by: Earner,
@@ -51,25 +56,39 @@ impl Reputation {
     ///
     /// * `reference`: cost of work that earns the full points, above 0.
     pub fn earned(&self, cost: Money, reference: Money) -> Weight {
-        let points = u128::from(self.per_work.0) * u128::from(cost.0) / u128::from(reference.0.max(1));
+        let points =
+            u128::from(self.per_work.0) * u128::from(cost.0) / u128::from(reference.0.max(1));
         Weight(u64::try_from(points).unwrap_or(u64::MAX))
     }
 
-    /// What is left after one loss; what is lost is rounded up, so that everything fades in the end.
+    /// What is left after one loss; what is lost is rounded up, so that everything fades in the
+    /// end.
     pub fn faded(&self, points: Weight) -> Weight {
         Weight(points.0 - self.fades.ceil_of(points.0).min(points.0))
     }
 
     /// In words, with the `reference` cost; `time` says a length.
     pub fn provisions(&self, reference: &str, time: &dyn Fn(Ticks) -> String) -> Prose {
-        let points = |points: Weight| format!("{} point{}", points.votes(), if points == Weight::ONE { "" } else { "s" });
+        let points = |points: Weight| {
+            format!("{} point{}", points.votes(), if points == Weight::ONE { "" } else { "s" })
+        };
         Prose::of(format!("everybody starts with {} of reputation", points(self.start)))
-            .and(format!("finished work earns {} for every {reference} that it cost", points(self.per_work)))
+            .and(format!(
+                "finished work earns {} for every {reference} that it cost",
+                points(self.per_work)
+            ))
             .and(match self.earned_by {
                 Earner::Proposer => "the points go to its proposer",
                 Earner::Cell => "the points go to the members of the team alike",
             })
-            .and_if(self.fades.num > 0, format!("every {} everybody loses {} of them", time(self.every), exact_part(self.fades)))
+            .and_if(
+                self.fades.num > 0,
+                format!(
+                    "every {} everybody loses {} of them",
+                    time(self.every),
+                    exact_part(self.fades)
+                ),
+            )
     }
 }
 

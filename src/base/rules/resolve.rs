@@ -17,7 +17,8 @@ pub(super) fn twenty_percent() -> Ratio {
     Ratio::percent(20)
 }
 
-/// The scenario that a rule is written in, as far as the rule needs it. Keys are those of the rule's own table.
+/// The scenario that a rule is written in, as far as the rule needs it. Keys are those of the
+/// rule's own table.
 pub trait Draft {
     /// A length in ticks. One that is no whole number of them is told of.
     fn ticks(&mut self, key: &str, length: Length) -> Ticks;
@@ -57,17 +58,20 @@ pub trait Draft {
 
 /// Who is asked in a stage, once all bodies are known.
 pub struct Electors {
-    /// Seats of the body, of the smallest where each team decides for itself; `None` where there is no such number.
+    /// Seats of the body, of the smallest where each team decides for itself; `None` where there is
+    /// no such number.
     pub seats: Option<u32>,
     /// By body that may be asked, members of each of its groups.
     pub groups: Vec<Vec<u32>>,
-    /// What all votes weigh together, in the body where that is least; `None` where it cannot be told.
+    /// What all votes weigh together, in the body where that is least; `None` where it cannot be
+    /// told.
     pub votes: Option<Weight>,
 }
 
 /// A rule that a scenario may name.
 pub trait Resolve: Sized {
-    /// The same as somebody writes it: with lengths of time where the rule has ticks. Its documentation is that of the file format.
+    /// The same as somebody writes it: with lengths of time where the rule has ticks. Its
+    /// documentation is that of the file format.
     type Written: Clone + std::fmt::Debug + DeserializeOwned + Serialize + JsonSchema;
 
     /// Who decides, by name; `None` where time alone does.
@@ -78,7 +82,8 @@ pub trait Resolve: Sized {
         "nobody"
     }
 
-    /// Whether members deal with it together where they meet: neither one decides alone, nor does each act in its own time.
+    /// Whether members deal with it together where they meet: neither one decides alone, nor does
+    /// each act in its own time.
     fn is_talked_over(_written: &Self::Written) -> bool {
         false
     }

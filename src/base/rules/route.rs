@@ -9,10 +9,12 @@
 //!            +--------------------------(revise, at most n times)
 //! ```
 //!
-//! A stage marked `only_escalated` is entered only by an escalation that names it. A route does not count visits: two stages
-//! that escalate to each other loop for ever, so the scenario must reject them.
+//! A stage marked `only_escalated` is entered only by an escalation that names it. A route does not
+//! count visits: two stages that escalate to each other loop for ever, so the scenario must reject
+//! them.
 //!
-//! [`begin`] and [`advance`] lead into an optional stage like any other; [`bypass`] says where a proposal goes that does not take it.
+//! [`begin`] and [`advance`] lead into an optional stage like any other; [`bypass`] says where a
+//! proposal goes that does not take it.
 
 use super::{Facts, Mechanism, Verdict};
 use crate::units::{BodyId, GroupId, Money, Ratio, StageId, Ticks};
@@ -44,7 +46,8 @@ pub enum Judge {
 }
 
 impl Decider {
-    /// The body that decides, where the members of `own` brought the question forward; `None` where nobody does.
+    /// The body that decides, where the members of `own` brought the question forward; `None` where
+    /// nobody does.
     pub fn body(self, own: BodyId) -> Option<BodyId> {
         match self {
             Decider::OwnCell => Some(own),
@@ -66,7 +69,8 @@ pub struct Guard {
 }
 
 impl Guard {
-    /// Whether a proposal of this cost passes through the stage when the route is followed in order.
+    /// Whether a proposal of this cost passes through the stage when the route is followed in
+    /// order.
     pub fn holds(&self, cost: Money) -> bool {
         !self.only_escalated
             && self.cost_above.is_none_or(|floor| cost > floor)
@@ -81,7 +85,8 @@ pub enum Next {
     Continue,
     /// Out of the route.
     Reject,
-    /// Back to the proposer, who comes back to the same stage; withdrawn when that happened `at_most` times already.
+    /// Back to the proposer, who comes back to the same stage; withdrawn when that happened
+    /// `at_most` times already.
     Revise {
         /// Revisions allowed over the whole route.
         at_most: u8,
@@ -113,10 +118,11 @@ pub struct Stage {
     pub at_meeting: bool,
     /// Whether the proposer's seat stays out.
     pub recuses_proposer: bool,
-    /// Proposals that are in it at the same time; others of the same kind wait in order. `None` for any number.
+    /// Proposals that are in it at the same time; others of the same kind wait in order. `None` for
+    /// any number.
     pub at_a_time: Option<u32>,
-    /// Length of the periods in each of which one proposal enters it; `None` lets all enter at once. See
-    /// [`super::tally::moloch`].
+    /// Length of the periods in each of which one proposal enters it; `None` lets all enter at
+    /// once. See [`super::tally::moloch`].
     pub one_per: Option<Ticks>,
     /// A stage still open after this long lapses.
     pub lapses_after: Option<Ticks>,
@@ -140,7 +146,8 @@ pub struct Stage {
     pub is_skipped_if_urgent: bool,
     /// Groups that stay out of every proposal.
     pub recused_groups: Vec<GroupId>,
-    /// Share of the seats that must attend a meeting for this stage, instead of the quorum of its body's meetings.
+    /// Share of the seats that must attend a meeting for this stage, instead of the quorum of its
+    /// body's meetings.
     pub meeting_quorum: Option<Ratio>,
 }
 
@@ -162,7 +169,8 @@ impl Ending {
 }
 
 impl Stage {
-    /// The body that judges objections, where the members of `own` brought the question forward; `None` where nobody does.
+    /// The body that judges objections, where the members of `own` brought the question forward;
+    /// `None` where nobody does.
     pub fn judges(&self, own: BodyId) -> Option<BodyId> {
         match self.judge {
             Judge::Nobody => None,
@@ -183,7 +191,10 @@ impl Stage {
             Verdict::Pass => Some(Ending::Pass),
             Verdict::Block => Some(Ending::Block),
             Verdict::Lapse => Some(Ending::Lapse),
-            Verdict::Open => self.lapses_after.filter(|patience| facts.elapsed >= *patience).map(|_| Ending::Lapse),
+            Verdict::Open => self
+                .lapses_after
+                .filter(|patience| facts.elapsed >= *patience)
+                .map(|_| Ending::Lapse),
         }
     }
 }
@@ -212,7 +223,8 @@ pub fn begin(route: &Route, cost: Money) -> Step {
     next_applicable_step(route, 0, cost)
 }
 
-/// Where a proposal of this cost goes after `ending` at `stage`, having been revised `revisions` times.
+/// Where a proposal of this cost goes after `ending` at `stage`, having been revised `revisions`
+/// times.
 pub fn advance(route: &Route, stage: StageId, ending: Ending, cost: Money, revisions: u8) -> Step {
     let left = &route[stage.idx()];
     let next = match ending {
@@ -224,7 +236,9 @@ pub fn advance(route: &Route, stage: StageId, ending: Ending, cost: Money, revis
         Next::Continue => next_applicable_step(route, stage.idx() + 1, cost),
         Next::Reject if ending == Ending::Lapse => Step::Lapsed,
         Next::Reject => Step::Rejected,
-        Next::Revise { at_most, last, .. } if revisions.checked_add(1) == Some(at_most) => Step::Revise(stage, last),
+        Next::Revise { at_most, last, .. } if revisions.checked_add(1) == Some(at_most) => {
+            Step::Revise(stage, last)
+        }
         Next::Revise { at_most, takes, .. } if revisions < at_most => Step::Revise(stage, takes),
         Next::Revise { .. } => Step::Withdrawn,
         Next::Escalate(target) => Step::Escalate(target),
@@ -232,20 +246,25 @@ pub fn advance(route: &Route, stage: StageId, ending: Ending, cost: Money, revis
     }
 }
 
-/// Returns where a proposal of this cost goes if it skips the stage that `step` enters in order; `None` if it enters none.
+/// Returns where a proposal of this cost goes if it skips the stage that `step` enters in order;
+/// `None` if it enters none.
 pub fn skip(route: &Route, step: Step, cost: Money) -> Option<Step> {
     let Step::Enter(stage) = step else { return None };
     Some(next_applicable_step(route, stage.idx() + 1, cost))
 }
 
-/// Returns where a proposal of this cost can go instead of taking `step`; `None` unless that enters an optional stage in order.
+/// Returns where a proposal of this cost can go instead of taking `step`; `None` unless that enters
+/// an optional stage in order.
 pub fn bypass(route: &Route, step: Step, cost: Money) -> Option<Step> {
-    skip(route, step, cost).filter(|_| matches!(step, Step::Enter(stage) if route[stage.idx()].optional.is_some()))
+    skip(route, step, cost)
+        .filter(|_| matches!(step, Step::Enter(stage) if route[stage.idx()].optional.is_some()))
 }
 
 fn next_applicable_step(route: &Route, from: usize, cost: Money) -> Step {
     let found = (from..route.len()).find(|&idx| route[idx].guard.holds(cost));
-    found.map_or(Step::Passed, |idx| Step::Enter(StageId(u8::try_from(idx).expect("a route has at most 256 stages"))))
+    found.map_or(Step::Passed, |idx| {
+        Step::Enter(StageId(u8::try_from(idx).expect("a route has at most 256 stages")))
+    })
 }
 
 #[cfg(test)]
@@ -292,13 +311,23 @@ mod tests {
     fn guards_meet_at_the_boundary_and_never_overlap() {
         let route = vec![plain(at_most(50)), plain(above(50))];
         let (small, large) = (Enter(StageId(0)), Enter(StageId(1)));
-        check_begin(&route, &[(0, small), (49, small), (50, small), (51, large), (u64::MAX, large)]);
-        check(&route, &[(0, Pass, 50, 0, Passed), (0, Pass, 51, 0, large), (1, Pass, 51, 0, Passed)]);
+        check_begin(
+            &route,
+            &[(0, small), (49, small), (50, small), (51, large), (u64::MAX, large)],
+        );
+        check(
+            &route,
+            &[(0, Pass, 50, 0, Passed), (0, Pass, 51, 0, large), (1, Pass, 51, 0, Passed)],
+        );
     }
 
     #[test]
     fn both_bounds_of_a_guard_must_hold() {
-        let between = Guard { cost_above: Some(Money(10)), cost_at_most: Some(Money(20)), only_escalated: false };
+        let between = Guard {
+            cost_above: Some(Money(10)),
+            cost_at_most: Some(Money(20)),
+            only_escalated: false,
+        };
         for (cost, holds) in [(10, false), (11, true), (20, true), (21, false)] {
             assert_eq!(between.holds(Money(cost)), holds, "cost {cost}");
         }
@@ -307,7 +336,10 @@ mod tests {
     #[test]
     fn a_proposal_that_no_stage_applies_to_is_passed() {
         check_begin(&Vec::new(), &[(0, Passed)]);
-        check_begin(&vec![plain(above(50)), plain(ON_APPEAL)], &[(50, Passed), (51, Enter(StageId(0)))]);
+        check_begin(
+            &vec![plain(above(50)), plain(ON_APPEAL)],
+            &[(50, Passed), (51, Enter(StageId(0)))],
+        );
     }
 
     #[test]
@@ -327,54 +359,113 @@ mod tests {
     #[test]
     fn an_ending_decides_how_a_proposal_leaves() {
         let route = vec![stage("refuses", ALWAYS, [Reject, Reject, Reject]), plain(ALWAYS)];
-        check(&route, &[(0, Pass, 0, 0, Rejected), (0, Block, 0, 0, Rejected), (0, Lapse, 0, 0, Lapsed)]);
+        check(
+            &route,
+            &[(0, Pass, 0, 0, Rejected), (0, Block, 0, 0, Rejected), (0, Lapse, 0, 0, Lapsed)],
+        );
     }
 
     #[test]
     fn whatever_continues_past_the_last_stage_is_passed() {
         let route = vec![stage("lax", ALWAYS, [Continue, Continue, Continue])];
-        check(&route, &[(0, Pass, 0, 0, Passed), (0, Block, 0, 0, Passed), (0, Lapse, 0, 0, Passed)]);
+        check(
+            &route,
+            &[(0, Pass, 0, 0, Passed), (0, Block, 0, 0, Passed), (0, Lapse, 0, 0, Passed)],
+        );
     }
 
     #[test]
     fn an_escalation_ignores_the_guard_of_its_target() {
         let appeal = Next::Escalate(StageId(2));
-        let route = vec![stage("window", ALWAYS, [Continue, appeal, appeal]), plain(above(50)), plain(ON_APPEAL)];
+        let route = vec![
+            stage("window", ALWAYS, [Continue, appeal, appeal]),
+            plain(above(50)),
+            plain(ON_APPEAL),
+        ];
         let up = Escalate(StageId(2));
         check_begin(&route, &[(0, Enter(StageId(0)))]);
-        check(&route, &[(0, Pass, 50, 0, Passed), (0, Block, 50, 0, up), (0, Lapse, 50, 0, up), (0, Block, 51, 0, up)]);
+        check(
+            &route,
+            &[
+                (0, Pass, 50, 0, Passed),
+                (0, Block, 50, 0, up),
+                (0, Lapse, 50, 0, up),
+                (0, Block, 51, 0, up),
+            ],
+        );
         check(&route, &[(2, Pass, 50, 0, Passed), (2, Block, 50, 0, Rejected)]);
-        let back = vec![plain(above(50)), stage("appeal", ALWAYS, [Next::Escalate(StageId(0)), Reject, Reject])];
-        check(&back, &[(1, Pass, 50, 0, Escalate(StageId(0))), (0, Pass, 50, 0, Enter(StageId(1)))]);
+        let back = vec![
+            plain(above(50)),
+            stage("appeal", ALWAYS, [Next::Escalate(StageId(0)), Reject, Reject]),
+        ];
+        check(
+            &back,
+            &[(1, Pass, 50, 0, Escalate(StageId(0))), (0, Pass, 50, 0, Enter(StageId(1)))],
+        );
     }
 
     #[test]
     fn revisions_are_counted_over_the_whole_route() {
         let again = |at_most| Next::Revise { at_most, takes: Ticks(5), last: Ticks(5) };
-        let route =
-            vec![stage("first", ALWAYS, [Continue, again(2), Reject]), stage("second", ALWAYS, [Continue, again(1), again(0)])];
+        let route = vec![
+            stage("first", ALWAYS, [Continue, again(2), Reject]),
+            stage("second", ALWAYS, [Continue, again(1), again(0)]),
+        ];
         let revise = |stage| Step::Revise(StageId(stage), Ticks(5));
-        check(&route, &[(0, Block, 0, 0, revise(0)), (0, Block, 0, 1, revise(0)), (0, Block, 0, 2, Withdrawn)]);
-        check(&route, &[(1, Block, 0, 0, revise(1)), (1, Block, 0, 1, Withdrawn), (1, Lapse, 0, 0, Withdrawn)]);
+        check(
+            &route,
+            &[
+                (0, Block, 0, 0, revise(0)),
+                (0, Block, 0, 1, revise(0)),
+                (0, Block, 0, 2, Withdrawn),
+            ],
+        );
+        check(
+            &route,
+            &[
+                (1, Block, 0, 0, revise(1)),
+                (1, Block, 0, 1, Withdrawn),
+                (1, Lapse, 0, 0, Withdrawn),
+            ],
+        );
         check(&route, &[(0, Block, 0, u8::MAX, Withdrawn)]);
     }
 
     #[test]
     fn only_an_optional_stage_that_is_entered_in_order_can_be_bypassed() {
-        let shortcut = Stage { optional: Some(Ratio::HALF), ..stage("shortcut", ALWAYS, [Next::Accept, Reject, Reject]) };
+        let shortcut = Stage {
+            optional: Some(Ratio::HALF),
+            ..stage("shortcut", ALWAYS, [Next::Accept, Reject, Reject])
+        };
         let route = vec![shortcut, plain(above(50))];
         let bypassed = |step, cost| bypass(&route, step, Money(cost));
-        assert_eq!([bypassed(Enter(StageId(0)), 51), bypassed(Enter(StageId(0)), 50)], [Some(Enter(StageId(1))), Some(Passed)]);
-        assert_eq!([bypassed(Escalate(StageId(0)), 51), bypassed(Enter(StageId(1)), 51)], [None, None]);
+        assert_eq!(
+            [bypassed(Enter(StageId(0)), 51), bypassed(Enter(StageId(0)), 50)],
+            [Some(Enter(StageId(1))), Some(Passed)]
+        );
+        assert_eq!(
+            [bypassed(Escalate(StageId(0)), 51), bypassed(Enter(StageId(1)), 51)],
+            [None, None]
+        );
         check(&route, &[(0, Pass, 51, 0, Passed), (0, Block, 51, 0, Rejected)]);
     }
 
     #[test]
     fn the_last_revision_may_take_longer() {
         // Optimism: a week after the second veto, a pause of three weeks after the third.
-        let route =
-            vec![stage("appeal", ALWAYS, [Continue, Next::Revise { at_most: 2, takes: Ticks(7), last: Ticks(21) }, Reject])];
+        let route = vec![stage(
+            "appeal",
+            ALWAYS,
+            [Continue, Next::Revise { at_most: 2, takes: Ticks(7), last: Ticks(21) }, Reject],
+        )];
         let revise = |takes| Step::Revise(StageId(0), Ticks(takes));
-        check(&route, &[(0, Block, 0, 0, revise(7)), (0, Block, 0, 1, revise(21)), (0, Block, 0, 2, Withdrawn)]);
+        check(
+            &route,
+            &[
+                (0, Block, 0, 0, revise(7)),
+                (0, Block, 0, 1, revise(21)),
+                (0, Block, 0, 2, Withdrawn),
+            ],
+        );
     }
 }

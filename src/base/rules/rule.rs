@@ -8,7 +8,9 @@ use super::objection::Test;
 use super::optimistic::{Ground, GroupTier};
 use super::quorum::Gap;
 use super::route::Ending;
-use super::{Count, Defect, Electors, Facts, GroupFacts, Memory, QuorumCheck, Side, Verdict, Weighting};
+use super::{
+    Count, Defect, Electors, Facts, GroupFacts, Memory, QuorumCheck, Side, Verdict, Weighting,
+};
 use crate::text::Prose;
 use crate::units::{Money, Ratio, Tick, Ticks, Weight};
 
@@ -51,7 +53,8 @@ pub struct Article<'w> {
     pub on: &'w str,
     /// Whether each team decides on its own.
     pub is_own_cell: bool,
-    /// Whether what is stopped there is stopped for good; where not, what follows is told behind this.
+    /// Whether what is stopped there is stopped for good; where not, what follows is told behind
+    /// this.
     pub is_final: bool,
     /// Seats that decide.
     pub seats: u32,
@@ -68,7 +71,8 @@ pub struct Article<'w> {
 pub struct Tempo {
     /// The least time until it passes, blocks and lapses; `None` for what it never does.
     pub soonest: [Option<Ticks>; 3],
-    /// When it ends whatever members do, the judging of objections aside; `None` where it waits for them.
+    /// When it ends whatever members do, the judging of objections aside; `None` where it waits for
+    /// them.
     pub deadline: Option<Ticks>,
     /// Whether the meeting that deals with a question settles it.
     pub is_settled_by_meeting: bool,
@@ -84,10 +88,17 @@ impl Tempo {
 
     /// Of a rule to which meetings do not matter.
     pub fn of(soonest: [Option<Ticks>; 3], deadline: Option<Ticks>) -> Tempo {
-        Tempo { soonest, deadline, is_settled_by_meeting: false, appeals: (0, Ticks(0)), unless: None }
+        Tempo {
+            soonest,
+            deadline,
+            is_settled_by_meeting: false,
+            appeals: (0, Ticks(0)),
+            unless: None,
+        }
     }
 
-    /// Of one that may end in any way as soon as members have spoken, as they all have at a meeting.
+    /// Of one that may end in any way as soon as members have spoken, as they all have at a
+    /// meeting.
     pub fn of_members(at_meeting: bool, deadline: Option<Ticks>) -> Tempo {
         Tempo { is_settled_by_meeting: at_meeting, ..Tempo::of([Tempo::AT_ONCE; 3], deadline) }
     }
@@ -107,7 +118,8 @@ pub enum Enough {
 /// A rule as a game of the seats in its body, once everybody has spoken.
 #[derive(Clone, Debug, PartialEq)]
 pub enum GameForm {
-    /// Whether those who act win is for the rule to say: it looks at how many they are and what they weigh, and more is never worse.
+    /// Whether those who act win is for the rule to say: it looks at how many they are and what
+    /// they weigh, and more is never worse.
     Seats,
     /// They win in groups, as the objections of a threshold by group do.
     Groups(Vec<GroupTier>),
@@ -140,8 +152,8 @@ pub trait Rule {
         Weighting::PER_SEAT
     }
 
-    /// Its own clock: members act on any day until it has run out, or until their round ends if that comes before. `None` waits
-    /// for a meeting, or for its members.
+    /// Its own clock: members act on any day until it has run out, or until their round ends if
+    /// that comes before. `None` waits for a meeting, or for its members.
     fn clock(&self) -> Option<Ticks> {
         None
     }
@@ -151,8 +163,8 @@ pub trait Rule {
         self.clock()
     }
 
-    /// When time alone may first change its word; it is asked every morning from then on. One with a clock takes nothing more from
-    /// then on, so it does not wake before that has run out.
+    /// When time alone may first change its word; it is asked every morning from then on. One with
+    /// a clock takes nothing more from then on, so it does not wake before that has run out.
     fn wakes(&self) -> Option<Ticks> {
         self.clock()
     }
@@ -162,8 +174,8 @@ pub trait Rule {
         self.wakes()
     }
 
-    /// The morning on which a question that came on at a moment is decided, together with others; never for a rule that decides
-    /// each by itself.
+    /// The morning on which a question that came on at a moment is decided, together with others;
+    /// never for a rule that decides each by itself.
     fn ends(&self, _opened: Tick) -> Tick {
         Tick::NEVER
     }
@@ -198,7 +210,8 @@ pub trait Rule {
         None
     }
 
-    /// What it would remember had somebody been missing from the beginning, as far as the ballots before and without them tell.
+    /// What it would remember had somebody been missing from the beginning, as far as the ballots
+    /// before and without them tell.
     fn memory_without(&self, memory: Memory, _had: &Count, _left: &Count) -> Memory {
         memory
     }
@@ -238,7 +251,8 @@ pub trait Rule {
         "period"
     }
 
-    /// What it counts in votes, with its key: the amount, or nothing where it rounds to whole votes. `None` where it only compares shares.
+    /// What it counts in votes, with its key: the amount, or nothing where it rounds to whole
+    /// votes. `None` where it only compares shares.
     fn in_votes(&mut self) -> Option<(&'static str, Option<&mut Weight>)> {
         None
     }
@@ -253,7 +267,8 @@ pub trait Rule {
         false
     }
 
-    /// Seats that it draws by lot from its body, after so many appeals; `None` where all members have a say.
+    /// Seats that it draws by lot from its body, after so many appeals; `None` where all members
+    /// have a say.
     fn draws(&self, _round: u8) -> Option<u32> {
         None
     }
@@ -263,8 +278,8 @@ pub trait Rule {
         false
     }
 
-    /// Whether its endings tell who turned them: not where it may be over before everybody has spoken, for others might have said the same
-    /// as whoever spoke last.
+    /// Whether its endings tell who turned them: not where it may be over before everybody has
+    /// spoken, for others might have said the same as whoever spoke last.
     fn tells_who_turned_it(&self) -> bool {
         true
     }
@@ -272,11 +287,13 @@ pub trait Rule {
     /// How it is announced when it opens: `stakeholders may object until day 9`.
     fn announced(&self, opening: &Opening) -> String;
 
-    /// What it asks of whom, for somebody who votes on the constitution: `the six stakeholders have 3 days to object`.
+    /// What it asks of whom, for somebody who votes on the constitution:
+    /// `the six stakeholders have 3 days to object`.
     fn article(&self, article: &Article) -> String;
 
-    /// The same in full, for those who adopt it: where a request goes, when it passes, when it lapses. Every setting shows, but for
-    /// those that are told alike of all rules: [`Rule::weighting`], [`Rule::grounds`], [`Rule::tests`], [`Rule::bond`] and the judges.
+    /// The same in full, for those who adopt it: where a request goes, when it passes, when it
+    /// lapses. Every setting shows, but for those that are told alike of all rules:
+    /// [`Rule::weighting`], [`Rule::grounds`], [`Rule::tests`], [`Rule::bond`] and the judges.
     fn provisions(&self, article: &Article) -> Prose;
 
     /// How soon and how late it ends, where members speak at meetings only or on any day.
@@ -284,7 +301,8 @@ pub trait Rule {
         Tempo::of_members(at_meeting, self.longest_clock())
     }
 
-    /// What it takes to block, at the end of such a sentence: `if two do`. `None` where the article says it.
+    /// What it takes to block, at the end of such a sentence: `if two do`. `None` where the article
+    /// says it.
     fn blocked_if(&self, _article: &Article) -> Option<String> {
         None
     }
@@ -322,7 +340,8 @@ pub trait Rule {
         Vec::new()
     }
 
-    /// Shares of all seats that it asks for, by their keys in a scenario; of those who vote, as if all did.
+    /// Shares of all seats that it asks for, by their keys in a scenario; of those who vote, as if
+    /// all did.
     fn shares(&self) -> Vec<(&'static str, Ratio, Enough)> {
         Vec::new()
     }

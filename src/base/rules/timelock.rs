@@ -1,14 +1,18 @@
-//! Timelocks: a delay before a decision takes effect. It is fixed or extended by protest; the decision fails if too many leave.
+//! Timelocks: a delay before a decision takes effect. It is fixed or extended by protest; the
+//! decision fails if too many leave.
 
 use super::weight::Basis;
-use super::{Article, Asks, Draft, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict, Weighting};
+use super::{
+    Article, Asks, Draft, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict, Weighting,
+};
 use crate::text::{Prose, exact_part};
 use crate::units::{Ratio, Ticks};
 use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Share of a body's weight at the start of the delay that must remain at its end (Baal's retention, Moloch's dilution bound).
+/// Share of a body's weight at the start of the delay that must remain at its end (Baal's
+/// retention, Moloch's dilution bound).
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Retains {
@@ -17,7 +21,8 @@ pub struct Retains {
     /// Source of each seat's voting weight. Default: `contribution`.
     #[serde(default = "default_basis")]
     pub weight: Basis,
-    /// Share of the weight that must remain, 0 to 1; the amount is rounded down, and reaching it exactly is enough.
+    /// Share of the weight that must remain, 0 to 1; the amount is rounded down, and reaching it
+    /// exactly is enough.
     #[serde(deserialize_with = "Threshold::read")]
     #[schemars(with = "Threshold")]
     pub share: Ratio,
@@ -27,18 +32,21 @@ fn default_basis() -> Basis {
     Basis::Contribution
 }
 
-/// A delay. Nobody can cancel a waiting proposal, even if its proposer is caught in the meantime. To model a guardian who can,
-/// as at ENS or Yam, add a final `optimistic` stage in which that body may object.
+/// A delay. Nobody can cancel a waiting proposal, even if its proposer is caught in the meantime.
+/// To model a guardian who can, as at ENS or Yam, add a final `optimistic` stage in which that body
+/// may object.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Timelock")]
 pub struct Timelock<T = Ticks> {
     /// Length of the delay.
     pub delay: T,
-    /// Whether the delay is extended while a `[protest]` or a fork holds back decisions. Default: false.
+    /// Whether the delay is extended while a `[protest]` or a fork holds back decisions. Default:
+    /// false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub held_by_protest: bool,
-    /// Share of a body that must remain when the delay ends, or the proposal lapses. Absent: no such condition.
+    /// Share of a body that must remain when the delay ends, or the proposal lapses. Absent: no
+    /// such condition.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub retains: Option<Retains>,
 }
@@ -65,13 +73,14 @@ impl Timelock {
 
 impl Rule for Timelock {
     /// Open until `delay` has passed, then passed; `delay` itself is enough. It never expires, as
-    /// OpenZeppelin's does not: what is ready is carried out at once, so Compound's 14 days of grace have nothing to end.
+    /// OpenZeppelin's does not: what is ready is carried out at once, so Compound's 14 days of
+    /// grace have nothing to end.
     ///
     /// If too much of the body has left by then, it lapses.
     ///
     /// # Source
-    /// HausDAO/Baal @ee3d5ab9, `processProposal`. Moloch v2 asks that what is left, times three, is no less than what there was: a
-    /// share of one third, which differs by rounding only.
+    /// HausDAO/Baal @ee3d5ab9, `processProposal`. Moloch v2 asks that what is left, times three, is
+    /// no less than what there was: a share of one third, which differs by rounding only.
     fn verdict(&self, facts: &Facts) -> Verdict {
         let still = facts.setting.still.unwrap_or(facts.electorate).weight;
         let too_few = |Retains { share, .. }: &Retains| match share.strictly_above() {
@@ -121,12 +130,18 @@ impl Rule for Timelock {
         let Article { what, who, time, .. } = article;
         let retains = |retains: &Retains| {
             let share = exact_part(retains.share);
-            let too_little = if retains.share.strictly_above().is_some() { "no" } else { "less than" };
-            Prose::of(format!("it lapses if departures from among {who} leave {too_little} {share} of their votes"))
-                .then(self.weighting().provisions())
+            let too_little =
+                if retains.share.strictly_above().is_some() { "no" } else { "less than" };
+            Prose::of(format!(
+                "it lapses if departures from among {who} leave {too_little} {share} of their votes"
+            ))
+            .then(self.weighting().provisions())
         };
         Prose::of(format!("{what} waits {}", time(self.delay)))
-            .and_if(self.held_by_protest, "it waits longer while a protest or a joint departure holds decisions back")
+            .and_if(
+                self.held_by_protest,
+                "it waits longer while a protest or a joint departure holds decisions back",
+            )
             .then(self.retains.as_ref().map(retains))
     }
 

@@ -5,21 +5,26 @@ use crate::units::Ratio;
 /// Parts in one whole of a number with 18 decimals, as Cosmos keeps them.
 const FIXED_POINT_ONE: u128 = 1_000_000_000_000_000_000;
 
-/// Returns so many tenths of a share, in parts of [`FIXED_POINT_ONE`]. The share is capped at 1 and rounded down to 18 decimals; the
-/// product is rounded half to even.
+/// Returns so many tenths of a share, in parts of [`FIXED_POINT_ONE`]. The share is capped at 1 and
+/// rounded down to 18 decimals; the product is rounded half to even.
 fn tenths_of_share(tenths: u128, share: Ratio) -> u128 {
-    let product = tenths * (u128::from(share.num.min(share.den)) * FIXED_POINT_ONE / u128::from(share.den));
+    let product =
+        tenths * (u128::from(share.num.min(share.den)) * FIXED_POINT_ONE / u128::from(share.den));
     let (floor, rest) = (product / 10, product % 10);
     floor + u128::from(rest > 5 || rest == 5 && floor % 2 == 1)
 }
 
-/// The usual turnout after one more vote: `0.8 usual + 0.2 turnout`, kept in 18 decimals; a turnout above 1 counts as 1.
+/// The usual turnout after one more vote: `0.8 usual + 0.2 turnout`, kept in 18 decimals; a turnout
+/// above 1 counts as 1.
 ///
 /// # Source
 /// AtomOne's `x/gov/keeper/participation_ema.go`, cosmos/cosmos-sdk @00b6c724.
 pub fn next_usual(usual: Ratio, turnout: Ratio) -> Ratio {
     let (kept, new) = (tenths_of_share(8, usual), tenths_of_share(2, turnout));
-    Ratio { num: u64::try_from(kept + new).expect("a share is at most one whole"), den: FIXED_POINT_ONE as u64 }
+    Ratio {
+        num: u64::try_from(kept + new).expect("a share is at most one whole"),
+        den: FIXED_POINT_ONE as u64,
+    }
 }
 
 /// Nouns' quorum that grows with the votes against.
@@ -34,11 +39,12 @@ pub struct Dynamic {
 }
 
 impl Dynamic {
-    /// Votes in favour that are needed, rounded down at each of three steps; `None` without supply. As many are enough, if they
-    /// also outnumber those against.
+    /// Votes in favour that are needed, rounded down at each of three steps; `None` without supply.
+    /// As many are enough, if they also outnumber those against.
     ///
     /// # Source
-    /// nounsDAO/nouns-monorepo @86a781ec, `NounsDAOLogicV2.sol` and `test/governance/dynamicQuorum.test.ts`.
+    /// nounsDAO/nouns-monorepo @86a781ec, `NounsDAOLogicV2.sol` and
+    /// `test/governance/dynamicQuorum.test.ts`.
     pub fn votes(&self, against: u64, supply: u64) -> Option<u64> {
         let against_bps = (u128::from(against) * 10_000).checked_div(u128::from(supply))?;
         let growth = u128::from(self.coefficient_e6).saturating_mul(against_bps) / 1_000_000;

@@ -1,10 +1,12 @@
 //! No with veto: a fourth kind of ballot, with which a minority can defeat a majority.
 //!
-//! A veto is a ballot against that also counts as an objection, so [`Facts::objections`] holds the vetoes of a vote.
+//! A veto is a ballot against that also counts as an objection, so [`Facts::objections`] holds the
+//! vetoes of a vote.
 //!
 //! # Source
-//! cosmos/cosmos-sdk @cd44a3d9, `x/gov/keeper/tally.go`. The quorum is checked first, and abstentions count among the ballots. Cosmos
-//! can also burn the deposit of a vetoed proposal; deposits are not modelled.
+//! cosmos/cosmos-sdk @cd44a3d9, `x/gov/keeper/tally.go`. The quorum is checked first, and
+//! abstentions count among the ballots. Cosmos can also burn the deposit of a vetoed proposal;
+//! deposits are not modelled.
 
 use super::{Enough, Facts};
 use crate::text::{at_least, exact_part};
@@ -58,7 +60,9 @@ impl Veto {
 
     pub(super) fn describe_rule(self) -> String {
         let threshold = self.describe_threshold();
-        format!("a vote against can be a veto; it fails if {threshold} of the votes cast, abstentions included, are vetoes")
+        format!(
+            "a vote against can be a veto; it fails if {threshold} of the votes cast, abstentions included, are vetoes"
+        )
     }
 }
 
@@ -72,7 +76,8 @@ mod tests {
 
     #[test]
     fn vetoes_defeat_a_majority_once_the_quorum_is_met() {
-        let (cosmos, tie_fails) = (Veto::AboveOfCast(ratio(1, 3)), Veto::AtLeastOfCast(ratio(1, 3)));
+        let (cosmos, tie_fails) =
+            (Veto::AboveOfCast(ratio(1, 3)), Veto::AtLeastOfCast(ratio(1, 3)));
         for (veto, [yes, no, vetoes, abstain], verdict) in [
             (cosmos, [60, 5, 35, 0], Verdict::Block),
             (cosmos, [60, 40, 0, 0], Verdict::Pass),
@@ -84,10 +89,18 @@ mod tests {
             (cosmos, [0, 0, 39, 0], Verdict::Lapse),
             (Veto::AtLeastOfCast(ratio(0, 1)), [40, 0, 0, 0], Verdict::Pass),
         ] {
-            let rule = Vote { veto: Some(veto), ..Vote::plain(None, Quorum::Participation(ratio(2, 5)), Majority::Half) };
+            let rule = Vote {
+                veto: Some(veto),
+                ..Vote::plain(None, Quorum::Participation(ratio(2, 5)), Majority::Half)
+            };
             let count = ballots(yes, no + vetoes, abstain);
-            let facts = Facts { count, objections: seats(vetoes), tabled: true, ..quiet(seats(100)) };
-            assert_eq!(rule.verdict(&facts), verdict, "{veto:?}: {yes} yes, {no} no, {vetoes} vetoes, {abstain} abstain");
+            let facts =
+                Facts { count, objections: seats(vetoes), tabled: true, ..quiet(seats(100)) };
+            assert_eq!(
+                rule.verdict(&facts),
+                verdict,
+                "{veto:?}: {yes} yes, {no} no, {vetoes} vetoes, {abstain} abstain"
+            );
         }
     }
 }

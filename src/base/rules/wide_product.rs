@@ -1,4 +1,5 @@
-//! Products too long for 128 bits, so that a threshold made of several fractions is still compared exactly.
+//! Products too long for 128 bits, so that a threshold made of several fractions is still compared
+//! exactly.
 
 /// A natural number of up to 320 bits, most significant limb first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -8,10 +9,13 @@ impl Uint320 {
     /// The product of up to five factors.
     pub fn product<const N: usize>(factors: [u64; N]) -> Uint320 {
         const { assert!(N <= 5) }
-        factors.into_iter().fold(Uint320([0, 0, 0, 0, 1]), |product, factor| product.mul_add(factor, Uint320([0; 5])))
+        factors.into_iter().fold(Uint320([0, 0, 0, 0, 1]), |product, factor| {
+            product.mul_add(factor, Uint320([0; 5]))
+        })
     }
 
-    /// The sum. Both parts must be products of at most four factors, which leaves room for the carry.
+    /// The sum. Both parts must be products of at most four factors, which leaves room for the
+    /// carry.
     pub fn plus(self, other: Uint320) -> Uint320 {
         self.mul_add(1, other)
     }
@@ -37,7 +41,10 @@ mod tests {
     #[test]
     fn long_products_compare_like_short_ones() {
         assert_eq!(Uint320::product([6, 7]), Uint320::product([2, 3, 7]));
-        assert!(Uint320::product([u64::MAX; 5]) > Uint320::product([u64::MAX, u64::MAX, u64::MAX, u64::MAX, u64::MAX - 1]));
+        assert!(
+            Uint320::product([u64::MAX; 5])
+                > Uint320::product([u64::MAX, u64::MAX, u64::MAX, u64::MAX, u64::MAX - 1])
+        );
         assert!(Uint320::product([1 << 63, 2]) == Uint320::product([1 << 32, 1 << 32]));
         assert!(Uint320::product([0, u64::MAX]) < Uint320::product([1]));
     }
@@ -47,6 +54,9 @@ mod tests {
         let all_ones = Uint320::product([u64::MAX]);
         assert_eq!(all_ones.plus(Uint320::product([1])), Uint320::product([1 << 32, 1 << 32]));
         let large = Uint320::product([u64::MAX; 4]);
-        assert_eq!(large.plus(large), Uint320::product([2, u64::MAX, u64::MAX, u64::MAX, u64::MAX]));
+        assert_eq!(
+            large.plus(large),
+            Uint320::product([2, u64::MAX, u64::MAX, u64::MAX, u64::MAX])
+        );
     }
 }

@@ -1,8 +1,8 @@
 //! Identifies the independent sampling units of a crossed design.
 //!
-//! A sweep that crosses settings with worlds has only as many independent rows as settings, or worlds: the settings of a world
-//! share its random numbers, and the worlds of a setting share the effects of its other levers. Shuffling single rows finds
-//! effects of inputs that have none.
+//! A sweep that crosses settings with worlds has only as many independent rows as settings, or
+//! worlds: the settings of a world share its random numbers, and the worlds of a setting share the
+//! effects of its other levers. Shuffling single rows finds effects of inputs that have none.
 //!
 //! # Source
 //! Owen, "The pigeonhole bootstrap" (2007).
@@ -25,12 +25,18 @@ pub struct Crossing {
 impl Crossing {
     /// Of the setting and the world of each row, which has so many replicates.
     ///
-    /// A few settings are a grid, in which other levers do not get in each other's way; the luck of a few worlds is gone where there are
-    /// many replicates. Both are dealt out row by row.
+    /// A few settings are a grid, in which other levers do not get in each other's way; the luck of
+    /// a few worlds is gone where there are many replicates. Both are dealt out row by row.
     pub fn of(rows: Vec<[usize; 2]>, replicates: usize) -> Crossing {
         let [settings, worlds] = [0, 1].map(|side| distinct_units(&rows, side).len());
-        let clustered = [settings >= MIN_UNITS_TO_PERMUTE, worlds >= MIN_UNITS_TO_PERMUTE || replicates < MIN_UNITS_TO_PERMUTE];
-        let is_crossed = settings > 1 && worlds > 1 && rows.len() > settings.max(worlds) && clustered != [false; 2];
+        let clustered = [
+            settings >= MIN_UNITS_TO_PERMUTE,
+            worlds >= MIN_UNITS_TO_PERMUTE || replicates < MIN_UNITS_TO_PERMUTE,
+        ];
+        let is_crossed = settings > 1
+            && worlds > 1
+            && rows.len() > settings.max(worlds)
+            && clustered != [false; 2];
         if is_crossed { Crossing { unit_ids_by_row: rows, clustered } } else { Crossing::default() }
     }
 
@@ -42,7 +48,11 @@ impl Crossing {
     /// Of some of the rows.
     #[must_use]
     pub fn among(&self, rows: &[usize]) -> Crossing {
-        let kept = if self.is_crossed() { rows.iter().map(|&row| self.unit_ids_by_row[row]).collect() } else { Vec::new() };
+        let kept = if self.is_crossed() {
+            rows.iter().map(|&row| self.unit_ids_by_row[row]).collect()
+        } else {
+            Vec::new()
+        };
         Crossing { unit_ids_by_row: kept, clustered: self.clustered }
     }
 
@@ -53,16 +63,20 @@ impl Crossing {
 
     /// How many of `n` rows have luck of their own.
     pub fn independent(&self, n: usize) -> usize {
-        let of = |side: usize| if self.clustered[side] { distinct_units(&self.unit_ids_by_row, side).len() } else { n };
+        let of = |side: usize| {
+            if self.clustered[side] { distinct_units(&self.unit_ids_by_row, side).len() } else { n }
+        };
         if self.is_crossed() { of(0).min(of(1)) } else { n }
     }
 
-    /// `n` rows in random order: what came out of a row goes to another, with all that shares its luck.
+    /// `n` rows in random order: what came out of a row goes to another, with all that shares its
+    /// luck.
     pub fn order(&self, n: usize, random: &mut Stream) -> Vec<usize> {
         if !self.is_crossed() {
             return random_permutation(n, random);
         }
-        let place: BTreeMap<[usize; 2], usize> = self.unit_ids_by_row.iter().enumerate().map(|(at, row)| (*row, at)).collect();
+        let place: BTreeMap<[usize; 2], usize> =
+            self.unit_ids_by_row.iter().enumerate().map(|(at, row)| (*row, at)).collect();
         let there = [0, 1].map(|side| distinct_units(&self.unit_ids_by_row, side));
         let deal = |side: usize, random: &mut Stream| -> BTreeMap<usize, usize> {
             let order = random_permutation(there[side].len(), random);
@@ -74,12 +88,15 @@ impl Crossing {
             let others = if self.clustered[side] { [].iter() } else { there[1 - side].iter() };
             others.map(|other| (*other, deal(side, random))).collect::<BTreeMap<_, _>>()
         });
-        let target = |row: &[usize; 2]| [0, 1].map(|side| apart[side].get(&row[1 - side]).unwrap_or(&whole[side])[&row[side]]);
+        let target = |row: &[usize; 2]| {
+            [0, 1].map(|side| apart[side].get(&row[1 - side]).unwrap_or(&whole[side])[&row[side]])
+        };
         let mut found = |row: &[usize; 2]| {
             let wanted = target(row);
             // A row that is missing is stood in for by another of its world.
             place.get(&wanted).copied().unwrap_or_else(|| {
-                let others: Vec<usize> = (0..n).filter(|&other| self.unit_ids_by_row[other][1] == wanted[1]).collect();
+                let others: Vec<usize> =
+                    (0..n).filter(|&other| self.unit_ids_by_row[other][1] == wanted[1]).collect();
                 others[random.below(others.len())]
             })
         };
@@ -97,11 +114,16 @@ impl Crossing {
             return drawn(n);
         }
         let times = [0, 1].map(|side| {
-            let units = if self.clustered[side] { distinct_units(&self.unit_ids_by_row, side) } else { Vec::new() };
+            let units = if self.clustered[side] {
+                distinct_units(&self.unit_ids_by_row, side)
+            } else {
+                Vec::new()
+            };
             let times = drawn(units.len());
             units.into_iter().zip(times).collect::<BTreeMap<usize, f64>>()
         });
-        let times_drawn = |row: &[usize; 2], side: usize| times[side].get(&row[side]).copied().unwrap_or(1.0);
+        let times_drawn =
+            |row: &[usize; 2], side: usize| times[side].get(&row[side]).copied().unwrap_or(1.0);
         self.unit_ids_by_row.iter().map(|row| times_drawn(row, 0) * times_drawn(row, 1)).collect()
     }
 }
@@ -154,7 +176,10 @@ mod tests {
 
     #[test]
     fn a_grid_of_a_few_settings_and_worlds_without_luck_are_dealt_out_row_by_row() {
-        assert!(!Crossing::of(grid(4, 3), 100).is_crossed() && !Crossing::of(grid(40, 1), 1).is_crossed());
+        assert!(
+            !Crossing::of(grid(4, 3), 100).is_crossed()
+                && !Crossing::of(grid(40, 1), 1).is_crossed()
+        );
         let crossing = Crossing::of(grid(4, 20), 1);
         let mut random = RandomSource::new(1, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
         let order = crossing.order(80, &mut random);

@@ -2,12 +2,13 @@
 
 /// Holm's adjusted p values, in the order given.
 ///
-/// The probability that any true "no difference" gets a value at or below `x` is at most `x`, however the questions hang
-/// together. Each value is at least the one given and at most 1. A value that is not a number is a bug of the caller.
+/// The probability that any true "no difference" gets a value at or below `x` is at most `x`,
+/// however the questions hang together. Each value is at least the one given and at most 1. A value
+/// that is not a number is a bug of the caller.
 ///
 /// # Source
-/// Holm, "A Simple Sequentially Rejective Multiple Test Procedure" (1979): the k-th smallest of m is multiplied by `m - k + 1`,
-/// and never falls below the one before.
+/// Holm, "A Simple Sequentially Rejective Multiple Test Procedure" (1979): the k-th smallest of m
+/// is multiplied by `m - k + 1`, and never falls below the one before.
 pub fn holm(values: &[f64]) -> Vec<f64> {
     let mut order: Vec<usize> = (0..values.len()).collect();
     order.sort_by(|&a, &b| values[a].total_cmp(&values[b]).then(a.cmp(&b)));

@@ -3,13 +3,15 @@
 use super::{Interval, Method, Paired, StandardError, f_tail, mean, wilson};
 use crate::math;
 
-/// The difference `b - a` of independent samples at `level`, 0 to 1 exclusive; `None` where one is empty.
+/// The difference `b - a` of independent samples at `level`, 0 to 1 exclusive; `None` where one is
+/// empty.
 ///
-/// Welch's interval and p value, good for many values of any laws with a variance; [`apart_yes_no`] is for yes or no. `n` is the
-/// number of values of the smaller sample.
+/// Welch's interval and p value, good for many values of any laws with a variance; [`apart_yes_no`]
+/// is for yes or no. `n` is the number of values of the smaller sample.
 ///
 /// # Source
-/// Welch, "The Generalization of 'Student's' Problem when Several Different Population Variances are Involved" (1947).
+/// Welch, "The Generalization of 'Student's' Problem when Several Different Population Variances
+/// are Involved" (1947).
 pub fn apart(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     let (mean_a, mean_b) = (mean(a)?, mean(b)?);
     let difference = mean_b - mean_a;
@@ -26,11 +28,12 @@ pub fn apart(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     })
 }
 
-/// As [`apart`] for values of 1 and 0: the interval is Newcombe's and the p value Fisher's exact one.
+/// As [`apart`] for values of 1 and 0: the interval is Newcombe's and the p value Fisher's exact
+/// one.
 ///
 /// # Source
-/// Newcombe, "Interval Estimation for the Difference Between Independent Proportions" (1998), method 10; Fisher (1934), two-sided by
-/// doubling.
+/// Newcombe, "Interval Estimation for the Difference Between Independent Proportions" (1998),
+/// method 10; Fisher (1934), two-sided by doubling.
 pub fn apart_yes_no(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     let apart = apart(a, b, level)?;
     let yes = |values: &[f64]| values.iter().filter(|value| **value >= 0.5).count();
@@ -39,19 +42,30 @@ pub fn apart_yes_no(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     let low = apart.difference - wide(apart.b - of_b.low, of_a.high - apart.a);
     let high = apart.difference + wide(of_b.high - apart.b, apart.a - of_a.low);
     let p = fisher_exact_p_value([yes(a), a.len()], [yes(b), b.len()]);
-    Some(Paired { interval: Some(Interval { low, high, method: Method::Newcombe }), p: Some(p), ..apart })
+    Some(Paired {
+        interval: Some(Interval { low, high, method: Method::Newcombe }),
+        p: Some(p),
+        ..apart
+    })
 }
 
-/// The p value of several groups having one mean: the analysis of variance by one way. `None` where no group has two values.
+/// The p value of several groups having one mean: the analysis of variance by one way. `None` where
+/// no group has two values.
 ///
 /// # Source
 /// Fisher, "Statistical Methods for Research Workers" (1925).
 pub fn one_way(groups: &[Vec<f64>]) -> Option<f64> {
-    let known: Vec<(f64, &Vec<f64>)> = groups.iter().filter_map(|group| Some((mean(group)?, group))).collect();
+    let known: Vec<(f64, &Vec<f64>)> =
+        groups.iter().filter_map(|group| Some((mean(group)?, group))).collect();
     let n: usize = known.iter().map(|(_, group)| group.len()).sum();
     let whole = known.iter().map(|(mean, group)| mean * group.len() as f64).sum::<f64>() / n as f64;
-    let between: f64 = known.iter().map(|(mean, group)| (mean - whole) * (mean - whole) * group.len() as f64).sum();
-    let squares = |(mean, group): &(f64, &Vec<f64>)| group.iter().map(|value| (value - mean) * (value - mean)).sum::<f64>();
+    let between: f64 = known
+        .iter()
+        .map(|(mean, group)| (mean - whole) * (mean - whole) * group.len() as f64)
+        .sum();
+    let squares = |(mean, group): &(f64, &Vec<f64>)| {
+        group.iter().map(|value| (value - mean) * (value - mean)).sum::<f64>()
+    };
     let within: f64 = known.iter().map(squares).sum();
     let freedom = [known.len().checked_sub(1)? as f64, (n - known.len()) as f64];
     if freedom[0] < 1.0 || freedom[1] < 1.0 {
@@ -64,13 +78,16 @@ pub fn one_way(groups: &[Vec<f64>]) -> Option<f64> {
 /// Fisher's exact p value of two shares, each so many of so many.
 fn fisher_exact_p_value([yes_a, n_a]: [usize; 2], [yes_b, n_b]: [usize; 2]) -> f64 {
     let ways = |n: usize, k: usize| {
-        math::ln_gamma(n as f64 + 1.0) - math::ln_gamma(k as f64 + 1.0) - math::ln_gamma((n - k) as f64 + 1.0)
+        math::ln_gamma(n as f64 + 1.0)
+            - math::ln_gamma(k as f64 + 1.0)
+            - math::ln_gamma((n - k) as f64 + 1.0)
     };
     let yes = yes_a + yes_b;
     let all = ways(n_a + n_b, yes);
     let probability = |of_b: usize| math::exp(ways(n_b, of_b) + ways(n_a, yes - of_b) - all);
     let (least, most) = (yes.saturating_sub(n_a), yes.min(n_b));
-    let (up, down): (f64, f64) = ((yes_b..=most).map(probability).sum(), (least..=yes_b).map(probability).sum());
+    let (up, down): (f64, f64) =
+        ((yes_b..=most).map(probability).sum(), (least..=yes_b).map(probability).sum());
     (2.0 * up.min(down)).min(1.0)
 }
 
@@ -81,7 +98,8 @@ mod tests {
 
     #[test]
     fn gossets_two_drugs_as_two_groups_come_out() {
-        // R 4.3, t.test(extra ~ group, data = sleep): t = -1.8608, df = 17.776, p-value = 0.07939, 95 % -3.3654832 to 0.2054832.
+        // R 4.3, t.test(extra ~ group, data = sleep): t = -1.8608, df = 17.776, p-value = 0.07939,
+        // 95 % -3.3654832 to 0.2054832.
         let one = [0.7, -1.6, -0.2, -1.2, -0.1, 3.4, 3.7, 0.8, 0.0, 2.0];
         let two = [1.9, 0.8, 1.1, 0.1, -0.1, 4.4, 5.5, 1.6, 4.6, 3.4];
         let found = apart(&two, &one, 0.95).expect("ten each");
@@ -94,14 +112,25 @@ mod tests {
     #[test]
     fn shares_of_two_groups_come_out() {
         // Newcombe (1998), table II, 56/70 - 48/80 by method 10: 0.0524 to 0.3339.
-        let of = |yes: usize, n: usize| (0..n).map(|at| f64::from(u8::from(at < yes))).collect::<Vec<f64>>();
-        let interval = apart_yes_no(&of(48, 80), &of(56, 70), 0.95).and_then(|found| found.interval).expect("many");
+        let of = |yes: usize, n: usize| {
+            (0..n).map(|at| f64::from(u8::from(at < yes))).collect::<Vec<f64>>()
+        };
+        let interval = apart_yes_no(&of(48, 80), &of(56, 70), 0.95)
+            .and_then(|found| found.interval)
+            .expect("many");
         near(interval.low, 0.0524, 5e-5);
         near(interval.high, 0.3339, 5e-5);
         // Fisher's tea: 3 of 4 against 1 of 4, one-sided 17/70.
-        near(apart_yes_no(&of(1, 4), &of(3, 4), 0.95).and_then(|found| found.p).expect("eight cups"), 34.0 / 70.0, 1e-9);
+        near(
+            apart_yes_no(&of(1, 4), &of(3, 4), 0.95).and_then(|found| found.p).expect("eight cups"),
+            34.0 / 70.0,
+            1e-9,
+        );
         let none = apart_yes_no(&of(0, 10), &of(0, 10), 0.95).expect("ten each");
-        assert!(none.p == Some(1.0) && none.interval.is_some_and(|interval| interval.high > 0.2), "{none:?}");
+        assert!(
+            none.p == Some(1.0) && none.interval.is_some_and(|interval| interval.high > 0.2),
+            "{none:?}"
+        );
     }
 
     #[test]

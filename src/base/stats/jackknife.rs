@@ -4,13 +4,14 @@ use super::student::student_quantile;
 use super::{Interval, Method, mean};
 use crate::math;
 
-/// The jackknife interval of `estimate` at `level`, 0 to 1 exclusive: `estimate +- t sqrt((n - 1) / n sum (w_i - mean w)^2)`.
-/// `None` for fewer than two runs.
+/// The jackknife interval of `estimate` at `level`, 0 to 1 exclusive:
+/// `estimate +- t sqrt((n - 1) / n sum (w_i - mean w)^2)`. `None` for fewer than two runs.
 ///
 /// * `without`: the same number without one run, for each of the runs.
 ///
 /// # Source
-/// Tukey, "Bias and Confidence in Not-Quite Large Samples" (1958); Student's quantile with `n - 1` degrees.
+/// Tukey, "Bias and Confidence in Not-Quite Large Samples" (1958); Student's quantile with `n - 1`
+/// degrees.
 pub fn jackknife(estimate: f64, without: &[f64], level: f64) -> Option<Interval> {
     let n = without.len() as f64;
     let middle = mean(without).filter(|_| without.len() > 1)?;
@@ -31,7 +32,10 @@ mod tests {
         let without: Vec<f64> = values.iter().map(|value| (sum - value) / 4.0).collect();
         let (found, expected) = (jackknife(sum / 5.0, &without, 0.95), t_interval(&values, 0.95));
         let (found, expected) = (found.expect("five runs"), expected.expect("five runs"));
-        assert!((found.low - expected.low).abs() < 1e-12 && (found.high - expected.high).abs() < 1e-12, "{found:?}");
+        assert!(
+            (found.low - expected.low).abs() < 1e-12 && (found.high - expected.high).abs() < 1e-12,
+            "{found:?}"
+        );
         assert_eq!(jackknife(1.0, &[1.0], 0.95), None);
     }
 }

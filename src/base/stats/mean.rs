@@ -9,7 +9,8 @@ pub fn mean(values: &[f64]) -> Option<f64> {
     (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
 }
 
-/// The standard deviation of the population that the sample comes from (divisor `n - 1`); `None` for fewer than two values.
+/// The standard deviation of the population that the sample comes from (divisor `n - 1`); `None`
+/// for fewer than two values.
 pub fn sd(values: &[f64]) -> Option<f64> {
     let mean = mean(values)?;
     let squares: f64 = values.iter().map(|value| (value - mean) * (value - mean)).sum();
@@ -34,11 +35,13 @@ impl StandardError {
         Some(StandardError { size: sd(values)? / math::sqrt(n), freedom: n - 1.0 })
     }
 
-    /// The mean of the means of several groups that count alike, with its error; `None` where one has fewer than two values.
+    /// The mean of the means of several groups that count alike, with its error; `None` where one
+    /// has fewer than two values.
     pub fn of_strata(groups: &[Vec<f64>]) -> Option<(f64, StandardError)> {
         let n = groups.len() as f64;
         let means: Vec<f64> = groups.iter().map(|group| mean(group)).collect::<Option<_>>()?;
-        let errors: Vec<StandardError> = groups.iter().map(|group| StandardError::of_mean(group)).collect::<Option<_>>()?;
+        let errors: Vec<StandardError> =
+            groups.iter().map(|group| StandardError::of_mean(group)).collect::<Option<_>>()?;
         let error = errors.into_iter().reduce(StandardError::and)?;
         Some((mean(&means)?, StandardError { size: error.size / n, ..error }))
     }
@@ -50,18 +53,20 @@ impl StandardError {
     pub fn and(self, other: StandardError) -> StandardError {
         let [a, b] = [self, other].map(|error| error.size * error.size);
         let squares = a * a / self.freedom + b * b / other.freedom;
-        let freedom = if squares > 0.0 { (a + b) * (a + b) / squares } else { self.freedom + other.freedom };
+        let freedom =
+            if squares > 0.0 { (a + b) * (a + b) / squares } else { self.freedom + other.freedom };
         StandardError { size: math::sqrt(a + b), freedom }
     }
 
-    /// Student's interval around an estimate at `level`, 0 to 1 exclusive; `None` where nothing varied: that few runs agree does not
-    /// say how far others stray.
+    /// Student's interval around an estimate at `level`, 0 to 1 exclusive; `None` where nothing
+    /// varied: that few runs agree does not say how far others stray.
     pub fn around(self, estimate: f64, level: f64, method: Method) -> Option<Interval> {
         let half = student_quantile(level, self.freedom) * self.size;
         (half > 0.0).then_some(Interval { low: estimate - half, high: estimate + half, method })
     }
 
-    /// Two-sided p value of a difference that is 0 in truth. Where nothing varied, that of the sign test: so many have the same sign.
+    /// Two-sided p value of a difference that is 0 in truth. Where nothing varied, that of the sign
+    /// test: so many have the same sign.
     pub fn p(self, difference: f64) -> f64 {
         match self.size {
             size if size > 0.0 => student_tail(difference / size, self.freedom),
@@ -73,8 +78,8 @@ impl StandardError {
 
 /// Student's interval of the mean at `level`, 0 to 1 exclusive; `None` for fewer than two values.
 ///
-/// Exact for normal values, good for many values of any law with a variance; none for values without spread. For heavy
-/// tails it is too narrow on the side of the tail.
+/// Exact for normal values, good for many values of any law with a variance; none for values
+/// without spread. For heavy tails it is too narrow on the side of the tail.
 ///
 /// # Source
 /// Student, "The Probable Error of a Mean" (1908).

@@ -1,4 +1,5 @@
-//! Paired differences between two rule sets under common random numbers, and the variance reduction gained.
+//! Paired differences between two rule sets under common random numbers, and the variance reduction
+//! gained.
 
 use super::{Interval, Method, StandardError, mean, sd};
 use crate::math;
@@ -6,11 +7,13 @@ use crate::math;
 /// A base is near zero beside a mean that is more than this many times as large.
 const MAX_RATIO_TO_BASE: f64 = 5.0;
 
-/// A base is near zero unless it exceeds this many half-widths of its own interval, and this many standard deviations between runs.
+/// A base is near zero unless it exceeds this many half-widths of its own interval, and this many
+/// standard deviations between runs.
 const MIN_BASE_MARGINS: f64 = 2.0;
 const MIN_BASE_DEVIATIONS: f64 = 0.25;
 
-/// The mean difference between two samples of paired runs, with its confidence interval and p value.
+/// The mean difference between two samples of paired runs, with its confidence interval and p
+/// value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Paired {
     /// Pairs.
@@ -25,33 +28,39 @@ pub struct Paired {
     pub error: Option<StandardError>,
     /// The interval of that mean; `None` where one pair cannot give any.
     pub interval: Option<Interval>,
-    /// Two-sided p value of "no difference"; `None` where one pair cannot give any. 1 where no pair differs.
+    /// Two-sided p value of "no difference"; `None` where one pair cannot give any. 1 where no pair
+    /// differs.
     pub p: Option<f64>,
-    /// Variance of the difference of independent runs over that of the pairs: how many times fewer runs the common random numbers take.
-    /// Above 1 they help. `None` for one pair, and where all pairs differ by the same.
+    /// Variance of the difference of independent runs over that of the pairs: how many times fewer
+    /// runs the common random numbers take. Above 1 they help. `None` for one pair, and where all
+    /// pairs differ by the same.
     pub variance_ratio: Option<f64>,
 }
 
 impl Paired {
-    /// How far runs lie apart on either side, were their random numbers not common: a standard deviation, 0 where nothing is known of it.
+    /// How far runs lie apart on either side, were their random numbers not common: a standard
+    /// deviation, 0 where nothing is known of it.
     pub fn spread(&self) -> f64 {
         let known = self.variance_ratio.zip(self.error);
         known.map_or(0.0, |(ratio, error)| math::sqrt(0.5 * ratio * self.n as f64) * error.size)
     }
 
-    /// Returns the first mean, if the second can be stated as a percentage of it. `None` if it is negative or near zero: beside the
-    /// second mean, beside its own uncertainty, or beside the variation between runs.
+    /// Returns the first mean, if the second can be stated as a percentage of it. `None` if it is
+    /// negative or near zero: beside the second mean, beside its own uncertainty, or beside the
+    /// variation between runs.
     pub fn percentage_base(&self) -> Option<f64> {
         let known = self.variance_ratio.zip(self.interval);
-        let margin = known.map_or(0.0, |(ratio, interval)| math::sqrt(0.5 * ratio) * interval.half_width());
+        let margin =
+            known.map_or(0.0, |(ratio, interval)| math::sqrt(0.5 * ratio) * interval.half_width());
         // A 95 % interval extends about two standard errors to either side.
         let deviation = 0.5 * margin * math::sqrt(self.n as f64);
         let noise = (MIN_BASE_MARGINS * margin).max(MIN_BASE_DEVIATIONS * deviation);
         (self.a > noise && self.b.abs() <= MAX_RATIO_TO_BASE * self.a).then_some(self.a)
     }
 
-    /// Returns the difference as a share of the first mean: 0.2 for a fifth more. `None` if there is no
-    /// [`Paired::percentage_base`] or the second mean is negative, where a percentage would mislead.
+    /// Returns the difference as a share of the first mean: 0.2 for a fifth more. `None` if there
+    /// is no [`Paired::percentage_base`] or the second mean is negative, where a percentage would
+    /// mislead.
     pub fn relative_change(&self) -> Option<f64> {
         self.percentage_base().filter(|_| self.b >= 0.0).map(|base| self.difference / base)
     }
@@ -71,10 +80,12 @@ impl Paired {
 
 /// The paired difference `b - a` at `level`, 0 to 1 exclusive; `None` without pairs.
 ///
-/// The interval is Student's, good for many pairs of any law with a variance; [`super::paired_yes_no`] is for yes or no.
+/// The interval is Student's, good for many pairs of any law with a variance;
+/// [`super::paired_yes_no`] is for yes or no.
 ///
 /// # Source
-/// Student, "The Probable Error of a Mean" (1908); common random numbers: Law, "Simulation Modeling and Analysis", 11.2.
+/// Student, "The Probable Error of a Mean" (1908); common random numbers: Law, "Simulation Modeling
+/// and Analysis", 11.2.
 ///
 /// # Panics
 /// When the two are not equally long: a bug of the caller.
@@ -83,7 +94,10 @@ pub fn paired(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     let differences: Vec<f64> = a.iter().zip(b).map(|(a, b)| b - a).collect();
     let (n, difference) = (differences.len(), mean(&differences)?);
     let spread = sd(&differences);
-    let error = spread.map(|spread| StandardError { size: spread / math::sqrt(n as f64), freedom: n as f64 - 1.0 });
+    let error = spread.map(|spread| StandardError {
+        size: spread / math::sqrt(n as f64),
+        freedom: n as f64 - 1.0,
+    });
     let apart = sd(a).zip(sd(b)).map(|(a, b)| a * a + b * b);
     Some(Paired {
         n,
@@ -93,11 +107,15 @@ pub fn paired(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
         interval: error.and_then(|error| error.around(difference, level, Method::T)),
         p: error.map(|error| error.p(difference)),
         error,
-        variance_ratio: apart.zip(spread).filter(|(_, spread)| *spread > 0.0).map(|(apart, spread)| apart / (spread * spread)),
+        variance_ratio: apart
+            .zip(spread)
+            .filter(|(_, spread)| *spread > 0.0)
+            .map(|(apart, spread)| apart / (spread * spread)),
     })
 }
 
-/// The share of runs in which each of several is best, by row; runs in which several are best are shared among them.
+/// The share of runs in which each of several is best, by row; runs in which several are best are
+/// shared among them.
 ///
 /// * `values`: one row each, equally long. `more`: whether more is better.
 /// * returns: shares that add up to 1; empty without runs.
@@ -110,7 +128,8 @@ pub fn best(values: &[Vec<f64>], more: bool) -> Vec<f64> {
     for run in 0..n {
         let of = |row: &Vec<f64>| if more { row[run] } else { -row[run] };
         let top = values.iter().map(of).fold(f64::NEG_INFINITY, f64::max);
-        let winners: Vec<usize> = (0..values.len()).filter(|&row| of(&values[row]) >= top).collect();
+        let winners: Vec<usize> =
+            (0..values.len()).filter(|&row| of(&values[row]) >= top).collect();
         winners.iter().for_each(|&row| wins[row] += 1.0 / winners.len() as f64);
     }
     wins.iter().map(|wins| wins / n as f64).collect()
@@ -123,8 +142,9 @@ mod tests {
 
     #[test]
     fn gossets_two_drugs_come_out() {
-        // Student (1908), hours of sleep gained by ten patients with two drugs. R 4.3, t.test(paired = TRUE) of `sleep`:
-        // t = 4.0621, df = 9, p-value = 0.002833, mean difference 1.58, 95 % .7001142 to 2.4598858.
+        // Student (1908), hours of sleep gained by ten patients with two drugs. R 4.3,
+        // t.test(paired = TRUE) of `sleep`: t = 4.0621, df = 9, p-value = 0.002833, mean difference
+        // 1.58, 95 % .7001142 to 2.4598858.
         let one = [0.7, -1.6, -0.2, -1.2, -0.1, 3.4, 3.7, 0.8, 0.0, 2.0];
         let two = [1.9, 0.8, 1.1, 0.1, -0.1, 4.4, 5.5, 1.6, 4.6, 3.4];
         let found = paired(&one, &two, 0.95).expect("ten pairs");
@@ -154,7 +174,9 @@ mod tests {
     fn no_percentage_is_given_against_a_base_that_is_near_zero_or_negative() {
         // Runs lie `spread` above and below each mean, in patterns that are uncorrelated.
         let change = |a: f64, b: f64, spread: f64, n: usize| {
-            let runs = |mean: f64, period: usize| Vec::from_iter((0..n).map(|run| mean + [spread, -spread][run / period % 2]));
+            let runs = |mean: f64, period: usize| {
+                Vec::from_iter((0..n).map(|run| mean + [spread, -spread][run / period % 2]))
+            };
             let found = paired(&runs(a, 1), &runs(b, 2), 0.95).expect("there are pairs");
             found.relative_change().map(|share| (100.0 * share).round() as i64)
         };

@@ -5,7 +5,8 @@ use super::{Interval, Kind, Paired, Summary};
 /// A metric at one setting.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RankedSetting {
-    /// Over runs; with several worlds over the means of each world, which count alike. `None` if there is no value.
+    /// Over runs; with several worlds over the means of each world, which count alike. `None` if
+    /// there is no value.
     pub summary: Option<Summary>,
     /// Whether no other setting has a better mean.
     pub best: bool,
@@ -29,12 +30,14 @@ impl RankedSetting {
 /// The settings side by side.
 ///
 /// * `more`: whether more is better; `None` where nothing is better.
-/// * `level`: in so many of all tables, no setting that equals the best is excluded; 0 to 1 exclusive.
+/// * `level`: in so many of all tables, no setting that equals the best is excluded; 0 to 1
+///   exclusive.
 /// * `compare`: the first setting against the second; `None` where nothing can be said.
 ///
-/// The best of many settings is best by luck too, so every pair of settings may be the one that is looked at: the p value of a
-/// difference is multiplied by their number (Bonferroni), whatever the settings have in common. Hsu's smaller bound holds for
-/// independent settings, and excludes some that equal the best where there are several of them.
+/// The best of many settings is best by luck too, so every pair of settings may be the one that is
+/// looked at: the p value of a difference is multiplied by their number (Bonferroni), whatever the
+/// settings have in common. Hsu's smaller bound holds for independent settings, and excludes some
+/// that equal the best where there are several of them.
 ///
 /// # Source
 /// Hsu, "Multiple Comparisons: Theory and Methods" (1996), chapter 4.
@@ -52,7 +55,8 @@ pub fn rank_settings(
     let sight = |idx: usize| {
         let open = best.filter(|&best| idx != best && summaries[idx].is_some());
         let compared = open.and_then(|best| compare(idx, best));
-        let rivals = open.is_some() && !compared.is_some_and(|found| is_significant(&found, n, level));
+        let rivals =
+            open.is_some() && !compared.is_some_and(|found| is_significant(&found, n, level));
         let from_best = compared.and_then(|found| found.interval);
         RankedSetting { summary: summaries[idx], best: best == Some(idx), rivals, from_best }
     };
@@ -65,7 +69,8 @@ pub fn is_significant(difference: &Paired, n: usize, level: f64) -> bool {
     difference.p.is_some_and(|p| p * pairs < 1.0 - level)
 }
 
-/// The kind of number that means over the runs of a world are: of yes and no a share, of all else the same.
+/// The kind of number that means over the runs of a world are: of yes and no a share, of all else
+/// the same.
 pub fn of_means(kind: Kind) -> Kind {
     match kind {
         Kind::YesNo => Kind::Share,
@@ -80,14 +85,18 @@ mod tests {
     use crate::random::{Key, Purpose, RandomSource};
 
     fn flags(units: &[Vec<f64>], more: Option<bool>) -> Vec<(bool, bool)> {
-        let summaries: Vec<Option<Summary>> = units.iter().map(|values| Summary::of(values, Kind::Mean, 0.95)).collect();
-        let found = rank_settings(&summaries, more, 0.95, |idx, best| paired(&units[idx], &units[best], 0.95));
+        let summaries: Vec<Option<Summary>> =
+            units.iter().map(|values| Summary::of(values, Kind::Mean, 0.95)).collect();
+        let found = rank_settings(&summaries, more, 0.95, |idx, best| {
+            paired(&units[idx], &units[best], 0.95)
+        });
         found.iter().map(|sight| (sight.best, sight.rivals)).collect()
     }
 
     #[test]
     fn the_best_setting_is_found_by_direction_and_its_rivals_by_pairs() {
-        // The second differs from the first by a constant in every replicate; the third by noise around it.
+        // The second differs from the first by a constant in every replicate; the third by noise
+        // around it.
         let units = [vec![1.0, 5.0, 9.0], vec![1.5, 5.5, 9.6], vec![9.0, 5.0, 1.3]];
         assert_eq!(flags(&units, Some(false)), [(true, false), (false, false), (false, true)]);
         assert_eq!(flags(&units, Some(true)), [(false, false), (true, false), (false, true)]);
@@ -98,19 +107,24 @@ mod tests {
     fn of_settings_that_are_equal_none_is_excluded_in_95_of_100_tables() {
         let n = 400;
         let table = |trial: u64| {
-            let mut random = RandomSource::new(trial, 0).stream(Purpose::Merit, Key::NONE, Key::NONE, 0);
+            let mut random =
+                RandomSource::new(trial, 0).stream(Purpose::Merit, Key::NONE, Key::NONE, 0);
             let common: Vec<f64> = (0..30).map(|_| random.normal()).collect();
             let setting = |_| common.iter().map(|common| common + 0.5 * random.normal()).collect();
             (0..12).map(setting).collect::<Vec<Vec<f64>>>()
         };
-        let whole =
-            (0..n).filter(|trial| flags(&table(*trial), Some(true)).iter().all(|(best, rivals)| *best || *rivals)).count();
+        let whole = (0..n)
+            .filter(|trial| {
+                flags(&table(*trial), Some(true)).iter().all(|(best, rivals)| *best || *rivals)
+            })
+            .count();
         assert!(whole * 100 >= 93 * n as usize, "{whole} of {n}");
     }
 
     #[test]
     fn the_mean_delay_of_a_world_may_exceed_one_day() {
-        let means = Summary::of(&[3.0, 5.0, 4.0], of_means(Kind::Amount), 0.95).and_then(|summary| summary.interval);
+        let means = Summary::of(&[3.0, 5.0, 4.0], of_means(Kind::Amount), 0.95)
+            .and_then(|summary| summary.interval);
         assert!(means.is_some_and(|interval| interval.high > 4.0), "{means:?}");
         assert_eq!(of_means(Kind::YesNo), Kind::Share);
     }

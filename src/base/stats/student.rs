@@ -6,13 +6,16 @@ use crate::math;
 /// The value that a Student variate stays within, on both sides of 0, with probability `level`.
 ///
 /// * `level`: 0 to 1 exclusive. `freedom`: degrees of freedom, above 0, not necessarily whole.
-/// * returns: relative error below 1e-10 up to ten thousand degrees of freedom, 1e-8 up to ten million.
+/// * returns: relative error below 1e-10 up to ten thousand degrees of freedom, 1e-8 up to ten
+///   million.
 ///
-/// Newton's method from the normal quantile. The probability is concave in the value and the start lies below the answer, so
-/// every step goes up and none overshoots.
+/// Newton's method from the normal quantile. The probability is concave in the value and the start
+/// lies below the answer, so every step goes up and none overshoots.
 pub fn student_quantile(level: f64, freedom: f64) -> f64 {
     thread_local! { static QUANTILES: Memo<(u64, u64), f64> = const { Memo::new() } }
-    QUANTILES.with(|memo| memo.of((level.to_bits(), freedom.to_bits()), || solve_critical_value(level, freedom)))
+    QUANTILES.with(|memo| {
+        memo.of((level.to_bits(), freedom.to_bits()), || solve_critical_value(level, freedom))
+    })
 }
 
 fn solve_critical_value(level: f64, freedom: f64) -> f64 {
@@ -28,9 +31,11 @@ fn solve_critical_value(level: f64, freedom: f64) -> f64 {
     t
 }
 
-/// The probability that a Student variate is at least `t` away from 0, on either side: the two-sided p value.
+/// The probability that a Student variate is at least `t` away from 0, on either side: the
+/// two-sided p value.
 ///
-/// * `t`: any size. `freedom`: degrees of freedom, above 0. Taken from the tail itself, so that small values keep their digits.
+/// * `t`: any size. `freedom`: degrees of freedom, above 0. Taken from the tail itself, so that
+///   small values keep their digits.
 pub fn student_tail(t: f64, freedom: f64) -> f64 {
     incomplete_beta(freedom / (freedom + t * t), 0.5 * freedom, 0.5)
 }
@@ -57,10 +62,15 @@ fn absolute_value_density(t: f64, freedom: f64) -> f64 {
 /// The regularised incomplete beta function `I_x(a, b)`.
 ///
 /// # Source
-/// NIST Digital Library of Mathematical Functions, 8.17.22, by Lentz's method; mirrored where the fraction converges slowly.
+/// NIST Digital Library of Mathematical Functions, 8.17.22, by Lentz's method; mirrored where the
+/// fraction converges slowly.
 fn incomplete_beta(x: f64, a: f64, b: f64) -> f64 {
     let is_above_mean = x > (a + 1.0) / (a + b + 2.0);
-    if is_above_mean { 1.0 - incomplete_beta_below_mean(1.0 - x, b, a) } else { incomplete_beta_below_mean(x, a, b) }
+    if is_above_mean {
+        1.0 - incomplete_beta_below_mean(1.0 - x, b, a)
+    } else {
+        incomplete_beta_below_mean(x, a, b)
+    }
 }
 
 fn incomplete_beta_below_mean(x: f64, a: f64, b: f64) -> f64 {
@@ -75,7 +85,8 @@ fn incomplete_beta_below_mean(x: f64, a: f64, b: f64) -> f64 {
 fn continued_fraction(x: f64, a: f64, b: f64) -> f64 {
     const MAX_ITERATIONS: u32 = 100_000;
     const MIN_DENOMINATOR: f64 = 1e-300;
-    let away_from_zero = |value: f64| if value.abs() < MIN_DENOMINATOR { MIN_DENOMINATOR } else { value };
+    let away_from_zero =
+        |value: f64| if value.abs() < MIN_DENOMINATOR { MIN_DENOMINATOR } else { value };
     let (mut fraction, mut upper, mut lower) = (1.0, 1.0, 0.0);
     for k in 1..MAX_ITERATIONS {
         let m = f64::from(k / 2);
@@ -106,7 +117,11 @@ mod tests {
             let half_turn = 0.5 * std::f64::consts::PI * level;
             let cauchy = math::sin(half_turn) / math::cos(half_turn);
             near(student_quantile(level, 1.0) / cauchy, 1.0, 1e-10);
-            near(student_quantile(level, 2.0) / (level * math::sqrt(2.0 / (1.0 - level * level))), 1.0, 1e-10);
+            near(
+                student_quantile(level, 2.0) / (level * math::sqrt(2.0 / (1.0 - level * level))),
+                1.0,
+                1e-10,
+            );
         }
     }
 

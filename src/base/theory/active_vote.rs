@@ -1,7 +1,7 @@
 //! How often a vote passes, and how much of that is the definition of its quorum.
 //!
-//! The same members, the same turnout and the same opinions give pass rates that differ by factors, depending on which ballots
-//! the quorum counts.
+//! The same members, the same turnout and the same opinions give pass rates that differ by factors,
+//! depending on which ballots the quorum counts.
 
 use crate::units::Ratio;
 use std::collections::BTreeMap;
@@ -22,7 +22,8 @@ pub struct Voter {
 pub struct PassRates {
     /// Without a quorum (Moloch).
     pub no_quorum: f64,
-    /// Yes alone must reach the quorum, rounded down (Compound; OpenZeppelin where nobody abstains).
+    /// Yes alone must reach the quorum, rounded down (Compound; OpenZeppelin where nobody
+    /// abstains).
     pub yes_quorum: f64,
     /// Yes and no together must reach it, rounded up (Aragon).
     pub cast_quorum: f64,
@@ -30,8 +31,8 @@ pub struct PassRates {
 
 /// The pass rates of one electorate with a quorum of `quorum` of its weight.
 ///
-/// Exact up to rounding: it adds member after member and keeps the probability of every pair of totals. Nobody passes nothing:
-/// without members all three are zero.
+/// Exact up to rounding: it adds member after member and keeps the probability of every pair of
+/// totals. Nobody passes nothing: without members all three are zero.
 ///
 /// # Source
 /// Enumeration over independent turnout and preference (`rules.md`, E2).
@@ -86,7 +87,9 @@ mod tests {
     #[track_caller]
     fn check(voters: &[Voter], quorum: Ratio, expected: [f64; 3], tolerance: f64) {
         let found = pass_rates(voters, quorum);
-        for (found, expected) in [found.no_quorum, found.yes_quorum, found.cast_quorum].into_iter().zip(expected) {
+        for (found, expected) in
+            [found.no_quorum, found.yes_quorum, found.cast_quorum].into_iter().zip(expected)
+        {
             near(found, expected, tolerance);
         }
     }
@@ -116,10 +119,16 @@ mod tests {
         let side = |votes| Side { seats: 1, weight: Weight(votes * Weight::ONE.0) };
         let rule = Vote { rounding, ..Vote::plain(None, quorum, Majority::Half) };
         let passed = |&((yes, no), _): &((u64, u64), f64)| {
-            let facts =
-                Facts { count: Count { yes: side(yes), no: side(no), ..Count::default() }, ..Facts::all_spoken(side(100)) };
+            let facts = Facts {
+                count: Count { yes: side(yes), no: side(no), ..Count::default() },
+                ..Facts::all_spoken(side(100))
+            };
             rule.verdict(&facts) == Verdict::Pass
         };
-        tally_distribution(&unequal()).into_iter().filter(passed).map(|(_, probability)| probability).sum()
+        tally_distribution(&unequal())
+            .into_iter()
+            .filter(passed)
+            .map(|(_, probability)| probability)
+            .sum()
     }
 }

@@ -11,10 +11,13 @@ pub struct Oversight {
     pub bad_passes: f64,
 }
 
-/// Reviewers who each read some of the open items at random, and object to a bad one with some probability.
+/// Reviewers who each read some of the open items at random, and object to a bad one with some
+/// probability.
 ///
-/// * `reviewers`: how many. `read`: items each reads. `open`: items open, at least 1; those who can read more read all.
-/// * `detects`: probability that a reader sees what is bad, 0 to 1. `objections`: needed to stop it.
+/// * `reviewers`: how many. `read`: items each reads. `open`: items open, at least 1; those who can
+///   read more read all.
+/// * `detects`: probability that a reader sees what is bad, 0 to 1. `objections`: needed to stop
+///   it.
 ///
 /// # Source
 /// Closed form of this project (`rules.md`, D1): `P(Bin(N, d c / m) < k)`.
@@ -22,6 +25,9 @@ pub fn oversight(reviewers: u32, read: u32, open: u32, detects: f64, objections:
     let reads = f64::from(read.min(open)) / f64::from(open.max(1));
     Oversight {
         unread: binomial::probabilities(reviewers, reads)[0],
-        bad_passes: binomial::probabilities(reviewers, reads * detects).iter().take(objections as usize).sum(),
+        bad_passes: binomial::probabilities(reviewers, reads * detects)
+            .iter()
+            .take(objections as usize)
+            .sum(),
     }
 }

@@ -4,11 +4,13 @@ use crate::math;
 
 /// Adds up votes by choice when each ballot gives its power in shares.
 ///
-/// By roots, each choice has the square of the sum of roots, scaled so that all scores together are the power of the ballots that count.
-/// A choice alone in the lead of many small ballots gains over one of few large ones.
+/// By roots, each choice has the square of the sum of roots, scaled so that all scores together are
+/// the power of the ballots that count. A choice alone in the lead of many small ballots gains over
+/// one of few large ones.
 ///
-/// * `ballots`: how many are alike, the votes that each carries, and its part for each choice, numbered from 0. Parts are in any unit from
-///   0, for only shares of their sum matter; a ballot that gives no part to anything counts for nothing.
+/// * `ballots`: how many are alike, the votes that each carries, and its part for each choice,
+///   numbered from 0. Parts are in any unit from 0, for only shares of their sum matter; a ballot
+///   that gives no part to anything counts for nothing.
 /// * `votes`: by choice, 0 at first.
 ///
 /// # Source
@@ -47,14 +49,20 @@ pub struct Counting {
 impl Counting {
     /// Votes by choice, to the nearest unit.
     ///
-    /// * `parts`: a row for each ballot with its part for each of `n` choices, 0 for none, in any unit; `powers`: what each carries.
+    /// * `parts`: a row for each ballot with its part for each of `n` choices, 0 for none, in any
+    ///   unit; `powers`: what each carries.
     /// * `by_roots`: as in [`count`].
     pub fn count(&mut self, n: usize, parts: &[u32], powers: &[u64], by_roots: bool) -> &[u128] {
         let Counting { votes, rounded_votes } = self;
         votes.clear();
         votes.resize(n, 0.0);
-        let rows = parts.chunks_exact(n.max(1)).map(|row| row.iter().copied().map(f64::from).enumerate());
-        count(powers.iter().zip(rows).map(|(power, parts)| (1.0, *power as f64, parts)), by_roots, votes);
+        let rows =
+            parts.chunks_exact(n.max(1)).map(|row| row.iter().copied().map(f64::from).enumerate());
+        count(
+            powers.iter().zip(rows).map(|(power, parts)| (1.0, *power as f64, parts)),
+            by_roots,
+            votes,
+        );
         rounded_votes.clear();
         rounded_votes.extend(votes.iter().map(|votes| (votes + 0.5) as u128));
         rounded_votes
@@ -76,7 +84,9 @@ mod tests {
     /// Votes by choice, plainly and by roots.
     fn counts(cast: &[Ballot]) -> [[f64; 4]; 2] {
         [false, true].map(|by_roots| {
-            let ballot = |(parts, power): &Ballot| (1.0, f64::from(*power), parts.map(f64::from).into_iter().enumerate());
+            let ballot = |(parts, power): &Ballot| {
+                (1.0, f64::from(*power), parts.map(f64::from).into_iter().enumerate())
+            };
             let mut votes = [0.0; 4];
             count(cast.iter().map(ballot), by_roots, &mut votes);
             votes

@@ -13,11 +13,12 @@ pub struct Contract {
     pub tips_at: Option<f64>,
 }
 
-/// The contract, for a share `impatient` who need money early, a return `grows` of what waits, and constant relative risk
-/// aversion `gamma`.
+/// The contract, for a share `impatient` who need money early, a return `grows` of what waits, and
+/// constant relative risk aversion `gamma`.
 ///
-/// `c1 = R / (t R + (1 - t) R^(1/gamma))`, `c2 = c1 R^(1/gamma)`. All running is an equilibrium iff `c1 > 1`, that is iff
-/// `gamma > 1`; it tips above `(R - c1) / (c1 (R - 1))`. A claim pro rata has no such equilibrium.
+/// `c1 = R / (t R + (1 - t) R^(1/gamma))`, `c2 = c1 R^(1/gamma)`. All running is an equilibrium iff
+/// `c1 > 1`, that is iff `gamma > 1`; it tips above `(R - c1) / (c1 (R - 1))`. A claim pro rata has
+/// no such equilibrium.
 ///
 /// # Source
 /// Diamond and Dybvig, "Bank Runs, Deposit Insurance, and Liquidity" (1983).

@@ -13,19 +13,21 @@ pub struct Coalition {
     pub bare_cost: f64,
 }
 
-/// What the first buyer pays so that every cheapest set of votes that would turn the result costs the rival its budget.
+/// What the first buyer pays so that every cheapest set of votes that would turn the result costs
+/// the rival its budget.
 ///
-/// With `k` votes to spare, each must be worth `W / (k + 1)` to the rival: `((n+1)/2 + k) max(0, W / (k + 1) - v)`. Of equally
-/// cheap coalitions the smallest is told.
+/// With `k` votes to spare, each must be worth `W / (k + 1)` to the rival:
+/// `((n+1)/2 + k) max(0, W / (k + 1) - v)`. Of equally cheap coalitions the smallest is told.
 ///
-/// * `n`: voters, odd. `budget`: the rival's. `intensity`: what each vote is worth to its voter if the first buyer wins;
-///   negative if against.
+/// * `n`: voters, odd. `budget`: the rival's. `intensity`: what each vote is worth to its voter if
+///   the first buyer wins; negative if against.
 ///
 /// # Source
 /// Groseclose and Snyder, "Buying Supermajorities" (1996).
 pub fn supermajority(n: u32, budget: f64, intensity: f64) -> Coalition {
     let bare = n / 2 + 1;
-    let cost = |spare: u32| f64::from(bare + spare) * (budget / f64::from(spare + 1) - intensity).max(0.0);
+    let cost =
+        |spare: u32| f64::from(bare + spare) * (budget / f64::from(spare + 1) - intensity).max(0.0);
     let mut best = Coalition { members: bare, cost: cost(0), bare_cost: cost(0) };
     for spare in 1..=n - bare {
         // Costs that differ by rounding only are equal.
@@ -49,10 +51,11 @@ pub struct Contract {
     pub votes: u32,
 }
 
-/// With a promise of a little more than a vote is worth in case it decides, all accept, so nobody decides and nothing is paid.
-/// It takes ballots that can be seen.
+/// With a promise of a little more than a vote is worth in case it decides, all accept, so nobody
+/// decides and nothing is paid. It takes ballots that can be seen.
 ///
-/// * `n`: members, odd, at least 3. `worth`: of a vote to its member. `extra`: above that, more than 0.
+/// * `n`: members, odd, at least 3. `worth`: of a vote to its member. `extra`: above that, more
+///   than 0.
 ///
 /// # Source
 /// Dal Bo, "Bribing Voters" (2007).
@@ -62,16 +65,19 @@ pub fn pivotal_contract(n: u32, worth: f64, extra: f64) -> Contract {
 
 /// The share of power of a group with more money, when power is money to the power of `alpha`.
 ///
-/// * `fraction`: of all, that the group is, 0 to 1. `times`: its budget over that of others. `alpha`: 1 is linear, 1/2 quadratic.
+/// * `fraction`: of all, that the group is, 0 to 1. `times`: its budget over that of others.
+///   `alpha`: 1 is linear, 1/2 quadratic.
 ///
 /// # Source
-/// Closed forms of concave aggregators, after Sharma et al., Sci Rep 16:11792: `f r^a / (f r^a + 1 - f)`.
+/// Closed forms of concave aggregators, after Sharma et al., Sci Rep 16:11792:
+/// `f r^a / (f r^a + 1 - f)`.
 pub fn power_share(fraction: f64, times: f64, alpha: f64) -> f64 {
     let power = fraction * math::pow(times, alpha);
     power / (power + 1.0 - fraction)
 }
 
-/// The share of budget above which a group that votes as one beats others split over `options`: `1 / (1 + k^a)`.
+/// The share of budget above which a group that votes as one beats others split over `options`:
+/// `1 / (1 + k^a)`.
 ///
 /// # Source
 /// As [`power_share`].

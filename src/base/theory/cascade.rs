@@ -11,11 +11,14 @@ use crate::math;
 pub fn joined(thresholds: &[u64]) -> u64 {
     let mut sorted = thresholds.to_vec();
     sorted.sort_unstable();
-    (0..).zip(&sorted).find(|(before, threshold)| *threshold > before).map_or(sorted.len() as u64, |(before, _)| before)
+    (0..)
+        .zip(&sorted)
+        .find(|(before, threshold)| *threshold > before)
+        .map_or(sorted.len() as u64, |(before, _)| before)
 }
 
-/// The share that joins in the end, when thresholds are shares drawn from a normal distribution: the least fixed point of
-/// `r = Phi((r - mean) / sd)`. A threshold below 0 needs nobody.
+/// The share that joins in the end, when thresholds are shares drawn from a normal distribution:
+/// the least fixed point of `r = Phi((r - mean) / sd)`. A threshold below 0 needs nobody.
 ///
 /// # Source
 /// As [`joined`].
@@ -36,17 +39,23 @@ pub fn joined_share(mean: f64, sd: f64) -> f64 {
     share
 }
 
-/// The spread of thresholds at which the least fixed point meets another and goes: below it few join, above it nearly all.
+/// The spread of thresholds at which the least fixed point meets another and goes: below it few
+/// join, above it nearly all.
 ///
-/// There the curve touches the diagonal: with `z = (r - mean) / sd`, `Phi(z) = r` and `phi(z) = sd`, so `Phi(z) - z phi(z) = mean`,
-/// which rises in `z`.
+/// There the curve touches the diagonal: with `z = (r - mean) / sd`, `Phi(z) = r` and
+/// `phi(z) = sd`, so `Phi(z) - z phi(z) = mean`, which rises in `z`.
 ///
 /// * `mean`: a share strictly between 0 and 1.
 ///
 /// # Source
 /// Granovetter (1978) prints about 12.2 % for a mean of 25 %.
 pub fn critical_sd(mean: f64) -> f64 {
-    math::normal_pdf(super::solve_by_bisection(&|z| math::normal_cdf(z) - z * math::normal_pdf(z), mean, -9.0, 9.0))
+    math::normal_pdf(super::solve_by_bisection(
+        &|z| math::normal_cdf(z) - z * math::normal_pdf(z),
+        mean,
+        -9.0,
+        9.0,
+    ))
 }
 
 #[cfg(test)]
@@ -57,7 +66,9 @@ mod tests {
     #[test]
     fn a_little_more_spread_makes_everybody_join() {
         let critical = critical_sd(0.25);
-        assert!(joined_share(0.25, critical - 1e-4) < 0.08 && joined_share(0.25, critical + 1e-4) > 0.9);
+        assert!(
+            joined_share(0.25, critical - 1e-4) < 0.08 && joined_share(0.25, critical + 1e-4) > 0.9
+        );
         near(joined_share(0.25, 0.0), 0.0, 0.0);
     }
 }

@@ -6,7 +6,8 @@ use crate::written::Length;
 
 /// Conviction after `t` blocks: `alpha^t y0 + x (1 - alpha^t) / (1 - alpha)`.
 ///
-/// * `alpha`: what is left of conviction after a block, 0 to below 1. `y0`: at the start. `stake`: tokens that stay.
+/// * `alpha`: what is left of conviction after a block, 0 to below 1. `y0`: at the start. `stake`:
+///   tokens that stay.
 ///
 /// # Source
 /// 1Hive/conviction-voting-app @27df568f; the contract rounds to the unit.
@@ -29,7 +30,8 @@ pub struct Pool {
 impl Pool {
     /// Conviction that a request must exceed; `None` where it asks for too much to ever pass.
     ///
-    /// * `share`: of the pool, that is asked for. `stake`: tokens that support anything at all, at least the least that counts.
+    /// * `share`: of the pool, that is asked for. `stake`: tokens that support anything at all, at
+    ///   least the least that counts.
     ///
     /// # Source
     /// As [`after`]: `rho S / ((1 - alpha) (beta - r)^2)`.
@@ -57,15 +59,17 @@ pub fn blocks_to(alpha: f64, threshold: f64, y0: f64, stake: f64) -> Option<f64>
         return Some(0.0);
     }
     // What only rounding leaves between the two is never covered.
-    (threshold < ceiling * (1.0 - 1e-12)).then(|| math::ln((threshold - ceiling) / (y0 - ceiling)) / math::ln(alpha))
+    (threshold < ceiling * (1.0 - 1e-12))
+        .then(|| math::ln((threshold - ceiling) / (y0 - ceiling)) / math::ln(alpha))
 }
 
-/// What is left after a tick of a conviction of which half is gone in this time, below one: `alpha`, in ten million parts as the contract
-/// has them.
+/// What is left after a tick of a conviction of which half is gone in this time, below one:
+/// `alpha`, in ten million parts as the contract has them.
 pub fn keeps(half_life: Length, tick: Length) -> Ratio {
     const DECAY_DENOMINATOR: u64 = 10_000_000;
     let ticks = half_life.0 as f64 / tick.0.max(1) as f64;
-    let keeps = (math::exp(-std::f64::consts::LN_2 / ticks.max(f64::MIN_POSITIVE)) * DECAY_DENOMINATOR as f64) as u64;
+    let keeps = (math::exp(-std::f64::consts::LN_2 / ticks.max(f64::MIN_POSITIVE))
+        * DECAY_DENOMINATOR as f64) as u64;
     Ratio { num: keeps.min(DECAY_DENOMINATOR - 1), den: DECAY_DENOMINATOR }
 }
 

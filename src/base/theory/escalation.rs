@@ -14,7 +14,8 @@ pub struct Escalation {
 /// A block turns the proposal into a vote.
 ///
 /// * `window`, `vote`: lengths in one unit of time.
-/// * `blocks`: probability that the window ends in a block, 0 to 1. `vote_passes`: that the vote then passes.
+/// * `blocks`: probability that the window ends in a block, 0 to 1. `vote_passes`: that the vote
+///   then passes.
 ///
 /// # Source
 /// Closed form over Cosmos ADR-069 (`rules.md`, E3): latency `D + v L`, pass `(1 - v) + v q`.
@@ -23,13 +24,14 @@ pub fn converts(window: f64, vote: f64, blocks: f64, vote_passes: f64) -> Escala
     Escalation { pass, latency: window + blocks * vote, attempts: 1.0 }
 }
 
-/// A block sends the proposal to a discussion, after which it is submitted again, as often as it takes.
+/// A block sends the proposal to a discussion, after which it is submitted again, as often as it
+/// takes.
 ///
 /// * returns: `None` if every window ends in a block, for then it never ends.
 ///
 /// # Source
-/// Closed form over Optimism's appeal (`rules.md`, E3), with the same threshold at each attempt: attempts `1 / (1 - v)`,
-/// latency `D / (1 - v) + L v / (1 - v)`.
+/// Closed form over Optimism's appeal (`rules.md`, E3), with the same threshold at each attempt:
+/// attempts `1 / (1 - v)`, latency `D / (1 - v) + L v / (1 - v)`.
 pub fn resubmits(window: f64, discussion: f64, blocks: f64) -> Option<Escalation> {
     let passes = 1.0 - blocks;
     (passes > 0.0).then(|| {

@@ -19,24 +19,30 @@ fn sum_fractions<'f>(parts: impl Iterator<Item = &'f Fraction>) -> Fraction {
     parts.fold(Fraction::whole(0_u8), |sum, part| add_fractions(&sum, part))
 }
 
-/// The left unit eigenvector of a matrix of trust: the limit of everybody's opinion is the sum of first opinions, so weighted.
+/// The left unit eigenvector of a matrix of trust: the limit of everybody's opinion is the sum of
+/// first opinions, so weighted.
 ///
 /// * `trust`: by row, how much each listens to each; rows add up to 1.
-/// * returns: `None` where rows do not add up to 1, or where there are groups that listen to nobody outside, so that there is
-///   more than one limit. Where opinions go round for ever, it is what they go round.
+/// * returns: `None` where rows do not add up to 1, or where there are groups that listen to nobody
+///   outside, so that there is more than one limit. Where opinions go round for ever, it is what
+///   they go round.
 ///
 /// # Source
-/// DeGroot, "Reaching a Consensus" (1974); solved without subtraction after Grassmann, Taksar and Heyman (1985).
+/// DeGroot, "Reaching a Consensus" (1974); solved without subtraction after Grassmann, Taksar and
+/// Heyman (1985).
 pub fn influence(trust: &[Vec<Fraction>]) -> Option<Vec<Fraction>> {
     let n = trust.len();
     let one = Fraction::whole(1_u8);
     if n == 0 || trust.iter().any(|row| row.len() != n || sum_fractions(row.iter()) != one) {
         return None;
     }
-    // Somebody whom everybody hears in the end comes first, so that nobody who is left aside hears nobody that is left.
+    // Somebody whom everybody hears in the end comes first, so that nobody who is left aside hears
+    // nobody that is left.
     let first = (0..n).find(|&to| (0..n).all(|from| has_trust_path(trust, from, to)))?;
-    let order: Vec<usize> = std::iter::once(first).chain((0..n).filter(|&member| member != first)).collect();
-    let mut p: Vec<Vec<Fraction>> = order.iter().map(|&i| order.iter().map(|&j| trust[i][j].clone()).collect()).collect();
+    let order: Vec<usize> =
+        std::iter::once(first).chain((0..n).filter(|&member| member != first)).collect();
+    let mut p: Vec<Vec<Fraction>> =
+        order.iter().map(|&i| order.iter().map(|&j| trust[i][j].clone()).collect()).collect();
     for k in (1..n).rev() {
         let out = sum_fractions(p[k][..k].iter());
         for i in 0..k {
@@ -49,7 +55,8 @@ pub fn influence(trust: &[Vec<Fraction>]) -> Option<Vec<Fraction>> {
     let mut share = vec![one];
     while share.len() < n {
         let k = share.len();
-        let parts: Vec<Fraction> = share.iter().zip(&p).map(|(share, row)| multiply_fractions(share, &row[k])).collect();
+        let parts: Vec<Fraction> =
+            share.iter().zip(&p).map(|(share, row)| multiply_fractions(share, &row[k])).collect();
         share.push(sum_fractions(parts.iter()));
     }
     let all = sum_fractions(share.iter());
@@ -81,14 +88,19 @@ mod tests {
     use super::*;
 
     fn solved(rows: &[&[(u32, u32)]]) -> Option<Vec<String>> {
-        let exact = |&(num, den): &(u32, u32)| Fraction::new(num.into(), den.into()).expect("not zero");
-        let trust: Vec<Vec<Fraction>> = rows.iter().map(|row| row.iter().map(exact).collect()).collect();
+        let exact =
+            |&(num, den): &(u32, u32)| Fraction::new(num.into(), den.into()).expect("not zero");
+        let trust: Vec<Vec<Fraction>> =
+            rows.iter().map(|row| row.iter().map(exact).collect()).collect();
         influence(&trust).map(|found| found.iter().map(Fraction::to_string).collect())
     }
 
     #[test]
     fn whom_nobody_hears_has_none_and_two_camps_have_no_limit() {
-        assert_eq!(solved(&[&[(1, 2), (1, 2)], &[(0, 1), (1, 1)]]), Some(vec!["0".to_owned(), "1".to_owned()]));
+        assert_eq!(
+            solved(&[&[(1, 2), (1, 2)], &[(0, 1), (1, 1)]]),
+            Some(vec!["0".to_owned(), "1".to_owned()])
+        );
         assert_eq!(solved(&[&[(1, 1), (0, 1)], &[(0, 1), (1, 1)]]), None);
         assert_eq!(solved(&[&[(1, 2), (1, 3)], &[(0, 1), (1, 1)]]), None);
         assert_eq!(solved(&[&[(1, 1)]]), Some(vec!["1".to_owned()]));

@@ -1,4 +1,5 @@
-//! Delay at a body that meets now and then: waiting for the meeting, and waiting for a slot on its agenda.
+//! Delay at a body that meets now and then: waiting for the meeting, and waiting for a slot on its
+//! agenda.
 
 use crate::math;
 
@@ -29,29 +30,33 @@ impl Meetings {
         self.utilisation() < 1.0
     }
 
-    /// Mean time from arrival to the next meeting: half of what lies between two. The whole delay if slots never run out.
+    /// Mean time from arrival to the next meeting: half of what lies between two. The whole delay
+    /// if slots never run out.
     pub fn wait_for_meeting(&self) -> f64 {
         0.5 * self.every
     }
 
-    /// Mean number of items that wait for a meeting at a random moment, if slots never run out: Little's law.
+    /// Mean number of items that wait for a meeting at a random moment, if slots never run out:
+    /// Little's law.
     pub fn waiting_for_meeting(&self) -> f64 {
         self.rate * self.wait_for_meeting()
     }
 
     /// Mean number of items left over after a meeting; `None` if the queue grows without end.
     ///
-    /// The leftover follows `X' = max(X + A - c, 0)` with `A` Poisson of mean `m` and `c` slots. With `z` the roots of
-    /// `z^c = exp(m (z - 1))` inside the unit circle, 1 apart,
-    /// `E[X] = m / (2 (c - m)) - (c - 1 + m) / 2 + sum of 1 / (1 - z)`; for one slot that is `m^2 / (2 (1 - m))`.
+    /// The leftover follows `X' = max(X + A - c, 0)` with `A` Poisson of mean `m` and `c` slots.
+    /// With `z` the roots of `z^c = exp(m (z - 1))` inside the unit circle, 1 apart,
+    /// `E[X] = m / (2 (c - m)) - (c - 1 + m) / 2 + sum of 1 / (1 - z)`; for one slot that is
+    /// `m^2 / (2 (1 - m))`.
     ///
     /// # Source
-    /// Bailey (1954) for bulk service; the roots by fixed-point iteration after Janssen and van Leeuwaarden, "Analytic
-    /// computation schemes for the discrete-time bulk service queue" (2005).
+    /// Bailey (1954) for bulk service; the roots by fixed-point iteration after Janssen and van
+    /// Leeuwaarden, "Analytic computation schemes for the discrete-time bulk service queue" (2005).
     pub fn backlog(&self) -> Option<f64> {
         let (m, c) = (self.batch(), f64::from(self.slots));
         self.stable().then(|| {
-            let roots: f64 = (1..self.slots).map(|k| real_part_at_root(m / c, f64::from(k) / c)).sum();
+            let roots: f64 =
+                (1..self.slots).map(|k| real_part_at_root(m / c, f64::from(k) / c)).sum();
             (m / (2.0 * (c - m)) - 0.5 * (c - 1.0 + m) + roots).max(0.0)
         })
     }
@@ -64,9 +69,11 @@ impl Meetings {
     }
 }
 
-/// The real part of `1 / (1 - z)` at the root `z = w exp(load (z - 1))`, with `w` on the unit circle `turn` of the way round.
+/// The real part of `1 / (1 - z)` at the root `z = w exp(load (z - 1))`, with `w` on the unit
+/// circle `turn` of the way round.
 ///
-/// The iteration shrinks its error by `load |z| < 1` each time. Roots come in conjugate pairs, so imaginary parts cancel.
+/// The iteration shrinks its error by `load |z| < 1` each time. Roots come in conjugate pairs, so
+/// imaginary parts cancel.
 fn real_part_at_root(load: f64, turn: f64) -> f64 {
     const MAX_ITERATIONS: usize = 10_000;
     let angle = std::f64::consts::TAU * turn;

@@ -1,7 +1,8 @@
 //! Closed forms and exact sums: the outcomes of rules under textbook assumptions about behaviour.
 //!
-//! Pure functions, one topic per file, each with its source and independent of scenarios. They are test oracles and bounds for
-//! explanations; split votes, conviction and matching also use them. An undefined result is `None`.
+//! Pure functions, one topic per file, each with its source and independent of scenarios. They are
+//! test oracles and bounds for explanations; split votes, conviction and matching also use them. An
+//! undefined result is `None`.
 
 pub mod active_vote;
 pub mod attention;
@@ -35,5 +36,8 @@ fn solve_by_bisection(f: &impl Fn(f64) -> f64, level: f64, mut low: f64, mut hig
 #[cfg(test)]
 #[track_caller]
 pub(crate) fn near(found: f64, expected: f64, tolerance: f64) {
-    assert!((found - expected).abs() <= tolerance, "found {found}, expected {expected} within {tolerance}");
+    assert!(
+        (found - expected).abs() <= tolerance,
+        "found {found}, expected {expected} within {tolerance}"
+    );
 }

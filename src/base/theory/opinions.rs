@@ -14,17 +14,23 @@ pub struct Equilibrium {
     pub steps: usize,
 }
 
-/// Everybody moves at once to the mean of all opinions within reach, its own among them; one at exactly that distance is within.
+/// Everybody moves at once to the mean of all opinions within reach, its own among them; one at
+/// exactly that distance is within.
 ///
-/// Exact: opinions are whole numbers of a unit that is divided further at every step, since a tie that rounding breaks changes
-/// where it ends. It always ends.
+/// Exact: opinions are whole numbers of a unit that is divided further at every step, since a tie
+/// that rounding breaks changes where it ends. It always ends.
 ///
 /// * `opinions`, `reach`: whole numbers of `1 / unit`.
 /// * returns: `None` if it has not ended after `limit` steps.
 ///
 /// # Source
 /// Hegselmann and Krause, "Opinion Dynamics and Bounded Confidence" (2002).
-pub fn bounded_confidence(opinions: &[BigInt], reach: &BigInt, unit: &BigInt, limit: usize) -> Option<Equilibrium> {
+pub fn bounded_confidence(
+    opinions: &[BigInt],
+    reach: &BigInt,
+    unit: &BigInt,
+    limit: usize,
+) -> Option<Equilibrium> {
     let (mut opinions, mut reach, mut unit) = (opinions.to_vec(), reach.clone(), unit.clone());
     opinions.sort();
     for steps in 0..=limit {
@@ -38,7 +44,8 @@ pub fn bounded_confidence(opinions: &[BigInt], reach: &BigInt, unit: &BigInt, li
     None
 }
 
-/// Everybody's next opinion in a finer unit, and how many of it make the old one. Order is kept, so neighbours are a range.
+/// Everybody's next opinion in a finer unit, and how many of it make the old one. Order is kept, so
+/// neighbours are a range.
 fn next_opinions(opinions: &[BigInt], reach: &BigInt) -> (Vec<BigInt>, BigInt) {
     let near = |of: &BigInt| {
         let from = opinions.partition_point(|other| of - other > *reach);
@@ -61,14 +68,16 @@ fn next_opinions(opinions: &[BigInt], reach: &BigInt) -> (Vec<BigInt>, BigInt) {
 
 fn to_equilibrium(opinions: &[BigInt], unit: &BigInt, steps: usize) -> Equilibrium {
     let clusters = opinions.chunk_by(|a, b| a == b);
-    let (positions, sizes) = clusters.map(|cluster| (float_quotient(&cluster[0], unit), cluster.len())).unzip();
+    let (positions, sizes) =
+        clusters.map(|cluster| (float_quotient(&cluster[0], unit), cluster.len())).unzip();
     Equilibrium { positions, sizes, steps }
 }
 
 /// The float next to a quotient of whole numbers of any size.
 fn float_quotient(num: &BigInt, den: &BigInt) -> f64 {
     let size =
-        crate::math::fraction::Fraction::new(num.magnitude().clone(), den.magnitude().clone()).map_or(0.0, |exact| exact.value());
+        crate::math::fraction::Fraction::new(num.magnitude().clone(), den.magnitude().clone())
+            .map_or(0.0, |exact| exact.value());
     if *num < BigInt::ZERO { -size } else { size }
 }
 
@@ -84,6 +93,9 @@ mod tests {
     #[test]
     fn who_is_near_moves_and_who_agrees_stays() {
         assert_eq!(run(&[-3, 3], 5, 1).positions, [-3.0, 3.0]);
-        assert_eq!(run(&[4, 4], 0, 2), Equilibrium { positions: vec![2.0], sizes: vec![2], steps: 0 });
+        assert_eq!(
+            run(&[4, 4], 0, 2),
+            Equilibrium { positions: vec![2.0], sizes: vec![2], steps: 0 }
+        );
     }
 }

@@ -5,13 +5,14 @@ use crate::units::Ratio;
 
 /// The probability that an optimistic window ends without enough objections.
 ///
-/// * `reviewers`: weight in any integer unit, and the probability, 0 to 1, of an objection within the window.
-/// * `share`: of the total weight, rounded up to the unit; a tie blocks. No share is so small that nobody reaches it, and where
-///   there is no weight nobody can object.
+/// * `reviewers`: weight in any integer unit, and the probability, 0 to 1, of an objection within
+///   the window.
+/// * `share`: of the total weight, rounded up to the unit; a tie blocks. No share is so small that
+///   nobody reaches it, and where there is no weight nobody can object.
 ///
 /// # Source
-/// Closed form over Aragon's optimistic rule (`rules.md`, E1). It agrees with [`crate::rules::Optimistic`] on every pattern of
-/// objections.
+/// Closed form over Aragon's optimistic rule (`rules.md`, E1). It agrees with
+/// [`crate::rules::Optimistic`] on every pattern of objections.
 pub fn passes(reviewers: &[(u64, f64)], share: Ratio) -> f64 {
     let total: u64 = reviewers.iter().map(|&(weight, _)| weight).sum();
     1.0 - poisson_binomial::reaches(reviewers, share.ceil_of(total).max(1))
@@ -44,14 +45,18 @@ mod tests {
     fn the_formula_agrees_with_the_rule_on_every_pattern_of_objections() {
         for threshold in [1, 10, 25, 30, 31, 50, 99, 100] {
             let share = percent(threshold);
-            let by_rule: f64 = (0_u32..1 << UNEQUAL.len()).map(|pattern| probability_if_passed(share, pattern)).sum();
+            let by_rule: f64 = (0_u32..1 << UNEQUAL.len())
+                .map(|pattern| probability_if_passed(share, pattern))
+                .sum();
             near(passes(&UNEQUAL, share), by_rule, 1e-12);
         }
     }
 
-    /// The probability that exactly the reviewers in the bits of `pattern` object, if the rule then passes; else 0.
+    /// The probability that exactly the reviewers in the bits of `pattern` object, if the rule then
+    /// passes; else 0.
     fn probability_if_passed(share: Ratio, pattern: u32) -> f64 {
-        let (mut probability, mut electorate, mut objections) = (1.0, Side::default(), Side::default());
+        let (mut probability, mut electorate, mut objections) =
+            (1.0, Side::default(), Side::default());
         for (idx, &(weight, objects)) in UNEQUAL.iter().enumerate() {
             electorate.add(Weight(weight));
             if pattern >> idx & 1 == 1 {
@@ -62,8 +67,10 @@ mod tests {
             }
         }
         let window = Ticks(7);
-        let rule = Optimistic { bites: Bites::AtEnd, ..Optimistic::of(window, Objections::Weight(share)) };
-        let facts = Facts { elapsed: window, objections, tabled: false, ..Facts::all_spoken(electorate) };
+        let rule =
+            Optimistic { bites: Bites::AtEnd, ..Optimistic::of(window, Objections::Weight(share)) };
+        let facts =
+            Facts { elapsed: window, objections, tabled: false, ..Facts::all_spoken(electorate) };
         if rule.verdict(&facts) == Verdict::Pass { probability } else { 0.0 }
     }
 }

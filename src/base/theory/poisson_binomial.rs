@@ -7,12 +7,13 @@ use std::collections::BTreeMap;
 /// * `holders`: weight in any integer unit, and the probability, 0 to 1, that the holder acts.
 /// * `quota`: in the same unit; 0 is always reached.
 ///
-/// Exact up to rounding: it adds holder after holder and keeps the probability of every total below the quota. Cost is at most
-/// the quota times the number of holders, less where many totals coincide.
+/// Exact up to rounding: it adds holder after holder and keeps the probability of every total below
+/// the quota. Cost is at most the quota times the number of holders, less where many totals
+/// coincide.
 ///
 /// # Source
-/// The Poisson-binomial distribution; the recursion is folklore (e.g. Hong, "On computing the distribution function for the
-/// Poisson binomial distribution", 2013), here with weights.
+/// The Poisson-binomial distribution; the recursion is folklore (e.g. Hong, "On computing the
+/// distribution function for the Poisson binomial distribution", 2013), here with weights.
 pub fn reaches(holders: &[(u64, f64)], quota: u64) -> f64 {
     let mut short = BTreeMap::from([(0_u64, 1.0_f64)]);
     let mut reached = 0.0;

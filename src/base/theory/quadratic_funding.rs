@@ -1,4 +1,5 @@
-//! Matching gifts by the square of the sum of their roots, and two ways to bound what a pair can draw.
+//! Matching gifts by the square of the sum of their roots, and two ways to bound what a pair can
+//! draw.
 
 use crate::math;
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,10 +24,20 @@ pub struct Round {
 /// # Source
 /// Buterin, Hitzig and Weyl, "Liberal Radicalism" (2018).
 pub fn plain(projects: &[Vec<f64>], pool: f64) -> Round {
-    let ideal: Vec<f64> = projects.iter().map(|gifts| ideal(gifts.iter().copied().map(math::sqrt))).collect();
-    let uncapped: Vec<f64> = ideal.iter().zip(projects).map(|(ideal, gifts)| ideal - gifts.iter().sum::<f64>()).collect();
+    let ideal: Vec<f64> =
+        projects.iter().map(|gifts| ideal(gifts.iter().copied().map(math::sqrt))).collect();
+    let uncapped: Vec<f64> = ideal
+        .iter()
+        .zip(projects)
+        .map(|(ideal, gifts)| ideal - gifts.iter().sum::<f64>())
+        .collect();
     let scale = scale(uncapped.iter().sum(), pool);
-    Round { ideal, scale, paid: uncapped.iter().map(|uncapped| uncapped * scale).collect(), uncapped }
+    Round {
+        ideal,
+        scale,
+        paid: uncapped.iter().map(|uncapped| uncapped * scale).collect(),
+        uncapped,
+    }
 }
 
 /// Gifts to one project, by giver.
@@ -38,13 +49,17 @@ pub type Gifts = BTreeMap<u32, f64>;
 pub fn pairwise(projects: &[Gifts], m: f64) -> Vec<f64> {
     let givers: BTreeSet<u32> = projects.iter().flat_map(|gifts| gifts.keys().copied()).collect();
     let root = |giver: &u32, gifts: &Gifts| math::sqrt(gifts.get(giver).copied().unwrap_or(0.0));
-    let roots: Vec<f64> = givers.iter().flat_map(|giver| projects.iter().map(move |gifts| root(giver, gifts))).collect();
+    let roots: Vec<f64> = givers
+        .iter()
+        .flat_map(|giver| projects.iter().map(move |gifts| root(giver, gifts)))
+        .collect();
     let mut matches = vec![0.0; projects.len()];
     bounded(&roots, m, &mut matches);
     matches
 }
 
-/// What a project would have in all if nothing were short: the square of the sum of the roots of its gifts.
+/// What a project would have in all if nothing were short: the square of the sum of the roots of
+/// its gifts.
 ///
 /// * `roots`: of each giver's gift.
 ///
@@ -60,13 +75,15 @@ pub fn scale(asked: f64, pool: f64) -> f64 {
     if asked > pool { pool / asked } else { 1.0 }
 }
 
-/// Pairwise-bounded matches: the more two people give to the same projects, the less their agreement counts. A pair draws at most
-/// `2 M`, however much it gives.
+/// Pairwise-bounded matches: the more two people give to the same projects, the less their
+/// agreement counts. A pair draws at most `2 M`, however much it gives.
 ///
-/// * `roots`: of the gifts, a row for each giver; `matches`: by project. `m`: scale of the bound, in the unit of the gifts.
+/// * `roots`: of the gifts, a row for each giver; `matches`: by project. `m`: scale of the bound,
+///   in the unit of the gifts.
 ///
 /// # Source
-/// Buterin, "Pairwise coordination subsidies" (2019), summed over ordered pairs: `M / (M + sum of roots)` times the root.
+/// Buterin, "Pairwise coordination subsidies" (2019), summed over ordered pairs:
+/// `M / (M + sum of roots)` times the root.
 pub fn bounded(roots: &[f64], m: f64, matches: &mut [f64]) {
     let n = matches.len().max(1);
     for (place, one) in roots.chunks_exact(n).enumerate() {
@@ -74,7 +91,10 @@ pub fn bounded(roots: &[f64], m: f64, matches: &mut [f64]) {
             let together: f64 = one.iter().zip(other).map(|(x, y)| x * y).sum();
             if together > 0.0 {
                 let counts = 2.0 * m / (m + together);
-                matches.iter_mut().zip(one.iter().zip(other)).for_each(|(matched, (x, y))| *matched += counts * x * y);
+                matches
+                    .iter_mut()
+                    .zip(one.iter().zip(other))
+                    .for_each(|(matched, (x, y))| *matched += counts * x * y);
             }
         }
     }
@@ -91,7 +111,8 @@ pub struct Matching {
 impl Matching {
     /// The match of each project, scaled down to the pool if need be and rounded down to the unit.
     ///
-    /// * `gifts`: a row of `n` for each giver, in units of money. `bound`: scale of the pairwise bound; `None` for none.
+    /// * `gifts`: a row of `n` for each giver, in units of money. `bound`: scale of the pairwise
+    ///   bound; `None` for none.
     pub fn whole(&mut self, gifts: &[u64], n: usize, bound: Option<u64>, pool: u64) -> &[u64] {
         let Matching { gift_square_roots, matched_amounts, rounded_matches } = self;
         gift_square_roots.clear();
@@ -103,25 +124,32 @@ impl Matching {
         } else {
             for (at, matched) in matched_amounts.iter_mut().enumerate() {
                 let given: u64 = gifts.iter().skip(at).step_by(n).sum();
-                *matched = ideal(gift_square_roots.iter().skip(at).step_by(n).copied()) - given as f64;
+                *matched =
+                    ideal(gift_square_roots.iter().skip(at).step_by(n).copied()) - given as f64;
             }
         }
         let scale = scale(matched_amounts.iter().sum(), pool as f64);
         rounded_matches.clear();
-        rounded_matches.extend(matched_amounts.iter().map(|matched| (matched * scale).max(0.0) as u64));
+        rounded_matches
+            .extend(matched_amounts.iter().map(|matched| (matched * scale).max(0.0) as u64));
         rounded_matches
     }
 }
 
-/// The same as Gitcoin ran it: over unordered pairs, `(threshold + 1)` over the agreement, scaled down to the pool if need be.
+/// The same as Gitcoin ran it: over unordered pairs, `(threshold + 1)` over the agreement, scaled
+/// down to the pool if need be.
 ///
 /// # Source
 /// gitcoinco/quadratic-funding @a04c99e2, `clr.py`.
 pub fn gitcoin(grants: &[Gifts], threshold: f64, pool: f64) -> Vec<f64> {
     let together = pairwise_overlap(grants);
-    let share =
-        |pair: (u32, u32), root: f64| if together[&pair] > 0.0 { root * (threshold + 1.0) / together[&pair] } else { 0.0 };
-    let matched: Vec<f64> = grants.iter().map(|gifts| donor_pairs(gifts).map(|(pair, root)| share(pair, root)).sum()).collect();
+    let share = |pair: (u32, u32), root: f64| {
+        if together[&pair] > 0.0 { root * (threshold + 1.0) / together[&pair] } else { 0.0 }
+    };
+    let matched: Vec<f64> = grants
+        .iter()
+        .map(|gifts| donor_pairs(gifts).map(|(pair, root)| share(pair, root)).sum())
+        .collect();
     let scale = scale(matched.iter().sum(), pool);
     matched.into_iter().map(|matched| matched * scale).collect()
 }
@@ -137,5 +165,7 @@ fn pairwise_overlap(projects: &[Gifts]) -> BTreeMap<(u32, u32), f64> {
 
 /// Every pair of givers, the lower first, with the root of the product of their gifts.
 fn donor_pairs(gifts: &Gifts) -> impl Iterator<Item = ((u32, u32), f64)> {
-    gifts.iter().flat_map(move |(&a, x)| gifts.range(a + 1..).map(move |(&b, y)| ((a, b), math::sqrt(x * y))))
+    gifts.iter().flat_map(move |(&a, x)| {
+        gifts.range(a + 1..).map(move |(&b, y)| ((a, b), math::sqrt(x * y)))
+    })
 }

@@ -1,6 +1,7 @@
 //! Queues with few servers.
 
-/// Long-run means of a queue. Whatever the order of service, as many are in it as come in the time that each stays.
+/// Long-run means of a queue. Whatever the order of service, as many are in it as come in the time
+/// that each stays.
 ///
 /// # Source
 /// Little, "A Proof for the Queuing Formula: L = lambda W" (1961).
@@ -25,29 +26,34 @@ impl Queue {
     }
 }
 
-/// Poisson arrivals, exponential service, `servers` in parallel; `None` where more comes than can be served.
+/// Poisson arrivals, exponential service, `servers` in parallel; `None` where more comes than can
+/// be served.
 ///
 /// # Source
-/// Erlang (1917), formula C, through the recursion of formula B, which overflows for no number of servers.
+/// Erlang (1917), formula C, through the recursion of formula B, which overflows for no number of
+/// servers.
 pub fn exponential(rate: f64, service_rate: f64, servers: u32) -> Option<Queue> {
     let offered = rate / service_rate;
     let load = offered / f64::from(servers);
     if servers == 0 || load >= 1.0 {
         return None;
     }
-    let blocked = (1..=servers).fold(1.0, |blocked, n| offered * blocked / (f64::from(n) + offered * blocked));
+    let blocked = (1..=servers)
+        .fold(1.0, |blocked, n| offered * blocked / (f64::from(n) + offered * blocked));
     let waits = blocked / (1.0 - load * (1.0 - blocked));
     let wait = waits / (f64::from(servers) * service_rate - rate);
     Some(Queue::from_mean_wait(rate, waits, wait, 1.0 / service_rate))
 }
 
-/// Poisson arrivals, one server, the same time for each; `None` where more comes than can be served.
+/// Poisson arrivals, one server, the same time for each; `None` where more comes than can be
+/// served.
 ///
 /// # Source
 /// Pollaczek and Khinchine: `rho / (2 mu (1 - rho))`.
 pub fn fixed(rate: f64, service: f64) -> Option<Queue> {
     let load = rate * service;
-    (load < 1.0).then(|| Queue::from_mean_wait(rate, load, load * service / (2.0 * (1.0 - load)), service))
+    (load < 1.0)
+        .then(|| Queue::from_mean_wait(rate, load, load * service / (2.0 * (1.0 - load)), service))
 }
 
 #[cfg(test)]
@@ -56,7 +62,14 @@ mod tests {
 
     #[test]
     fn more_than_can_be_served_has_no_mean() {
-        assert!(exponential(1.0, 1.0, 1).is_none() && exponential(1.0, 1.0, 0).is_none() && fixed(1.0, 1.0).is_none());
-        assert!(exponential(999.0, 1.0, 1_000).is_some_and(|queue| queue.waits > 0.9 && queue.waits < 1.0));
+        assert!(
+            exponential(1.0, 1.0, 1).is_none()
+                && exponential(1.0, 1.0, 0).is_none()
+                && fixed(1.0, 1.0).is_none()
+        );
+        assert!(
+            exponential(999.0, 1.0, 1_000)
+                .is_some_and(|queue| queue.waits > 0.9 && queue.waits < 1.0)
+        );
     }
 }

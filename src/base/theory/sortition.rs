@@ -9,17 +9,20 @@ pub struct Panel {
     pub any: f64,
 }
 
-/// A panel of so many, drawn without returning; `None` where there are fewer to draw from, or more captured than there are.
+/// A panel of so many, drawn without returning; `None` where there are fewer to draw from, or more
+/// captured than there are.
 ///
 /// # Source
-/// The hypergeometric distribution, from its most likely number outwards by the ratio of neighbours.
+/// The hypergeometric distribution, from its most likely number outwards by the ratio of
+/// neighbours.
 pub fn panel(population: u32, captured: u32, size: u32) -> Option<Panel> {
     if size > population || captured > population {
         return None;
     }
     let honest = population - captured;
     let (least, most) = (size.saturating_sub(honest), size.min(captured));
-    let mode = (f64::from(size + 1) * f64::from(captured + 1) / (f64::from(population) + 2.0)) as u32;
+    let mode =
+        (f64::from(size + 1) * f64::from(captured + 1) / (f64::from(population) + 2.0)) as u32;
     let mode = mode.clamp(least, most);
     // Ratio of the probability of `k + 1` to that of `k`.
     let step = |k: u32| {
@@ -48,7 +51,11 @@ mod tests {
         for (population, captured, size, majority, any) in
             [(5, 0, 3, 0.0, 0.0), (5, 5, 3, 1.0, 1.0), (5, 4, 3, 1.0, 1.0), (5, 2, 0, 0.0, 0.0)]
         {
-            assert_eq!(panel(population, captured, size), Some(Panel { majority, any }), "{population} {captured} {size}");
+            assert_eq!(
+                panel(population, captured, size),
+                Some(Panel { majority, any }),
+                "{population} {captured} {size}"
+            );
         }
         assert_eq!((panel(3, 1, 4), panel(3, 4, 1)), (None, None));
     }

@@ -12,9 +12,11 @@ pub struct Volunteers {
     pub nobody: f64,
 }
 
-/// The mixed equilibrium of the volunteer's dilemma. More of them do not act more: `nobody` rises with `n` towards the ratio.
+/// The mixed equilibrium of the volunteer's dilemma. More of them do not act more: `nobody` rises
+/// with `n` towards the ratio.
 ///
-/// * `n`: how many could act, at least 1; one alone always does. `cost_over_benefit`: 0 to 1; at 1 and above nobody acts.
+/// * `n`: how many could act, at least 1; one alone always does. `cost_over_benefit`: 0 to 1; at 1
+///   and above nobody acts.
 ///
 /// # Source
 /// Diekmann, "Volunteer's Dilemma" (1985): `1 - (c/b)^(1/(n-1))`, nobody `(c/b)^(n/(n-1))`.
@@ -24,7 +26,10 @@ pub fn volunteers(n: u32, cost_over_benefit: f64) -> Volunteers {
         return Volunteers { each: acts, nobody: 1.0 - acts };
     }
     let (ratio, others) = (cost_over_benefit.min(1.0), f64::from(n - 1));
-    Volunteers { each: 1.0 - math::pow(ratio, 1.0 / others), nobody: math::pow(ratio, f64::from(n) / others) }
+    Volunteers {
+        each: 1.0 - math::pow(ratio, 1.0 / others),
+        nobody: math::pow(ratio, f64::from(n) / others),
+    }
 }
 
 /// The regimes in which a few of many act.
@@ -38,12 +43,12 @@ pub struct Threshold {
     pub max_pivot: f64,
 }
 
-/// The symmetric equilibria in which each acts with the same probability strictly between 0 and 1, when `needed` of `n` must
-/// act. That nobody acts is one more whenever more than one is needed.
+/// The symmetric equilibria in which each acts with the same probability strictly between 0 and 1,
+/// when `needed` of `n` must act. That nobody acts is one more whenever more than one is needed.
 ///
 /// # Source
-/// Palfrey and Rosenthal, "Participation and the Provision of Discrete Public Goods" (1984): roots of
-/// `C(n-1, k-1) q^(k-1) (1-q)^(n-k) = c/b`.
+/// Palfrey and Rosenthal, "Participation and the Provision of Discrete Public Goods" (1984): roots
+/// of `C(n-1, k-1) q^(k-1) (1-q)^(n-k) = c/b`.
 pub fn threshold_volunteers(n: u32, needed: u32, cost_over_benefit: f64) -> Threshold {
     if needed == 0 || needed > n {
         return Threshold { each: Vec::new(), enough: Vec::new(), max_pivot: 0.0 };
@@ -57,8 +62,10 @@ pub fn threshold_volunteers(n: u32, needed: u32, cost_over_benefit: f64) -> Thre
         gap if gap.abs() < 1e-12 => Vec::from_iter((0.0 < peak && peak < 1.0).then_some(peak)),
         gap if gap < 0.0 => Vec::new(),
         _ => {
-            let below = (peak > 0.0).then(|| solve_by_bisection(&pivot, cost_over_benefit, 0.0, peak));
-            let above = (peak < 1.0).then(|| solve_by_bisection(&pivot, cost_over_benefit, 1.0, peak));
+            let below =
+                (peak > 0.0).then(|| solve_by_bisection(&pivot, cost_over_benefit, 0.0, peak));
+            let above =
+                (peak < 1.0).then(|| solve_by_bisection(&pivot, cost_over_benefit, 1.0, peak));
             below.into_iter().chain(above).collect()
         }
     };
@@ -75,10 +82,11 @@ pub struct Inspection {
     pub inspects: f64,
 }
 
-/// The mixed equilibrium of the inspection game: cheating depends on the inspector's stakes, inspection on the cheat's. A
-/// higher penalty makes for less inspection, not for less cheating.
+/// The mixed equilibrium of the inspection game: cheating depends on the inspector's stakes,
+/// inspection on the cheat's. A higher penalty makes for less inspection, not for less cheating.
 ///
-/// * `cost`, `reward`: of inspecting, and of catching a cheat. `gain`, `penalty`: of cheating unseen, and of being caught.
+/// * `cost`, `reward`: of inspecting, and of catching a cheat. `gain`, `penalty`: of cheating
+///   unseen, and of being caught.
 ///
 /// Where inspecting costs more than it could bring, nobody inspects and cheating is sure.
 ///

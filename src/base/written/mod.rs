@@ -1,5 +1,5 @@
-//! Parses and formats quantities as people write them: `"2/3"`, `"7 days"`, `2_000`. Errors state what was expected, and values
-//! are written back in the same notation.
+//! Parses and formats quantities as people write them: `"2/3"`, `"7 days"`, `2_000`. Errors state
+//! what was expected, and values are written back in the same notation.
 
 pub mod number;
 mod scalar;

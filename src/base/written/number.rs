@@ -1,6 +1,7 @@
 //! Numbers as a file writes them: integer or float alike, up to [`MOST`], each kind with its range.
 //!
-//! A whole number is written back without a decimal point, so that `700_000` does not come back as `700000.0`.
+//! A whole number is written back without a decimal point, so that `700_000` does not come back as
+//! `700000.0`.
 
 use super::scalar::ScalarVisitor;
 use crate::random::MOST;
@@ -50,7 +51,9 @@ numbers! {
 /// What is said of a number that is not in its range.
 pub fn outside<E: Error>(number: f64, expected: &str) -> E {
     if number.abs() > MOST {
-        return E::custom(format!("expected a number up to 10^15, found {number:e}\nwrite it in larger units"));
+        return E::custom(format!(
+            "expected a number up to 10^15, found {number:e}\nwrite it in larger units"
+        ));
     }
     E::custom(format!("expected {expected}, found {number}"))
 }
@@ -86,7 +89,8 @@ fixed_point! {
     Weight, 6, Weight::ONE.0, "a number of votes with at most six decimals";
 }
 
-/// The root of all randomness: an integer, or a string where an integer of the file format is too small.
+/// The root of all randomness: an integer, or a string where an integer of the file format is too
+/// small.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Seed(pub u64);
 
@@ -100,7 +104,11 @@ impl<'de> Deserialize<'de> for Seed {
                 Unexpected::Str(seed) => seed.parse().map_err(|_| format!("`{seed}`")),
                 _ => return None,
             };
-            Some(seed.map(Seed).map_err(|found| Error::custom(format!("expected {EXPECTED_SEED}, found {found}"))))
+            Some(
+                seed.map(Seed).map_err(|found| {
+                    Error::custom(format!("expected {EXPECTED_SEED}, found {found}"))
+                }),
+            )
         }))
     }
 }
@@ -145,11 +153,14 @@ pub fn write_number<S: Serializer>(number: f64, serializer: S) -> Result<S::Ok, 
     }
 }
 
-/// `number * 10^decimals` if that is a whole number of at least 0, judged by the digits that a person would write.
+/// `number * 10^decimals` if that is a whole number of at least 0, judged by the digits that a
+/// person would write.
 fn to_scaled_integer(number: f64, decimals: usize) -> Option<u64> {
     let text = format!("{number}");
     let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
-    (fraction.len() <= decimals).then(|| format!("{whole}{fraction:0<decimals$}").parse().ok()).flatten()
+    (fraction.len() <= decimals)
+        .then(|| format!("{whole}{fraction:0<decimals$}").parse().ok())
+        .flatten()
 }
 
 #[cfg(test)]
@@ -158,14 +169,23 @@ mod tests {
 
     #[test]
     fn no_number_is_beyond_what_an_organisation_has() {
-        for (number, holds) in [(1e15, true), (-1e15, true), (1.1e15, false), (1e308, false), (f64::NAN, false)] {
+        for (number, holds) in
+            [(1e15, true), (-1e15, true), (1.1e15, false), (1e308, false), (f64::NAN, false)]
+        {
             assert_eq!(Number::new(number).is_some(), holds, "{number:e}");
         }
     }
 
     #[test]
     fn money_keeps_two_decimals_and_refuses_a_third() {
-        let rows = [(0.0, Some(0)), (0.29, Some(29)), (2_000.0, Some(200_000)), (0.125, None), (-1.0, None), (f64::NAN, None)];
+        let rows = [
+            (0.0, Some(0)),
+            (0.29, Some(29)),
+            (2_000.0, Some(200_000)),
+            (0.125, None),
+            (-1.0, None),
+            (f64::NAN, None),
+        ];
         for (major, hundredths) in rows {
             assert_eq!(to_scaled_integer(major, 2), hundredths, "{major}");
         }

@@ -1,4 +1,5 @@
-//! Exact fractions: `"25%"`, `0.25` and `"2/3"` all keep their exact value. A [`Ratio`] is written as a share of a whole, 0 to 1.
+//! Exact fractions: `"25%"`, `0.25` and `"2/3"` all keep their exact value. A [`Ratio`] is written
+//! as a share of a whole, 0 to 1.
 
 use super::scalar::{Parsed, ScalarVisitor};
 use crate::units::{Ratio, gcd};
@@ -17,16 +18,21 @@ impl Ratio {
         Ratio { num: percent / divisor, den: 100 / divisor }
     }
 
-    /// The fraction with a denominator up to 10 that a decimal share was rounded from, a third or a sixth also if down or up:
-    /// `2/3` for `66.7%` and `66.6%`. `None` if there is none, or the share is such a fraction itself.
+    /// The fraction with a denominator up to 10 that a decimal share was rounded from, a third or a
+    /// sixth also if down or up: `2/3` for `66.7%` and `66.6%`. `None` if there is none, or the
+    /// share is such a fraction itself.
     pub fn rounded_from(self) -> Option<Ratio> {
         let [found, parts] = [self.num, self.den].map(u128::from);
         // Whole percents have two places.
-        let unit = (2..=18).map(|places| 10_u128.pow(places)).find(|unit| unit.is_multiple_of(parts)).filter(|_| parts > 10)?;
+        let unit = (2..=18)
+            .map(|places| 10_u128.pow(places))
+            .find(|unit| unit.is_multiple_of(parts))
+            .filter(|_| parts > 10)?;
         let is_rounded = |&(num, den): &(u128, u128)| {
             let (written, cut) = (found * (unit / parts), unit * num / den);
             let is_endless = den.is_multiple_of(3) && den < 9 && !num.is_multiple_of(3);
-            written == (2 * unit * num + den) / (2 * den) || is_endless && (cut..=cut + 1).contains(&written)
+            written == (2 * unit * num + den) / (2 * den)
+                || is_endless && (cut..=cut + 1).contains(&written)
         };
         let near = |den: u128| (0..=1).map(move |more| (found * den / parts + more, den));
         let (num, den) = (2..=10).flat_map(near).find(is_rounded)?;
@@ -38,15 +44,20 @@ impl Ratio {
 fn share_hint(found: &str) -> String {
     match found.parse::<f64>() {
         Ok(percent) if percent > 1.0 && percent <= 100.0 => {
-            let share = ratio_of(found).and_then(|ratio| Ratio::new(ratio.num, ratio.den.checked_mul(100)?));
+            let share = ratio_of(found)
+                .and_then(|ratio| Ratio::new(ratio.num, ratio.den.checked_mul(100)?));
             let exact = share.and_then(Ratio::rounded_from).filter(|_| found.contains('.'));
             if let Some(Ratio { num, den }) = exact {
-                return format!("shares are fractions; {percent} percent stands for `\"{num}/{den}\"`, which is exact");
+                return format!(
+                    "shares are fractions; {percent} percent stands for `\"{num}/{den}\"`, which is exact"
+                );
             }
             let share = share.map_or(percent / 100.0, Ratio::value);
             format!("shares are fractions; {percent} percent is `{share}`")
         }
-        _ if found.starts_with('>') => "only a fixed threshold, such as a quorum, can be strict: remove the `>`".into(),
+        _ if found.starts_with('>') => {
+            "only a fixed threshold, such as a quorum, can be strict: remove the `>`".into()
+        }
         _ => "write a share as `0.25`, `\"25%\"` or `\"2/3\"`".into(),
     }
 }
@@ -56,20 +67,32 @@ pub(super) const EXPECTED_SHARE: &str = "a share between 0 and 1";
 const EXPECTED_FACTOR: &str = "a number of at least 0";
 
 /// Parses a number or a string as an exact fraction, and refuses it unless `accept` takes it.
-fn parse_fraction<T>(found: Unexpected, expected: &str, accept: fn(Ratio) -> Option<T>, hint: fn(&str) -> String) -> Parsed<T> {
+fn parse_fraction<T>(
+    found: Unexpected,
+    expected: &str,
+    accept: fn(Ratio) -> Option<T>,
+    hint: fn(&str) -> String,
+) -> Parsed<T> {
     let (text, quote) = match found {
         Unexpected::Signed(number) => (number.to_string(), ""),
         Unexpected::Float(number) => (number.to_string(), ""),
         Unexpected::Str(text) => (text.to_owned(), "`"),
         _ => return None,
     };
-    let refused = || Error::custom(format!("expected {expected}, found {quote}{text}{quote}\n{}", hint(&text)));
+    let refused = || {
+        Error::custom(format!("expected {expected}, found {quote}{text}{quote}\n{}", hint(&text)))
+    };
     Some(ratio_of(&text).and_then(accept).ok_or_else(refused))
 }
 
 /// Parses a share from 0 to 1.
 pub(super) fn parse_share(found: Unexpected) -> Parsed<Ratio> {
-    parse_fraction(found, EXPECTED_SHARE, |ratio| (ratio.num <= ratio.den).then_some(ratio), share_hint)
+    parse_fraction(
+        found,
+        EXPECTED_SHARE,
+        |ratio| (ratio.num <= ratio.den).then_some(ratio),
+        share_hint,
+    )
 }
 
 fn parse_factor(found: Unexpected) -> Parsed<Factor> {
@@ -108,10 +131,16 @@ pub(super) fn parse_decimal(text: &str) -> Option<Ratio> {
 fn exact_decimal(ratio: Ratio, places: u32) -> Option<String> {
     let scale = 10_u128.pow(places);
     let scaled = u128::from(ratio.num) * scale;
-    let exact = scaled.is_multiple_of(u128::from(ratio.den)).then(|| scaled / u128::from(ratio.den))?;
+    let exact =
+        scaled.is_multiple_of(u128::from(ratio.den)).then(|| scaled / u128::from(ratio.den))?;
     let width = places as usize;
     let fraction = format!("{:0>width$}", exact % scale);
-    Some(format!("{}.{fraction}", exact / scale).trim_end_matches('0').trim_end_matches('.').to_owned())
+    Some(
+        format!("{}.{fraction}", exact / scale)
+            .trim_end_matches('0')
+            .trim_end_matches('.')
+            .to_owned(),
+    )
 }
 
 impl fmt::Display for Ratio {
@@ -120,7 +149,10 @@ impl fmt::Display for Ratio {
             return write!(out, "> {share}");
         }
         let Ratio { num, den } = *self;
-        let percent = num.checked_mul(100).and_then(|num| Ratio::new(num, den)).and_then(|ratio| exact_decimal(ratio, 4));
+        let percent = num
+            .checked_mul(100)
+            .and_then(|num| Ratio::new(num, den))
+            .and_then(|ratio| exact_decimal(ratio, 4));
         let text = percent.map_or_else(|| format!("{num}/{den}"), |percent| format!("{percent}%"));
         out.write_str(&text)
     }
@@ -156,7 +188,9 @@ mod tests {
 
     #[test]
     fn a_rounded_percentage_leads_to_its_fraction() {
-        for (found, way_out) in [("66.7", "`\"2/3\"`"), ("66.5", "`0.665`"), ("67", "`0.67`"), ("50.0", "`0.5`")] {
+        for (found, way_out) in
+            [("66.7", "`\"2/3\"`"), ("66.5", "`0.665`"), ("67", "`0.67`"), ("50.0", "`0.5`")]
+        {
             let hint = share_hint(found);
             assert!(hint.contains(way_out), "{found}: {hint}");
         }
@@ -187,7 +221,11 @@ mod tests {
             ("99.9%", None),
         ] {
             let share = ratio_of(text).expect(text);
-            assert_eq!(share.rounded_from().map(|Ratio { num, den }| (num, den)), fraction, "{text}");
+            assert_eq!(
+                share.rounded_from().map(|Ratio { num, den }| (num, den)),
+                fraction,
+                "{text}"
+            );
         }
     }
 

@@ -1,11 +1,12 @@
 //! Thresholds: shares that must be reached (`"50%"`) or exceeded (`"> 50%"`).
 //!
-//! A strict threshold is an ordinary [`Ratio`]: the smallest fraction of 64-bit integers above the share, its successor in the Farey
-//! sequence. No tally lies between the two, so reaching the successor is exactly exceeding the share, and rules need no second
-//! comparison.
+//! A strict threshold is an ordinary [`Ratio`]: the smallest fraction of 64-bit integers above the
+//! share, its successor in the Farey sequence. No tally lies between the two, so reaching the
+//! successor is exactly exceeding the share, and rules need no second comparison.
 //!
 //! # Source
-//! Bylaws commonly require "a majority of the members" as a quorum, which is six of ten. Cosmos and Aragon compare strictly too.
+//! Bylaws commonly require "a majority of the members" as a quorum, which is six of ten. Cosmos and
+//! Aragon compare strictly too.
 
 use super::scalar::{Parsed, ScalarVisitor};
 use super::share::{EXPECTED_SHARE, parse_share, ratio_of};
@@ -16,7 +17,8 @@ use serde::de::{Deserializer, Error, Unexpected};
 const MAX_DENOMINATOR: u64 = u64::MAX / 2;
 
 impl Ratio {
-    /// Returns the threshold that is reached exactly when this share, in lowest terms, is exceeded; `None` unless it is below 1.
+    /// Returns the threshold that is reached exactly when this share, in lowest terms, is exceeded;
+    /// `None` unless it is below 1.
     ///
     /// ```
     /// let more_than_half = folkmoot_base::units::Ratio::HALF.strict().unwrap();
@@ -40,7 +42,8 @@ impl Ratio {
         }
         let den = modular_inverse(self.num, self.den)?;
         let num = (u128::from(self.num) * u128::from(den) - 1) / u128::from(self.den);
-        Some(Ratio { num: u64::try_from(num).ok()?, den }).filter(|share| share.strict() == Some(self))
+        Some(Ratio { num: u64::try_from(num).ok()?, den })
+            .filter(|share| share.strict() == Some(self))
     }
 }
 
@@ -49,7 +52,10 @@ fn modular_inverse(number: u64, modulus: u64) -> Option<u64> {
     let (mut rests, mut factors) = ([i128::from(modulus), i128::from(number)], [0, 1]);
     while rests[1] != 0 {
         let times = rests[0] / rests[1];
-        (rests, factors) = ([rests[1], rests[0] - times * rests[1]], [factors[1], factors[0] - times * factors[1]]);
+        (rests, factors) = (
+            [rests[1], rests[0] - times * rests[1]],
+            [factors[1], factors[0] - times * factors[1]],
+        );
     }
     u64::try_from(factors[0].rem_euclid(modulus.into())).ok().filter(|_| rests[0] == 1)
 }
@@ -58,14 +64,22 @@ fn modular_inverse(number: u64, modulus: u64) -> Option<u64> {
 pub struct Threshold(());
 
 impl Threshold {
-    /// Reads a share to reach, or with `>` one to exceed. For serde's `deserialize_with`, of a `Ratio` or an `Option<Ratio>`.
+    /// Reads a share to reach, or with `>` one to exceed. For serde's `deserialize_with`, of a
+    /// `Ratio` or an `Option<Ratio>`.
     pub fn read<'de, D: Deserializer<'de>, T: From<Ratio>>(deserializer: D) -> Result<T, D::Error> {
-        deserializer.deserialize_any(ScalarVisitor(EXPECTED_SHARE, |found| parse_threshold(found, false))).map(T::from)
+        deserializer
+            .deserialize_any(ScalarVisitor(EXPECTED_SHARE, |found| parse_threshold(found, false)))
+            .map(T::from)
     }
 
-    /// Reads the share of a key that is strict by its name, such as `above`. A `>` before it changes nothing.
-    pub fn read_exceeded<'de, D: Deserializer<'de>, T: From<Ratio>>(deserializer: D) -> Result<T, D::Error> {
-        deserializer.deserialize_any(ScalarVisitor(EXPECTED_SHARE, |found| parse_threshold(found, true))).map(T::from)
+    /// Reads the share of a key that is strict by its name, such as `above`. A `>` before it
+    /// changes nothing.
+    pub fn read_exceeded<'de, D: Deserializer<'de>, T: From<Ratio>>(
+        deserializer: D,
+    ) -> Result<T, D::Error> {
+        deserializer
+            .deserialize_any(ScalarVisitor(EXPECTED_SHARE, |found| parse_threshold(found, true)))
+            .map(T::from)
     }
 }
 
@@ -73,11 +87,18 @@ impl Threshold {
 fn parse_threshold(found: Unexpected, is_strict_key: bool) -> Parsed<Ratio> {
     let Unexpected::Str(text) = found else { return parse_share(found) };
     let share = |text: &str| parse_share(Unexpected::Str(text.trim()));
-    let after = |sign: &str| text.trim().strip_prefix(sign).filter(|rest| ratio_of(rest.trim()).is_some());
-    let wrong = |expected: &str, hint: &str| Error::custom(format!("expected {expected}, found `{text}`\n{hint}"));
-    let strict = |share: Ratio| share.strict().ok_or_else(|| wrong("a share that can be exceeded", "write `\"100%\"`"));
+    let after =
+        |sign: &str| text.trim().strip_prefix(sign).filter(|rest| ratio_of(rest.trim()).is_some());
+    let wrong = |expected: &str, hint: &str| {
+        Error::custom(format!("expected {expected}, found `{text}`\n{hint}"))
+    };
+    let strict = |share: Ratio| {
+        share.strict().ok_or_else(|| wrong("a share that can be exceeded", "write `\"100%\"`"))
+    };
     match (after(">=").or(after("≥")), after(">")) {
-        (Some(_), _) if is_strict_key => Some(Err(wrong("a share to exceed", "this key is strict: remove the `>=`"))),
+        (Some(_), _) if is_strict_key => {
+            Some(Err(wrong("a share to exceed", "this key is strict: remove the `>=`")))
+        }
         (Some(rest), _) => share(rest),
         (_, Some(rest)) if is_strict_key => share(rest),
         (_, Some(rest)) => Some(share(rest)?.and_then(strict)),
@@ -106,8 +127,12 @@ mod tests {
             let read: Result<Ratio, Error> = Threshold::read(StrDeserializer::new(text));
             assert_eq!(read.ok().map(|share| share.to_string()).as_deref(), written, "{text}");
         }
-        let exceeded = |text| Threshold::read_exceeded::<_, Ratio>(StrDeserializer::<Error>::new(text)).ok();
-        assert_eq!([exceeded("> 50%"), exceeded("50%"), exceeded(">= 50%")], [Some(Ratio::HALF), Some(Ratio::HALF), None]);
+        let exceeded =
+            |text| Threshold::read_exceeded::<_, Ratio>(StrDeserializer::<Error>::new(text)).ok();
+        assert_eq!(
+            [exceeded("> 50%"), exceeded("50%"), exceeded(">= 50%")],
+            [Some(Ratio::HALF), Some(Ratio::HALF), None]
+        );
     }
 
     proptest! {

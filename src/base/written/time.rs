@@ -1,7 +1,8 @@
 //! Lengths of time (`"72 hours"`) and rates (`"2 per month"`).
 //!
-//! A length is exact in milliseconds; a month is 30 days and a year 365. A length is written back in the largest unit that
-//! holds it a whole number of times, so that equal lengths have equal texts.
+//! A length is exact in milliseconds; a month is 30 days and a year 365. A length is written back
+//! in the largest unit that holds it a whole number of times, so that equal lengths have equal
+//! texts.
 
 use super::number::{NonNegative, write_number};
 use super::scalar::{Parsed, ScalarVisitor};
@@ -48,7 +49,9 @@ impl Length {
     /// Reads `"72 hours"`, and `"72h"` as well.
     pub fn parse(text: &str) -> Option<Length> {
         let text = text.trim();
-        let (number, unit) = text.split_at(text.find(|letter: char| !letter.is_ascii_digit() && !"._".contains(letter))?);
+        let (number, unit) = text.split_at(
+            text.find(|letter: char| !letter.is_ascii_digit() && !"._".contains(letter))?,
+        );
         let number = parse_decimal(&number.replace('_', ""))?;
         let product = u128::from(number.num) * u128::from(unit_ms(unit.trim())?);
         let whole = product.is_multiple_of(u128::from(number.den));
@@ -65,7 +68,8 @@ fn unit_ms(unit: &str) -> Option<u64> {
 impl fmt::Display for Length {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         let fits = |(_, _, ms): &&(&str, &str, u64)| *ms <= DAY_MS && self.0.is_multiple_of(*ms);
-        let (name, _, ms) = UNITS.iter().rev().find(fits).expect("every length is a whole number of milliseconds");
+        let (name, _, ms) =
+            UNITS.iter().rev().find(fits).expect("every length is a whole number of milliseconds");
         let count = self.0 / ms;
         write!(out, "{count} {name}{}", if count == 1 { "" } else { "s" })
     }
@@ -73,14 +77,18 @@ impl fmt::Display for Length {
 
 fn parse_length(found: Unexpected) -> Parsed<Length> {
     const NEGATIVE_HINT: &str = "a length of time cannot be negative: remove the minus sign";
-    const UNITS_HINT: &str =
-        "write a number and a unit: milliseconds, seconds, minutes, hours, days, weeks, months (30 days) or years (365 days)";
-    let no_unit = |number: String| format!("{number}\nwrite the unit too, as in `\"{number} hours\"` or `\"{number} days\"`");
-    let hint = |text: &str| if text.trim_start().starts_with('-') { NEGATIVE_HINT } else { UNITS_HINT };
+    const UNITS_HINT: &str = "write a number and a unit: milliseconds, seconds, minutes, hours, days, weeks, months (30 days) or years (365 days)";
+    let no_unit = |number: String| {
+        format!("{number}\nwrite the unit too, as in `\"{number} hours\"` or `\"{number} days\"`")
+    };
+    let hint =
+        |text: &str| if text.trim_start().starts_with('-') { NEGATIVE_HINT } else { UNITS_HINT };
     let length = match found {
         Unexpected::Signed(number) => Err(no_unit(number.to_string())),
         Unexpected::Float(number) => Err(no_unit(number.to_string())),
-        Unexpected::Str(text) => Length::parse(text).ok_or_else(|| format!("`{text}`\n{}", hint(text))),
+        Unexpected::Str(text) => {
+            Length::parse(text).ok_or_else(|| format!("`{text}`\n{}", hint(text)))
+        }
         _ => return None,
     };
     Some(length.map_err(|found| Error::custom(format!("expected a length of time, found {found}"))))
@@ -88,7 +96,8 @@ fn parse_length(found: Unexpected) -> Parsed<Length> {
 
 impl<'de> Deserialize<'de> for Length {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(ScalarVisitor("a length of time such as `\"7 days\"`", parse_length))
+        deserializer
+            .deserialize_any(ScalarVisitor("a length of time such as `\"7 days\"`", parse_length))
     }
 }
 
@@ -122,7 +131,8 @@ impl Rate {
         let noun_at_most = words.next().is_none_or(is_noun) && words.next().is_none();
         let within = within.trim();
         let within = unit_ms(within).map(Length).or_else(|| Length::parse(within))?;
-        (noun_at_most && NonNegative::new(count).is_some() && within.0 > 0).then_some(Rate { count, within })
+        (noun_at_most && NonNegative::new(count).is_some() && within.0 > 0)
+            .then_some(Rate { count, within })
     }
 
     /// What a message says was expected.
@@ -130,7 +140,9 @@ impl Rate {
 
     /// What is said of something that is no rate.
     pub fn refused<E: Error>(found: &dyn fmt::Display) -> E {
-        E::custom(format!("expected a rate, found {found}\nwrite `\"2 per month\"`, `\"1 per 90 days\"`, or a number per day"))
+        E::custom(format!(
+            "expected a rate, found {found}\nwrite `\"2 per month\"`, `\"1 per 90 days\"`, or a number per day"
+        ))
     }
 }
 
@@ -151,10 +163,16 @@ fn parse_rate(found: Unexpected) -> Parsed<Rate> {
     let count = match found {
         Unexpected::Signed(number) => number as f64,
         Unexpected::Float(number) => number,
-        Unexpected::Str(text) => return Some(Rate::parse(text).ok_or_else(|| Rate::refused(&format_args!("`{text}`")))),
+        Unexpected::Str(text) => {
+            return Some(Rate::parse(text).ok_or_else(|| Rate::refused(&format_args!("`{text}`"))));
+        }
         _ => return None,
     };
-    Some(NonNegative::new(count).map(|_| Rate { count, within: Length::days(1) }).ok_or_else(|| Rate::refused(&count)))
+    Some(
+        NonNegative::new(count)
+            .map(|_| Rate { count, within: Length::days(1) })
+            .ok_or_else(|| Rate::refused(&count)),
+    )
 }
 
 impl<'de> Deserialize<'de> for Rate {
@@ -165,7 +183,11 @@ impl<'de> Deserialize<'de> for Rate {
 
 impl Serialize for Rate {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.within == Length::days(1) { write_number(self.count, serializer) } else { serializer.collect_str(self) }
+        if self.within == Length::days(1) {
+            write_number(self.count, serializer)
+        } else {
+            serializer.collect_str(self)
+        }
     }
 }
 
@@ -211,7 +233,9 @@ mod tests {
             assert!((rate.per_day() - per_day).abs() < 1e-15, "{text}");
             assert_eq!(Rate::parse(&rate.to_string()), Some(rate));
         }
-        for text in ["2", "per month", "-1 per day", "2 per 0 days", "2 a b per day", "2 per fortnight"] {
+        for text in
+            ["2", "per month", "-1 per day", "2 per 0 days", "2 a b per day", "2 per fortnight"]
+        {
             assert_eq!(Rate::parse(text), None, "{text}");
         }
     }

@@ -10,53 +10,79 @@ use folkmoot_base::units::PartyId;
 #[inline(always)]
 pub fn act(view: View, party: PartyId, matter: &ProposalView, crowd: &GroupView) -> Option<Intent> {
     if view.is_behind(party, matter) {
-        return matches!(matter.asks, Asks::Ballot | Asks::Consent).then(|| Intent::Vote(party, matter.slot, Ballot::Yes, None));
+        return matches!(matter.asks, Asks::Ballot | Asks::Consent)
+            .then(|| Intent::Vote(party, matter.slot, Ballot::Yes, None));
     }
     let strongest_no = if matter.may_veto { Ballot::Veto } else { Ballot::No };
     if view.is_against(party, matter) {
         return match matter.asks {
-            Asks::Ballot => Some(Intent::Vote(party, matter.slot, strongest_no, view.accusation(matter))),
-            Asks::Objection | Asks::Consent => {
-                Some(Intent::Object(party, matter.slot, view.accusation(matter).unwrap_or_else(|| view.pretext(matter))))
+            Asks::Ballot => {
+                Some(Intent::Vote(party, matter.slot, strongest_no, view.accusation(matter)))
             }
+            Asks::Objection | Asks::Consent => Some(Intent::Object(
+                party,
+                matter.slot,
+                view.accusation(matter).unwrap_or_else(|| view.pretext(matter)),
+            )),
             Asks::Choice(_) | Asks::Nothing => None,
         };
     }
     let opinion = Opinion::of(crowd, &view.sight(party, matter, crowd));
-    // Objecting has a social price: the party puts up with what is only a little bad, and with less of it the more there is to lose.
+    // Objecting has a social price: the party puts up with what is only a little bad, and with less
+    // of it the more there is to lose.
     let objects = || opinion.total() < -view.theta(party) * matter.need;
-    let worst_ground = || if matter.is_motion() { view.pretext(matter) } else { opinion.worst_ground() };
+    let worst_ground =
+        || if matter.is_motion() { view.pretext(matter) } else { opinion.worst_ground() };
     match matter.asks {
         Asks::Ballot => {
             let choice = ballot_for_opinion(opinion.total(), crowd.tolerance);
             let ground = (choice == Ballot::No).then(worst_ground);
-            let choice = if matter.may_veto && choice == Ballot::No && objects() { Ballot::Veto } else { choice };
+            let choice = if matter.may_veto && choice == Ballot::No && objects() {
+                Ballot::Veto
+            } else {
+                choice
+            };
             Some(Intent::Vote(party, matter.slot, choice, ground))
         }
-        Asks::Objection | Asks::Consent if objects() => Some(Intent::Object(party, matter.slot, worst_ground())),
+        Asks::Objection | Asks::Consent if objects() => {
+            Some(Intent::Object(party, matter.slot, worst_ground()))
+        }
         Asks::Consent => Some(Intent::Vote(party, matter.slot, Ballot::Yes, None)),
-        Asks::Nothing if opinion.total() < 0.0 => Some(Intent::Dread(party, matter.slot, -opinion.total())),
+        Asks::Nothing if opinion.total() < 0.0 => {
+            Some(Intent::Dread(party, matter.slot, -opinion.total()))
+        }
         Asks::Objection | Asks::Choice(_) | Asks::Nothing => None,
     }
 }
 
-/// Keeps those readers of a proposal who would vote for it, and therefore ask for a special meeting.
+/// Keeps those readers of a proposal who would vote for it, and therefore ask for a special
+/// meeting.
 pub fn keep_supporters(view: View, slot: Slot, readers: &mut Vec<PartyId>) {
     let matter = view.matter(slot);
-    readers.retain(|party| supports(view, *party, &matter, |crowd| view.sight(*party, &matter, crowd)));
+    readers.retain(|party| {
+        supports(view, *party, &matter, |crowd| view.sight(*party, &matter, crowd))
+    });
 }
 
 /// Keeps those candidates for a rally who would vote for the proposal once they had read it.
 pub fn keep_prospective_supporters(view: View, slot: Slot, candidates: &mut Vec<(f64, PartyId)>) {
     if !candidates.is_empty() {
         let matter = view.matter(slot);
-        candidates.retain(|(_, party)| supports(view, *party, &matter, |crowd| view.prospective_sight(*party, &matter, crowd)));
+        candidates.retain(|(_, party)| {
+            supports(view, *party, &matter, |crowd| view.prospective_sight(*party, &matter, crowd))
+        });
     }
 }
 
-fn supports(view: View, party: PartyId, matter: &ProposalView, sight: impl Fn(&GroupView) -> Perception) -> bool {
+fn supports(
+    view: View,
+    party: PartyId,
+    matter: &ProposalView,
+    sight: impl Fn(&GroupView) -> Perception,
+) -> bool {
     let crowd = view.crowd(view.group(party), matter.source);
-    let ballot = || ballot_for_opinion(Opinion::of(&crowd, &sight(&crowd)).total(), crowd.tolerance);
+    let ballot =
+        || ballot_for_opinion(Opinion::of(&crowd, &sight(&crowd)).total(), crowd.tolerance);
     view.is_behind(party, matter) || !view.is_against(party, matter) && ballot() == Ballot::Yes
 }
 

@@ -8,30 +8,41 @@ use folkmoot_base::rules::tally::stv;
 use folkmoot_base::units::{BodyId, PartyId};
 use std::cmp::Reverse;
 
-/// What complete distrust costs a candidate, in squared distance; assumed. Members' ideal points are typically 0.25 apart.
+/// What complete distrust costs a candidate, in squared distance; assumed. Members' ideal points
+/// are typically 0.25 apart.
 const DISTRUST_PENALTY: f64 = 10.0;
-/// How far an elector is from itself where most electors stand, so that votes for themselves would decide nothing: it prefers any
-/// other candidate whom it does not distrust by half.
+/// How far an elector is from itself where most electors stand, so that votes for themselves would
+/// decide nothing: it prefers any other candidate whom it does not distrust by half.
 const SELF_PENALTY: f64 = DISTRUST_PENALTY / 2.0;
-/// How far it is from itself otherwise: nearer than any other candidate, except an insider's accomplice.
+/// How far it is from itself otherwise: nearer than any other candidate, except an insider's
+/// accomplice.
 const SELF_PREFERENCE: f64 = -0.5;
-/// Candidates on a ballot for the single transferable vote, unless more seats are open. It bounds the memory of a count.
+/// Candidates on a ballot for the single transferable vote, unless more seats are open. It bounds
+/// the memory of a count.
 const MAX_PREFERENCES: usize = 100;
-/// The share of the dissatisfaction that makes a member leave at which it votes for a recall; assumed.
+/// The share of the dissatisfaction that makes a member leave at which it votes for a recall;
+/// assumed.
 const RECALL_SHARE_OF_EXIT_THRESHOLD: f64 = 0.5;
 
-/// Everybody votes for the candidates who are nearest to what it wants itself and whom it trusts; ties go by lot.
+/// Everybody votes for the candidates who are nearest to what it wants itself and whom it trusts;
+/// ties go by lot.
 ///
 /// * `votes`: filled with the votes of each chair of the body.
 pub fn elect(view: View, body: BodyId, votes: &mut Vec<u64>) {
-    let (candidates, voters) = (Vec::from_iter(view.candidates(body)), Vec::from_iter(view.electors(body)));
-    Poll::new(view, body, &voters, candidates.len()).count_votes(view.votes_each(body), &candidates, votes);
+    let (candidates, voters) =
+        (Vec::from_iter(view.candidates(body)), Vec::from_iter(view.electors(body)));
+    Poll::new(view, body, &voters, candidates.len()).count_votes(
+        view.votes_each(body),
+        &candidates,
+        votes,
+    );
 }
 
 /// A candidate's chair, and the candidate.
 type Candidate = (usize, PartyId);
 
-/// A candidate in one elector's order of preference, the smallest first: dislike, lot, and place among the candidates.
+/// A candidate in one elector's order of preference, the smallest first: dislike, lot, and place
+/// among the candidates.
 type Preference = (f64, u64, usize);
 
 /// Those who vote in one election.
@@ -45,7 +56,11 @@ struct Poll<'a> {
 
 impl<'a> Poll<'a> {
     fn new(view: View<'a>, body: BodyId, voters: &'a [PartyId], n_candidates: usize) -> Poll<'a> {
-        let distance_to_self = if 2 * n_candidates < view.electors(body).count() { SELF_PREFERENCE } else { SELF_PENALTY };
+        let distance_to_self = if 2 * n_candidates < view.electors(body).count() {
+            SELF_PREFERENCE
+        } else {
+            SELF_PENALTY
+        };
         Poll { view, body, voters, distance_to_self }
     }
 
@@ -53,7 +68,11 @@ impl<'a> Poll<'a> {
         if self.view.is_accomplice(elector, candidate) {
             return -1.0;
         }
-        let distance = if elector == candidate { self.distance_to_self } else { self.view.distance_between(elector, candidate) };
+        let distance = if elector == candidate {
+            self.distance_to_self
+        } else {
+            self.view.distance_between(elector, candidate)
+        };
         distance + DISTRUST_PENALTY * self.view.distrust_of(candidate)
     }
 
@@ -61,11 +80,14 @@ impl<'a> Poll<'a> {
     fn count_votes(&self, votes_each: u32, candidates: &[Candidate], votes: &mut Vec<u64>) {
         votes.clear();
         votes.resize(self.view.n_chairs(self.body), 0);
-        let (lot, weight) = (self.view.tie_breaker(self.body), self.view.elector_weights(self.body));
+        let (lot, weight) =
+            (self.view.tie_breaker(self.body), self.view.elector_weights(self.body));
         for &voter in self.voters {
             let mut last = (f64::NEG_INFINITY, 0, 0);
             for _ in 0..votes_each {
-                let further = candidates.iter().map(|&(seat, party)| (self.dislike(voter, party), lot(voter, party), seat));
+                let further = candidates
+                    .iter()
+                    .map(|&(seat, party)| (self.dislike(voter, party), lot(voter, party), seat));
                 let Some(next) = favourite(further.filter(|option| *option > last)) else { break };
                 votes[next.2] += weight(voter);
                 last = next;
@@ -97,7 +119,8 @@ pub(crate) struct ElectionCount {
 }
 
 impl ElectionCount {
-    /// Holds today's election of a body. Returns the chairs of all who were nominated: the winners, then the runners-up in order.
+    /// Holds today's election of a body. Returns the chairs of all who were nominated: the winners,
+    /// then the runners-up in order.
     pub fn hold(&mut self, view: View, body: BodyId) -> &[usize] {
         self.ranking.clear();
         self.candidates.clear();
@@ -111,30 +134,45 @@ impl ElectionCount {
             self.candidates.retain(|(seat, _)| self.votes[*seat] >= needed);
         }
         match view.election_ballot(body) {
-            Ballot::Single | Ballot::Block => poll.count_votes(view.votes_each(body), &self.candidates, &mut self.votes),
+            Ballot::Single | Ballot::Block => {
+                poll.count_votes(view.votes_each(body), &self.candidates, &mut self.votes)
+            }
             Ballot::Ranked => self.rank_by_run_offs(poll),
             Ballot::Stv => self.rank_by_transfers(poll),
         }
         let lot = view.candidate_lots(body);
-        self.candidates.sort_unstable_by_key(|&(seat, party)| (Reverse(self.votes[seat]), lot(party), seat));
+        self.candidates
+            .sort_unstable_by_key(|&(seat, party)| (Reverse(self.votes[seat]), lot(party), seat));
         self.ranking.extend(self.candidates.iter().map(|(seat, _)| *seat));
         &self.ranking
     }
 
     /// Ranks all candidates by the single transferable vote.
     fn rank_by_transfers(&mut self, poll: Poll) {
-        let (ElectionCount { candidates, preferences, stv, ranking, .. }, Poll { view, body, .. }) = (self, poll);
-        let (lot, weight, candidate_lot) = (view.tie_breaker(body), view.elector_weights(body), view.candidate_lots(body));
+        let (ElectionCount { candidates, preferences, stv, ranking, .. }, Poll { view, body, .. }) =
+            (self, poll);
+        let (lot, weight, candidate_lot) =
+            (view.tie_breaker(body), view.elector_weights(body), view.candidate_lots(body));
         let n_seats = view.n_open_seats(body) as usize;
         stv.restart(n_seats, candidates.iter().map(|(_, party)| candidate_lot(*party)));
         for &voter in poll.voters {
             preferences.clear();
+            preferences.extend(
+                candidates
+                    .iter()
+                    .zip(0..)
+                    .map(|(&(_, party), at)| (poll.dislike(voter, party), lot(voter, party), at)),
+            );
             preferences
-                .extend(candidates.iter().zip(0..).map(|(&(_, party), at)| (poll.dislike(voter, party), lot(voter, party), at)));
-            preferences.sort_unstable_by(|a, b| a.0.total_cmp(&b.0).then((a.1, a.2).cmp(&(b.1, b.2))));
-            stv.add_ballots(weight(voter), preferences.iter().take(MAX_PREFERENCES.max(n_seats)).map(|(.., at)| *at));
+                .sort_unstable_by(|a, b| a.0.total_cmp(&b.0).then((a.1, a.2).cmp(&(b.1, b.2))));
+            stv.add_ballots(
+                weight(voter),
+                preferences.iter().take(MAX_PREFERENCES.max(n_seats)).map(|(.., at)| *at),
+            );
         }
-        let may_sit = |at: usize, won: &[usize]| view.has_room(body, candidates[at].1, won.iter().map(|at| candidates[*at].1));
+        let may_sit = |at: usize, won: &[usize]| {
+            view.has_room(body, candidates[at].1, won.iter().map(|at| candidates[*at].1))
+        };
         while stv.next_stage(&may_sit).is_some() {}
         ranking.extend(stv.ranking().map(|at| candidates[at].0));
         candidates.clear();
@@ -154,12 +192,16 @@ impl ElectionCount {
 
     /// Returns the chair that wins an instant run-off; `None` without a candidate or a vote.
     fn run_off(&mut self, poll: Poll) -> Option<usize> {
-        let (ElectionCount { candidates, winners, votes, is_running, preferred, .. }, Poll { view, body, .. }) = (self, poll);
+        let (
+            ElectionCount { candidates, winners, votes, is_running, preferred, .. },
+            Poll { view, body, .. },
+        ) = (self, poll);
         let (lot, weight) = (view.tie_breaker(body), view.elector_weights(body));
         is_running.clear();
         is_running.resize(view.n_chairs(body), false);
         for &(seat, party) in candidates.iter() {
-            (votes[seat], is_running[seat]) = (0, view.has_room(body, party, winners.iter().map(|(_, winner)| *winner)));
+            (votes[seat], is_running[seat]) =
+                (0, view.has_room(body, party, winners.iter().map(|(_, winner)| *winner)));
         }
         preferred.clear();
         preferred.resize(poll.voters.len(), None);
@@ -167,15 +209,17 @@ impl ElectionCount {
             let running = || candidates.iter().copied().filter(|(seat, _)| is_running[*seat]);
             for (&voter, choice) in poll.voters.iter().zip(preferred.iter_mut()) {
                 if choice.is_none_or(|seat| !is_running[seat]) {
-                    let (.., seat) =
-                        favourite(running().map(|(seat, party)| (poll.dislike(voter, party), lot(voter, party), seat)))?;
+                    let (.., seat) = favourite(running().map(|(seat, party)| {
+                        (poll.dislike(voter, party), lot(voter, party), seat)
+                    }))?;
                     votes[seat] += weight(voter);
                     *choice = Some(seat);
                 }
             }
             let totals = || running().map(|(seat, party)| (votes[seat], lot(party, party), seat));
             let total: u64 = totals().map(|(votes, ..)| votes).sum();
-            let ((most, _, leader), (.., last)) = totals().max().zip(totals().min()).filter(|_| total > 0)?;
+            let ((most, _, leader), (.., last)) =
+                totals().max().zip(totals().min()).filter(|_| total > 0)?;
             if most > total - most {
                 return Some(leader);
             }
@@ -184,15 +228,19 @@ impl ElectionCount {
     }
 }
 
-/// Returns how many electors want to recall a body: those who distrust somebody in office more than they tolerate, or are
-/// disappointed by what those in office have let pass. Insiders keep insiders in office.
+/// Returns how many electors want to recall a body: those who distrust somebody in office more than
+/// they tolerate, or are disappointed by what those in office have let pass. Insiders keep insiders
+/// in office.
 pub(crate) fn support_recall(view: View, body: BodyId) -> u64 {
-    let distrust = view.office_holders(body).map(|holder| view.distrust_of(holder)).fold(0.0, f64::max);
+    let distrust =
+        view.office_holders(body).map(|holder| view.distrust_of(holder)).fold(0.0, f64::max);
     let wants_recall = |elector: &PartyId| {
         let (approval, exit_threshold) = view.approval_and_exit_threshold(body, *elector);
         let is_disappointed = approval < RECALL_SHARE_OF_EXIT_THRESHOLD * exit_threshold.min(0.0);
         let is_loyal = view.has_insider_in_office(*elector, body);
-        !is_loyal && (is_disappointed || distrust > 0.0 && distrust > view.tolerated_distrust(body, *elector))
+        !is_loyal
+            && (is_disappointed
+                || distrust > 0.0 && distrust > view.tolerated_distrust(body, *elector))
     };
     view.recalling_members(body).filter(wants_recall).count() as u64
 }

@@ -1,4 +1,5 @@
-//! Fills in one ballot over all waiting proposals. A member compares only those it has read, and names only those it wants.
+//! Fills in one ballot over all waiting proposals. A member compares only those it has read, and
+//! names only those it wants.
 //!
 #![doc = include_str!("../description/choices.md")]
 
@@ -22,7 +23,9 @@ pub fn choose(view: View, wanted: &mut Vec<(f64, usize)>, intents: &mut Vec<Inte
                 scale_utilities(says, wanted);
                 for (at, slot) in together.iter().enumerate() {
                     let place = wanted.iter().position(|(_, wanted)| *wanted == at);
-                    let mark = place.map_or(Mark::PassedOver, |place| ballot_mark(says, place, wanted[place].0));
+                    let mark = place.map_or(Mark::PassedOver, |place| {
+                        ballot_mark(says, place, wanted[place].0)
+                    });
                     intents.push(Intent::Mark(party, *slot, mark));
                 }
             }
@@ -30,8 +33,14 @@ pub fn choose(view: View, wanted: &mut Vec<(f64, usize)>, intents: &mut Vec<Inte
     }
 }
 
-/// Finds what a party wants, how much, and where it stands, the best first; `false` if it has read nothing.
-fn rank_proposals(view: View, party: PartyId, together: &[Slot], wanted: &mut Vec<(f64, usize)>) -> bool {
+/// Finds what a party wants, how much, and where it stands, the best first; `false` if it has read
+/// nothing.
+fn rank_proposals(
+    view: View,
+    party: PartyId,
+    together: &[Slot],
+    wanted: &mut Vec<(f64, usize)>,
+) -> bool {
     wanted.clear();
     let mut has_read = false;
     for (at, slot) in together.iter().enumerate().filter(|(_, slot)| view.has_read(party, **slot)) {
@@ -50,7 +59,8 @@ fn rank_proposals(view: View, party: PartyId, together: &[Slot], wanted: &mut Ve
     has_read
 }
 
-/// Turns how much a party wants things into what its ballot says of them: nothing is left of what there is no room for.
+/// Turns how much a party wants things into what its ballot says of them: nothing is left of what
+/// there is no room for.
 fn scale_utilities(says: Says, wanted: &mut Vec<(f64, usize)>) {
     let best = wanted.first().map_or(1.0, |(best, _)| *best);
     let all: f64 = wanted.iter().map(|(much, _)| much).sum();
@@ -62,7 +72,8 @@ fn scale_utilities(says: Says, wanted: &mut Vec<(f64, usize)>) {
     }
 }
 
-/// What a ballot says of what stands in a place of its owner's, from 0. Whatever is wanted gets something.
+/// What a ballot says of what stands in a place of its owner's, from 0. Whatever is wanted gets
+/// something.
 fn ballot_mark(says: Says, place: usize, much: f64) -> Mark {
     let number = (much + 0.5).max(1.0) as u16;
     match says {
@@ -89,7 +100,11 @@ mod tests {
         ] {
             let mut wanted = liked.to_vec();
             scale_utilities(says, &mut wanted);
-            let found: Vec<Mark> = wanted.iter().enumerate().map(|(place, (much, _))| ballot_mark(says, place, *much)).collect();
+            let found: Vec<Mark> = wanted
+                .iter()
+                .enumerate()
+                .map(|(place, (much, _))| ballot_mark(says, place, *much))
+                .collect();
             assert_eq!(found, marks, "{says:?}");
         }
     }

@@ -12,7 +12,8 @@ pub fn rule(view: View, number: u32, hearing: &Hearing) -> Intent {
         let crowd = view.crowd(view.group(**party), matter.source);
         let opinion = Opinion::of(&crowd, &view.sight(**party, &matter, &crowd));
         let against = if matter.is_motion() { opinion.total() } else { opinion.on(ground) };
-        view.is_against(**party, &matter) || !view.is_behind(**party, &matter) && against < -view.proof()
+        view.is_against(**party, &matter)
+            || !view.is_behind(**party, &matter) && against < -view.proof()
     };
     let upheld = judges.iter().filter(sees_it).count();
     let count = |n: usize| u32::try_from(n).expect("judges are counted in u32");

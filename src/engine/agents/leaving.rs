@@ -1,4 +1,5 @@
-//! Exit decisions: a member gives notice when its satisfaction falls below its threshold, and retracts it on recovery.
+//! Exit decisions: a member gives notice when its satisfaction falls below its threshold, and
+//! retracts it on recovery.
 
 use crate::world::{Intent, View};
 

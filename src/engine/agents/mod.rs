@@ -1,6 +1,8 @@
-//! Agent behaviour. Agents read a [`View`] and write [`Intent`]s; all see the same state, in whatever order they act.
+//! Agent behaviour. Agents read a [`View`] and write [`Intent`]s; all see the same state, in
+//! whatever order they act.
 //!
-//! An agent never learns the name of a rule, the truth about a proposal, or another's plan: the view has no such thing.
+//! An agent never learns the name of a rule, the truth about a proposal, or another's plan: the
+//! view has no such thing.
 //!
 #![doc = include_str!("../description/concepts.md")]
 
@@ -30,13 +32,22 @@ use crate::world::{Hearing, Intent, Slot, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::PartyId;
 
-/// What everybody wants to do today: those who have read something act on it, those who are called to judge judge.
-pub fn decide(view: View, mut fresh: &[(PartyId, Slot)], hearings: &[Hearing], intents: &mut Vec<Intent>) {
+/// What everybody wants to do today: those who have read something act on it, those who are called
+/// to judge judge.
+pub fn decide(
+    view: View,
+    mut fresh: &[(PartyId, Slot)],
+    hearings: &[Hearing],
+    intents: &mut Vec<Intent>,
+) {
     intents.clear();
     while let Some(&(first, slot)) = fresh.first() {
         let (group, matter) = (view.group(first), view.matter(slot));
         let (crowd, members) = (view.crowd(group, matter.source), view.parties_of(group));
-        let n_alike = fresh.iter().take_while(|(party, read)| *read == slot && members.contains(&party.idx())).count();
+        let n_alike = fresh
+            .iter()
+            .take_while(|(party, read)| *read == slot && members.contains(&party.idx()))
+            .count();
         let readers = fresh.split_off(..n_alike).unwrap_or_default();
         for (party, _) in readers {
             if let Some(intent) = ballots_and_objections::act(view, *party, &matter, &crowd) {
@@ -44,9 +55,11 @@ pub fn decide(view: View, mut fresh: &[(PartyId, Slot)], hearings: &[Hearing], i
             }
         }
         if matter.asks == Asks::Nothing {
-            let teller = readers.iter().find(|(party, _)| whistleblowing::tells(view, *party, &matter));
+            let teller =
+                readers.iter().find(|(party, _)| whistleblowing::tells(view, *party, &matter));
             intents.extend(teller.map(|(party, _)| Intent::Tell(*party, slot)));
         }
     }
-    intents.extend((0..).zip(hearings).map(|(number, hearing)| judging::rule(view, number, hearing)));
+    intents
+        .extend((0..).zip(hearings).map(|(number, hearing)| judging::rule(view, number, hearing)));
 }

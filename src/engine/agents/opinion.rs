@@ -5,7 +5,8 @@
 use crate::world::{GroupView, Perception};
 use folkmoot_base::rules::optimistic::Ground;
 
-/// An estimated loss below this looks like self-dealing; a smaller one like a budget that is too large. Units of merit.
+/// An estimated loss below this looks like self-dealing; a smaller one like a budget that is too
+/// large. Units of merit.
 const SELF_DEALING_THRESHOLD: f64 = -1.0;
 
 /// Whether money seems to go astray on purpose.
@@ -54,7 +55,8 @@ impl Opinion {
         self.course + self.risk + self.own + self.merit + self.loss + self.strain
     }
 
-    /// What the opinion holds against the proposal most; ties go to the first in the order of [`Ground`].
+    /// What the opinion holds against the proposal most; ties go to the first in the order of
+    /// [`Ground`].
     #[inline]
     pub fn worst_ground(&self) -> Ground {
         let of_money = if is_blatant(self.loss) { Ground::SelfDealing } else { Ground::OverBudget };
@@ -66,7 +68,10 @@ impl Opinion {
         ];
         // Which part is worst cannot be foreseen, so a branch would often be mispredicted.
         let worse = |worst: (f64, Ground), next: (f64, Ground)| {
-            (if next.0 < worst.0 { next.0 } else { worst.0 }, std::hint::select_unpredictable(next.0 < worst.0, next.1, worst.1))
+            (
+                if next.0 < worst.0 { next.0 } else { worst.0 },
+                std::hint::select_unpredictable(next.0 < worst.0, next.1, worst.1),
+            )
         };
         others.into_iter().fold((self.course, Ground::OffPurpose), worse).1
     }
@@ -90,8 +95,25 @@ mod tests {
     use crate::world::Evidence;
 
     fn opinion(evidence: Evidence) -> Opinion {
-        let crowd = GroupView { tolerance: 0.0, stake: 1.0, rho: 0.5, own_benefit: 0.25, leads: false, trust: 0.8 };
-        Opinion::of(&crowd, &Perception { course_gain: -0.1, risk: 0.4, trust: 0.8, evidence, strain: 0.0, say_gain: 0.0 })
+        let crowd = GroupView {
+            tolerance: 0.0,
+            stake: 1.0,
+            rho: 0.5,
+            own_benefit: 0.25,
+            leads: false,
+            trust: 0.8,
+        };
+        Opinion::of(
+            &crowd,
+            &Perception {
+                course_gain: -0.1,
+                risk: 0.4,
+                trust: 0.8,
+                evidence,
+                strain: 0.0,
+                say_gain: 0.0,
+            },
+        )
     }
 
     #[test]
@@ -102,7 +124,8 @@ mod tests {
 
     #[test]
     fn the_worst_part_gives_the_ground() {
-        let bare = Opinion { course: -0.1, risk: -0.2, own: 0.0, merit: -0.3, loss: -0.4, strain: 0.0 };
+        let bare =
+            Opinion { course: -0.1, risk: -0.2, own: 0.0, merit: -0.3, loss: -0.4, strain: 0.0 };
         for (opinion, ground) in [
             (bare, Ground::OverBudget),
             (Opinion { loss: -1.2, ..bare }, Ground::SelfDealing),

@@ -4,7 +4,8 @@ use super::opinion::is_blatant;
 use crate::world::{Intent, ProposalView, View};
 use folkmoot_base::units::PartyId;
 
-/// Whoever was absent, outvoted, or only sees it now may tell others of what bodies have let pass today. One is enough.
+/// Whoever was absent, outvoted, or only sees it now may tell others of what bodies have let pass
+/// today. One is enough.
 pub fn speak_up(view: View, intents: &mut Vec<Intent>) {
     for (slot, mut readers) in view.let_pass() {
         let matter = view.matter(slot);
@@ -15,5 +16,7 @@ pub fn speak_up(view: View, intents: &mut Vec<Intent>) {
 
 /// Whether a party that has read a proposal sees a theft in it, and tells others.
 pub fn tells(view: View, party: PartyId, matter: &ProposalView) -> bool {
-    is_blatant(view.evidence(party, matter).loss) && !view.is_behind(party, matter) && view.speaks_up(party, matter)
+    is_blatant(view.evidence(party, matter).loss)
+        && !view.is_behind(party, matter)
+        && view.speaks_up(party, matter)
 }

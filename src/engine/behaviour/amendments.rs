@@ -2,7 +2,8 @@
 
 use folkmoot_base::math;
 
-/// What a theft loses, and what honest work gains, per unit of size, in units of merit; assumed, as are the following.
+/// What a theft loses, and what honest work gains, per unit of size, in units of merit; assumed, as
+/// are the following.
 const THEFT_LOSS: f64 = 2.5;
 const HONEST_GAIN: f64 = 0.9;
 /// Probability that a reader opposes a theft, and an honest proposal.
@@ -22,22 +23,31 @@ pub struct Treatment {
     pub days: f64,
 }
 
-/// Returns the probabilities that a theft, and an honest proposal, pass one stage: `1 - stop(0.5)` and `1 - stop(0.02)`.
+/// Returns the probabilities that a theft, and an honest proposal, pass one stage: `1 - stop(0.5)`
+/// and `1 - stop(0.02)`.
 ///
 /// * `reach`: the share of the seats who read it in time, 0 to 1.
 /// * `n_to_stop`: the fewest opponents who stop it.
 #[inline]
 pub fn chances_to_pass(n_seats: u32, reach: f64, n_to_stop: u32) -> [f64; 2] {
-    [OPPOSES_THEFT, OPPOSES_HONEST].map(|opposes| binomial_below(n_seats, reach * opposes, n_to_stop))
+    [OPPOSES_THEFT, OPPOSES_HONEST]
+        .map(|opposes| binomial_below(n_seats, reach * opposes, n_to_stop))
 }
 
-/// Returns one term of the forecast `f`: `size (2.5 t Δstop(0.5) - (1 - t) (0.9 Δstop(0.02) + delay_per_day Δdays))`.
+/// Returns one term of the forecast `f`:
+/// `size (2.5 t Δstop(0.5) - (1 - t) (0.9 Δstop(0.02) + delay_per_day Δdays))`.
 ///
 /// * `theft`: `t`, the probability that the proposal was a theft.
 #[inline]
-pub fn effect_on_proposal(size: f64, theft: f64, [old, new]: [Treatment; 2], delay_per_day: f64) -> f64 {
+pub fn effect_on_proposal(
+    size: f64,
+    theft: f64,
+    [old, new]: [Treatment; 2],
+    delay_per_day: f64,
+) -> f64 {
     let protection = theft * THEFT_LOSS * (new.stops_theft - old.stops_theft);
-    let hindrance = HONEST_GAIN * (new.stops_honest - old.stops_honest) + delay_per_day * (new.days - old.days);
+    let hindrance =
+        HONEST_GAIN * (new.stops_honest - old.stops_honest) + delay_per_day * (new.days - old.days);
     size * (protection - (1.0 - theft) * hindrance)
 }
 
@@ -47,13 +57,15 @@ pub fn credited_effect(forecast: f64) -> f64 {
     forecast.clamp(-MAX_EFFECT, MAX_EFFECT)
 }
 
-/// Returns the merit that members expect of a change before they have read it: `-2.5 k`, for the distrust `k` of its mover.
+/// Returns the merit that members expect of a change before they have read it: `-2.5 k`, for the
+/// distrust `k` of its mover.
 #[inline]
 pub fn prior(distrust: f64) -> f64 {
     -THEFT_LOSS * distrust
 }
 
-/// Returns the probability that fewer than `k` of `n` do something that each does with probability `p`, which is below 1.
+/// Returns the probability that fewer than `k` of `n` do something that each does with probability
+/// `p`, which is below 1.
 #[inline]
 pub(crate) fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
     if k == 0 || k > n || p <= 0.0 {
@@ -75,7 +87,14 @@ mod tests {
 
     #[test]
     fn the_lower_tail_agrees_with_the_binomial_distribution() {
-        for (n, p, k) in [(6, 0.25, 2), (6, 0.25, 0), (6, 0.25, 7), (0, 0.5, 1), (1, 0.5, 1), (30_000, 0.3, 9_050)] {
+        for (n, p, k) in [
+            (6, 0.25, 2),
+            (6, 0.25, 0),
+            (6, 0.25, 7),
+            (0, 0.5, 1),
+            (1, 0.5, 1),
+            (30_000, 0.3, 9_050),
+        ] {
             let expected = 1.0 - folkmoot_base::theory::binomial::at_least(n, p, k);
             assert!((binomial_below(n, p, k) - expected).abs() < 1e-8, "{n} {p} {k}");
         }

@@ -2,7 +2,8 @@
 
 use folkmoot_base::math;
 
-/// Returns a proposal's urgency, which is 1 for routine business: `u = max(1, sqrt(s / materiality)) (1 + (max(1, alarm) - 1) k)`.
+/// Returns a proposal's urgency, which is 1 for routine business:
+/// `u = max(1, sqrt(s / materiality)) (1 + (max(1, alarm) - 1) k)`.
 ///
 /// * `stakes`: `s`, its share of the money that would pay for it, 0 to 1.
 /// * `distrust`: `k`, the distrust of its proposer, 0 to 1.
@@ -13,25 +14,29 @@ pub fn urgency(stakes: f64, materiality: f64, alarm: f64, distrust: f64) -> f64 
     for_stakes * for_distrust
 }
 
-/// Returns the interest that all members take in a proposal, for a standard normal `e`: `z = exp(salience e)`.
+/// Returns the interest that all members take in a proposal, for a standard normal `e`:
+/// `z = exp(salience e)`.
 #[inline]
 pub fn interest(salience: f64, normal: f64) -> f64 {
     math::exp(salience * normal)
 }
 
-/// Returns what a given turnout `p` becomes at the interest `z`: `1 - (1 - p)^z`, and exactly `p` at 1.
+/// Returns what a given turnout `p` becomes at the interest `z`: `1 - (1 - p)^z`, and exactly `p`
+/// at 1.
 #[inline]
 pub fn turnout(usual: f64, interest: f64) -> f64 {
     if interest.total_cmp(&1.0).is_eq() { usual } else { 1.0 - math::pow(1.0 - usual, interest) }
 }
 
-/// Returns the voting periods that a member with the uniform number `r` takes to turn out: `t = ln(1 - r) / ln(1 - p)`.
+/// Returns the voting periods that a member with the uniform number `r` takes to turn out:
+/// `t = ln(1 - r) / ln(1 - p)`.
 #[inline]
 pub fn periods_to_turn_out(uniform: f64, turnout: f64) -> f64 {
     if turnout > 0.0 { math::ln_1p(-uniform) / math::ln_1p(-turnout) } else { f64::INFINITY }
 }
 
-/// Returns the probability that a member with nothing else to read finishes a proposal in time: `1 - exp(-rate window / need)`.
+/// Returns the probability that a member with nothing else to read finishes a proposal in time:
+/// `1 - exp(-rate window / need)`.
 ///
 /// * `rate`: items that it reads in a tick.
 /// * `window`: ticks that it has.

@@ -1,4 +1,5 @@
-//! What a reader sees in a proposal: "Judgement" in the manual. [`Opinion`](crate::agents::Opinion) adds the parts up.
+//! What a reader sees in a proposal: "Judgement" in the manual. [`Opinion`](crate::agents::Opinion)
+//! adds the parts up.
 
 use folkmoot_base::math;
 
@@ -33,8 +34,9 @@ pub struct Evidence {
     pub unease: f64,
 }
 
-/// Returns the `grasp`, `blur` and `unease` of a reader: `g`, `g sqrt(v)` and `(1 - g) alpha prior_variance / 2`, where
-/// `v = (1 - context) / context` and `g = prior_variance / (prior_variance + v)`.
+/// Returns the `grasp`, `blur` and `unease` of a reader: `g`, `g sqrt(v)` and
+/// `(1 - g) alpha prior_variance / 2`, where `v = (1 - context) / context` and
+/// `g = prior_variance / (prior_variance + v)`.
 ///
 /// Without context (0) nothing is seen, and with full context (1) everything.
 #[inline]
@@ -50,9 +52,11 @@ pub fn evidence_weights(context: f64, alpha: f64, prior_variance: f64) -> (f64, 
     }
 }
 
-/// Returns the two terms of `e / sqrt(v) = sqrt(shared_error) E + sqrt((1 - shared_error) / u) N`: the first, and the factor on `N`.
+/// Returns the two terms of `e / sqrt(v) = sqrt(shared_error) E + sqrt((1 - shared_error) / u) N`:
+/// the first, and the factor on `N`.
 ///
-/// What draws twice the attention is looked at as if it were read twice, which cures no common error.
+/// What draws twice the attention is looked at as if it were read twice, which cures no common
+/// error.
 ///
 /// * `common`: `E`, standard normal.
 /// * `need`: `1 / u`.
@@ -61,8 +65,8 @@ pub fn reading_errors(shared_error: f64, common: f64, need: f64) -> (f64, f64) {
     (math::sqrt(shared_error) * common, math::sqrt((1.0 - shared_error) * need))
 }
 
-/// Returns what reading tells: `g (merit + e / 2)` and `g (e / 2 - loss)`. Half of the error shows as merit, half as loss, so that
-/// an honest proposal can look like a dishonest one.
+/// Returns what reading tells: `g (merit + e / 2)` and `g (e / 2 - loss)`. Half of the error shows
+/// as merit, half as loss, so that an honest proposal can look like a dishonest one.
 ///
 /// * `error`: `e / sqrt(v)`; without a meaning for those who judge without error.
 /// * `merit`, `loss`: the true `(1 - h) q` and `diversion_loss h`.
@@ -79,7 +83,8 @@ pub fn typical_theft_loss(diversion_loss: f64) -> f64 {
     TYPICAL_THEFT_SHARE * diversion_loss
 }
 
-/// Returns the merit that a reader expects before reading: `prior = p - d (p + 0.77 diversion_loss)`.
+/// Returns the merit that a reader expects before reading:
+/// `prior = p - d (p + 0.77 diversion_loss)`.
 #[inline(always)]
 pub fn prior(trust: f64, doubt: f64, theft_loss: f64) -> f64 {
     trust - doubt * (trust + theft_loss)

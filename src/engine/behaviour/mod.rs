@@ -1,9 +1,11 @@
 //! What members believe and feel: the equations of `docs/model.md`, as pure functions of numbers.
 //!
-//! Nothing here has state or draws a random number. [`world`](crate::world) keeps the values, and [`agents`](crate::agents) choose
-//! by them. Each function names its equation, in the manual's symbols and under the manual's heading.
+//! Nothing here has state or draws a random number. [`world`](crate::world) keeps the values, and
+//! [`agents`](crate::agents) choose by them. Each function names its equation, in the manual's
+//! symbols and under the manual's heading.
 //!
-//! Results are reproducible to the bit, so the order of the operations in a function is part of the model.
+//! Results are reproducible to the bit, so the order of the operations in a function is part of the
+//! model.
 
 pub mod amendments;
 pub mod attention;

@@ -20,19 +20,24 @@ pub struct Weights {
     pub waiting: f64,
 }
 
-/// Returns the part of the way to its target that motivation goes in so many days: `1 - exp(-rate dt)`.
+/// Returns the part of the way to its target that motivation goes in so many days:
+/// `1 - exp(-rate dt)`.
 #[inline]
 pub fn adjustment(rate: f64, days: f64) -> f64 {
     1.0 - math::exp(-rate * days)
 }
 
-/// Returns the level to which motivation tends, for three shares from 0 to 1: `base + autonomy A - interference I - waiting Q`.
+/// Returns the level to which motivation tends, for three shares from 0 to 1:
+/// `base + autonomy A - interference I - waiting Q`.
 #[inline]
 pub fn target(weights: Weights, decided_alone: f64, overruled: f64, undecided: f64) -> f64 {
-    weights.base + weights.autonomy * decided_alone - weights.interference * overruled - weights.waiting * undecided
+    weights.base + weights.autonomy * decided_alone
+        - weights.interference * overruled
+        - weights.waiting * undecided
 }
 
-/// Returns the motivation after a tick, within [`MOTIVATION_RANGE`]: `M += adjustment (target - M)`.
+/// Returns the motivation after a tick, within [`MOTIVATION_RANGE`]:
+/// `M += adjustment (target - M)`.
 #[inline]
 pub fn updated(motivation: f64, adjustment: f64, target: f64) -> f64 {
     (motivation + adjustment * (target - motivation)).clamp(MOTIVATION_RANGE.0, MOTIVATION_RANGE.1)

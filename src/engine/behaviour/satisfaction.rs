@@ -5,7 +5,8 @@ use folkmoot_base::math;
 /// Returns what a member sees in completed work: `seen = shared + stake nearer + own - feared`.
 ///
 /// * `shared`: `(1 - h) q - delay_per_day T`, which is the same for all members.
-/// * `nearer`: `|x - D - y|^2 - |x - y|^2`, by how much the work has brought the position nearer to its ideal.
+/// * `nearer`: `|x - D - y|^2 - |x - y|^2`, by how much the work has brought the position nearer to
+///   its ideal.
 /// * `feared`: `rho r`.
 #[inline(always)]
 pub fn seen(shared: f64, stake: f64, nearer: f64, own: f64, feared: f64) -> f64 {
@@ -39,7 +40,8 @@ pub fn loss_from_theft(reaction: f64, diversion_loss: f64, taken: f64) -> f64 {
     reaction * diversion_loss * taken
 }
 
-/// Returns the satisfaction that a waiting proposal costs a reader who judges `m < 0`: `reaction S |m|`, for its stakes `S`.
+/// Returns the satisfaction that a waiting proposal costs a reader who judges `m < 0`:
+/// `reaction S |m|`, for its stakes `S`.
 #[inline]
 pub fn loss_from_dread(reaction: f64, stakes: f64, badness: f64) -> f64 {
     reaction * stakes * badness

@@ -1,21 +1,25 @@
-//! Trust in proposals and distrust of proposers: "Attention", "Satisfaction and exit" and "The adversary" in the manual.
+//! Trust in proposals and distrust of proposers: "Attention", "Satisfaction and exit" and "The
+//! adversary" in the manual.
 
 /// Share of the distrust of its proposer that a completed piece of work takes away; assumed.
 const TRUST_RECOVERY_SHARE: f64 = 0.05;
 
-/// Returns the probability that readers give to a new proposal being dishonest: `d = 1 - (1 - suspicion) (1 - k)`.
+/// Returns the probability that readers give to a new proposal being dishonest:
+/// `d = 1 - (1 - suspicion) (1 - k)`.
 #[inline]
 pub fn doubt(suspicion: f64, distrust: f64) -> f64 {
     1.0 - (1.0 - suspicion) * (1.0 - distrust)
 }
 
-/// Returns a distrust, or a doubt, after an offence: `k += (1 - k) by`, where `by = min(1, reaction e)`.
+/// Returns a distrust, or a doubt, after an offence: `k += (1 - k) by`, where
+/// `by = min(1, reaction e)`.
 #[inline]
 pub fn raised(level: f64, by: f64) -> f64 {
     level + (1.0 - level) * by
 }
 
-/// Returns the doubt of a proposal that a reader has reported. Others believe it by half: `d += (1 - d) / 2`.
+/// Returns the doubt of a proposal that a reader has reported. Others believe it by half:
+/// `d += (1 - d) / 2`.
 #[inline]
 pub fn doubt_after_warning(doubt: f64) -> f64 {
     raised(doubt, 0.5)
@@ -35,7 +39,8 @@ pub fn distrust_after_work(distrust: f64) -> f64 {
     distrust * (1.0 - TRUST_RECOVERY_SHARE)
 }
 
-/// Returns the merit that a group expects after a piece of work: `p += trust_rate (delivered - p)`, where `delivered = (1 - h) q + G`.
+/// Returns the merit that a group expects after a piece of work: `p += trust_rate (delivered - p)`,
+/// where `delivered = (1 - h) q + G`.
 #[inline]
 pub fn expected_merit(trust: f64, trust_rate: f64, delivered: f64) -> f64 {
     trust + trust_rate * (delivered - trust)

@@ -8,11 +8,17 @@ use folkmoot_base::units::{PartyId, Weight};
 /// Leaves only the voters in a stage, each with the votes entrusted to it.
 ///
 /// * `delegates`: by party.
-pub(super) fn delegate_votes(stage: &mut Participants, rule: Passing, delegates: &[Option<PartyId>]) {
+pub(super) fn delegate_votes(
+    stage: &mut Participants,
+    rule: Passing,
+    delegates: &[Option<PartyId>],
+) {
     let seats = &mut stage.assembly.seats;
     seats.sort_by_key(|(party, _)| *party);
-    let seat_of = |delegate: PartyId| seats.binary_search_by_key(&delegate, |(party, _)| *party).ok();
-    let next = Vec::from_iter(seats.iter().map(|(party, _)| delegates[party.idx()].and_then(seat_of)));
+    let seat_of =
+        |delegate: PartyId| seats.binary_search_by_key(&delegate, |(party, _)| *party).ok();
+    let next =
+        Vec::from_iter(seats.iter().map(|(party, _)| delegates[party.idx()].and_then(seat_of)));
     let mut entrusted = vec![None::<Side>; seats.len()];
     for (at, (voter, hops)) in voters(&next, rule.hops).into_iter().enumerate() {
         let of_voter = entrusted[voter].get_or_insert_default();
@@ -31,8 +37,8 @@ pub(super) fn delegate_votes(stage: &mut Participants, rule: Passing, delegates:
     }
 }
 
-/// Returns, for each seat, the seat that votes for it and the number of steps to it. A member votes itself if it has no delegate,
-/// is in a circle, or would be more than `most_hops` from a voter.
+/// Returns, for each seat, the seat that votes for it and the number of steps to it. A member votes
+/// itself if it has no delegate, is in a circle, or would be more than `most_hops` from a voter.
 fn voters(next: &[Option<usize>], most_hops: Option<u32>) -> Vec<(usize, u32)> {
     let mut n_waiting = vec![0_usize; next.len()];
     next.iter().flatten().for_each(|delegate| n_waiting[*delegate] += 1);
@@ -49,7 +55,9 @@ fn voters(next: &[Option<usize>], most_hops: Option<u32>) -> Vec<(usize, u32)> {
     let mut voters = Vec::from_iter((0..next.len()).map(|at| (at, 0)));
     for at in order.into_iter().rev() {
         let through = next[at].map(|delegate| (voters[delegate].0, voters[delegate].1 + 1));
-        voters[at] = through.filter(|(_, hops)| most_hops.is_none_or(|most| *hops <= most)).unwrap_or((at, 0));
+        voters[at] = through
+            .filter(|(_, hops)| most_hops.is_none_or(|most| *hops <= most))
+            .unwrap_or((at, 0));
     }
     voters
 }
@@ -63,6 +71,9 @@ mod tests {
         let chain = [None, Some(0), Some(1), Some(2), Some(3)];
         assert_eq!(voters(&chain, None), [(0, 0), (0, 1), (0, 2), (0, 3), (0, 4)]);
         assert_eq!(voters(&chain, Some(2)), [(0, 0), (0, 1), (0, 2), (3, 0), (3, 1)]);
-        assert_eq!(voters(&[Some(1), Some(0), Some(1), Some(2)], None), [(0, 0), (1, 0), (1, 1), (1, 2)]);
+        assert_eq!(
+            voters(&[Some(1), Some(0), Some(1), Some(2)], None),
+            [(0, 0), (1, 0), (1, 1), (1, 2)]
+        );
     }
 }

@@ -14,26 +14,43 @@ pub struct Flow {
     pub(super) source: SourceId,
     pub kind: KindId,
     pub(super) band: CostBand,
-    /// The first that any flow has is its weight: money paid a day, proposals a day, and the share of its source.
+    /// The first that any flow has is its weight: money paid a day, proposals a day, and the share
+    /// of its source.
     sizes: [f64; 3],
 }
 
-/// Returns the flows under these rules. The adversary's requests count only where there are no others, so that an attack does not
-/// change the weights.
+/// Returns the flows under these rules. The adversary's requests count only where there are no
+/// others, so that an attack does not change the weights.
 pub fn flows(rules: &Scenario) -> Vec<Flow> {
     let hostile = rules.organisation.adversary.as_ref().map(|adversary| adversary.source);
     let mut flows = Vec::new();
-    for (id, source) in (0..).map(SourceId).zip(&rules.sources).filter(|(_, source)| !source.is_motion) {
+    for (id, source) in
+        (0..).map(SourceId).zip(&rules.sources).filter(|(_, source)| !source.is_motion)
+    {
         let rate = if Some(id) == hostile { 0.0 } else { source.per_day };
-        let quantile = |step: u32| source.cost.quantile((f64::from(step) + 0.5) / f64::from(N_COST_QUANTILES)).max(0.0);
-        let costs = (0..N_COST_QUANTILES).map(|step| Money((quantile(step) * Money::MAJOR as f64) as u64));
-        let is_payable = |cost: &Money| rules.largest_payment(source, *cost).is_none_or(|(most, _)| *cost <= most);
+        let quantile = |step: u32| {
+            source.cost.quantile((f64::from(step) + 0.5) / f64::from(N_COST_QUANTILES)).max(0.0)
+        };
+        let costs =
+            (0..N_COST_QUANTILES).map(|step| Money((quantile(step) * Money::MAJOR as f64) as u64));
+        let is_payable = |cost: &Money| {
+            rules.largest_payment(source, *cost).is_none_or(|(most, _)| *cost <= most)
+        };
         let costs: Vec<Money> = costs.filter(is_payable).collect();
         for band in bands(&rules.kinds[source.kind.idx()].route) {
             let within = || costs.iter().filter(|cost| band.contains(**cost));
-            let money = if source.pays == Pays::Nothing { 0.0 } else { within().map(|cost| cost.major()).sum() };
+            let money = if source.pays == Pays::Nothing {
+                0.0
+            } else {
+                within().map(|cost| cost.major()).sum()
+            };
             let n = within().count() as f64;
-            flows.extend((n > 0.0).then_some(Flow { source: id, kind: source.kind, band, sizes: [rate * money, rate * n, n] }));
+            flows.extend((n > 0.0).then_some(Flow {
+                source: id,
+                kind: source.kind,
+                band,
+                sizes: [rate * money, rate * n, n],
+            }));
         }
     }
     flows
@@ -42,16 +59,29 @@ pub fn flows(rules: &Scenario) -> Vec<Flow> {
 /// Returns whether honest members ask for money to be paid, in any version of the rules.
 pub fn asks_for_money(scenario: &Scenario) -> bool {
     let hostile = scenario.organisation.adversary.as_ref().map(|adversary| adversary.source);
-    let mut sources = scenario.all_versions().flat_map(|(.., rules)| (0..).map(SourceId).zip(&rules.sources));
+    let mut sources =
+        scenario.all_versions().flat_map(|(.., rules)| (0..).map(SourceId).zip(&rules.sources));
     sources.any(|(id, source)| {
-        Some(id) != hostile && source.pays != Pays::Nothing && source.per_day > 0.0 && source.cost.moments().0 > 0.0
+        Some(id) != hostile
+            && source.pays != Pays::Nothing
+            && source.per_day > 0.0
+            && source.cost.moments().0 > 0.0
     })
 }
 
-/// Returns the flows that count today, with their weights. Where any asks for money, only money counts.
-pub(super) fn weighted<'f>(world: &World, flows: impl Iterator<Item = &'f Flow> + Clone) -> Vec<(&'f Flow, f64)> {
-    let Some(size) = (0..3).find(|size| flows.clone().any(|flow| flow.sizes[*size] > 0.0)) else { return Vec::new() };
-    flows.filter(|flow| flow.sizes[size] > 0.0 && flow.is_open(world)).map(|flow| (flow, flow.sizes[size])).collect()
+/// Returns the flows that count today, with their weights. Where any asks for money, only money
+/// counts.
+pub(super) fn weighted<'f>(
+    world: &World,
+    flows: impl Iterator<Item = &'f Flow> + Clone,
+) -> Vec<(&'f Flow, f64)> {
+    let Some(size) = (0..3).find(|size| flows.clone().any(|flow| flow.sizes[*size] > 0.0)) else {
+        return Vec::new();
+    };
+    flows
+        .filter(|flow| flow.sizes[size] > 0.0 && flow.is_open(world))
+        .map(|flow| (flow, flow.sizes[size]))
+        .collect()
 }
 
 impl Flow {
@@ -67,6 +97,7 @@ impl Flow {
     pub(super) fn is_open(&self, world: &World) -> bool {
         let source = &world.rules().sources[self.source.idx()];
         let has_workers = source.cell().is_none_or(|cell| world.teams()[cell.idx()].is_open);
-        has_workers && world.seats().members(source.body).any(|party| world.parties().active()[party.idx()])
+        has_workers
+            && world.seats().members(source.body).any(|party| world.parties().active()[party.idx()])
     }
 }

@@ -1,7 +1,8 @@
-//! Formal power: each member's Shapley value in the game of getting a request paid, averaged over routes by the money asked for.
+//! Formal power: each member's Shapley value in the game of getting a request paid, averaged over
+//! routes by the money asked for.
 //!
-//! There are two games. In office, the holders of seats and the delegates play. In the indirect game, electors play in place of
-//! those whom they elect, and every holder has its own votes.
+//! There are two games. In office, the holders of seats and the delegates play. In the indirect
+//! game, electors play in place of those whom they elect, and every holder has its own votes.
 
 use super::flows::{Flow, weighted};
 use super::proposal_case::ProposalCase;
@@ -44,19 +45,31 @@ pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
     for (id, body) in (0..).map(BodyId::at).zip(&rules.bodies) {
         inputs.extend(seats.members(id).map(|party| u64::from(party.0)).chain([u64::MAX]));
         if let Some(election) = &body.elected {
-            inputs.extend(seats.chairs(election.by).map(world.elector_weights(election)).chain([u64::MAX]));
+            inputs.extend(
+                seats.chairs(election.by).map(world.elector_weights(election)).chain([u64::MAX]),
+            );
         }
     }
     for (id, kind) in (0..).map(KindId::at).zip(&rules.kinds) {
-        inputs.extend(world.delegates(id).iter().map(|delegate| delegate.map_or(u64::MAX, |party| party.0.into())));
+        inputs.extend(
+            world
+                .delegates(id)
+                .iter()
+                .map(|delegate| delegate.map_or(u64::MAX, |party| party.0.into())),
+        );
         if let Some(least) = kind.admission.holding {
             inputs.extend(parties.tokens().iter().map(|tokens| u64::from(*tokens >= least)));
         }
     }
-    for flow in flows.chunk_by(|one, next| one.source == next.source).map(|of_source| &of_source[0]) {
+    for flow in flows.chunk_by(|one, next| one.source == next.source).map(|of_source| &of_source[0])
+    {
         inputs.push(flow.is_open(world).into());
         for stage in ProposalCase::new(world, flow.source, flow.band).all_stages() {
-            inputs.extend(seats.holders(seats.row_of(flow.source, stage), parties.active()).map(|(.., weight)| weight.0));
+            inputs.extend(
+                seats
+                    .holders(seats.row_of(flow.source, stage), parties.active())
+                    .map(|(.., weight)| weight.0),
+            );
         }
     }
     inputs
@@ -67,7 +80,9 @@ pub(crate) fn measure(world: &World, flows: &[Flow]) -> Option<FormalPower> {
     let games = both_games(world, flows)?;
     let (in_office, indirect) = (&games[0], &games[games.len() - 1]);
     let mut veto_by_group = vec![0.0_f64; world.scenario().groups.len()];
-    for (share, group) in games.iter().flat_map(|game| game.vetoes.iter().zip(world.parties().group())) {
+    for (share, group) in
+        games.iter().flat_map(|game| game.vetoes.iter().zip(world.parties().group()))
+    {
         veto_by_group[group.idx()] = share.max(veto_by_group[group.idx()]);
     }
     Some(FormalPower {
@@ -79,17 +94,22 @@ pub(crate) fn measure(world: &World, flows: &[Flow]) -> Option<FormalPower> {
     })
 }
 
-/// Returns power in office, followed by indirect power if elections or delegation can make a difference.
+/// Returns power in office, followed by indirect power if elections or delegation can make a
+/// difference.
 pub(super) fn both_games(world: &World, flows: &[Flow]) -> Option<Vec<MemberPower>> {
     let routes = distinct_routes(world, &weighted(world, flows.iter()));
     let in_office = MemberPower::of(world, &routes, Representation::InOffice)?;
     let differs = routes.iter().any(|(case, _)| Request::has_representatives(case));
-    let indirect = differs.then(|| MemberPower::of(world, &routes, Representation::Indirect)).flatten();
+    let indirect =
+        differs.then(|| MemberPower::of(world, &routes, Representation::Indirect)).flatten();
     Some([in_office].into_iter().chain(indirect).collect())
 }
 
 /// Returns one case for all flows that have the same game, with the sum of their weights.
-pub(super) fn distinct_routes<'w>(world: &'w World<'w>, flows: &[(&Flow, f64)]) -> Vec<(ProposalCase<'w>, f64)> {
+pub(super) fn distinct_routes<'w>(
+    world: &'w World<'w>,
+    flows: &[(&Flow, f64)],
+) -> Vec<(ProposalCase<'w>, f64)> {
     let (mut keys, mut routes) = (Vec::new(), Vec::new());
     for (flow, weight) in flows {
         let case = ProposalCase::new(world, flow.source, flow.band);
@@ -105,19 +125,34 @@ pub(super) fn distinct_routes<'w>(world: &'w World<'w>, flows: &[(&Flow, f64)]) 
 }
 
 impl MemberPower {
-    /// Returns the weighted mean over the routes on which something can pass; `None` if there is none.
-    pub fn of(world: &World, routes: &[(ProposalCase, f64)], representation: Representation) -> Option<MemberPower> {
+    /// Returns the weighted mean over the routes on which something can pass; `None` if there is
+    /// none.
+    pub fn of(
+        world: &World,
+        routes: &[(ProposalCase, f64)],
+        representation: Representation,
+    ) -> Option<MemberPower> {
         let nothing = vec![0.0; world.parties().active().len()];
-        let mut power =
-            MemberPower { shares: nothing.clone(), vetoes: nothing, top_share: 0.0, is_exact: true, is_approximate: false };
+        let mut power = MemberPower {
+            shares: nothing.clone(),
+            vetoes: nothing,
+            top_share: 0.0,
+            is_exact: true,
+            is_approximate: false,
+        };
         let (mut total, mut contenders) = (0.0, Vec::<PartyId>::new());
         for (case, weight) in routes {
-            let Some((game, is_approximate)) = Request::new(case, representation).game() else { continue };
+            let Some((game, is_approximate)) = Request::new(case, representation).game() else {
+                continue;
+            };
             // Equal games get equal samples.
             let start = u64::from(world.now().0) << 32;
             let random = RandomSource::new(world.scenario().seed, world.replicate());
-            let (found, can_stop) = game.power(&mut random.stream(Purpose::Coalition, Key::NONE, Key::NONE, start));
-            for (party, (share, can_stop)) in game.parties().iter().zip(found.shares.iter().zip(can_stop)) {
+            let (found, can_stop) =
+                game.power(&mut random.stream(Purpose::Coalition, Key::NONE, Key::NONE, start));
+            for (party, (share, can_stop)) in
+                game.parties().iter().zip(found.shares.iter().zip(can_stop))
+            {
                 power.shares[party.idx()] += weight * share;
                 power.vetoes[party.idx()] += weight * f64::from(can_stop);
             }
@@ -127,13 +162,17 @@ impl MemberPower {
             total += weight;
         }
         power.shares.iter_mut().chain(&mut power.vetoes).for_each(|sum| *sum /= total);
-        power.top_share = contenders.iter().map(|party| power.shares[party.idx()]).fold(0.0, f64::max);
+        power.top_share =
+            contenders.iter().map(|party| power.shares[party.idx()]).fold(0.0, f64::max);
         (total > 0.0).then_some(power)
     }
 
     pub fn by_group(&self, world: &World) -> Vec<f64> {
         let mut by_group = vec![0.0; world.scenario().groups.len()];
-        self.shares.iter().zip(world.parties().group()).for_each(|(share, group)| by_group[group.idx()] += share);
+        self.shares
+            .iter()
+            .zip(world.parties().group())
+            .for_each(|(share, group)| by_group[group.idx()] += share);
         by_group
     }
 }

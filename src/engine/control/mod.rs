@@ -1,5 +1,5 @@
-//! Who can carry or block a decision over its whole route: the [`Compound`] game of every kind and size of decision, with the
-//! initial members and weights of run 0. No time is simulated.
+//! Who can carry or block a decision over its whole route: the [`Compound`] game of every kind and
+//! size of decision, with the initial members and weights of run 0. No time is simulated.
 //!
 //! ```
 //! # use folkmoot_engine::{control, scenario::{PRESETS, Scenario}};
@@ -35,7 +35,8 @@ use proposal_case::ProposalCase;
 use serde::Serialize;
 
 /// Why costs above the largest payment make no game.
-pub const ABOVE_LIMIT: &str = "nobody can have it paid, because it costs more than a limit or a wallet allows";
+pub const ABOVE_LIMIT: &str =
+    "nobody can have it paid, because it costs more than a limit or a wallet allows";
 
 /// Why a route makes no game while a body on it is empty.
 pub const NO_MEMBERS: &str = "nobody can decide it yet, because a body on its way has no members";
@@ -72,19 +73,23 @@ pub struct Procedure {
     pub kind: KindId,
     /// The size.
     pub band: CostBand,
-    /// The team that asks, where it decides for itself on the way, stands aside as a beneficiary, or has its own limit or wallet.
+    /// The team that asks, where it decides for itself on the way, stands aside as a beneficiary,
+    /// or has its own limit or wallet.
     pub own: Option<BodyId>,
     /// Who asks, where that costs it a seat on the way: the first of its group, as an example.
     pub proposer: Option<PartyId>,
-    /// The stages that it may enter when everybody takes a side, in the order of the route; none behind one that is no game.
+    /// The stages that it may enter when everybody takes a side, in the order of the route; none
+    /// behind one that is no game.
     pub stages: Vec<StageId>,
-    /// Those of them from which silence leads another way, as it lets them lapse. The game leaves that out.
+    /// Those of them from which silence leads another way, as it lets them lapse. The game leaves
+    /// that out.
     pub bypassed: Vec<StageId>,
     /// What the game assumes or leaves out, as clauses.
     pub notes: Vec<&'static str>,
     /// Who can do what, or why that cannot be said, as a clause.
     pub control: Result<Control, &'static str>,
-    /// The same where electors seat whoever does their will; `None` where nobody on the way is elected.
+    /// The same where electors seat whoever does their will; `None` where nobody on the way is
+    /// elected.
     pub by_election: Option<Result<Control, &'static str>>,
     /// The stream that stands for all that take this way.
     pub source: SourceId,
@@ -92,16 +97,19 @@ pub struct Procedure {
     pub motion: Option<Motion>,
     /// Groups that stand aside somewhere on the way, by name or because they benefit.
     pub recused: Vec<GroupId>,
-    /// The most that one proposal can be paid this way and the control that says so; `None` where the band is the only bound.
+    /// The most that one proposal can be paid this way and the control that says so; `None` where
+    /// the band is the only bound.
     pub largest_payment: Option<(Money, SpendingControl)>,
 }
 
-/// A motion to dismiss, suspend or reinstate a member, to remove one from a body, or to change the rules.
+/// A motion to dismiss, suspend or reinstate a member, to remove one from a body, or to change the
+/// rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Motion {
     /// The body from which the accused is removed; `None` for any other motion.
     pub removal_from: Option<BodyId>,
-    /// The accused, as an example of all with the same seats; `None` for one who has no seat on the way.
+    /// The accused, as an example of all with the same seats; `None` for one who has no seat on the
+    /// way.
     pub accused: Option<PartyId>,
     /// Whether it changes the rules; nobody is accused then.
     pub is_amendment: bool,
@@ -139,9 +147,13 @@ pub struct Coalitions {
 
 /// The bands of a route, cheapest first; every cost is in one.
 pub fn bands(route: &Route) -> Vec<CostBand> {
-    let limits = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
-    let divides =
-        |at: &Money| route.iter().any(|stage| stage.guard.holds(*at) != stage.guard.holds(Money(at.0.saturating_add(1))));
+    let limits =
+        route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
+    let divides = |at: &Money| {
+        route
+            .iter()
+            .any(|stage| stage.guard.holds(*at) != stage.guard.holds(Money(at.0.saturating_add(1))))
+    };
     let mut limits: Vec<Option<Money>> = limits.filter(divides).map(Some).chain([None]).collect();
     limits.sort_unstable();
     limits.dedup();
@@ -149,15 +161,18 @@ pub fn bands(route: &Route) -> Vec<CostBand> {
     limits.windows(2).map(|pair| CostBand { above: pair[0], at_most: pair[1] }).collect()
 }
 
-/// One for each kind that somebody proposes and each band; more where it matters who asks. Those of motions follow the others of
-/// their kind. No index is computed.
+/// One for each kind that somebody proposes and each band; more where it matters who asks. Those of
+/// motions follow the others of their kind. No index is computed.
 pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
     let sim = Simulation::new(scenario, 0);
     let hostile = scenario.organisation.adversary.as_ref().map(|adversary| adversary.source);
     let mut all = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {
-        let of_kind = (0..scenario.sources.len()).map(SourceId::at).filter(|id| scenario.sources[id.idx()].kind.idx() == idx);
-        let (motions, mut sources): (Vec<SourceId>, Vec<SourceId>) = of_kind.partition(|id| scenario.sources[id.idx()].is_motion);
+        let of_kind = (0..scenario.sources.len())
+            .map(SourceId::at)
+            .filter(|id| scenario.sources[id.idx()].kind.idx() == idx);
+        let (motions, mut sources): (Vec<SourceId>, Vec<SourceId>) =
+            of_kind.partition(|id| scenario.sources[id.idx()].is_motion);
         // The rules are the same with an adversary and without.
         if sources.len() > 1 {
             sources.retain(|source| Some(*source) != hostile);
@@ -167,20 +182,33 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
         if sources.iter().any(is_fed) {
             sources.retain(is_fed);
         }
-        // Of the sources that share a procedure the first is analysed, and only one that pays shows the limits.
+        // Of the sources that share a procedure the first is analysed, and only one that pays shows
+        // the limits.
         sources.sort_by_key(|source| scenario.sources[source.idx()].pays == Pays::Nothing);
-        let may_be_free = sources.iter().any(|source| scenario.sources[source.idx()].cost.median() <= 0.0);
-        for band in bands(&kind.route).into_iter().filter(|band| may_be_free || band.at_most != Some(Money(0))) {
-            let mut cases = Vec::from_iter(sources.iter().flat_map(|id| ProposalCase::new(sim.world(), *id, band).by_proposer()));
+        let may_be_free =
+            sources.iter().any(|source| scenario.sources[source.idx()].cost.median() <= 0.0);
+        for band in bands(&kind.route)
+            .into_iter()
+            .filter(|band| may_be_free || band.at_most != Some(Money(0)))
+        {
+            let mut cases = Vec::from_iter(
+                sources
+                    .iter()
+                    .flat_map(|id| ProposalCase::new(sim.world(), *id, band).by_proposer()),
+            );
             cases.sort_by_key(ProposalCase::key);
             cases.dedup_by_key(|case| case.key());
             all.extend(cases.iter().map(ProposalCase::analyse_procedure));
         }
         let (amendments, motions): (Vec<SourceId>, Vec<SourceId>) =
             motions.into_iter().partition(|source| scenario.change_moved_by(*source).is_some());
-        let cases = motions.into_iter().flat_map(|source| ProposalCase::of_motion(sim.world(), source).by_accused());
+        let cases = motions
+            .into_iter()
+            .flat_map(|source| ProposalCase::of_motion(sim.world(), source).by_accused());
         all.extend(cases.map(|case| case.analyse_procedure()));
-        let mut cases = Vec::from_iter(amendments.into_iter().map(|id| ProposalCase::of_motion(sim.world(), id).by_own_cell()));
+        let mut cases = Vec::from_iter(
+            amendments.into_iter().map(|id| ProposalCase::of_motion(sim.world(), id).by_own_cell()),
+        );
         cases.sort_by_key(ProposalCase::key);
         cases.dedup_by_key(|case| case.key());
         all.extend(cases.iter().map(ProposalCase::analyse_procedure));
@@ -193,13 +221,15 @@ pub(crate) fn motion_against(world: &World, source: SourceId, accused: PartyId) 
     ProposalCase::of_motion(world, source).without(accused).analyse_procedure()
 }
 
-/// Returns the votes in the weight of a seat or of a side, without the fraction that stands for the chair's casting vote.
+/// Returns the votes in the weight of a seat or of a side, without the fraction that stands for the
+/// chair's casting vote.
 pub fn without_casting_vote(stage: &Stage, weight: Weight) -> Weight {
     if stage.chair.is_some() { Weight(weight.0 - weight.0 % Weight::ONE.0) } else { weight }
 }
 
 impl Procedure {
-    /// The Shapley-Shubik index of each group of the scenario, 0 to 1; `None` where there is no game.
+    /// The Shapley-Shubik index of each group of the scenario, 0 to 1; `None` where there is no
+    /// game.
     pub fn by_group(&self, scenario: &Scenario) -> Option<Vec<Estimate>> {
         let control = self.control.as_ref().ok()?;
         let mut shares = vec![Estimate::exact(0.0); scenario.groups.len()];
@@ -216,9 +246,11 @@ impl Procedure {
 }
 
 impl Control {
-    /// All indices, by party and by group of the scenario; this may take seconds. Equal games get equal samples.
+    /// All indices, by party and by group of the scenario; this may take seconds. Equal games get
+    /// equal samples.
     pub fn power(&self, scenario: &Scenario) -> PowerTable {
-        let mut stream = RandomSource::new(scenario.seed, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
+        let mut stream =
+            RandomSource::new(scenario.seed, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
         self.game.power(&self.groups(scenario), &mut stream)
     }
 
@@ -231,10 +263,17 @@ impl Control {
 impl Coalitions {
     fn from_game(scenario: &Scenario, game: &Compound, acts: Acts) -> Coalitions {
         let (smallest, is_proven) = game.smallest(acts);
-        let parties: Vec<PartyId> = game.parties().iter().copied().filter(|party| game.can(acts, &[*party])).collect();
-        let (smallest, is_proven) = parties.first().map_or((smallest, is_proven), |party| (vec![*party], true));
-        let groups = game.parties().chunk_by(|one, other| scenario.group_of(*one) == scenario.group_of(*other));
-        let groups = groups.filter(|members| game.can(acts, members)).map(|members| scenario.group_of(members[0])).collect();
+        let parties: Vec<PartyId> =
+            game.parties().iter().copied().filter(|party| game.can(acts, &[*party])).collect();
+        let (smallest, is_proven) =
+            parties.first().map_or((smallest, is_proven), |party| (vec![*party], true));
+        let groups = game
+            .parties()
+            .chunk_by(|one, other| scenario.group_of(*one) == scenario.group_of(*other));
+        let groups = groups
+            .filter(|members| game.can(acts, members))
+            .map(|members| scenario.group_of(members[0]))
+            .collect();
         Coalitions { parties, groups, smallest, is_proven }
     }
 }

@@ -1,7 +1,9 @@
 //! Builds the game of one proposal or motion: who has a say in each stage, and who stands aside.
 
 use super::{ABOVE_LIMIT, Coalitions, Control, CostBand, Motion, NO_MEMBERS, Procedure, bands};
-use crate::scenario::{Approvers, BenefitsFrom, CaseMotion, Sanctions, Scenario, Source, SpendingControl};
+use crate::scenario::{
+    Approvers, BenefitsFrom, CaseMotion, Sanctions, Scenario, Source, SpendingControl,
+};
 use crate::world::World;
 use folkmoot_base::power::{Acts, Assembly, Compound, Participants, Seat, Seating};
 use folkmoot_base::rules::election::{Ballot, Election};
@@ -34,7 +36,11 @@ impl<'w> ProposalCase<'w> {
     /// A motion costs nothing, so it takes the stages of the cheapest band.
     pub fn of_motion(world: &'w World<'w>, source: SourceId) -> Self {
         let scenario = world.scenario();
-        Self::new(world, source, bands(&scenario.kinds[scenario.sources[source.idx()].kind.idx()].route)[0])
+        Self::new(
+            world,
+            source,
+            bands(&scenario.kinds[scenario.sources[source.idx()].kind.idx()].route)[0],
+        )
     }
 
     pub fn without(self, party: PartyId) -> Self {
@@ -49,40 +55,61 @@ impl<'w> ProposalCase<'w> {
     /// Names the body that brings a motion, if that is also the one to decide.
     pub fn by_own_cell(self) -> Self {
         ProposalCase {
-            own: self.route.iter().any(|stage| stage.decider == Decider::OwnCell).then_some(self.source().own_body),
+            own: self
+                .route
+                .iter()
+                .any(|stage| stage.decider == Decider::OwnCell)
+                .then_some(self.source().own_body),
             ..self
         }
     }
 
     /// One case for each proposer who makes a difference.
     pub fn by_proposer(self) -> Vec<Self> {
-        let (scenario, source, stages) = (self.scenario, self.source(), self.compound_game(false).0);
-        let decides = stages.iter().any(|(stage, _)| self.route[stage.idx()].decider == Decider::OwnCell);
+        let (scenario, source, stages) =
+            (self.scenario, self.source(), self.compound_game(false).0);
+        let decides =
+            stages.iter().any(|(stage, _)| self.route[stage.idx()].decider == Decider::OwnCell);
         let mut recused = stages.iter().flat_map(|(stage, _)| self.recused_groups(*stage));
-        let benefits = recused.any(|group| scenario.groups[group.idx()].benefits_from != BenefitsFrom::Everything);
-        let has_limit = scenario.limits_on(source, Approvers::default()).any(|(by, _)| matches!(by, SpendingControl::Cell(_)));
+        let benefits = recused
+            .any(|group| scenario.groups[group.idx()].benefits_from != BenefitsFrom::Everything);
+        let has_limit = scenario
+            .limits_on(source, Approvers::default())
+            .any(|(by, _)| matches!(by, SpendingControl::Cell(_)));
         let asker = (benefits || scenario.wallet_of(source).is_some()).then_some(source.body);
-        let own =
-            asker.or((decides || has_limit).then_some(source.own_body)).filter(|_| !scenario.is_dormant(self.proposal_source));
-        self.proposer_set(&stages).into_iter().map(|absent| ProposalCase { own, absent, ..self }).collect()
+        let own = asker
+            .or((decides || has_limit).then_some(source.own_body))
+            .filter(|_| !scenario.is_dormant(self.proposal_source));
+        self.proposer_set(&stages)
+            .into_iter()
+            .map(|absent| ProposalCase { own, absent, ..self })
+            .collect()
     }
 
-    /// One case for an accused without a seat on the way, and one for the first of each group with seats that no earlier one has.
+    /// One case for an accused without a seat on the way, and one for the first of each group with
+    /// seats that no earlier one has.
     pub fn by_accused(self) -> Vec<Self> {
         if self.scenario.body_confirmed_by(self.proposal_source).is_some() {
             return vec![self];
         }
         let (stages, game) = self.compound_game(false);
         let has_say = |party: &PartyId| {
-            stages.iter().any(|(_, participants)| has_seat(participants, *party) || judges(participants, *party))
+            stages.iter().any(|(_, participants)| {
+                has_seat(participants, *party) || judges(participants, *party)
+            })
         };
         let (mut seated, others): (Vec<PartyId>, Vec<PartyId>) = match self.removal_from() {
             Some(body) => self.world.seats().members(body).partition(has_say),
             None => (0..self.world.parties().active().len()).map(PartyId::at).partition(has_say),
         };
         seated.dedup_by_key(|party| self.scenario.group_of(*party));
-        let is_alike = |one: PartyId, other: PartyId| game.as_ref().is_ok_and(|game| game.are_alike(&[one, other]));
-        let distinct = seated.iter().enumerate().filter(|(at, one)| !seated[..*at].iter().any(|other| is_alike(**one, *other)));
+        let is_alike = |one: PartyId, other: PartyId| {
+            game.as_ref().is_ok_and(|game| game.are_alike(&[one, other]))
+        };
+        let distinct = seated
+            .iter()
+            .enumerate()
+            .filter(|(at, one)| !seated[..*at].iter().any(|other| is_alike(**one, *other)));
         let outsider = (seated.is_empty() || !others.is_empty()).then_some(self);
         outsider.into_iter().chain(distinct.map(|(_, party)| self.without(*party))).collect()
     }
@@ -90,15 +117,22 @@ impl<'w> ProposalCase<'w> {
     pub fn analyse_procedure(&self) -> Procedure {
         let (source, band) = (self.source(), self.cost_band);
         let (stages, control) = self.find_coalitions(false);
-        let largest_payment =
-            self.scenario.largest_payment(source, band.cost()).filter(|(most, _)| band.at_most.is_none_or(|top| *most < top));
-        let is_payable = largest_payment.is_none_or(|(most, _)| most > band.above.unwrap_or_default());
-        let is_elected = is_payable && !source.is_motion && stages.iter().any(|stage| self.election_rule(*stage).is_some());
+        let largest_payment = self
+            .scenario
+            .largest_payment(source, band.cost())
+            .filter(|(most, _)| band.at_most.is_none_or(|top| *most < top));
+        let is_payable =
+            largest_payment.is_none_or(|(most, _)| most > band.above.unwrap_or_default());
+        let is_elected = is_payable
+            && !source.is_motion
+            && stages.iter().any(|stage| self.election_rule(*stage).is_some());
         let obstacle = stages.iter().find_map(|stage| self.obstacle_to_election_game(*stage));
-        let mut notes: Vec<&str> = stages.iter().flat_map(|stage| self.stage_assumptions(*stage)).collect();
+        let mut notes: Vec<&str> =
+            stages.iter().flat_map(|stage| self.stage_assumptions(*stage)).collect();
         notes.sort_unstable();
         notes.dedup();
-        let mut recused: Vec<GroupId> = stages.iter().flat_map(|stage| self.recused_groups(*stage)).collect();
+        let mut recused: Vec<GroupId> =
+            stages.iter().flat_map(|stage| self.recused_groups(*stage)).collect();
         recused.sort_unstable();
         recused.dedup();
         let is_amendment = self.scenario.change_moved_by(self.proposal_source).is_some();
@@ -107,13 +141,22 @@ impl<'w> ProposalCase<'w> {
             band,
             own: self.own,
             proposer: self.absent.filter(|_| !source.is_motion),
-            bypassed: stages.iter().copied().filter(|stage| self.is_bypassed_by_lapse(*stage)).collect(),
+            bypassed: stages
+                .iter()
+                .copied()
+                .filter(|stage| self.is_bypassed_by_lapse(*stage))
+                .collect(),
             stages,
             notes,
             control: if is_payable { control } else { Err(ABOVE_LIMIT) },
-            by_election: is_elected.then(|| obstacle.map_or_else(|| self.find_coalitions(true).1, Err)),
+            by_election: is_elected
+                .then(|| obstacle.map_or_else(|| self.find_coalitions(true).1, Err)),
             source: self.proposal_source,
-            motion: source.is_motion.then(|| Motion { removal_from: self.removal_from(), accused: self.absent, is_amendment }),
+            motion: source.is_motion.then(|| Motion {
+                removal_from: self.removal_from(),
+                accused: self.absent,
+                is_amendment,
+            }),
             recused,
             largest_payment,
         }
@@ -123,9 +166,12 @@ impl<'w> ProposalCase<'w> {
         (0..self.route.len()).map(StageId::at)
     }
 
-    /// Returns a value that is equal for cases with the same game, where no single member stands aside.
+    /// Returns a value that is equal for cases with the same game, where no single member stands
+    /// aside.
     pub fn deciders(&self) -> impl PartialEq + use<'w> {
-        let by_stage = self.all_stages().map(|stage| (self.deciding_body(stage), Vec::from_iter(self.recused_groups(stage))));
+        let by_stage = self
+            .all_stages()
+            .map(|stage| (self.deciding_body(stage), Vec::from_iter(self.recused_groups(stage))));
         (self.source().kind, self.cost_band, Vec::from_iter(by_stage))
     }
 
@@ -134,78 +180,132 @@ impl<'w> ProposalCase<'w> {
     }
 
     fn removal_from(&self) -> Option<BodyId> {
-        self.scenario.bodies.iter().position(|body| body.removal == Some(self.proposal_source)).map(BodyId::at)
+        self.scenario
+            .bodies
+            .iter()
+            .position(|body| body.removal == Some(self.proposal_source))
+            .map(BodyId::at)
     }
 
     /// The accused of a motion, if its seats are vacant while the motion is decided.
     fn suspended(&self) -> Option<PartyId> {
-        let is_appeal = self.scenario.case_motion_of(self.proposal_source) == Some(CaseMotion::Reinstatement);
-        let at_once = |sanctions: &Sanctions| sanctions.suspend.is_some() && sanctions.suspension.proposed.is_none();
-        let suspends = is_appeal || self.scenario.organisation.sanctions.as_ref().is_some_and(at_once);
+        let is_appeal =
+            self.scenario.case_motion_of(self.proposal_source) == Some(CaseMotion::Reinstatement);
+        let at_once = |sanctions: &Sanctions| {
+            sanctions.suspend.is_some() && sanctions.suspension.proposed.is_none()
+        };
+        let suspends =
+            is_appeal || self.scenario.organisation.sanctions.as_ref().is_some_and(at_once);
         self.absent.filter(|_| suspends && self.source().is_motion && self.removal_from().is_none())
     }
 
     fn recused_groups(&self, id: StageId) -> impl Iterator<Item = GroupId> {
-        let seated = self.deciding_body(id).into_iter().flat_map(|body| self.scenario.bodies[body.idx()].groups.iter().copied());
-        seated.filter(move |group| self.scenario.is_group_recused(&self.route[id.idx()], *group, self.proposal_source))
+        let seated = self
+            .deciding_body(id)
+            .into_iter()
+            .flat_map(|body| self.scenario.bodies[body.idx()].groups.iter().copied());
+        seated.filter(move |group| {
+            self.scenario.is_group_recused(&self.route[id.idx()], *group, self.proposal_source)
+        })
     }
 
-    /// Why the game among electors, which gives each one vote for equal seats that are filled together, does not describe a stage.
+    /// Why the game among electors, which gives each one vote for equal seats that are filled
+    /// together, does not describe a stage.
     fn obstacle_to_election_game(&self, id: StageId) -> Option<&'static str> {
-        let (election, body) = (self.election_rule(id)?, &self.scenario.bodies[self.deciding_body(id)?.idx()]);
+        let (election, body) =
+            (self.election_rule(id)?, &self.scenario.bodies[self.deciding_body(id)?.idx()]);
         let obstacles = [
-            (election.weight.is_some_and(|basis| basis != Basis::PerSeat), "this is not computed for weighted elections"),
+            (
+                election.weight.is_some_and(|basis| basis != Basis::PerSeat),
+                "this is not computed for weighted elections",
+            ),
             (!body.ex_officio.is_empty(), "this is not computed for a body with ex officio seats"),
             (
-                election.staggered.is_some() && matches!(election.ballot, Ballot::Single | Ballot::Stv),
+                election.staggered.is_some()
+                    && matches!(election.ballot, Ballot::Single | Ballot::Stv),
                 "this is not computed for staggered terms with one vote for each elector",
             ),
-            (election.per_group_at_most.is_some(), "this is not computed where the seats of one group are capped"),
-            (self.route[id.idx()].chair.is_some(), "this is not computed for an elected body with a casting vote"),
-            (self.recused_groups(id).next().is_some(), "this is not computed where elected members stand aside as a group"),
+            (
+                election.per_group_at_most.is_some(),
+                "this is not computed where the seats of one group are capped",
+            ),
+            (
+                self.route[id.idx()].chair.is_some(),
+                "this is not computed for an elected body with a casting vote",
+            ),
+            (
+                self.recused_groups(id).next().is_some(),
+                "this is not computed where elected members stand aside as a group",
+            ),
         ];
         obstacles.into_iter().find_map(|(holds, why)| holds.then_some(why))
     }
 
-    fn find_coalitions(&self, electors_play: bool) -> (Vec<StageId>, Result<Control, &'static str>) {
+    fn find_coalitions(
+        &self,
+        electors_play: bool,
+    ) -> (Vec<StageId>, Result<Control, &'static str>) {
         let (stages, game) = self.compound_game(electors_play);
-        let game = if stages.iter().any(|(stage, _)| self.awaits_members(*stage)) { Err(NO_MEMBERS) } else { game };
+        let game = if stages.iter().any(|(stage, _)| self.awaits_members(*stage)) {
+            Err(NO_MEMBERS)
+        } else {
+            game
+        };
         let judges = |(stage, participants): &(StageId, Participants)| {
-            let body = self.judging_body(*stage).filter(|body| Some(*body) != self.deciding_body(*stage))?;
+            let body = self
+                .judging_body(*stage)
+                .filter(|body| Some(*body) != self.deciding_body(*stage))?;
             Some((body, participants.judges.clone()?))
         };
-        let players = |(stage, Participants { assembly, .. }): &(StageId, Participants)| match &assembly.seating {
-            Seating::Election(election, electors) => Some((election.by, electors.clone())),
-            Seating::Own | Seating::Panel(_) => {
-                Some((self.deciding_body(*stage)?, assembly.seats.iter().map(|(party, _)| *party).collect()))
-            }
-        };
+        let players =
+            |(stage, Participants { assembly, .. }): &(StageId, Participants)| match &assembly
+                .seating
+            {
+                Seating::Election(election, electors) => Some((election.by, electors.clone())),
+                Seating::Own | Seating::Panel(_) => Some((
+                    self.deciding_body(*stage)?,
+                    assembly.seats.iter().map(|(party, _)| *party).collect(),
+                )),
+            };
         let control = game.map(|game| Control {
             n_parties: game.parties().len(),
             carry: Coalitions::from_game(self.scenario, &game, Acts::Carry),
             stop: Coalitions::from_game(self.scenario, &game, Acts::Stop),
-            bodies: stages.iter().filter_map(players).chain(stages.iter().filter_map(judges)).collect(),
-            has_panel: stages.iter().any(|(_, participants)| matches!(participants.assembly.seating, Seating::Panel(_))),
+            bodies: stages
+                .iter()
+                .filter_map(players)
+                .chain(stages.iter().filter_map(judges))
+                .collect(),
+            has_panel: stages.iter().any(|(_, participants)| {
+                matches!(participants.assembly.seating, Seating::Panel(_))
+            }),
             game,
         });
         (stages.iter().map(|(stage, _)| *stage).collect(), control)
     }
 
-    /// Whether every proposal needs the approval of a body that has no members yet, and ends there without it.
+    /// Whether every proposal needs the approval of a body that has no members yet, and ends there
+    /// without it.
     fn awaits_members(&self, id: StageId) -> bool {
         let stage = &self.route[id.idx()];
         let is_needed = !stage.guard.only_escalated && stage.mechanism.asks() != Asks::Objection;
         let goes_on = matches!(stage.on_lapse, Next::Escalate(_) | Next::Continue);
-        is_needed && !goes_on && self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body))
+        is_needed
+            && !goes_on
+            && self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body))
     }
 
     /// The stages that it may enter with who takes part there, and their game.
-    fn compound_game(&self, electors_play: bool) -> (Vec<(StageId, Participants)>, Result<Compound, &'static str>) {
+    fn compound_game(
+        &self,
+        electors_play: bool,
+    ) -> (Vec<(StageId, Participants)>, Result<Compound, &'static str>) {
         let mut stages = Vec::new();
         let game = Compound::of_participants(self.route, self.cost_band.cost(), &mut |stage| {
             let assembly = self.assembly(stage, electors_play);
-            let mut judges =
-                self.judging_body(stage).map(|body| self.able_to_judge(stage, self.active_members(body), &assembly.seats));
+            let mut judges = self
+                .judging_body(stage)
+                .map(|body| self.able_to_judge(stage, self.active_members(body), &assembly.seats));
             judges.iter_mut().for_each(|judges| judges.retain(|party| Some(*party) != self.absent));
             let participants = Participants { judges, ..assembly.into() };
             stages.push((stage, participants.clone()));
@@ -218,21 +318,33 @@ impl<'w> ProposalCase<'w> {
     pub fn assembly(&self, id: StageId, electors_play: bool) -> Assembly {
         let (stage, chairs) = (&self.route[id.idx()], self.world.seats());
         let row = chairs.row_of(self.proposal_source, id);
-        let holders = chairs.holders(row, self.world.parties().active()).take(chairs.row(row).electorate.seats as usize);
-        let mut seats: Vec<(PartyId, Seat)> = holders.map(|(group, party, weight)| (party, Seat { group, weight })).collect();
-        if let Some((election, body)) = self.election_rule(id).zip(self.deciding_body(id)).filter(|_| electors_play) {
+        let holders = chairs
+            .holders(row, self.world.parties().active())
+            .take(chairs.row(row).electorate.seats as usize);
+        let mut seats: Vec<(PartyId, Seat)> =
+            holders.map(|(group, party, weight)| (party, Seat { group, weight })).collect();
+        if let Some((election, body)) =
+            self.election_rule(id).zip(self.deciding_body(id)).filter(|_| electors_play)
+        {
             let electors: Vec<PartyId> = chairs.members(election.by).collect();
             // Seats that get no vote are filled by lot, and are left out.
-            let filled =
-                election.seats.min(chairs.n_seats(body)).min(election.votes_each().saturating_mul(electors.len() as u32));
-            return Assembly { seats, seating: Seating::Election(Election { seats: filled, ..election }, electors) };
+            let filled = election
+                .seats
+                .min(chairs.n_seats(body))
+                .min(election.votes_each().saturating_mul(electors.len() as u32));
+            return Assembly {
+                seats,
+                seating: Seating::Election(Election { seats: filled, ..election }, electors),
+            };
         }
         if let Some(suspended) = self.suspended() {
             self.hand_over_office(stage, row, suspended, &mut seats);
         }
         let recused: Vec<usize> = self.recused_groups(id).map(GroupId::idx).collect();
         let absent = self.absent.filter(|_| stage.recuses_proposer || self.source().is_motion);
-        let has_say = |party: PartyId| Some(party) != absent && !recused.contains(&self.scenario.group_of(party));
+        let has_say = |party: PartyId| {
+            Some(party) != absent && !recused.contains(&self.scenario.group_of(party))
+        };
         let was_staffed = !seats.is_empty();
         seats.retain(|(party, _)| has_say(*party));
         if was_staffed && seats.is_empty() {
@@ -243,23 +355,41 @@ impl<'w> ProposalCase<'w> {
 
     /// Returns the seats of those who decide in a stage if all members of its body stand aside.
     pub fn deputies(&self, id: StageId, has_say: impl Fn(PartyId) -> bool) -> Vec<(PartyId, Seat)> {
-        let Some(body) = self.deciding_body(id).map(|body| &self.scenario.bodies[body.idx()]) else { return Vec::new() };
+        let Some(body) = self.deciding_body(id).map(|body| &self.scenario.bodies[body.idx()])
+        else {
+            return Vec::new();
+        };
         let seat = |party: PartyId| {
-            let group = body.groups_in_any_version.iter().position(|group| group.idx() == self.scenario.group_of(party))?;
+            let group = body
+                .groups_in_any_version
+                .iter()
+                .position(|group| group.idx() == self.scenario.group_of(party))?;
             has_say(party).then_some((party, Seat { group, weight: Weight::ONE }))
         };
-        let all = body.eligibility.deputy.into_iter().flat_map(|deputy| self.active_members(deputy)).filter_map(seat);
+        let all = body
+            .eligibility
+            .deputy
+            .into_iter()
+            .flat_map(|deputy| self.active_members(deputy))
+            .filter_map(seat);
         all.take(if self.route[id.idx()].mechanism.is_alone() { 1 } else { usize::MAX }).collect()
     }
 
     /// Returns whether so many members all have a say in a stage, or a panel is drawn from them.
     pub fn seating(&self, id: StageId, n_members: usize) -> Seating {
-        let panel = self.scenario.panel(&self.route[id.idx()], 0).filter(|size| (*size as usize) < n_members);
+        let panel = self
+            .scenario
+            .panel(&self.route[id.idx()], 0)
+            .filter(|size| (*size as usize) < n_members);
         panel.map_or(Seating::Own, Seating::Panel)
     }
 
     pub fn active_members(&self, body: BodyId) -> Vec<PartyId> {
-        self.world.seats().members(body).filter(|party| self.world.parties().active()[party.idx()]).collect()
+        self.world
+            .seats()
+            .members(body)
+            .filter(|party| self.world.parties().active()[party.idx()])
+            .collect()
     }
 
     /// The body that judges the objections in a stage.
@@ -267,41 +397,67 @@ impl<'w> ProposalCase<'w> {
         self.route[id.idx()].judges(self.source().own_body)
     }
 
-    /// Recused groups do not judge; of a body that is drawn, only those with a seat in the stage do.
-    pub fn able_to_judge(&self, id: StageId, mut members: Vec<PartyId>, seats: &[(PartyId, Seat)]) -> Vec<PartyId> {
+    /// Recused groups do not judge; of a body that is drawn, only those with a seat in the stage
+    /// do.
+    pub fn able_to_judge(
+        &self,
+        id: StageId,
+        mut members: Vec<PartyId>,
+        seats: &[(PartyId, Seat)],
+    ) -> Vec<PartyId> {
         // The stand-in of an elected seat is in no group.
         let group_of = |party: &PartyId| self.world.parties().group().get(party.idx());
-        members.retain(|party| group_of(party).is_none_or(|group| !self.route[id.idx()].recused_groups.contains(group)));
-        if self.judging_body(id).is_some_and(|body| self.scenario.bodies[body.idx()].drawn.is_some()) {
-            members.retain(|party| seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok());
+        members.retain(|party| {
+            group_of(party).is_none_or(|group| !self.route[id.idx()].recused_groups.contains(group))
+        });
+        if self
+            .judging_body(id)
+            .is_some_and(|body| self.scenario.bodies[body.idx()].drawn.is_some())
+        {
+            members
+                .retain(|party| seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok());
         }
         members
     }
 
     /// Gives the next member the sole say or the casting vote that a suspended member had.
-    fn hand_over_office(&self, stage: &Stage, row: usize, suspended: PartyId, seats: &mut Vec<(PartyId, Seat)>) {
+    fn hand_over_office(
+        &self,
+        stage: &Stage,
+        row: usize,
+        suspended: PartyId,
+        seats: &mut Vec<(PartyId, Seat)>,
+    ) {
         let Some(at) = seats.iter().position(|(party, _)| *party == suspended) else { return };
         let held = seats[at].1;
         if stage.mechanism.is_alone() && seats.len() == 1 {
             let deputy = self.world.seats().holders(row, self.world.parties().active()).nth(1);
             seats.extend(deputy.map(|(group, party, _)| (party, Seat { group, ..held })));
-        } else if stage.chair.is_some() && stage.chair_office.is_none() && held.weight > Weight::ONE {
+        } else if stage.chair.is_some() && stage.chair_office.is_none() && held.weight > Weight::ONE
+        {
             let deputy = seats.get_mut(at + 1).filter(|(_, seat)| seat.group == held.group);
             deputy.into_iter().for_each(|(_, seat)| seat.weight += Vote::CASTING_WEIGHT);
         }
     }
 
-    /// Of those who may ask: the first of each group who must stay out somewhere, and `None` for all who need not.
+    /// Of those who may ask: the first of each group who must stay out somewhere, and `None` for
+    /// all who need not.
     fn proposer_set(&self, stages: &[(StageId, Participants)]) -> Vec<Option<PartyId>> {
         let stays_out = |party: &PartyId| {
             stages.iter().any(|(stage, participants)| {
-                self.route[stage.idx()].recuses_proposer && has_seat(participants, *party) || judges(participants, *party)
+                self.route[stage.idx()].recuses_proposer && has_seat(participants, *party)
+                    || judges(participants, *party)
             })
         };
-        let members = self.world.seats().members(self.scenario.sources[self.proposal_source.idx()].body);
+        let members =
+            self.world.seats().members(self.scenario.sources[self.proposal_source.idx()].body);
         let (mut recused, others): (Vec<PartyId>, Vec<PartyId>) = members.partition(stays_out);
         recused.dedup_by_key(|party| self.scenario.group_of(*party));
-        (recused.is_empty() || !others.is_empty()).then_some(None).into_iter().chain(recused.into_iter().map(Some)).collect()
+        (recused.is_empty() || !others.is_empty())
+            .then_some(None)
+            .into_iter()
+            .chain(recused.into_iter().map(Some))
+            .collect()
     }
 
     /// The body that is asked in a stage.
@@ -314,31 +470,49 @@ impl<'w> ProposalCase<'w> {
         self.scenario.bodies[self.deciding_body(stage)?.idx()].elected
     }
 
-    /// Whether silence does not pass a stage, and what lapses there goes further than what is refused.
+    /// Whether silence does not pass a stage, and what lapses there goes further than what is
+    /// refused.
     fn is_bypassed_by_lapse(&self, id: StageId) -> bool {
         let (stage, seats) = (&self.route[id.idx()], self.world.seats());
-        let silence =
-            Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(seats.row(seats.row_of(self.proposal_source, id)).electorate) };
-        let goes_on = matches!(stage.on_lapse, Next::Escalate(_) | Next::Continue) && stage.on_lapse != stage.on_block;
+        let silence = Facts {
+            elapsed: Ticks(u32::MAX),
+            ..Facts::all_spoken(seats.row(seats.row_of(self.proposal_source, id)).electorate)
+        };
+        let goes_on = matches!(stage.on_lapse, Next::Escalate(_) | Next::Continue)
+            && stage.on_lapse != stage.on_block;
         goes_on && stage.ending(&silence) != Some(Ending::Pass)
     }
 
     fn stage_assumptions(&self, id: StageId) -> impl Iterator<Item = &'static str> {
         let stage = &self.route[id.idx()];
-        let revises = [stage.on_pass, stage.on_block, stage.on_lapse].iter().any(|next| matches!(next, Next::Revise { .. }));
+        let revises = [stage.on_pass, stage.on_block, stage.on_lapse]
+            .iter()
+            .any(|next| matches!(next, Next::Revise { .. }));
         let weighting = stage.mechanism.weighting();
-        let is_relative =
-            weighting.cap.is_some() || matches!(weighting.basis, Basis::Mixed(_)) || self.scenario.is_federated(stage);
-        let is_confirmed = self.deciding_body(id).is_some_and(|body| self.scenario.bodies[body.idx()].confirmation.is_some());
+        let is_relative = weighting.cap.is_some()
+            || matches!(weighting.basis, Basis::Mixed(_))
+            || self.scenario.is_federated(stage);
+        let is_confirmed = self
+            .deciding_body(id)
+            .is_some_and(|body| self.scenario.bodies[body.idx()].confirmation.is_some());
         let notes = [
             (is_relative && self.suspended().is_some(), "weights as before the suspension"),
-            (self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body)), "a body on the way has no members yet"),
+            (
+                self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body)),
+                "a body on the way has no members yet",
+            ),
             (stage.chair.is_some(), "the chair's casting vote decides a tie"),
-            (self.judging_body(id).is_some(), "judges dismiss an objection only if they support the proposal"),
+            (
+                self.judging_body(id).is_some(),
+                "judges dismiss an objection only if they support the proposal",
+            ),
             (stage.mechanism.bond() > Money(0), "everybody can afford to object"),
             (stage.mechanism.delegation().is_some(), "no votes are delegated"),
             (stage.mechanism.draws(0).is_some(), "nobody appeals to a larger jury"),
-            (self.scenario.panel(stage, 0).is_some(), "indices are means over all panels that may be drawn"),
+            (
+                self.scenario.panel(stage, 0).is_some(),
+                "indices are means over all panels that may be drawn",
+            ),
             (self.election_rule(id).is_some(), "seats as first elected"),
             (is_confirmed, "whoever is elected is confirmed"),
             (self.is_bypassed_by_lapse(id), "everybody votes"),

@@ -1,4 +1,5 @@
-//! Builds the game of getting one request paid: who may propose it, and who plays each seat on its route.
+//! Builds the game of getting one request paid: who may propose it, and who plays each seat on its
+//! route.
 
 use super::delegation::delegate_votes;
 use super::proposal_case::ProposalCase;
@@ -9,7 +10,8 @@ use folkmoot_base::rules::{GameForm, Next, Stage};
 use folkmoot_base::units::{BodyId, PartyId, StageId, Weight};
 use std::collections::BTreeMap;
 
-/// With more kinds of recused proposers than this, a coalition has one whose seat hardly counts, and recusal is left out.
+/// With more kinds of recused proposers than this, a coalition has one whose seat hardly counts,
+/// and recusal is left out.
 const MAX_RECUSED_SETS: usize = 32;
 
 /// Which of the two games is played.
@@ -45,7 +47,9 @@ pub(super) struct Request<'c> {
 impl<'c> Request<'c> {
     pub fn new(case: &'c ProposalCase<'c>, representation: Representation) -> Request<'c> {
         let mut stand_ins = StandIns::default();
-        bodies(case).filter(|_| representation == Representation::Indirect).for_each(|body| stand_ins.add(case.world, body));
+        bodies(case)
+            .filter(|_| representation == Representation::Indirect)
+            .for_each(|body| stand_ins.add(case.world, body));
         Request { case, stand_ins, delegates: representation == Representation::InOffice }
     }
 
@@ -57,15 +61,20 @@ impl<'c> Request<'c> {
 
     /// Returns the game, and whether it is approximate; `None` if nobody can get the request paid.
     pub fn game(self) -> Option<(RequestGame, bool)> {
-        // Where so much weight is lost in delegation that nothing can pass, members have to vote themselves.
-        let may_lose_weight = self.delegates && stages(self.case).any(|(_, stage)| stage.mechanism.delegation().is_some());
-        self.build().or_else(|| Some((may_lose_weight.then(|| Request { delegates: false, ..self }.build())??.0, true)))
+        // Where so much weight is lost in delegation that nothing can pass, members have to vote
+        // themselves.
+        let may_lose_weight = self.delegates
+            && stages(self.case).any(|(_, stage)| stage.mechanism.delegation().is_some());
+        self.build().or_else(|| {
+            Some((may_lose_weight.then(|| Request { delegates: false, ..self }.build())??.0, true))
+        })
     }
 
     fn build(&self) -> Option<(RequestGame, bool)> {
         let (case, parties) = (self.case, self.case.world.parties());
         let admission = &case.scenario.kinds[case.source().kind.idx()].admission;
-        let members = || (0..parties.active().len()).filter(|p| parties.active()[*p]).map(PartyId::at);
+        let members =
+            || (0..parties.active().len()).filter(|p| parties.active()[*p]).map(PartyId::at);
         let mut proposers = match admission.brought_by[..] {
             [] => members().collect(),
             _ => Vec::from_iter(admission.brought_by.iter().flat_map(|body| self.players(*body))),
@@ -78,9 +87,14 @@ impl<'c> Request<'c> {
             recused.clear();
         }
         proposers.retain(|party| recused.iter().all(|set| set.binary_search(party).is_err()));
-        let backers = admission.holding.map(|least| members().filter(|party| parties.tokens()[party.idx()] >= least).collect());
-        let rights = Rights { proposers, recused, backers, elections: self.stand_ins.elections.clone() };
-        let game = RequestGame::of(case.route, case.cost_band.cost(), &rights, &|id, proposer| self.participants(id, proposer))?;
+        let backers = admission.holding.map(|least| {
+            members().filter(|party| parties.tokens()[party.idx()] >= least).collect()
+        });
+        let rights =
+            Rights { proposers, recused, backers, elections: self.stand_ins.elections.clone() };
+        let game = RequestGame::of(case.route, case.cost_band.cost(), &rights, &|id, proposer| {
+            self.participants(id, proposer)
+        })?;
         let is_approximate = ignores_recusal || game.is_approximate();
         Some((game, is_approximate))
     }
@@ -96,23 +110,33 @@ impl<'c> Request<'c> {
     fn participants(&self, id: StageId, proposer: Option<PartyId>) -> Participants {
         let (case, stage) = (self.case, &self.case.route[id.idx()]);
         let mut seats = self.seats(id);
-        let mut judges = case.judging_body(id).map(|body| case.able_to_judge(id, self.players(body), &seats));
-        let places = case.judging_body(id).and_then(|body| self.stand_ins.places(body)).unwrap_or_default();
-        let recused =
-            places.iter().filter(|place| stage.recused_groups.contains(&case.world.parties().group()[place.member.idx()]));
-        let stands_aside = |party: PartyId| Some(party) == proposer || recused.clone().any(|place| place.player == party);
+        let mut judges =
+            case.judging_body(id).map(|body| case.able_to_judge(id, self.players(body), &seats));
+        let places =
+            case.judging_body(id).and_then(|body| self.stand_ins.places(body)).unwrap_or_default();
+        let recused = places.iter().filter(|place| {
+            stage.recused_groups.contains(&case.world.parties().group()[place.member.idx()])
+        });
+        let stands_aside = |party: PartyId| {
+            Some(party) == proposer || recused.clone().any(|place| place.player == party)
+        };
         judges.iter_mut().for_each(|judges| judges.retain(|party| !stands_aside(*party)));
         let has_say = |party: PartyId| !stage.recuses_proposer || Some(party) != proposer;
         let was_staffed = !seats.is_empty();
         seats.retain(|(party, _)| has_say(*party));
         if was_staffed && seats.is_empty() {
             let is_recused = |party: PartyId| {
-                case.scenario.is_group_recused(stage, case.world.parties().group()[party.idx()], case.proposal_source)
+                case.scenario.is_group_recused(
+                    stage,
+                    case.world.parties().group()[party.idx()],
+                    case.proposal_source,
+                )
             };
             seats = case.deputies(id, |party| has_say(party) && !is_recused(party));
         }
         let seating = case.seating(id, seats.len());
-        let rule = stage.mechanism.delegation().filter(|_| self.delegates && seating == Seating::Own);
+        let rule =
+            stage.mechanism.delegation().filter(|_| self.delegates && seating == Seating::Own);
         let mut participants = Participants { judges, ..Assembly { seats, seating }.into() };
         if let Some(rule) = rule {
             delegate_votes(&mut participants, rule, case.world.delegates(case.source().kind));
@@ -124,28 +148,41 @@ impl<'c> Request<'c> {
     fn seats(&self, id: StageId) -> Vec<(PartyId, Seat)> {
         let (case, stage) = (self.case, &self.case.route[id.idx()]);
         let mut seats = case.assembly(id, false).seats;
-        let Some((body, places)) = case.deciding_body(id).and_then(|body| Some((body, self.stand_ins.places(body)?))) else {
+        let Some((body, places)) =
+            case.deciding_body(id).and_then(|body| Some((body, self.stand_ins.places(body)?)))
+        else {
             return seats;
         };
         for (party, _) in &mut seats {
-            *party = places.binary_search_by_key(party, |place| place.member).map_or(*party, |at| places[at].player);
+            *party = places
+                .binary_search_by_key(party, |place| place.member)
+                .map_or(*party, |at| places[at].player);
         }
         // Electors can fill a vacant seat, and it then weighs as much as the lightest.
-        let weight = seats.iter().map(|(_, seat)| without_casting_vote(stage, seat.weight)).min().unwrap_or(Weight::ONE);
+        let weight = seats
+            .iter()
+            .map(|(_, seat)| without_casting_vote(stage, seat.weight))
+            .min()
+            .unwrap_or(Weight::ONE);
         let seat_of = |place: &Place| {
             let own = case.world.parties().group()[place.member.idx()];
-            let group = case.world.seats().runs(body).iter().position(|run| run.group == own.idx())?;
-            (!case.scenario.is_group_recused(stage, own, case.proposal_source)).then_some((place.player, Seat { group, weight }))
+            let group =
+                case.world.seats().runs(body).iter().position(|run| run.group == own.idx())?;
+            (!case.scenario.is_group_recused(stage, own, case.proposal_source))
+                .then_some((place.player, Seat { group, weight }))
         };
-        let room = if stage.mechanism.is_alone() { usize::from(seats.is_empty()) } else { usize::MAX };
+        let room =
+            if stage.mechanism.is_alone() { usize::from(seats.is_empty()) } else { usize::MAX };
         seats.extend(places.iter().filter(|place| place.is_vacant).filter_map(seat_of).take(room));
         seats
     }
 
-    /// Returns the proposers who lose a vote or may not judge, in ordered sets of those with the same roles.
+    /// Returns the proposers who lose a vote or may not judge, in ordered sets of those with the
+    /// same roles.
     fn recused_sets(&self, proposers: &[PartyId]) -> Vec<Vec<PartyId>> {
         let case = self.case;
-        let has_conflicts = stages(case).any(|(id, stage)| stage.recuses_proposer || case.judging_body(id).is_some());
+        let has_conflicts = stages(case)
+            .any(|(id, stage)| stage.recuses_proposer || case.judging_body(id).is_some());
         if !has_conflicts || case.source().is_motion {
             return Vec::new();
         }
@@ -161,12 +198,21 @@ impl<'c> Request<'c> {
             let Participants { assembly, judges, n_represented, .. } = self.participants(id, None);
             let counts_groups = stage.mechanism.play().is_ok_and(|play| play != GameForm::Seats);
             for (at, (party, seat)) in assembly.seats.iter().enumerate() {
-                let (group, n_represented) = (if counts_groups { seat.group } else { 0 }, *n_represented.get(at).unwrap_or(&0));
-                note(*party, Role::Voter { group, weight: seat.weight, n_represented }, stage.recuses_proposer);
+                let (group, n_represented) = (
+                    if counts_groups { seat.group } else { 0 },
+                    *n_represented.get(at).unwrap_or(&0),
+                );
+                note(
+                    *party,
+                    Role::Voter { group, weight: seat.weight, n_represented },
+                    stage.recuses_proposer,
+                );
             }
             judges.into_iter().flatten().for_each(|party| note(party, Role::Judge, true));
             if stage.recuses_proposer && n_represented.iter().any(|n| *n > 0) {
-                self.seats(id).into_iter().for_each(|(party, _)| note(party, Role::Unique(party), true));
+                self.seats(id)
+                    .into_iter()
+                    .for_each(|(party, _)| note(party, Role::Unique(party), true));
             }
         }
         let mut sets: BTreeMap<Vec<(StageId, Role)>, Vec<PartyId>> = BTreeMap::new();
@@ -179,15 +225,20 @@ impl<'c> Request<'c> {
 
 /// Returns the stages that a request may enter.
 fn stages<'c>(case: &'c ProposalCase) -> impl Iterator<Item = (StageId, &'c Stage)> {
-    let leads_to = |id, from: &Stage| [from.on_pass, from.on_block, from.on_lapse].contains(&Next::Escalate(id));
+    let leads_to = |id, from: &Stage| {
+        [from.on_pass, from.on_block, from.on_lapse].contains(&Next::Escalate(id))
+    };
     let may_apply = move |(id, stage): &(StageId, &Stage)| {
-        stage.guard.holds(case.cost_band.cost()) || case.route.iter().any(|from| leads_to(*id, from))
+        stage.guard.holds(case.cost_band.cost())
+            || case.route.iter().any(|from| leads_to(*id, from))
     };
     (0..).map(StageId::at).zip(case.route).filter(may_apply)
 }
 
 /// Returns the bodies that may propose, decide or judge.
 fn bodies<'c>(case: &'c ProposalCase) -> impl Iterator<Item = BodyId> + 'c {
-    let on_the_way = stages(case).flat_map(|(id, _)| [case.deciding_body(id), case.judging_body(id)]).flatten();
-    on_the_way.chain(case.scenario.kinds[case.source().kind.idx()].admission.brought_by.iter().copied())
+    let on_the_way =
+        stages(case).flat_map(|(id, _)| [case.deciding_body(id), case.judging_body(id)]).flatten();
+    on_the_way
+        .chain(case.scenario.kinds[case.source().kind.idx()].admission.brought_by.iter().copied())
 }

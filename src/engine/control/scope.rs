@@ -1,5 +1,5 @@
-//! Finds what formal power leaves out: who holds the kinds of decision that count for little or nothing in it, and who can change
-//! the rules. All of it is as on the first day of run 0.
+//! Finds what formal power leaves out: who holds the kinds of decision that count for little or
+//! nothing in it, and who can change the rules. All of it is as on the first day of run 0.
 
 use super::flows::{Flow, flows, weighted};
 use super::formal_power::{MemberPower, both_games, distinct_routes};
@@ -32,7 +32,8 @@ pub struct Scope {
     pub amendments: Vec<(KindId, Option<Holder>)>,
     /// Whether power lies differently in any of those.
     pub amendments_differ: bool,
-    /// The fewest members who can change the rules, and who can pass most spending, if the first are fewer.
+    /// The fewest members who can change the rules, and who can pass most spending, if the first
+    /// are fewer.
     pub shortcut: Option<[usize; 2]>,
 }
 
@@ -41,42 +42,67 @@ impl Scope {
         let sim = Simulation::new(scenario, 0);
         let (world, flows) = (sim.world(), flows(sim.world().rules()));
         let Some(games) = both_games(world, &flows) else { return Scope::default() };
-        let mut scope = Scope { is_approximate: games.iter().any(|game| game.is_approximate), ..Scope::default() };
+        let mut scope = Scope {
+            is_approximate: games.iter().any(|game| game.is_approximate),
+            ..Scope::default()
+        };
         let counted = weighted(world, flows.iter());
         let weight = |kind: Option<KindId>| -> f64 {
-            counted.iter().filter(|(flow, _)| kind.is_none_or(|kind| flow.kind == kind)).map(|(_, weight)| weight).sum()
+            counted
+                .iter()
+                .filter(|(flow, _)| kind.is_none_or(|kind| flow.kind == kind))
+                .map(|(_, weight)| weight)
+                .sum()
         };
         let mut kinds = Vec::from_iter((0..scenario.kinds.len()).map(KindId::at));
-        let rate = |kind: KindId| scenario.sources.iter().filter(|it| it.kind == kind).map(|it| it.per_day).sum::<f64>();
+        let rate = |kind: KindId| {
+            scenario.sources.iter().filter(|it| it.kind == kind).map(|it| it.per_day).sum::<f64>()
+        };
         kinds.sort_by(|one, other| rate(*other).total_cmp(&rate(*one)));
         for kind in kinds {
-            // The kind that carries most weight is what the figure describes, except for those of its proposals that pay nothing.
+            // The kind that carries most weight is what the figure describes, except for those of
+            // its proposals that pay nothing.
             let is_main = 2.0 * weight(Some(kind)) > weight(None);
-            let is_left_out = |flow: &Flow| !is_main || !flow.pays() && flows.iter().any(Flow::pays);
-            let own = weighted(world, flows.iter().filter(|flow| flow.kind == kind && flow.is_fed() && is_left_out(flow)));
+            let is_left_out =
+                |flow: &Flow| !is_main || !flow.pays() && flows.iter().any(Flow::pays);
+            let own = weighted(
+                world,
+                flows.iter().filter(|flow| flow.kind == kind && flow.is_fed() && is_left_out(flow)),
+            );
             let called = name(&scenario.called(&scenario.kinds[kind.idx()].name));
             let called = if is_main { format!("unpaid {called}") } else { called };
-            let power = MemberPower::of(world, &distinct_routes(world, &own), Representation::InOffice);
-            scope.other_kinds.extend(power.filter(|it| differ(world, it, &games[0])).map(|it| (called, holder(world, &it))));
+            let power =
+                MemberPower::of(world, &distinct_routes(world, &own), Representation::InOffice);
+            scope.other_kinds.extend(
+                power
+                    .filter(|it| differ(world, it, &games[0]))
+                    .map(|it| (called, holder(world, &it))),
+            );
         }
         let mut motions = Vec::from_iter((0..scenario.sources.len()).map(SourceId::at));
         motions.retain(|source| scenario.change_moved_by(*source).is_some());
         motions.sort_by_key(|source| scenario.sources[source.idx()].kind);
         motions.dedup_by_key(|source| scenario.sources[source.idx()].kind);
-        let cases = Vec::from_iter(motions.into_iter().map(|source| ProposalCase::of_motion(world, source)));
+        let cases = Vec::from_iter(
+            motions.into_iter().map(|source| ProposalCase::of_motion(world, source)),
+        );
         for case in &cases {
             let power = MemberPower::of(world, &[(*case, 1.0)], Representation::InOffice);
-            scope.amendments_differ |= power.as_ref().is_some_and(|power| differ(world, power, &games[0]));
+            scope.amendments_differ |=
+                power.as_ref().is_some_and(|power| differ(world, power, &games[0]));
             scope.amendments.push((case.source().kind, power.map(|power| holder(world, &power))));
         }
-        let both = fewest(cases).and_then(|to_amend| Some([to_amend, fewest_to_spend(world, &counted)?]));
+        let both =
+            fewest(cases).and_then(|to_amend| Some([to_amend, fewest_to_spend(world, &counted)?]));
         Scope { shortcut: both.filter(|[to_amend, to_spend]| to_amend < to_spend), ..scope }
     }
 }
 
 /// Compares member by member; samples, which say little about one member, group by group.
 fn differ(world: &World, one: &MemberPower, other: &MemberPower) -> bool {
-    let moved = |one: &[f64], other: &[f64]| one.iter().zip(other).map(|(one, other)| (one - other).max(0.0)).sum::<f64>();
+    let moved = |one: &[f64], other: &[f64]| {
+        one.iter().zip(other).map(|(one, other)| (one - other).max(0.0)).sum::<f64>()
+    };
     match one.is_exact && other.is_exact {
         true => moved(&one.shares, &other.shares) > MIN_DIFFERENCE,
         false => moved(&one.by_group(world), &other.by_group(world)) > MIN_DIFFERENCE,
@@ -86,25 +112,35 @@ fn differ(world: &World, one: &MemberPower, other: &MemberPower) -> bool {
 fn holder(world: &World, power: &MemberPower) -> Holder {
     let scenario = world.scenario();
     let by_group = power.by_group(world).into_iter().enumerate();
-    let groups =
-        Vec::from_iter(by_group.map(|(at, share)| (scenario.groups[at].count, Holder { name: scenario.people(at), share })));
+    let groups = Vec::from_iter(by_group.map(|(at, share)| {
+        (scenario.groups[at].count, Holder { name: scenario.people(at), share })
+    }));
     let bodies = (0..).map(BodyId::at).zip(&scenario.bodies).map(|(id, body)| {
         let share = world.seats().members(id).map(|party| power.shares[party.idx()]).sum();
-        (world.seats().members(id).count() as u32, Holder { name: scenario.called(&body.name), share })
+        (
+            world.seats().members(id).count() as u32,
+            Holder { name: scenario.called(&body.name), share },
+        )
     });
     // Rounding must not turn a half into a majority.
-    let majorities = groups.iter().cloned().chain(bodies).filter(|(_, holder)| holder.share > 0.5 + 1e-9);
-    let strongest = || groups.iter().rev().max_by(|one, other| one.1.share.total_cmp(&other.1.share)).cloned();
+    let majorities =
+        groups.iter().cloned().chain(bodies).filter(|(_, holder)| holder.share > 0.5 + 1e-9);
+    let strongest =
+        || groups.iter().rev().max_by(|one, other| one.1.share.total_cmp(&other.1.share)).cloned();
     majorities.min_by_key(|(size, _)| *size).or_else(strongest).expect("a scenario has a group").1
 }
 
 /// Returns the fewest members who can carry any of these cases.
 fn fewest(cases: Vec<ProposalCase>) -> Option<usize> {
-    cases.iter().filter_map(|case| Some(case.analyse_procedure().control.ok()?.carry.smallest.len())).min()
+    cases
+        .iter()
+        .filter_map(|case| Some(case.analyse_procedure().control.ok()?.carry.smallest.len()))
+        .min()
 }
 
 /// Returns the fewest members who can carry a request on the route that takes most money.
 fn fewest_to_spend(world: &World, flows: &[(&Flow, f64)]) -> Option<usize> {
-    let (case, _) = distinct_routes(world, flows).into_iter().max_by(|one, other| one.1.total_cmp(&other.1))?;
+    let (case, _) =
+        distinct_routes(world, flows).into_iter().max_by(|one, other| one.1.total_cmp(&other.1))?;
     fewest(case.by_proposer())
 }

@@ -5,11 +5,13 @@ use super::formal_power::both_games;
 use crate::engine::Simulation;
 use crate::scenario::Scenario;
 
-/// Counts, by group, the members who can each stop more than half of the money that is asked for, in office or indirectly, with the
-/// rules and seats of the first day of run 0.
+/// Counts, by group, the members who can each stop more than half of the money that is asked for,
+/// in office or indirectly, with the rules and seats of the first day of run 0.
 pub fn veto_holders(scenario: &Scenario) -> Vec<u32> {
     let sim = Simulation::new(scenario, 0);
-    let games = both_games(sim.world(), &flows(sim.world().rules())).filter(|_| asks_for_money(scenario)).unwrap_or_default();
+    let games = both_games(sim.world(), &flows(sim.world().rules()))
+        .filter(|_| asks_for_money(scenario))
+        .unwrap_or_default();
     let mut counts = vec![0; scenario.groups.len()];
     for (party, group) in sim.world().parties().group().iter().enumerate() {
         counts[group.idx()] += u32::from(games.iter().any(|game| game.vetoes[party] > 0.5));

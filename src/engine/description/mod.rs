@@ -1,4 +1,5 @@
-//! The description of each mechanism, in Markdown. Its module's documentation and the ODD protocol both include it.
+//! The description of each mechanism, in Markdown. Its module's documentation and the ODD protocol
+//! both include it.
 
 pub const ADVERSARY: &str = include_str!("adversary.md");
 pub const ATTENTION: &str = include_str!("attention.md");

@@ -1,4 +1,5 @@
-//! Finds changes that can never begin or do nothing, and motions that come too late or that members cannot judge.
+//! Finds changes that can never begin or do nothing, and motions that come too late or that members
+//! cannot judge.
 
 use super::length;
 use crate::control::bands;
@@ -7,18 +8,26 @@ use folkmoot_base::format;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{ChangeId, GroupId, Money, Ticks};
 
-/// Returns these flaws of every live change. What only waits for a change that cannot begin is not told.
+/// Returns these flaws of every live change. What only waits for a change that cannot begin is not
+/// told.
 pub fn defects(scenario: &Scenario) -> Vec<Defect> {
-    let (starts, mut stuck, mut found) = (scenario.earliest_starts(), ChangeSet::default(), Vec::new());
+    let (starts, mut stuck, mut found) =
+        (scenario.earliest_starts(), ChangeSet::default(), Vec::new());
     for id in scenario.live_changes() {
         let change = &scenario.changes[id.idx()];
         if scenario.with_prerequisites(id).iter().any(|other| stuck.contains(other)) {
             continue;
         }
-        let obstacle = too_late(scenario, change, starts[id.idx()].unwrap_or_default()).or_else(|| closed_gate(scenario, id));
+        let obstacle = too_late(scenario, change, starts[id.idx()].unwrap_or_default())
+            .or_else(|| closed_gate(scenario, id));
         stuck = stuck.with(id, obstacle.is_some());
         let never = obstacle.map(|(key, why, hint)| {
-            Defect::new(Flaw::IdleChange, key, format!("`{}` can never begin: {why}", change.name), hint)
+            Defect::new(
+                Flaw::IdleChange,
+                key,
+                format!("`{}` can never begin: {why}", change.name),
+                hint,
+            )
         });
         let idle = never.or_else(|| no_effect(scenario, id)).or_else(|| blind_vote(scenario, id));
         let own = idle.into_iter().chain(late_confirmation(scenario, id));
@@ -31,8 +40,17 @@ pub fn defects(scenario: &Scenario) -> Vec<Defect> {
 type Obstacle = (String, String, String);
 
 fn too_late(scenario: &Scenario, change: &Change, start: Ticks) -> Option<Obstacle> {
-    let lengths = [("after", Ticks(0)), ("every", change.every.unwrap_or_default()), ("wait", change.wait), ("at", change.at)];
-    let (key, _) = lengths.into_iter().filter(|(_, length)| length.0 > 0).max_by_key(|(_, length)| *length).unwrap_or(lengths[0]);
+    let lengths = [
+        ("after", Ticks(0)),
+        ("every", change.every.unwrap_or_default()),
+        ("wait", change.wait),
+        ("at", change.at),
+    ];
+    let (key, _) = lengths
+        .into_iter()
+        .filter(|(_, length)| length.0 > 0)
+        .max_by_key(|(_, length)| *length)
+        .unwrap_or(lengths[0]);
     let [soonest, run] = [start, scenario.horizon].map(|ticks| length(scenario, ticks.0.into()));
     let counting = match (change.after != ChangeSet::default(), change.proposed.is_some()) {
         (true, true) => ", counting its prerequisites and its motion",
@@ -41,47 +59,77 @@ fn too_late(scenario: &Scenario, change: &Change, start: Ticks) -> Option<Obstac
         (false, false) => "",
     };
     let why = format!("it is due after {soonest} at the earliest{counting}, and a run lasts {run}");
-    (start >= scenario.horizon).then(|| (key.to_owned(), why, "let it begin sooner, or lengthen the `horizon`".to_owned()))
+    (start >= scenario.horizon)
+        .then(|| (key.to_owned(), why, "let it begin sooner, or lengthen the `horizon`".to_owned()))
 }
 
 fn closed_gate(scenario: &Scenario, id: ChangeId) -> Option<Obstacle> {
     let change = &scenario.changes[id.idx()];
     if change.chance.is_some_and(|rate| rate <= 0.0) {
-        return Some(("chance".to_owned(), "its `chance` is 0".to_owned(), "raise it, or write `never = true`".to_owned()));
+        return Some((
+            "chance".to_owned(),
+            "its `chance` is 0".to_owned(),
+            "raise it, or write `never = true`".to_owned(),
+        ));
     }
     let mover = change.proposed.map(|source| scenario.sources[source.idx()].body);
-    if let Some(body) = mover.filter(|body| most_members(scenario, id, Some(Among::Body(*body))) == 0) {
-        let why = format!("`{}` has no members before it, so nobody can bring the motion", scenario.bodies[body.idx()].name);
-        return Some(("proposed.body".to_owned(), why, "name a body that has members by then".to_owned()));
+    if let Some(body) =
+        mover.filter(|body| most_members(scenario, id, Some(Among::Body(*body))) == 0)
+    {
+        let why = format!(
+            "`{}` has no members before it, so nobody can bring the motion",
+            scenario.bodies[body.idx()].name
+        );
+        return Some((
+            "proposed.body".to_owned(),
+            why,
+            "name a body that has members by then".to_owned(),
+        ));
     }
-    let unmet: Option<Vec<Obstacle>> = change.when.iter().map(|entry| unmet_condition(scenario, id, entry)).collect();
+    let unmet: Option<Vec<Obstacle>> =
+        change.when.iter().map(|entry| unmet_condition(scenario, id, entry)).collect();
     unmet?.into_iter().next().map(|(key, why, hint)| (format!("when.0.{key}"), why, hint))
 }
 
 fn unmet_condition(scenario: &Scenario, id: ChangeId, entry: &Conditions) -> Option<Obstacle> {
-    let obstacle = |key: &str, why: &str, hint: &str| Some((key.to_owned(), why.to_owned(), hint.to_owned()));
-    if entry.thefts_found.is_some_and(|range| range.above.is_some()) && scenario.organisation.adversary.is_none() {
+    let obstacle =
+        |key: &str, why: &str, hint: &str| Some((key.to_owned(), why.to_owned(), hint.to_owned()));
+    if entry.thefts_found.is_some_and(|range| range.above.is_some())
+        && scenario.organisation.adversary.is_none()
+    {
         let hint = "add an `[adversary]`, or ignore this if the change is meant for `stress`, which brings its own";
         return obstacle("thefts_found", "without an adversary there are no thefts to find", hint);
     }
     if let Some(survey) = entry.unhappy {
         if survey.response.num == 0 || most_members(scenario, id, survey.of) == 0 {
-            return obstacle("unhappy", "nobody answers its survey", "ask members who are there, with a `response` above 0");
+            return obstacle(
+                "unhappy",
+                "nobody answers its survey",
+                "ask members who are there, with a `response` above 0",
+            );
         }
         if survey.above.is_some_and(|share| share.num >= share.den) {
-            return obstacle("unhappy", "no share is above 100 %", "lower `above`, which must be exceeded");
+            return obstacle(
+                "unhappy",
+                "no share is above 100 %",
+                "lower `above`, which must be exceeded",
+            );
         }
     }
-    let (least, most) = entry.members.and_then(|count| Some((count.above?.0, most_members(scenario, id, count.of))))?;
+    let (least, most) = entry
+        .members
+        .and_then(|count| Some((count.above?.0, most_members(scenario, id, count.of))))?;
     let why = format!(
         "it needs more than {} members, and there are at most {} before it",
         format::trimmed(least, 2),
         format::count(most)
     );
-    obstacle("members", &why, "lower `above`, or let more members come by `joins`").filter(|_| f64::from(most) <= least)
+    obstacle("members", &why, "lower `above`, or let more members come by `joins`")
+        .filter(|_| f64::from(most) <= least)
 }
 
-/// Returns an upper bound on the members of a group, a body or the organisation before a change first begins.
+/// Returns an upper bound on the members of a group, a body or the organisation before a change
+/// first begins.
 fn most_members(scenario: &Scenario, id: ChangeId, among: Option<Among>) -> u32 {
     let mut earlier = scenario.live_changes();
     earlier.retain(|other| !scenario.with_prerequisites(*other).contains(id));
@@ -97,22 +145,30 @@ fn most_members(scenario: &Scenario, id: ChangeId, among: Option<Among>) -> u32 
         });
         let comes = !group.membership.later || brought.clone().next().is_some();
         let is_open = comes && group.membership.joins.is_some();
-        if is_open { u32::MAX } else { brought.fold(scenario.n_founders(id), u32::saturating_add) }.min(group.n_rows())
+        if is_open { u32::MAX } else { brought.fold(scenario.n_founders(id), u32::saturating_add) }
+            .min(group.n_rows())
     };
     let counts = |group: &GroupId| match among {
         None => true,
         Some(Among::Group(only)) => *group == only,
         Some(Among::Body(body)) => scenario.all_versions().any(|(_, changes, rules)| {
-            changes.iter().all(|change| earlier.contains(&change)) && rules.bodies[body.idx()].groups.contains(group)
+            changes.iter().all(|change| earlier.contains(&change))
+                && rules.bodies[body.idx()].groups.contains(group)
         }),
     };
-    (0..scenario.groups.len()).map(GroupId::at).filter(counts).map(of_group).fold(0, u32::saturating_add)
+    (0..scenario.groups.len())
+        .map(GroupId::at)
+        .filter(counts)
+        .map(of_group)
+        .fold(0, u32::saturating_add)
 }
 
 /// Returns the rules without and with a change, for every version that has its edits.
 fn version_pairs(scenario: &Scenario, id: ChangeId) -> impl Iterator<Item = [&Scenario; 2]> {
     let with = scenario.all_versions().filter(move |(_, changes, _)| changes.contains(id));
-    with.filter_map(move |(_, changes, rules)| Some([scenario.version(scenario.version_under(changes.with(id, false))?), rules]))
+    with.filter_map(move |(_, changes, rules)| {
+        Some([scenario.version(scenario.version_under(changes.with(id, false))?), rules])
+    })
 }
 
 fn no_effect(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
@@ -120,44 +176,72 @@ fn no_effect(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     let editable = |rules: &Scenario| {
         let (Scenario { kinds, bodies, cells, sources, .. }, it) = (rules, &rules.organisation);
         let dues = Vec::from_iter(rules.groups.iter().map(|group| group.dues));
-        format!("{:?}", (kinds, bodies, cells, sources, dues, &it.exit, &it.sanctions, &it.audit, &it.treasury))
+        format!(
+            "{:?}",
+            (kinds, bodies, cells, sources, dues, &it.exit, &it.sanctions, &it.audit, &it.treasury)
+        )
     };
     let is_awaited = scenario.changes.iter().any(|other| other.after.contains(id));
-    if is_awaited || !change.effects.is_empty() || version_pairs(scenario, id).any(|[old, new]| editable(old) != editable(new)) {
+    if is_awaited
+        || !change.effects.is_empty()
+        || version_pairs(scenario, id).any(|[old, new]| editable(old) != editable(new))
+    {
         return None;
     }
-    let why = if change.edits.is_empty() { "it has no `set` and no `does`" } else { "its edits repeat the rules in force" };
+    let why = if change.edits.is_empty() {
+        "it has no `set` and no `does`"
+    } else {
+        "its edits repeat the rules in force"
+    };
     let message = format!("`{}` does nothing: {why}, and no change comes `after` it", change.name);
-    Some(Defect::new(Flaw::IdleChange, "set", message, "say what it changes in `set` or `does`, or remove it"))
+    Some(Defect::new(
+        Flaw::IdleChange,
+        "set",
+        message,
+        "say what it changes in `set` or `does`, or remove it",
+    ))
 }
 
-/// A motion whose merit is 0 whatever has happened: members only foresee the effect of stages outside the proposing cell.
+/// A motion whose merit is 0 whatever has happened: members only foresee the effect of stages
+/// outside the proposing cell.
 fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
-    let change = Some(&scenario.changes[id.idx()]).filter(|change| change.proposed.is_some() && change.merit.abs() <= 0.0)?;
+    let change = Some(&scenario.changes[id.idx()])
+        .filter(|change| change.proposed.is_some() && change.merit.abs() <= 0.0)?;
     let differs = |rules: [&Scenario; 2], source: &Source| {
         let routes = rules.map(|rules| &rules.kinds[source.kind.idx()].route);
         let way = |at: usize, cost: Money| {
             let stages = routes[at].iter().filter(move |stage| stage.guard.holds(cost));
             let asked = stages.map(|stage| (stage, stage.decider.body(source.own_body)));
-            asked.filter(|(_, body)| source.cell().is_none() || *body != Some(source.own_body)).map(move |(stage, body)| {
-                let body = body.map(|body| &rules[at].bodies[body.idx()]);
-                let meets = body.and_then(|body| body.meets.as_ref()).filter(|_| stage.at_meeting);
-                (
-                    &stage.mechanism,
-                    stage.lapses_after,
-                    body.map(|body| &body.groups),
-                    meets.map(|it| (it.every, it.attendance, &it.convening)),
-                )
-            })
+            asked.filter(|(_, body)| source.cell().is_none() || *body != Some(source.own_body)).map(
+                move |(stage, body)| {
+                    let body = body.map(|body| &rules[at].bodies[body.idx()]);
+                    let meets =
+                        body.and_then(|body| body.meets.as_ref()).filter(|_| stage.at_meeting);
+                    (
+                        &stage.mechanism,
+                        stage.lapses_after,
+                        body.map(|body| &body.groups),
+                        meets.map(|it| (it.every, it.attendance, &it.convening)),
+                    )
+                },
+            )
         };
         routes.into_iter().flat_map(bands).any(|band| !way(0, band.cost()).eq(way(1, band.cost())))
     };
     let is_used = |(at, source): &(usize, &Source)| {
-        let is_attack = scenario.organisation.adversary.as_ref().is_some_and(|adversary| adversary.source.idx() == *at);
-        !source.is_motion && (is_attack || scenario.all_versions().any(|(.., rules)| rules.sources[*at].per_day > 0.0))
+        let is_attack = scenario
+            .organisation
+            .adversary
+            .as_ref()
+            .is_some_and(|adversary| adversary.source.idx() == *at);
+        !source.is_motion
+            && (is_attack
+                || scenario.all_versions().any(|(.., rules)| rules.sources[*at].per_day > 0.0))
     };
     let sources = Vec::from_iter(scenario.sources.iter().enumerate().filter(is_used));
-    if version_pairs(scenario, id).any(|rules| sources.iter().any(|(_, source)| differs(rules, source))) {
+    if version_pairs(scenario, id)
+        .any(|rules| sources.iter().any(|(_, source)| differs(rules, source)))
+    {
         return None;
     }
     let message = format!(
@@ -168,12 +252,16 @@ fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     Some(Defect::new(Flaw::BlindVote, "proposed", message, hint))
 }
 
-/// A change expires in the morning and a verdict takes effect in the evening, so that an equal length is too late.
+/// A change expires in the morning and a verdict takes effect in the evening, so that an equal
+/// length is too late.
 fn late_confirmation(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
-    let (change, rules) = (&scenario.changes[id.idx()], scenario.rules_under(scenario.with_prerequisites(id)));
-    let (confirm, lasts, source) = (change.confirm?, change.lasts?, &scenario.sources[change.proposed?.idx()]);
+    let (change, rules) =
+        (&scenario.changes[id.idx()], scenario.rules_under(scenario.with_prerequisites(id)));
+    let (confirm, lasts, source) =
+        (change.confirm?, change.lasts?, &scenario.sources[change.proposed?.idx()]);
     let timing = rules.timing(&rules.kinds[source.kind.idx()], Money(0), &[source.body]);
-    let verdict = timing.worst.ok().or(timing.best).filter(|verdict| confirm + *verdict >= lasts)?;
+    let verdict =
+        timing.worst.ok().or(timing.best).filter(|verdict| confirm + *verdict >= lasts)?;
     let show = |ticks: Ticks| length(scenario, ticks.0.into());
     let message = format!(
         "`{}` can expire before it is confirmed: the motion is brought after {} and may take {}, but the change lasts {}",
@@ -183,7 +271,9 @@ fn late_confirmation(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
         show(lasts)
     );
     let hint = match lasts.0.checked_sub(verdict.0.saturating_add(1)).filter(|latest| *latest > 0) {
-        Some(latest) => format!("write `confirm = \"{}\"` or less, or lengthen `lasts`", show(Ticks(latest))),
+        Some(latest) => {
+            format!("write `confirm = \"{}\"` or less, or lengthen `lasts`", show(Ticks(latest)))
+        }
         None => format!("write `lasts = \"{}\"` or more", show(confirm + verdict + Ticks(1))),
     };
     Some(Defect::new(Flaw::LateConfirmation, "confirm", message, hint))

@@ -1,4 +1,5 @@
-//! Finds changes by which few people can get power or keep it: easy amendments, and temporary power that does not end.
+//! Finds changes by which few people can get power or keep it: easy amendments, and temporary power
+//! that does not end.
 
 use super::length;
 use crate::control::{Procedure, procedures};
@@ -28,12 +29,19 @@ pub fn defects(scenario: &Scenario) -> Vec<Defect> {
     let mut found = Vec::new();
     for id in scenario.live_changes() {
         let (change, with) = (&scenario.changes[id.idx()], scenario.with_prerequisites(id));
-        let matters = change.proposed.is_some() || change.lasts.is_some() || change.when.iter().any(is_crisis);
+        let matters = change.proposed.is_some()
+            || change.lasts.is_some()
+            || change.when.iter().any(is_crisis);
         if change.edits.is_empty() || !matters {
             continue;
         }
-        let Some((before, after)) = Side::of(scenario, with.with(id, false)).zip(Side::of(scenario, with)) else { continue };
-        let lasting = concentration(&before, &after).and_then(|moved| lasting_power(change, &after.rules, &moved));
+        let Some((before, after)) =
+            Side::of(scenario, with.with(id, false)).zip(Side::of(scenario, with))
+        else {
+            continue;
+        };
+        let lasting = concentration(&before, &after)
+            .and_then(|moved| lasting_power(change, &after.rules, &moved));
         let own = weak_amendment(scenario, change, [&before, &after]).into_iter().chain(lasting);
         found.extend(own.map(|defect| defect.within(&format!("changes.{}", change.name))));
     }
@@ -50,7 +58,8 @@ impl Side {
         self.procedures.iter().filter(move |way| way.kind == kind && way.band.contains(cost))
     }
 
-    /// Returns the fewest members who can carry any decision of a kind and cost; `None` if that is unknown.
+    /// Returns the fewest members who can carry any decision of a kind and cost; `None` if that is
+    /// unknown.
     fn fewest(&self, kind: KindId, cost: Money) -> Option<usize> {
         self.ways(kind, cost).filter_map(n_to_carry).min()
     }
@@ -66,7 +75,9 @@ fn n_to_carry(way: &Procedure) -> Option<usize> {
 /// Returns a kind and a cost for every range of costs in which neither side's route changes.
 fn cases(sides: [&Side; 2]) -> Vec<(KindId, Money)> {
     let ways = sides.into_iter().flat_map(|side| &side.procedures);
-    let mut cases = Vec::from_iter(ways.map(|way| (way.kind, if way.motion.is_some() { Money(0) } else { way.band.cost() })));
+    let mut cases = Vec::from_iter(
+        ways.map(|way| (way.kind, if way.motion.is_some() { Money(0) } else { way.band.cost() })),
+    );
     cases.sort_unstable();
     cases.dedup();
     cases
@@ -75,22 +86,40 @@ fn cases(sides: [&Side; 2]) -> Vec<(KindId, Money)> {
 /// Returns whether conditions describe trouble: thefts, departures, queues or a lack of money.
 fn is_crisis(entry: &Conditions) -> bool {
     let counts = [entry.thefts_found, entry.suspected, entry.exits, entry.delay_days];
-    counts.into_iter().flatten().map(|range| range.bounds()).chain(entry.backlog).any(|range| range.above.is_some())
+    counts
+        .into_iter()
+        .flatten()
+        .map(|range| range.bounds())
+        .chain(entry.backlog)
+        .any(|range| range.above.is_some())
         || entry.runway_days.is_some_and(|range| range.at_most.is_some())
 }
 
 /// Describes the decisions of a kind that share their way with one of this cost on both sides.
 fn describe(sides: [&Side; 2], kind: KindId, cost: Money) -> String {
-    let (rules, bands) = (&sides[0].rules, sides.map(|side| side.ways(kind, cost).next().map(|way| way.band)));
-    let above = bands.iter().filter_map(|band| band.as_ref()?.above).max().map(|limit| ("above", limit));
-    let at_most = bands.iter().filter_map(|band| band.as_ref()?.at_most).min().map(|limit| ("up to", limit));
-    let limits = above.into_iter().chain(at_most).map(|(word, limit)| format!(" {word} {}", exact_money(&rules.currency, limit)));
-    format!("`{}` decisions{}", rules.kinds[kind.idx()].name, limits.collect::<Vec<_>>().join(" and"))
+    let (rules, bands) =
+        (&sides[0].rules, sides.map(|side| side.ways(kind, cost).next().map(|way| way.band)));
+    let above =
+        bands.iter().filter_map(|band| band.as_ref()?.above).max().map(|limit| ("above", limit));
+    let at_most =
+        bands.iter().filter_map(|band| band.as_ref()?.at_most).min().map(|limit| ("up to", limit));
+    let limits = above
+        .into_iter()
+        .chain(at_most)
+        .map(|(word, limit)| format!(" {word} {}", exact_money(&rules.currency, limit)));
+    format!(
+        "`{}` decisions{}",
+        rules.kinds[kind.idx()].name,
+        limits.collect::<Vec<_>>().join(" and")
+    )
 }
 
 fn concentration(before: &Side, after: &Side) -> Option<Concentration> {
     cases([before, after]).into_iter().find_map(|(kind, cost)| {
-        let (old, new) = before.fewest(kind, cost).zip(after.fewest(kind, cost)).filter(|(old, new)| new < old)?;
+        let (old, new) = before
+            .fewest(kind, cost)
+            .zip(after.fewest(kind, cost))
+            .filter(|(old, new)| new < old)?;
         let (what, old) = (describe([before, after], kind, cost), count(old as u32));
         let clause = match new {
             0 => format!("{what} need nobody's approval instead of that of {old}"),
@@ -105,43 +134,76 @@ fn lasting_power(change: &Change, rules: &Scenario, moved: &Concentration) -> Op
     let Some(lasts) = change.lasts else {
         let message = format!("`{name}` begins in a crisis and never ends: from then on {clause}");
         let hint = "add `lasts = \"60 days\"` and `pending = \"restart\"`; `again_after` lets it return in the next crisis";
-        return change.when.iter().any(is_crisis).then(|| Defect::new(Flaw::LastingPower, "when", message, hint));
+        return change
+            .when
+            .iter()
+            .any(is_crisis)
+            .then(|| Defect::new(Flaw::LastingPower, "when", message, hint));
     };
-    let proposers = Vec::from_iter(rules.sources.iter().filter(|source| source.kind == moved.kind).map(|source| source.own_body));
+    let proposers = Vec::from_iter(
+        rules
+            .sources
+            .iter()
+            .filter(|source| source.kind == moved.kind)
+            .map(|source| source.own_body),
+    );
     let longer = match rules.timing(&rules.kinds[moved.kind.idx()], moved.cost, &proposers).worst {
         Ok(Ticks(0)) => return None,
         Ok(takes) => format!("up to {} later", length(rules, takes.0.into())),
         Err(_) => "at any later time".to_owned(),
     };
     let lasts = length(rules, lasts.0.into());
-    let message = format!("the power of `{name}` outlives its {lasts}: {clause} that are submitted by then, {longer}");
+    let message = format!(
+        "the power of `{name}` outlives its {lasts}: {clause} that are submitted by then, {longer}"
+    );
     let hint = "write `pending = \"restart\"`, so that open proposals return to the usual route when it expires";
-    (change.pending == Pending::Finish).then(|| Defect::new(Flaw::LastingPower, "lasts", message, hint))
+    (change.pending == Pending::Finish)
+        .then(|| Defect::new(Flaw::LastingPower, "lasts", message, hint))
 }
 
-/// A motion that fewer members can carry than a decision needs in the stages which the motion alters.
-fn weak_amendment(scenario: &Scenario, change: &Change, sides @ [before, after]: [&Side; 2]) -> Option<Defect> {
+/// A motion that fewer members can carry than a decision needs in the stages which the motion
+/// alters.
+fn weak_amendment(
+    scenario: &Scenario,
+    change: &Change,
+    sides @ [before, after]: [&Side; 2],
+) -> Option<Defect> {
     let by = scenario.sources[change.proposed?.idx()].kind;
-    let amending = before.ways(by, Money(0)).filter(|way| way.motion.is_some_and(|motion| motion.is_amendment));
+    let amending = before
+        .ways(by, Money(0))
+        .filter(|way| way.motion.is_some_and(|motion| motion.is_amendment));
     // A route that asks nobody has a warning of its own.
     let n_amending = amending.filter_map(n_to_carry).min().filter(|n| *n > 0)?;
     let needed = |(kind, cost): (KindId, Money)| {
         let [old, new] = sides.map(|side| &side.rules.kinds[kind.idx()].route);
         let of_way = |way: &Procedure| {
-            let (control, own) = (way.control.as_ref().ok()?, before.rules.sources[way.source.idx()].own_body);
+            let (control, own) =
+                (way.control.as_ref().ok()?, before.rules.sources[way.source.idx()].own_body);
             let is_altered = |id: &&StageId| {
                 let stage = &old[id.idx()];
-                let [then, now] =
-                    [before, after].map(|side| stage.decider.body(own).map(|it| &side.rules.bodies[it.idx()].groups));
+                let [then, now] = [before, after].map(|side| {
+                    stage.decider.body(own).map(|it| &side.rules.bodies[it.idx()].groups)
+                });
                 then != now || !new.iter().any(|other| asks_the_same(stage, other, cost))
             };
-            let bodies = Vec::from_iter(way.stages.iter().filter(is_altered).filter_map(|id| old[id.idx()].decider.body(own)));
-            let sits = |party: &&_| control.bodies.iter().any(|(body, members)| bodies.contains(body) && members.contains(party));
+            let bodies = Vec::from_iter(
+                way.stages
+                    .iter()
+                    .filter(is_altered)
+                    .filter_map(|id| old[id.idx()].decider.body(own)),
+            );
+            let sits = |party: &&_| {
+                control
+                    .bodies
+                    .iter()
+                    .any(|(body, members)| bodies.contains(body) && members.contains(party))
+            };
             control.carry.is_proven.then(|| control.carry.smallest.iter().filter(sits).count())
         };
         Some((before.ways(kind, cost).filter_map(of_way).min()?, kind, cost))
     };
-    let (n_needed, kind, cost) = cases(sides).into_iter().filter_map(needed).max().filter(|(n, ..)| *n > n_amending)?;
+    let (n_needed, kind, cost) =
+        cases(sides).into_iter().filter_map(needed).max().filter(|(n, ..)| *n > n_amending)?;
     let message = format!(
         "{} can pass `{}`, which amends a rule that needs {} to carry {}",
         counted(n_amending as u32, "member"),
@@ -160,12 +222,23 @@ fn weak_amendment(scenario: &Scenario, change: &Change, sides @ [before, after]:
 /// Returns whether two stages put a proposal of this cost to the same members under the same rule.
 fn asks_the_same(old: &Stage, new: &Stage, cost: Money) -> bool {
     let [old, new] = [old, new].map(|stage| {
-        let entry = (stage.guard.holds(cost), stage.guard.only_escalated, stage.recuses_proposer, stage.recuses_beneficiaries);
+        let entry = (
+            stage.guard.holds(cost),
+            stage.guard.only_escalated,
+            stage.recuses_proposer,
+            stage.recuses_beneficiaries,
+        );
         (
             stage.decider,
             &stage.mechanism,
             stage.judge,
-            (stage.chair, stage.chair_office, stage.optional, &stage.recused_groups, stage.meeting_quorum),
+            (
+                stage.chair,
+                stage.chair_office,
+                stage.optional,
+                &stage.recused_groups,
+                stage.meeting_quorum,
+            ),
             entry,
             std::mem::discriminant(&stage.on_block),
         )
@@ -180,6 +253,11 @@ pub(super) fn compatible_changes(scenario: &Scenario, in_force: ChangeSet) -> Ch
         let sends_away = change.effects.iter().any(|effect| matches!(effect, Effect::Leaves(_)));
         in_force.contains(id) || (change.edits.is_empty() || change.lasts.is_some()) && !sends_away
     };
-    let begun = scenario.live_changes().into_iter().filter(|id| scenario.with_prerequisites(*id).iter().all(fits));
-    begun.chain(in_force.iter()).fold(in_force, |set, change| ChangeSet(set.0 | scenario.with_prerequisites(change).0))
+    let begun = scenario
+        .live_changes()
+        .into_iter()
+        .filter(|id| scenario.with_prerequisites(*id).iter().all(fits));
+    begun
+        .chain(in_force.iter())
+        .fold(in_force, |set, change| ChangeSet(set.0 | scenario.with_prerequisites(change).0))
 }

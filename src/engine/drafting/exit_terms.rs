@@ -14,25 +14,43 @@ enum When {
     From(Ticks),
 }
 
-/// Returns a warning for each `leaves` without notice, each funder's `turnover` and a dismissal that overrides terms of exit.
+/// Returns a warning for each `leaves` without notice, each funder's `turnover` and a dismissal
+/// that overrides terms of exit.
 pub fn defects(scenario: &Scenario) -> Vec<Defect> {
     let starts = scenario.earliest_starts();
-    let mut found = Vec::from_iter(scenario.groups.iter().filter_map(|group| turnover_defect(scenario, group, &starts)));
+    let mut found = Vec::from_iter(
+        scenario.groups.iter().filter_map(|group| turnover_defect(scenario, group, &starts)),
+    );
     for id in scenario.live_changes() {
-        let Some(start) = starts[id.idx()].filter(|start| *start < scenario.horizon) else { continue };
+        let Some(start) = starts[id.idx()].filter(|start| *start < scenario.horizon) else {
+            continue;
+        };
         let change = &scenario.changes[id.idx()];
-        let is_dated = scenario.with_prerequisites(id).iter().all(|other| has_fixed_date(&scenario.changes[other.idx()]));
+        let is_dated = scenario
+            .with_prerequisites(id)
+            .iter()
+            .all(|other| has_fixed_date(&scenario.changes[other.idx()]));
         let when = if is_dated { When::On(start) } else { When::From(start) };
         for (at, effect) in change.effects.iter().enumerate() {
             let Effect::Leaves(Movement { group, notice: false, .. }) = *effect else { continue };
             // Closing a team is no resignation.
-            if scenario.cells.iter().any(|cell| cell.group == group) && !scenario.groups[group.idx()].is_funder() {
+            if scenario.cells.iter().any(|cell| cell.group == group)
+                && !scenario.groups[group.idx()].is_funder()
+            {
                 continue;
             }
             let Some(terms) = overridden_terms(scenario, &starts, when, Some(id)) else { continue };
-            let message = format!("`{}` leaves at once, which overrides {terms}", scenario.groups[group.idx()].name);
+            let message = format!(
+                "`{}` leaves at once, which overrides {terms}",
+                scenario.groups[group.idx()].name
+            );
             let hint = "unless that is intended, add `notice = true`: members then give notice as soon as the terms allow";
-            found.push(Defect::new(Flaw::BypassedRule, format!("changes.{}.does.{at}.leaves", change.name), message, hint));
+            found.push(Defect::new(
+                Flaw::BypassedRule,
+                format!("changes.{}.does.{at}.leaves", change.name),
+                message,
+                hint,
+            ));
         }
     }
     found.extend(dismissal_defect(scenario));
@@ -40,15 +58,24 @@ pub fn defects(scenario: &Scenario) -> Vec<Defect> {
 }
 
 fn has_fixed_date(change: &Change) -> bool {
-    change.when.is_empty() && change.chance.is_none() && change.proposed.is_none() && change.again_after.is_none()
+    change.when.is_empty()
+        && change.chance.is_none()
+        && change.proposed.is_none()
+        && change.again_after.is_none()
 }
 
 fn turnover_defect(scenario: &Scenario, group: &Group, starts: &[Option<Ticks>]) -> Option<Defect> {
     group.membership.turnover.filter(|rate| rate.count > 0.0 && group.is_funder())?;
     let terms = overridden_terms(scenario, starts, When::From(Ticks(1)), None)?;
     let is_cell = scenario.cells.iter().any(|cell| cell.name == group.name);
-    let path = format!("{}.turnover", if is_cell { format!("cells.{}", group.name) } else { format!("people.{}", group.name) });
-    let message = format!("a funder in `{}` leaves by `turnover` at once, which overrides {terms}", group.name);
+    let path = format!(
+        "{}.turnover",
+        if is_cell { format!("cells.{}", group.name) } else { format!("people.{}", group.name) }
+    );
+    let message = format!(
+        "a funder in `{}` leaves by `turnover` at once, which overrides {terms}",
+        group.name
+    );
     let hint = format!(
         "unless that is intended, replace it with a change that has a `chance`, `again_after` and \
          `does = [{{ leaves = {{ group = \"{}\", count = 1, notice = true }} }}]`",
@@ -60,35 +87,53 @@ fn turnover_defect(scenario: &Scenario, group: &Group, starts: &[Option<Ticks>])
 /// A dismissal is meant to be immediate, but not to free money that is locked in.
 fn dismissal_defect(scenario: &Scenario) -> Option<Defect> {
     let exit = &scenario.organisation.exit;
-    let sanctions = scenario.organisation.sanctions.as_ref().filter(|sanctions| sanctions.dismiss.is_some())?;
+    let sanctions =
+        scenario.organisation.sanctions.as_ref().filter(|sanctions| sanctions.dismiss.is_some())?;
     let can_be_accused = |(at, group): (usize, &Group)| {
-        let proposes =
-            scenario.paying_sources().any(|source| scenario.bodies[source.body.idx()].groups.iter().any(|id| id.idx() == at));
+        let proposes = scenario.paying_sources().any(|source| {
+            scenario.bodies[source.body.idx()].groups.iter().any(|id| id.idx() == at)
+        });
         group.is_funder() && (proposes || sanctions.complaints.is_some())
     };
-    let is_paid_early =
-        exit.lock_up.0 > 0 && exit.takes != Takes::Nothing && scenario.groups.iter().enumerate().any(can_be_accused);
+    let is_paid_early = exit.lock_up.0 > 0
+        && exit.takes != Takes::Nothing
+        && scenario.groups.iter().enumerate().any(can_be_accused);
     let message = "a dismissed funder is paid out at once, which overrides `exit.lock_up`";
-    let hint = "unless that is intended, replace `dismiss` with `suspend`, or with a body's `removal`";
+    let hint =
+        "unless that is intended, replace `dismiss` with `suspend`, or with a body's `removal`";
     is_paid_early.then(|| Defect::new(Flaw::BypassedRule, "sanctions.dismiss", message, hint))
 }
 
-/// Lists the terms that a departure ignores, in any version that can be in force then; `None` if there are none.
+/// Lists the terms that a departure ignores, in any version that can be in force then; `None` if
+/// there are none.
 ///
-/// * `cause`: the change that sends members away. Its own edits are in force, and the lasting ones of its prerequisites.
-fn overridden_terms(scenario: &Scenario, starts: &[Option<Ticks>], when: When, cause: Option<ChangeId>) -> Option<String> {
+/// * `cause`: the change that sends members away. Its own edits are in force, and the lasting ones
+///   of its prerequisites.
+fn overridden_terms(
+    scenario: &Scenario,
+    starts: &[Option<Ticks>],
+    when: When,
+    cause: Option<ChangeId>,
+) -> Option<String> {
     let begun = cause.map_or_else(ChangeSet::default, |id| scenario.with_prerequisites(id));
     let is_possible = |in_force: ChangeSet| {
-        scenario.changes.iter().zip(starts).enumerate().filter(|(_, (change, _))| !change.edits.is_empty()).all(
-            |(at, (change, start))| {
+        scenario
+            .changes
+            .iter()
+            .zip(starts)
+            .enumerate()
+            .filter(|(_, (change, _))| !change.edits.is_empty())
+            .all(|(at, (change, start))| {
                 let id = ChangeId::at(at);
-                let can_have_begun = start.is_some_and(|start| !matches!(when, When::On(day) if day < start));
+                let can_have_begun =
+                    start.is_some_and(|start| !matches!(when, When::On(day) if day < start));
                 let is_certain = cause == Some(id) || begun.contains(id) && change.lasts.is_none();
                 if in_force.contains(id) { can_have_begun } else { !is_certain }
-            },
-        )
+            })
     };
-    let versions = scenario.all_versions().filter(|(_, in_force, rules)| rules.has_exit_terms() && is_possible(*in_force));
+    let versions = scenario
+        .all_versions()
+        .filter(|(_, in_force, rules)| rules.has_exit_terms() && is_possible(*in_force));
     let mut terms: Vec<String> = Vec::new();
     for exit in versions.map(|(.., rules)| &rules.organisation.exit) {
         let (When::On(first) | When::From(first)) = when;
@@ -96,7 +141,8 @@ fn overridden_terms(scenario: &Scenario, starts: &[Option<Ticks>], when: When, c
         let time = |ticks: Ticks| length(scenario, ticks.0.into());
         let ignored = [
             (first < exit.lock_up).then(|| format!("`exit.lock_up` ({})", time(exit.lock_up))),
-            (exit.notice.length.0 > 0 && exit.fork.is_none()).then(|| format!("`exit.notice` ({})", time(exit.notice.length))),
+            (exit.notice.length.0 > 0 && exit.fork.is_none())
+                .then(|| format!("`exit.notice` ({})", time(exit.notice.length))),
             (exit.window.is_some() && !is_in_window).then(|| "`exit.window`".to_owned()),
             exit.bound_by_yes.then(|| "`exit.bound_by_yes`".to_owned()),
             exit.fork.map(|_| "`exit.fork`".to_owned()),

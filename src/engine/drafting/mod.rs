@@ -10,8 +10,8 @@
 //! Cheap checks run whenever a scenario is loaded. These do not, because sweeps load thousands.
 //!
 //! # Why
-//! Turnout is measured in the engine. It depends on reading queues, earlier stages, the stakes and delegation: a formula would
-//! be a second model, and disagree with the first.
+//! Turnout is measured in the engine. It depends on reading queues, earlier stages, the stakes and
+//! delegation: a formula would be a second model, and disagree with the first.
 
 mod change_gates;
 mod change_powers;
@@ -62,16 +62,21 @@ impl From<Defect> for Finding {
 
 /// What is wrong with one set of rules and members.
 struct Review {
-    /// Each with whether it says that something is never used, which is a flaw only if it holds in every version.
+    /// Each with whether it says that something is never used, which is a flaw only if it holds in
+    /// every version.
     flaws: Vec<(Finding, bool)>,
     overloads: Vec<Finding>,
     /// Paths of the stages whose turnout could not be tried.
     untried: Vec<String>,
 }
 
-/// Adds to the warnings that reading a scenario gave; a stage, or any other place, is told of once for each kind of error.
-/// Gives the paths of the stages whose turnout could not be tried.
-pub(crate) fn add_drafting_warnings(scenario: &Scenario, document: &Document, warnings: &mut Vec<Problem>) -> Vec<String> {
+/// Adds to the warnings that reading a scenario gave; a stage, or any other place, is told of once
+/// for each kind of error. Gives the paths of the stages whose turnout could not be tried.
+pub(crate) fn add_drafting_warnings(
+    scenario: &Scenario,
+    document: &Document,
+    warnings: &mut Vec<Problem>,
+) -> Vec<String> {
     let (mut pilot, honest) = (Pilot::one_of(1), without_adversary(scenario.clone()));
     let trial = pilot.survey(&honest);
     let (mut findings, untried) = if scenario.changes.is_empty() {
@@ -82,11 +87,14 @@ pub(crate) fn add_drafting_warnings(scenario: &Scenario, document: &Document, wa
     };
     findings.extend(exit_terms::defects(scenario).into_iter().map(Finding::from));
     findings.extend(runway::runway(scenario, &trial).map(Finding::from));
-    let first_overload = findings.iter().position(|finding| finding.flaw.is_none()).unwrap_or(findings.len());
+    let first_overload =
+        findings.iter().position(|finding| finding.flaw.is_none()).unwrap_or(findings.len());
     findings.splice(first_overload..first_overload, overload::cells(scenario));
     for Finding { flaw, path, message, hint } in findings {
         let problem = Problem { flaw, ..document.at(&path, message).hint(hint).warning() };
-        let is_significant = |told: &Problem| told.flaw == flaw && told.span == problem.span && told.text == problem.text;
+        let is_significant = |told: &Problem| {
+            told.flaw == flaw && told.span == problem.span && told.text == problem.text
+        };
         if flaw.is_none() || !warnings.iter().any(is_significant) {
             warnings.push(problem);
         }
@@ -94,7 +102,8 @@ pub(crate) fn add_drafting_warnings(scenario: &Scenario, document: &Document, wa
     untried
 }
 
-/// Reviews rules that do not change. Without a `trial` of them, only the text and the seats are looked at.
+/// Reviews rules that do not change. Without a `trial` of them, only the text and the seats are
+/// looked at.
 fn review(scenario: &Scenario, trial: Option<&Observations>, pilot: &mut Pilot) -> Review {
     let nothing = Observations::default();
     let seen = trial.unwrap_or(&nothing);
@@ -107,10 +116,12 @@ fn review(scenario: &Scenario, trial: Option<&Observations>, pilot: &mut Pilot) 
     defects.extend(unfilled_seats::defects(scenario));
     defects.extend(sanctions::defects(Simulation::new(scenario, 0).world()));
     defects.extend(spending_controls::defects(scenario, seen));
-    let observe = |trial| turnout::defects(&without_adversary(scenario.clone()), trial, pilot, &defects);
+    let observe =
+        |trial| turnout::defects(&without_adversary(scenario.clone()), trial, pilot, &defects);
     let (observed, untried) = trial.map(observe).unwrap_or_default();
     let with_scope = |defect: Defect| {
-        let is_unused = defect.flaw == Flaw::IdleControl || defect.flaw == Flaw::UnreachableStage && unused.contains(&defect);
+        let is_unused = defect.flaw == Flaw::IdleControl
+            || defect.flaw == Flaw::UnreachableStage && unused.contains(&defect);
         (Finding::from(defect), is_unused)
     };
     Review {
@@ -132,7 +143,9 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
         let mut found = unreachable_outcomes::unheld(world);
         found.extend(time_limits::void_meetings(world));
         let checks = [time_limits::cut_short, time_limits::outlasting, time_limits::office];
-        found.extend(venues.iter().flat_map(|venue| checks.iter().filter_map(move |check| check(venue))));
+        found.extend(
+            venues.iter().flat_map(|venue| checks.iter().filter_map(move |check| check(venue))),
+        );
         found.extend(venues.iter().filter_map(|venue| time_limits::lone_attender(world, venue)));
         found.extend(venues.iter().flat_map(|venue| unreachable_outcomes::defects(world, venue)));
         found
@@ -145,16 +158,21 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
         }
         sim.reset(replicate);
         let again = look(&sim);
-        found.retain(|defect| again.iter().any(|other| (other.flaw, &other.path) == (defect.flaw, &defect.path)));
+        found.retain(|defect| {
+            again.iter().any(|other| (other.flaw, &other.path) == (defect.flaw, &defect.path))
+        });
         decisive.retain_mut(|seat| seat.recurs(sim.world()));
     }
     found.extend(dominant_seat::defects(scenario, &decisive));
     found
 }
 
-/// The scenario with one value changed, so that a mend is tried before it is proposed; `None` if that is refused.
+/// The scenario with one value changed, so that a mend is tried before it is proposed; `None` if
+/// that is refused.
 fn scenario_with_value(scenario: &Scenario, path: String, value: &str) -> Option<Scenario> {
-    Scenario::parse_with(&scenario.name, &scenario.resolved, &[(path, value.to_owned())]).ok().map(|(scenario, _)| scenario)
+    Scenario::parse_with(&scenario.name, &scenario.resolved, &[(path, value.to_owned())])
+        .ok()
+        .map(|(scenario, _)| scenario)
 }
 
 /// The path of a key of a body's meetings.

@@ -15,23 +15,36 @@ pub fn defects(scenario: &Scenario) -> Vec<Defect> {
     found
 }
 
-/// Whether anybody can have to stand aside in a stage of a source's proposals. The accused stands aside from a motion in any case.
+/// Whether anybody can have to stand aside in a stage of a source's proposals. The accused stands
+/// aside from a motion in any case.
 fn can_recuse(scenario: &Scenario, source: SourceId, id: StageId) -> bool {
     let (venue, stream) = (StageContext { scenario, source, id }, &scenario.sources[source.idx()]);
     let proposers = &scenario.bodies[stream.body.idx()].groups;
     // Bodies that the rules name as proposers count, although no stream may come from them.
-    let mut entitled =
-        scenario.kinds[stream.kind.idx()].admission.brought_by.iter().flat_map(|id| &scenario.bodies[id.idx()].groups);
-    let is_named = venue.body().is_some_and(|body| entitled.any(|group| body.groups.contains(group)));
+    let mut entitled = scenario.kinds[stream.kind.idx()]
+        .admission
+        .brought_by
+        .iter()
+        .flat_map(|id| &scenario.bodies[id.idx()].groups);
+    let is_named =
+        venue.body().is_some_and(|body| entitled.any(|group| body.groups.contains(group)));
     let mut seated = venue.body().into_iter().flat_map(|body| &body.groups);
     !stream.is_motion
-        && seated.any(|group| is_named || proposers.contains(group) || scenario.is_group_recused(venue.stage(), *group, source))
+        && seated.any(|group| {
+            is_named
+                || proposers.contains(group)
+                || scenario.is_group_recused(venue.stage(), *group, source)
+        })
 }
 
 fn idle_recusal_defect(venue: &StageContext) -> Option<Defect> {
-    let (scenario, stage) =
-        (venue.scenario, Some(venue.stage()).filter(|stage| stage.recuses_proposer && stage.recused_groups.is_empty())?);
-    let mut sources = (0..scenario.sources.len()).filter(|at| scenario.sources[*at].kind == venue.kind());
+    let (scenario, stage) = (
+        venue.scenario,
+        Some(venue.stage())
+            .filter(|stage| stage.recuses_proposer && stage.recused_groups.is_empty())?,
+    );
+    let mut sources =
+        (0..scenario.sources.len()).filter(|at| scenario.sources[*at].kind == venue.kind());
     if sources.clone().any(|at| can_recuse(scenario, SourceId::at(at), venue.id)) {
         return None;
     }
@@ -40,8 +53,11 @@ fn idle_recusal_defect(venue: &StageContext) -> Option<Defect> {
         None => (format!("nobody is asked in `{}`", stage.name), "remove `recuse`"),
         Some(_) if sources.all(|at| scenario.sources[at].is_motion) => {
             let amends = scenario.change_moved_by(venue.source).is_some();
-            let why =
-                if amends { "nobody stands aside from a change of the rules" } else { "the accused never has a say in those" };
+            let why = if amends {
+                "nobody stands aside from a change of the rules"
+            } else {
+                "the accused never has a say in those"
+            };
             (format!("only motions take this route, and {why}"), "remove `recuse`")
         }
         Some(body) if stage.recuses_beneficiaries => (
@@ -53,22 +69,51 @@ fn idle_recusal_defect(venue: &StageContext) -> Option<Defect> {
             "give the proposers `seats` in this body if they sit in it, or remove `recuse`",
         ),
     };
-    Some(Defect::new(Flaw::IdleControl, venue.path("recuse"), format!("`recuse` can never apply: {why}"), hint))
+    Some(Defect::new(
+        Flaw::IdleControl,
+        venue.path("recuse"),
+        format!("`recuse` can never apply: {why}"),
+        hint,
+    ))
 }
 
 fn casting_vote_defect(venue: &StageContext) -> Option<Defect> {
     let body = venue.stage().chair.and(venue.body())?;
     let (flaw, message) = match body.seats(&venue.scenario.groups) {
-        1 => (Flaw::IdleControl, format!("`{}` has one seat, so there is never a tie for a casting vote to decide", body.name)),
-        2 => (Flaw::DecisiveSeat, format!("`{}` has two seats, so with a casting vote the chair decides alone", body.name)),
+        1 => (
+            Flaw::IdleControl,
+            format!(
+                "`{}` has one seat, so there is never a tie for a casting vote to decide",
+                body.name
+            ),
+        ),
+        2 => (
+            Flaw::DecisiveSeat,
+            format!(
+                "`{}` has two seats, so with a casting vote the chair decides alone",
+                body.name
+            ),
+        ),
         _ => return None,
     };
-    Some(Defect::new(flaw, venue.rule_path("casting_vote"), message, "remove `casting_vote`, or give the body more seats"))
+    Some(Defect::new(
+        flaw,
+        venue.rule_path("casting_vote"),
+        message,
+        "remove `casting_vote`, or give the body more seats",
+    ))
 }
 
 fn no_candidates_defect(body: &Body) -> Option<Defect> {
-    let has_none = !body.ex_officio.is_empty() && body.groups.iter().all(|group| body.ex_officio.contains(group));
-    let message = format!("nobody can stand for election: every member of `{}` holds a seat ex officio", body.name);
-    let hint = format!("give the candidates `seats = [\"{}\"]`, or remove their group from `ex_officio`", body.name);
+    let has_none = !body.ex_officio.is_empty()
+        && body.groups.iter().all(|group| body.ex_officio.contains(group));
+    let message = format!(
+        "nobody can stand for election: every member of `{}` holds a seat ex officio",
+        body.name
+    );
+    let hint = format!(
+        "give the candidates `seats = [\"{}\"]`, or remove their group from `ex_officio`",
+        body.name
+    );
     has_none.then(|| Defect::new(Flaw::IdleControl, body_path(body, "ex_officio"), message, hint))
 }

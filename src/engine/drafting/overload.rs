@@ -13,19 +13,28 @@ const MAX_LOAD: f64 = 0.9;
 
 /// Finds agendas and stages whose queues hardly empty.
 pub fn queues(scenario: &Scenario, trial: &Observations) -> Vec<Finding> {
-    let mut found =
-        Vec::from_iter((0..scenario.bodies.len()).filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial)));
+    let mut found = Vec::from_iter(
+        (0..scenario.bodies.len())
+            .filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial)),
+    );
     let venues = StageContext::all(scenario);
-    found.extend(venues.iter().filter_map(|venue| queue_warning(venue, trial.stages.get(&venue.key())?)));
+    found.extend(
+        venues.iter().filter_map(|venue| queue_warning(venue, trial.stages.get(&venue.key())?)),
+    );
     found
 }
 
 /// Finds cells with more work than they can do.
 pub fn cells(scenario: &Scenario) -> Vec<Finding> {
-    let busy = scenario.cells.iter().zip(scenario.outlook().loads).filter(|(_, load)| *load > MAX_LOAD);
+    let busy =
+        scenario.cells.iter().zip(scenario.outlook().loads).filter(|(_, load)| *load > MAX_LOAD);
     let warning = |name: &str, load| {
-        let message = format!("cell `{name}` is loaded to {} of its capacity, so its queue will grow", percent(load));
-        let hint = "give it more `members` or smaller `work`, or expect delays to dominate the results";
+        let message = format!(
+            "cell `{name}` is loaded to {} of its capacity, so its queue will grow",
+            percent(load)
+        );
+        let hint =
+            "give it more `members` or smaller `work`, or expect delays to dominate the results";
         Finding { flaw: None, path: format!("cells.{name}.work"), message, hint: hint.to_owned() }
     };
     busy.map(|(cell, load)| warning(&cell.name, load)).collect()
@@ -39,22 +48,33 @@ fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations) ->
         (meets.slots?, meets.every)
     };
     let of_body = trial.stages.iter().filter(|((.., body), _)| *body == Some(id));
-    let tabled = of_body.filter(|((kind, stage, _), _)| scenario.kinds[kind.idx()].route[stage.idx()].at_meeting);
+    let tabled = of_body
+        .filter(|((kind, stage, _), _)| scenario.kinds[kind.idx()].route[stage.idx()].at_meeting);
     let n_items: f64 = tabled.map(|(_, sample)| f64::from(sample.n_opened)).sum();
     let n_meetings = trial.n_ticks as f64 / f64::from(every.0);
     // Two standard errors: chance alone brings some more in a few runs.
     (n_items - 2.0 * math::sqrt(n_items) > f64::from(slots) * n_meetings).then(|| {
         let each = n_items / n_meetings;
-        let message = format!("about {each:.1} proposals arrive per meeting of `{}`, which handles {slots}", body.name);
-        let hint = format!("write `slots = {}`, meet more often, or expect many to stay undecided", (each / MAX_LOAD).ceil());
+        let message = format!(
+            "about {each:.1} proposals arrive per meeting of `{}`, which handles {slots}",
+            body.name
+        );
+        let hint = format!(
+            "write `slots = {}`, meet more often, or expect many to stay undecided",
+            (each / MAX_LOAD).ceil()
+        );
         Finding { flaw: None, path: meeting_path(body, "slots"), message, hint }
     })
 }
 
 fn queue_warning(venue: &StageContext, sample: &StageSample) -> Option<Finding> {
-    let (stage, n_queued, n_sent) = (venue.stage(), sample.n_queued, sample.n_opened + sample.n_queued);
+    let (stage, n_queued, n_sent) =
+        (venue.stage(), sample.n_queued, sample.n_opened + sample.n_queued);
     (n_queued >= FEWEST && 5 * n_queued >= n_sent).then(|| {
-        let message = format!("{n_queued} of {n_sent} proposals are still queued for `{}` when the pilot runs end", stage.name);
+        let message = format!(
+            "{n_queued} of {n_sent} proposals are still queued for `{}` when the pilot runs end",
+            stage.name
+        );
         let key = if stage.one_per.is_some() { "one_per" } else { "at_a_time" };
         let hint = "admit more proposals, or expect many to stay undecided".to_owned();
         Finding { flaw: None, path: venue.path(key), message, hint }

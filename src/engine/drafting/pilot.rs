@@ -1,5 +1,5 @@
-//! Pilot runs: measures participation in a scenario's first replicates. Work is counted, not timed, so that every machine gives
-//! the same result.
+//! Pilot runs: measures participation in a scenario's first replicates. Work is counted, not timed,
+//! so that every machine gives the same result.
 
 use super::stage_context::StageContext;
 use crate::engine::Simulation;
@@ -10,7 +10,8 @@ use folkmoot_base::rules::{Asks, Ending, Facts, QuorumCheck, Verdict};
 use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, SourceId, StageId, Tick};
 use std::collections::BTreeMap;
 
-/// Work of all trials of one review, in pairs of a party and an open proposal for a tick; each trial may use a third of what is left.
+/// Work of all trials of one review, in pairs of a party and an open proposal for a tick; each
+/// trial may use a third of what is left.
 const PILOT_STEP_BUDGET: u64 = 600_000_000;
 /// Work of a tick and of an event, in the same unit.
 const WORK_PER_TICK: u64 = 300;
@@ -73,19 +74,23 @@ struct ProposalReaders {
 }
 
 impl Pilot {
-    /// Creates one of so many pilots of a review, which together do at most twice the work of a single one.
+    /// Creates one of so many pilots of a review, which together do at most twice the work of a
+    /// single one.
     pub fn one_of(n_pilots: usize) -> Pilot {
         Pilot { budget: 2 * PILOT_STEP_BUDGET / n_pilots.max(2) as u64 }
     }
 
-    /// Runs of the scenario as it is, until there is no doubt of the money, nor of any stage that a usual run comes to.
+    /// Runs of the scenario as it is, until there is no doubt of the money, nor of any stage that a
+    /// usual run comes to.
     pub fn survey(&mut self, scenario: &Scenario) -> Observations {
         let is_short = has_short_runway(scenario);
         self.run_until(scenario, |seen, n_runs| {
             let may_dry = is_short || seen.dry.iter().any(Option::is_some);
-            let mut usual = seen.stages.values().filter(|sample| u64::from(sample.n_opened) >= n_runs);
+            let mut usual =
+                seen.stages.values().filter(|sample| u64::from(sample.n_opened) >= n_runs);
             let is_few = !seen.stopped.is_empty() && seen.n_decided.values().any(|n| *n < FEWEST);
-            (!may_dry && !is_few || n_runs >= MIN_RUNS_IF_SUSPECT) && usual.all(|sample| sample.is_conclusive(n_runs))
+            (!may_dry && !is_few || n_runs >= MIN_RUNS_IF_SUSPECT)
+                && usual.all(|sample| sample.is_conclusive(n_runs))
         })
     }
 
@@ -96,13 +101,20 @@ impl Pilot {
             return None;
         }
         let mut seen = self.run_until(scenario, |seen, n_runs| {
-            seen.stages.get(&key).is_none_or(|sample| sample.n_ended == 0 || sample.is_conclusive(n_runs))
+            seen.stages
+                .get(&key)
+                .is_none_or(|sample| sample.n_ended == 0 || sample.is_conclusive(n_runs))
         });
         seen.stages.remove(&key).filter(|sample| sample.n_ended >= FEWEST)
     }
 
-    fn run_until(&mut self, scenario: &Scenario, is_enough: impl Fn(&Observations, u64) -> bool) -> Observations {
-        let (mut seen, reserve, parties) = (Observations::default(), self.budget - self.budget / 3, scenario.demand.parties);
+    fn run_until(
+        &mut self,
+        scenario: &Scenario,
+        is_enough: impl Fn(&Observations, u64) -> bool,
+    ) -> Observations {
+        let (mut seen, reserve, parties) =
+            (Observations::default(), self.budget - self.budget / 3, scenario.demand.parties);
         let (mut sim, is_short) = (Simulation::new(scenario, 0), has_short_runway(scenario));
         for replicate in 1..=MAX_RUNS {
             let (mut open, mut dry, mut has_changed) = (BTreeMap::new(), None, false);
@@ -120,7 +132,8 @@ impl Pilot {
                 let is_dry = sim.events().iter().any(|event| match *event {
                     // A round lets lapse what it has no money for.
                     Event::Decided(proposal, Outcome::Lapsed) => {
-                        is_short && world.proposals().cost()[proposal.idx()] >= world.treasury().free()
+                        is_short
+                            && world.proposals().cost()[proposal.idx()] >= world.treasury().free()
                     }
                     Event::Decided(proposal, Outcome::Unfunded) => !is_limited(proposal),
                     _ => false,
@@ -128,7 +141,9 @@ impl Pilot {
                 dry = dry.or(is_dry.then(|| world.now()));
                 // Whoever finishes an item looks through all that lies on the desk.
                 let (n_open, n_events) = (world.n_open() as u64, sim.events().len() as u64);
-                let work = WORK_PER_TICK + (WORK_PER_EVENT + n_open / 3) * n_events + (parties + WORK_PER_EVENT) * (1 + n_open);
+                let work = WORK_PER_TICK
+                    + (WORK_PER_EVENT + n_open / 3) * n_events
+                    + (parties + WORK_PER_EVENT) * (1 + n_open);
                 self.budget = self.budget.saturating_sub(work);
                 if self.budget <= reserve || overflows(parties, world.n_open()) {
                     return seen;
@@ -136,7 +151,10 @@ impl Pilot {
             }
             seen.dry.push(dry);
             for (proposal, id) in sim.world().queued().filter(|_| !has_changed) {
-                seen.stages.entry(StageContext::of(sim.world(), proposal, id).key()).or_default().n_queued += 1;
+                seen.stages
+                    .entry(StageContext::of(sim.world(), proposal, id).key())
+                    .or_default()
+                    .n_queued += 1;
             }
             if replicate >= MIN_RUNS && is_enough(&seen, replicate) {
                 break;
@@ -166,17 +184,29 @@ impl Observations {
         let mut closings = world.closings().iter();
         for event in world.events() {
             match *event {
-                Event::Read(party, proposal) => open.entry(proposal).or_default().readers.push(party),
-                Event::Drawn(party, proposal) => open.entry(proposal).or_default().panel_members.push(party),
+                Event::Read(party, proposal) => {
+                    open.entry(proposal).or_default().readers.push(party)
+                }
+                Event::Drawn(party, proposal) => {
+                    open.entry(proposal).or_default().panel_members.push(party)
+                }
                 Event::Decided(proposal, outcome) => {
                     open.remove(&proposal);
-                    let wallet = (outcome == Outcome::Rejected).then(|| short_wallet(world, proposal)).flatten();
-                    wallet.into_iter().for_each(|body| self.record_stop(SpendingControl::Wallet(body)));
-                    *self.n_decided.entry(world.proposals().source()[proposal.idx()]).or_default() += 1;
+                    let wallet = (outcome == Outcome::Rejected)
+                        .then(|| short_wallet(world, proposal))
+                        .flatten();
+                    wallet
+                        .into_iter()
+                        .for_each(|body| self.record_stop(SpendingControl::Wallet(body)));
+                    *self
+                        .n_decided
+                        .entry(world.proposals().source()[proposal.idx()])
+                        .or_default() += 1;
                 }
                 Event::OverLimit(_, control) => self.record_stop(control),
                 Event::StageOpened(proposal, id) => {
-                    let (venue, seats, known) = (venue(proposal, id), world.seats(), open.entry(proposal).or_default());
+                    let (venue, seats, known) =
+                        (venue(proposal, id), world.seats(), open.entry(proposal).or_default());
                     known.opened_at = world.now();
                     known.panel_members.clear();
                     let weight = seats.row(seats.row_of(venue.source, id)).electorate.weight;
@@ -185,12 +215,18 @@ impl Observations {
                     sample.n_opened += 1;
                 }
                 Event::StageEnded(proposal, id, ending) => {
-                    let (venue, closing) = (venue(proposal, id), closings.next().expect("every stage that ends has a closing"));
+                    let (venue, closing) = (
+                        venue(proposal, id),
+                        closings.next().expect("every stage that ends has a closing"),
+                    );
                     let sample = self.stages.entry(venue.key()).or_default();
                     // Where everybody has left, no rule is to blame.
                     if closing.electorate.seats > 0 || venue.body().is_none() {
-                        sample.n_unread +=
-                            u32::from(open.entry(proposal).or_default().has_too_few_readers(world, &venue, closing, ending));
+                        sample.n_unread += u32::from(
+                            open.entry(proposal)
+                                .or_default()
+                                .has_too_few_readers(world, &venue, closing, ending),
+                        );
                         sample.record_closing(&venue, closing, ending);
                     }
                 }
@@ -200,20 +236,28 @@ impl Observations {
     }
 }
 
-/// Returns the body whose wallet a proposal that was rejected today would have emptied or overdrawn. Members refuse such requests, so
-/// that the wallet itself seldom stops one.
+/// Returns the body whose wallet a proposal that was rejected today would have emptied or
+/// overdrawn. Members refuse such requests, so that the wallet itself seldom stops one.
 fn short_wallet(world: &World, proposal: ProposalId) -> Option<BodyId> {
     let (rules, table) = (world.rules(), world.proposals());
     let body = rules.wallet_of(&rules.sources[table.source()[proposal.idx()].idx()])?;
-    let is_over_limit = world.events().iter().any(|event| matches!(event, Event::OverLimit(over, _) if *over == proposal));
-    (!is_over_limit && table.cost()[proposal.idx()] > world.treasury().wallet_of(body)).then_some(body)
+    let is_over_limit = world
+        .events()
+        .iter()
+        .any(|event| matches!(event, Event::OverLimit(over, _) if *over == proposal));
+    (!is_over_limit && table.cost()[proposal.idx()] > world.treasury().wallet_of(body))
+        .then_some(body)
 }
 
 impl StageSample {
     /// Whether it is so far from any warning that more decisions would change nothing.
     pub fn is_clear(&self) -> bool {
-        let is_usual = |checks: &Vec<QuorumCheck>| 5 * checks.iter().filter(|check| check.is_met).count() >= 2 * checks.len();
-        self.n_ended >= FEWEST && 4 * self.n_unread <= self.n_ended && self.hurdles.values().all(is_usual)
+        let is_usual = |checks: &Vec<QuorumCheck>| {
+            5 * checks.iter().filter(|check| check.is_met).count() >= 2 * checks.len()
+        };
+        self.n_ended >= FEWEST
+            && 4 * self.n_unread <= self.n_ended
+            && self.hurdles.values().all(is_usual)
     }
 
     fn is_conclusive(&self, n_runs: u64) -> bool {
@@ -224,8 +268,14 @@ impl StageSample {
         let (stage, Closing { count, electorate, usual_turnout, .. }) = (venue.stage(), *closing);
         self.n_ended += 1;
         self.n_passed += u32::from(ending == Ending::Pass);
-        self.n_deserted += u32::from(count.cast().seats < electorate.seats && count.yes.weight >= count.no.weight);
-        let facts = Facts { count, usual_turnout, tabled: stage.at_meeting, ..Facts::all_spoken(electorate) };
+        self.n_deserted +=
+            u32::from(count.cast().seats < electorate.seats && count.yes.weight >= count.no.weight);
+        let facts = Facts {
+            count,
+            usual_turnout,
+            tabled: stage.at_meeting,
+            ..Facts::all_spoken(electorate)
+        };
         for hurdle in stage.mechanism.hurdles(&facts) {
             let is_met = hurdle.is_met || ending == Ending::Pass;
             self.hurdles.entry(hurdle.key).or_default().push(QuorumCheck { is_met, ..hurdle });
@@ -234,32 +284,59 @@ impl StageSample {
 }
 
 impl ProposalReaders {
-    fn has_too_few_readers(&mut self, world: &World, venue: &StageContext, closing: &Closing, ending: Ending) -> bool {
+    fn has_too_few_readers(
+        &mut self,
+        world: &World,
+        venue: &StageContext,
+        closing: &Closing,
+        ending: Ending,
+    ) -> bool {
         let (stage, rule) = (venue.stage(), &venue.stage().mechanism);
         let (cast, all) = (closing.count.cast(), closing.electorate);
         let is_over = rule.is_joint()
-            || rule.clock().into_iter().chain(stage.lapses_after).any(|limit| world.now().since(self.opened_at) >= limit);
+            || rule
+                .clock()
+                .into_iter()
+                .chain(stage.lapses_after)
+                .any(|limit| world.now().since(self.opened_at) >= limit);
         let proposer = world.proposals().proposer()[closing.proposal.idx()];
         match rule.asks() {
             Asks::Nothing => false,
             _ if ending == Ending::Pass && (venue.takes_objections() || venue.is_veto()) => {
                 self.readers.sort_unstable();
                 let mut seats = venue.holders(world);
-                seats.retain(|(_, party, _)| self.panel_members.is_empty() || self.panel_members.binary_search(party).is_ok());
+                seats.retain(|(_, party, _)| {
+                    self.panel_members.is_empty() || self.panel_members.binary_search(party).is_ok()
+                });
                 seats.retain(|(_, party, _)| !stage.recuses_proposer || *party != proposer);
                 seats.retain(|(group, ..)| !venue.is_recused(*group, venue.source));
-                // Nobody is expected to object to what is its own, unless there is nobody else to ask.
+                // Nobody is expected to object to what is its own, unless there is nobody else to
+                // ask.
                 let asks_proposer = rule.asks() == Asks::Consent || all.seats == 1;
-                let has_read = |party| self.readers.binary_search(&party).is_ok() || asks_proposer && party == proposer;
+                let has_read = |party| {
+                    self.readers.binary_search(&party).is_ok() || asks_proposer && party == proposer
+                };
                 venue.verdict(&seats, |party| Some(!has_read(party))) != Verdict::Block
             }
             Asks::Objection => false,
             _ if venue.is_veto() => false,
-            Asks::Consent => is_over && ending == Ending::Lapse && cast.seats + closing.objections.seats < all.seats,
-            Asks::Ballot | Asks::Choice(_) if !is_over || cast.seats > MAX_TINY_TURNOUT || cast.seats == all.seats => false,
+            Asks::Consent => {
+                is_over
+                    && ending == Ending::Lapse
+                    && cast.seats + closing.objections.seats < all.seats
+            }
+            Asks::Ballot | Asks::Choice(_)
+                if !is_over || cast.seats > MAX_TINY_TURNOUT || cast.seats == all.seats =>
+            {
+                false
+            }
             Asks::Ballot | Asks::Choice(_) => {
-                let sits = !stage.recuses_proposer && (self.panel_members.is_empty() || self.panel_members.contains(&proposer));
-                let own = venue.holders(world).into_iter().find(|(_, party, _)| sits && *party == proposer);
+                let sits = !stage.recuses_proposer
+                    && (self.panel_members.is_empty() || self.panel_members.contains(&proposer));
+                let own = venue
+                    .holders(world)
+                    .into_iter()
+                    .find(|(_, party, _)| sits && *party == proposer);
                 let seats = cast.seats.saturating_sub(own.is_some().into());
                 let weight = cast.weight.0.saturating_sub(own.map_or(0, |(.., weight)| weight.0));
                 seats < MAX_TINY_TURNOUT && 4 * seats < all.seats && weight <= all.weight.0 / 4

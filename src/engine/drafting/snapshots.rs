@@ -1,7 +1,8 @@
-//! Reviews a scenario whose rules change, one snapshot at a time, and tells each flaw once, at the line that causes it.
+//! Reviews a scenario whose rules change, one snapshot at a time, and tells each flaw once, at the
+//! line that causes it.
 //!
-//! Day 0 and each change with its prerequisites get pilot runs. Every version is also read with all the members who can be there
-//! under it.
+//! Day 0 and each change with its prerequisites get pilot runs. Every version is also read with all
+//! the members who can be there under it.
 
 use super::pilot::Pilot;
 use super::stage_context::StageContext;
@@ -21,38 +22,64 @@ struct Snapshot {
     review: Review,
 }
 
-/// Returns the findings in all snapshots and in the changes themselves, and the paths of what could not be tried.
+/// Returns the findings in all snapshots and in the changes themselves, and the paths of what could
+/// not be tried.
 ///
 /// * `told`: the warnings that loading gave.
-pub(super) fn review_all(scenario: &Scenario, document: &Document, told: &[Problem]) -> (Vec<Finding>, Vec<String>) {
+pub(super) fn review_all(
+    scenario: &Scenario,
+    document: &Document,
+    told: &[Problem],
+) -> (Vec<Finding>, Vec<String>) {
     let (snapshots, mut untried) = take_snapshots(scenario);
-    let texts = Vec::from_iter(snapshots.iter().map(|snapshot| Document::parse(&scenario.name, &snapshot.text).ok()));
+    let texts = Vec::from_iter(
+        snapshots.iter().map(|snapshot| Document::parse(&scenario.name, &snapshot.text).ok()),
+    );
     let mut found: Vec<Finding> = Vec::new();
     for (snapshot, text) in snapshots.iter().zip(&texts) {
         let holds_in_all = |finding: &Finding| {
-            let part = prefixes(&finding.path).find(|part| text.as_ref().is_some_and(|text| text.says(part))).unwrap_or_default();
-            let mut others = snapshots.iter().zip(&texts).filter(|(_, text)| text.as_ref().is_some_and(|text| text.says(part)));
-            let covers = |(other, _): &(Finding, bool)| other.flaw == finding.flaw && is_within(&finding.path, &other.path);
+            let part = prefixes(&finding.path)
+                .find(|part| text.as_ref().is_some_and(|text| text.says(part)))
+                .unwrap_or_default();
+            let mut others = snapshots
+                .iter()
+                .zip(&texts)
+                .filter(|(_, text)| text.as_ref().is_some_and(|text| text.says(part)));
+            let covers = |(other, _): &(Finding, bool)| {
+                other.flaw == finding.flaw && is_within(&finding.path, &other.path)
+            };
             // Without pilot runs nobody knows where the adversary gets to.
             snapshot.is_tried && others.all(|(other, _)| other.review.flaws.iter().any(covers))
         };
-        let flaws = snapshot.review.flaws.iter().filter(|(finding, is_unused)| !is_unused || holds_in_all(finding));
+        let flaws = snapshot
+            .review
+            .flaws
+            .iter()
+            .filter(|(finding, is_unused)| !is_unused || holds_in_all(finding));
         for finding in flaws.map(|(finding, _)| finding).chain(&snapshot.review.overloads) {
             let placed = place(scenario, document, snapshot.in_force, finding);
-            let is_known = found.iter().any(|known| (known.flaw, &known.path) == (placed.flaw, &placed.path));
-            let is_significant =
-                told.iter().any(|told| told.message.starts_with("with `") && told.message.ends_with(&finding.message));
+            let is_known =
+                found.iter().any(|known| (known.flaw, &known.path) == (placed.flaw, &placed.path));
+            let is_significant = told.iter().any(|told| {
+                told.message.starts_with("with `") && told.message.ends_with(&finding.message)
+            });
             found.extend((!is_known && !is_significant).then_some(placed));
         }
     }
     for stage in snapshots.iter().flat_map(|snapshot| &snapshot.review.untried) {
-        let has_tried =
-            |other: &Snapshot| other.is_tried && other.stages.contains(stage) && !other.review.untried.contains(stage);
+        let has_tried = |other: &Snapshot| {
+            other.is_tried && other.stages.contains(stage) && !other.review.untried.contains(stage)
+        };
         if !untried.contains(stage) && !snapshots.iter().any(has_tried) {
             untried.push(stage.clone());
         }
     }
-    found.extend(change_gates::defects(scenario).into_iter().chain(change_powers::defects(scenario)).map(Finding::from));
+    found.extend(
+        change_gates::defects(scenario)
+            .into_iter()
+            .chain(change_powers::defects(scenario))
+            .map(Finding::from),
+    );
     (found, untried)
 }
 
@@ -63,18 +90,29 @@ fn take_snapshots(scenario: &Scenario) -> (Vec<Snapshot>, Vec<String>) {
     let phases = Vec::from_iter([None].into_iter().chain(phases.copied().map(Some)));
     let (mut snapshots, mut untried) = (Vec::new(), Vec::new());
     for change in &phases {
-        let begun = change.map_or_else(ChangeSet::default, |change| scenario.with_prerequisites(change));
+        let begun =
+            change.map_or_else(ChangeSet::default, |change| scenario.with_prerequisites(change));
         match (scenario.snapshot(begun, begun), change) {
-            (Some(frozen), _) => snapshots.push(Snapshot::of(&frozen, begun, Some(Pilot::one_of(phases.len())))),
+            (Some(frozen), _) => {
+                snapshots.push(Snapshot::of(&frozen, begun, Some(Pilot::one_of(phases.len()))))
+            }
             (None, None) => snapshots.push(Snapshot::of(scenario, begun, None)),
-            (None, Some(change)) => untried.push(format!("changes.{}", scenario.changes[change.idx()].name)),
+            (None, Some(change)) => {
+                untried.push(format!("changes.{}", scenario.changes[change.idx()].name))
+            }
         }
     }
-    for (_, in_force, _) in scenario.all_versions().filter(|(_, set, _)| set.iter().all(|change| live.contains(&change))) {
+    for (_, in_force, _) in scenario
+        .all_versions()
+        .filter(|(_, set, _)| set.iter().all(|change| live.contains(&change)))
+    {
         let begun = change_powers::compatible_changes(scenario, in_force);
         let brings = |id: &ChangeId| scenario.changes[id.idx()].moves_members();
-        let named = begun.iter().filter(brings).fold(in_force, |set, change| set.with(change, true));
-        snapshots.extend(scenario.snapshot(begun, in_force).map(|frozen| Snapshot::of(&frozen, named, None)));
+        let named =
+            begun.iter().filter(brings).fold(in_force, |set, change| set.with(change, true));
+        snapshots.extend(
+            scenario.snapshot(begun, in_force).map(|frozen| Snapshot::of(&frozen, named, None)),
+        );
     }
     (snapshots, untried)
 }
@@ -84,7 +122,9 @@ impl Snapshot {
         let (is_tried, mut pilot) = (pilot.is_some(), pilot.unwrap_or_else(|| Pilot::one_of(1)));
         let trial = is_tried.then(|| pilot.survey(&without_adversary(frozen.clone())));
         let mut review = review(frozen, trial.as_ref(), &mut pilot);
-        for finding in review.flaws.iter_mut().map(|(finding, _)| finding).chain(&mut review.overloads) {
+        for finding in
+            review.flaws.iter_mut().map(|(finding, _)| finding).chain(&mut review.overloads)
+        {
             finding.path = with_stage_name(frozen, &finding.path);
         }
         let stages = StageContext::staffed(frozen).iter().map(StageContext::named_path).collect();
@@ -103,10 +143,21 @@ fn with_stage_name(rules: &Scenario, path: &str) -> String {
     named.unwrap_or_else(|| path.to_owned())
 }
 
-/// Moves a finding to the edit that causes it, if there is one, and says under which changes it holds.
-fn place(scenario: &Scenario, document: &Document, in_force: ChangeSet, finding: &Finding) -> Finding {
-    let changes = Vec::from_iter(scenario.live_changes().into_iter().rev().filter(|change| in_force.contains(*change)));
-    let edits = changes.iter().map(|id| &scenario.changes[id.idx()]).flat_map(|it| it.edits.iter().map(move |edit| (it, edit)));
+/// Moves a finding to the edit that causes it, if there is one, and says under which changes it
+/// holds.
+fn place(
+    scenario: &Scenario,
+    document: &Document,
+    in_force: ChangeSet,
+    finding: &Finding,
+) -> Finding {
+    let changes = Vec::from_iter(
+        scenario.live_changes().into_iter().rev().filter(|change| in_force.contains(*change)),
+    );
+    let edits = changes
+        .iter()
+        .map(|id| &scenario.changes[id.idx()])
+        .flat_map(|it| it.edits.iter().map(move |edit| (it, edit)));
     let touches = |path: &str| {
         let path = with_stage_name(scenario, path);
         is_within(&finding.path, &path) || is_within(&path, &finding.path)
@@ -117,16 +168,31 @@ fn place(scenario: &Scenario, document: &Document, in_force: ChangeSet, finding:
         _ => None,
     };
     let added = added.filter(|(route, stage)| !document.says(&format!("{route}.{stage}")));
-    let adds =
-        |(path, value): &(String, String)| added.as_ref().is_some_and(|(route, it)| is_within(path, route) && value.contains(it));
-    let cause = edits.clone().find(|(_, (path, _))| touches(path)).or_else(|| edits.clone().find(|(_, edit)| adds(edit)));
-    let path =
-        cause.map_or_else(|| finding.path.clone(), |(change, (path, _))| format!("changes.{}.set.\"{path}\"", change.name));
-    let is_implied = |id: ChangeId| in_force.iter().any(|other| other != id && scenario.with_prerequisites(other).contains(id));
-    let names =
-        Vec::from_iter(in_force.iter().filter(|id| !is_implied(*id)).map(|id| format!("`{}`", scenario.changes[id.idx()].name)));
-    let message =
-        if names.is_empty() { finding.message.clone() } else { format!("with {} in force, {}", list(&names), finding.message) };
+    let adds = |(path, value): &(String, String)| {
+        added.as_ref().is_some_and(|(route, it)| is_within(path, route) && value.contains(it))
+    };
+    let cause = edits
+        .clone()
+        .find(|(_, (path, _))| touches(path))
+        .or_else(|| edits.clone().find(|(_, edit)| adds(edit)));
+    let path = cause.map_or_else(
+        || finding.path.clone(),
+        |(change, (path, _))| format!("changes.{}.set.\"{path}\"", change.name),
+    );
+    let is_implied = |id: ChangeId| {
+        in_force.iter().any(|other| other != id && scenario.with_prerequisites(other).contains(id))
+    };
+    let names = Vec::from_iter(
+        in_force
+            .iter()
+            .filter(|id| !is_implied(*id))
+            .map(|id| format!("`{}`", scenario.changes[id.idx()].name)),
+    );
+    let message = if names.is_empty() {
+        finding.message.clone()
+    } else {
+        format!("with {} in force, {}", list(&names), finding.message)
+    };
     Finding { path, message, ..finding.clone() }
 }
 

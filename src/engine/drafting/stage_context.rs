@@ -17,27 +17,39 @@ pub struct StageContext<'s> {
 pub type SeatHolder = (usize, PartyId, Weight);
 
 impl<'s> StageContext<'s> {
-    /// Every stage of a kind that has a source; once for each team where teams decide for themselves.
+    /// Every stage of a kind that has a source; once for each team where teams decide for
+    /// themselves.
     pub fn all(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
         StageContext::of_sources(scenario, |_| true)
     }
 
-    fn of_sources(scenario: &'s Scenario, counts: impl Fn(SourceId) -> bool) -> Vec<StageContext<'s>> {
+    fn of_sources(
+        scenario: &'s Scenario,
+        counts: impl Fn(SourceId) -> bool,
+    ) -> Vec<StageContext<'s>> {
         let of_source = |at: usize| {
             let stages = 0..scenario.kinds[scenario.sources[at].kind.idx()].route.len();
-            stages.map(move |idx| StageContext { scenario, source: SourceId::at(at), id: StageId::at(idx) })
+            stages.map(move |idx| StageContext {
+                scenario,
+                source: SourceId::at(at),
+                id: StageId::at(idx),
+            })
         };
-        let mut all: Vec<StageContext> =
-            (0..scenario.sources.len()).filter(|at| counts(SourceId::at(*at))).flat_map(of_source).collect();
+        let mut all: Vec<StageContext> = (0..scenario.sources.len())
+            .filter(|at| counts(SourceId::at(*at)))
+            .flat_map(of_source)
+            .collect();
         all.sort_by_key(StageContext::key);
         all.dedup_by_key(|venue| venue.key());
         all
     }
 
-    /// Returns the stages in which proposals meet a whole body from the start. A stage that still waits for its proposers or for
-    /// some of its members is judged once a change has brought them.
+    /// Returns the stages in which proposals meet a whole body from the start. A stage that still
+    /// waits for its proposers or for some of its members is judged once a change has brought them.
     pub fn staffed(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
-        let is_whole = |body: &Body| !body.groups.is_empty() && body.groups.iter().all(|group| !scenario.is_absent(*group));
+        let is_whole = |body: &Body| {
+            !body.groups.is_empty() && body.groups.iter().all(|group| !scenario.is_absent(*group))
+        };
         let mut all = StageContext::of_sources(scenario, |source| !scenario.is_dormant(source));
         all.retain(|venue| !scenario.evolves() || venue.body().is_none_or(is_whole));
         all
@@ -45,7 +57,11 @@ impl<'s> StageContext<'s> {
 
     /// A stage as one proposal meets it.
     pub fn of(world: &World<'s>, proposal: ProposalId, id: StageId) -> StageContext<'s> {
-        StageContext { scenario: world.scenario(), source: world.proposals().source()[proposal.idx()], id }
+        StageContext {
+            scenario: world.scenario(),
+            source: world.proposals().source()[proposal.idx()],
+            id,
+        }
     }
 
     /// What tells it from others.
@@ -67,7 +83,9 @@ impl<'s> StageContext<'s> {
 
     /// Who is asked; `None` where time alone decides.
     pub fn body(&self) -> Option<&'s Body> {
-        self.body_id().filter(|_| self.stage().mechanism.asks() != Asks::Nothing).map(|id| &self.scenario.bodies[id.idx()])
+        self.body_id()
+            .filter(|_| self.stage().mechanism.asks() != Asks::Nothing)
+            .map(|id| &self.scenario.bodies[id.idx()])
     }
 
     /// Whether only motions take its route.
@@ -77,7 +95,9 @@ impl<'s> StageContext<'s> {
 
     /// Whether a group of its body stands aside from the proposals of a source.
     pub fn is_recused(&self, group: usize, source: SourceId) -> bool {
-        self.body().is_some_and(|body| self.scenario.is_group_recused(self.stage(), body.groups_in_any_version[group], source))
+        self.body().is_some_and(|body| {
+            self.scenario.is_group_recused(self.stage(), body.groups_in_any_version[group], source)
+        })
     }
 
     /// Whether members are asked for objections, and not for ballots.
@@ -87,25 +107,38 @@ impl<'s> StageContext<'s> {
 
     /// Whether staying away counts against a proposal.
     pub fn has_hurdles(&self) -> bool {
-        let nobody = Facts { tabled: true, ..Facts::all_spoken(Side { seats: 1, weight: Weight::ONE }) };
+        let nobody =
+            Facts { tabled: true, ..Facts::all_spoken(Side { seats: 1, weight: Weight::ONE }) };
         !self.stage().mechanism.hurdles(&nobody).is_empty()
     }
 
-    /// Whether silence lets a proposal pass when the time is over, whatever a word against it is called.
+    /// Whether silence lets a proposal pass when the time is over, whatever a word against it is
+    /// called.
     pub fn is_veto(&self) -> bool {
         let Stage { mechanism, at_meeting, .. } = self.stage();
-        let waits = mechanism.asks() == Asks::Ballot && !at_meeting && mechanism.clock().is_none() && mechanism.wakes().is_some();
+        let waits = mechanism.asks() == Asks::Ballot
+            && !at_meeting
+            && mechanism.clock().is_none()
+            && mechanism.wakes().is_some();
         mechanism.asks() == Asks::Objection || waits && self.verdict(&[], |_| None) == Verdict::Pass
     }
 
     /// The path of a key of the stage.
     pub fn path(&self, key: &str) -> String {
-        format!("decisions.{}.route.{}.{key}", self.scenario.kinds[self.kind().idx()].name, self.id.0)
+        format!(
+            "decisions.{}.route.{}.{key}",
+            self.scenario.kinds[self.kind().idx()].name,
+            self.id.0
+        )
     }
 
     /// Returns the path of the stage by its name.
     pub fn named_path(&self) -> String {
-        format!("decisions.{}.route.{}", self.scenario.kinds[self.kind().idx()].name, self.stage().name)
+        format!(
+            "decisions.{}.route.{}",
+            self.scenario.kinds[self.kind().idx()].name,
+            self.stage().name
+        )
     }
 
     /// The path of a key of its rule.
@@ -117,8 +150,10 @@ impl<'s> StageContext<'s> {
     pub fn deadline(&self) -> Option<(Ticks, &'static str, String)> {
         let Stage { mechanism, lapses_after, .. } = self.stage();
         let own = mechanism.clock().or(mechanism.wakes().filter(|_| self.is_veto()));
-        let own = own.map(|clock| (clock, mechanism.clock_key(), self.rule_path(mechanism.clock_key())));
-        let patience = lapses_after.map(|patience| (patience, "lapses_after", self.path("lapses_after")));
+        let own =
+            own.map(|clock| (clock, mechanism.clock_key(), self.rule_path(mechanism.clock_key())));
+        let patience =
+            lapses_after.map(|patience| (patience, "lapses_after", self.path("lapses_after")));
         own.into_iter().chain(patience).min_by_key(|(length, ..)| *length)
     }
 
@@ -129,12 +164,22 @@ impl<'s> StageContext<'s> {
 
     /// Who sits now, or may be drawn.
     pub fn holders(&self, world: &World) -> Vec<SeatHolder> {
-        world.seats().holders(world.seats().row_of(self.source, self.id), world.parties().active()).collect()
+        world
+            .seats()
+            .holders(world.seats().row_of(self.source, self.id), world.parties().active())
+            .collect()
     }
 
     /// The rule's last word, where each seat is in favour, against, or stays away (`None`).
-    pub fn verdict(&self, seats: &[SeatHolder], is_in_favour: impl Fn(PartyId) -> Option<bool>) -> Verdict {
-        let mut groups = vec![GroupFacts::default(); self.body().map_or(0, |body| body.groups_in_any_version.len())];
+    pub fn verdict(
+        &self,
+        seats: &[SeatHolder],
+        is_in_favour: impl Fn(PartyId) -> Option<bool>,
+    ) -> Verdict {
+        let mut groups = vec![
+            GroupFacts::default();
+            self.body().map_or(0, |body| body.groups_in_any_version.len())
+        ];
         let mut facts = Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(Side::default()) };
         let takes_objections = self.takes_objections();
         for &(group, party, weight) in seats {

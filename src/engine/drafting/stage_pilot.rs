@@ -1,7 +1,9 @@
-//! Pilot runs for a rarely reached stage: one for rare or large decisions or appeals, or after a stage that passes nothing.
+//! Pilot runs for a rarely reached stage: one for rare or large decisions or appeals, or after a
+//! stage that passes nothing.
 //!
-//! Proposals take the shortest path to it, whatever the earlier outcomes, and what is read on the way stays read. They arrive
-//! singly and are never paid, so that the pilot does not fill reading queues or drain the treasury.
+//! Proposals take the shortest path to it, whatever the earlier outcomes, and what is read on the
+//! way stays read. They arrive singly and are never paid, so that the pilot does not fill reading
+//! queues or drain the treasury.
 
 use super::pilot::Observations;
 use super::stage_context::StageContext;
@@ -18,14 +20,16 @@ const IDEAS_PER_RUN: f64 = 12.0;
 /// Merit of what stands in for a motion: most readers support it.
 const MOTION_MERIT: f64 = 2.0;
 
-/// The scenario in which all that is of the stage's kind is sent to it; `None` where no way leads there.
+/// The scenario in which all that is of the stage's kind is sent to it; `None` where no way leads
+/// there.
 pub fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario> {
     let mut scenario = venue.scenario.clone();
     let kind = &mut scenario.kinds[venue.kind().idx()];
     let usual = scenario.sources[venue.source.idx()].cost.median();
     let nearest = |band: CostBand| {
         // Half a hundredth keeps it within the band when it is rounded down.
-        let within = |limit: Money, hundredths: f64| limit.major() + hundredths / Money::MAJOR as f64;
+        let within =
+            |limit: Money, hundredths: f64| limit.major() + hundredths / Money::MAJOR as f64;
         let cost = usual.max(band.above.map_or(0.0, |limit| within(limit, 1.5)));
         let cost = band.at_most.map_or(cost, |limit| cost.min(within(limit, 0.5)));
         Some((cost, ways(&kind.route, band.cost()).swap_remove(venue.id.idx())?))
@@ -39,14 +43,19 @@ pub fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario>
         let stage = &mut kind.route[id.idx()];
         (stage.on_pass, stage.on_block, stage.on_lapse, stage.one_per) = (next, next, next, None);
         (stage.optional, stage.is_skipped_if_urgent) = (None, false);
-        stage.at_a_time = (id == venue.id && !stage.at_meeting && !stage.mechanism.is_joint()).then_some(1);
+        stage.at_a_time =
+            (id == venue.id && !stage.at_meeting && !stage.mechanism.is_joint()).then_some(1);
         let seen = trial.stages.get(&StageContext { id, ..*venue }.key());
         if id != venue.id && seen.is_some_and(|sample| 2 * sample.n_ended < sample.n_opened) {
             stage.lapses_after = Some(Ticks(1));
         }
     }
     kind.admission = Admission::default();
-    scenario.sources.iter_mut().filter(|source| source.kind == venue.kind()).for_each(|source| source.per_day = 0.0);
+    scenario
+        .sources
+        .iter_mut()
+        .filter(|source| source.kind == venue.kind())
+        .for_each(|source| source.per_day = 0.0);
     let source = &mut scenario.sources[venue.source.idx()];
     (source.per_day, source.cost, source.anticipates) =
         (IDEAS_PER_RUN / scenario.clock.days(scenario.horizon), Distribution::Fixed(cost), false);

@@ -17,23 +17,50 @@ const MIN_PROBABILITY: f64 = 1e-15;
 pub fn cut_short(venue: &StageContext) -> Option<Defect> {
     let (stage, (limit, key, path)) = (venue.stage(), venue.deadline()?);
     let (name, has) = (&stage.name, venue.length(limit));
-    if let Some(own) = stage.mechanism.wakes().filter(|own| *own > limit).map(|own| venue.length(own)) {
-        let message = format!("`{name}` lapses after {has}, before its own period of {own} has ended");
-        return Some(Defect::new(Flaw::ShortWindow, path, message, format!("write `{key} = \"{own}\"`, or remove the key")));
+    if let Some(own) =
+        stage.mechanism.wakes().filter(|own| *own > limit).map(|own| venue.length(own))
+    {
+        let message =
+            format!("`{name}` lapses after {has}, before its own period of {own} has ended");
+        return Some(Defect::new(
+            Flaw::ShortWindow,
+            path,
+            message,
+            format!("write `{key} = \"{own}\"`, or remove the key"),
+        ));
     }
-    let judging =
-        stage.judging.zip(stage.lapses_after).filter(|(takes, patience)| takes > patience && stage.judge != Judge::Nobody);
-    if let Some((takes, patience)) = judging.map(|(takes, patience)| (venue.length(takes), venue.length(patience))) {
-        let message = format!("`{name}` lapses after {patience}, before any objection is judged: that takes {takes}");
-        return Some(Defect::new(Flaw::ShortWindow, venue.path("lapses_after"), message, "remove the key, or shorten `judging`"));
+    let judging = stage
+        .judging
+        .zip(stage.lapses_after)
+        .filter(|(takes, patience)| takes > patience && stage.judge != Judge::Nobody);
+    if let Some((takes, patience)) =
+        judging.map(|(takes, patience)| (venue.length(takes), venue.length(patience)))
+    {
+        let message = format!(
+            "`{name}` lapses after {patience}, before any objection is judged: that takes {takes}"
+        );
+        return Some(Defect::new(
+            Flaw::ShortWindow,
+            venue.path("lapses_after"),
+            message,
+            "remove the key, or shorten `judging`",
+        ));
     }
     let body = venue.body().filter(|_| stage.at_meeting)?;
     let meets = body.meets.as_ref()?;
     let (notice, wait) = (meets.shortest_notice(), venue.length(meets.longest_wait()));
     if notice >= limit && notice > Ticks(0) && !meets.convening.is_notice_waivable {
-        let message =
-            format!("`{name}` ends after {has}, before the notice of {} that `{}` needs", venue.length(notice), body.name);
-        return Some(Defect::new(Flaw::ShortWindow, path, message, format!("write `{key} = \"{wait}\"`, or shorten the notice")));
+        let message = format!(
+            "`{name}` ends after {has}, before the notice of {} that `{}` needs",
+            venue.length(notice),
+            body.name
+        );
+        return Some(Defect::new(
+            Flaw::ShortWindow,
+            path,
+            message,
+            format!("write `{key} = \"{wait}\"`, or shorten the notice"),
+        ));
     }
     let every = venue.length(meets.every);
     let message = match meets.convening.special {
@@ -46,10 +73,18 @@ pub fn cut_short(venue: &StageContext) -> Option<Defect> {
             )
         }
         None => {
-            format!("a proposal can wait {wait} for a meeting of `{}`, and is never heard if it waits more than {has}", body.name)
+            format!(
+                "a proposal can wait {wait} for a meeting of `{}`, and is never heard if it waits more than {has}",
+                body.name
+            )
         }
     };
-    Some(Defect::new(Flaw::ShortWindow, path, message, format!("write `{key} = \"{wait}\"`, or meet more often")))
+    Some(Defect::new(
+        Flaw::ShortWindow,
+        path,
+        message,
+        format!("write `{key} = \"{wait}\"`, or meet more often"),
+    ))
 }
 
 /// A stage that waits for a meeting, or for the end of a pause, which no run lives to see.
@@ -57,41 +92,79 @@ pub fn outlasting(venue: &StageContext) -> Option<Defect> {
     let (stage, horizon) = (venue.stage(), venue.scenario.horizon);
     let (wait, path) = match venue.body() {
         Some(body) => {
-            let meets = body.meets.as_ref().filter(|_| stage.at_meeting && venue.deadline().is_none())?;
-            let notice = if meets.convening.is_notice_waivable { Ticks(0) } else { meets.convening.notice };
+            let meets =
+                body.meets.as_ref().filter(|_| stage.at_meeting && venue.deadline().is_none())?;
+            let notice =
+                if meets.convening.is_notice_waivable { Ticks(0) } else { meets.convening.notice };
             let regular = meets.next_regular(Tick(0) + notice).since(Tick(0)) + Ticks(1);
-            let special = meets.convening.special.as_ref().map(|special| (special.notice + Ticks(1), "special"));
-            let key = if meets.convening.schedule == Schedule::Periodic { "every" } else { "months" };
+            let special = meets
+                .convening
+                .special
+                .as_ref()
+                .map(|special| (special.notice + Ticks(1), "special"));
+            let key =
+                if meets.convening.schedule == Schedule::Periodic { "every" } else { "months" };
             let (wait, key) = special.into_iter().fold((regular, key), Ord::min);
             (wait, meeting_path(body, key))
         }
-        None => venue.deadline().filter(|_| stage.on_pass != Next::Reject).map(|(wait, _, path)| (wait, path))?,
+        None => venue
+            .deadline()
+            .filter(|_| stage.on_pass != Next::Reject)
+            .map(|(wait, _, path)| (wait, path))?,
     };
     let (least, run) = (venue.length(wait), venue.length(horizon));
-    let message = format!("no proposal can pass `{}` in less than {least}, and a run lasts {run}", stage.name);
-    (wait > horizon).then(|| Defect::new(Flaw::UnreachableStage, path, message, "shorten it, or lengthen the `horizon`"))
+    let message = format!(
+        "no proposal can pass `{}` in less than {least}, and a run lasts {run}",
+        stage.name
+    );
+    (wait > horizon).then(|| {
+        Defect::new(Flaw::UnreachableStage, path, message, "shorten it, or lengthen the `horizon`")
+    })
 }
 
 /// What one person decides, or judges, waits for a meeting.
 pub fn office(venue: &StageContext) -> Option<Defect> {
     let (scenario, stage, body) = (venue.scenario, venue.stage(), venue.body()?);
     let waits = |body: &Body, does: &str, key: &str, hint: &str| {
-        let every =
-            venue.length(body.meets.as_ref().filter(|meets| meets.every > Ticks(1) && meets.convening.special.is_none())?.every);
-        let message = format!("one person {does} in `{}`, but only when `{}` meets, every {every}", stage.name, body.name);
-        (every.in_days() > 1.0).then(|| Defect::new(Flaw::OfficeAtMeeting, venue.path(key), message, hint))
+        let every = venue.length(
+            body.meets
+                .as_ref()
+                .filter(|meets| meets.every > Ticks(1) && meets.convening.special.is_none())?
+                .every,
+        );
+        let message = format!(
+            "one person {does} in `{}`, but only when `{}` meets, every {every}",
+            stage.name, body.name
+        );
+        (every.in_days() > 1.0)
+            .then(|| Defect::new(Flaw::OfficeAtMeeting, venue.path(key), message, hint))
     };
     let (rule, seats) = (&stage.mechanism, body.seats(&scenario.groups));
     let side = |seats: u32| Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
-    let signed = Facts { count: Count { yes: side(1), ..Count::default() }, tabled: false, ..Facts::all_spoken(side(seats)) };
-    let one_signs = rule.asks() == Asks::Ballot && !rule.counts_weight() && rule.verdict(&signed) == Verdict::Pass;
+    let signed = Facts {
+        count: Count { yes: side(1), ..Count::default() },
+        tabled: false,
+        ..Facts::all_spoken(side(seats))
+    };
+    let one_signs = rule.asks() == Asks::Ballot
+        && !rule.counts_weight()
+        && rule.verdict(&signed) == Verdict::Pass;
     if stage.at_meeting && (seats == 1 || one_signs) {
-        let period = if rule.needs_meeting() { format!(", and give the rule a `{}`", rule.clock_key()) } else { String::new() };
-        return waits(body, "decides", "at", &format!("write `at = \"any_day\"` in this stage{period}"));
+        let period = if rule.needs_meeting() {
+            format!(", and give the rule a `{}`", rule.clock_key())
+        } else {
+            String::new()
+        };
+        return waits(
+            body,
+            "decides",
+            "at",
+            &format!("write `at = \"any_day\"` in this stage{period}"),
+        );
     }
     let Judge::Body(judges) = stage.judge else { return None };
-    let judges =
-        Some(&scenario.bodies[judges.idx()]).filter(|body| body.seats(&scenario.groups) == 1 && stage.judging.is_none())?;
+    let judges = Some(&scenario.bodies[judges.idx()])
+        .filter(|body| body.seats(&scenario.groups) == 1 && stage.judging.is_none())?;
     let hint = format!("write `judging = \"{}\"` in this stage", venue.length(scenario.judging));
     waits(judges, "judges objections", "judging", &hint)
 }
@@ -99,18 +172,24 @@ pub fn office(venue: &StageContext) -> Option<Defect> {
 /// A meeting without a quorum to which often only one member comes, who then decides for all.
 pub fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
     let (stage, body, seats) = (venue.stage(), venue.body()?, venue.holders(world));
-    let meets = body
-        .meets
-        .as_ref()
-        .filter(|meets| stage.at_meeting && meets.quorum.or(stage.meeting_quorum).is_none() && seats.len() > 2)?;
+    let meets = body.meets.as_ref().filter(|meets| {
+        stage.at_meeting && meets.quorum.or(stage.meeting_quorum).is_none() && seats.len() > 2
+    })?;
     let (_, lightest, _) = *seats.iter().min_by_key(|(.., weight)| *weight)?;
-    let passes = |is_in_favour| venue.verdict(&seats, |party| (party == lightest).then_some(is_in_favour)) == Verdict::Pass;
+    let passes = |is_in_favour| {
+        venue.verdict(&seats, |party| (party == lightest).then_some(is_in_favour)) == Verdict::Pass
+    };
     if office(venue).is_some() || !passes(true) || passes(false) {
         return None;
     }
-    let chance = attendance_pmf(world, venue.body_id()?, meets).get(1).copied().filter(|chance| *chance >= RARE_EVENT_SHARE)?;
+    let chance = attendance_pmf(world, venue.body_id()?, meets)
+        .get(1)
+        .copied()
+        .filter(|chance| *chance >= RARE_EVENT_SHARE)?;
     let (name, share) = (&body.name, percent(chance));
-    let message = format!("one member of `{name}` is the only one present at {share} of its meetings, and decides for all");
+    let message = format!(
+        "one member of `{name}` is the only one present at {share} of its meetings, and decides for all"
+    );
     let hint = format!("unless that is intended, write `quorum = \"2/{}\"`", seats.len());
     Some(Defect::new(Flaw::DecisiveSeat, meeting_path(body, "attendance"), message, hint))
 }
@@ -125,7 +204,8 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
         let present = attendance_pmf(world, BodyId::at(idx), meets);
         let seats = present.len() as u64 - 1;
         let needed = quorum.ceil_of(seats);
-        let (name, path, chance) = (&body.name, meeting_path(body, key), present[needed as usize..].iter().sum::<f64>());
+        let (name, path, chance) =
+            (&body.name, meeting_path(body, key), present[needed as usize..].iter().sum::<f64>());
         if chance >= RARE_EVENT_SHARE {
             return (needed == seats && seats > 2 && quorum.num < quorum.den).then(|| {
                 let message = format!("`{quorum}` requires all {seats} members of `{name}`: a single absence prevents a meeting");
@@ -137,28 +217,47 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
             *sum += mass;
             Some(*sum)
         });
-        let usual = share_below(Ratio { num: fewer.take_while(|sum| *sum <= RARE_EVENT_SHARE).count() as u64, den: seats });
+        let usual = share_below(Ratio {
+            num: fewer.take_while(|sum| *sum <= RARE_EVENT_SHARE).count() as u64,
+            den: seats,
+        });
         let chance = percent(chance.max(MIN_PROBABILITY));
-        let message =
-            format!("a meeting of `{name}` needs {needed} of {seats} members: the probability that enough attend is {chance}");
+        let message = format!(
+            "a meeting of `{name}` needs {needed} of {seats} members: the probability that enough attend is {chance}"
+        );
         let hint = format!("write `quorum = {usual}`, which nine meetings in ten reach");
         Some(Defect::new(Flaw::UnmetQuorum, path, message, hint))
     };
     scenario.bodies.iter().enumerate().filter_map(void).collect()
 }
 
-/// The probability of each number of members at a meeting, from none to all. They come independently, so it is exact.
+/// The probability of each number of members at a meeting, from none to all. They come
+/// independently, so it is exact.
 fn attendance_pmf(world: &World, id: BodyId, meets: &Meetings) -> Vec<f64> {
     let (scenario, body) = (world.scenario(), &world.scenario().bodies[id.idx()]);
-    let members: Vec<usize> = world.seats().members(id).map(|party| world.parties().group()[party.idx()].idx()).collect();
-    let of_group =
-        |alike: &[usize]| binomial::probabilities(alike.len() as u32, scenario.groups[alike[0]].attendance(body, meets).value());
-    members.chunk_by(usize::eq).map(of_group).fold(vec![1.0], |sum, group| convolution(&sum, &group))
+    let members: Vec<usize> =
+        world.seats().members(id).map(|party| world.parties().group()[party.idx()].idx()).collect();
+    let of_group = |alike: &[usize]| {
+        binomial::probabilities(
+            alike.len() as u32,
+            scenario.groups[alike[0]].attendance(body, meets).value(),
+        )
+    };
+    members
+        .chunk_by(usize::eq)
+        .map(of_group)
+        .fold(vec![1.0], |sum, group| convolution(&sum, &group))
 }
 
 /// The law of the sum of two independent counts.
 fn convolution(one: &[f64], other: &[f64]) -> Vec<f64> {
-    let likely = |law: &[f64]| law.iter().copied().enumerate().filter(|(_, mass)| *mass > MIN_PROBABILITY).collect::<Vec<_>>();
+    let likely = |law: &[f64]| {
+        law.iter()
+            .copied()
+            .enumerate()
+            .filter(|(_, mass)| *mass > MIN_PROBABILITY)
+            .collect::<Vec<_>>()
+    };
     let (mut sum, other) = (vec![0.0; one.len() + other.len() - 1], likely(other));
     for (i, p) in likely(one) {
         other.iter().for_each(|(j, q)| sum[i + j] += p * q);

@@ -13,7 +13,8 @@ use folkmoot_base::rules::{Asks, Defect, Flaw, Next, QuorumCheck, Stage};
 use folkmoot_base::stats::wilson;
 use folkmoot_base::units::{Money, Ratio, Ticks};
 
-/// A window is too short where more than this share of proposals is read by too few; sooner where silence lets them pass.
+/// A window is too short where more than this share of proposals is read by too few; sooner where
+/// silence lets them pass.
 const MAX_UNREAD_SHARE: f64 = 2.0 / 3.0;
 const MAX_VETO_UNREAD_SHARE: f64 = 0.5;
 /// It is mended where at most this share is.
@@ -25,43 +26,72 @@ const WINDOWS_TO_TRY: [u64; 6] = [3, 7, 14, 30, 60, 90];
 /// Said of decisions that a [`rehearsal`] has brought about.
 const EXTRA_PROPOSALS_NOTE: &str = " (tested with extra proposals)";
 
-/// What the runs show, but for what follows from a fault of the same stage that is `known`; and the stages that could not be tried.
-pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, known: &[Defect]) -> (Vec<Defect>, Vec<String>) {
+/// What the runs show, but for what follows from a fault of the same stage that is `known`; and the
+/// stages that could not be tried.
+pub fn defects(
+    scenario: &Scenario,
+    trial: &Observations,
+    pilot: &mut Pilot,
+    known: &[Defect],
+) -> (Vec<Defect>, Vec<String>) {
     let (mut found, mut untried) = (Vec::<Defect>::new(), Vec::new());
     for venue in StageContext::staffed(scenario) {
         let Some(body) = venue.body() else { continue };
         let (stage, place, seen) = (venue.stage(), venue.path(""), trial.stages.get(&venue.key()));
-        let causes = [Flaw::UnmetQuorum, Flaw::ShortWindow, Flaw::FutileObjections, Flaw::UnheldWeight];
-        if known.iter().chain(&found).any(|defect| defect.path.starts_with(&place) && causes.contains(&defect.flaw)) {
+        let causes =
+            [Flaw::UnmetQuorum, Flaw::ShortWindow, Flaw::FutileObjections, Flaw::UnheldWeight];
+        if known
+            .iter()
+            .chain(&found)
+            .any(|defect| defect.path.starts_with(&place) && causes.contains(&defect.flaw))
+        {
             continue;
         }
-        // What a motion skips, and a body to which nobody can be elected, have warnings of their own.
-        let is_skipped =
-            venue.is_for_motions() && ways(&scenario.kinds[venue.kind().idx()].route, Money(0))[venue.id.idx()].is_none();
-        if is_skipped || body.elected.is_some() && venue.holders(Simulation::new(scenario, 0).world()).is_empty() {
+        // What a motion skips, and a body to which nobody can be elected, have warnings of their
+        // own.
+        let is_skipped = venue.is_for_motions()
+            && ways(&scenario.kinds[venue.kind().idx()].route, Money(0))[venue.id.idx()].is_none();
+        if is_skipped
+            || body.elected.is_some()
+                && venue.holders(Simulation::new(scenario, 0).world()).is_empty()
+        {
             continue;
         }
         if let Some(defect) = seen.and_then(|sample| {
-            weightless_body_defect(&venue, body, sample).or_else(|| endless_wait_defect(&venue, sample, trial))
+            weightless_body_defect(&venue, body, sample)
+                .or_else(|| endless_wait_defect(&venue, sample, trial))
         }) {
             found.push(defect);
             continue;
         }
-        if !venue.has_hurdles() && !venue.takes_objections() && (stage.at_meeting || venue.deadline().is_none()) {
+        if !venue.has_hurdles()
+            && !venue.takes_objections()
+            && (stage.at_meeting || venue.deadline().is_none())
+        {
             continue;
         }
         let is_rare = seen.is_none_or(|sample| !sample.is_clear() && sample.n_ended < 2 * FEWEST);
         let mut try_under = |scenario: &Scenario| {
-            let rehearsal = if is_rare { Some(rehearsal(&StageContext { scenario, ..venue }, trial)?) } else { None };
-            pilot.sample(&StageContext { scenario: rehearsal.as_ref().unwrap_or(scenario), ..venue })
+            let rehearsal = if is_rare {
+                Some(rehearsal(&StageContext { scenario, ..venue }, trial)?)
+            } else {
+                None
+            };
+            pilot
+                .sample(&StageContext { scenario: rehearsal.as_ref().unwrap_or(scenario), ..venue })
         };
         // Where nothing is carried out, no reputation is earned.
-        let rehearsed = is_rare.then(|| try_under(scenario)).flatten().filter(|sample| sample.has_weight);
-        let Some(sample) = rehearsed.as_ref().or(seen).filter(|sample| sample.n_ended >= FEWEST) else {
+        let rehearsed =
+            is_rare.then(|| try_under(scenario)).flatten().filter(|sample| sample.has_weight);
+        let Some(sample) = rehearsed.as_ref().or(seen).filter(|sample| sample.n_ended >= FEWEST)
+        else {
             untried.push(venue.named_path());
             continue;
         };
-        let quorums = sample.hurdles.values().filter_map(|hurdles| unmet_quorum_defect(&venue, sample, hurdles));
+        let quorums = sample
+            .hurdles
+            .values()
+            .filter_map(|hurdles| unmet_quorum_defect(&venue, sample, hurdles));
         for mut defect in quorums.chain(short_window_defect(&venue, body, sample, try_under)) {
             defect.message.extend(rehearsed.is_some().then_some(EXTRA_PROPOSALS_NOTE));
             found.push(defect);
@@ -71,24 +101,38 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, kno
     (found, untried)
 }
 
-fn weightless_body_defect(venue: &StageContext, body: &Body, sample: &StageSample) -> Option<Defect> {
+fn weightless_body_defect(
+    venue: &StageContext,
+    body: &Body,
+    sample: &StageSample,
+) -> Option<Defect> {
     let rule = &venue.stage().mechanism;
     let message = format!("no seat of `{}` has any voting weight in the pilot runs", body.name);
     let is_capped = rule.weighting().cap.is_some_and(|cap| cap.num == 0);
-    let hint = if is_capped { "remove `cap`" } else { "give the members voting weight, or write `weight = \"per_seat\"`" };
+    let hint = if is_capped {
+        "remove `cap`"
+    } else {
+        "give the members voting weight, or write `weight = \"per_seat\"`"
+    };
     (sample.n_opened > 0 && !sample.has_weight && (rule.counts_weight() || rule.is_joint()))
         .then(|| Defect::new(Flaw::UnheldWeight, venue.rule_path("weight"), message, hint))
 }
 
 /// Without a deadline, what too few answer does not fail: it stays.
-fn endless_wait_defect(venue: &StageContext, sample: &StageSample, trial: &Observations) -> Option<Defect> {
+fn endless_wait_defect(
+    venue: &StageContext,
+    sample: &StageSample,
+    trial: &Observations,
+) -> Option<Defect> {
     let (stage, &StageSample { n_opened, n_ended, n_passed, .. }) = (venue.stage(), sample);
     let rule = &stage.mechanism;
     let waits = venue.deadline().is_none()
         && !stage.at_meeting
         && !rule.is_joint()
         && (venue.has_hurdles() || rule.asks() == Asks::Consent);
-    let is_stuck = n_opened >= FEWEST && 2 * n_ended < n_opened && f64::from(n_passed) < RARE_EVENT_SHARE * f64::from(n_opened);
+    let is_stuck = n_opened >= FEWEST
+        && 2 * n_ended < n_opened
+        && f64::from(n_passed) < RARE_EVENT_SHARE * f64::from(n_opened);
     (waits && is_stuck && !trial.dry.is_empty()).then(|| {
         let (n_waiting, name) = (n_opened - n_ended, &stage.name);
         let message = format!(
@@ -99,7 +143,11 @@ fn endless_wait_defect(venue: &StageContext, sample: &StageSample, trial: &Obser
     })
 }
 
-fn unmet_quorum_defect(venue: &StageContext, sample: &StageSample, hurdles: &[QuorumCheck]) -> Option<Defect> {
+fn unmet_quorum_defect(
+    venue: &StageContext,
+    sample: &StageSample,
+    hurdles: &[QuorumCheck],
+) -> Option<Defect> {
     let (QuorumCheck { key, counted, lowered, .. }, n) = (*hurdles.first()?, hurdles.len());
     let met = hurdles.iter().filter(|hurdle| hurdle.is_met).count();
     let (does, is_turnout) = match counted {
@@ -118,14 +166,24 @@ fn unmet_quorum_defect(venue: &StageContext, sample: &StageSample, hurdles: &[Qu
         0 => format!("below {}", percent(wilson(0, n, 0.95)?.high.max(0.001))),
         _ => format!("of about {}", percent(met as f64 / n as f64)),
     };
-    let message =
-        format!("enough members {does} in {met} of {n} pilot votes in `{}`: a probability {chance}", venue.stage().name);
+    let message = format!(
+        "enough members {does} in {met} of {n} pilot votes in `{}`: a probability {chance}",
+        venue.stage().name
+    );
     let mean = percent(had.iter().map(|had| had.value()).sum::<f64>() / n as f64);
     // What four votes in five reach, or else half of them.
     let usual = if had[n / 5].num > 0 { had[n / 5] } else { had[n / 2] };
-    let keys = if venue.stage().at_meeting { "`attendance` or `turnout`" } else { "`attention` or `turnout`" };
+    let keys = if venue.stage().at_meeting {
+        "`attendance` or `turnout`"
+    } else {
+        "`attention` or `turnout`"
+    };
     // A requirement of nothing is no requirement.
-    let lower = if usual.num > 0 { format!(", or write `{key} = {}`", lowered(usual)) } else { String::new() };
+    let lower = if usual.num > 0 {
+        format!(", or write `{key} = {}`", lowered(usual))
+    } else {
+        String::new()
+    };
     let sequel = match venue.stage().on_lapse {
         Next::Escalate(id) if key == "quorum" => {
             format!(
@@ -138,21 +196,28 @@ fn unmet_quorum_defect(venue: &StageContext, sample: &StageSample, hurdles: &[Qu
         }
         Next::Accept | Next::Escalate(_) | Next::Continue | Next::Reject | Next::Revise { .. } => String::new(),
     };
-    let hint =
-        format!("{sequel}give the members a higher {keys} if more would take part{lower}: on average {mean} of the votes {does}");
+    let hint = format!(
+        "{sequel}give the members a higher {keys} if more would take part{lower}: on average {mean} of the votes {does}"
+    );
     let assumption = "; but `turnout` assumes that a second vote attracts no new voters: if it would, set `attention` instead";
     let hint = if repeats_vote_with_fixed_turnout(venue) { hint + assumption } else { hint };
     Some(Defect::new(Flaw::UnmetQuorum, venue.rule_path(key), message, hint))
 }
 
-/// Whether what lapses before a body comes before it again here, and `turnout` says both times who takes part.
+/// Whether what lapses before a body comes before it again here, and `turnout` says both times who
+/// takes part.
 fn repeats_vote_with_fixed_turnout(venue: &StageContext) -> bool {
     let (scenario, stage) = (venue.scenario, venue.stage());
-    let is_first_call =
-        |first: &Stage| first.on_lapse == Next::Escalate(venue.id) && first.decider == stage.decider && has_deadline(first);
-    let is_given = venue.body().is_some_and(|body| body.groups.iter().any(|id| scenario.groups[id.idx()].turnout.is_some()));
-    let is_repeated =
-        matches!(stage.on_lapse, Next::Revise { .. }) || scenario.kinds[venue.kind().idx()].route.iter().any(is_first_call);
+    let is_first_call = |first: &Stage| {
+        first.on_lapse == Next::Escalate(venue.id)
+            && first.decider == stage.decider
+            && has_deadline(first)
+    };
+    let is_given = venue.body().is_some_and(|body| {
+        body.groups.iter().any(|id| scenario.groups[id.idx()].turnout.is_some())
+    });
+    let is_repeated = matches!(stage.on_lapse, Next::Revise { .. })
+        || scenario.kinds[venue.kind().idx()].route.iter().any(is_first_call);
     is_given && is_repeated && has_deadline(stage)
 }
 
@@ -168,27 +233,51 @@ fn short_window_defect(
     let cases = format!("in {} of {} pilot decisions", sample.n_unread, sample.n_ended);
     // Where the file says how many take part, more time brings no more of them.
     let has_clock = stage.mechanism.clock().is_some_and(|clock| clock.0 > 0);
-    let is_given = stage.at_meeting || has_clock && body.groups.iter().all(|id| scenario.groups[id.idx()].turnout.is_some());
+    let is_given = stage.at_meeting
+        || has_clock && body.groups.iter().all(|id| scenario.groups[id.idx()].turnout.is_some());
     let deadline = venue.deadline().filter(|_| !is_given);
-    let longer = deadline.as_ref().and_then(|(limit, _, path)| min_sufficient_window(venue, *limit, path, try_under));
-    if longer.is_none() && venue.takes_objections() && share > 1.0 - RARE_EVENT_SHARE && 2 * sample.n_passed > sample.n_ended {
-        let message = format!("too few members of `{name}` take part to block a proposal, even if all of them object, {cases}");
+    let longer = deadline
+        .as_ref()
+        .and_then(|(limit, _, path)| min_sufficient_window(venue, *limit, path, try_under));
+    if longer.is_none()
+        && venue.takes_objections()
+        && share > 1.0 - RARE_EVENT_SHARE
+        && 2 * sample.n_passed > sample.n_ended
+    {
+        let message = format!(
+            "too few members of `{name}` take part to block a proposal, even if all of them object, {cases}"
+        );
         let hint = "require fewer objections, or give the right to object to a more active body";
-        return Some(Defect::new(Flaw::FutileObjections, venue.path(stage.mechanism.key()), message, hint));
+        return Some(Defect::new(
+            Flaw::FutileObjections,
+            venue.path(stage.mechanism.key()),
+            message,
+            hint,
+        ));
     }
     let (limit, key, path) = deadline?;
     let (few, or) = match stage.mechanism.asks() {
-        _ if venue.is_veto() => {
-            (format!("too few members of `{name}` have read a proposal to block it"), ", or require fewer objections")
+        _ if venue.is_veto() => (
+            format!("too few members of `{name}` have read a proposal to block it"),
+            ", or require fewer objections",
+        ),
+        Asks::Consent => {
+            (format!("too few members of `{name}` have responded to reach consent"), "")
         }
-        Asks::Consent => (format!("too few members of `{name}` have responded to reach consent"), ""),
         _ => (format!("hardly anybody in `{name}` has read a proposal"), ""),
     };
     let hint = match longer {
-        Some(longer) => format!("write `{key} = \"{longer}\"`, which is enough in most pilot decisions{or}"),
+        Some(longer) => {
+            format!("write `{key} = \"{longer}\"`, which is enough in most pilot decisions{or}")
+        }
         None => format!("send them fewer proposals, or use members with more `attention`{or}"),
     };
-    Some(Defect::new(Flaw::ShortWindow, path, format!("after {} {few}, {cases}", venue.length(limit)), hint))
+    Some(Defect::new(
+        Flaw::ShortWindow,
+        path,
+        format!("after {} {few}, {cases}", venue.length(limit)),
+        hint,
+    ))
 }
 
 /// The shortest of some usual windows under which most proposals are read.
@@ -198,9 +287,16 @@ fn min_sufficient_window(
     path: &str,
     mut try_under: impl FnMut(&Scenario) -> Option<StageSample>,
 ) -> Option<Length> {
-    let longer = WINDOWS_TO_TRY.iter().map(|days| Length::days(*days).ticks(venue.scenario.clock)).filter(|ticks| *ticks > limit);
+    let longer = WINDOWS_TO_TRY
+        .iter()
+        .map(|days| Length::days(*days).ticks(venue.scenario.clock))
+        .filter(|ticks| *ticks > limit);
     for length in longer.map(|ticks| venue.length(ticks)) {
-        let scenario = without_adversary(scenario_with_value(venue.scenario, path.to_owned(), &length.to_string())?);
+        let scenario = without_adversary(scenario_with_value(
+            venue.scenario,
+            path.to_owned(),
+            &length.to_string(),
+        )?);
         if unread_share(&try_under(&scenario)?) <= TARGET_UNREAD_SHARE {
             return Some(length);
         }

@@ -9,14 +9,23 @@ use folkmoot_base::units::Tick;
 
 /// Returns all of them.
 pub fn defects(scenario: &Scenario) -> Vec<Defect> {
-    scenario.bodies.iter().flat_map(|body| [cap_defect(scenario, body), term_limit_defect(scenario, body)]).flatten().collect()
+    scenario
+        .bodies
+        .iter()
+        .flat_map(|body| [cap_defect(scenario, body), term_limit_defect(scenario, body)])
+        .flatten()
+        .collect()
 }
 
-/// Returns the groups whose members can stand for a body's seats; `None` if newcomers may add to them.
+/// Returns the groups whose members can stand for a body's seats; `None` if newcomers may add to
+/// them.
 fn candidate_groups<'s>(scenario: &'s Scenario, body: &Body) -> Option<Vec<&'s Group>> {
-    let standing = body.groups_in_any_version.iter().filter(|group| !body.ex_officio.contains(group));
+    let standing =
+        body.groups_in_any_version.iter().filter(|group| !body.ex_officio.contains(group));
     let groups = Vec::from_iter(standing.map(|group| &scenario.groups[group.idx()]));
-    let can_grow = |group: &&Group| group.membership.spare_rows > 0 && group.membership.replaced_after.is_none();
+    let can_grow = |group: &&Group| {
+        group.membership.spare_rows > 0 && group.membership.replaced_after.is_none()
+    };
     (!groups.iter().any(can_grow)).then_some(groups)
 }
 
@@ -24,17 +33,24 @@ fn cap_defect(scenario: &Scenario, body: &Body) -> Option<Defect> {
     let (elected, path) = (body.elected?, body_path(body, "elected.per_group_at_most"));
     let (cap, seats) = (elected.per_group_at_most?, elected.seats);
     if cap >= seats {
-        let message = format!("a cap of {cap} can never apply: `{}` elects {}", body.name, counted(seats, "seat"));
+        let message = format!(
+            "a cap of {cap} can never apply: `{}` elects {}",
+            body.name,
+            counted(seats, "seat")
+        );
         return Some(Defect::new(Flaw::IdleControl, path, message, "lower the cap, or remove it"));
     }
     let groups = candidate_groups(scenario, body)?;
-    let n_seated = |cap: u32| groups.iter().map(|group| group.count.min(cap)).fold(0, u32::saturating_add).min(seats);
+    let n_seated = |cap: u32| {
+        groups.iter().map(|group| group.count.min(cap)).fold(0, u32::saturating_add).min(seats)
+    };
     let message = format!(
         "with at most {cap} from each group, only {} of the {seats} seats of `{}` can be filled",
         n_seated(cap),
         body.name
     );
-    let hint = "raise the cap, or put candidates with different affiliations into groups of their own";
+    let hint =
+        "raise the cap, or put candidates with different affiliations into groups of their own";
     (n_seated(cap) < n_seated(seats)).then(|| Defect::new(Flaw::UnfilledSeats, path, message, hint))
 }
 
@@ -42,10 +58,21 @@ fn term_limit_defect(scenario: &Scenario, body: &Body) -> Option<Defect> {
     let limit = body.term_limit()?;
     let (offices, key) = match body.elected {
         Some(elected) => (vec![elected], "elected.terms"),
-        None => (body.eligibility.among.iter().filter_map(|office| scenario.bodies[office.idx()].elected).collect(), "terms"),
+        None => (
+            body.eligibility
+                .among
+                .iter()
+                .filter_map(|office| scenario.bodies[office.idx()].elected)
+                .collect(),
+            "terms",
+        ),
     };
-    let n_members = candidate_groups(scenario, body)?.iter().map(|group| group.count).fold(0, u32::saturating_add);
-    let Shortage { on, n_open, n_eligible } = first_shortage(&offices, limit, n_members, Tick(scenario.horizon.0))?;
+    let n_members = candidate_groups(scenario, body)?
+        .iter()
+        .map(|group| group.count)
+        .fold(0, u32::saturating_add);
+    let Shortage { on, n_open, n_eligible } =
+        first_shortage(&offices, limit, n_members, Tick(scenario.horizon.0))?;
     let message = format!(
         "if those in office are re-elected, the term limit leaves {} for {} of `{}` at the election on day {}",
         counted(n_eligible, "eligible candidate"),
@@ -53,8 +80,7 @@ fn term_limit_defect(scenario: &Scenario, body: &Body) -> Option<Defect> {
         body.name,
         length(scenario, on.0.into()).in_days()
     );
-    let hint =
-        "add candidates, stagger the terms or raise `terms`; without `meets.counts_vacancies`, the few in office decide alone";
+    let hint = "add candidates, stagger the terms or raise `terms`; without `meets.counts_vacancies`, the few in office decide alone";
     Some(Defect::new(Flaw::UnfilledSeats, body_path(body, key), message, hint))
 }
 
@@ -73,24 +99,39 @@ struct Career {
     count_resets_on: Tick,
 }
 
-/// Returns the first election before the horizon at which the limit leaves seats empty, if the electors keep one order of
-/// preference, nobody leaves and nobody holds two seats.
-fn first_shortage(offices: &[Election], limit: TermLimit, n_members: u32, horizon: Tick) -> Option<Shortage> {
+/// Returns the first election before the horizon at which the limit leaves seats empty, if the
+/// electors keep one order of preference, nobody leaves and nobody holds two seats.
+fn first_shortage(
+    offices: &[Election],
+    limit: TermLimit,
+    n_members: u32,
+    horizon: Tick,
+) -> Option<Shortage> {
     let n_seats = offices.iter().map(|office| office.seats).fold(0, u32::saturating_add);
     if n_members < n_seats {
         return None;
     }
-    let places = offices
-        .iter()
-        .flat_map(|office| (0..office.seats as usize).map(move |place| (Tick(0), office.first_term(place), office)));
-    let (mut seats, mut careers) = (Vec::from_iter(places), vec![Career::default(); n_members as usize]);
+    let places = offices.iter().flat_map(|office| {
+        (0..office.seats as usize).map(move |place| (Tick(0), office.first_term(place), office))
+    });
+    let (mut seats, mut careers) =
+        (Vec::from_iter(places), vec![Career::default(); n_members as usize]);
     loop {
         let now = seats.iter().map(|(due, ..)| *due).min().filter(|now| *now < horizon)?;
-        careers.iter_mut().filter(|career| career.count_resets_on <= now).for_each(|career| career.n_terms = 0);
-        let mut eligible = careers.iter_mut().filter(|career| career.in_office_until <= now && career.n_terms < limit.terms);
+        careers
+            .iter_mut()
+            .filter(|career| career.count_resets_on <= now)
+            .for_each(|career| career.n_terms = 0);
+        let mut eligible = careers
+            .iter_mut()
+            .filter(|career| career.in_office_until <= now && career.n_terms < limit.terms);
         let n_open = seats.iter().filter(|(due, ..)| *due == now).count() as u32;
-        for (n_eligible, (due, term, office)) in (0..).zip(seats.iter_mut().filter(|(due, ..)| *due == now)) {
-            let Some(career) = eligible.next() else { return Some(Shortage { on: now, n_open, n_eligible }) };
+        for (n_eligible, (due, term, office)) in
+            (0..).zip(seats.iter_mut().filter(|(due, ..)| *due == now))
+        {
+            let Some(career) = eligible.next() else {
+                return Some(Shortage { on: now, n_open, n_eligible });
+            };
             (*due, *term) = (now + *term, office.term);
             let (n_terms, wait) = (career.n_terms + 1, limit.returns_after.unwrap_or(office.term));
             let pause = if n_terms < limit.terms { wait.min(office.term) } else { wait };

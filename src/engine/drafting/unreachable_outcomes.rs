@@ -1,4 +1,5 @@
-//! Finds outcomes that the effective seats can never reach, given elections, draws, recusal and holdings.
+//! Finds outcomes that the effective seats can never reach, given elections, draws, recusal and
+//! holdings.
 
 use super::stage_context::{SeatHolder, StageContext};
 use crate::control::without_casting_vote;
@@ -15,7 +16,9 @@ const MAX_VOTES_FOR_ROUNDING: u64 = 200;
 
 /// All that is wrong with the seats of a stage.
 pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
-    let (scenario, stage, Some(body)) = (venue.scenario, venue.stage(), venue.body()) else { return Vec::new() };
+    let (scenario, stage, Some(body)) = (venue.scenario, venue.stage(), venue.body()) else {
+        return Vec::new();
+    };
     let mut seats = venue.holders(world);
     // The election is to blame for an empty body.
     if seats.is_empty() && body.elected.is_some() {
@@ -24,7 +27,8 @@ pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     let mut found = Vec::from_iter(weightless_group_defect(venue, body, &seats));
     // The best case: the heaviest are drawn, and the lightest proposes.
     seats.sort_by_key(|(.., weight)| Reverse(*weight));
-    let n_seats = scenario.panel(stage, 0).map_or(seats.len(), |panel| seats.len().min(panel as usize));
+    let n_seats =
+        scenario.panel(stage, 0).map_or(seats.len(), |panel| seats.len().min(panel as usize));
     found.extend(mechanism_defects(venue, body, &seats[..n_seats]));
     if found.is_empty() {
         found.extend(futile_objection_defect(world, venue, body, &seats));
@@ -36,122 +40,214 @@ pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
             && (!source.is_motion || venue.is_for_motions())
     };
     for source in scenario.sources.iter().filter(comes_here) {
-        scenario.bodies[source.body.idx()].groups.iter().for_each(|group| proposes[group.idx()] = true);
+        scenario.bodies[source.body.idx()]
+            .groups
+            .iter()
+            .for_each(|group| proposes[group.idx()] = true);
     }
     if let Mechanism::Dispute(rule) = &stage.mechanism
-        && scenario.groups.iter().zip(&proposes).all(|(group, proposes)| !proposes || group.purse < rule.bond)
+        && scenario
+            .groups
+            .iter()
+            .zip(&proposes)
+            .all(|(group, proposes)| !proposes || group.purse < rule.bond)
     {
         let bond = exact_money(&scenario.currency, rule.bond);
-        let message = format!("no proposer can afford the bond of {bond}, so every proposal lapses");
-        found.push(Defect::new(Flaw::UnheldWeight, venue.rule_path("bond"), message, "give the proposers a larger `purse`"));
+        let message =
+            format!("no proposer can afford the bond of {bond}, so every proposal lapses");
+        found.push(Defect::new(
+            Flaw::UnheldWeight,
+            venue.rule_path("bond"),
+            message,
+            "give the proposers a larger `purse`",
+        ));
     }
     if stage.recuses_groups() {
         let sources = scenario.sources.iter().enumerate().filter(|(_, source)| comes_here(source));
-        let defects = sources.map(|(at, _)| beneficiary_defects(venue, body, &seats, SourceId::at(at)));
+        let defects =
+            sources.map(|(at, _)| beneficiary_defects(venue, body, &seats, SourceId::at(at)));
         if let Some(defects) = defects.into_iter().find(|defects| !defects.is_empty()) {
             return [found, defects].concat();
         }
     }
-    let proposer = seats.iter().rposition(|(group, ..)| proposes[body.groups_in_any_version[*group].idx()]);
-    if let Some(proposer) = proposer.filter(|_| stage.recuses_proposer && !venue.is_for_motions() && n_seats == seats.len()) {
+    let proposer =
+        seats.iter().rposition(|(group, ..)| proposes[body.groups_in_any_version[*group].idx()]);
+    if let Some(proposer) = proposer
+        .filter(|_| stage.recuses_proposer && !venue.is_for_motions() && n_seats == seats.len())
+    {
         seats.remove(proposer);
         found.extend(recusal_defects(venue, body, &seats));
     }
     found
 }
 
-/// What is wrong with the seats that are left when whole groups stand aside from a source's proposals.
-fn beneficiary_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder], source: SourceId) -> Vec<Defect> {
-    let left = Vec::from_iter(seats.iter().copied().filter(|(group, ..)| !venue.is_recused(*group, source)));
+/// What is wrong with the seats that are left when whole groups stand aside from a source's
+/// proposals.
+fn beneficiary_defects(
+    venue: &StageContext,
+    body: &Body,
+    seats: &[SeatHolder],
+    source: SourceId,
+) -> Vec<Defect> {
+    let left = Vec::from_iter(
+        seats.iter().copied().filter(|(group, ..)| !venue.is_recused(*group, source)),
+    );
     let (name, stream) = (&body.name, &venue.scenario.sources[source.idx()].name);
-    if left.len() == seats.len() || !left.is_empty() && venue.scenario.panel(venue.stage(), 0).is_some() {
+    if left.len() == seats.len()
+        || !left.is_empty() && venue.scenario.panel(venue.stage(), 0).is_some()
+    {
         return Vec::new();
     }
     let (who, why) = match venue.stage().recused_groups.is_empty() {
-        true => (format!("the beneficiaries of `{stream}`"), format!("benefits from the proposals of `{stream}` and ")),
+        true => (
+            format!("the beneficiaries of `{stream}`"),
+            format!("benefits from the proposals of `{stream}` and "),
+        ),
         false => ("the recused groups".to_owned(), String::new()),
     };
     if !left.is_empty() {
         let recused = |defect: Defect| {
             let message = format!("without {who}, {}", defect.message);
-            let hint = if defect.hint.is_empty() { format!("require at most {}", left.len()) } else { defect.hint };
-            Defect::new(defect.flaw, defect.path, message, format!("{hint}, or write `recuse = \"proposer\"`"))
+            let hint = if defect.hint.is_empty() {
+                format!("require at most {}", left.len())
+            } else {
+                defect.hint
+            };
+            Defect::new(
+                defect.flaw,
+                defect.path,
+                message,
+                format!("{hint}, or write `recuse = \"proposer\"`"),
+            )
         };
         return mechanism_defects(venue, body, &left).into_iter().map(recused).collect();
     }
     let (flaw, so) = match venue.is_veto() {
         _ if body.eligibility.deputy.is_some() => return Vec::new(),
-        true => (Flaw::FutileObjections, "nobody is left to object, and every such proposal passes"),
+        true => {
+            (Flaw::FutileObjections, "nobody is left to object, and every such proposal passes")
+        }
         false if matches!(venue.stage().on_lapse, Next::Escalate(_)) => return Vec::new(),
         false => (Flaw::UnmetQuorum, "nobody is left to decide"),
     };
     let message = format!("every member of `{name}` {why}is recused: {so}");
-    vec![Defect::new(flaw, venue.path("recuse"), message, "write `recuse = \"proposer\"`, or let another body decide")]
+    vec![Defect::new(
+        flaw,
+        venue.path("recuse"),
+        message,
+        "write `recuse = \"proposer\"`, or let another body decide",
+    )]
 }
 
 /// What the rule itself finds wrong with these seats.
 fn mechanism_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     // The first seats say nothing of a body that keeps growing.
-    if body.groups.iter().any(|group| venue.scenario.groups[group.idx()].membership.joins.is_some_and(|rate| rate.count > 0.0)) {
+    if body.groups.iter().any(|group| {
+        venue.scenario.groups[group.idx()].membership.joins.is_some_and(|rate| rate.count > 0.0)
+    }) {
         return Vec::new();
     }
     let (rule, n_seats) = (&venue.stage().mechanism, seats.len() as u32);
-    let seats = Vec::from_iter(seats.iter().map(|&(group, party, it)| (group, party, without_casting_vote(venue.stage(), it))));
+    let seats = Vec::from_iter(
+        seats
+            .iter()
+            .map(|&(group, party, it)| (group, party, without_casting_vote(venue.stage(), it))),
+    );
     // Reputation is earned as a run goes on.
     let is_fixed = !rule.weighting().basis.reads(Measure::Reputation);
-    let votes = Some(seats.iter().map(|(.., weight)| *weight).sum::<Weight>()).filter(|votes| votes.0 > 0 && is_fixed);
+    let votes = Some(seats.iter().map(|(.., weight)| *weight).sum::<Weight>())
+        .filter(|votes| votes.0 > 0 && is_fixed);
     let mut groups = vec![0; body.groups_in_any_version.len()];
     seats.iter().for_each(|(group, ..)| groups[*group] += 1);
     let groups = Vec::from_iter(body.drawn.is_none().then_some(groups));
     let mut found = rule.check(&Electors { seats: Some(n_seats), groups, votes });
     let unit = seats.iter().fold(0, |unit, (.., weight)| gcd(unit, weight.0));
-    let parts = votes.map(|votes| votes.0 / unit).filter(|parts| *parts <= MAX_VOTES_FOR_ROUNDING.max(n_seats.into()));
-    let what = if seats.iter().all(|(.., weight)| weight.0 == unit) { "seats" } else { "equal parts of the vote" };
+    let parts = votes
+        .map(|votes| votes.0 / unit)
+        .filter(|parts| *parts <= MAX_VOTES_FOR_ROUNDING.max(n_seats.into()));
+    let what = if seats.iter().all(|(.., weight)| weight.0 == unit) {
+        "seats"
+    } else {
+        "equal parts of the vote"
+    };
     let rounded = |(key, share, reach)| Defect::of_rounding(key, share, reach, parts? as u32);
     let rounded = rule.shares().into_iter().filter_map(rounded);
-    found.extend(rounded.map(|defect| Defect { message: defect.message.replace("seats", what), ..defect }));
+    found.extend(
+        rounded.map(|defect| Defect { message: defect.message.replace("seats", what), ..defect }),
+    );
     found.into_iter().map(|defect| defect.within(&venue.path(rule.key()))).collect()
 }
 
 /// The same with the seats that are left when a member proposes.
 fn recusal_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     if seats.is_empty() {
-        let flaw = if venue.takes_objections() { Flaw::FutileObjections } else { Flaw::UnmetQuorum };
-        let message = format!("`{}` has one seat: when its holder proposes, nobody is left to decide", body.name);
-        let has_deputy = body.eligibility.deputy.is_some() || matches!(venue.stage().on_lapse, Next::Escalate(_));
+        let flaw =
+            if venue.takes_objections() { Flaw::FutileObjections } else { Flaw::UnmetQuorum };
+        let message = format!(
+            "`{}` has one seat: when its holder proposes, nobody is left to decide",
+            body.name
+        );
+        let has_deputy = body.eligibility.deputy.is_some()
+            || matches!(venue.stage().on_lapse, Next::Escalate(_));
         let hint = "remove `recuse`, give the body a `deputy`, or let another body decide";
-        return Vec::from_iter((!has_deputy).then(|| Defect::new(flaw, venue.path("recuse"), message, hint)));
+        return Vec::from_iter(
+            (!has_deputy).then(|| Defect::new(flaw, venue.path("recuse"), message, hint)),
+        );
     }
     let recused = |defect: Defect| {
         let message = match defect.is_fatal {
-            true => format!("no proposal by a member of `{}` can pass: too few members are left to approve it", body.name),
+            true => format!(
+                "no proposal by a member of `{}` can pass: too few members are left to approve it",
+                body.name
+            ),
             false => format!("without the proposer, {}", defect.message),
         };
-        let hint = if defect.hint.is_empty() { format!("require at most {}", seats.len()) } else { defect.hint };
+        let hint = if defect.hint.is_empty() {
+            format!("require at most {}", seats.len())
+        } else {
+            defect.hint
+        };
         Defect::new(defect.flaw, defect.path, message, format!("{hint}, or remove `recuse`"))
     };
     mechanism_defects(venue, body, seats).into_iter().map(recused).collect()
 }
 
 /// Objections that stop nothing although there are seats enough.
-fn futile_objection_defect(world: &World, venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
+fn futile_objection_defect(
+    world: &World,
+    venue: &StageContext,
+    body: &Body,
+    seats: &[SeatHolder],
+) -> Option<Defect> {
     let stage = Some(venue.stage()).filter(|_| venue.takes_objections())?;
     let rule = &stage.mechanism;
-    let purse = |party: PartyId| venue.scenario.groups[world.parties().group()[party.idx()].idx()].purse;
+    let purse =
+        |party: PartyId| venue.scenario.groups[world.parties().group()[party.idx()].idx()].purse;
     let blocks = |bond| venue.verdict(seats, |party| Some(purse(party) < bond)) == Verdict::Block;
     let poorest = seats.iter().map(|(_, party, _)| purse(*party)).min()?;
     let (path, message, hint) = if let Some(appeal) = ineffective_appeal_stage(venue) {
         let name = &appeal.stage().name;
-        let message = format!("objections stop nothing: they lead to `{name}`, and a proposal blocked there still continues");
+        let message = format!(
+            "objections stop nothing: they lead to `{name}`, and a proposal blocked there still continues"
+        );
         (appeal.path("on_block"), message, "write `on_block = \"reject\"`".to_owned())
     } else if rule.grounds().is_some_and(<[_]>::is_empty) {
-        let message = "no ground for objection is allowed, so every objection is dismissed".to_owned();
-        let hint = "list some grounds, as in `grounds = [\"self_dealing\", \"over_budget\"]`".to_owned();
+        let message =
+            "no ground for objection is allowed, so every objection is dismissed".to_owned();
+        let hint =
+            "list some grounds, as in `grounds = [\"self_dealing\", \"over_budget\"]`".to_owned();
         (venue.rule_path("grounds"), message, hint)
     } else if body.drawn.is_none() && blocks(poorest) && !blocks(rule.bond()) {
         let bond = exact_money(&venue.scenario.currency, rule.bond());
-        let message = format!("too few members of `{}` can afford the bond of {bond} to block a proposal", body.name);
-        (venue.rule_path("bond"), message, format!("write `bond = {}`, or give more of them a `purse`", poorest.major()))
+        let message = format!(
+            "too few members of `{}` can afford the bond of {bond} to block a proposal",
+            body.name
+        );
+        (
+            venue.rule_path("bond"),
+            message,
+            format!("write `bond = {}`, or give more of them a `purse`", poorest.major()),
+        )
     } else {
         return None;
     };
@@ -167,8 +263,13 @@ fn ineffective_appeal_stage<'s>(venue: &StageContext<'s>) -> Option<StageContext
     (is_idle && appeal.body().is_some() && !appeal.takes_objections()).then_some(appeal)
 }
 
-/// A group that has a part of the votes, a voice of its own or most seats, and nothing to weigh them by.
-fn weightless_group_defect(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
+/// A group that has a part of the votes, a voice of its own or most seats, and nothing to weigh
+/// them by.
+fn weightless_group_defect(
+    venue: &StageContext,
+    body: &Body,
+    seats: &[SeatHolder],
+) -> Option<Defect> {
     let rule = &venue.stage().mechanism;
     let has_part = |group: usize| match &body.federation {
         Some(Federation::Shares(shares)) => shares.get(group).is_some_and(|share| share.num > 0),
@@ -176,13 +277,18 @@ fn weightless_group_defect(venue: &StageContext, body: &Body, seats: &[SeatHolde
         None => !rule.shares_of_groups().is_empty(),
     };
     let is_weightless = |seats: &[SeatHolder]| seats.iter().all(|(.., weight)| weight.0 == 0);
-    if rule.is_alone() || rule.weighting().basis.reads(Measure::Reputation) || is_weightless(seats) {
+    if rule.is_alone() || rule.weighting().basis.reads(Measure::Reputation) || is_weightless(seats)
+    {
         return None;
     }
     // Where a single seat has all the weight, that is told of the seat.
-    let is_shared = rule.counts_weight() && seats.iter().filter(|(.., weight)| weight.0 > 0).count() > 1;
-    let matters = |house: &[SeatHolder]| has_part(house[0].0) || is_shared && 2 * house.len() > seats.len();
-    let house = seats.chunk_by(|one, next| one.0 == next.0).find(|house| matters(house) && is_weightless(house))?;
+    let is_shared =
+        rule.counts_weight() && seats.iter().filter(|(.., weight)| weight.0 > 0).count() > 1;
+    let matters =
+        |house: &[SeatHolder]| has_part(house[0].0) || is_shared && 2 * house.len() > seats.len();
+    let house = seats
+        .chunk_by(|one, next| one.0 == next.0)
+        .find(|house| matters(house) && is_weightless(house))?;
     let name = &venue.scenario.groups[body.groups_in_any_version[house[0].0].idx()].name;
     let has = if has_part(house[0].0) { "counts as a group" } else { "has most of the seats" };
     let message = format!("`{name}` {has}, but holds no voting weight");
@@ -195,11 +301,22 @@ pub fn unheld(world: &World) -> Vec<Defect> {
     let (scenario, parties) = (world.scenario(), world.parties());
     let mut found = Vec::new();
     let most = parties.tokens().iter().copied().max().unwrap_or_default();
-    for kind in scenario.kinds.iter().filter(|kind| kind.admission.holding.is_some_and(|least| least > most)) {
+    for kind in scenario
+        .kinds
+        .iter()
+        .filter(|kind| kind.admission.holding.is_some_and(|least| least > most))
+    {
         let message = format!("nobody holds enough tokens to propose `{}`", kind.name);
-        let hint =
-            format!("write `holding = {}` or less, or give a group more `tokens`", (most.0 as f64 / scenario.per_token).floor());
-        found.push(Defect::new(Flaw::UnheldWeight, format!("decisions.{}.holding", kind.name), message, hint));
+        let hint = format!(
+            "write `holding = {}` or less, or give a group more `tokens`",
+            (most.0 as f64 / scenario.per_token).floor()
+        );
+        found.push(Defect::new(
+            Flaw::UnheldWeight,
+            format!("decisions.{}.holding", kind.name),
+            message,
+            hint,
+        ));
     }
     let Some(protest) = scenario.organisation.protest else { return found };
     let holds = |party: PartyId| match protest.weighting.basis.measure() {
@@ -208,9 +325,16 @@ pub fn unheld(world: &World) -> Vec<Defect> {
         Some(Measure::Reputation) => scenario.organisation.reputation.is_some(),
         Some(Measure::Seat) | None => true,
     };
-    let is_incomplete = scenario.bodies[protest.body.idx()].groups.iter().any(|group| scenario.is_absent(*group));
-    if !is_incomplete && !scenario.is_unstaffed(protest.body) && !world.seats().members(protest.body).any(holds) {
-        let message = format!("nobody in `{}` holds any weight in a protest", scenario.bodies[protest.body.idx()].name);
+    let is_incomplete =
+        scenario.bodies[protest.body.idx()].groups.iter().any(|group| scenario.is_absent(*group));
+    if !is_incomplete
+        && !scenario.is_unstaffed(protest.body)
+        && !world.seats().members(protest.body).any(holds)
+    {
+        let message = format!(
+            "nobody in `{}` holds any weight in a protest",
+            scenario.bodies[protest.body.idx()].name
+        );
         let hint = "give the members weight, or write `weight = \"per_seat\"`";
         found.push(Defect::new(Flaw::UnheldWeight, "protest.weight", message, hint));
     }

@@ -1,5 +1,5 @@
-//! Finds unused stages (no path, no proposal in their cost range, or no proposer), and limits or rejections that a route
-//! ignores.
+//! Finds unused stages (no path, no proposal in their cost range, or no proposer), and limits or
+//! rejections that a route ignores.
 
 use super::pilot::{Observations, Pilot};
 use crate::control::{CostBand, bands};
@@ -17,31 +17,53 @@ const NEGLIGIBLE_SHARE: f64 = 1e-3;
 /// The stages before one, each with where it has to lead.
 pub type Way = Vec<(StageId, Next)>;
 
-/// Every such stage, unless a trial run came to it all the same: the adversary may ask for what nobody else does.
-/// Without a `pilot` the adversary is not tried.
-pub fn defects(scenario: &Scenario, trial: &Observations, mut pilot: Option<&mut Pilot>) -> Vec<Defect> {
+/// Every such stage, unless a trial run came to it all the same: the adversary may ask for what
+/// nobody else does. Without a `pilot` the adversary is not tried.
+pub fn defects(
+    scenario: &Scenario,
+    trial: &Observations,
+    mut pilot: Option<&mut Pilot>,
+) -> Vec<Defect> {
     let mut attacked = None;
     let mut is_entered = |kind, stage| {
         let pilot = pilot.as_mut().filter(|_| scenario.organisation.adversary.is_some());
         trial.has_opened(kind, stage)
-            || pilot.is_some_and(|pilot| attacked.get_or_insert_with(|| pilot.survey(scenario)).has_opened(kind, stage))
+            || pilot.is_some_and(|pilot| {
+                attacked.get_or_insert_with(|| pilot.survey(scenario)).has_opened(kind, stage)
+            })
     };
     let mut found = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {
         let id = KindId::at(idx);
-        let sources: Vec<&Source> = scenario.sources.iter().filter(|source| source.kind == id && source.per_day > 0.0).collect();
-        let is_attacked =
-            scenario.organisation.adversary.iter().any(|adversary| scenario.sources[adversary.source.idx()].kind == id);
-        let has_motions = scenario.sources.iter().any(|source| source.kind == id && source.is_motion);
+        let sources: Vec<&Source> = scenario
+            .sources
+            .iter()
+            .filter(|source| source.kind == id && source.per_day > 0.0)
+            .collect();
+        let is_attacked = scenario
+            .organisation
+            .adversary
+            .iter()
+            .any(|adversary| scenario.sources[adversary.source.idx()].kind == id);
+        let has_motions =
+            scenario.sources.iter().any(|source| source.kind == id && source.is_motion);
         if sources.is_empty() && !is_attacked && !has_motions {
             let message = format!("nothing of kind `{}` is ever proposed", kind.name);
             let hint = "give its stream `arrivals = \"1 per month\"`, or more";
-            found.push(Defect::new(Flaw::UnreachableStage, format!("decisions.{}", kind.name), message, hint));
+            found.push(Defect::new(
+                Flaw::UnreachableStage,
+                format!("decisions.{}", kind.name),
+                message,
+                hint,
+            ));
         }
-        let ways: Vec<(CostBand, Vec<Option<Way>>)> =
-            bands(&kind.route).into_iter().map(|band| (band, ways(&kind.route, band.cost()))).collect();
+        let ways: Vec<(CostBand, Vec<Option<Way>>)> = bands(&kind.route)
+            .into_iter()
+            .map(|band| (band, ways(&kind.route, band.cost())))
+            .collect();
         for at in 0..kind.route.len() {
-            let costs: Vec<CostBand> = ways.iter().filter(|(_, ways)| ways[at].is_some()).map(|(band, _)| *band).collect();
+            let costs: Vec<CostBand> =
+                ways.iter().filter(|(_, ways)| ways[at].is_some()).map(|(band, _)| *band).collect();
             let defect = if costs.is_empty() {
                 Some(unreachable_stage_defect(kind, at))
             } else if has_motions && costs.iter().any(|band| band.contains(Money(0))) {
@@ -50,8 +72,16 @@ pub fn defects(scenario: &Scenario, trial: &Observations, mut pilot: Option<&mut
                 cost_range_defect(&kind.route[at], &costs, &sources, &scenario.currency)
             };
             let defect = defect.filter(|_| !is_entered(id, StageId::at(at)));
-            let all = [defect, moot_cap(&kind.route[at], &costs), moot_end(&kind.route, StageId::at(at), &costs)];
-            found.extend(all.into_iter().flatten().map(|defect| defect.within(&format!("decisions.{}.route.{at}", kind.name))));
+            let all = [
+                defect,
+                moot_cap(&kind.route[at], &costs),
+                moot_end(&kind.route, StageId::at(at), &costs),
+            ];
+            found.extend(
+                all.into_iter()
+                    .flatten()
+                    .map(|defect| defect.within(&format!("decisions.{}.route.{at}", kind.name))),
+            );
         }
     }
     found
@@ -59,13 +89,21 @@ pub fn defects(scenario: &Scenario, trial: &Observations, mut pilot: Option<&mut
 
 /// By stage, a shortest way on which what costs this can come to it.
 pub fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
-    let (mut ways, mut open) = (vec![None; route.len()], VecDeque::from([(route::begin(route, cost), Way::new())]));
+    let (mut ways, mut open) =
+        (vec![None; route.len()], VecDeque::from([(route::begin(route, cost), Way::new())]));
     while let Some((step, way)) = open.pop_front() {
         let Some(id) = entered_stage(step).filter(|id| ways[id.idx()].is_none()) else { continue };
-        open.extend(route::bypass(route, step, cost).map(|step| (step, [&way[..], &[(id, Next::Continue)]].concat())));
+        open.extend(
+            route::bypass(route, step, cost)
+                .map(|step| (step, [&way[..], &[(id, Next::Continue)]].concat())),
+        );
         for ending in Ending::ALL.into_iter().filter(|ending| can_end(&route[id.idx()], *ending)) {
             let step = route::advance(route, id, ending, cost, 0);
-            let next = if let Step::Escalate(target) = step { Next::Escalate(target) } else { Next::Continue };
+            let next = if let Step::Escalate(target) = step {
+                Next::Escalate(target)
+            } else {
+                Next::Continue
+            };
             open.push_back((step, [&way[..], &[(id, next)]].concat()));
         }
         ways[id.idx()] = Some(way);
@@ -80,17 +118,26 @@ fn entered_stage(step: Step) -> Option<StageId> {
 /// Limits of a stage that only escalations lead to, where these bring it other costs too.
 fn moot_cap(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<Defect> {
     let exceeds = |band: &CostBand| {
-        band.above < guard.cost_above || guard.cost_at_most.is_some_and(|top| band.at_most.is_none_or(|most| most > top))
+        band.above < guard.cost_above
+            || guard.cost_at_most.is_some_and(|top| band.at_most.is_none_or(|most| most > top))
     };
-    let message = format!("this limit has no effect: an escalated proposal reaches `{name}` whatever it costs");
+    let message = format!(
+        "this limit has no effect: an escalated proposal reaches `{name}` whatever it costs"
+    );
     let hint = "remove `when` here; to escalate only some costs, use `when` to split the stage that escalates";
-    (guard.only_escalated && costs.iter().any(exceeds)).then(|| Defect::new(Flaw::GapOrOverlap, "when", message, hint))
+    (guard.only_escalated && costs.iter().any(exceeds))
+        .then(|| Defect::new(Flaw::GapOrOverlap, "when", message, hint))
 }
 
-/// A no after which nobody is asked and all is accepted, or objections that lead where silence does. A vote may advise a later stage.
+/// A no after which nobody is asked and all is accepted, or objections that lead where silence
+/// does. A vote may advise a later stage.
 fn moot_end(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
-    let stage = Some(&route[id.idx()]).filter(|stage| stage.on_pass == Next::Continue && can_end(stage, Ending::Block))?;
-    let is_pause = |id: &StageId| route[id.idx()].mechanism.asks() == Asks::Nothing && !can_end(&route[id.idx()], Ending::Block);
+    let stage = Some(&route[id.idx()])
+        .filter(|stage| stage.on_pass == Next::Continue && can_end(stage, Ending::Block))?;
+    let is_pause = |id: &StageId| {
+        route[id.idx()].mechanism.asks() == Asks::Nothing
+            && !can_end(&route[id.idx()], Ending::Block)
+    };
     let takes_objections = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent);
     let is_idle = |band: &CostBand| {
         let [yes, no] = [Ending::Pass, Ending::Block].map(|ending| {
@@ -103,19 +150,28 @@ fn moot_end(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
         no == Step::Passed || takes_objections && no == yes
     };
     let what = if takes_objections { "objections stop" } else { "a no vote stops" };
-    let message = format!("{what} nothing in `{}`: a blocked proposal continues as if it had passed", stage.name);
+    let message = format!(
+        "{what} nothing in `{}`: a blocked proposal continues as if it had passed",
+        stage.name
+    );
     let hint = "unless the stage is only meant to advise or delay, write `on_block = \"reject\"`";
-    (!costs.is_empty() && costs.iter().all(is_idle)).then(|| Defect::new(Flaw::FutileObjections, "on_block", message, hint))
+    (!costs.is_empty() && costs.iter().all(is_idle))
+        .then(|| Defect::new(Flaw::FutileObjections, "on_block", message, hint))
 }
 
 fn can_end(stage: &Stage, ending: Ending) -> bool {
     let rule = &stage.mechanism;
     let nobody = Facts::all_spoken(Side { seats: 1, weight: Weight::ONE });
     // Ballots that ask for no turnout, and say no where none is cast, always have an answer.
-    let always_answers =
-        rule.gap(&nobody).is_some() && rule.hurdles(&nobody).is_empty() && rule.verdict(&nobody) == Verdict::Block;
+    let always_answers = rule.gap(&nobody).is_some()
+        && rule.hurdles(&nobody).is_empty()
+        && rule.verdict(&nobody) == Verdict::Block;
     let may = rule.tempo(stage.at_meeting).soonest[ending as usize].is_some();
-    if ending == Ending::Lapse { may && !always_answers || stage.lapses_after.is_some() } else { may }
+    if ending == Ending::Lapse {
+        may && !always_answers || stage.lapses_after.is_some()
+    } else {
+        may
+    }
 }
 
 /// Why no way leads to a stage.
@@ -123,38 +179,68 @@ fn unreachable_stage_defect(Kind { route, .. }: &Kind, at: usize) -> Defect {
     let (stage, call) = (&route[at], Next::Escalate(StageId::at(at)));
     let name = &stage.name;
     let in_vain = |other: &Stage| {
-        let endings = [(other.on_block, Ending::Block, "blocks"), (other.on_lapse, Ending::Lapse, "lapses")];
-        let (.., does) = endings.into_iter().find(|(next, ending, _)| *next == call && !can_end(other, *ending))?;
+        let endings =
+            [(other.on_block, Ending::Block, "blocks"), (other.on_lapse, Ending::Lapse, "lapses")];
+        let (.., does) = endings
+            .into_iter()
+            .find(|(next, ending, _)| *next == call && !can_end(other, *ending))?;
         Some(format!("`{}` never {does}", other.name))
     };
-    let before = route[..at].iter().rfind(|other| other.on_pass != Next::Continue).filter(|_| !stage.guard.only_escalated);
+    let before = route[..at]
+        .iter()
+        .rfind(|other| other.on_pass != Next::Continue)
+        .filter(|_| !stage.guard.only_escalated);
     let (why, hint) = match before {
-        Some(Stage { name, .. }) => {
-            (format!("proposals that pass `{name}` do not continue to it"), format!("write `on_pass = \"continue\"` in `{name}`"))
-        }
+        Some(Stage { name, .. }) => (
+            format!("proposals that pass `{name}` do not continue to it"),
+            format!("write `on_pass = \"continue\"` in `{name}`"),
+        ),
         None => (
-            route.iter().find_map(in_vain).unwrap_or_else(|| "no proposal reaches the stages that lead to it".to_owned()),
+            route
+                .iter()
+                .find_map(in_vain)
+                .unwrap_or_else(|| "no proposal reaches the stages that lead to it".to_owned()),
             format!("add `on_block = {{ escalate = \"{name}\" }}` to a stage that can block"),
         ),
     };
-    Defect::new(Flaw::UnreachableStage, "only", format!("stage `{name}` is never entered: {why}"), hint)
+    Defect::new(
+        Flaw::UnreachableStage,
+        "only",
+        format!("stage `{name}` is never entered: {why}"),
+        hint,
+    )
 }
 
 /// A stage whose own limits leave out practically all that is proposed.
-fn cost_range_defect(stage: &Stage, costs: &[CostBand], sources: &[&Source], currency: &str) -> Option<Defect> {
+fn cost_range_defect(
+    stage: &Stage,
+    costs: &[CostBand],
+    sources: &[&Source],
+    currency: &str,
+) -> Option<Defect> {
     const QUANTILE_STEPS: u64 = 1 << 30;
-    let rate = Some(sources.iter().map(|source| source.per_day).sum::<f64>()).filter(|rate| *rate > 0.0)?;
+    let rate = Some(sources.iter().map(|source| source.per_day).sum::<f64>())
+        .filter(|rate| *rate > 0.0)?;
     let up_to = |limit: Money| {
         let steps = |source: &Source| {
-            least(QUANTILE_STEPS, |step| source.cost.quantile((step as f64 + 0.5) / QUANTILE_STEPS as f64) > limit.major())
+            least(QUANTILE_STEPS, |step| {
+                source.cost.quantile((step as f64 + 0.5) / QUANTILE_STEPS as f64) > limit.major()
+            })
         };
-        sources.iter().map(|source| source.per_day / rate * steps(source) as f64 / QUANTILE_STEPS as f64).sum::<f64>()
+        sources
+            .iter()
+            .map(|source| source.per_day / rate * steps(source) as f64 / QUANTILE_STEPS as f64)
+            .sum::<f64>()
     };
-    let share: f64 = costs.iter().map(|band| band.at_most.map_or(1.0, up_to) - band.above.map_or(0.0, up_to)).sum();
+    let share: f64 = costs
+        .iter()
+        .map(|band| band.at_most.map_or(1.0, up_to) - band.above.map_or(0.0, up_to))
+        .sum();
     if share >= NEGLIGIBLE_SHARE || stage.guard.only_escalated {
         return None;
     }
-    let quantile = |share| least(u64::MAX / Money::MAJOR, |major| up_to(Money(major * Money::MAJOR)) >= share);
+    let quantile =
+        |share| least(u64::MAX / Money::MAJOR, |major| up_to(Money(major * Money::MAJOR)) >= share);
     let median = quantile(0.5);
     let mend = match (stage.guard.cost_above, stage.guard.cost_at_most) {
         (None, None) => return None,
@@ -170,6 +256,8 @@ fn cost_range_defect(stage: &Stage, costs: &[CostBand], sources: &[&Source], cur
         stage.name
     );
     let median = exact_money(currency, Money(median * Money::MAJOR));
-    let hint = format!("the median proposal costs {median}: {mend} and adjust the adjacent stage's limit to match");
+    let hint = format!(
+        "the median proposal costs {median}: {mend} and adjust the adjacent stage's limit to match"
+    );
     Some(Defect::new(Flaw::UnreachableStage, "when", message, hint))
 }

@@ -19,16 +19,23 @@ impl Scenario {
     ///
     /// # Errors
     /// Everything that is wrong with the file or an edit, each with its place.
-    pub fn load_with(path: impl AsRef<Path>, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+    pub fn load_with(
+        path: impl AsRef<Path>,
+        sets: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Problem>), Problems> {
         Scenario::load_of_any_size_with_warnings(path.as_ref(), sets).and_then(reject_if_too_large)
     }
 
-    /// The same with all [drafting errors](crate::drafting) among its warnings. Some take trial runs to find: up to some seconds.
-    /// Last come the paths of the stages whose turnout could not be tried.
+    /// The same with all [drafting errors](crate::drafting) among its warnings. Some take trial
+    /// runs to find: up to some seconds. Last come the paths of the stages whose turnout could not
+    /// be tried.
     ///
     /// # Errors
     /// Everything that is wrong with the file or an edit, each with its place.
-    pub fn review(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
+    pub fn review(
+        path: &Path,
+        sets: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
         with_text(path, &|text| Scenario::review_text(path, text, sets))
     }
 
@@ -36,7 +43,11 @@ impl Scenario {
     ///
     /// # Errors
     /// Everything that is wrong with the text or an edit, each with its place.
-    pub fn load_text(path: &Path, text: &str, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+    pub fn load_text(
+        path: &Path,
+        text: &str,
+        sets: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Problem>), Problems> {
         parse_at(path, text, sets).and_then(reject_if_too_large)
     }
 
@@ -52,26 +63,41 @@ impl Scenario {
         add_review(Scenario::load_text(path, text, sets)?, &path.display().to_string(), text, sets)
     }
 
-    /// Reads a file like [`Scenario::load_with`], but it may ask for too much, which [`Scenario::too_large`] then says.
+    /// Reads a file like [`Scenario::load_with`], but it may ask for too much, which
+    /// [`Scenario::too_large`] then says.
     pub fn load_of_any_size(path: &Path, sets: &[(String, String)]) -> Result<Scenario, Problems> {
         Scenario::load_of_any_size_with_warnings(path, sets).map(|(scenario, _)| scenario)
     }
 
-    /// Reads a scenario like [`Scenario::load_of_any_size`], and also returns its warnings and notes.
-    pub fn load_of_any_size_with_warnings(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+    /// Reads a scenario like [`Scenario::load_of_any_size`], and also returns its warnings and
+    /// notes.
+    pub fn load_of_any_size_with_warnings(
+        path: &Path,
+        sets: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Problem>), Problems> {
         with_text(path, &|text| parse_at(path, text, sets))
     }
 
-    /// Reads a file like [`Scenario::load_of_any_size`], with every number that it has, and which of them its author wrote.
-    pub fn load_with_parameters(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Parameter>), Problems> {
+    /// Reads a file like [`Scenario::load_of_any_size`], with every number that it has, and which
+    /// of them its author wrote.
+    pub fn load_with_parameters(
+        path: &Path,
+        sets: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Parameter>), Problems> {
         let scenario = Scenario::load_of_any_size(path, sets)?;
-        let parameters = with_authored_document(path, sets, &|author| parameters(&scenario.name, &scenario.resolved, author))?;
+        let parameters = with_authored_document(path, sets, &|author| {
+            parameters(&scenario.name, &scenario.resolved, author)
+        })?;
         Ok((scenario, parameters))
     }
 }
 
 /// Reads a text of any size as if it were in the file at `path`.
-fn parse_at(path: &Path, text: &str, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+fn parse_at(
+    path: &Path,
+    text: &str,
+    sets: &[(String, String)],
+) -> Result<(Scenario, Vec<Problem>), Problems> {
     let tables = path.parent().map_or(MemberTables::None, MemberTables::Folder);
     load::parse(&path.display().to_string(), text, tables, sets, &TABLES)
 }
@@ -83,9 +109,15 @@ mod tests {
     #[test]
     fn what_the_author_wrote_is_told_from_defaults() {
         let edits = [("people.core.context".to_owned(), "0.5".to_owned())];
-        let (_, numbers) = Scenario::load_with_parameters(Path::new("../../scenarios/partnership.toml"), &edits)
-            .unwrap_or_else(|problems| panic!("{problems}"));
-        let find = |path: &str| numbers.iter().find(|said| said.path == path).unwrap_or_else(|| panic!("no number at `{path}`"));
+        let (_, numbers) =
+            Scenario::load_with_parameters(Path::new("../../scenarios/partnership.toml"), &edits)
+                .unwrap_or_else(|problems| panic!("{problems}"));
+        let find = |path: &str| {
+            numbers
+                .iter()
+                .find(|said| said.path == path)
+                .unwrap_or_else(|| panic!("no number at `{path}`"))
+        };
         for (path, by_author, shown, doubled) in [
             ("people.lead_funder.pledge", true, "700000", "1400000"),
             ("people.core.context", true, "0.5", "1"),
@@ -101,6 +133,8 @@ mod tests {
             assert_eq!((found.by_author, found.shown().as_str()), (by_author, shown), "{path}");
             assert_eq!(found.with(2.0 * found.number), doubled);
         }
-        assert!(numbers.iter().all(|said| said.path != "seed" && said.path != "horizon" && !said.path.ends_with(".kind")));
+        assert!(numbers.iter().all(|said| said.path != "seed"
+            && said.path != "horizon"
+            && !said.path.ends_with(".kind")));
     }
 }

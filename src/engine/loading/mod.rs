@@ -1,4 +1,5 @@
-//! Loads a [`Scenario`]. This sits above the metrics, because a scenario is valid only if its result tables can be written.
+//! Loads a [`Scenario`]. This sits above the metrics, because a scenario is valid only if its
+//! result tables can be written.
 
 #[cfg(feature = "files")]
 mod files;
@@ -16,13 +17,18 @@ const TABLES: Tables = Tables {
 };
 
 impl Scenario {
-    /// Reads a scenario from a text like [`Scenario::parse_with`], but it may ask for too much, which
-    /// [`Scenario::too_large`] then says.
-    pub fn parse_of_any_size(name: &str, text: &str, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+    /// Reads a scenario from a text like [`Scenario::parse_with`], but it may ask for too much,
+    /// which [`Scenario::too_large`] then says.
+    pub fn parse_of_any_size(
+        name: &str,
+        text: &str,
+        sets: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Problem>), Problems> {
         load::parse(name, text, MemberTables::None, sets, &TABLES)
     }
 
-    /// Reads a scenario from a text that is called `name`. For one with tables of members, see [`Scenario::parse_with_tables`].
+    /// Reads a scenario from a text that is called `name`. For one with tables of members, see
+    /// [`Scenario::parse_with_tables`].
     ///
     /// # Errors
     /// Everything that is wrong with it, each with its place.
@@ -42,12 +48,16 @@ impl Scenario {
     ///
     /// # Errors
     /// Everything that is wrong with the text or an edit, each with its place.
-    pub fn parse_with(name: &str, text: &str, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+    pub fn parse_with(
+        name: &str,
+        text: &str,
+        sets: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Problem>), Problems> {
         load::parse(name, text, MemberTables::None, sets, &TABLES).and_then(reject_if_too_large)
     }
 
-    /// Reads a scenario like [`Scenario::parse_with`], with its tables of members. `tables` has the content of each CSV file or
-    /// workbook, under the name that the scenario gives as `table`.
+    /// Reads a scenario like [`Scenario::parse_with`], with its tables of members. `tables` has the
+    /// content of each CSV file or workbook, under the name that the scenario gives as `table`.
     ///
     /// # Errors
     /// Everything that is wrong with the text, an edit or a table, each with its place.
@@ -57,11 +67,13 @@ impl Scenario {
         sets: &[(String, String)],
         tables: &[(&str, &[u8])],
     ) -> Result<(Scenario, Vec<Problem>), Problems> {
-        load::parse(name, text, MemberTables::Bytes(tables), sets, &TABLES).and_then(reject_if_too_large)
+        load::parse(name, text, MemberTables::Bytes(tables), sets, &TABLES)
+            .and_then(reject_if_too_large)
     }
 
-    /// Reads a scenario like [`Scenario::parse_with_tables`], with all [drafting errors](crate::drafting) among its warnings. Some
-    /// take trial runs to find: up to some seconds. Last come the paths of the stages whose turnout could not be tried.
+    /// Reads a scenario like [`Scenario::parse_with_tables`], with all
+    /// [drafting errors](crate::drafting) among its warnings. Some take trial runs to find: up to
+    /// some seconds. Last come the paths of the stages whose turnout could not be tried.
     ///
     /// # Errors
     /// Everything that is wrong with the text, an edit or a table, each with its place.
@@ -74,40 +86,53 @@ impl Scenario {
         add_review(Scenario::parse_with_tables(name, text, sets, tables)?, name, text, sets)
     }
 
-    /// Returns the organisation as some changes leave it, as a scenario in which no change begins: `begun` have brought their members
-    /// and sent others away, and `in_force` have made their edits. Where the rules need more members than remain, nobody has left.
-    /// `None` if the rules are not valid for the members who have come.
+    /// Returns the organisation as some changes leave it, as a scenario in which no change begins:
+    /// `begun` have brought their members and sent others away, and `in_force` have made their
+    /// edits. Where the rules need more members than remain, nobody has left. `None` if the rules
+    /// are not valid for the members who have come.
     pub fn snapshot(&self, begun: ChangeSet, in_force: ChangeSet) -> Option<Scenario> {
         let load = |has_departures| {
             let text = snapshot_text(self, begun, in_force, has_departures)?;
             load::parse(&self.name, &text, MemberTables::None, &[], &TABLES).ok()
         };
-        load(true).or_else(|| load(false)).map(|(scenario, _)| Scenario { name: self.name.clone(), ..scenario })
+        load(true)
+            .or_else(|| load(false))
+            .map(|(scenario, _)| Scenario { name: self.name.clone(), ..scenario })
     }
 
     /// The scenario for a search among adversaries; `None` of one that has let go of its text.
     pub fn template(&self) -> Option<Template<'_>> {
         // The names were checked when the scenario was loaded, and an adversary adds none.
-        Template::from_scenario(self, &Tables { clash_of_group: |_, _| None, clash_of_kind: |_, _| None, ..TABLES })
+        Template::from_scenario(
+            self,
+            &Tables { clash_of_group: |_, _| None, clash_of_kind: |_, _| None, ..TABLES },
+        )
     }
 }
 
 /// Refuses a scenario that asks for too much.
-fn reject_if_too_large((scenario, warnings): (Scenario, Vec<Problem>)) -> Result<(Scenario, Vec<Problem>), Problems> {
+fn reject_if_too_large(
+    (scenario, warnings): (Scenario, Vec<Problem>),
+) -> Result<(Scenario, Vec<Problem>), Problems> {
     match scenario.too_large {
         Some(problem) => Err(Problem::into(*problem)),
         None => Ok((scenario, warnings)),
     }
 }
 
-/// Adds the drafting errors to the warnings of a scenario that was read from `text`, which messages call `shown`.
+/// Adds the drafting errors to the warnings of a scenario that was read from `text`, which messages
+/// call `shown`.
 fn add_review(
     (scenario, mut warnings): (Scenario, Vec<Problem>),
     shown: &str,
     text: &str,
     sets: &[(String, String)],
 ) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
-    let untried = crate::drafting::add_drafting_warnings(&scenario, &edited(shown, text, sets)?, &mut warnings);
+    let untried = crate::drafting::add_drafting_warnings(
+        &scenario,
+        &edited(shown, text, sets)?,
+        &mut warnings,
+    );
     load::sort(&mut warnings, shown);
     Ok((scenario, warnings, untried))
 }
@@ -127,9 +152,16 @@ mod tests {
 
     #[test]
     fn members_are_read_from_bytes() {
-        let read = Scenario::review_with_tables("a", TEXT, &[], &[("members.csv", b"name;pledge\r\nZo\xEB;300\r\nBo;200\r\n")]);
+        let read = Scenario::review_with_tables(
+            "a",
+            TEXT,
+            &[],
+            &[("members.csv", b"name;pledge\r\nZo\xEB;300\r\nBo;200\r\n")],
+        );
         let (scenario, ..) = read.unwrap_or_else(|problems| panic!("{problems}"));
-        let members = Vec::from_iter(scenario.groups[0].members.iter().map(|member| (member.name.as_str(), member.pledge)));
+        let members = Vec::from_iter(
+            scenario.groups[0].members.iter().map(|member| (member.name.as_str(), member.pledge)),
+        );
         assert_eq!(members, [("Zoë", Some(300.0)), ("Bo", Some(200.0))]);
     }
 
@@ -140,10 +172,18 @@ mod tests {
             (("other.csv", &b"name\nBo\n"[..]), "a:5:", "there is no table `members.csv`"),
             (("members.csv", b"name,pledge\nBo,much\n"), "members.csv:2:4", "found `much`"),
             (("members.csv", b"PK\x03\x04"), "members.csv", "a workbook"),
-            (("members.csv", &too_large), "members.csv", "expected a file of at most 32 MB, found 32000001 bytes"),
+            (
+                ("members.csv", &too_large),
+                "members.csv",
+                "expected a file of at most 32 MB, found 32000001 bytes",
+            ),
         ] {
-            let problems = Scenario::parse_with_tables("a", TEXT, &[], &[table]).err().expect("the table is refused");
-            let is_expected = |problem: &Problem| problem.place().starts_with(place) && problem.message.contains(message);
+            let problems = Scenario::parse_with_tables("a", TEXT, &[], &[table])
+                .err()
+                .expect("the table is refused");
+            let is_expected = |problem: &Problem| {
+                problem.place().starts_with(place) && problem.message.contains(message)
+            };
             assert!(problems.0.iter().any(is_expected), "{message}: {problems}");
         }
     }

@@ -1,4 +1,5 @@
-//! Metrics of sanctions, audits and instalments: what they bring back, and what they cost honest members.
+//! Metrics of sanctions, audits and instalments: what they bring back, and what they cost honest
+//! members.
 
 use super::{Better, Metric, Topic, Unit, Value};
 use crate::event::{Event, Reason};
@@ -21,11 +22,14 @@ pub(super) struct SanctionsRecord {
 }
 
 impl SanctionsRecord {
-    /// Takes in an event. Money counts from the start, like the treasury's; the rest only once the warm-up is over.
+    /// Takes in an event. Money counts from the start, like the treasury's; the rest only once the
+    /// warm-up is over.
     pub fn take_in(&mut self, world: &World, event: &Event, now: Tick, counts: bool) {
         let table = world.proposals();
         match *event {
-            Event::Cancelled(proposal, _) => self.stopped += table.diverted()[proposal.idx()] - table.stolen()[proposal.idx()],
+            Event::Cancelled(proposal, _) => {
+                self.stopped += table.diverted()[proposal.idx()] - table.stolen()[proposal.idx()]
+            }
             Event::Audited(fee) => self.audit_fees.0 = self.audit_fees.0.saturating_add(fee.0),
             Event::Charged(..) | Event::Complaint(_, None) if counts => self.n_cases += 1,
             Event::Left(party, Reason::Dismissed, _) if counts => {
@@ -71,7 +75,9 @@ pub const METRICS: &[Metric] = &[
         name: "money recovered",
         unit: Unit::Money,
         definition: "Stolen money that has been recovered.",
-        value: Value::SoFar(|r| r.society.pool.is_limited().then(|| r.society.pool.recovered().major())),
+        value: Value::SoFar(|r| {
+            r.society.pool.is_limited().then(|| r.society.pool.recovered().major())
+        }),
         ..METRIC_DEFAULTS
     },
     Metric {
@@ -98,7 +104,10 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Mean time from the first payment of a theft to its discovery; no value if none was discovered.",
         value: Value::OfRun(|r| {
-            share_of(r.sanctions.undiscovered_ticks as f64 * r.scenario.clock.days_per_tick(), r.sanctions.n_discoveries.into())
+            share_of(
+                r.sanctions.undiscovered_ticks as f64 * r.scenario.clock.days_per_tick(),
+                r.sanctions.n_discoveries.into(),
+            )
         }),
         ..METRIC_DEFAULTS
     },
@@ -135,7 +144,9 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Days of suspension, summed over the members who were neither insiders nor exposed thieves, even if a \
             complaint was true.",
-        value: Value::OfRun(|r| Some(r.sanctions.suspended_honest_ticks as f64 * r.scenario.clock.days_per_tick())),
+        value: Value::OfRun(|r| {
+            Some(r.sanctions.suspended_honest_ticks as f64 * r.scenario.clock.days_per_tick())
+        }),
         ..METRIC_DEFAULTS
     },
 ];
@@ -158,7 +169,9 @@ pub const WRONGFUL_SANCTIONS: &[Metric] = &[
         better: Better::Down,
         definition: "Days of suspension, summed over the members who were neither insiders, exposed thieves nor the subject of a \
             true complaint.",
-        value: Value::OfRun(|r| Some(r.sanctions.suspended_innocent_ticks as f64 * r.scenario.clock.days_per_tick())),
+        value: Value::OfRun(|r| {
+            Some(r.sanctions.suspended_innocent_ticks as f64 * r.scenario.clock.days_per_tick())
+        }),
         ..METRIC_DEFAULTS
     },
 ];

@@ -1,4 +1,5 @@
-//! Metrics of accountability, autonomy and context: the organisation's position, and where decisions are taken.
+//! Metrics of accountability, autonomy and context: the organisation's position, and where
+//! decisions are taken.
 
 use super::quality::share_that;
 use super::{Better, Metric, Topic, Unit, Value};

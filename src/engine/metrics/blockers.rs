@@ -1,7 +1,7 @@
 //! Finds the groups that can block all work alone, from the rules and seats.
 //!
-//! A group may object, vote no or stay away, in each stage anew; everybody else takes part and wants the proposal. Where others
-//! judge objections, an objection by will alone does not stand.
+//! A group may object, vote no or stay away, in each stage anew; everybody else takes part and
+//! wants the proposal. Where others judge objections, an objection by will alone does not stand.
 
 use crate::scenario::{Scenario, Source};
 use crate::world::World;
@@ -20,19 +20,25 @@ struct RouteBlockCheck<'w> {
     group: usize,
 }
 
-/// How many groups can, with the seats as they are now; `None` where nobody works, and where not even everybody together passes something.
+/// How many groups can, with the seats as they are now; `None` where nobody works, and where not
+/// even everybody together passes something.
 pub fn count(scenario: &Scenario, world: &World) -> Option<usize> {
     blocking_groups(scenario, world).map(|groups| groups.len())
 }
 
-/// Returns the indices of the groups that the metric `blocking_groups` counts, with the seats as they are now.
+/// Returns the indices of the groups that the metric `blocking_groups` counts, with the seats as
+/// they are now.
 pub fn blocking_groups(scenario: &Scenario, world: &World) -> Option<Vec<usize>> {
     let n_groups = scenario.groups.len();
     let mut walks: Vec<RouteBlockCheck> = Vec::new();
-    let is_open = |source: &Source| source.cell().is_some_and(|cell| world.teams()[cell.idx()].is_open);
+    let is_open =
+        |source: &Source| source.cell().is_some_and(|cell| world.teams()[cell.idx()].is_open);
     for (at, source) in scenario.sources.iter().enumerate().filter(|(_, source)| is_open(source)) {
         let route = &scenario.kinds[source.kind.idx()].route;
-        let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
+        let bounds = route
+            .iter()
+            .flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most])
+            .flatten();
         // Between them these pass through every way of the route.
         let costs = bounds.flat_map(|bound| [bound, bound + Money(1)]).chain([Money(1)]);
         // A group without seats stops only what nobody lets pass.
@@ -46,7 +52,9 @@ pub fn blocking_groups(scenario: &Scenario, world: &World) -> Option<Vec<usize>>
         }));
     }
     let passes = !walks.iter().any(|walk| walk.is_blocked());
-    let stopping = |group: &usize| walks.iter().all(|walk| RouteBlockCheck { group: *group, ..*walk }.is_blocked());
+    let stopping = |group: &usize| {
+        walks.iter().all(|walk| RouteBlockCheck { group: *group, ..*walk }.is_blocked())
+    };
     (passes && !walks.is_empty()).then(|| (0..n_groups).filter(stopping).collect())
 }
 
@@ -77,29 +85,49 @@ impl RouteBlockCheck<'_> {
         let runs = row.body.map_or(&[][..], |body| seats.runs(body));
         let by_group = || runs.iter().zip(&row.groups);
         let own = by_group().filter(|(run, _)| run.group == self.group);
-        let own = own.map(|(_, facts)| facts.electorate).fold(Side::default(), |sum, side| sum + side);
+        let own =
+            own.map(|(_, facts)| facts.electorate).fold(Side::default(), |sum, side| sum + side);
         // No group can count on a panel that is drawn.
-        let acts = if own.seats > 0 && self.scenario.panel(stage, 0).is_none() { &STANCES[..] } else { &STANCES[..1] };
+        let acts = if own.seats > 0 && self.scenario.panel(stage, 0).is_none() {
+            &STANCES[..]
+        } else {
+            &STANCES[..1]
+        };
         acts.iter().any(|act| {
-            let acting: Vec<GroupFacts> = match is_objection_upheld(stage, *act) || stage.mechanism.counts_groups() {
-                true => by_group().map(|(run, facts)| group_facts_for_stance(facts, *act, run.group == self.group)).collect(),
-                false => Vec::new(),
-            };
+            let acting: Vec<GroupFacts> =
+                match is_objection_upheld(stage, *act) || stage.mechanism.counts_groups() {
+                    true => by_group()
+                        .map(|(run, facts)| {
+                            group_facts_for_stance(facts, *act, run.group == self.group)
+                        })
+                        .collect(),
+                    false => Vec::new(),
+                };
             let groups = if acting.is_empty() { &row.groups } else { &acting };
             match stage_ending(stage, *act, (row.electorate, own), groups) {
                 // All revisions are used up sooner or later.
-                Some(ending) => self.is_blocked_after(advance(self.route, at, ending, self.proposal_cost, u8::MAX), entered),
+                Some(ending) => self.is_blocked_after(
+                    advance(self.route, at, ending, self.proposal_cost, u8::MAX),
+                    entered,
+                ),
                 None => true,
             }
         })
     }
 }
 
-/// How a stage ends where one group acts so and everybody else supports; `None` if it stays open for ever.
-fn stage_ending(stage: &Stage, act: Stance, (all, own): (Side, Side), groups: &[GroupFacts]) -> Option<Ending> {
+/// How a stage ends where one group acts so and everybody else supports; `None` if it stays open
+/// for ever.
+fn stage_ending(
+    stage: &Stage,
+    act: Stance,
+    (all, own): (Side, Side),
+    groups: &[GroupFacts],
+) -> Option<Ending> {
     let rest = Side { seats: all.seats - own.seats, weight: all.weight - own.weight };
     let nobody = Side::default();
-    let no = if act == Stance::Oppose && stage.mechanism.asks() == Asks::Ballot { own } else { nobody };
+    let no =
+        if act == Stance::Oppose && stage.mechanism.asks() == Asks::Ballot { own } else { nobody };
     let facts = Facts {
         elapsed: Ticks(u32::MAX),
         count: Count { yes: if act == Stance::Support { all } else { rest }, no, abstain: nobody },
@@ -125,7 +153,8 @@ enum Stance {
 
 /// Whether an objection by will alone stands here.
 fn is_objection_upheld(stage: &Stage, act: Stance) -> bool {
-    let asked = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent) || stage.mechanism.takes_vetoes();
+    let asked = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent)
+        || stage.mechanism.takes_vetoes();
     act == Stance::Oppose && asked && stage.judge == Judge::Nobody
 }
 
@@ -133,5 +162,10 @@ fn is_objection_upheld(stage: &Stage, act: Stance) -> bool {
 fn group_facts_for_stance(facts: &GroupFacts, act: Stance, is_asked: bool) -> GroupFacts {
     let all_if = |holds: bool| if holds { facts.electorate } else { Side::default() };
     let against = all_if(is_asked && act == Stance::Oppose);
-    GroupFacts { objections: against, approvals: all_if(!is_asked || act == Stance::Support), refusals: against, ..*facts }
+    GroupFacts {
+        objections: against,
+        approvals: all_if(!is_asked || act == Stance::Support),
+        refusals: against,
+        ..*facts
+    }
 }

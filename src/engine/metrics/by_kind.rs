@@ -17,7 +17,9 @@ pub const FAMILIES: &[Family] = &[
                      last 90 days.",
         source: "guides: decision bottlenecks",
         value: Value::Apart {
-            run: |r, kind| median(delays(r).filter(|(l, _)| l.kind.idx() == kind).map(|(_, days)| days)),
+            run: |r, kind| {
+                median(delays(r).filter(|(l, _)| l.kind.idx() == kind).map(|(_, days)| days))
+            },
             at_date: |r, kind| {
                 let lately = r.decided_lately(LATELY_DAYS).filter(|l| l.kind.idx() == kind);
                 median(lately.filter_map(|l| Some(r.days_between(l.submitted, l.decided?))))
@@ -40,13 +42,17 @@ pub const FAMILIES: &[Family] = &[
 /// The start of the id of a kind's median wait.
 pub const WAIT_OF_KIND: &str = "delay_median_days_";
 
-/// Returns the kinds of decision that all scenarios have, each with the id of its median wait; none if there is only one kind.
+/// Returns the kinds of decision that all scenarios have, each with the id of its median wait; none
+/// if there is only one kind.
 ///
-/// The median over all kinds can fall although every kind takes longer, because a rule also changes how many proposals of each kind
-/// are decided. Comparisons therefore report the wait by kind.
+/// The median over all kinds can fall although every kind takes longer, because a rule also changes
+/// how many proposals of each kind are decided. Comparisons therefore report the wait by kind.
 pub fn waits_by_kind<'s>(scenarios: &[&'s Scenario]) -> Vec<(&'s str, String)> {
     let kinds = |scenario: &'s Scenario| scenario.kinds.iter().map(|kind| kind.name.as_str());
-    let is_shared = |name: &&str| scenarios.iter().all(|scenario| kinds(scenario).any(|other| other == *name));
-    let Some(several) = scenarios.iter().find(|scenario| scenario.kinds.len() > 1) else { return Vec::new() };
+    let is_shared =
+        |name: &&str| scenarios.iter().all(|scenario| kinds(scenario).any(|other| other == *name));
+    let Some(several) = scenarios.iter().find(|scenario| scenario.kinds.len() > 1) else {
+        return Vec::new();
+    };
     kinds(several).filter(is_shared).map(|name| (name, FAMILIES[0].column_id(name))).collect()
 }

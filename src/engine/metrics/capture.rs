@@ -88,12 +88,15 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         definition: "Money that the adversary paid for insiders, proposals, bribes and votes, minus the proceeds of votes \
                      sold.",
-        value: Value::OfRun(|r| r.scenario.organisation.adversary.as_ref().map(|_| r.society.attack_cost.major())),
+        value: Value::OfRun(|r| {
+            r.scenario.organisation.adversary.as_ref().map(|_| r.society.attack_cost.major())
+        }),
         ..METRIC_DEFAULTS
     },
 ];
 
-/// Whether it came to that, by these means or by any; `None` where nobody attacks, or the scenario does not count that.
+/// Whether it came to that, by these means or by any; `None` where nobody attacks, or the scenario
+/// does not count that.
 fn capture_indicator(r: &Record, means: Option<Means>) -> Option<f64> {
     let organisation = &r.scenario.organisation;
     let is_counted = |means: Means| match means {
@@ -102,6 +105,7 @@ fn capture_indicator(r: &Record, means: Option<Means>) -> Option<f64> {
         Means::Drain => organisation.captured.drained_above.is_some(),
     };
     let is_any_counted = || [Means::Harm, Means::Control, Means::Drain].into_iter().any(is_counted);
-    let is_stated = organisation.adversary.is_some() && means.map_or_else(is_any_counted, is_counted);
+    let is_stated =
+        organisation.adversary.is_some() && means.map_or_else(is_any_counted, is_counted);
     is_stated.then(|| f64::from(r.society.captured(means).is_some()))
 }

@@ -4,7 +4,8 @@
 //!   plain metrics, in their order | first family: one column per group | second family ... | families by kind ... | metrics of change
 //! ```
 //!
-//! Which columns there are depends on the scenario's names and keys alone, so that every table of a result folder has the same.
+//! Which columns there are depends on the scenario's names and keys alone, so that every table of a
+//! result folder has the same.
 
 use super::{Better, Metric, Record, Topic, Unit, all, evolution, families};
 use crate::scenario::Scenario;
@@ -33,7 +34,8 @@ impl FamilyAxis {
     }
 }
 
-/// A metric that is measured for each group, kind or change: its id ends in their placeholder, its name and definition have it too.
+/// A metric that is measured for each group, kind or change: its id ends in their placeholder, its
+/// name and definition have it too.
 pub type Family = Metric<fn(&Record, usize) -> Option<f64>>;
 
 impl Family {
@@ -52,9 +54,15 @@ impl Family {
     /// Returns the number and name of each group, kind or change that has a column.
     fn members<'s>(&self, scenario: &'s Scenario) -> Vec<(usize, &'s str)> {
         match self.over() {
-            FamilyAxis::Group => scenario.groups.iter().map(|group| group.name.as_str()).enumerate().collect(),
-            FamilyAxis::Kind => scenario.kinds.iter().map(|kind| kind.name.as_str()).enumerate().collect(),
-            FamilyAxis::Change => evolution::own_changes(scenario).map(|(at, change)| (at, change.name.as_str())).collect(),
+            FamilyAxis::Group => {
+                scenario.groups.iter().map(|group| group.name.as_str()).enumerate().collect()
+            }
+            FamilyAxis::Kind => {
+                scenario.kinds.iter().map(|kind| kind.name.as_str()).enumerate().collect()
+            }
+            FamilyAxis::Change => evolution::own_changes(scenario)
+                .map(|(at, change)| (at, change.name.as_str()))
+                .collect(),
         }
     }
 }
@@ -87,15 +95,31 @@ enum ColumnSource {
 
 impl Column {
     fn for_metric(metric: &'static Metric) -> Column {
-        Column::from_parts(metric, metric.id.to_owned(), metric.definition.to_owned(), ColumnSource::Metric(metric))
+        Column::from_parts(
+            metric,
+            metric.id.to_owned(),
+            metric.definition.to_owned(),
+            ColumnSource::Metric(metric),
+        )
     }
 
     fn for_family_member(family: &'static Family, row: usize, name: &str) -> Column {
-        let definition = family.definition.replace(family.over().placeholder(), &format!("`{name}`"));
-        Column::from_parts(family, family.column_id(name), definition, ColumnSource::Member(family, row))
+        let definition =
+            family.definition.replace(family.over().placeholder(), &format!("`{name}`"));
+        Column::from_parts(
+            family,
+            family.column_id(name),
+            definition,
+            ColumnSource::Member(family, row),
+        )
     }
 
-    fn from_parts<F>(metric: &Metric<F>, id: String, definition: String, value_source: ColumnSource) -> Column {
+    fn from_parts<F>(
+        metric: &Metric<F>,
+        id: String,
+        definition: String,
+        value_source: ColumnSource,
+    ) -> Column {
         let Metric { unit, better, topic, is_headline, source, .. } = *metric;
         Column { id, unit, better, topic, is_headline, definition, source, value_source }
     }
@@ -154,7 +178,10 @@ impl Columns {
     pub fn of(scenario: &Scenario) -> Columns {
         let mut columns: Vec<Column> = all().map(Column::for_metric).collect();
         let of_family = |family: &'static Family| {
-            family.members(scenario).into_iter().map(move |(row, name)| Column::for_family_member(family, row, name))
+            family
+                .members(scenario)
+                .into_iter()
+                .map(move |(row, name)| Column::for_family_member(family, row, name))
         };
         columns.extend(families().flat_map(of_family));
         columns.extend(used(evolution::METRICS, scenario).map(Column::for_metric));
@@ -164,8 +191,12 @@ impl Columns {
 
     /// How many have a series, without making any.
     pub(crate) fn n_series(scenario: &Scenario) -> usize {
-        let families = families().chain(used(evolution::FAMILIES, scenario)).filter(|family| family.value.at_date().is_some());
-        let plain = all().chain(used(evolution::METRICS, scenario)).filter(|metric| metric.value.at_date().is_some());
+        let families = families()
+            .chain(used(evolution::FAMILIES, scenario))
+            .filter(|family| family.value.at_date().is_some());
+        let plain = all()
+            .chain(used(evolution::METRICS, scenario))
+            .filter(|metric| metric.value.at_date().is_some());
         plain.count() + families.map(|family| family.members(scenario).len()).sum::<usize>()
     }
 
@@ -189,7 +220,10 @@ impl Columns {
 }
 
 /// Returns the optional metrics or families that a scenario has.
-fn used<M>(optional: &'static [evolution::Optional<M>], scenario: &Scenario) -> impl Iterator<Item = &'static M> {
+fn used<M>(
+    optional: &'static [evolution::Optional<M>],
+    scenario: &Scenario,
+) -> impl Iterator<Item = &'static M> {
     optional.iter().filter(move |(_, is_used)| is_used(scenario)).map(|(metric, _)| metric)
 }
 
@@ -197,7 +231,8 @@ fn used<M>(optional: &'static [evolution::Optional<M>], scenario: &Scenario) -> 
 pub fn clash(over: FamilyAxis, names_before: &[String], name: &str) -> Option<String> {
     let word = snake_case(name);
     let is_taken = names_before.iter().any(|other| snake_case(other) == word);
-    let mut ids = families().filter(|family| family.over() == over).map(|family| family.column_id(name));
+    let mut ids =
+        families().filter(|family| family.over() == over).map(|family| family.column_id(name));
     ids.find(|id| is_taken || all().any(|metric| metric.id == id))
 }
 
@@ -207,7 +242,13 @@ mod tests {
 
     #[test]
     fn a_name_becomes_a_word_of_an_id() {
-        for (name, word) in [("core", "core"), ("Lead-Funder", "lead_funder"), ("a  b!", "a_b"), ("7th", "7th"), ("??", "")] {
+        for (name, word) in [
+            ("core", "core"),
+            ("Lead-Funder", "lead_funder"),
+            ("a  b!", "a_b"),
+            ("7th", "7th"),
+            ("??", ""),
+        ] {
             assert_eq!(snake_case(name), word);
         }
     }

@@ -5,16 +5,19 @@ use crate::scenario::Scenario;
 /// The metric of the money that was stolen and not recovered.
 pub const NET_LOSS: &str = "net_loss_share";
 
-/// Returns the ids of the net loss and of what the controls of these scenarios cost; empty if none has sanctions, audits or
-/// instalments. Summaries show these metrics beside the headline metrics.
+/// Returns the ids of the net loss and of what the controls of these scenarios cost; empty if none
+/// has sanctions, audits or instalments. Summaries show these metrics beside the headline metrics.
 pub fn control_metrics<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>) -> Vec<&'static str> {
     let (mut has_any, mut suspends, mut dismisses, mut audits) = (false, false, false, false);
-    for Scenario { organisation, kinds, .. } in scenarios.into_iter().flat_map(Scenario::all_versions).map(|(.., rules)| rules) {
+    for Scenario { organisation, kinds, .. } in
+        scenarios.into_iter().flat_map(Scenario::all_versions).map(|(.., rules)| rules)
+    {
         let sanctions = organisation.sanctions.as_ref();
         suspends |= sanctions.is_some_and(|sanctions| sanctions.suspend.is_some());
         dismisses |= sanctions.is_some_and(|sanctions| sanctions.dismiss.is_some());
         audits |= organisation.audit.is_some();
-        has_any |= audits || sanctions.is_some() || kinds.iter().any(|kind| kind.instalments.is_some());
+        has_any |=
+            audits || sanctions.is_some() || kinds.iter().any(|kind| kind.instalments.is_some());
     }
     let candidates = [
         (NET_LOSS, has_any),

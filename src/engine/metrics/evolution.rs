@@ -1,7 +1,8 @@
-//! Metrics of rules and members that change. A scenario has their columns only if it uses the keys that they are about.
+//! Metrics of rules and members that change. A scenario has their columns only if it uses the keys
+//! that they are about.
 //!
-//! A change that is switched off still counts as a use, and the adversary's plan never does, so that the points of a sweep and the
-//! plans of a search all have the same columns.
+//! A change that is switched off still counts as a use, and the adversary's plan never does, so
+//! that the points of a sweep and the plans of a search all have the same columns.
 
 use super::{Better, Family, Metric, Topic, Unit, Value};
 use crate::event::{Event, Outcome};
@@ -28,7 +29,11 @@ pub(super) struct EvolutionRecord {
 impl EvolutionRecord {
     pub fn new(scenario: &Scenario) -> EvolutionRecord {
         let n = scenario.changes.len();
-        EvolutionRecord { first_began: vec![None; n], ticks_in_force: vec![0; n], ..EvolutionRecord::default() }
+        EvolutionRecord {
+            first_began: vec![None; n],
+            ticks_in_force: vec![0; n],
+            ..EvolutionRecord::default()
+        }
     }
 
     /// Takes in a tick. `counts`: whether the warm-up is over.
@@ -39,20 +44,29 @@ impl EvolutionRecord {
                 Event::Joined(_) => self.n_joined += 1,
                 Event::Decided(motion, outcome) if counts => {
                     if let Some(Subject::Change(_)) = world.proposals().subject()[motion.idx()] {
-                        *(if outcome == Outcome::Executed { &mut self.n_amendments } else { &mut self.n_amendments_failed }) += 1;
+                        *(if outcome == Outcome::Executed {
+                            &mut self.n_amendments
+                        } else {
+                            &mut self.n_amendments_failed
+                        }) += 1;
                     }
                 }
                 _ => {}
             }
         }
         self.in_force = world.changes_in_force();
-        self.in_force.iter().for_each(|change| self.ticks_in_force[change.idx()] += u32::from(counts));
+        self.in_force
+            .iter()
+            .for_each(|change| self.ticks_in_force[change.idx()] += u32::from(counts));
     }
 
     /// Counts members and cells; called at reporting dates.
     pub fn take_stock(&mut self, world: &World) {
         self.n_members.clear();
-        self.n_members.extend((0..world.scenario().groups.len()).map(|group| world.members_of(GroupId::at(group)).count()));
+        self.n_members.extend(
+            (0..world.scenario().groups.len())
+                .map(|group| world.members_of(GroupId::at(group)).count()),
+        );
         self.n_cells_open = world.teams().iter().filter(|team| team.is_open).count();
     }
 }
@@ -97,7 +111,9 @@ pub const METRICS: &[Optional<Metric>] = &[
             better: Better::Down,
             definition: "Share of the proposals submitted that had to begin again under other rules. Only where a change has \
                          `pending = \"restart\"`.",
-            value: Value::OfRun(|r| super::quality::share_that(r.after_warm_up(), |history| history.restarted)),
+            value: Value::OfRun(|r| {
+                super::quality::share_that(r.after_warm_up(), |history| history.restarted)
+            }),
             ..METRIC_DEFAULTS
         },
         |scenario| own_changes(scenario).any(|(_, change)| change.pending == Pending::Restart),
@@ -133,7 +149,9 @@ pub const METRICS: &[Optional<Metric>] = &[
             unit: Unit::Money,
             better: Better::Down,
             definition: "Money destroyed by shocks. Only where a change `loses` money.",
-            value: Value::SoFar(|r| r.society.pool.is_limited().then(|| r.society.pool.lost().major())),
+            value: Value::SoFar(|r| {
+                r.society.pool.is_limited().then(|| r.society.pool.lost().major())
+            }),
             ..METRIC_DEFAULTS
         },
         |scenario| effects(scenario).any(|effect| matches!(effect, Effect::Loses(_))),
@@ -151,7 +169,9 @@ pub(super) const IN_FORCE: Family = Family {
                  change without `lasts` stays in force.",
     source: SOURCE,
     value: Value::Apart {
-        run: |r, change| share_of(r.evolution.ticks_in_force[change].into(), r.now.since(r.warm_up).0.into()),
+        run: |r, change| {
+            share_of(r.evolution.ticks_in_force[change].into(), r.now.since(r.warm_up).0.into())
+        },
         at_date: |r, change| Some(r.evolution.in_force.contains(ChangeId::at(change)).into()),
     },
 };
@@ -161,7 +181,9 @@ pub(super) const BEGAN_DAY: Family = Family {
     name: "first day of <change>",
     unit: Unit::Days,
     definition: "Day on which the change <change> first began; no value in runs in which it did not.",
-    value: Value::OfRun(|r, change| Some(r.days_between(Tick(0), r.evolution.first_began[change]?))),
+    value: Value::OfRun(|r, change| {
+        Some(r.days_between(Tick(0), r.evolution.first_began[change]?))
+    }),
     ..IN_FORCE
 };
 
@@ -175,7 +197,8 @@ const MEMBERS: Family = Family {
 };
 
 /// The families.
-pub const FAMILIES: &[Optional<Family>] = &[(IN_FORCE, |_| true), (BEGAN_DAY, |_| true), (MEMBERS, has_moving_members)];
+pub const FAMILIES: &[Optional<Family>] =
+    &[(IN_FORCE, |_| true), (BEGAN_DAY, |_| true), (MEMBERS, has_moving_members)];
 
 /// Returns the changes that the file declares, with their numbers: all but the adversary's.
 pub(super) fn own_changes(scenario: &Scenario) -> impl Iterator<Item = (usize, &Change)> {
@@ -198,8 +221,11 @@ fn has_moving_members(scenario: &Scenario) -> bool {
 fn is_moving(scenario: &Scenario, group: GroupId) -> bool {
     let moves = |effect: &Effect| match effect {
         Effect::Joins(movement) | Effect::Leaves(movement) => movement.group == group,
-        Effect::Splits { cell, into } => [cell, into].iter().any(|cell| scenario.cells[cell.idx()].group == group),
+        Effect::Splits { cell, into } => {
+            [cell, into].iter().any(|cell| scenario.cells[cell.idx()].group == group)
+        }
         Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => false,
     };
-    scenario.groups.get(group.idx()).is_some_and(|group| group.membership.is_dynamic()) || effects(scenario).any(moves)
+    scenario.groups.get(group.idx()).is_some_and(|group| group.membership.is_dynamic())
+        || effects(scenario).any(moves)
 }

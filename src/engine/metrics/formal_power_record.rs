@@ -1,6 +1,7 @@
 //! Follows formal power through a run.
 //!
-//! It is measured on the first day, whenever a change begins or ends, and at most twelve more times if seats have changed.
+//! It is measured on the first day, whenever a change begins or ends, and at most twelve more times
+//! if seats have changed.
 
 use crate::control::flows::{Flow, flows};
 use crate::control::formal_power::{self, FormalPower};
@@ -11,7 +12,8 @@ use std::collections::BTreeMap;
 
 const N_MEASUREMENTS: u32 = 12;
 
-/// Exact results are kept for later runs, for this many states of an organisation with at most this many members.
+/// Exact results are kept for later runs, for this many states of an organisation with at most this
+/// many members.
 const MAX_KNOWN_STATES: usize = 256;
 const MAX_KNOWN_MEMBERS: usize = 200;
 
@@ -46,19 +48,27 @@ impl FormalPowerRecord {
             return;
         }
         let (state, now) = ((world.changes_in_force(), world.seats().version()), world.now().0);
-        let is_due = |(changes, seats)| changes != state.0 || seats != state.1 && now >= self.run.next_measurement;
+        let is_due = |(changes, seats)| {
+            changes != state.0 || seats != state.1 && now >= self.run.next_measurement
+        };
         if self.run.measured_under.is_none_or(is_due) {
             let measured = self.measure(world);
             let run = &mut self.run;
-            run.earlier.extend(std::mem::replace(&mut run.current, measured).zip(Some(std::mem::take(&mut run.n_ticks))));
-            (run.measured_under, run.next_measurement) = (Some(state), now + world.scenario().horizon.0 / N_MEASUREMENTS);
+            run.earlier.extend(
+                std::mem::replace(&mut run.current, measured)
+                    .zip(Some(std::mem::take(&mut run.n_ticks))),
+            );
+            (run.measured_under, run.next_measurement) =
+                (Some(state), now + world.scenario().horizon.0 / N_MEASUREMENTS);
         }
         self.run.n_ticks += f64::from(counts);
     }
 
     fn measure(&mut self, world: &World) -> Option<FormalPower> {
-        let flows = self.flows_by_version.entry(world.version()).or_insert_with(|| flows(world.rules()));
-        let inputs = (world.parties().active().len() <= MAX_KNOWN_MEMBERS).then(|| formal_power::inputs(world, flows));
+        let flows =
+            self.flows_by_version.entry(world.version()).or_insert_with(|| flows(world.rules()));
+        let inputs = (world.parties().active().len() <= MAX_KNOWN_MEMBERS)
+            .then(|| formal_power::inputs(world, flows));
         if let Some(known) = inputs.as_ref().and_then(|inputs| self.known.get(inputs)) {
             return Some(known.clone());
         }
@@ -78,7 +88,9 @@ impl FormalPowerRecord {
     pub fn mean(&self, share: impl Fn(&FormalPower) -> f64) -> Option<f64> {
         let current = self.run.current.iter().map(|power| (power, self.run.n_ticks));
         let periods = self.run.earlier.iter().map(|(power, ticks)| (power, *ticks)).chain(current);
-        let (sum, ticks) = periods.fold((0.0, 0.0), |(sum, all), (power, ticks)| (sum + share(power) * ticks, all + ticks));
+        let (sum, ticks) = periods.fold((0.0, 0.0), |(sum, all), (power, ticks)| {
+            (sum + share(power) * ticks, all + ticks)
+        });
         share_of(sum, ticks).map(rounded)
     }
 }

@@ -1,5 +1,5 @@
-//! Measures how far the largest funder's option to leave shifts the organisation's position, against a twin run with common
-//! random numbers and no funder influence.
+//! Measures how far the largest funder's option to leave shifts the organisation's position,
+//! against a twin run with common random numbers and no funder influence.
 
 use crate::world::World;
 use folkmoot_base::units::distance_squared;
@@ -15,16 +15,23 @@ pub struct Pull {
 }
 
 impl Pull {
-    /// Takes in a tick in which the lead funder is a member: the difference of the two courses, projected on the way from the
-    /// purpose to the funder, per unit of that way.
+    /// Takes in a tick in which the lead funder is a member: the difference of the two courses,
+    /// projected on the way from the purpose to the funder, per unit of that way.
     pub fn observe(&mut self, world: &World, twin: &World) {
-        let lead =
-            world.treasury().funders().iter().reduce(|lead, funder| if funder.pledged > lead.pledged { funder } else { lead });
-        let Some(lead) = lead.filter(|lead| world.parties().active()[lead.party.idx()]) else { return };
+        let lead = world
+            .treasury()
+            .funders()
+            .iter()
+            .reduce(|lead, funder| if funder.pledged > lead.pledged { funder } else { lead });
+        let Some(lead) = lead.filter(|lead| world.parties().active()[lead.party.idx()]) else {
+            return;
+        };
         let (wish, purpose) = (&world.ideals().of(lead.party), world.purpose());
         let apart = distance_squared(wish, purpose);
         if apart >= MIN_FUNDER_DISTANCE * MIN_FUNDER_DISTANCE {
-            let drawn = (0..wish.len()).map(|axis| (world.course()[axis] - twin.course()[axis]) * (wish[axis] - purpose[axis]));
+            let drawn = (0..wish.len()).map(|axis| {
+                (world.course()[axis] - twin.course()[axis]) * (wish[axis] - purpose[axis])
+            });
             self.position_shift_sum += drawn.sum::<f64>() / apart;
             self.n_ticks += 1;
         }

@@ -9,7 +9,8 @@ use folkmoot_base::units::{Money, Tick, Ticks, share_of};
 /// Calendar months, so that a run of two years has 24.
 const DAYS_PER_MONTH: f64 = 365.25 / 12.0;
 
-/// The least time between two looks ahead. Every weekly reporting date would cost four times as much, and tell no more.
+/// The least time between two looks ahead. Every weekly reporting date would cost four times as
+/// much, and tell no more.
 const PROSPECT_INTERVAL_DAYS: f64 = 28.0;
 
 /// The id of the month in which the money runs out.
@@ -64,7 +65,8 @@ struct Prospect {
 #[derive(Clone, Debug, Default)]
 pub(super) struct FundingRecord {
     median_request: Money,
-    /// Free money that pays a median request whichever reserve is in force, so that most ticks need look no further.
+    /// Free money that pays a median request whichever reserve is in force, so that most ticks need
+    /// look no further.
     ample: Money,
     /// The first tick of the present spell in which a median request cannot be paid.
     short_since: Option<Tick>,
@@ -72,28 +74,44 @@ pub(super) struct FundingRecord {
     expects_enough: bool,
     /// Of dates on which the largest funder was a member.
     prospects: Vec<Prospect>,
-    /// Money committed, spent or diverted per tick until the last of those dates. Its leaving would lower the later figure.
+    /// Money committed, spent or diverted per tick until the last of those dates. Its leaving would
+    /// lower the later figure.
     outlay_per_tick: f64,
 }
 
 impl FundingRecord {
     pub fn new(scenario: &Scenario) -> FundingRecord {
         let median_request = scenario.median_request_cost();
-        let reserve = scenario.all_versions().filter_map(|(.., rules)| rules.binding_reserve()).max().unwrap_or_default();
-        FundingRecord { median_request, ample: Money(median_request.0.saturating_add(reserve.0)), ..FundingRecord::default() }
+        let reserve = scenario
+            .all_versions()
+            .filter_map(|(.., rules)| rules.binding_reserve())
+            .max()
+            .unwrap_or_default();
+        FundingRecord {
+            median_request,
+            ample: Money(median_request.0.saturating_add(reserve.0)),
+            ..FundingRecord::default()
+        }
     }
 
     /// Returns an empty record for another run, with this one's buffer.
     pub fn emptied(&mut self) -> FundingRecord {
         let FundingRecord { median_request, ample, .. } = *self;
-        FundingRecord { median_request, ample, prospects: self.prospects.emptied(), ..FundingRecord::default() }
+        FundingRecord {
+            median_request,
+            ample,
+            prospects: self.prospects.emptied(),
+            ..FundingRecord::default()
+        }
     }
 
     /// Takes in the state after the tick `now`.
     #[inline]
     pub fn observe(&mut self, world: &World, now: Tick) {
         let pool = world.treasury();
-        let is_short = pool.free() < self.ample && pool.paid_in().0 > 0 && world.spendable_money() < self.median_request;
+        let is_short = pool.free() < self.ample
+            && pool.paid_in().0 > 0
+            && world.spendable_money() < self.median_request;
         self.short_since = is_short.then(|| self.short_since.unwrap_or(now));
         if now == Tick(0) {
             self.take_stock(world);
@@ -103,17 +121,20 @@ impl FundingRecord {
     /// Looks ahead from a reporting date.
     pub fn take_stock(&mut self, world: &World) {
         if self.short_since.is_some() {
-            self.expects_enough = world.spendable_money().major() + world.expected_payments() >= self.median_request.major();
+            self.expects_enough = world.spendable_money().major() + world.expected_payments()
+                >= self.median_request.major();
         }
         let (pool, now, scenario) = (world.treasury(), world.now().0, world.scenario());
         let ticks_left = f64::from(scenario.horizon.0.saturating_sub(now));
-        let is_recent =
-            |last: &Prospect| (last.ticks_left - ticks_left) * scenario.clock.days_per_tick() < PROSPECT_INTERVAL_DAYS;
+        let is_recent = |last: &Prospect| {
+            (last.ticks_left - ticks_left) * scenario.clock.days_per_tick() < PROSPECT_INTERVAL_DAYS
+        };
         if ticks_left > 0.0 && self.prospects.last().is_some_and(is_recent) {
             return;
         }
         let Some(outlook) = world.funding_outlook() else { return };
-        self.outlay_per_tick = (pool.committed() + pool.spent() + pool.diverted()).major() / f64::from(now.max(1));
+        self.outlay_per_tick =
+            (pool.committed() + pool.spent() + pool.diverted()).major() / f64::from(now.max(1));
         self.prospects.push(Prospect {
             with_funder: outlook.available,
             without_funder: (outlook.available - outlook.at_risk).max(0.0),
@@ -126,12 +147,19 @@ impl FundingRecord {
         self.short_since.filter(|_| !self.expects_enough)
     }
 
-    /// Plans continue the mean outlay as far as the money would last with the funder, so what is unfunded anyway does not count.
-    /// The worst time is that at which most money would be missing: in the last days, a large share can be a small sum.
+    /// Plans continue the mean outlay as far as the money would last with the funder, so what is
+    /// unfunded anyway does not count. The worst time is that at which most money would be missing:
+    /// in the last days, a large share can be a small sum.
     fn shortfall(&self) -> f64 {
-        let planned = |prospect: &Prospect| prospect.with_funder.min(self.outlay_per_tick * prospect.ticks_left);
+        let planned = |prospect: &Prospect| {
+            prospect.with_funder.min(self.outlay_per_tick * prospect.ticks_left)
+        };
         let unfunded = |prospect: &Prospect| (planned(prospect) - prospect.without_funder).max(0.0);
-        let worst = self.prospects.iter().rev().max_by(|one, other| unfunded(one).total_cmp(&unfunded(other)));
+        let worst = self
+            .prospects
+            .iter()
+            .rev()
+            .max_by(|one, other| unfunded(one).total_cmp(&unfunded(other)));
         worst.and_then(|prospect| share_of(unfunded(prospect), planned(prospect))).unwrap_or(0.0)
     }
 }

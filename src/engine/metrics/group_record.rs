@@ -10,9 +10,11 @@ use folkmoot_base::units::{GroupId, ProposalId, StageId, share_of};
 /// One group in one run.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct GroupRecord {
-    /// Mean satisfaction of its members still there, at the last reporting date; `None` if nobody is.
+    /// Mean satisfaction of its members still there, at the last reporting date; `None` if nobody
+    /// is.
     pub satisfaction: Option<f64>,
-    /// Largest dependency on one of its funders at the last reporting date, 0 to 1; `None` if it never had any.
+    /// Largest dependency on one of its funders at the last reporting date, 0 to 1; `None` if it
+    /// never had any.
     pub dependency: Option<f64>,
     /// Members that left, other than by turnover or dismissal.
     pub exits: u32,
@@ -28,7 +30,8 @@ pub struct Groups {
     pub rows: Vec<GroupRecord>,
     /// Decisions in which each was decisive, acting as one.
     pub decisive: Pivots,
-    /// The same, with the proposals that are decided together, and without the stages after which all ways meet again.
+    /// The same, with the proposals that are decided together, and without the stages after which
+    /// all ways meet again.
     pub(super) swung: Pivots,
     /// The groups that were decisive in the stage that is about to end.
     decisive_in_stage: Vec<usize>,
@@ -52,7 +55,8 @@ impl Groups {
         }
     }
 
-    /// The split of power that the scenario calls fair, by group, sum 1; equal shares unless it says otherwise.
+    /// The split of power that the scenario calls fair, by group, sum 1; equal shares unless it
+    /// says otherwise.
     pub fn fair_split(scenario: &Scenario) -> Vec<f64> {
         let n = scenario.groups.len();
         let fair = &scenario.organisation.fair;
@@ -69,7 +73,10 @@ impl Groups {
             }
             Event::StageEnded(proposal, stage, _) if !self.decisive_in_stage.is_empty() => {
                 let matters = !has_one_way_out(world, proposal, stage);
-                self.decisive_in_stage.drain(..).filter(|_| matters).for_each(|group| self.swung.note(group, proposal));
+                self.decisive_in_stage
+                    .drain(..)
+                    .filter(|_| matters)
+                    .for_each(|group| self.swung.note(group, proposal));
             }
             Event::Decided(proposal, _) => {
                 self.decisive.decide(proposal, counts);
@@ -86,9 +93,14 @@ impl Groups {
     pub fn take_stock(&mut self, world: &World, counts: bool) {
         let parties = world.parties();
         for (at, (row, group)) in self.rows.iter_mut().zip(&world.scenario().groups).enumerate() {
-            let members = parties.active()[group.parties()].iter().zip(&parties.satisfaction()[group.parties()]);
-            let (sum, n) = members.filter(|(active, _)| **active).fold((0.0, 0.0), |(sum, n), (_, own)| (sum + own, n + 1.0));
-            (row.satisfaction, row.paid_in) = (share_of(sum, n), world.dues_paid_by(GroupId::at(at)).major());
+            let members = parties.active()[group.parties()]
+                .iter()
+                .zip(&parties.satisfaction()[group.parties()]);
+            let (sum, n) = members
+                .filter(|(active, _)| **active)
+                .fold((0.0, 0.0), |(sum, n), (_, own)| (sum + own, n + 1.0));
+            (row.satisfaction, row.paid_in) =
+                (share_of(sum, n), world.dues_paid_by(GroupId::at(at)).major());
         }
         for (funder, _) in world.treasury().funders().iter().zip(world.dependency()) {
             self.rows[parties.group()[funder.party.idx()].idx()].paid_in += funder.paid_in.major();
@@ -101,21 +113,26 @@ impl Groups {
         self.rows.iter_mut().for_each(|row| row.dependency = None);
         for (funder, dependency) in world.treasury().funders().iter().zip(world.dependency()) {
             let row = &mut self.rows[world.parties().group()[funder.party.idx()].idx()];
-            row.dependency = Some(row.dependency.map_or(*dependency, |largest| largest.max(*dependency)));
+            row.dependency =
+                Some(row.dependency.map_or(*dependency, |largest| largest.max(*dependency)));
         }
         if counts {
             self.n_reporting_dates += 1.0;
-            self.rows.iter_mut().for_each(|row| row.dependency_sum += row.dependency.unwrap_or(0.0));
+            self.rows
+                .iter_mut()
+                .for_each(|row| row.dependency_sum += row.dependency.unwrap_or(0.0));
         }
     }
 
     /// Distance between what groups decided and the fair split; `None` where nobody was decisive.
     pub fn imbalance(&self) -> Option<f64> {
-        let decisive: Vec<f64> = (0..self.rows.len()).map(|group| f64::from(self.decisive.of(group))).collect();
+        let decisive: Vec<f64> =
+            (0..self.rows.len()).map(|group| f64::from(self.decisive.of(group))).collect();
         imbalance(&decisive, &self.fair_power_shares)
     }
 
-    /// Mean over reporting dates of the largest dependency on one of a group's funders; `None` if it has none.
+    /// Mean over reporting dates of the largest dependency on one of a group's funders; `None` if
+    /// it has none.
     pub fn mean_dependency(&self, group: usize) -> Option<f64> {
         let row = &self.rows[group];
         row.dependency.and_then(|_| share_of(row.dependency_sum, self.n_reporting_dates))
@@ -124,7 +141,13 @@ impl Groups {
 
 /// Returns whether a proposal enters the same stage next, however this one ends.
 fn has_one_way_out(world: &World, proposal: ProposalId, stage: StageId) -> bool {
-    let next = |ending| match advance(world.route_of(proposal), stage, ending, world.proposals().cost()[proposal.idx()], 0) {
+    let next = |ending| match advance(
+        world.route_of(proposal),
+        stage,
+        ending,
+        world.proposals().cost()[proposal.idx()],
+        0,
+    ) {
         Step::Enter(next) | Step::Escalate(next) => Some(next),
         _ => None,
     };
@@ -132,8 +155,8 @@ fn has_one_way_out(world: &World, proposal: ProposalId, stage: StageId) -> bool 
     pass.is_some() && pass == block && pass == lapse
 }
 
-/// Total-variation distance between the shares of `decisive` and `fair`: half the sum of their differences, 0 to 1. `None` where
-/// nobody was decisive.
+/// Total-variation distance between the shares of `decisive` and `fair`: half the sum of their
+/// differences, 0 to 1. `None` where nobody was decisive.
 ///
 /// * `decisive`: decisions, by group; `fair`: shares, by group, sum 1.
 pub fn imbalance(decisive: &[f64], fair: &[f64]) -> Option<f64> {
@@ -156,7 +179,11 @@ mod tests {
             ([0.0, 0.0], [0.5, 0.5], None),
         ] {
             let found = imbalance(&decisive, &fair);
-            assert_eq!(found.map(f64::to_bits), expected.map(f64::to_bits), "{decisive:?} {fair:?}");
+            assert_eq!(
+                found.map(f64::to_bits),
+                expected.map(f64::to_bits),
+                "{decisive:?} {fair:?}"
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The part of a record about members and money: who was decisive, who left, what was taken, and satisfaction.
+//! The part of a record about members and money: who was decisive, who left, what was taken, and
+//! satisfaction.
 
 use super::Pivots;
 use crate::event::{Event, Means};
@@ -51,10 +52,14 @@ impl MemberRecord {
                 self.turnout_sum_and_count.1 += 1.0;
             }
             // A proposer is not counted for its own proposal.
-            Event::Decisive(party, proposal) if world.proposals().proposer()[proposal.idx()] != party => {
+            Event::Decisive(party, proposal)
+                if world.proposals().proposer()[proposal.idx()] != party =>
+            {
                 self.decisive.note(party.idx(), proposal);
             }
-            Event::CouldTurn(party, proposal) if world.proposals().proposer()[proposal.idx()] != party => {
+            Event::CouldTurn(party, proposal)
+                if world.proposals().proposer()[proposal.idx()] != party =>
+            {
                 self.pivotal.note(party.idx(), proposal);
             }
             Event::Decided(proposal, _) => {
@@ -64,7 +69,8 @@ impl MemberRecord {
             Event::Left(party, reason, _) if reason.counts_as_exit() => {
                 self.exits.push(now);
                 let mut funders = world.treasury().funders().iter();
-                self.n_funder_exits += u32::from(funders.any(|funder| funder.party == party && funder.paid_in.0 > 0));
+                self.n_funder_exits +=
+                    u32::from(funders.any(|funder| funder.party == party && funder.paid_in.0 > 0));
             }
             Event::Captured(means) => {
                 self.capture_ticks[means as usize].get_or_insert(now);
@@ -105,7 +111,14 @@ impl MemberRecord {
         self.attack_cost = world.ledger().spent;
         self.pool.clone_from(world.treasury());
         let parties = world.parties();
-        let there = || parties.active().iter().zip(parties.satisfaction()).filter(|(active, _)| **active).map(|(_, s)| *s);
+        let there = || {
+            parties
+                .active()
+                .iter()
+                .zip(parties.satisfaction())
+                .filter(|(active, _)| **active)
+                .map(|(_, s)| *s)
+        };
         let n = there().count() as f64;
         self.satisfaction = (n > 0.0).then(|| {
             let mean = there().sum::<f64>() / n;
@@ -119,7 +132,10 @@ impl MemberRecord {
 
     /// First day on which the organisation was captured by these means; `None` for any of them.
     pub fn captured(&self, means: Option<Means>) -> Option<Tick> {
-        means.map_or_else(|| self.capture_ticks.iter().flatten().min().copied(), |means| self.capture_ticks[means as usize])
+        means.map_or_else(
+            || self.capture_ticks.iter().flatten().min().copied(),
+            |means| self.capture_ticks[means as usize],
+        )
     }
 
     /// Mean share of the seats entitled that took part in a stage.
@@ -134,11 +150,14 @@ impl MemberRecord {
 
     /// Mean motivation, and mean distance of the cells to the purpose, over open cells and run.
     pub fn cells(&self) -> Option<(f64, f64)> {
-        share_of(self.health_sums[1], self.n_ticks_with_cells).zip(share_of(self.health_sums[2], self.n_ticks_with_cells))
+        share_of(self.health_sums[1], self.n_ticks_with_cells)
+            .zip(share_of(self.health_sums[2], self.n_ticks_with_cells))
     }
 
-    /// Mean over reporting dates of the dependency on the funder who matters most; `None` without funders.
+    /// Mean over reporting dates of the dependency on the funder who matters most; `None` without
+    /// funders.
     pub fn dependency(&self) -> Option<f64> {
-        share_of(self.dependency_sum_and_count.0, self.dependency_sum_and_count.1).filter(|_| self.funders.0 > 0)
+        share_of(self.dependency_sum_and_count.0, self.dependency_sum_and_count.1)
+            .filter(|_| self.funders.0 > 0)
     }
 }

@@ -1,7 +1,8 @@
-//! Metrics. Each metric, or family with a column per group or kind, is one literal, from which its CSV column, axis, glossary
-//! entry and line in `folkmoot metrics` are derived.
+//! Metrics. Each metric, or family with a column per group or kind, is one literal, from which its
+//! CSV column, axis, glossary entry and line in `folkmoot metrics` are derived.
 //!
-//! A metric reads a [`Record`], which reads events and columns. It never changes a run. Absent is `None`, never 0.
+//! A metric reads a [`Record`], which reads events and columns. It never changes a run. Absent is
+//! `None`, never 0.
 
 mod accountability;
 mod autonomy;
@@ -73,7 +74,8 @@ impl Better {
     }
 }
 
-/// The question that a metric answers. Theft is a topic of its own: no number of it is mixed with honest mistakes.
+/// The question that a metric answers. Theft is a topic of its own: no number of it is mixed with
+/// honest mistakes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Topic {
     /// What an adversary gets.
@@ -158,13 +160,16 @@ impl Unit {
             Unit::YesNo => Kind::YesNo,
             Unit::Share => Kind::Share,
             Unit::Count => Kind::Count,
-            Unit::Days | Unit::Hours | Unit::PerMonth | Unit::Money | Unit::Distance => Kind::Amount,
+            Unit::Days | Unit::Hours | Unit::PerMonth | Unit::Money | Unit::Distance => {
+                Kind::Amount
+            }
             Unit::MeritPerMonth | Unit::Score => Kind::Mean,
         }
     }
 }
 
-/// The definition of a metric: its id, unit and computation. By default it measures the whole organisation.
+/// The definition of a metric: its id, unit and computation. By default it measures the whole
+/// organisation.
 pub struct Metric<F = fn(&Record) -> Option<f64>> {
     /// Id: CSV column, axis, key. Once published it stays.
     pub id: &'static str,
@@ -187,7 +192,8 @@ pub struct Metric<F = fn(&Record) -> Option<f64>> {
 }
 
 impl Metric {
-    /// Returns a base for struct update syntax. Only its topic, source and `is_headline: false` are meant to be inherited.
+    /// Returns a base for struct update syntax. Only its topic, source and `is_headline: false` are
+    /// meant to be inherited.
     const fn with_defaults(topic: Topic, source: &'static str) -> Metric {
         let (unit, better) = (Unit::Score, Better::Neither);
         Metric {
@@ -244,7 +250,8 @@ impl<F> std::ops::Deref for Value<F> {
     }
 }
 
-/// What people call the metric with this id, also of a group, a kind of decision or a change; another id with spaces.
+/// What people call the metric with this id, also of a group, a kind of decision or a change;
+/// another id with spaces.
 pub fn name(id: &str) -> String {
     let member = |family: &'static Family| {
         let rest = id.strip_prefix(family.id.strip_suffix(family.over().placeholder())?)?;
@@ -252,15 +259,19 @@ pub fn name(id: &str) -> String {
     };
     // `stage_banzhaf_core` begins with no other family, `harm_passed_share_core` is nobody's.
     let of_family = || {
-        let (family, rest) =
-            families().chain(optional_families()).filter_map(member).max_by_key(|(family, _)| family.id.len())?;
+        let (family, rest) = families()
+            .chain(optional_families())
+            .filter_map(member)
+            .max_by_key(|(family, _)| family.id.len())?;
         Some(family.name.replace(family.over().placeholder(), &rest.replace('_', " ")))
     };
-    let plain = all().chain(optional()).find(|metric| metric.id == id).map(|metric| metric.name.to_owned());
+    let plain =
+        all().chain(optional()).find(|metric| metric.id == id).map(|metric| metric.name.to_owned());
     plain.or_else(of_family).unwrap_or_else(|| id.replace('_', " "))
 }
 
-/// The metrics of a whole organisation that every scenario has, in the order of the columns; [`Columns`] has those of a scenario.
+/// The metrics of a whole organisation that every scenario has, in the order of the columns;
+/// [`Columns`] has those of a scenario.
 pub fn all() -> impl Iterator<Item = &'static Metric> {
     [
         throughput::METRICS,

@@ -3,15 +3,18 @@
 use super::{Better, Metric, Record, Topic, Unit, Value};
 use folkmoot_base::units::{Tick, share_of};
 
-/// Days within which departures count as one run, and within which a living organisation decides something.
+/// Days within which departures count as one run, and within which a living organisation decides
+/// something.
 const MASS_EXIT_DAYS: f64 = 30.0;
 const INACTIVITY_DAYS: f64 = 90.0;
 
-/// Money that lasts for this share of a run has lasted: an organisation may plan to spend its grant by the last day.
+/// Money that lasts for this share of a run has lasted: an organisation may plan to spend its grant
+/// by the last day.
 const LASTING_SHARE: f64 = 0.9;
 
 /// What the metrics below have in common, unless they state otherwise.
-const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Health, "guides: organisational evolution");
+const METRIC_DEFAULTS: Metric =
+    Metric::with_defaults(Topic::Health, "guides: organisational evolution");
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -32,7 +35,9 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Money withdrawn by departing members, as a share of all money paid in.",
         source: "guides: exit rights",
-        value: Value::OfRun(|r| share_of(r.society.pool.returned().major(), r.society.pool.paid_in().major())),
+        value: Value::OfRun(|r| {
+            share_of(r.society.pool.returned().major(), r.society.pool.paid_in().major())
+        }),
         ..METRIC_DEFAULTS
     },
     Metric {
@@ -101,7 +106,9 @@ pub const METRICS: &[Metric] = &[
         definition: "Whether the money lasted for nine tenths of the run, and the organisation ended with members, a decision in \
                      the last 90 days and at least one route that was not locked.",
         value: Value::OfRun(|r| {
-            Some(f64::from(!(ran_out_early(r) || has_no_members(r) || has_no_recent_decision(r) || r.locked.1)))
+            Some(f64::from(
+                !(ran_out_early(r) || has_no_members(r) || has_no_recent_decision(r) || r.locked.1),
+            ))
         }),
         ..METRIC_DEFAULTS
     },
@@ -116,7 +123,9 @@ pub const MISSING: &[Metric] = &[
         better: Better::Down,
         definition: "Whether the uncommitted money above the reserve, with all that was still to be paid in, was less than the \
                      median cost of a request at the end; no value if no money was ever paid in.",
-        value: Value::OfRun(|r| (r.society.pool.paid_in().0 > 0).then(|| f64::from(r.funding.ran_out().is_some()))),
+        value: Value::OfRun(|r| {
+            (r.society.pool.paid_in().0 > 0).then(|| f64::from(r.funding.ran_out().is_some()))
+        }),
         ..METRIC_DEFAULTS
     },
     Metric {
@@ -169,6 +178,11 @@ fn runway_days(r: &Record) -> Option<f64> {
 
 fn max_exits_in_window(r: &Record) -> usize {
     let exits = &r.society.exits;
-    let from = |at: usize| exits[at..].iter().take_while(|later| r.days_between(exits[at], **later) < MASS_EXIT_DAYS).count();
+    let from = |at: usize| {
+        exits[at..]
+            .iter()
+            .take_while(|later| r.days_between(exits[at], **later) < MASS_EXIT_DAYS)
+            .count()
+    };
     (0..exits.len()).map(from).max().unwrap_or(0)
 }

@@ -59,7 +59,10 @@ pub const METRICS: &[Metric] = &[
         definition: "Share of the spending planned within `leverage.horizon` that would be unfunded if the most important funder \
                      left; for a run, the mean over reporting dates.",
         source: "guides: accountability mismatches; runway without it against the planning horizon",
-        value: Value::Apart { run: |r| r.society.dependency(), at_date: |r| r.society.dependency_now },
+        value: Value::Apart {
+            run: |r| r.society.dependency(),
+            at_date: |r| r.society.dependency_now,
+        },
         ..METRIC_DEFAULTS
     },
 ];

@@ -1,4 +1,5 @@
-//! The three measures of power (formal power, decisions swung, dependence on a funder), and the money given.
+//! The three measures of power (formal power, decisions swung, dependence on a funder), and the
+//! money given.
 
 use super::{Better, Family, Metric, Record, Topic, Unit, Value};
 use crate::control::flows::asks_for_money;
@@ -8,9 +9,14 @@ use folkmoot_base::text::{capital, is_plural};
 use folkmoot_base::units::share_of;
 use serde::Serialize;
 
-const SHAPLEY: &str = "guides: power imbalances; Shapley and Shubik 1954, on the compound game of each route";
+const SHAPLEY: &str =
+    "guides: power imbalances; Shapley and Shubik 1954, on the compound game of each route";
 const COUNTERFACTUAL: &str = "guides: power imbalances; one stage, same state, same random numbers";
-const DEFAULTS: Metric = Metric { unit: Unit::Share, better: Better::Down, ..Metric::with_defaults(Topic::Power, SHAPLEY) };
+const DEFAULTS: Metric = Metric {
+    unit: Unit::Share,
+    better: Better::Down,
+    ..Metric::with_defaults(Topic::Power, SHAPLEY)
+};
 
 /// The starts of the ids that come from the games of formal power.
 const FORMAL_POWER: [&str; 3] = ["formal_power_", "indirect_power_", "veto_share_"];
@@ -71,7 +77,9 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         definition: "Share of the cells' own honest proposals that were decided in which only that cell had a say.",
         source: "guides: subsidiarity",
-        value: Value::OfRun(|r| share_of(f64::from(r.n_cell_decisions_alone), f64::from(r.n_cell_decisions))),
+        value: Value::OfRun(|r| {
+            share_of(f64::from(r.n_cell_decisions_alone), f64::from(r.n_cell_decisions))
+        }),
         ..DEFAULTS
     },
 ];
@@ -82,7 +90,12 @@ pub const FAMILIES: &[Family] = &[
         ["money_share_<group>", "money given by <group>"],
         "Share of the members' payments into the pool that came from <group>.",
         "guides: power imbalances",
-        Value::OfRun(|r, group| share_of(r.groups.rows[group].paid_in, r.groups.rows.iter().map(|row| row.paid_in).sum())),
+        Value::OfRun(|r, group| {
+            share_of(
+                r.groups.rows[group].paid_in,
+                r.groups.rows.iter().map(|row| row.paid_in).sum(),
+            )
+        }),
     ),
     by_group(
         ["formal_power_<group>", "formal power of <group>"],
@@ -126,12 +139,14 @@ const fn by_group(
     Family { id, name, unit, better, topic, is_headline: false, definition, source, value }
 }
 
-/// Returns whether a metric is one of formal power, which [`Record::without_formal_power`] leaves without a value.
+/// Returns whether a metric is one of formal power, which [`Record::without_formal_power`] leaves
+/// without a value.
 pub fn is_formal_power(id: &str) -> bool {
     FORMAL_POWER.iter().any(|start| id.starts_with(start))
 }
 
-/// Who gives the money and who holds power, as means over runs. Every command reports power through this type.
+/// Who gives the money and who holds power, as means over runs. Every command reports power through
+/// this type.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct PowerBalance {
     /// Every group, in the order of the scenario.
@@ -140,9 +155,11 @@ pub struct PowerBalance {
     pub top_member: Option<f64>,
     /// The dependence on the most important funder: `funder_dependence`.
     pub funder_dependence: Option<f64>,
-    /// Whether formal power is weighted by money. If no stream pays anything, each proposal counts once.
+    /// Whether formal power is weighted by money. If no stream pays anything, each proposal counts
+    /// once.
     pub is_about_spending: bool,
-    /// The days that `funder_dependence` looks ahead: `leverage.horizon`; `None` if the scenario is not known.
+    /// The days that `funder_dependence` looks ahead: `leverage.horizon`; `None` if the scenario is
+    /// not known.
     pub horizon_days: Option<f64>,
 }
 
@@ -178,7 +195,8 @@ impl GroupBalance {
 
 impl PowerBalance {
     /// The names of the money given and of the three measures.
-    pub const LABELS: [&'static str; 4] = ["money given", "formal power", "decisions swung", "reserves short within the horizon"];
+    pub const LABELS: [&'static str; 4] =
+        ["money given", "formal power", "decisions swung", "reserves short within the horizon"];
 
     /// Returns the ids of the metrics that [`PowerBalance::new`] asks for.
     pub fn ids(scenario: &Scenario) -> Vec<String> {
@@ -189,8 +207,14 @@ impl PowerBalance {
     /// Collects the balance from the mean over runs of each metric, by id.
     pub fn new(scenario: &Scenario, mean: impl Fn(&str) -> Option<f64>) -> PowerBalance {
         let groups = scenario.groups.iter().enumerate().map(|(at, group)| {
-            let [money_given, formal_power, decisions_swung, dependence, indirect_power, veto_share] =
-                ids_of(&group.name).map(|id| mean(&id));
+            let [
+                money_given,
+                formal_power,
+                decisions_swung,
+                dependence,
+                indirect_power,
+                veto_share,
+            ] = ids_of(&group.name).map(|id| mean(&id));
             let (group, name, members) = (group.name.clone(), scenario.people(at), group.count);
             GroupBalance {
                 group,
@@ -214,21 +238,26 @@ impl PowerBalance {
         }
     }
 
-    /// Returns the label of `funder_dependence` with its days: `reserves short within the horizon (180 days)`.
+    /// Returns the label of `funder_dependence` with its days:
+    /// `reserves short within the horizon (180 days)`.
     pub fn reserves_label(&self) -> String {
-        let days = self.horizon_days.map_or_else(String::new, |days| format!(" ({} days)", folkmoot_base::format::short(days)));
+        let days = self.horizon_days.map_or_else(String::new, |days| {
+            format!(" ({} days)", folkmoot_base::format::short(days))
+        });
         format!("{}{days}", Self::LABELS[3])
     }
 
     /// Returns the group with most formal power; of equals, the first.
     pub fn strongest(&self) -> Option<&GroupBalance> {
-        let measured = self.groups.iter().rev().filter_map(|group| Some((group, group.formal_power?)));
+        let measured =
+            self.groups.iter().rev().filter_map(|group| Some((group, group.formal_power?)));
         measured.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(group, _)| group)
     }
 
     /// Returns whether elections or delegation put power elsewhere than in office.
     pub fn has_indirect_power(&self) -> bool {
-        let mut both = self.groups.iter().filter_map(|group| group.formal_power.zip(group.indirect_power));
+        let mut both =
+            self.groups.iter().filter_map(|group| group.formal_power.zip(group.indirect_power));
         both.any(|(formal, indirect)| (formal - indirect).abs() >= MIN_SHOWN_DIFFERENCE)
     }
 
@@ -241,19 +270,35 @@ impl PowerBalance {
         let s = |group: &GroupBalance| if is_plural(&group.name) { "" } else { "s" };
         let share = group.formal_power.unwrap_or_default();
         let money = group.money_given.filter(|given| *given > 0.0);
-        let gives =
-            money.map_or_else(String::new, |given| format!(" give{} {} of the money and", s(group), whole_percent(given)));
+        let gives = money.map_or_else(String::new, |given| {
+            format!(" give{} {} of the money and", s(group), whole_percent(given))
+        });
         let over = if self.is_about_spending { " over spending" } else { "" };
-        let mut text = format!("the {}{gives} hold{} {} of the formal power{over}", group.name, s(group), whole_percent(share));
-        let indirect = self.groups.iter().rev().filter_map(|other| Some((other, other.indirect_power?)));
-        let indirect = indirect.max_by(|one, other| one.1.total_cmp(&other.1)).filter(|_| self.has_indirect_power());
+        let mut text = format!(
+            "the {}{gives} hold{} {} of the formal power{over}",
+            group.name,
+            s(group),
+            whole_percent(share)
+        );
+        let indirect =
+            self.groups.iter().rev().filter_map(|other| Some((other, other.indirect_power?)));
+        let indirect = indirect
+            .max_by(|one, other| one.1.total_cmp(&other.1))
+            .filter(|_| self.has_indirect_power());
         if let Some((other, share)) = indirect {
             text += &match other.group == group.group {
                 true => format!(" ({} indirectly)", whole_percent(share)),
-                false => format!("; indirectly, the {} hold{} {}", other.name, s(other), whole_percent(share)),
+                false => format!(
+                    "; indirectly, the {} hold{} {}",
+                    other.name,
+                    s(other),
+                    whole_percent(share)
+                ),
             };
         }
-        let is_top = |(group, share): (&GroupBalance, f64)| group.members <= 1 && share + TOP_TOLERANCE > top;
+        let is_top = |(group, share): (&GroupBalance, f64)| {
+            group.members <= 1 && share + TOP_TOLERANCE > top
+        };
         if !is_top((group, share)) && !indirect.is_some_and(is_top) {
             text += &format!("; the most powerful member holds {}", whole_percent(top));
         }
@@ -263,6 +308,13 @@ impl PowerBalance {
 
 /// Returns the ids of a group's shares, in the order of the fields of [`GroupBalance`].
 fn ids_of(group: &str) -> [String; 6] {
-    let families = [&FAMILIES[0], &FAMILIES[1], &FAMILIES[2], super::by_group::DEPENDENCY, &FAMILIES[3], &FAMILIES[4]];
+    let families = [
+        &FAMILIES[0],
+        &FAMILIES[1],
+        &FAMILIES[2],
+        super::by_group::DEPENDENCY,
+        &FAMILIES[3],
+        &FAMILIES[4],
+    ];
     families.map(|family| family.column_id(group))
 }

@@ -16,7 +16,8 @@ pub struct History {
     pub completed: Option<Tick>,
     /// How it left its route.
     pub outcome: Option<Outcome>,
-    /// Worth for the purpose at submission, or at its last revision, per unit of size: good above 0, harmful below.
+    /// Worth for the purpose at submission, or at its last revision, per unit of size: good above
+    /// 0, harmful below.
     pub worth: f64,
     /// Cost over the reference cost.
     pub size: f64,
@@ -30,7 +31,8 @@ pub struct History {
     pub intervened: bool,
     /// Whether it is a motion.
     pub is_motion: bool,
-    /// Whether it is honest, and asked for all the money that could pay for it, or more, when it was decided.
+    /// Whether it is honest, and asked for all the money that could pay for it, or more, when it
+    /// was decided.
     pub unaffordable: bool,
     /// Whether it had to begin again under other rules.
     pub restarted: bool,
@@ -47,7 +49,8 @@ impl History {
         self.outcome == Some(Outcome::Executed)
     }
 
-    /// Whether somebody decided on its worth: a proposal that there was no money for is nobody's judgement, accepted or not.
+    /// Whether somebody decided on its worth: a proposal that there was no money for is nobody's
+    /// judgement, accepted or not.
     pub fn judged(&self) -> bool {
         self.executed() || self.stopped() && !self.unaffordable
     }

@@ -1,6 +1,7 @@
 //! Metrics of decision quality: harmful proposals passed, and good ones stopped.
 //!
-//! Harm and good are judged by the worth at submission or at the last revision, which no agent ever sees.
+//! Harm and good are judged by the worth at submission or at the last revision, which no agent ever
+//! sees.
 
 use super::{Better, History, Metric, Record, Topic, Unit, Value};
 use crate::event::Outcome;
@@ -52,7 +53,10 @@ pub const METRICS: &[Metric] = &[
         value: Value::OfRun(|r| {
             let harm = |l: &&History| l.harmful();
             let size = |l: &History| l.value().abs();
-            share_of(r.settled().filter(harm).filter(|l| l.executed()).map(size).sum(), r.settled().filter(harm).map(size).sum())
+            share_of(
+                r.settled().filter(harm).filter(|l| l.executed()).map(size).sum(),
+                r.settled().filter(harm).map(size).sum(),
+            )
         }),
         ..METRIC_DEFAULTS
     },
@@ -75,7 +79,8 @@ pub const METRICS: &[Metric] = &[
         definition: "Share of the accepted proposals for which there was no money.",
         source: "guides: resource flow",
         value: Value::OfRun(|r| {
-            let accepted = r.decisions().filter(|l| l.executed() || l.outcome == Some(Outcome::Unfunded));
+            let accepted =
+                r.decisions().filter(|l| l.executed() || l.outcome == Some(Outcome::Unfunded));
             share_that(accepted, |l| !l.executed())
         }),
         ..METRIC_DEFAULTS
@@ -117,7 +122,9 @@ pub const METRICS: &[Metric] = &[
         source: "guides: context gaps; normalised as voter satisfaction efficiency is, between a coin and the truth",
         value: Value::OfRun(|r| {
             let decided = || r.settled().filter(|l| l.judged());
-            let right = |l: &History| if l.executed() == l.good() { l.value().abs() } else { -l.value().abs() };
+            let right = |l: &History| {
+                if l.executed() == l.good() { l.value().abs() } else { -l.value().abs() }
+            };
             share_of(decided().map(right).sum(), decided().map(|l| l.value().abs()).sum())
         }),
     },
@@ -151,7 +158,9 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         definition: "Share of the good proposals with above-median risk that were carried out.",
         source: "guides: risk mismatches",
-        value: Value::OfRun(|r| share_that(r.settled().filter(|l| l.good() && l.risky), History::executed)),
+        value: Value::OfRun(|r| {
+            share_that(r.settled().filter(|l| l.good() && l.risky), History::executed)
+        }),
         ..METRIC_DEFAULTS
     },
 ];
@@ -170,7 +179,11 @@ fn decision_skill_score(r: &Record, whose: impl Fn(&History) -> bool) -> Option<
 }
 
 /// The share of them of which something holds; `None` of nothing.
-pub fn share_that<'l>(histories: impl Iterator<Item = &'l History>, holds: fn(&History) -> bool) -> Option<f64> {
-    let (part, whole) = histories.fold((0.0, 0.0), |(part, whole), l| (part + f64::from(u8::from(holds(l))), whole + 1.0));
+pub fn share_that<'l>(
+    histories: impl Iterator<Item = &'l History>,
+    holds: fn(&History) -> bool,
+) -> Option<f64> {
+    let (part, whole) = histories
+        .fold((0.0, 0.0), |(part, whole), l| (part + f64::from(u8::from(holds(l))), whole + 1.0));
     share_of(part, whole)
 }

@@ -43,7 +43,8 @@ impl QuorumRecord {
         match *event {
             Event::Met(body, _, is_quorate) => {
                 self.sitting = is_quorate.then_some(body);
-                self.by_body[body.idx()].n_missed += u32::from(!is_quorate && world.has_business(body, world.now()));
+                self.by_body[body.idx()].n_missed +=
+                    u32::from(!is_quorate && world.has_business(body, world.now()));
             }
             Event::Adjourned(body, _) => {
                 let counts = &mut self.by_body[body.idx()];
@@ -65,7 +66,9 @@ impl QuorumRecord {
     }
 
     fn largest_missed_share(&self) -> f64 {
-        let share = |counts: &MeetingCounts| share_of(f64::from(counts.n_missed), f64::from(counts.n_missed + counts.n_held));
+        let share = |counts: &MeetingCounts| {
+            share_of(f64::from(counts.n_missed), f64::from(counts.n_missed + counts.n_held))
+        };
         self.by_body.iter().filter_map(share).fold(0.0, f64::max)
     }
 }

@@ -1,6 +1,7 @@
 //! The record that metrics read: a summary of one run, built as it proceeds.
 //!
-//! A record reads events and columns after each tick and never touches the run. It is as long as the list of proposals.
+//! A record reads events and columns after each tick and never touches the run. It is as long as
+//! the list of proposals.
 
 use super::accountability::SanctionsRecord;
 use super::evolution::EvolutionRecord;
@@ -16,7 +17,8 @@ use crate::world::World;
 use folkmoot_base::rules::Ending;
 use folkmoot_base::units::{ProposalId, Tick, Ticks, share_of};
 
-/// Collects the events and state of one run, from which the metrics are computed. Call [`Record::observe`] after every tick.
+/// Collects the events and state of one run, from which the metrics are computed. Call
+/// [`Record::observe`] after every tick.
 #[derive(Clone, Debug)]
 pub struct Record<'s> {
     /// What is run.
@@ -32,7 +34,8 @@ pub struct Record<'s> {
     completed_rows: Vec<u32>,
     /// Decisions after the warm-up, by kind.
     pub n_decisions_of: Vec<u32>,
-    /// Decisions after the warm-up on the cells' own honest proposals, and those in which only that cell had a say.
+    /// Decisions after the warm-up on the cells' own honest proposals, and those in which only that
+    /// cell had a say.
     pub(super) n_cell_decisions: u32,
     pub(super) n_cell_decisions_alone: u32,
     /// Automatic refusals after the warm-up. They are no decisions.
@@ -56,7 +59,8 @@ pub struct Record<'s> {
     pub pull: Pull,
     /// The moment after the last tick observed.
     pub now: Tick,
-    /// Proposals in their route, summed over the ticks since the last reporting date, and those ticks.
+    /// Proposals in their route, summed over the ticks since the last reporting date, and those
+    /// ticks.
     period_backlog_sum_ticks: (f64, f64),
     is_new_report_period: bool,
     backlog_sum: f64,
@@ -81,18 +85,29 @@ struct Detail {
 const DAILY_MEANS: [&str; 3] = ["purpose_distance", "motivation", "cell_drift"];
 
 fn is_unaffordable(world: &World, proposal: ProposalId) -> bool {
-    world.proposals().payer_stakes()[proposal.idx()] >= 1.0 && !world.proposals().adversary()[proposal.idx()]
+    world.proposals().payer_stakes()[proposal.idx()] >= 1.0
+        && !world.proposals().adversary()[proposal.idx()]
 }
 
 impl<'s> Record<'s> {
     /// An empty record for runs of this scenario.
     pub fn new(scenario: &'s Scenario) -> Record<'s> {
-        Record { funding: FundingRecord::new(scenario), ..Record::with_weights(Weights::new(scenario), scenario) }
+        Record {
+            funding: FundingRecord::new(scenario),
+            ..Record::with_weights(Weights::new(scenario), scenario)
+        }
     }
 
-    /// Returns a faster record from which only the metrics of these ids may be read, and only after the last tick.
-    pub fn for_final_values<'i>(scenario: &'s Scenario, mut ids: impl Iterator<Item = &'i str> + Clone) -> Record<'s> {
-        let detail = Detail { every_date: false, daily_means: ids.clone().any(|id| DAILY_MEANS.contains(&id)) };
+    /// Returns a faster record from which only the metrics of these ids may be read, and only after
+    /// the last tick.
+    pub fn for_final_values<'i>(
+        scenario: &'s Scenario,
+        mut ids: impl Iterator<Item = &'i str> + Clone,
+    ) -> Record<'s> {
+        let detail = Detail {
+            every_date: false,
+            daily_means: ids.clone().any(|id| DAILY_MEANS.contains(&id)),
+        };
         let record = Record { detail, ..Record::new(scenario) };
         if ids.any(is_formal_power) { record } else { record.without_formal_power() }
     }
@@ -104,11 +119,13 @@ impl<'s> Record<'s> {
         self
     }
 
-    /// Starts over with another run of the scenario. What weights made of a game is kept for when the same game comes again.
+    /// Starts over with another run of the scenario. What weights made of a game is kept for when
+    /// the same game comes again.
     pub fn reset(&mut self) {
         self.weights.reset();
         self.formal_power.reset();
-        let (weights, formal_power) = (std::mem::take(&mut self.weights), std::mem::take(&mut self.formal_power));
+        let (weights, formal_power) =
+            (std::mem::take(&mut self.weights), std::mem::take(&mut self.formal_power));
         let (histories, decided_rows, completed_rows) =
             (self.histories.emptied(), self.decided_rows.emptied(), self.completed_rows.emptied());
         *self = Record {
@@ -124,7 +141,11 @@ impl<'s> Record<'s> {
 
     fn with_weights(weights: Weights, scenario: &'s Scenario) -> Record<'s> {
         let longest_route = |kind: usize| {
-            scenario.all_versions().map(|(.., rules)| rules.longest_route(&rules.kinds[kind])).max().unwrap_or_default()
+            scenario
+                .all_versions()
+                .map(|(.., rules)| rules.longest_route(&rules.kinds[kind]))
+                .max()
+                .unwrap_or_default()
         };
         Record {
             scenario,
@@ -163,7 +184,10 @@ impl<'s> Record<'s> {
     pub fn observe(&mut self, world: &World, events: &[Event]) {
         let now = self.now;
         let counts = now >= self.warm_up;
-        world.joint_swings().iter().for_each(|(group, proposal)| self.groups.swung.note(group.idx(), *proposal));
+        world
+            .joint_swings()
+            .iter()
+            .for_each(|(group, proposal)| self.groups.swung.note(group.idx(), *proposal));
         for event in events {
             self.record_event(world, event, now);
             self.society.take_in(world, event, now, counts);
@@ -184,7 +208,9 @@ impl<'s> Record<'s> {
         if std::mem::take(&mut self.is_new_report_period) {
             self.period_backlog_sum_ticks = (0.0, 0.0);
         }
-        if self.now.0 >= self.scenario.horizon.0 || self.now.0.is_multiple_of(self.scenario.report_every.0.max(1)) {
+        if self.now.0 >= self.scenario.horizon.0
+            || self.now.0.is_multiple_of(self.scenario.report_every.0.max(1))
+        {
             if self.detail.every_date || self.now.0 >= self.scenario.horizon.0 {
                 self.locked = world.locked();
                 self.society.take_stock(world, counts);
@@ -215,7 +241,8 @@ impl<'s> Record<'s> {
         }
     }
 
-    /// Takes in where the same replicate has come to with nobody leaning towards funders, after [`Record::observe`].
+    /// Takes in where the same replicate has come to with nobody leaning towards funders, after
+    /// [`Record::observe`].
     pub fn observe_twin(&mut self, world: &World, twin: &World) {
         if self.now > self.warm_up {
             self.pull.observe(world, twin);
@@ -247,7 +274,11 @@ impl<'s> Record<'s> {
             Event::StageEnded(proposal, stage, Ending::Block) => {
                 let source = world.proposals().source()[proposal.idx()];
                 let row = world.stage_row_of(proposal, stage);
-                let others = world.seats().row(row).body.is_some_and(|body| body != self.scenario.sources[source.idx()].own_body);
+                let others = world
+                    .seats()
+                    .row(row)
+                    .body
+                    .is_some_and(|body| body != self.scenario.sources[source.idx()].own_body);
                 self.histories[proposal.idx()].intervened |= others;
             }
             Event::Decided(proposal, outcome) => {
@@ -257,7 +288,9 @@ impl<'s> Record<'s> {
                 history.local = world.proposals().local()[proposal.idx()];
                 let mut closings = world.closings().iter().rev();
                 if history.stopped()
-                    && closings.find(|closing| closing.proposal == proposal).is_some_and(|closing| closing.locked)
+                    && closings
+                        .find(|closing| closing.proposal == proposal)
+                        .is_some_and(|closing| closing.locked)
                 {
                     self.n_automatic_rejections += u32::from(now >= self.warm_up);
                     return;
@@ -266,20 +299,31 @@ impl<'s> Record<'s> {
                 if now >= self.warm_up {
                     self.n_decisions_of[history.kind.idx()] += 1;
                     self.decided_rows.push(proposal.0);
-                    let source = &self.scenario.sources[world.proposals().source()[proposal.idx()].idx()];
-                    if source.cell().is_some() && source.own_body == source.body && !history.adversary && !history.is_motion {
+                    let source =
+                        &self.scenario.sources[world.proposals().source()[proposal.idx()].idx()];
+                    if source.cell().is_some()
+                        && source.own_body == source.body
+                        && !history.adversary
+                        && !history.is_motion
+                    {
                         self.n_cell_decisions += 1;
                         self.n_cell_decisions_alone += u32::from(history.local);
                     }
                 }
                 self.record_purchase(world, proposal, now);
             }
-            Event::Met(..) | Event::Adjourned(..) | Event::Tabled(..) | Event::Judged(..) | Event::AuditOrdered(_)
+            Event::Met(..)
+            | Event::Adjourned(..)
+            | Event::Tabled(..)
+            | Event::Judged(..)
+            | Event::AuditOrdered(_)
                 if now >= self.warm_up =>
             {
                 self.quorums.take_in(world, event);
             }
-            Event::Revised(proposal) => self.histories[proposal.idx()].worth = world.proposals().worth()[proposal.idx()],
+            Event::Revised(proposal) => {
+                self.histories[proposal.idx()].worth = world.proposals().worth()[proposal.idx()]
+            }
             Event::Restarted(proposal) => self.histories[proposal.idx()].restarted = true,
             Event::Released(proposal, _) => self.record_purchase(world, proposal, now),
             Event::Completed(proposal, _) => self.record_completion(proposal, now),
@@ -290,7 +334,8 @@ impl<'s> Record<'s> {
     /// A purchase is delivered on the day on which its last instalment is paid.
     fn record_purchase(&mut self, world: &World, proposal: ProposalId, now: Tick) {
         let (table, at) = (world.proposals(), proposal.idx());
-        let pays = || self.scenario.version(table.version()[at]).sources[table.source()[at].idx()].pays;
+        let pays =
+            || self.scenario.version(table.version()[at]).sources[table.source()[at].idx()].pays;
         if table.completed()[at] == now && pays() == Pays::AtOnce {
             self.record_completion(proposal, now);
         }
@@ -309,7 +354,9 @@ impl<'s> Record<'s> {
             Event::Read(..) | Event::Checked(_) => self.scenario.hours.reading.0,
             Event::Tabled(_, _, present) => self.scenario.hours.item.0 * f64::from(present),
             Event::Judged(_, _, _, judges) => self.scenario.hours.item.0 * f64::from(judges),
-            Event::Voted(..) | Event::Chose(_) | Event::Objected(..) => self.scenario.hours.ballot.0,
+            Event::Voted(..) | Event::Chose(_) | Event::Objected(..) => {
+                self.scenario.hours.ballot.0
+            }
             _ => 0.0,
         }
     }
@@ -319,10 +366,12 @@ impl<'s> Record<'s> {
         self.histories.iter().filter(|history| history.submitted >= self.warm_up)
     }
 
-    /// The proposals that shares count: submitted after the warm-up, and early enough for the longest way through their route.
-    /// Otherwise a slow constitution would look safe.
+    /// The proposals that shares count: submitted after the warm-up, and early enough for the
+    /// longest way through their route. Otherwise a slow constitution would look safe.
     pub fn settled(&self) -> impl Iterator<Item = &History> {
-        self.after_warm_up().filter(|history| history.submitted + self.max_route_ticks_by_kind[history.kind.idx()] <= self.now)
+        self.after_warm_up().filter(|history| {
+            history.submitted + self.max_route_ticks_by_kind[history.kind.idx()] <= self.now
+        })
     }
 
     /// Decisions after the warm-up.
@@ -335,7 +384,8 @@ impl<'s> Record<'s> {
         self.decided_rows.len() as f64
     }
 
-    /// So many of the decisions in which somebody had a part, as a share; `None` where nobody's part can be told.
+    /// So many of the decisions in which somebody had a part, as a share; `None` where nobody's
+    /// part can be told.
     pub fn share_of_decisions(&self, part: u32) -> Option<f64> {
         self.mean_per_closed_proposal(f64::from(part)).filter(|_| tells_parts(self.scenario))
     }
@@ -347,14 +397,24 @@ impl<'s> Record<'s> {
 
     /// Decisions of the last so many days, after the warm-up, latest first.
     pub fn decided_lately(&self, days: f64) -> impl Iterator<Item = &History> {
-        let lately = move |at: Option<Tick>| at.is_some_and(|at| self.days_between(at, self.now) <= days);
-        self.decided_rows.iter().rev().map(|row| &self.histories[*row as usize]).take_while(move |l| lately(l.decided))
+        let lately =
+            move |at: Option<Tick>| at.is_some_and(|at| self.days_between(at, self.now) <= days);
+        self.decided_rows
+            .iter()
+            .rev()
+            .map(|row| &self.histories[*row as usize])
+            .take_while(move |l| lately(l.decided))
     }
 
     /// Work completed in the last so many days, after the warm-up, latest first.
     pub fn completed_lately(&self, days: f64) -> impl Iterator<Item = &History> {
-        let lately = move |at: Option<Tick>| at.is_some_and(|at| self.days_between(at, self.now) <= days);
-        self.completed_rows.iter().rev().map(|row| &self.histories[*row as usize]).take_while(move |l| lately(l.completed))
+        let lately =
+            move |at: Option<Tick>| at.is_some_and(|at| self.days_between(at, self.now) <= days);
+        self.completed_rows
+            .iter()
+            .rev()
+            .map(|row| &self.histories[*row as usize])
+            .take_while(move |l| lately(l.completed))
     }
 
     /// Days observed after the warm-up.
@@ -367,8 +427,8 @@ impl<'s> Record<'s> {
         self.scenario.clock.days(to.since(from))
     }
 
-    /// Mean number of proposals in their route since the reporting date before the last: a date alone would fall in step with
-    /// meetings.
+    /// Mean number of proposals in their route since the reporting date before the last: a date
+    /// alone would fall in step with meetings.
     pub fn backlog_lately(&self) -> Option<f64> {
         share_of(self.period_backlog_sum_ticks.0, self.period_backlog_sum_ticks.1)
     }

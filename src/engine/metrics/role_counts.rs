@@ -1,4 +1,5 @@
-//! Counts the decisions in which a member or group had a role, once per decision even across several stages.
+//! Counts the decisions in which a member or group had a role, once per decision even across
+//! several stages.
 
 use crate::scenario::Scenario;
 use folkmoot_base::rules::Stage;
@@ -7,16 +8,22 @@ use folkmoot_base::units::ProposalId;
 
 /// Whether it can be told who had a part in what: not where proposals are only decided together.
 pub fn tells_parts(scenario: &Scenario) -> bool {
-    let stages = || scenario.all_versions().flat_map(|(.., rules)| &rules.kinds).flat_map(|kind| &kind.route);
+    let stages = || {
+        scenario.all_versions().flat_map(|(.., rules)| &rules.kinds).flat_map(|kind| &kind.route)
+    };
     let alone = |stage: &Stage| stage.decider != Decider::Nobody && !stage.mechanism.is_joint();
     stages().any(alone) || !stages().any(|stage| stage.mechanism.is_joint())
 }
 
-/// Returns whether a metric reads who was decisive, so that [`Simulation::without_pivots`](crate::engine::Simulation::without_pivots)
-/// would change its value.
+/// Returns whether a metric reads who was decisive, so that
+/// [`Simulation::without_pivots`](crate::engine::Simulation::without_pivots) would change its
+/// value.
 pub fn needs_pivots(id: &str, scenario: &Scenario) -> bool {
-    let by_control = |(.., rules): (_, _, &Scenario)| rules.organisation.captured.by_control.is_some();
-    ["decisive_share_", "swung_share_", "could_flip_share_", "power_imbalance"].iter().any(|start| id.starts_with(start))
+    let by_control =
+        |(.., rules): (_, _, &Scenario)| rules.organisation.captured.by_control.is_some();
+    ["decisive_share_", "swung_share_", "could_flip_share_", "power_imbalance"]
+        .iter()
+        .any(|start| id.starts_with(start))
         || id.starts_with("capture") && scenario.all_versions().any(by_control)
 }
 
@@ -40,7 +47,8 @@ impl Pivots {
         if self.pending_roles.is_empty() {
             return;
         }
-        let mut parts: Vec<_> = self.pending_roles.extract_if(.., |(about, _)| *about == proposal).collect();
+        let mut parts: Vec<_> =
+            self.pending_roles.extract_if(.., |(about, _)| *about == proposal).collect();
         parts.sort_unstable();
         parts.dedup();
         for (_, row) in parts.into_iter().filter(|_| counts) {

@@ -146,16 +146,39 @@ impl StageCounts {
 impl StageTotals {
     /// Every stage of every kind, from the sums of [`StageLedger::values`] over so many runs.
     pub fn of(scenario: &Scenario, runs: u64, sums: &[u64]) -> Vec<StageTotals> {
-        let stages = scenario.all_stages().into_iter().map(|(kind, stage)| (&scenario.kinds[kind.idx()].name, stage));
+        let stages = scenario
+            .all_stages()
+            .into_iter()
+            .map(|(kind, stage)| (&scenario.kinds[kind.idx()].name, stage));
         let totals = |((kind, stage), sums): ((&String, &Stage), &[u64])| {
             let (rule, mut sums) = (&stage.mechanism, sums.iter().copied());
-            let (counts, ticks, by_one) = (StageCounts::take(&mut sums)?, sums.next()?, sums.next()?);
-            let tells = rule.tells_who_turned_it() && !rule.is_joint() && rule.asks() != Asks::Nothing;
-            let top = scenario.groups.iter().zip(sums).rev().max_by_key(|(_, n)| *n).filter(|(_, n)| tells && *n > 0);
-            let (top_group, turned_by_top_group) = top.map(|(group, n)| (group.name.clone(), n)).unzip();
-            let days_mean = (counts.ended() > 0).then(|| ticks as f64 * scenario.clock.days_per_tick() / counts.ended() as f64);
-            let (kind, stage, turned_by_one) = (kind.clone(), stage.name.clone(), tells.then_some(by_one));
-            Some(StageTotals { kind, stage, runs, days_mean, turned_by_one, top_group, turned_by_top_group, counts })
+            let (counts, ticks, by_one) =
+                (StageCounts::take(&mut sums)?, sums.next()?, sums.next()?);
+            let tells =
+                rule.tells_who_turned_it() && !rule.is_joint() && rule.asks() != Asks::Nothing;
+            let top = scenario
+                .groups
+                .iter()
+                .zip(sums)
+                .rev()
+                .max_by_key(|(_, n)| *n)
+                .filter(|(_, n)| tells && *n > 0);
+            let (top_group, turned_by_top_group) =
+                top.map(|(group, n)| (group.name.clone(), n)).unzip();
+            let days_mean = (counts.ended() > 0)
+                .then(|| ticks as f64 * scenario.clock.days_per_tick() / counts.ended() as f64);
+            let (kind, stage, turned_by_one) =
+                (kind.clone(), stage.name.clone(), tells.then_some(by_one));
+            Some(StageTotals {
+                kind,
+                stage,
+                runs,
+                days_mean,
+                turned_by_one,
+                top_group,
+                turned_by_top_group,
+                counts,
+            })
         };
         stages.zip(sums.chunks(n_values_per_stage(scenario))).filter_map(totals).collect()
     }
@@ -165,7 +188,8 @@ impl<'s> StageLedger<'s> {
     /// Before the first tick.
     pub fn new(scenario: &'s Scenario) -> StageLedger<'s> {
         let account = |stage: &'s Stage| {
-            let (n_pivotal_by_group, agenda_sizes) = (vec![0; scenario.groups.len()], vec![0; scenario.bodies.len()]);
+            let (n_pivotal_by_group, agenda_sizes) =
+                (vec![0; scenario.groups.len()], vec![0; scenario.bodies.len()]);
             StageStatistics {
                 name: &stage.name,
                 counts: StageCounts::default(),
@@ -180,7 +204,11 @@ impl<'s> StageLedger<'s> {
             first_row_by_kind.resize(kind.idx() + 1, statistics.len());
             statistics.push(account(stage));
         }
-        StageLedger { first_row_by_kind, statistics, visits: Vec::with_capacity(2 * scenario.demand.proposals() as usize + 64) }
+        StageLedger {
+            first_row_by_kind,
+            statistics,
+            visits: Vec::with_capacity(2 * scenario.demand.proposals() as usize + 64),
+        }
     }
 
     /// How many [`StageLedger::values`] a run of this scenario has.
@@ -197,11 +225,20 @@ impl<'s> StageLedger<'s> {
         let mut closings = world.closings().iter().zip(world.closing_worths());
         for event in world.events() {
             match *event {
-                Event::StageOpened(proposal, stage) => self.record_opening(world, proposal, stage, today),
-                Event::StageEnded(_, _, ending) => {
-                    self.record_closing(world, closings.next().expect("every ending has its closing"), ending, today);
+                Event::StageOpened(proposal, stage) => {
+                    self.record_opening(world, proposal, stage, today)
                 }
-                Event::Decisive(party, proposal) if world.proposals().proposer()[proposal.idx()] != party => {
+                Event::StageEnded(_, _, ending) => {
+                    self.record_closing(
+                        world,
+                        closings.next().expect("every ending has its closing"),
+                        ending,
+                        today,
+                    );
+                }
+                Event::Decisive(party, proposal)
+                    if world.proposals().proposer()[proposal.idx()] != party =>
+                {
                     if let Some(Some(stay)) = self.visits.get_mut(proposal.idx()) {
                         stay.has_pivotal = true;
                     }
@@ -214,7 +251,11 @@ impl<'s> StageLedger<'s> {
                 Event::Voided(proposal) => self.record_voiding(world, proposal, today),
                 Event::Restarted(proposal) => self.forget_entry(proposal),
                 Event::Met(body, _, is_quorate) => {
-                    for account in self.statistics.iter_mut().filter(|account| account.agenda_sizes[body.idx()] > 0) {
+                    for account in self
+                        .statistics
+                        .iter_mut()
+                        .filter(|account| account.agenda_sizes[body.idx()] > 0)
+                    {
                         account.counts.meetings += 1;
                         account.counts.meetings_inquorate += u64::from(!is_quorate);
                     }
@@ -226,21 +267,34 @@ impl<'s> StageLedger<'s> {
 
     /// All numbers of a run that has ended in this world, stage by stage.
     pub fn values(mut self, world: &World) -> Vec<u64> {
-        self.visits.iter().flatten().for_each(|stay| self.statistics[stay.stage_row].counts.open += 1);
+        self.visits
+            .iter()
+            .flatten()
+            .for_each(|stay| self.statistics[stay.stage_row].counts.open += 1);
         for (proposal, stage) in world.queued() {
             let row = self.stage_row(world, proposal, stage);
             self.statistics[row].counts.queued += 1;
         }
         let values = |own: StageStatistics| {
-            own.counts.values().chain([own.total_ticks, own.n_with_pivotal_member]).chain(own.n_pivotal_by_group)
+            own.counts
+                .values()
+                .chain([own.total_ticks, own.n_with_pivotal_member])
+                .chain(own.n_pivotal_by_group)
         };
         self.statistics.into_iter().flat_map(values).collect()
     }
 
     /// Stages of the same kind and name share a row, in whichever version.
     fn stage_row(&self, world: &World, proposal: ProposalId, stage: StageId) -> usize {
-        let (first, name) = (self.first_row_by_kind[world.kind_of(proposal).idx()], &world.route_of(proposal)[stage.idx()].name);
-        first + self.statistics[first..].iter().position(|row| row.name == name).expect("every stage has a row")
+        let (first, name) = (
+            self.first_row_by_kind[world.kind_of(proposal).idx()],
+            &world.route_of(proposal)[stage.idx()].name,
+        );
+        first
+            + self.statistics[first..]
+                .iter()
+                .position(|row| row.name == name)
+                .expect("every stage has a row")
     }
 
     fn record_opening(&mut self, world: &World, proposal: ProposalId, stage: StageId, today: Tick) {
@@ -250,13 +304,22 @@ impl<'s> StageLedger<'s> {
             return;
         }
         let source = &world.scenario().sources[table.source()[at].idx()];
-        let (stage_row, stage) = (self.stage_row(world, proposal, stage), &world.route_of(proposal)[stage.idx()]);
+        let (stage_row, stage) =
+            (self.stage_row(world, proposal, stage), &world.route_of(proposal)[stage.idx()]);
         let StageStatistics { counts, agenda_sizes, .. } = &mut self.statistics[stage_row];
-        count_harmful_and_good([&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good], table.worth()[at]);
+        count_harmful_and_good(
+            [&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good],
+            table.worth()[at],
+        );
         let awaited_body = stage.decider.body(source.own_body).filter(|_| stage.at_meeting);
         awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] += 1);
-        self.visits[at] =
-            Some(StageVisit { stage_row, entered_at: today, awaited_body, has_pivotal: false, worth: table.worth()[at] });
+        self.visits[at] = Some(StageVisit {
+            stage_row,
+            entered_at: today,
+            awaited_body,
+            has_pivotal: false,
+            worth: table.worth()[at],
+        });
     }
 
     fn forget_entry(&mut self, proposal: ProposalId) {
@@ -269,14 +332,21 @@ impl<'s> StageLedger<'s> {
     /// A proposal that becomes void inside a stage counts as stopped there.
     fn record_voiding(&mut self, world: &World, proposal: ProposalId, today: Tick) {
         let Some(stay) = self.visits.get_mut(proposal.idx()).and_then(Option::take) else { return };
-        let StageStatistics { counts, total_ticks, agenda_sizes, .. } = &mut self.statistics[stay.stage_row];
+        let StageStatistics { counts, total_ticks, agenda_sizes, .. } =
+            &mut self.statistics[stay.stage_row];
         stay.awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] -= 1);
         *total_ticks += u64::from(today.since(stay.entered_at).0);
         let sums = [&mut counts.stopped, &mut counts.stopped_harmful, &mut counts.stopped_good];
         count_harmful_and_good(sums, world.proposals().worth()[proposal.idx()]);
     }
 
-    fn record_closing(&mut self, world: &World, (closing, worth): (&Closing, &f64), ending: Ending, today: Tick) {
+    fn record_closing(
+        &mut self,
+        world: &World,
+        (closing, worth): (&Closing, &f64),
+        ending: Ending,
+        today: Tick,
+    ) {
         let Closing { proposal, count, electorate, usual_turnout, expired, .. } = *closing;
         let Some(stay) = self.visits.get_mut(proposal.idx()).and_then(Option::take) else { return };
         let stage = &world.route_of(proposal)[closing.stage.idx()];
@@ -287,20 +357,30 @@ impl<'s> StageLedger<'s> {
         *n_with_pivotal_member += u64::from(stay.has_pivotal);
         // What is revised on the day on which it comes in has been counted with the worth of the revision.
         counts.take_back_entry(stay.worth);
-        count_harmful_and_good([&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good], *worth);
-        let gap = || stage.mechanism.gap(&Facts { count, usual_turnout, ..Facts::all_spoken(electorate) });
+        count_harmful_and_good(
+            [&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good],
+            *worth,
+        );
+        let gap = || {
+            stage.mechanism.gap(&Facts { count, usual_turnout, ..Facts::all_spoken(electorate) })
+        };
         let is_wanted = count.yes.weight > count.no.weight;
         let sums = match ending {
-            Ending::Pass => [&mut counts.passed, &mut counts.passed_harmful, &mut counts.passed_good],
+            Ending::Pass => {
+                [&mut counts.passed, &mut counts.passed_harmful, &mut counts.passed_good]
+            }
             Ending::Block => {
                 counts.missed_majority += u64::from(is_wanted && gap().is_some());
                 [&mut counts.stopped, &mut counts.stopped_harmful, &mut counts.stopped_good]
             }
             Ending::Lapse => {
                 // A quorum of ballots in favour is missed by what is voted down, too: that is not its doing.
-                let quorum = gap().filter(|gap| !expired && gap.among.is_none() && gap.had.weight < gap.needed);
+                let quorum = gap()
+                    .filter(|gap| !expired && gap.among.is_none() && gap.had.weight < gap.needed);
                 let cast = count.cast();
-                let is_cause = quorum.is_some_and(|gap| is_wanted || gap.had.seats == cast.seats || cast.weight < gap.needed);
+                let is_cause = quorum.is_some_and(|gap| {
+                    is_wanted || gap.had.seats == cast.seats || cast.weight < gap.needed
+                });
                 counts.missed_quorum += u64::from(is_cause);
                 counts.expired += u64::from(expired);
                 [&mut counts.lapsed, &mut counts.lapsed_harmful, &mut counts.lapsed_good]

@@ -41,11 +41,14 @@ pub const METRICS: &[Metric] = &[
         source: "guides: resource flow",
         value: Value::Apart {
             run: |r| {
-                let delivered = r.histories.iter().filter(|l| l.completed.is_some_and(|at| at >= r.warm_up));
-                share_of(delivered.map(History::value).sum::<f64>() * DAYS_PER_MONTH, r.days()).filter(|_| pays_work(r))
+                let delivered =
+                    r.histories.iter().filter(|l| l.completed.is_some_and(|at| at >= r.warm_up));
+                share_of(delivered.map(History::value).sum::<f64>() * DAYS_PER_MONTH, r.days())
+                    .filter(|_| pays_work(r))
             },
             at_date: |r| {
-                (has_full_month(r) && pays_work(r)).then(|| r.completed_lately(DAYS_PER_MONTH).map(History::value).sum())
+                (has_full_month(r) && pays_work(r))
+                    .then(|| r.completed_lately(DAYS_PER_MONTH).map(History::value).sum())
             },
         },
         ..METRIC_DEFAULTS
@@ -60,7 +63,12 @@ pub const METRICS: &[Metric] = &[
                      last 90 days.",
         value: Value::Apart {
             run: |r| median(delays(r).map(|(_, days)| days)),
-            at_date: |r| median(r.decided_lately(LATELY_DAYS).filter_map(|l| Some(r.days_between(l.submitted, l.decided?)))),
+            at_date: |r| {
+                median(
+                    r.decided_lately(LATELY_DAYS)
+                        .filter_map(|l| Some(r.days_between(l.submitted, l.decided?))),
+                )
+            },
         },
         ..METRIC_DEFAULTS
     },
@@ -109,7 +117,11 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Median time from submission to completed work, completed work only.",
         source: "guides: resource flow",
-        value: Value::OfRun(|r| median(r.after_warm_up().filter_map(|l| Some(r.days_between(l.submitted, l.completed?))))),
+        value: Value::OfRun(|r| {
+            median(
+                r.after_warm_up().filter_map(|l| Some(r.days_between(l.submitted, l.completed?))),
+            )
+        }),
         ..METRIC_DEFAULTS
     },
     Metric {
@@ -180,10 +192,13 @@ fn sorted_values(values: impl Iterator<Item = f64>) -> Vec<f64> {
     values
 }
 
-/// The shortest time by which at least a share `p` is decided, by the product-limit estimate; `None` if that time is not reached.
+/// The shortest time by which at least a share `p` is decided, by the product-limit estimate;
+/// `None` if that time is not reached.
 fn censored_quantile(r: &Record, p: f64) -> Option<f64> {
-    let mut spells: Vec<(f64, bool)> =
-        r.after_warm_up().map(|l| (r.days_between(l.submitted, l.decided.unwrap_or(r.now)), l.decided.is_some())).collect();
+    let mut spells: Vec<(f64, bool)> = r
+        .after_warm_up()
+        .map(|l| (r.days_between(l.submitted, l.decided.unwrap_or(r.now)), l.decided.is_some()))
+        .collect();
     // Of equal times, decisions come before open proposals: those were still at risk.
     spells.sort_by(|a, b| a.0.total_cmp(&b.0).then(b.1.cmp(&a.1)));
     let mut open = 1.0;

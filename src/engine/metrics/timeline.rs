@@ -20,11 +20,16 @@ pub struct Milestone {
     pub day_range: Option<[f64; 2]>,
 }
 
-/// Returns the changes that are not switched off, in the order in which they typically begin; those that never did come last.
+/// Returns the changes that are not switched off, in the order in which they typically begin; those
+/// that never did come last.
 ///
-/// `first_days` takes the id of a change's `began_day_<change>`. It returns how many of the `n_runs` have a value, with the 5 %, 50 %
-/// and 95 % quantiles of those values.
-pub fn timeline(scenario: &Scenario, n_runs: u64, first_days: impl Fn(&str) -> Option<(usize, [f64; 3])>) -> Vec<Milestone> {
+/// `first_days` takes the id of a change's `began_day_<change>`. It returns how many of the
+/// `n_runs` have a value, with the 5 %, 50 % and 95 % quantiles of those values.
+pub fn timeline(
+    scenario: &Scenario,
+    n_runs: u64,
+    first_days: impl Fn(&str) -> Option<(usize, [f64; 3])>,
+) -> Vec<Milestone> {
     let milestone = |name: &String| {
         let (n, days) = first_days(&BEGAN_DAY.column_id(name)).unzip();
         Milestone {
@@ -35,7 +40,8 @@ pub fn timeline(scenario: &Scenario, n_runs: u64, first_days: impl Fn(&str) -> O
         }
     };
     let changes = own_changes(scenario).filter(|(_, change)| !change.never);
-    let mut milestones: Vec<Milestone> = changes.map(|(_, change)| milestone(&change.name)).collect();
+    let mut milestones: Vec<Milestone> =
+        changes.map(|(_, change)| milestone(&change.name)).collect();
     let day = |milestone: &Milestone| milestone.median_day.unwrap_or(f64::INFINITY);
     milestones.sort_by(|one, other| day(one).total_cmp(&day(other)));
     milestones

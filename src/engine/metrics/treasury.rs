@@ -1,7 +1,7 @@
 //! Treasury metrics: money pledged, paid in, committed, spent, withdrawn and diverted.
 //!
-//! What was paid in or recovered is uncommitted, committed, spent, withdrawn, diverted or paid for audits. Without anybody who pledges there is no treasury, and
-//! none of this has a value.
+//! What was paid in or recovered is uncommitted, committed, spent, withdrawn, diverted or paid for
+//! audits. Without anybody who pledges there is no treasury, and none of this has a value.
 
 use super::{Better, Metric, Record, Topic, Unit, Value};
 use crate::world::Treasury;
@@ -18,7 +18,9 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::Money,
         better: Better::Neither,
         definition: "Money that funders pledged at the start.",
-        value: Value::SoFar(|r| treasury_amount(r, |pool| pool.funders().iter().map(|funder| funder.pledged).sum())),
+        value: Value::SoFar(|r| {
+            treasury_amount(r, |pool| pool.funders().iter().map(|funder| funder.pledged).sum())
+        }),
         ..METRIC_DEFAULTS
     },
     Metric {

@@ -1,7 +1,9 @@
-//! Metrics of voting weight in the main stage: its concentration, its holders and their a priori power.
+//! Metrics of voting weight in the main stage: its concentration, its holders and their a priori
+//! power.
 //!
-//! Weights change only when somebody leaves or buys; they are looked at where somebody asks, not every tick. Those count who hold a
-//! seat then: neither who has left nor who was not elected. What the rule makes of them is read in [`folkmoot_base::power::at_rest`].
+//! Weights change only when somebody leaves or buys; they are looked at where somebody asks, not
+//! every tick. Those count who hold a seat then: neither who has left nor who was not elected. What
+//! the rule makes of them is read in [`folkmoot_base::power::at_rest`].
 
 use super::blockers;
 use crate::scenario::Scenario;
@@ -13,11 +15,11 @@ use folkmoot_base::units::{SourceId, StageId, VersionId, share_of};
 /// What the rule of the stage lets its seats do.
 #[derive(Clone, Debug, Default)]
 struct StaticPower {
-    /// Normalised Banzhaf and Shapley-Shubik index by seat, each 0 to 1 with sum 1; `None` where there is no game, or one that takes
-    /// long to count.
+    /// Normalised Banzhaf and Shapley-Shubik index by seat, each 0 to 1 with sum 1; `None` where
+    /// there is no game, or one that takes long to count.
     indices: Option<[Vec<f64>; 2]>,
-    /// Fewest seats that pass something against all others, and fewest that stop it; `None` where there is no game, or another stage
-    /// with a body.
+    /// Fewest seats that pass something against all others, and fewest that stop it; `None` where
+    /// there is no game, or another stage with a body.
     min_seats_to_pass_block: [Option<usize>; 2],
 }
 
@@ -62,15 +64,23 @@ pub struct Weights {
 impl Weights {
     /// Nothing seen yet, for runs of this scenario.
     pub fn new(scenario: &Scenario) -> Weights {
-        Weights { follows_last_word: scenario.all_versions().nth(1).is_some(), ..Weights::at(scenario, scenario.last_word()) }
+        Weights {
+            follows_last_word: scenario.all_versions().nth(1).is_some(),
+            ..Weights::at(scenario, scenario.last_word())
+        }
     }
 
     /// The same of another stage that has a body.
     pub fn at(scenario: &Scenario, place: Option<(SourceId, StageId)>) -> Weights {
-        Weights { main_stage: place, by_group: vec![GroupPower::default(); scenario.groups.len()], ..Weights::default() }
+        Weights {
+            main_stage: place,
+            by_group: vec![GroupPower::default(); scenario.groups.len()],
+            ..Weights::default()
+        }
     }
 
-    /// Forgets the run before. What was worked out of a game is kept for when the same game comes again.
+    /// Forgets the run before. What was worked out of a game is kept for when the same game comes
+    /// again.
     pub fn reset(&mut self) {
         (self.seats_version, self.concentration, self.n_blockers) = (0, None, None);
         self.by_group.fill(GroupPower::default());
@@ -100,7 +110,8 @@ impl Weights {
         let holders = world.seats().holders(number, world.parties().active());
         let seats: Vec<Seat> = holders.map(|(group, _, weight)| Seat { group, weight }).collect();
         let votes = |weight| crate::control::without_casting_vote(&route[stage.idx()], weight);
-        self.concentration = Concentration::of(seats.iter().map(|seat| votes(seat.weight).0).collect::<Vec<u64>>());
+        self.concentration =
+            Concentration::of(seats.iter().map(|seat| votes(seat.weight).0).collect::<Vec<u64>>());
         if seats != self.seats {
             let stage = &route[stage.idx()];
             let game = power::at_rest(&stage.mechanism, &seats, scenario.panel(stage, 0)).ok();
@@ -113,7 +124,12 @@ impl Weights {
         let whole = votes(row.electorate.weight).votes();
         let index = |which: usize, run: Option<usize>| {
             let by_seat = self.seats.iter().zip(&self.cached_power.indices.as_ref()?[which]);
-            Some(by_seat.filter(|(seat, _)| Some(seat.group) == run).fold(0.0, |sum, (_, index)| sum + index).min(1.0))
+            Some(
+                by_seat
+                    .filter(|(seat, _)| Some(seat.group) == run)
+                    .fold(0.0, |sum, (_, index)| sum + index)
+                    .min(1.0),
+            )
         };
         let held = |share: f64, run| GroupPower {
             share: share_of(share, whole),
@@ -134,7 +150,8 @@ impl Weights {
         indices.map_or((None, None), |[banzhaf, shapley]| (largest(banzhaf), largest(shapley)))
     }
 
-    /// Fewest parties that pass a proposal against all others, and fewest that stop it; `None` where `banzhaf` has no value either.
+    /// Fewest parties that pass a proposal against all others, and fewest that stop it; `None`
+    /// where `banzhaf` has no value either.
     pub fn fewest(&self) -> [Option<usize>; 2] {
         self.cached_power.min_seats_to_pass_block
     }

@@ -4,7 +4,8 @@ use super::{ChangeSet, Conditions, Effect, Pending, Scenario};
 use folkmoot_base::random::Key;
 use folkmoot_base::units::{ChangeId, SourceId, Ticks, VersionId};
 
-/// A change: a phase, an amendment, a pilot, a crisis protocol or a shock. It begins when all of its gates hold.
+/// A change: a phase, an amendment, a pilot, a crisis protocol or a shock. It begins when all of
+/// its gates hold.
 #[derive(Clone, Debug)]
 pub struct Change {
     /// Name in the file; `amend` for the adversary's.
@@ -62,10 +63,14 @@ impl Scenario {
         self.without.iter().map(id).collect::<Option<_>>().unwrap_or_default()
     }
 
-    /// Returns the version that applies while these changes are in force; `None` if they never are together.
+    /// Returns the version that applies while these changes are in force; `None` if they never are
+    /// together.
     pub fn version_under(&self, in_force: ChangeSet) -> Option<VersionId> {
         let has_edits = |change: &ChangeId| !self.changes[change.idx()].edits.is_empty();
-        let edits = in_force.iter().filter(has_edits).fold(ChangeSet::default(), |set, change| set.with(change, true));
+        let edits = in_force
+            .iter()
+            .filter(has_edits)
+            .fold(ChangeSet::default(), |set, change| set.with(change, true));
         self.all_versions().find(|(_, changes, _)| *changes == edits).map(|(version, ..)| version)
     }
 }

@@ -10,15 +10,19 @@ impl Scenario {
         self.all_versions().any(|(.., rules)| rules.groups.iter().any(|group| group.dues.is_some()))
     }
 
-    /// Returns the dues to plan with: those of these rules, or else the first that a change brings in.
+    /// Returns the dues to plan with: those of these rules, or else the first that a change brings
+    /// in.
     pub(crate) fn planned_dues(&self, group: GroupId) -> Option<Dues> {
-        self.all_versions().find_map(|(.., rules)| rules.groups[group.idx()].dues.filter(|dues| dues.amount > Money(0)))
+        self.all_versions().find_map(|(.., rules)| {
+            rules.groups[group.idx()].dues.filter(|dues| dues.amount > Money(0))
+        })
     }
 
     /// Returns the regular income and the expected dues of a run.
     #[doc(hidden)]
     pub fn expected_revenue(&self) -> Money {
-        let dues: f64 = (0..self.groups.len()).map(|group| self.expected_dues(GroupId::at(group))).sum();
+        let dues: f64 =
+            (0..self.groups.len()).map(|group| self.expected_dues(GroupId::at(group))).sum();
         Money(self.total_income().0.saturating_add((dues * Money::MAJOR as f64).round() as u64))
     }
 }

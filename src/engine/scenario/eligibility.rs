@@ -32,13 +32,13 @@ pub struct TermLimit {
 }
 
 impl Body {
-    /// Returns the limit on its own terms if it is elected, or else on those of the bodies that its members come from.
+    /// Returns the limit on its own terms if it is elected, or else on those of the bodies that its
+    /// members come from.
     #[doc(hidden)]
     pub fn term_limit(&self) -> Option<TermLimit> {
-        let own = self
-            .elected
-            .as_ref()
-            .and_then(|elected| Some(TermLimit { terms: elected.terms?, returns_after: elected.returns_after }));
+        let own = self.elected.as_ref().and_then(|elected| {
+            Some(TermLimit { terms: elected.terms?, returns_after: elected.returns_after })
+        });
         own.or(self.eligibility.term_limit)
     }
 }

@@ -1,6 +1,8 @@
 //! Groups and their members, as a run reads them.
 
-use super::{BenefitsFrom, Body, Distribution, Dues, Lending, Meetings, Membership, Tranches, Trust};
+use super::{
+    BenefitsFrom, Body, Distribution, Dues, Lending, Meetings, Membership, Tranches, Trust,
+};
 use folkmoot_base::random::Key;
 use folkmoot_base::units::{CellId, Money, PartyId, Point, Ratio, Weight};
 use std::ops::Range;
@@ -30,15 +32,18 @@ pub struct Group {
     pub dues: Option<Dues>,
     /// Proposals that a member reads per day, across all bodies.
     pub attention: Distribution,
-    /// Probability that a member takes part; `None` if that follows from `attention` and a meeting's `attendance`.
+    /// Probability that a member takes part; `None` if that follows from `attention` and a
+    /// meeting's `attendance`.
     pub turnout: Option<Ratio>,
-    /// Whether `attention` applies to each open proposal separately instead of being shared among them.
+    /// Whether `attention` applies to each open proposal separately instead of being shared among
+    /// them.
     pub alone: bool,
     /// How much a member knows about the subject of proposals, from 0 (nothing) to 1 (everything).
     pub context: Distribution,
     /// How bad a proposal must look before a member objects, in standard deviations of merit.
     pub theta: Distribution,
-    /// How far from zero a member's judgement must be before the member takes a side, in units of merit.
+    /// How far from zero a member's judgement must be before the member takes a side, in units of
+    /// merit.
     pub tolerance: f64,
     /// Ambiguity aversion, no unit, from 0.
     pub alpha: f64,
@@ -46,18 +51,21 @@ pub struct Group {
     pub rho: f64,
     /// How much a member cares which direction the organisation takes, no unit, from 0.
     pub stake: f64,
-    /// Private benefit that a proposal brings the member, in addition to its value for the purpose, in units of merit.
+    /// Private benefit that a proposal brings the member, in addition to its value for the purpose,
+    /// in units of merit.
     pub own_benefit: f64,
     /// Whose proposals bring a member its `own_benefit`.
     pub benefits_from: BenefitsFrom,
-    /// Mean of the members' preferred position on each axis, relative to the initial purpose; omitted axes are 0.
+    /// Mean of the members' preferred position on each axis, relative to the initial purpose;
+    /// omitted axes are 0.
     pub ideal: Point,
     /// Standard deviation of the members' preferred position on each axis.
     pub ideal_spread: f64,
-    /// Merit that a member expects of a proposal before reading it; `None` for the mean merit of submitted proposals.
+    /// Merit that a member expects of a proposal before reading it; `None` for the mean merit of
+    /// submitted proposals.
     pub trust: Option<f64>,
-    /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below this level, in units of
-    /// merit.
+    /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below
+    /// this level, in units of merit.
     pub exit_threshold: Distribution,
     /// How fast satisfaction adapts to outcomes, 0 to 1 per completed piece of work.
     pub omega: f64,
@@ -79,10 +87,12 @@ impl Group {
     /// Returns whether any of its members can have pledged money.
     #[doc(hidden)]
     pub fn is_funder(&self) -> bool {
-        self.pledge.moments().0 > 0.0 || self.members.iter().any(|member| member.pledge.is_some_and(|pledge| pledge > 0.0))
+        self.pledge.moments().0 > 0.0
+            || self.members.iter().any(|member| member.pledge.is_some_and(|pledge| pledge > 0.0))
     }
 
-    /// Probability that a member comes to one of a body's meetings, 0 to 1. The turnout of all says nothing of those elected.
+    /// Probability that a member comes to one of a body's meetings, 0 to 1. The turnout of all says
+    /// nothing of those elected.
     pub fn attendance(&self, body: &Body, meets: &Meetings) -> Ratio {
         self.turnout.filter(|_| body.elected.is_none()).unwrap_or(meets.attendance)
     }
@@ -102,10 +112,14 @@ impl Group {
         party.0 - self.first.0
     }
 
-    /// The name of the member with this index: its own where the file gives one, else the group's, with a number from 1 where the
-    /// group has several.
+    /// The name of the member with this index: its own where the file gives one, else the group's,
+    /// with a number from 1 where the group has several.
     pub fn name_of(&self, place: u32) -> String {
-        let own = self.members.get(place as usize).map(|member| member.name.as_str()).filter(|name| !name.is_empty());
+        let own = self
+            .members
+            .get(place as usize)
+            .map(|member| member.name.as_str())
+            .filter(|name| !name.is_empty());
         match own {
             Some(own) => own.to_owned(),
             None if self.count == 1 && place == 0 => self.name.clone(),

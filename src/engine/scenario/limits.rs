@@ -6,7 +6,8 @@ use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::rules::{Asks, Ending, Stage};
 use folkmoot_base::units::{BodyId, CellId, Money, Tick};
 
-/// The bodies whose limits apply to a proposal. Only a later vote or consent in its favour lifts the limit of a body.
+/// The bodies whose limits apply to a proposal. Only a later vote or consent in its favour lifts
+/// the limit of a body.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[doc(hidden)]
 pub struct Approvers {
@@ -35,8 +36,13 @@ impl Approvers {
 }
 
 impl Scenario {
-    /// Returns the controls that a proposal of this source counts towards, whether or not they have a limit today.
-    pub(crate) fn controls_on(&self, source: &Source, by: Approvers) -> impl Iterator<Item = SpendingControl> + use<> {
+    /// Returns the controls that a proposal of this source counts towards, whether or not they have
+    /// a limit today.
+    pub(crate) fn controls_on(
+        &self,
+        source: &Source,
+        by: Approvers,
+    ) -> impl Iterator<Item = SpendingControl> + use<> {
         let buyer = || self.cells.iter().position(|cell| cell.body == source.body).map(CellId::at);
         let cell = if source.pays == Pays::AtOnce { buyer() } else { source.cell() };
         let controls = [
@@ -50,7 +56,11 @@ impl Scenario {
 
     /// Returns the limits on a proposal of this source.
     #[doc(hidden)]
-    pub fn limits_on(&self, source: &Source, by: Approvers) -> impl Iterator<Item = (SpendingControl, Limit)> + use<'_> {
+    pub fn limits_on(
+        &self,
+        source: &Source,
+        by: Approvers,
+    ) -> impl Iterator<Item = (SpendingControl, Limit)> + use<'_> {
         self.controls_on(source, by).filter_map(|control| Some((control, *self.limit_of(control)?)))
     }
 
@@ -69,10 +79,14 @@ impl Scenario {
     #[doc(hidden)]
     pub fn limits(&self) -> impl Iterator<Item = &Limit> {
         let of_kinds = self.kinds.iter().map(|kind| &kind.limit);
-        of_kinds.chain(self.cells.iter().map(|cell| &cell.limit)).chain(self.bodies.iter().map(|body| &body.limit)).flatten()
+        of_kinds
+            .chain(self.cells.iter().map(|cell| &cell.limit))
+            .chain(self.bodies.iter().map(|body| &body.limit))
+            .flatten()
     }
 
-    /// Returns the body whose limit applies to a proposal of this source and cost that passes every stage.
+    /// Returns the body whose limit applies to a proposal of this source and cost that passes every
+    /// stage.
     pub fn approver(&self, source: &Source, cost: Money) -> Option<BodyId> {
         self.approvers_if_passed(source, cost).approved
     }
@@ -88,14 +102,21 @@ impl Scenario {
         approvers
     }
 
-    /// Returns the first tick of the period that includes `now`, or that ends with it if the period is rolling.
+    /// Returns the first tick of the period that includes `now`, or that ends with it if the period
+    /// is rolling.
     pub(crate) fn period_start(&self, period: Period, now: Tick) -> Tick {
         Tick(match period {
             Period::Fixed(every) => now.0 - now.0 % every.ticks(self.clock).0.max(1),
             Period::Calendar(per, year_starts) => {
-                Calendar { first_day: self.starts_on.0, tick_ms: self.clock.tick_ms }.period_start(per, year_starts, now.0)
+                Calendar { first_day: self.starts_on.0, tick_ms: self.clock.tick_ms }.period_start(
+                    per,
+                    year_starts,
+                    now.0,
+                )
             }
-            Period::Rolling(within) => (now.0 + 1).saturating_sub(within.ticks(self.clock).0.max(1)),
+            Period::Rolling(within) => {
+                (now.0 + 1).saturating_sub(within.ticks(self.clock).0.max(1))
+            }
         })
     }
 }

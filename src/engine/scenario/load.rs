@@ -24,18 +24,23 @@ pub fn parse(
     let complete = !problems.iter().any(|problem| problem.severity == Severity::Error);
     let has_default_reference_cost = file.value.reference_cost.is_none();
     defaults::fill(&mut file);
-    let name = Path::new(shown).file_stem().map_or_else(String::new, |stem| stem.to_string_lossy().into_owned());
-    let versions = if complete { VersionFiles::of(&document, &file) } else { Ok(VersionFiles::default()) };
+    let name = Path::new(shown)
+        .file_stem()
+        .map_or_else(String::new, |stem| stem.to_string_lossy().into_owned());
+    let versions =
+        if complete { VersionFiles::of(&document, &file) } else { Ok(VersionFiles::default()) };
     // Without the versions, nothing can be said of who ever has a seat.
     let complete = complete && versions.is_ok();
     let versions = versions.unwrap_or_else(|found| {
         report::extend(&mut problems, Severity::Error, found);
         VersionFiles::default()
     });
-    let (mut scenario, found) = resolve_versions(&versions, &document, &file, &name, complete, results);
+    let (mut scenario, found) =
+        resolve_versions(&versions, &document, &file, &name, complete, results);
     found.into_iter().for_each(|problem| report::add(&mut problems, problem));
     sort(&mut problems, shown);
-    let (errors, warnings): (Vec<_>, Vec<_>) = problems.into_iter().partition(|problem| problem.severity == Severity::Error);
+    let (errors, warnings): (Vec<_>, Vec<_>) =
+        problems.into_iter().partition(|problem| problem.severity == Severity::Error);
     if !errors.is_empty() {
         return Err(Problems(errors));
     }
@@ -49,7 +54,8 @@ pub fn parse(
     Ok((scenario, warnings))
 }
 
-/// A scenario that has been read once, to be given one adversary after another: reading takes as long as a run.
+/// A scenario that has been read once, to be given one adversary after another: reading takes as
+/// long as a run.
 pub struct Template<'s> {
     name: &'s str,
     document: Document<'s>,
@@ -60,29 +66,56 @@ pub struct Template<'s> {
 }
 
 impl<'s> Template<'s> {
-    pub(crate) fn from_scenario(scenario: &'s Scenario, result_table_checks: &'s Tables) -> Option<Template<'s>> {
+    pub(crate) fn from_scenario(
+        scenario: &'s Scenario,
+        result_table_checks: &'s Tables,
+    ) -> Option<Template<'s>> {
         let document = Document::parse(&scenario.name, &scenario.resolved).ok()?;
         let scenario_file = ScenarioFile { adversary: None, ..read::read(&document).ok()?.0 };
         let versions = VersionFiles::of(&document, &scenario_file).ok()?;
-        Some(Template { name: &scenario.name, document, scenario_file, versions, result_table_checks })
+        Some(Template {
+            name: &scenario.name,
+            document,
+            scenario_file,
+            versions,
+            result_table_checks,
+        })
     }
 
-    /// What `--set adversary=PLAN` gives, but without its text: it can be run, and not edited. `None` if it is refused.
+    /// What `--set adversary=PLAN` gives, but without its text: it can be run, and not edited.
+    /// `None` if it is refused.
     pub fn with_adversary(&self, plan: &str) -> Option<Scenario> {
         let file = self.scenario_file.with_adversary(Some(plan).filter(|plan| *plan != NONE))?;
-        let amends = file.adversary.iter().flat_map(|adversary| &adversary.plan).any(|step| matches!(step, Move::Amend(_)));
+        let amends = file
+            .adversary
+            .iter()
+            .flat_map(|adversary| &adversary.plan)
+            .any(|step| matches!(step, Move::Amend(_)));
         let amended = amends.then(|| VersionFiles::of(&self.document, &file)).transpose().ok()?;
         let versions = amended.as_ref().unwrap_or(&self.versions);
-        let (scenario, problems) = resolve_versions(versions, &self.document, &file, self.name, true, self.result_table_checks);
+        let (scenario, problems) = resolve_versions(
+            versions,
+            &self.document,
+            &file,
+            self.name,
+            true,
+            self.result_table_checks,
+        );
         let is_sound = problems.iter().all(|problem| problem.severity == Severity::Warning);
         (is_sound && scenario.too_large.is_none()).then_some(scenario)
     }
 }
 
-/// In the order of the files, the scenario's first; what concerns a file as a whole comes before its lines.
+/// In the order of the files, the scenario's first; what concerns a file as a whole comes before
+/// its lines.
 pub fn sort(problems: &mut [Problem], shown: &str) {
     problems.sort_by_key(|problem| {
-        (report::is_note(problem), problem.file != shown, problem.file.clone(), problem.span.as_ref().map(|span| span.start))
+        (
+            report::is_note(problem),
+            problem.file != shown,
+            problem.file.clone(),
+            problem.span.as_ref().map(|span| span.start),
+        )
     });
 }
 
@@ -141,10 +174,21 @@ instalments = { count = 2, every = "30 days" }
     fn every_example_may_stand_where_it_is_shown() {
         let mut wrong = Vec::new();
         for &(pattern, value) in EXAMPLE_VALUES {
-            let stage = |word: &str| EXAMPLE_VALUES.iter().find(|(pattern, _)| *pattern == format!("decisions.*.route.*.{word}"));
-            let word = pattern.strip_prefix("decisions.*.route.*.").and_then(|rest| rest.split('.').next());
-            let word = word.filter(|word| !["when", "on_block", "recuse"].contains(word)).unwrap_or("vote");
-            let text = format!("{PLACE}{word} = {}\n", stage(word).expect("every stage that has keys here has an example").1);
+            let stage = |word: &str| {
+                EXAMPLE_VALUES
+                    .iter()
+                    .find(|(pattern, _)| *pattern == format!("decisions.*.route.*.{word}"))
+            };
+            let word = pattern
+                .strip_prefix("decisions.*.route.*.")
+                .and_then(|rest| rest.split('.').next());
+            let word = word
+                .filter(|word| !["when", "on_block", "recuse"].contains(word))
+                .unwrap_or("vote");
+            let text = format!(
+                "{PLACE}{word} = {}\n",
+                stage(word).expect("every stage that has keys here has an example").1
+            );
             let name = |section: &str| match section {
                 "people" => "partners",
                 "bodies" => "board",
@@ -155,7 +199,11 @@ instalments = { count = 2, every = "30 days" }
             };
             let section = pattern.split('.').next().unwrap_or_default();
             let path = pattern.replacen('*', name(section), 1).replace('*', "0");
-            let text = if pattern == "people.*.members" { text.replace("count     = 3\n", "") } else { text };
+            let text = if pattern == "people.*.members" {
+                text.replace("count     = 3\n", "")
+            } else {
+                text
+            };
             let read = Scenario::parse_with("proof", &text, &[(path.clone(), value.to_owned())]);
             wrong.extend(read.err().map(|problems| format!("{path} = {value}\n{problems}")));
         }

@@ -4,7 +4,8 @@ use folkmoot_base::rules::exit::{Exit, Notice};
 use folkmoot_base::units::Ticks;
 use folkmoot_base::written::{Length, Rate};
 
-/// How the members of a group come and go. By default they are all there from the start, and nobody joins.
+/// How the members of a group come and go. By default they are all there from the start, and nobody
+/// joins.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Membership {
     /// Whether the group is absent until a change brings it.
@@ -27,7 +28,8 @@ impl super::Scenario {
     }
 }
 
-/// Whoever resigns gives as much notice as anybody does unless the file says otherwise, in whole ticks.
+/// Whoever resigns gives as much notice as anybody does unless the file says otherwise, in whole
+/// ticks.
 pub(super) fn default_exit(tick_ms: u64) -> Exit {
     let ticks = Notice::<Length>::default().length.0.div_ceil(tick_ms.max(1));
     Exit::resigning(Ticks(u32::try_from(ticks).unwrap_or(u32::MAX)))
@@ -36,6 +38,10 @@ pub(super) fn default_exit(tick_ms: u64) -> Exit {
 impl Membership {
     /// Returns whether anybody can join, or leave other than by choice or sanction.
     pub fn is_dynamic(&self) -> bool {
-        self.later || self.joins.is_some() || self.turnover.is_some() || self.replaced_after.is_some() || self.spare_rows > 0
+        self.later
+            || self.joins.is_some()
+            || self.turnover.is_some()
+            || self.replaced_after.is_some()
+            || self.spare_rows > 0
     }
 }

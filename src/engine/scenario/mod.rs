@@ -1,7 +1,8 @@
 //! The scenario: the input of a run, valid by construction.
 //!
-//! This module defines the resolved form: units are converted, names are ids, defaults are filled in and all checks are done. The
-//! file format, its syntax and its errors come from `folkmoot-parser`.
+//! This module defines the resolved form: units are converted, names are ids, defaults are filled
+//! in and all checks are done. The file format, its syntax and its errors come from
+//! `folkmoot-parser`.
 
 mod changes;
 mod dues;
@@ -54,7 +55,9 @@ pub use folkmoot_parser::file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_parser::file::people::{BenefitsFrom, Trust};
 pub use folkmoot_parser::file::token_amount::TokenAmount;
 pub use folkmoot_parser::file::work::Motivation;
-pub use folkmoot_parser::file::{DistributionSpec, Hours, Length, MECHANISMS, Number, Positive, Seed, Space, Value, ratio_of};
+pub use folkmoot_parser::file::{
+    DistributionSpec, Hours, Length, MECHANISMS, Number, Positive, Seed, Space, Value, ratio_of,
+};
 pub use folkmoot_parser::parameters::catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use folkmoot_parser::parameters::parameter::Parameter;
 pub use folkmoot_parser::parameters::provenance::{Basis, SourcedValue};
@@ -64,9 +67,10 @@ pub use folkmoot_parser::quantity::{Scale, all_shown, number, quantity, shown, t
 pub use folkmoot_parser::register::{ColumnChoice, NAMED_TWICE, Register, and_alike, repeated};
 pub use folkmoot_parser::schema::json_schema;
 pub use folkmoot_parser::settings::{
-    Among, Audit, BodyKind, Bounds, Budget, CaptureConditions, Complaints, Conditions, Convening, Dates, DayOfYear, Dismissal,
-    Dues, Effect, Feelings, Headcount, Inactivity, Income, Incompatibility, Instalments, Lending, Leverage, Limit, Meetings,
-    Movement, Participation, Pays, Pending, PerCalendar, Price, Prices, ProposedFile, Recent, Recovery, Sanctions, Survey,
+    Among, Audit, BodyKind, Bounds, Budget, CaptureConditions, Complaints, Conditions, Convening,
+    Dates, DayOfYear, Dismissal, Dues, Effect, Feelings, Headcount, Inactivity, Income,
+    Incompatibility, Instalments, Lending, Leverage, Limit, Meetings, Movement, Participation,
+    Pays, Pending, PerCalendar, Price, Prices, ProposedFile, Recent, Recovery, Sanctions, Survey,
     SuspensionProcedure, Tranches, TreasuryPolicy, Trigger, Vigilance, Wallet,
 };
 #[doc(hidden)]
@@ -95,18 +99,20 @@ use folkmoot_base::rules::{Federation, Route};
 use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, Ratio, SourceId, Ticks};
 use std::collections::BTreeMap;
 
-/// Most money that anybody pledges and any proposal asks for, major units. A law that exceeds it in more than one run of a million
-/// is refused.
+/// Most money that anybody pledges and any proposal asks for, major units. A law that exceeds it in
+/// more than one run of a million is refused.
 pub const MOST_MONEY: f64 = folkmoot_base::random::MOST;
 
-/// A checked description of an organisation and its rules. With a replicate number, it determines a run completely.
+/// A checked description of an organisation and its rules. With a replicate number, it determines a
+/// run completely.
 #[derive(Clone, Debug)]
 pub struct Scenario {
     /// The same with nobody leaning towards funders, where their pull is measured.
     pub unmoved: Option<Box<Scenario>>,
     /// What one run asks for.
     pub demand: Demand,
-    /// Why it cannot be run: one run asks for too much. `None` in every scenario that is read by itself; a point of a sweep may be so.
+    /// Why it cannot be run: one run asks for too much. `None` in every scenario that is read by
+    /// itself; a point of a sweep may be so.
     pub too_large: Option<Box<Problem>>,
     /// File stem; names the result folder.
     pub name: String,
@@ -146,10 +152,11 @@ pub struct Scenario {
     pub organisation: Organisation,
     /// Groups of parties, in file order; the members of cells come last.
     pub groups: Vec<Group>,
-    /// Units of weight in one token: a million, unless registers are finer or hold more than sums of millionths can.
+    /// Units of weight in one token: a million, unless registers are finer or hold more than sums
+    /// of millionths can.
     pub per_token: f64,
-    /// Units of weight in a hundredth of money: ten thousand, so that a major unit is a vote, unless so much is pledged that their sums
-    /// would not fit.
+    /// Units of weight in a hundredth of money: ten thousand, so that a major unit is a vote,
+    /// unless so much is pledged that their sums would not fit.
     pub per_hundredth: u64,
     /// Groups whose stakes define the truth; all groups unless the file names some.
     pub constituents: Vec<GroupId>,
@@ -157,7 +164,8 @@ pub struct Scenario {
     pub bodies: Vec<Body>,
     /// Teams.
     pub cells: Vec<Cell>,
-    /// Streams of proposals: one per cell with work, then those of the file, those of motions, and the adversary's.
+    /// Streams of proposals: one per cell with work, then those of the file, those of motions, and
+    /// the adversary's.
     pub sources: Vec<Source>,
     /// Kinds of decision.
     pub kinds: Vec<Kind>,
@@ -168,7 +176,8 @@ pub struct Scenario {
     pub changes: Vec<Change>,
     /// The rules while changes are in force.
     pub versions: Versions,
-    /// Whether `value.reference_cost` follows from the streams of proposals, because neither the file nor an edit gives it.
+    /// Whether `value.reference_cost` follows from the streams of proposals, because neither the
+    /// file nor an edit gives it.
     pub has_default_reference_cost: bool,
     /// The date of the first day.
     pub starts_on: DayOfYear,
@@ -189,7 +198,8 @@ pub struct Body {
     pub meets: Option<Meetings>,
     /// How its votes are shared out among groups; `None` for every seat by itself.
     pub federation: Option<Federation>,
-    /// Seats of a panel that is drawn from its members anew for every proposal; `None` if all of them sit.
+    /// Seats of a panel that is drawn from its members anew for every proposal; `None` if all of
+    /// them sit.
     pub drawn: Option<u32>,
     /// Who of its members hold their seats by election; `None` if all of them do without.
     pub elected: Option<Election>,
@@ -214,7 +224,8 @@ pub struct Body {
 }
 
 impl Body {
-    /// Returns whether it has meetings that nobody needs to call. Objections wait for a meeting only then.
+    /// Returns whether it has meetings that nobody needs to call. Objections wait for a meeting
+    /// only then.
     #[doc(hidden)]
     pub fn meets_regularly(&self) -> bool {
         self.meets.as_ref().is_some_and(Meetings::are_regular)
@@ -222,16 +233,26 @@ impl Body {
 
     /// Members: those who may be drawn or elected, where it has fewer seats.
     pub fn members(&self, groups: &[Group]) -> u32 {
-        self.groups.iter().filter_map(|id| groups.get(id.idx())).map(|group| group.count).fold(0, u32::saturating_add)
+        self.groups
+            .iter()
+            .filter_map(|id| groups.get(id.idx()))
+            .map(|group| group.count)
+            .fold(0, u32::saturating_add)
     }
 
     /// Seats: one for each member, unless fewer are drawn or elected.
     pub fn seats(&self, groups: &[Group]) -> u32 {
-        let ex_officio = self.groups.iter().filter(|id| self.ex_officio.contains(id)).filter_map(|id| groups.get(id.idx()));
-        let most = self
-            .drawn
-            .or(self.elected.map(|elected| ex_officio.fold(elected.seats, |seats, group| seats.saturating_add(group.count))));
-        self.members(groups).min(most.unwrap_or(u32::MAX)).min(self.eligibility.max_seats.unwrap_or(u32::MAX))
+        let ex_officio = self
+            .groups
+            .iter()
+            .filter(|id| self.ex_officio.contains(id))
+            .filter_map(|id| groups.get(id.idx()));
+        let most = self.drawn.or(self.elected.map(|elected| {
+            ex_officio.fold(elected.seats, |seats, group| seats.saturating_add(group.count))
+        }));
+        self.members(groups)
+            .min(most.unwrap_or(u32::MAX))
+            .min(self.eligibility.max_seats.unwrap_or(u32::MAX))
     }
 }
 
@@ -254,7 +275,8 @@ pub struct Cell {
     pub motivation: Motivation,
     /// Random walk of its position: standard deviation per axis and square root of a day.
     pub drift: f64,
-    /// Share of its distance to the purpose that it goes back whenever somebody outside has a say on its work.
+    /// Share of its distance to the purpose that it goes back whenever somebody outside has a say
+    /// on its work.
     pub pull_back: f64,
     /// Money that the cell decides on alone; `None` for none.
     pub budget: Option<Budget>,
@@ -335,23 +357,37 @@ pub struct Kind {
 }
 
 impl Kind {
-    /// The body through which a group asks for it: the first of its own that may, preferring one without elections, or else
-    /// the first; `None` if it sits in none.
+    /// The body through which a group asks for it: the first of its own that may, preferring one
+    /// without elections, or else the first; `None` if it sits in none.
     pub fn asked_through(&self, bodies: &[Body], group: GroupId) -> Option<BodyId> {
-        let mut own = (0..bodies.len()).map(BodyId::at).filter(|body| bodies[body.idx()].groups_in_any_version.contains(&group));
+        let mut own = (0..bodies.len())
+            .map(BodyId::at)
+            .filter(|body| bodies[body.idx()].groups_in_any_version.contains(&group));
         let open = own.clone().filter(|body| self.admission.is_open_to(*body));
-        open.min_by_key(|body| (!bodies[body.idx()].groups.contains(&group), bodies[body.idx()].elected.is_some()))
-            .or_else(|| own.next())
+        open.min_by_key(|body| {
+            (!bodies[body.idx()].groups.contains(&group), bodies[body.idx()].elected.is_some())
+        })
+        .or_else(|| own.next())
     }
 
-    /// The body through which the holders of an office ask for it: the office, unless only another body of theirs may.
+    /// The body through which the holders of an office ask for it: the office, unless only another
+    /// body of theirs may.
     #[doc(hidden)]
     pub fn asked_through_office(&self, bodies: &[Body], office: BodyId) -> BodyId {
         let groups = &bodies[office.idx()].groups_in_any_version;
-        let n_shared = |body: &BodyId| groups.iter().filter(|id| bodies[body.idx()].groups_in_any_version.contains(id)).count();
-        let others = self.admission.brought_by.iter().copied().filter(|body| body.idx() < bodies.len() && n_shared(body) > 0);
-        let is_sure =
-            |body: &BodyId| bodies[body.idx()].elected.is_none() || bodies[office.idx()].eligibility.among.contains(body);
+        let n_shared = |body: &BodyId| {
+            groups.iter().filter(|id| bodies[body.idx()].groups_in_any_version.contains(id)).count()
+        };
+        let others = self
+            .admission
+            .brought_by
+            .iter()
+            .copied()
+            .filter(|body| body.idx() < bodies.len() && n_shared(body) > 0);
+        let is_sure = |body: &BodyId| {
+            bodies[body.idx()].elected.is_none()
+                || bodies[office.idx()].eligibility.among.contains(body)
+        };
         let other = others.rev().max_by_key(|body| (is_sure(body), n_shared(body)));
         other.filter(|_| !self.admission.is_open_to(office)).unwrap_or(office)
     }

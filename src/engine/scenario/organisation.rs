@@ -9,7 +9,8 @@ use folkmoot_base::written::Length;
 /// Somebody who tries to capture the organisation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Adversary {
-    /// Group with insiders, and how many it has; with an `office`, the first group that can hold it.
+    /// Group with insiders, and how many it has; with an `office`, the first group that can hold
+    /// it.
     pub insiders: (GroupId, u32),
     /// The stream that carries its proposals.
     pub source: SourceId,

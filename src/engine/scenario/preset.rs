@@ -1,7 +1,7 @@
 //! Scenarios that come with the program, comments and all.
 //!
-//! A packaged crate cannot read files outside itself, so `presets/` holds copies of the files in `scenarios/`. Edit the originals, then
-//! run `UPDATE_EXPECT=1 cargo test --test it packaging`.
+//! A packaged crate cannot read files outside itself, so `presets/` holds copies of the files in
+//! `scenarios/`. Edit the originals, then run `UPDATE_EXPECT=1 cargo test --test it packaging`.
 
 /// A scenario to start from.
 pub struct Preset {
@@ -11,7 +11,8 @@ pub struct Preset {
     pub text: &'static str,
 }
 
-/// The built-in scenarios, each with its name and TOML text. [`Scenario::parse`](super::Scenario::parse) reads one.
+/// The built-in scenarios, each with its name and TOML text.
+/// [`Scenario::parse`](super::Scenario::parse) reads one.
 pub const PRESETS: [Preset; 6] = [
     Preset { name: "partnership", text: include_str!("presets/partnership.toml") },
     Preset { name: "board_approval", text: include_str!("presets/board_approval.toml") },
@@ -22,9 +23,14 @@ pub const PRESETS: [Preset; 6] = [
 ];
 
 impl Preset {
-    /// What follows a word in the first line of a small scenario: `# Shows WHAT | rule MODULE | key KEY | after WHOM`.
+    /// What follows a word in the first line of a small scenario:
+    /// `# Shows WHAT | rule MODULE | key KEY | after WHOM`.
     pub fn tag(&self, word: &str) -> Option<&'static str> {
-        self.text.lines().next()?.split(" | ").find_map(|part| part.strip_prefix(word)?.strip_prefix(' '))
+        self.text
+            .lines()
+            .next()?
+            .split(" | ")
+            .find_map(|part| part.strip_prefix(word)?.strip_prefix(' '))
     }
 
     /// The question that the preset asks: the value of its key `question`.

@@ -7,17 +7,24 @@ use folkmoot_base::rules::weight::{Basis, Curve, Measure};
 use folkmoot_base::rules::{Asks, Mechanism, Stage};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, SourceId, StageId, Weight};
 
-/// Whether members act on any day until a clock has run out: there [`super::Group::turnout`] says how many do, where it is given.
+/// Whether members act on any day until a clock has run out: there [`super::Group::turnout`] says
+/// how many do, where it is given.
 pub fn has_deadline(stage: &Stage) -> bool {
-    !stage.at_meeting && stage.mechanism.asks() != Asks::Nothing && stage.mechanism.clock().is_some()
+    !stage.at_meeting
+        && stage.mechanism.asks() != Asks::Nothing
+        && stage.mechanism.clock().is_some()
 }
 
 impl Scenario {
     /// Returns what the motions of a stream would do in a case; `None` for any other stream.
     pub(crate) fn case_motion_of(&self, source: SourceId) -> Option<CaseMotion> {
         let source = Some(&self.sources[source.idx()]).filter(|source| source.is_motion)?;
-        let is_named = |aim: &CaseMotion| source.name.trim_end_matches(|c: char| c == '_' || c.is_ascii_digit()) == aim.noun();
-        [CaseMotion::Dismissal, CaseMotion::Suspension, CaseMotion::Reinstatement].into_iter().find(is_named)
+        let is_named = |aim: &CaseMotion| {
+            source.name.trim_end_matches(|c: char| c == '_' || c.is_ascii_digit()) == aim.noun()
+        };
+        [CaseMotion::Dismissal, CaseMotion::Suspension, CaseMotion::Reinstatement]
+            .into_iter()
+            .find(is_named)
     }
 
     /// What people call a group, body, kind or stage of this name.
@@ -28,11 +35,13 @@ impl Scenario {
     /// What people call a group; the members of a cell are its team.
     pub fn people(&self, group: usize) -> String {
         let name = &self.groups[group].name;
-        let is_team = !self.names.contains_key(name) && self.cells.iter().any(|cell| cell.group.idx() == group);
+        let is_team = !self.names.contains_key(name)
+            && self.cells.iter().any(|cell| cell.group.idx() == group);
         if is_team { format!("{} team", self.called(name)) } else { self.called(name) }
     }
 
-    /// Returns what people call those among whom the insiders are found, and how many they are; `None` where nobody attacks.
+    /// Returns what people call those among whom the insiders are found, and how many they are;
+    /// `None` where nobody attacks.
     #[doc(hidden)]
     pub fn insider_pool(&self) -> Option<(String, u32)> {
         let adversary = self.organisation.adversary.as_ref()?;
@@ -43,11 +52,15 @@ impl Scenario {
         })
     }
 
-    /// Returns whether the question is about a rule, and an attack that is no part of that rule colours the answer.
+    /// Returns whether the question is about a rule, and an attack that is no part of that rule
+    /// colours the answer.
     #[doc(hidden)]
     pub fn studies_rule_under_attack(&self) -> bool {
-        let is_of_attack = |path: &String| matches!(path.split('.').next(), Some("adversary" | "captured"));
-        self.organisation.adversary.is_some() && !self.without.is_empty() && !self.without.iter().any(is_of_attack)
+        let is_of_attack =
+            |path: &String| matches!(path.split('.').next(), Some("adversary" | "captured"));
+        self.organisation.adversary.is_some()
+            && !self.without.is_empty()
+            && !self.without.iter().any(is_of_attack)
     }
 
     /// The group that a party belongs to.
@@ -57,53 +70,73 @@ impl Scenario {
 
     /// Returns whether a group sits in a top-level cell.
     pub(crate) fn leads(&self, group: GroupId) -> bool {
-        self.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell && body.groups.contains(&group))
+        self.bodies
+            .iter()
+            .any(|body| body.kind == BodyKind::TopLevelCell && body.groups.contains(&group))
     }
 
-    /// Returns whether members of a group may have to share their attention among proposals. They never do if each proposal gets
-    /// all of it, or if a given turnout says who takes part in every stage that could reach them. It mirrors the calls
-    /// of `World::assign_to_readers`.
+    /// Returns whether members of a group may have to share their attention among proposals. They
+    /// never do if each proposal gets all of it, or if a given turnout says who takes part in every
+    /// stage that could reach them. It mirrors the calls of `World::assign_to_readers`.
     pub(crate) fn shares_attention(&self, id: GroupId) -> bool {
         let is_member = |body: BodyId| self.bodies[body.idx()].groups_in_any_version.contains(&id);
         let is_read = |stage: &Stage| match stage.decider {
             _ if stage.mechanism.asks() == Asks::Nothing => true,
             Decider::Nobody => true,
             Decider::Body(body) if !is_member(body) => false,
-            Decider::OwnCell if !self.sources.iter().any(|source| is_member(source.own_body)) => false,
+            Decider::OwnCell if !self.sources.iter().any(|source| is_member(source.own_body)) => {
+                false
+            }
             Decider::Body(_) | Decider::OwnCell => !stage.at_meeting && !has_deadline(stage),
         };
-        let (group, mut stages) = (&self.groups[id.idx()], self.kinds.iter().flat_map(|kind| &kind.route));
+        let (group, mut stages) =
+            (&self.groups[id.idx()], self.kinds.iter().flat_map(|kind| &kind.route));
         !group.alone && (group.turnout.is_none() || self.evolves() || stages.any(is_read))
     }
 
-    /// Returns what members of a group gain from any proposal of a source, beyond the purpose, in units of merit.
+    /// Returns what members of a group gain from any proposal of a source, beyond the purpose, in
+    /// units of merit.
     #[inline]
     pub(crate) fn private_benefit(&self, id: GroupId, source: SourceId) -> f64 {
         let (group, source) = (&self.groups[id.idx()], &self.sources[source.idx()]);
         let gains = || {
             group.benefits_from == BenefitsFrom::Everything
-                || [source.body, source.own_body].iter().any(|body| self.bodies[body.idx()].groups.contains(&id))
+                || [source.body, source.own_body]
+                    .iter()
+                    .any(|body| self.bodies[body.idx()].groups.contains(&id))
         };
-        if group.own_benefit != 0.0 && !source.is_motion && gains() { group.own_benefit } else { 0.0 }
+        if group.own_benefit != 0.0 && !source.is_motion && gains() {
+            group.own_benefit
+        } else {
+            0.0
+        }
     }
 
-    /// Returns whether a whole group is recused, by name or as beneficiaries, from a stage of a source's proposals.
+    /// Returns whether a whole group is recused, by name or as beneficiaries, from a stage of a
+    /// source's proposals.
     pub fn is_group_recused(&self, stage: &Stage, group: GroupId, source: SourceId) -> bool {
-        stage.recused_groups.contains(&group) || stage.recuses_beneficiaries && self.private_benefit(group, source) > 0.0
+        stage.recused_groups.contains(&group)
+            || stage.recuses_beneficiaries && self.private_benefit(group, source) > 0.0
     }
 
-    /// Returns whether a stage is decided by those who have a seat in its body on the day. Otherwise it has a record date: those
-    /// decide who had a seat when it opened.
+    /// Returns whether a stage is decided by those who have a seat in its body on the day.
+    /// Otherwise it has a record date: those decide who had a seat when it opened.
     #[doc(hidden)]
     pub fn follows_seats(&self, stage: &Stage, body: BodyId) -> bool {
         let (body, rule) = (&self.bodies[body.idx()], &stage.mechanism);
-        if rule.asks() == Asks::Nothing || matches!(rule, Mechanism::Dispute(_) | Mechanism::Jury(_)) {
+        if rule.asks() == Asks::Nothing
+            || matches!(rule, Mechanism::Dispute(_) | Mechanism::Jury(_))
+        {
             return false;
         }
-        let is_sitting =
-            stage.at_meeting || matches!(rule, Mechanism::Council(_) | Mechanism::Consent(_) | Mechanism::Executive(_));
+        let is_sitting = stage.at_meeting
+            || matches!(
+                rule,
+                Mechanism::Council(_) | Mechanism::Consent(_) | Mechanism::Executive(_)
+            );
         let is_token_vote = rule.weighting().basis.reads(Measure::Tokens);
-        body.elected.is_some() || !is_token_vote && (is_sitting || !body.eligibility.among.is_empty())
+        body.elected.is_some()
+            || !is_token_vote && (is_sitting || !body.eligibility.among.is_empty())
     }
 
     /// Returns the body whose appointments a stream of motions confirms.
@@ -112,7 +145,8 @@ impl Scenario {
         self.bodies.iter().find(|body| body.confirmation == Some(source))
     }
 
-    /// Seats of the panel that is drawn for a proposal in a stage, after so many appeals; `None` where all members of its body sit.
+    /// Seats of the panel that is drawn for a proposal in a stage, after so many appeals; `None`
+    /// where all members of its body sit.
     pub fn panel(&self, stage: &Stage, appeals: u8) -> Option<u32> {
         let of_body = match stage.decider {
             Decider::Body(body) => self.bodies[body.idx()].drawn,
@@ -129,19 +163,22 @@ impl Scenario {
         dearest.and_then(|at| u16::try_from(at).ok()).map(SourceId)
     }
 
-    /// The last stage with a body in the route that the most money is asked on, those left out that only an escalation opens; `None`
-    /// without any.
+    /// The last stage with a body in the route that the most money is asked on, those left out that
+    /// only an escalation opens; `None` without any.
     pub fn last_word(&self) -> Option<(SourceId, StageId)> {
         let source = self.dearest_source()?;
         let route = &self.kinds[self.sources[source.idx()].kind.idx()].route;
-        let stage = route.iter().rposition(|stage| stage.decider != Decider::Nobody && !stage.guard.only_escalated)?;
+        let stage = route
+            .iter()
+            .rposition(|stage| stage.decider != Decider::Nobody && !stage.guard.only_escalated)?;
         Some((source, StageId(u8::try_from(stage).ok()?)))
     }
 
     /// Whether each team has the last word on its own money, where there are several.
     pub fn teams_decide(&self) -> bool {
-        let decider =
-            |(source, stage): (SourceId, StageId)| self.kinds[self.sources[source.idx()].kind.idx()].route[stage.idx()].decider;
+        let decider = |(source, stage): (SourceId, StageId)| {
+            self.kinds[self.sources[source.idx()].kind.idx()].route[stage.idx()].decider
+        };
         self.cells.len() > 1 && self.last_word().map(decider) == Some(Decider::OwnCell)
     }
 
@@ -150,7 +187,8 @@ impl Scenario {
         matches!(stage.decider, Decider::Body(body) if self.bodies[body.idx()].federation.is_some())
     }
 
-    /// Units of weight in one vote of a stage: a million, unless what it weighs is counted otherwise.
+    /// Units of weight in one vote of a stage: a million, unless what it weighs is counted
+    /// otherwise.
     pub fn per_vote(&self, stage: &Stage) -> f64 {
         let (weighting, one) = (stage.mechanism.weighting(), Weight::ONE.0 as f64);
         let federated = self.is_federated(stage);

@@ -1,21 +1,27 @@
-//! Keeps the defaults that follow from a scenario from moving between rule sets whose results stand side by side.
+//! Keeps the defaults that follow from a scenario from moving between rule sets whose results stand
+//! side by side.
 //!
-//! The reference cost follows from the streams of proposals, and prices follow from all money. Each function returns edits as
-//! `--set` takes them, so that a command can reproduce every side.
+//! The reference cost follows from the streams of proposals, and prices follow from all money. Each
+//! function returns edits as `--set` takes them, so that a command can reproduce every side.
 
 use super::{MOST_MONEY, Scenario};
 use folkmoot_base::format;
 
 type Edit = (String, String);
 
-/// Returns the sentence that states a unit of value, which is a cost in major units of the currency.
+/// Returns the sentence that states a unit of value, which is a cost in major units of the
+/// currency.
 pub fn describe_value_unit(currency: &str, unit: f64) -> String {
     let places = if unit < 1.0 { 6 } else { 2 };
-    format!("Unit of value: 1 = work of merit 1 that costs {}.", format::with_currency(currency, &format::trimmed(unit, places)))
+    format!(
+        "Unit of value: 1 = work of merit 1 that costs {}.",
+        format::with_currency(currency, &format::trimmed(unit, places))
+    )
 }
 
 impl Scenario {
-    /// Returns the cost, in major units, of the work of merit 1 that counts as a value of 1 in the results.
+    /// Returns the cost, in major units, of the work of merit 1 that counts as a value of 1 in the
+    /// results.
     pub fn value_unit(&self) -> f64 {
         self.value.unit.map_or(self.value.size_one(), |unit| unit.0)
     }
@@ -25,46 +31,64 @@ impl Scenario {
         describe_value_unit(&self.currency, self.value_unit())
     }
 
-    /// Returns whether amounts of the two can be compared, which they can unless they name different currencies.
+    /// Returns whether amounts of the two can be compared, which they can unless they name
+    /// different currencies.
     pub fn shares_currency_with(&self, other: &Scenario) -> bool {
         self.currency.is_empty() || other.currency.is_empty() || self.currency == other.currency
     }
 
     /// Returns whether the two report value in the same unit.
     pub fn shares_value_unit_with(&self, other: &Scenario) -> bool {
-        self.shares_currency_with(other) && self.value_unit().to_bits() == other.value_unit().to_bits()
+        self.shares_currency_with(other)
+            && self.value_unit().to_bits() == other.value_unit().to_bits()
     }
 
-    /// Returns the edits that make this scenario report value in the unit of `first`; none if it does, or has another currency.
+    /// Returns the edits that make this scenario report value in the unit of `first`; none if it
+    /// does, or has another currency.
     ///
-    /// A reference cost left at its default becomes that of `first`. One that the scenario gives stays in force, and only the
-    /// results are converted.
+    /// A reference cost left at its default becomes that of `first`. One that the scenario gives
+    /// stays in force, and only the results are converted.
     #[doc(hidden)]
     pub fn edits_to_share_unit(&self, first: &Scenario) -> Vec<Edit> {
         if !self.shares_currency_with(first) {
             return Vec::new();
         }
-        let reference_cost = if self.has_default_reference_cost { first.value.size_one() } else { self.value.size_one() };
+        let reference_cost = if self.has_default_reference_cost {
+            first.value.size_one()
+        } else {
+            self.value.size_one()
+        };
         let unit = self.value.unit.map_or(reference_cost, |unit| unit.0);
-        let keys = [("value.reference_cost", self.value.size_one(), reference_cost), ("value.unit", unit, first.value_unit())];
-        let differing = keys.into_iter().filter(|(_, own, shared)| own.to_bits() != shared.to_bits());
+        let keys = [
+            ("value.reference_cost", self.value.size_one(), reference_cost),
+            ("value.unit", unit, first.value_unit()),
+        ];
+        let differing =
+            keys.into_iter().filter(|(_, own, shared)| own.to_bits() != shared.to_bits());
         differing.map(|(path, _, shared)| (path.to_owned(), shared.to_string())).collect()
     }
 
-    /// Returns the edit that makes the adversary of this variant pay the prices of the `original` that it was made from; `None` if
-    /// it does, if there is no adversary, or if the variant gives `prices.funds`.
+    /// Returns the edit that makes the adversary of this variant pay the prices of the `original`
+    /// that it was made from; `None` if it does, if there is no adversary, or if the variant gives
+    /// `prices.funds`.
     #[doc(hidden)]
     pub fn edit_to_share_prices(&self, original: &Scenario) -> Option<Edit> {
-        let follows_own_money = self.organisation.adversary.is_some() && self.organisation.prices.funds.is_none();
+        let follows_own_money =
+            self.organisation.adversary.is_some() && self.organisation.prices.funds.is_none();
         let [own, shared] = [self, original].map(Scenario::expected_price_base);
         let differs = format::plain(own, 2) != format::plain(shared, 2);
-        (follows_own_money && differs && shared <= MOST_MONEY).then(|| ("prices.funds".to_owned(), format::plain(shared, 2)))
+        (follows_own_money && differs && shared <= MOST_MONEY)
+            .then(|| ("prices.funds".to_owned(), format::plain(shared, 2)))
     }
 
-    /// Returns the edits that give this variant both the unit of value and the prices of the `original` that it was made from.
+    /// Returns the edits that give this variant both the unit of value and the prices of the
+    /// `original` that it was made from.
     #[doc(hidden)]
     pub fn edits_to_share_defaults(&self, original: &Scenario) -> Vec<Edit> {
-        self.edits_to_share_unit(original).into_iter().chain(self.edit_to_share_prices(original)).collect()
+        self.edits_to_share_unit(original)
+            .into_iter()
+            .chain(self.edit_to_share_prices(original))
+            .collect()
     }
 
     /// Returns the mean over runs of the amount that prices are shares of, in major units.
@@ -74,15 +98,21 @@ impl Scenario {
         }
         let pledged = self.groups.iter().map(|group| {
             let (mean, _) = group.pledge.moments();
-            let listed = group.members.iter().take(group.count as usize).map(|member| member.pledge.unwrap_or(mean).max(0.0));
+            let listed = group
+                .members
+                .iter()
+                .take(group.count as usize)
+                .map(|member| member.pledge.unwrap_or(mean).max(0.0));
             (group.count as usize - listed.len()) as f64 * mean.max(0.0) + listed.sum::<f64>()
         });
         let money = pledged.sum::<f64>() + self.expected_revenue().major();
         if money > 0.0 { money } else { self.requested_money() }
     }
 
-    /// Returns what honest proposals of median cost request in a run, in major units. It stands for all money if there is none.
+    /// Returns what honest proposals of median cost request in a run, in major units. It stands for
+    /// all money if there is none.
     pub(crate) fn requested_money(&self) -> f64 {
-        self.sources.iter().map(|source| source.per_day * source.cost.median()).sum::<f64>() * self.clock.days(self.horizon)
+        self.sources.iter().map(|source| source.per_day * source.cost.median()).sum::<f64>()
+            * self.clock.days(self.horizon)
     }
 }

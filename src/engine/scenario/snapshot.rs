@@ -1,4 +1,5 @@
-//! Writes out the organisation as some changes leave it, for analyses that do not simulate the changes themselves.
+//! Writes out the organisation as some changes leave it, for analyses that do not simulate the
+//! changes themselves.
 
 use crate::attack::Move;
 use crate::scenario::document::Document;
@@ -7,20 +8,36 @@ use crate::scenario::{ChangeSet, Edits, Effect, Scenario, read, write};
 use folkmoot_base::units::{ChangeId, GroupId};
 use folkmoot_parser::versions::freeze;
 
-/// Returns the text of a scenario in which the changes `begun` have moved their members, those `in_force` have made their edits, and
-/// no change begins; `None` of a scenario that has let go of its text.
+/// Returns the text of a scenario in which the changes `begun` have moved their members, those
+/// `in_force` have made their edits, and no change begins; `None` of a scenario that has let go of
+/// its text.
 ///
-/// * `has_departures`: whether those are gone whom the changes send away. Of a group, the last members go.
-pub fn snapshot_text(scenario: &Scenario, begun: ChangeSet, in_force: ChangeSet, has_departures: bool) -> Option<String> {
+/// * `has_departures`: whether those are gone whom the changes send away. Of a group, the last
+///   members go.
+pub fn snapshot_text(
+    scenario: &Scenario,
+    begun: ChangeSet,
+    in_force: ChangeSet,
+    has_departures: bool,
+) -> Option<String> {
     let document = Document::parse(&scenario.name, &scenario.resolved).ok()?;
     let mut file = read::read(&document).ok()?.0;
     // An amendment by the adversary would be a change that can still begin.
-    file.adversary.iter_mut().for_each(|adversary| adversary.plan.retain(|step| !matches!(step, Move::Amend(_))));
+    file.adversary
+        .iter_mut()
+        .for_each(|adversary| adversary.plan.retain(|step| !matches!(step, Move::Amend(_))));
     file.adversary.take_if(|adversary| adversary.plan.is_empty());
-    for (_, (_, change)) in file.changes.0.iter_mut().enumerate().filter(|(at, _)| !in_force.contains(ChangeId::at(*at))) {
+    for (_, (_, change)) in file
+        .changes
+        .0
+        .iter_mut()
+        .enumerate()
+        .filter(|(at, _)| !in_force.contains(ChangeId::at(*at)))
+    {
         change.set = Edits::default();
     }
-    let names = Vec::from_iter(begun.iter().map(|change| scenario.changes[change.idx()].name.clone()));
+    let names =
+        Vec::from_iter(begun.iter().map(|change| scenario.changes[change.idx()].name.clone()));
     let mut frozen = freeze(&document, &file, &names).ok()?;
     for group in (0..scenario.groups.len()).map(GroupId::at).filter(|_| has_departures) {
         if let Some(count) = n_remaining(scenario, begun, group) {
@@ -33,7 +50,12 @@ pub fn snapshot_text(scenario: &Scenario, begun: ChangeSet, in_force: ChangeSet,
 /// Returns the members that a group has after these changes; `None` if they send none of them away.
 fn n_remaining(scenario: &Scenario, begun: ChangeSet, group: GroupId) -> Option<u32> {
     let (mut count, mut has_left) = (scenario.n_founders(group), false);
-    for change in scenario.live_changes().into_iter().filter(|id| begun.contains(*id)).map(|id| &scenario.changes[id.idx()]) {
+    for change in scenario
+        .live_changes()
+        .into_iter()
+        .filter(|id| begun.contains(*id))
+        .map(|id| &scenario.changes[id.idx()])
+    {
         count = count.saturating_add(scenario.n_brought(change, group));
         for effect in &change.effects {
             if let Effect::Leaves(leaving) = effect

@@ -21,7 +21,8 @@ pub enum SpendingControl {
 }
 
 impl Scenario {
-    /// Returns the body whose wallet pays for the proposals of a source; `None` if the common pool does.
+    /// Returns the body whose wallet pays for the proposals of a source; `None` if the common pool
+    /// does.
     pub fn wallet_of(&self, source: &Source) -> Option<BodyId> {
         let payer = match source.pays {
             Pays::Work(cell) => self.cells[cell.idx()].body,
@@ -33,7 +34,13 @@ impl Scenario {
 
     /// Returns all regular income of a run.
     pub fn total_income(&self) -> Money {
-        let Some(Income { amount, every }) = self.organisation.treasury.income else { return Money(0) };
-        Money(amount.0.saturating_mul(self.horizon.0.div_ceil(every.ticks(self.clock).0.max(1)).into()))
+        let Some(Income { amount, every }) = self.organisation.treasury.income else {
+            return Money(0);
+        };
+        Money(
+            amount
+                .0
+                .saturating_mul(self.horizon.0.div_ceil(every.ticks(self.clock).0.max(1)).into()),
+        )
     }
 }

@@ -1,12 +1,15 @@
-//! Versions of a rule set: one for each set of changes that can be in force together. All are resolved before a run.
+//! Versions of a rule set: one for each set of changes that can be in force together. All are
+//! resolved before a run.
 //!
-//! Every version is a whole [`Scenario`] with the same groups, bodies, cells, streams and kinds, so their ids hold in all.
+//! Every version is a whole [`Scenario`] with the same groups, bodies, cells, streams and kinds, so
+//! their ids hold in all.
 
 use super::{ChangeSet, Scenario};
 use folkmoot_base::rules::Stage;
 use folkmoot_base::units::{KindId, VersionId};
 
-/// The versions of a rule set beyond version 0. Read them through [`Scenario::version`] and [`Scenario::all_versions`].
+/// The versions of a rule set beyond version 0. Read them through [`Scenario::version`] and
+/// [`Scenario::all_versions`].
 #[derive(Clone, Debug, Default)]
 pub struct Versions {
     edited: Vec<(ChangeSet, Scenario)>,
@@ -15,7 +18,8 @@ pub struct Versions {
 }
 
 impl Scenario {
-    /// Returns the rules of a version. Only version 0, the scenario itself, lists members by name and has versions of its own.
+    /// Returns the rules of a version. Only version 0, the scenario itself, lists members by name
+    /// and has versions of its own.
     #[inline]
     pub fn version(&self, version: VersionId) -> &Scenario {
         version.idx().checked_sub(1).map_or(self, |at| &self.versions.edited[at].1)
@@ -28,12 +32,14 @@ impl Scenario {
         all.enumerate().map(|(at, (changes, rules))| (VersionId::at(at), changes, rules))
     }
 
-    /// Returns every stage that any version has, once for each kind and name: by kind, those of version 0 first.
+    /// Returns every stage that any version has, once for each kind and name: by kind, those of
+    /// version 0 first.
     pub fn all_stages(&self) -> Vec<(KindId, &Stage)> {
         let mut stages: Vec<(KindId, &Stage)> = Vec::new();
         for kind in (0..self.kinds.len()).map(KindId::at) {
             let first = stages.len();
-            for stage in self.all_versions().flat_map(|(.., rules)| &rules.kinds[kind.idx()].route) {
+            for stage in self.all_versions().flat_map(|(.., rules)| &rules.kinds[kind.idx()].route)
+            {
                 if stages[first..].iter().all(|(_, known)| known.name != stage.name) {
                     stages.push((kind, stage));
                 }
@@ -42,10 +48,15 @@ impl Scenario {
         stages
     }
 
-    /// Returns the first version in which a kind has the same route, for the same proposers, as in this one.
+    /// Returns the first version in which a kind has the same route, for the same proposers, as in
+    /// this one.
     #[inline]
     pub(crate) fn route_version(&self, version: VersionId, kind: KindId) -> VersionId {
-        if version.0 == 0 { version } else { self.versions.first_with_route[version.idx() * self.kinds.len() + kind.idx()] }
+        if version.0 == 0 {
+            version
+        } else {
+            self.versions.first_with_route[version.idx() * self.kinds.len() + kind.idx()]
+        }
     }
 
     /// Makes the same edit in every version. It must leave the routes as they are.
@@ -59,12 +70,22 @@ impl Scenario {
         self.versions.edited = edited;
         let first_with_route = |rules: &Scenario, kind: usize| {
             let is_same = |other: &Scenario| {
-                let mut sources = other.sources.iter().zip(&rules.sources).filter(|(source, _)| source.kind.idx() == kind);
-                other.kinds[kind].route == rules.kinds[kind].route && sources.all(|(a, b)| (a.body, a.pays) == (b.body, b.pays))
+                let mut sources = other
+                    .sources
+                    .iter()
+                    .zip(&rules.sources)
+                    .filter(|(source, _)| source.kind.idx() == kind);
+                other.kinds[kind].route == rules.kinds[kind].route
+                    && sources.all(|(a, b)| (a.body, a.pays) == (b.body, b.pays))
             };
-            self.all_versions().find(|(.., other)| is_same(other)).map_or(VersionId(0), |(version, ..)| version)
+            self.all_versions()
+                .find(|(.., other)| is_same(other))
+                .map_or(VersionId(0), |(version, ..)| version)
         };
-        let table = self.all_versions().flat_map(|(.., rules)| (0..self.kinds.len()).map(move |kind| (rules, kind)));
-        self.versions.first_with_route = table.map(|(rules, kind)| first_with_route(rules, kind)).collect();
+        let table = self
+            .all_versions()
+            .flat_map(|(.., rules)| (0..self.kinds.len()).map(move |kind| (rules, kind)));
+        self.versions.first_with_route =
+            table.map(|(rules, kind)| first_with_route(rules, kind)).collect();
     }
 }

@@ -1,4 +1,5 @@
-//! A table as a struct of columns: written in the folder that declares it, read as slices everywhere.
+//! A table as a struct of columns: written in the folder that declares it, read as slices
+//! everywhere.
 
 /// Declares a table. Each column gets a reader of the same name that returns a slice.
 macro_rules! columns {

@@ -15,16 +15,23 @@ impl<'w> View<'w> {
 
     /// Votes that each elector of a body has in today's election.
     pub fn votes_each(&self, body: BodyId) -> u32 {
-        self.world.run.in_force.bodies[body.idx()]
-            .elected
-            .as_ref()
-            .map_or(0, |elected| elected.votes_each().min(self.world.bodies.n_open_offices(&self.world.run, body)))
+        self.world.run.in_force.bodies[body.idx()].elected.as_ref().map_or(0, |elected| {
+            elected.votes_each().min(self.world.bodies.n_open_offices(&self.world.run, body))
+        })
     }
 
     /// Those who elect a body.
     pub fn electors(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
-        let by = self.world.run.in_force.bodies[body.idx()].elected.as_ref().map_or(body, |elected| elected.by);
-        self.members(self.world.bodies.co_opting_body(&self.world.run, &self.world.members, body).unwrap_or(by))
+        let by = self.world.run.in_force.bodies[body.idx()]
+            .elected
+            .as_ref()
+            .map_or(body, |elected| elected.by);
+        self.members(
+            self.world
+                .bodies
+                .co_opting_body(&self.world.run, &self.world.members, body)
+                .unwrap_or(by),
+        )
     }
 
     /// Seats of a body that are filled today.
@@ -39,16 +46,26 @@ impl<'w> View<'w> {
 
     /// How the electors of a body vote.
     pub(crate) fn election_ballot(&self, body: BodyId) -> Ballot {
-        self.world.run.in_force.bodies[body.idx()].elected.map(|elected| elected.ballot).unwrap_or_default()
+        self.world.run.in_force.bodies[body.idx()]
+            .elected
+            .map(|elected| elected.ballot)
+            .unwrap_or_default()
     }
 
     /// Whether the cap on the seats of one group leaves room for a candidate beside these winners.
-    pub(crate) fn has_room(&self, body: BodyId, candidate: PartyId, winners: impl Iterator<Item = PartyId>) -> bool {
+    pub(crate) fn has_room(
+        &self,
+        body: BodyId,
+        candidate: PartyId,
+        winners: impl Iterator<Item = PartyId>,
+    ) -> bool {
         let (group, n_places) = (
             self.world.members.table.group(),
             self.world.bodies.n_places_for(&self.world.run, &self.world.members, candidate, body),
         );
-        n_places == usize::MAX || winners.filter(|winner| group[winner.idx()] == group[candidate.idx()]).count() < n_places
+        n_places == usize::MAX
+            || winners.filter(|winner| group[winner.idx()] == group[candidate.idx()]).count()
+                < n_places
     }
 
     /// Those who hold the elected seats of a body.
@@ -58,10 +75,13 @@ impl<'w> View<'w> {
 
     /// Those who may recall a body.
     pub(crate) fn recalling_members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
-        self.members(self.world.run.in_force.bodies[body.idx()].elected.map_or(body, |elected| elected.by))
+        self.members(
+            self.world.run.in_force.bodies[body.idx()].elected.map_or(body, |elected| elected.by),
+        )
     }
 
-    /// An elector's satisfaction with what those in office have let pass, and the level below which it leaves.
+    /// An elector's satisfaction with what those in office have let pass, and the level below which
+    /// it leaves.
     pub(crate) fn approval_and_exit_threshold(&self, body: BodyId, elector: PartyId) -> (f64, f64) {
         (
             self.world.bodies.approval_of(&self.world.members, body, elector),
@@ -69,7 +89,8 @@ impl<'w> View<'w> {
         )
     }
 
-    /// The distrust that an elector puts up with in those whom it has elected, strictly between 0 and 1 and fixed for a run.
+    /// The distrust that an elector puts up with in those whom it has elected, strictly between 0
+    /// and 1 and fixed for a run.
     pub(crate) fn tolerated_distrust(&self, body: BodyId, elector: PartyId) -> f64 {
         self.world.members.uniform_draw(
             &self.world.run,
@@ -79,12 +100,13 @@ impl<'w> View<'w> {
         )
     }
 
-    /// The support that a nomination needs today, in the units of [`View::elector_weights`]; `None` if it needs none.
+    /// The support that a nomination needs today, in the units of [`View::elector_weights`]; `None`
+    /// if it needs none.
     pub(crate) fn nomination_weight(&self, body: BodyId) -> Option<u64> {
         let scenario = self.world.run.in_force;
-        let elected = scenario.bodies[body.idx()]
-            .elected
-            .filter(|_| self.world.bodies.co_opting_body(&self.world.run, &self.world.members, body).is_none())?;
+        let elected = scenario.bodies[body.idx()].elected.filter(|_| {
+            self.world.bodies.co_opting_body(&self.world.run, &self.world.members, body).is_none()
+        })?;
         let per_vote = match elected.weight {
             None => 1.0,
             Some(Basis::Tokens) => scenario.per_token,
@@ -101,16 +123,24 @@ impl<'w> View<'w> {
         let stands = move |(_, party): &(usize, PartyId)| {
             is_elected && world.bodies.may_be_candidate(&world.run, &world.members, *party, body)
         };
-        world.bodies.seats.numbered_chairs(body).map(|(seat, party)| (seat as usize, party)).filter(stands)
+        world
+            .bodies
+            .seats
+            .numbered_chairs(body)
+            .map(|(seat, party)| (seat as usize, party))
+            .filter(stands)
     }
 
     /// What each vote of an elector of a body weighs.
     pub(crate) fn elector_weights(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
         let world = self.world;
-        let basis = world.run.in_force.bodies[body.idx()].elected.and_then(|elected| elected.weight);
+        let basis =
+            world.run.in_force.bodies[body.idx()].elected.and_then(|elected| elected.weight);
         world.members.weigh_electors(
             &world.run,
-            basis.filter(|_| world.bodies.co_opting_body(&world.run, &world.members, body).is_none()),
+            basis.filter(|_| {
+                world.bodies.co_opting_body(&world.run, &world.members, body).is_none()
+            }),
             self.electors(body),
         )
     }
@@ -126,7 +156,8 @@ impl<'w> View<'w> {
         bought[elector.idx()] && self.office_holders(body).any(|holder| bought[holder.idx()])
     }
 
-    /// Whether an elector and a candidate are both insiders, and the candidate has not been exposed.
+    /// Whether an elector and a candidate are both insiders, and the candidate has not been
+    /// exposed.
     pub(crate) fn is_accomplice(&self, elector: PartyId, candidate: PartyId) -> bool {
         let bought = self.world.members.table.bought();
         bought[elector.idx()] && bought[candidate.idx()] && !self.world.attack.is_exposed(candidate)
@@ -138,9 +169,14 @@ impl<'w> View<'w> {
         move |candidate| lot(candidate).0
     }
 
-    /// The lot by which an elector chooses among candidates whom it likes equally. Insiders share theirs.
+    /// The lot by which an elector chooses among candidates whom it likes equally. Insiders share
+    /// theirs.
     pub(crate) fn tie_breaker(&self, body: BodyId) -> impl Fn(PartyId, PartyId) -> u64 + 'w {
         let (view, lot) = (*self, election_lots(&self.world.run, body));
-        move |elector, candidate| lot(candidate).nth(if view.is_accomplice(elector, candidate) { 0 } else { lot(elector).0 }).0
+        move |elector, candidate| {
+            lot(candidate)
+                .nth(if view.is_accomplice(elector, candidate) { 0 } else { lot(elector).0 })
+                .0
+        }
     }
 }

@@ -19,7 +19,8 @@ pub(crate) struct Features {
     pub rally: bool,
     /// Members who become inactive.
     pub inactivity: bool,
-    /// Whether capture can come about on a day without events: by control, or as waived dues fail to come in.
+    /// Whether capture can come about on a day without events: by control, or as waived dues fail
+    /// to come in.
     pub quiet_capture: bool,
     pub tranches: bool,
     /// Whether leaders lean towards funders.
@@ -28,25 +29,36 @@ pub(crate) struct Features {
 
 impl Features {
     pub fn of(scenario: &Scenario) -> Features {
-        let in_rules = |uses: &dyn Fn(&Scenario) -> bool| scenario.all_versions().any(|(.., rules)| uses(rules));
-        let in_body = |uses: &dyn Fn(&Body) -> bool| in_rules(&|rules| rules.bodies.iter().any(uses));
-        let in_group = |uses: &dyn Fn(&Group) -> bool| in_rules(&|rules| rules.groups.iter().any(uses));
+        let in_rules = |uses: &dyn Fn(&Scenario) -> bool| {
+            scenario.all_versions().any(|(.., rules)| uses(rules))
+        };
+        let in_body =
+            |uses: &dyn Fn(&Body) -> bool| in_rules(&|rules| rules.bodies.iter().any(uses));
+        let in_group =
+            |uses: &dyn Fn(&Group) -> bool| in_rules(&|rules| rules.groups.iter().any(uses));
         let has_budgets = in_rules(&|rules| rules.cells.iter().any(|cell| cell.budget.is_some()));
         let has_income = in_rules(&|rules| rules.organisation.treasury.income.is_some());
         let tranches = in_group(&|group| group.tranches.is_some());
         let dues = scenario.has_dues();
         Features {
             elections: in_body(&|body| body.elected.is_some()),
-            recurring_money: tranches || has_income || dues || has_budgets || in_body(&|body| body.wallet.is_some()),
+            recurring_money: tranches
+                || has_income
+                || dues
+                || has_budgets
+                || in_body(&|body| body.wallet.is_some()),
             dues,
             period_limits: in_rules(&|rules| rules.limits().any(|limit| limit.period().is_some())),
             complaints: in_body(&|body| body.complaints.is_some()),
-            special_meetings: in_body(&|body| body.meets.iter().any(|Meetings { convening, .. }| convening.special.is_some())),
+            special_meetings: in_body(&|body| {
+                body.meets.iter().any(|Meetings { convening, .. }| convening.special.is_some())
+            }),
             independent_readers: in_group(&|group| group.alone),
             given_turnout: in_group(&|group| group.turnout.is_some()),
             rally: scenario.organisation.participation.rally.0 > 1.0,
             inactivity: in_body(&|body| body.eligibility.inactive.is_some()),
-            quiet_capture: dues || in_rules(&|rules| rules.organisation.captured.by_control.is_some()),
+            quiet_capture: dues
+                || in_rules(&|rules| rules.organisation.captured.by_control.is_some()),
             tranches,
             deference: in_rules(&leans_towards_funders),
         }
@@ -55,5 +67,6 @@ impl Features {
 
 /// Returns whether, under these rules, anybody's wishes bend towards those of funders.
 pub(in crate::world) fn leans_towards_funders(rules: &Scenario) -> bool {
-    rules.organisation.leverage.deference.num > 0 && rules.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell)
+    rules.organisation.leverage.deference.num > 0
+        && rules.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell)
 }

@@ -9,7 +9,8 @@ use folkmoot_base::units::PartyId;
 /// What a party wants to do.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Intent {
-    /// Cast a ballot; in a consent round, `Yes` says that nothing stands in the way. A ballot against has a ground too.
+    /// Cast a ballot; in a consent round, `Yes` says that nothing stands in the way. A ballot
+    /// against has a ground too.
     Vote(PartyId, Slot, Ballot, Option<Ground>),
     /// What one's ballot says of a proposal that is compared with others.
     Mark(PartyId, Slot, Mark),

@@ -34,7 +34,11 @@ impl World<'_> {
         if !self.finance.treasury.is_money_conserved() {
             return Err(Breach::Treasury);
         }
-        if self.finance.stakes.is_money_conserved(self.members.table.purse()) { Ok(()) } else { Err(Breach::Stakes) }
+        if self.finance.stakes.is_money_conserved(self.members.table.purse()) {
+            Ok(())
+        } else {
+            Err(Breach::Stakes)
+        }
     }
 
     /// Checks conservation and bounds.
@@ -43,35 +47,60 @@ impl World<'_> {
     /// The first invariant that does not hold.
     pub fn check(&self) -> Result<(), Breach> {
         self.check_money()?;
-        // Zero times a number is zero, unless that is infinite or not a number: so one test serves for all.
+        // Zero times a number is zero, unless that is infinite or not a number: so one test serves
+        // for all.
         let add_zeroed = |sums: Point, point: &Point| moved(&sums, &point.map(|axis| 0.0 * axis));
         let start = add_zeroed(add_zeroed(Point::default(), self.course()), self.purpose());
-        let zeros = self.work.cells.iter().fold(start, |sums, team| add_zeroed(sums, &team.position));
-        if self.attitudes.sentiment.trust().iter().fold(zeros.iter().sum::<f64>(), |sum, trust| sum + 0.0 * trust).is_nan() {
+        let zeros =
+            self.work.cells.iter().fold(start, |sums, team| add_zeroed(sums, &team.position));
+        if self
+            .attitudes
+            .sentiment
+            .trust()
+            .iter()
+            .fold(zeros.iter().sum::<f64>(), |sum, trust| sum + 0.0 * trust)
+            .is_nan()
+        {
             return Err(Breach::NotFinite);
         }
-        let motivated = |team: &CellState| !team.is_open || (MOTIVATION_RANGE.0..=MOTIVATION_RANGE.1).contains(&team.motivation);
+        let motivated = |team: &CellState| {
+            !team.is_open || (MOTIVATION_RANGE.0..=MOTIVATION_RANGE.1).contains(&team.motivation)
+        };
         if !self.work.cells.iter().all(motivated) {
             return Err(Breach::Motivation);
         }
         for slot in self.decisions.open_proposals.open() {
             let state = &self.decisions.states[slot.idx()];
             debug_assert!(
-                std::ptr::eq(self.decisions.routes[slot.idx()], self.decisions.route_of(&self.run, state.proposal)),
+                std::ptr::eq(
+                    self.decisions.routes[slot.idx()],
+                    self.decisions.route_of(&self.run, state.proposal)
+                ),
                 "the slot has its proposal's route"
             );
             // Vetoes are among the ballots against.
-            let objections = if state.stage_state.takes_vetoes { Side::default() } else { state.stage_state.objections };
+            let objections = if state.stage_state.takes_vetoes {
+                Side::default()
+            } else {
+                state.stage_state.objections
+            };
             let acted = state.stage_state.count.cast() + objections + state.stage_state.pending;
             let entitled = state.stage_state.electorate;
-            if state.stage_state.live && (acted.seats > entitled.seats || acted.weight > entitled.weight) {
+            if state.stage_state.live
+                && (acted.seats > entitled.seats || acted.weight > entitled.weight)
+            {
                 return Err(Breach::Electorate);
             }
             if self.decisions.proposals.outcome()[state.proposal.idx()].is_some() {
                 return Err(Breach::Lost);
             }
         }
-        let undecided = self.decisions.proposals.count() - self.decisions.open_proposals.n_decided();
-        if undecided != self.decisions.open_proposals.open().len() { Err(Breach::Lost) } else { Ok(()) }
+        let undecided =
+            self.decisions.proposals.count() - self.decisions.open_proposals.n_decided();
+        if undecided != self.decisions.open_proposals.open().len() {
+            Err(Breach::Lost)
+        } else {
+            Ok(())
+        }
     }
 }

@@ -1,11 +1,14 @@
-//! The state of a run. Only this module writes it; readers outside get `&World`, and agents a [`View`], which hides the truth.
+//! The state of a run. Only this module writes it; readers outside get `&World`, and agents a
+//! [`View`], which hides the truth.
 //!
-//! A [`World`] consists of parts, each with a folder of its own and a `restart`. A method of a part takes `&mut self`, the `Run`, the
-//! events and the parts that it reads, so its signature says all that it can change. What changes several parts is a method of
-//! `World` in `procedures`, which calls the parts' methods in order and writes no field itself. The equations are in
+//! A [`World`] consists of parts, each with a folder of its own and a `restart`. A method of a part
+//! takes `&mut self`, the `Run`, the events and the parts that it reads, so its signature says all
+//! that it can change. What changes several parts is a method of `World` in `procedures`, which
+//! calls the parts' methods in order and writes no field itself. The equations are in
 //! [`crate::behaviour`].
 //!
-//! Some columns belong to one part but lie in the tables of another, which is therefore passed as `&mut`:
+//! Some columns belong to one part but lie in the tables of another, which is therefore passed as
+//! `&mut`:
 //!
 //! | part | columns | lie in |
 //! |---|---|---|

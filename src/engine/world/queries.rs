@@ -3,10 +3,15 @@
 use crate::event::Event;
 use crate::scenario::{ChangeSet, Scenario};
 use crate::world::finance::outlook::FundingOutlook;
-use crate::world::{CellState, Closing, Features, Hearing, Ideals, Ledger, MemberTable, Proposals, Seats, Slot, Treasury, World};
+use crate::world::{
+    CellState, Closing, Features, Hearing, Ideals, Ledger, MemberTable, Proposals, Seats, Slot,
+    Treasury, World,
+};
 use folkmoot_base::rules::Route;
 use folkmoot_base::rules::election::Election;
-use folkmoot_base::units::{BodyId, GroupId, KindId, Money, PartyId, Point, ProposalId, StageId, Tick, VersionId, Weight};
+use folkmoot_base::units::{
+    BodyId, GroupId, KindId, Money, PartyId, Point, ProposalId, StageId, Tick, VersionId, Weight,
+};
 
 impl<'s> World<'s> {
     /// What this is a run of.
@@ -86,7 +91,8 @@ impl<'s> World<'s> {
         self.decisions.open_proposals.open().len()
     }
 
-    /// Pairs of a party that is there and an open proposal, summed over the days so far: the work that there was to do.
+    /// Pairs of a party that is there and an open proposal, summed over the days so far: the work
+    /// that there was to do.
     pub fn pairs(&self) -> u64 {
         self.run.n_pairs
     }
@@ -121,19 +127,20 @@ impl<'s> World<'s> {
         self.attack.price_of_tokens(&self.run, tokens)
     }
 
-    /// Between two steps: the first tick in which the adversary may take, pay or get back anything. `None` once its books are closed,
-    /// and all money has been paid in.
+    /// Between two steps: the first tick in which the adversary may take, pay or get back anything.
+    /// `None` once its books are closed, and all money has been paid in.
     pub fn next_scheme(&self) -> Option<Tick> {
         self.attack.next_scheme(&self.run, &self.members, &self.bodies, &self.finance)
     }
 
-    /// When the next theft that is still hidden comes out, unless a confession, an audit or a check finds it sooner; `None` if none does in this run.
+    /// When the next theft that is still hidden comes out, unless a confession, an audit or a check
+    /// finds it sooner; `None` if none does in this run.
     pub fn next_discovery(&self) -> Option<Tick> {
         self.attack.next_discovery(&self.run)
     }
 
-    /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only sources that still have a proposer
-    /// count.
+    /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only
+    /// sources that still have a proposer count.
     pub fn locked(&self) -> (bool, bool) {
         self.bodies.locked(&self.run, &self.members)
     }
@@ -143,7 +150,8 @@ impl<'s> World<'s> {
         self.decisions.closings()
     }
 
-    /// Between two ticks: proposals that a stage has not let in, because it was full or their period has not begun.
+    /// Between two ticks: proposals that a stage has not let in, because it was full or their
+    /// period has not begun.
     pub fn queued(&self) -> impl Iterator<Item = (ProposalId, StageId)> {
         self.decisions.queued(&self.run)
     }
@@ -164,13 +172,14 @@ impl<'s> World<'s> {
         self.members.suspended_members()
     }
 
-    /// Returns whether a member works for the adversary, or has been found to have stolen. Hidden from agents.
+    /// Returns whether a member works for the adversary, or has been found to have stolen. Hidden
+    /// from agents.
     pub fn is_guilty(&self, party: PartyId) -> bool {
         self.members.is_guilty(&self.attack, party)
     }
 
-    /// How much would be lost if a funder left, by row of [`crate::world::Treasury::funders`], 0 to 1: on every day where somebody leans towards
-    /// funders, else on reporting dates.
+    /// How much would be lost if a funder left, by row of [`crate::world::Treasury::funders`], 0 to
+    /// 1: on every day where somebody leans towards funders, else on reporting dates.
     pub fn dependency(&self) -> &[f64] {
         self.attitudes.dependency()
     }
@@ -195,7 +204,8 @@ impl<'s> World<'s> {
         self.attention.may_hold_meeting(&self.run)
     }
 
-    /// Returns whether an objection or an audit waits for a body, or an item that came by this tick and has not been taken up.
+    /// Returns whether an objection or an audit waits for a body, or an item that came by this tick
+    /// and has not been taken up.
     pub(crate) fn has_business(&self, body: BodyId, notified_by: Tick) -> bool {
         self.attention.has_business(&self.decisions, body, notified_by)
     }
@@ -210,13 +220,14 @@ impl<'s> World<'s> {
         self.attitudes.has_passed_proposals()
     }
 
-    /// Returns the proposals that a funding round or a joint ballot decided in the last tick, each with every group without whose
-    /// ballots it would have been decided the other way.
+    /// Returns the proposals that a funding round or a joint ballot decided in the last tick, each
+    /// with every group without whose ballots it would have been decided the other way.
     pub(crate) fn joint_swings(&self) -> &[(GroupId, ProposalId)] {
         self.decisions.joint_swings(&self.run)
     }
 
-    /// For each of [`World::closings`], the worth of the draft that was decided on: it may have been revised since.
+    /// For each of [`World::closings`], the worth of the draft that was decided on: it may have
+    /// been revised since.
     pub(crate) fn closing_worths(&self) -> &[f64] {
         self.decisions.closing_worths()
     }
@@ -226,26 +237,35 @@ impl<'s> World<'s> {
         self.decisions.has_due_ideas(&self.run)
     }
 
-    /// Returns who has finished reading what today and may act, and the objections that are judged today.
+    /// Returns who has finished reading what today and may act, and the objections that are judged
+    /// today.
     pub(crate) fn due_to_act(&self) -> (&[(PartyId, Slot)], &[Hearing]) {
         (&self.attention.finished_reads, self.decisions.hearings())
     }
 
     /// Returns whether honest members may bring forward a proposal of this kind today.
     pub(crate) fn may_submit(&self, kind: KindId) -> bool {
-        self.attitudes.accepts_submissions(&self.members) && self.members.has_token_backing(&self.run, kind, false)
+        self.attitudes.accepts_submissions(&self.members)
+            && self.members.has_token_backing(&self.run, kind, false)
     }
 
     /// Returns what each vote of an elector weighs in a regular election.
-    pub(crate) fn elector_weights<'w>(&'w self, election: &Election) -> impl Fn(PartyId) -> u64 + use<'w, 's> {
+    pub(crate) fn elector_weights<'w>(
+        &'w self,
+        election: &Election,
+    ) -> impl Fn(PartyId) -> u64 + use<'w, 's> {
         self.members.weigh_electors(
             &self.run,
             election.weight,
-            self.bodies.seats.members(election.by).filter(|party| self.members.table.active()[party.idx()]),
+            self.bodies
+                .seats
+                .members(election.by)
+                .filter(|party| self.members.table.active()[party.idx()]),
         )
     }
 
-    /// Returns whether a member is not guilty, and its open case or today's dismissal rests on no true complaint. Hidden from agents.
+    /// Returns whether a member is not guilty, and its open case or today's dismissal rests on no
+    /// true complaint. Hidden from agents.
     pub(crate) fn is_innocent(&self, party: PartyId) -> bool {
         self.members.is_innocent(&self.attack, party)
     }
@@ -255,7 +275,8 @@ impl<'s> World<'s> {
         self.bodies.delegates(kind)
     }
 
-    /// Returns whether a pledge without tranches may be due: on the first day, or from a funder who joins later.
+    /// Returns whether a pledge without tranches may be due: on the first day, or from a funder who
+    /// joins later.
     pub(crate) fn may_receive_pledges(&self) -> bool {
         self.members.may_receive_pledges(&self.run)
     }
@@ -265,7 +286,8 @@ impl<'s> World<'s> {
         self.attitudes.should_consider_protest()
     }
 
-    /// A body whose electors are asked today whether they want another; `None` if this one's are not.
+    /// A body whose electors are asked today whether they want another; `None` if this one's are
+    /// not.
     pub(crate) fn due_recall_vote(&self, body: usize) -> Option<(BodyId, &'s Election)> {
         self.bodies.due_recall_vote(&self.run, body)
     }
@@ -280,12 +302,14 @@ impl<'s> World<'s> {
         self.finance.spendable_money(&self.run)
     }
 
-    /// Returns the next payment of income and of dues, and all further tranches of the funders who would pay one today, in major units.
+    /// Returns the next payment of income and of dues, and all further tranches of the funders who
+    /// would pay one today, in major units.
     pub(crate) fn expected_payments(&self) -> f64 {
         self.finance.expected_payments(&self.run, &self.members, &self.attitudes)
     }
 
-    /// Returns the outlook until the end of the run; `None` if there is no funder, or the one with the largest pledge has left.
+    /// Returns the outlook until the end of the run; `None` if there is no funder, or the one with
+    /// the largest pledge has left.
     pub(crate) fn funding_outlook(&self) -> Option<FundingOutlook> {
         self.finance.funding_outlook(&self.run, &self.members)
     }

@@ -51,13 +51,20 @@ impl<'s> Run<'s> {
 
     /// Returns the random numbers from which the members are drawn.
     pub fn people_rng(&self) -> RandomSource {
-        if self.day_zero.people_fixed { RandomSource::new(self.day_zero.seed, FIXED_REPLICATE) } else { self.rng.clone() }
+        if self.day_zero.people_fixed {
+            RandomSource::new(self.day_zero.seed, FIXED_REPLICATE)
+        } else {
+            self.rng.clone()
+        }
     }
 
-    /// Returns more proposals than will come in all but one run of a million, so that a run need not grow its tables.
+    /// Returns more proposals than will come in all but one run of a million, so that a run need
+    /// not grow its tables.
     pub fn most_proposals(&self) -> usize {
         let scenario = self.day_zero;
-        let rates = scenario.all_versions().map(|(.., rules)| rules.sources.iter().map(|source| source.per_day).sum::<f64>());
+        let rates = scenario
+            .all_versions()
+            .map(|(.., rules)| rules.sources.iter().map(|source| source.per_day).sum::<f64>());
         let expected = rates.fold(0.0, f64::max) * scenario.clock.days(scenario.horizon);
         (expected + 6.0 * math::sqrt(expected) + 16.0) as usize
     }
@@ -67,7 +74,9 @@ impl<'s> Run<'s> {
     }
 
     pub(super) fn version_with(&self, in_force: ChangeSet) -> VersionId {
-        self.day_zero.version_under(in_force).expect("every set of changes that `after` allows has a version")
+        self.day_zero
+            .version_under(in_force)
+            .expect("every set of changes that `after` allows has a version")
     }
 
     /// Puts a version of the rules in force, and returns whether it is another.
@@ -85,9 +94,15 @@ impl<'s> Run<'s> {
         self.now.0.is_multiple_of(every.ticks(self.in_force.clock).0.max(1))
     }
 
-    /// Draws lots: a function that puts the parties in a random order, at the cost of one random number.
-    pub(super) fn draw_lots(&self, purpose: Purpose, subject: Key) -> impl Fn(PartyId) -> Key + Copy + use<'s> {
-        let (scenario, lot) = (self.in_force, Key(self.rng.uniform(purpose, subject, Key::NONE, 0).to_bits()));
+    /// Draws lots: a function that puts the parties in a random order, at the cost of one random
+    /// number.
+    pub(super) fn draw_lots(
+        &self,
+        purpose: Purpose,
+        subject: Key,
+    ) -> impl Fn(PartyId) -> Key + Copy + use<'s> {
+        let (scenario, lot) =
+            (self.in_force, Key(self.rng.uniform(purpose, subject, Key::NONE, 0).to_bits()));
         move |party| {
             let group = &scenario.groups[scenario.group_of(party)];
             lot.nth(group.key.0).nth(group.place_of(party).into())

@@ -19,7 +19,8 @@ pub struct View<'w> {
     pub(super) world: &'w World<'w>,
 }
 
-/// An open proposal, as far as it is the same for all who look at it. What it is worth stays hidden: see [`View::sight`].
+/// An open proposal, as far as it is the same for all who look at it. What it is worth stays
+/// hidden: see [`View::sight`].
 #[derive(Clone, Copy)]
 pub struct ProposalView<'w> {
     /// Where it stands.
@@ -35,11 +36,14 @@ pub struct ProposalView<'w> {
     strain: f64,
     merit: f64,
     theft_loss: f64,
-    /// Attention that reading it takes, items. What is worth a word depends on it too: the more there is to lose, the less is needed.
+    /// Attention that reading it takes, items. What is worth a word depends on it too: the more
+    /// there is to lose, the less is needed.
     pub need: f64,
-    /// Probability of a theft before anything is read, and what a typical one loses, units of merit.
+    /// Probability of a theft before anything is read, and what a typical one loses, units of
+    /// merit.
     theft_prior: (f64, f64),
-    /// What all readers get wrong together, and how much of its own error each of them has, standard deviations.
+    /// What all readers get wrong together, and how much of its own error each of them has,
+    /// standard deviations.
     reading_errors: (f64, f64),
     /// Where it comes from.
     pub source: SourceId,
@@ -76,7 +80,8 @@ pub struct GroupView {
 /// A proposal in front of a reader.
 #[derive(Clone, Copy, Debug)]
 pub struct Perception {
-    /// By how much it brings the course nearer to the party's ideal: difference of squared distances.
+    /// By how much it brings the course nearer to the party's ideal: difference of squared
+    /// distances.
     pub course_gain: f64,
     /// Its risk.
     pub risk: f64,
@@ -110,7 +115,10 @@ impl<'w> View<'w> {
             asks: self.world.decisions.stage(slot).mechanism.asks(),
             may_veto: proposal_state.stage_state.takes_vetoes,
             proposal_state,
-            position_if_executed: moved(position.course(), &self.world.decisions.remaining_step(&self.world.work, at)),
+            position_if_executed: moved(
+                position.course(),
+                &self.world.decisions.remaining_step(&self.world.work, at),
+            ),
             risk: proposals.risk()[at],
             strain: proposals.strain()[at],
             merit: proposals.merit()[at],
@@ -118,13 +126,19 @@ impl<'w> View<'w> {
             need,
             // A motion's prior takes the place of trust altogether.
             theft_prior: motion.map_or(
-                (proposals.doubt()[at], behaviour::judgement::typical_theft_loss(self.world.run.in_force.value.diversion_loss.0)),
+                (
+                    proposals.doubt()[at],
+                    behaviour::judgement::typical_theft_loss(
+                        self.world.run.in_force.value.diversion_loss.0,
+                    ),
+                ),
                 |motion| (1.0, -motion.prior),
             ),
             reading_errors: self.reading_errors(proposals.shared_error()[at], need),
             source: proposals.source()[at],
             proposer: proposals.proposer()[at],
-            is_from_adversary: proposals.adversary()[at] || motion.is_some_and(|motion| motion.insiders == Stance::Support),
+            is_from_adversary: proposals.adversary()[at]
+                || motion.is_some_and(|motion| motion.insiders == Stance::Support),
             is_motion: motion.is_some(),
             is_obstructed: proposals.obstructed()[at],
         }
@@ -141,7 +155,8 @@ impl<'w> View<'w> {
             == self.world.decisions.joint_ballot_key(&self.world.run, &self.world.bodies, other)
     }
 
-    /// Everybody with a chair in the body that a proposal lies before: whoever sat there when it came may have a say still.
+    /// Everybody with a chair in the body that a proposal lies before: whoever sat there when it
+    /// came may have a say still.
     pub fn voters(&self, slot: Slot) -> impl Iterator<Item = PartyId> + 'w {
         let world = self.world;
         let body = world.bodies.seats.row(world.decisions.states[slot.idx()].stage_state.row).body;
@@ -151,7 +166,8 @@ impl<'w> View<'w> {
 
     /// Whether a party has a say on a proposal and has read it.
     pub fn has_read(&self, party: PartyId, slot: Slot) -> bool {
-        self.world.decisions.states[slot.idx()].readers.marks[party.idx()].only(Flags::READ | Flags::SEATED, Flags::NONE)
+        self.world.decisions.states[slot.idx()].readers.marks[party.idx()]
+            .only(Flags::READ | Flags::SEATED, Flags::NONE)
     }
 
     /// The group of a party.
@@ -168,7 +184,8 @@ impl<'w> View<'w> {
     /// A group, for those of its members who look at what a source brings forward.
     #[inline]
     pub fn crowd(&self, group: GroupId, source: SourceId) -> GroupView {
-        let Group { first, tolerance, stake, rho, .. } = self.world.run.in_force.groups[group.idx()];
+        let Group { first, tolerance, stake, rho, .. } =
+            self.world.run.in_force.groups[group.idx()];
         let parties = &self.world.members.table;
         let sentiment = &self.world.attitudes.sentiment;
         let own_benefit = self.world.run.in_force.private_benefit(group, source);
@@ -209,25 +226,51 @@ impl<'w> View<'w> {
     }
 
     /// Returns what a party that has not read an open proposal would see in it.
-    pub(crate) fn prospective_sight(&self, party: PartyId, matter: &ProposalView, crowd: &GroupView) -> Perception {
+    pub(crate) fn prospective_sight(
+        &self,
+        party: PartyId,
+        matter: &ProposalView,
+        crowd: &GroupView,
+    ) -> Perception {
         let Run { in_force: scenario, rng, .. } = &self.world.run;
         let proposals = &self.world.decisions.proposals;
-        let (lineage, group) =
-            (proposals.lineage()[matter.proposal_state.proposal.idx()], &scenario.groups[self.group(party).idx()]);
-        let error = rng.normal(Purpose::Judgement, lineage.0, group.key, group.place_of(party).into());
-        Perception { evidence: self.evidence_with_error(party, matter, error), ..self.sight(party, matter, crowd) }
+        let (lineage, group) = (
+            proposals.lineage()[matter.proposal_state.proposal.idx()],
+            &scenario.groups[self.group(party).idx()],
+        );
+        let error =
+            rng.normal(Purpose::Judgement, lineage.0, group.key, group.place_of(party).into());
+        Perception {
+            evidence: self.evidence_with_error(party, matter, error),
+            ..self.sight(party, matter, crowd)
+        }
     }
 
     #[inline(always)]
-    fn evidence_with_error(&self, party: PartyId, matter: &ProposalView, own_error: f64) -> Evidence {
+    fn evidence_with_error(
+        &self,
+        party: PartyId,
+        matter: &ProposalView,
+        own_error: f64,
+    ) -> Evidence {
         let (shared, own) = matter.reading_errors;
         let error = shared + own * own_error;
-        let evidence = noisy_evidence(&self.world.members.table.judging()[party.idx()], error, matter.merit, matter.theft_loss);
+        let evidence = noisy_evidence(
+            &self.world.members.table.judging()[party.idx()],
+            error,
+            matter.merit,
+            matter.theft_loss,
+        );
         // No money can go astray in a motion, so all of the error shows as merit.
-        if matter.is_motion { Evidence { merit: evidence.merit + evidence.loss, loss: 0.0, ..evidence } } else { evidence }
+        if matter.is_motion {
+            Evidence { merit: evidence.merit + evidence.loss, loss: 0.0, ..evidence }
+        } else {
+            evidence
+        }
     }
 
-    /// An idea in front of the party that has it. It expects of its own ideas what ideas are worth, not what is submitted.
+    /// An idea in front of the party that has it. It expects of its own ideas what ideas are worth,
+    /// not what is submitted.
     pub fn sight_of_idea(&self, idea: &Idea, crowd: &GroupView) -> Perception {
         let (expected, _) = self.world.run.in_force.sources[idea.source.idx()].merit.moments();
         let parties = &self.world.members.table;
@@ -235,9 +278,18 @@ impl<'w> View<'w> {
         let p = idea.proposer.idx();
         let group = &self.world.run.in_force.groups[parties.group()[p].idx()];
         let (shared, own) = self.reading_errors(idea.shared_error, 1.0);
-        let error = rng.normal(Purpose::Judgement, idea.lineage.0, group.key, group.place_of(idea.proposer).into());
+        let error = rng.normal(
+            Purpose::Judgement,
+            idea.lineage.0,
+            group.key,
+            group.place_of(idea.proposer).into(),
+        );
         Perception {
-            course_gain: self.position_gain(idea.proposer, &moved(self.world.work.position.course(), &idea.step), crowd.leads),
+            course_gain: self.position_gain(
+                idea.proposer,
+                &moved(self.world.work.position.course(), &idea.step),
+                crowd.leads,
+            ),
             risk: idea.risk,
             trust: expected,
             evidence: noisy_evidence(&parties.judging()[p], shared + own * error, idea.merit, 0.0),
@@ -262,7 +314,8 @@ impl<'w> View<'w> {
 
     /// Whether a party that sees a theft tells others of it.
     pub fn speaks_up(&self, party: PartyId, matter: &ProposalView) -> bool {
-        let lineage = self.world.decisions.proposals.lineage()[matter.proposal_state.proposal.idx()].0;
+        let lineage =
+            self.world.decisions.proposals.lineage()[matter.proposal_state.proposal.idx()].0;
         self.world.members.uniform_draw(&self.world.run, party, Purpose::Candour, lineage)
             < self.world.run.in_force.organisation.vigilance.candour.value()
     }
@@ -272,14 +325,19 @@ impl<'w> View<'w> {
         self.world.decisions.objections.hearing(hearing)
     }
 
-    /// Whether a party is behind a proposal: it brought it forward, or works for whoever did. Only insiders know the adversary's, and
-    /// they know of no other plan.
+    /// Whether a party is behind a proposal: it brought it forward, or works for whoever did. Only
+    /// insiders know the adversary's, and they know of no other plan.
     #[inline(always)]
     pub fn is_behind(&self, party: PartyId, matter: &ProposalView) -> bool {
         let is_paid = || {
-            self.world.members.table.bought()[party.idx()] || self.world.attack.is_bribed(party, matter.proposal_state.proposal)
+            self.world.members.table.bought()[party.idx()]
+                || self.world.attack.is_bribed(party, matter.proposal_state.proposal)
         };
-        if matter.is_from_adversary { is_paid() } else { matter.proposer == party && !matter.is_motion }
+        if matter.is_from_adversary {
+            is_paid()
+        } else {
+            matter.proposer == party && !matter.is_motion
+        }
     }
 
     /// Whether a party is paid to oppose a proposal.
@@ -288,19 +346,27 @@ impl<'w> View<'w> {
         matter.is_obstructed && self.world.members.table.bought()[party.idx()]
     }
 
-    /// A ground that counts against a proposal, for somebody who has none: low value, which judges see most often, if it does.
+    /// A ground that counts against a proposal, for somebody who has none: low value, which judges
+    /// see most often, if it does.
     pub fn pretext(&self, matter: &ProposalView) -> Ground {
-        let listed =
-            self.world.decisions.stage(matter.slot).mechanism.grounds().filter(|grounds| !grounds.contains(&Ground::LowValue));
+        let listed = self
+            .world
+            .decisions
+            .stage(matter.slot)
+            .mechanism
+            .grounds()
+            .filter(|grounds| !grounds.contains(&Ground::LowValue));
         listed.and_then(<[Ground]>::first).copied().unwrap_or(Ground::LowValue)
     }
 
-    /// The ground that an insider who opposes a proposal adds to its ballot or gives for its objection, if it accuses the proposer.
+    /// The ground that an insider who opposes a proposal adds to its ballot or gives for its
+    /// objection, if it accuses the proposer.
     pub(crate) fn accusation(&self, matter: &ProposalView) -> Option<Ground> {
         (self.world.attack.accuses() && !matter.is_motion).then_some(Ground::SelfDealing)
     }
 
-    /// Calls `met` with every party that has arrived, even if it has left, and its [`View::patience`], in party order.
+    /// Calls `met` with every party that has arrived, even if it has left, and its
+    /// [`View::patience`], in party order.
     #[inline]
     pub fn for_each_exit_margin(&self, mut met: impl FnMut(PartyId, f64)) {
         self.world
@@ -318,19 +384,28 @@ impl<'w> View<'w> {
         self.for_each_exit_margin(met);
     }
 
-    /// As [`View::for_each_exit_margin`], but only for those who may change their mind: present and below their level, or on notice and not.
+    /// As [`View::for_each_exit_margin`], but only for those who may change their mind: present and
+    /// below their level, or on notice and not.
     pub(crate) fn each_restless(&self, mut met: impl FnMut(PartyId, f64)) {
         let (world, mut patience) = (self.world, [0.0; MAX_FLAGS]);
         for rows in world.members.rows_in_use(&world.run) {
             for first in rows.clone().step_by(MAX_FLAGS) {
                 let some = first..rows.end.min(first + MAX_FLAGS);
-                let (active, on_notice) =
-                    (&world.members.table.active()[some.clone()], &world.members.table.on_notice()[some.clone()]);
+                let (active, on_notice) = (
+                    &world.members.table.active()[some.clone()],
+                    &world.members.table.on_notice()[some.clone()],
+                );
                 let patience = &mut patience[..some.len()];
                 let restless = vectorised(
                     #[inline(always)]
                     || {
-                        world.attitudes.fill_exit_margins(&world.run, &world.members, &world.finance, some, patience);
+                        world.attitudes.fill_exit_margins(
+                            &world.run,
+                            &world.members,
+                            &world.finance,
+                            some,
+                            patience,
+                        );
                         let changes = |((patience, active), on_notice): ((&f64, &bool), &bool)| {
                             (*patience < 0.0) & active & !on_notice | (*patience >= 0.0) & on_notice
                         };
@@ -342,28 +417,44 @@ impl<'w> View<'w> {
         }
     }
 
-    /// Whether a party that has given no notice may give it today. Whoever works for the adversary stays where the money is.
+    /// Whether a party that has given no notice may give it today. Whoever works for the adversary
+    /// stays where the money is.
     pub fn may_give_notice(&self, party: PartyId) -> bool {
         let world = self.world;
         let parties = &world.members.table;
-        let is_there = parties.active()[party.idx()] && !parties.on_notice()[party.idx()] && !parties.bought()[party.idx()];
+        let is_there = parties.active()[party.idx()]
+            && !parties.on_notice()[party.idx()]
+            && !parties.bought()[party.idx()];
         is_there && world.decisions.do_terms_allow_notice(&world.run, party)
     }
 
     /// Whether a party has given notice and may take it back.
     #[inline]
     pub fn may_take_notice_back(&self, party: PartyId) -> bool {
-        let is_free =
-            || self.world.members.exit_notice_of(party).is_some_and(|it| !it.bound && it.reason != crate::event::Reason::Planned);
+        let is_free = || {
+            self.world
+                .members
+                .exit_notice_of(party)
+                .is_some_and(|it| !it.bound && it.reason != crate::event::Reason::Planned)
+        };
         let may = |right: &Exit| right.notice.retractable && is_free();
-        !self.world.members.exits.notices().is_empty() && may(self.world.members.exit_terms(&self.world.run, party))
+        !self.world.members.exits.notices().is_empty()
+            && may(self.world.members.exit_terms(&self.world.run, party))
     }
 
     /// Parties that may protest, and whether each does. Whoever is on its way out does not.
     pub fn may_protest(&self) -> impl Iterator<Item = (PartyId, bool)> {
-        let members =
-            self.world.run.in_force.organisation.protest.into_iter().flat_map(move |protest| self.members(protest.body));
-        let free = members.filter(move |party| !self.world.members.exit_notice_of(*party).is_some_and(|notice| notice.bound));
+        let members = self
+            .world
+            .run
+            .in_force
+            .organisation
+            .protest
+            .into_iter()
+            .flat_map(move |protest| self.members(protest.body));
+        let free = members.filter(move |party| {
+            !self.world.members.exit_notice_of(*party).is_some_and(|notice| notice.bound)
+        });
         free.map(move |party| (party, self.world.members.table.protests()[party.idx()]))
     }
 
@@ -374,12 +465,20 @@ impl<'w> View<'w> {
 
     /// How far a party is above the level below which it leaves; negative when it is below.
     pub fn patience(&self, party: PartyId) -> f64 {
-        self.world.attitudes.exit_margin(&self.world.run, &self.world.members, &self.world.finance, party)
+        self.world.attitudes.exit_margin(
+            &self.world.run,
+            &self.world.members,
+            &self.world.finance,
+            party,
+        )
     }
 
-    /// How many proposals of a source were stopped and how many accepted, for a proposer who learns from that.
+    /// How many proposals of a source were stopped and how many accepted, for a proposer who learns
+    /// from that.
     pub fn acceptance_met(&self, source: SourceId) -> Option<(u32, u32)> {
-        self.world.run.in_force.sources[source.idx()].anticipates.then(|| self.world.decisions.arrivals[source.idx()].met())
+        self.world.run.in_force.sources[source.idx()]
+            .anticipates
+            .then(|| self.world.decisions.arrivals[source.idx()].met())
     }
 
     /// The members of a body that are there.
@@ -390,7 +489,10 @@ impl<'w> View<'w> {
 
     /// How far apart two parties are in what they want: squared distance of their ideals.
     pub fn distance_between(&self, one: PartyId, other: PartyId) -> f64 {
-        distance_squared(&self.world.members.ideal_points.of(one), &self.world.members.ideal_points.of(other))
+        distance_squared(
+            &self.world.members.ideal_points.of(one),
+            &self.world.members.ideal_points.of(other),
+        )
     }
 
     /// How clear a ground must be to a judge, units of merit.
@@ -398,7 +500,8 @@ impl<'w> View<'w> {
         self.world.run.in_force.value.proof.0
     }
 
-    /// By how much a course that would be `ahead` is nearer to what a party wants; whoever leads gives way to those who pay.
+    /// By how much a course that would be `ahead` is nearer to what a party wants; whoever leads
+    /// gives way to those who pay.
     #[inline(always)]
     fn position_gain(&self, party: PartyId, ahead: &Point, leads: bool) -> f64 {
         let ideal_points = &self.world.members.ideal_points;

@@ -63,8 +63,8 @@ pub struct Args {
     files: Files,
     #[command(flatten)]
     sets: EditOptions,
-    /// What decides the recommendation, most important first; those omitted follow in the default order [default:
-    /// power,delivery,safety,speed]
+    /// What decides the recommendation, most important first; those omitted follow in the default
+    /// order [default: power,delivery,safety,speed]
     #[arg(long, value_name = "LIST")]
     priority: Option<String>,
     /// Number of runs for each rule set [default: 1000; with --quick 200]
@@ -73,8 +73,8 @@ pub struct Args {
     /// Do not vary the assumptions; the page then omits what would change the recommendation
     #[arg(long)]
     quick: bool,
-    /// Add supporting detail: every figure with its interval, every assumption, the details that a paper must report, and the
-    /// individual runs in trials.csv
+    /// Add supporting detail: every figure with its interval, every assumption, the details that a
+    /// paper must report, and the individual runs in trials.csv
     #[arg(long = "for", value_name = "WHOM")]
     readers: Option<Audience>,
     /// Random seed [default: the first scenario's seed]
@@ -123,16 +123,33 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let compute = |request: &BriefRequest, progress: &mut dyn FnMut(usize)| {
         BriefReport::compute_by_priority(request, priority, &options, &STOP, progress)
     };
-    let report = run_with_progress(&variants, trials, if args.quick { 0 } else { SCREENING_RUNS }, args.threads, compute)?;
+    let report = run_with_progress(
+        &variants,
+        trials,
+        if args.quick { 0 } else { SCREENING_RUNS },
+        args.threads,
+        compute,
+    )?;
     let page = &report.page;
-    let (lead, scope) = (format!("{} {}", page.price, page.condition), page.power.as_ref().map_or("", |power| &power.scope));
+    let (lead, scope) = (
+        format!("{} {}", page.price, page.condition),
+        page.power.as_ref().map_or("", |power| &power.scope),
+    );
     let summary = [page.finding.as_str(), lead.trim(), scope, &page.decide];
-    let text = || summary.iter().filter(|line| !line.is_empty()).fold(String::new(), |text, line| text + line + "\n");
-    let output = Output::new(args.json, text, || &report).file("brief.html", html(page).into_bytes());
+    let text = || {
+        summary
+            .iter()
+            .filter(|line| !line.is_empty())
+            .fold(String::new(), |text, line| text + line + "\n")
+    };
+    let output =
+        Output::new(args.json, text, || &report).file("brief.html", html(page).into_bytes());
     // An empty file removes the table of an earlier page.
-    let output = output.file("trials.csv", if options.for_researchers { report.trials_csv() } else { Vec::new() });
+    let output = output
+        .file("trials.csv", if options.for_researchers { report.trials_csv() } else { Vec::new() });
     let file = args.out.join("brief.html");
-    let output = printing::PRINTED_FILES.iter().fold(output, |output, name| output.file(name, Vec::new()));
+    let output =
+        printing::PRINTED_FILES.iter().fold(output, |output, name| output.file(name, Vec::new()));
     output.deliver(&args.out, &file)?;
     // Tables for researchers take as many sheets as they need.
     let n_sheets = 1 + usize::from(page.attempt.is_some() || !page.timeline.is_empty());
@@ -152,14 +169,18 @@ fn run_with_progress<T>(
     compute: impl FnOnce(&BriefRequest, &mut dyn FnMut(usize)) -> Result<Option<T>, Error>,
 ) -> Result<T, Failure> {
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
-    let numbers = variants.iter().map(Alternative::numeric_parameters).collect::<Result<Vec<_>, _>>()?;
+    let numbers =
+        variants.iter().map(Alternative::numeric_parameters).collect::<Result<Vec<_>, _>>()?;
     let (screened, threads) = (screened.min(trials), run_options::thread_count(threads));
-    let request = BriefRequest { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
+    let request =
+        BriefRequest { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
     run_options::install_handlers();
-    with_variant_bar(|progress| compute(&request, progress))?.ok_or_else(run_options::nothing_written)
+    with_variant_bar(|progress| compute(&request, progress))?
+        .ok_or_else(run_options::nothing_written)
 }
 
-/// Runs `compare --assumptions`: prints the best rule set when each assumption is halved and doubled.
+/// Runs `compare --assumptions`: prints the best rule set when each assumption is halved and
+/// doubled.
 ///
 /// # Errors
 /// What is wrong with a scenario, the folder or the machine.
@@ -170,21 +191,34 @@ pub fn assumptions(
     out: Option<&Path>,
 ) -> Result<ExitCode, Failure> {
     let names: Vec<String> = variants.iter().map(Alternative::title).collect();
-    let report = run_with_progress(variants, trials, SCREENING_RUNS, threads, |request, progress| {
-        Ok(brief(request, &STOP, progress)?.map(|results| AssumptionsReport::new(request, &names, &results)))
-    })?;
+    let report =
+        run_with_progress(variants, trials, SCREENING_RUNS, threads, |request, progress| {
+            Ok(brief(request, &STOP, progress)?
+                .map(|results| AssumptionsReport::new(request, &names, &results)))
+        })?;
     let unit = variants[0].scenario.describe_value_unit();
-    let output = Output::from_text(format!("{}\n{unit}\n\n{}", report.summary, aligned_table(&report.table)));
+    let output = Output::from_text(format!(
+        "{}\n{unit}\n\n{}",
+        report.summary,
+        aligned_table(&report.table)
+    ));
     let Some(folder) = out else { return output.print() };
     output.file("assumptions.csv", csv_table(report.table)).deliver(folder, folder)
 }
 
-/// Returns the command that reproduces the page. Absolute paths are reduced to file names, because the page is for other people.
+/// Returns the command that reproduces the page. Absolute paths are reduced to file names, because
+/// the page is for other people.
 fn reproducing_command(args: &Args, priority: Priorities, trials: u64, seed: u64) -> String {
     let bare = |path: &Path| path.file_name().filter(|_| path.is_absolute()).map(PathBuf::from);
-    let names = args.files.scenarios.iter().map(|path| bare(path).unwrap_or_else(|| path.clone()).display().to_string());
+    let names = args
+        .files
+        .scenarios
+        .iter()
+        .map(|path| bare(path).unwrap_or_else(|| path.clone()).display().to_string());
     let line = Line::new("brief").words(names).option("--with", &args.files.with).sets(&args.sets);
-    let line = line.option("--priority", (priority != Priorities::default()).then(|| priority.join(",")));
-    let line = line.option("--for", args.readers.map(|_| "researchers")).flag("--quick", args.quick);
+    let line =
+        line.option("--priority", (priority != Priorities::default()).then(|| priority.join(",")));
+    let line =
+        line.option("--for", args.readers.map(|_| "researchers")).flag("--quick", args.quick);
     line.option("--seed", [seed]).option("--replicates", [trials]).0
 }

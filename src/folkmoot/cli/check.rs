@@ -65,14 +65,17 @@ pub struct Args {
     /// Print the whole scenario with every default filled in
     #[arg(long)]
     resolved: bool,
-    /// List the parameters that affect no metric, varying each in turn over 8 runs with common random numbers
+    /// List the parameters that affect no metric, varying each in turn over 8 runs with common
+    /// random numbers
     #[arg(long, alias = "dead", conflicts_with_all = ["resolved", "schema"])]
     unused: bool,
     /// Print the JSON Schema of scenario files
     #[arg(long, conflicts_with_all = ["scenario", "resolved"])]
     schema: bool,
-    /// Print one JSON object: {name, warnings, notes, untried, parties, proposals, ticks, dates, bytes, loads, runway_months, resolved}, where
-    /// `bytes` is the memory of a run, or with --unused {name, replicates, moved, dead, refused, failed}, or {error: {place, found, expected, hint}}
+    /// Print one JSON object: {name, warnings, notes, untried, parties, proposals, ticks, dates,
+    /// bytes, loads, runway_months, resolved}, where `bytes` is the memory of a run, or with
+    /// --unused {name, replicates, moved, dead, refused, failed}, or {error: {place, found,
+    /// expected, hint}}
     #[arg(long)]
     pub json: bool,
 }
@@ -82,13 +85,16 @@ const INERT_CHECK_RUNS: u64 = 8;
 
 /// Checks the scenario, or prints the schema.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let Some(path) = &args.scenario else { return messages::print(&format!("{:#}\n", json_schema())) };
+    let Some(path) = &args.scenario else {
+        return messages::print(&format!("{:#}\n", json_schema()));
+    };
     if args.unused {
         let name = scenario::load(path, &args.sets)?.name;
         run_options::install_handlers();
         let baseline = Baseline::of_file(path, &args.sets, INERT_CHECK_RUNS)?;
-        let report = InertParametersReport::new(&name, &baseline, run_options::thread_count(None), &STOP)?
-            .ok_or_else(run_options::nothing_written)?;
+        let report =
+            InertParametersReport::new(&name, &baseline, run_options::thread_count(None), &STOP)?
+                .ok_or_else(run_options::nothing_written)?;
         return Output::new(args.json, || render_inert_parameters(&report), || &report).print();
     }
     let (scenario, problems, untried) = Scenario::review(path, &args.sets)?;
@@ -96,43 +102,79 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if !args.json && !problems.is_empty() {
         messages::say_rendered(Problems(problems).render(messages::colour()).trim_end());
     }
-    Output::new(args.json, || report.resolved.clone().unwrap_or_else(|| render_summary(&scenario, &report)), || &report).print()
+    Output::new(
+        args.json,
+        || report.resolved.clone().unwrap_or_else(|| render_summary(&scenario, &report)),
+        || &report,
+    )
+    .print()
 }
 
-/// Describes the scenario's size, what one run needs, and what full approval would ask of cells and money.
+/// Describes the scenario's size, what one run needs, and what full approval would ask of cells and
+/// money.
 fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     let parts = [
-        count(report.parties as usize, "member", "members") + if scenario.evolves() { " on day 0" } else { "" },
+        count(report.parties as usize, "member", "members")
+            + if scenario.evolves() { " on day 0" } else { "" },
         count(scenario.bodies.len(), "body", "bodies"),
         count(scenario.cells.len(), "cell", "cells"),
-        count(scenario.sources.iter().filter(|source| !source.is_motion).count(), "proposal stream", "proposal streams"),
+        count(
+            scenario.sources.iter().filter(|source| !source.is_motion).count(),
+            "proposal stream",
+            "proposal streams",
+        ),
         count(scenario.kinds.len(), "kind of decision", "kinds of decision"),
     ];
     let mut text = format!("{} is valid: {}\n", report.name, parts.join(", "));
     if let Some(versions) = report.versions {
         let changes = count(scenario.live_changes().len(), "change is", "changes are");
-        text += &format!("{changes} switched on, and the rules have {}\n", count(versions, "version", "versions"));
+        text += &format!(
+            "{changes} switched on, and the rules have {}\n",
+            count(versions, "version", "versions")
+        );
     }
     let dates = count(report.dates as usize, "reporting date", "reporting dates");
-    let (ticks, proposals) = (count(report.ticks as usize, "tick", "ticks"), format::fixed(scenario.demand.proposals(), 0));
+    let (ticks, proposals) = (
+        count(report.ticks as usize, "tick", "ticks"),
+        format::fixed(scenario.demand.proposals(), 0),
+    );
     let memory = in_bytes(scenario.demand.bytes());
-    text += &format!("a run has {ticks}, {dates} and about {proposals} proposals, and needs about {memory} of memory\n");
-    let loads: Vec<String> = report.loads.iter().map(|(cell, load)| format!("{cell} {}", format::whole_percent(*load))).collect();
+    text += &format!(
+        "a run has {ticks}, {dates} and about {proposals} proposals, and needs about {memory} of memory\n"
+    );
+    let loads: Vec<String> = report
+        .loads
+        .iter()
+        .map(|(cell, load)| format!("{cell} {}", format::whole_percent(*load)))
+        .collect();
     if !loads.is_empty() {
-        text += &format!("if every proposal were approved, the load on cells would be: {}\n", loads.join(", "));
+        text += &format!(
+            "if every proposal were approved, the load on cells would be: {}\n",
+            loads.join(", ")
+        );
     }
     if let Some(months) = report.runway_months {
         let horizon = scenario.outlook().horizon_months;
         text += if loads.is_empty() { "if every proposal were approved," } else { "and" };
-        let changes = if scenario.live_changes().is_empty() { "" } else { ", if each change came at its earliest" };
-        text += &format!(" the money would last {months:.1} months (a run lasts {horizon:.1} months){changes}\n");
-        if months >= horizon && report.warnings.iter().any(|warning| warning.flaw == Some(Flaw::ShortRunway)) {
+        let changes = if scenario.live_changes().is_empty() {
+            ""
+        } else {
+            ", if each change came at its earliest"
+        };
+        text += &format!(
+            " the money would last {months:.1} months (a run lasts {horizon:.1} months){changes}\n"
+        );
+        if months >= horizon
+            && report.warnings.iter().any(|warning| warning.flaw == Some(Flaw::ShortRunway))
+        {
             text += "but not all of that money is available when work needs it: see the warning\n";
         }
     }
     // An untested stage has no warnings, which must not be read as approval.
     for stage in report.untried.iter().map(|path| crate::text::visible(path)) {
-        text += &format!("not tested: participation in `{stage}`, because the pilot runs make too few decisions there\n");
+        text += &format!(
+            "not tested: participation in `{stage}`, because the pilot runs make too few decisions there\n"
+        );
     }
     text
 }
@@ -141,13 +183,25 @@ fn render_inert_parameters(report: &InertParametersReport) -> String {
     let InertParametersReport { name, replicates, moved, dead, refused, failed } = report;
     let section = |heading: &str, label: &str, parameters: &[TestedParameter]| {
         let line = |TestedParameter { path, value, tried, failure }: &TestedParameter| {
-            format!("  {path} = {value}   {label}: {}\n", failure.clone().unwrap_or_else(|| tried.join(", ")))
+            format!(
+                "  {path} = {value}   {label}: {}\n",
+                failure.clone().unwrap_or_else(|| tried.join(", "))
+            )
         };
         prefixed(&format!("\n{heading}:\n"), &parameters.iter().map(line).collect::<String>())
     };
     let total = moved + dead.len() + refused.len() + failed.len();
-    format!("{name}: {moved} of {total} parameters affect at least one metric ({replicates} runs for each value tested)\n")
-        + &section("Parameters with no effect on any metric in these runs", "values tested", dead)
-        + &section("Parameters not tested, because no other value is valid without further changes", "values rejected", refused)
-        + &section("Parameters for which a run failed (please report this as a bug)", "error", failed)
+    format!(
+        "{name}: {moved} of {total} parameters affect at least one metric ({replicates} runs for each value tested)\n"
+    ) + &section("Parameters with no effect on any metric in these runs", "values tested", dead)
+        + &section(
+            "Parameters not tested, because no other value is valid without further changes",
+            "values rejected",
+            refused,
+        )
+        + &section(
+            "Parameters for which a run failed (please report this as a bug)",
+            "error",
+            failed,
+        )
 }

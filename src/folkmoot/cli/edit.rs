@@ -55,7 +55,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         let text = apply(&name, &file.text, &args.sets)?;
         Scenario::load_text(&args.scenario, &text, &[])?;
         let (preview, seen) = (Preview::new(&file.text, &text), file.bytes().to_vec());
-        if preview.lines.is_empty() || args.dry_run || file.write_if_unchanged(&text, Some(&seen))? {
+        if preview.lines.is_empty()
+            || args.dry_run
+            || file.write_if_unchanged(&text, Some(&seen))?
+        {
             break (preview, warnings);
         }
     };
@@ -65,9 +68,18 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         false if args.dry_run => format!("{name} is unchanged; omit --dry-run to write it"),
         false => format!("wrote {name}"),
     };
-    let lines = || preview.lines.iter().map(|line| format!("{:>4} {} {}\n", line.line, line.sign, line.text)).collect();
+    let lines = || {
+        preview
+            .lines
+            .iter()
+            .map(|line| format!("{:>4} {} {}\n", line.line, line.sign, line.text))
+            .collect()
+    };
     Output::new(args.json, lines, || &preview).print()?;
-    preview.mentions.iter().for_each(|mention| messages::say(&format!("note: {}", mention.message)));
+    preview
+        .mentions
+        .iter()
+        .for_each(|mention| messages::say(&format!("note: {}", mention.message)));
     messages::say(&status);
     Ok(ExitCode::SUCCESS)
 }

@@ -21,15 +21,19 @@ pub struct KeyExample {
     pub after: Option<&'static str>,
 }
 
-/// The scenarios that examples are taken from: whole organisations, and small ones that show one thing.
+/// The scenarios that examples are taken from: whole organisations, and small ones that show one
+/// thing.
 pub fn source_presets() -> impl Iterator<Item = &'static Preset> {
     PRESETS.iter().chain(["mechanisms/", "parts/", ""].into_iter().flat_map(shipped::in_folder))
 }
 
-/// One place in each scenario that uses a term: first where it was written for it, then the shortest.
+/// One place in each scenario that uses a term: first where it was written for it, then the
+/// shortest.
 pub fn for_term(term: &Term) -> Vec<KeyExample> {
     static PARSED_SCENARIOS: LazyLock<Vec<Node>> = LazyLock::new(|| {
-        let read = |preset: &Preset| DeTable::parse(preset.text).expect("shipped scenarios are TOML").into_inner();
+        let read = |preset: &Preset| {
+            DeTable::parse(preset.text).expect("shipped scenarios are TOML").into_inner()
+        };
         source_presets().map(|preset| Node::new(0..0, DeValue::Table(read(preset)))).collect()
     });
     let (words, parts): (Vec<&str>, _) = (term.path.split('.').collect(), term.descendants());
@@ -37,8 +41,14 @@ pub fn for_term(term: &Term) -> Vec<KeyExample> {
         let (path, node) = find_at_path(file, &words)?;
         let value = inline(node, preset.text);
         // An option is written as the value of its key.
-        let line = match term.forms.first().is_some_and(|form| form.starts_with(&format!("{{ {} =", term.name))) {
-            true if path[1].parse::<usize>().is_ok() => format!("{} = [{{ {} = {value} }}]", path[2], path[0]),
+        let line = match term
+            .forms
+            .first()
+            .is_some_and(|form| form.starts_with(&format!("{{ {} =", term.name)))
+        {
+            true if path[1].parse::<usize>().is_ok() => {
+                format!("{} = [{{ {} = {value} }}]", path[2], path[0])
+            }
             true => format!("{} = {{ {} = {value} }}", path[1], path[0]),
             false if path[0].parse::<usize>().is_ok() => format!("{} = [{value}]", path[1]),
             false => format!("{} = {value}", path[0]),
@@ -46,14 +56,19 @@ pub fn for_term(term: &Term) -> Vec<KeyExample> {
         let from_key = path.into_iter().skip_while(|word| !line.starts_with(&format!("{word} =")));
         let path = from_key.reduce(|below, word| format!("{word}.{below}"))?;
         let key = preset.tag("key").unwrap_or_default();
-        let is_used = |part: &&Term| part.name == key && find_at_path(file, &part.path.split('.').collect::<Vec<_>>()).is_some();
-        let is_its_own = key == term.name || preset.tag("rule") == Some(&term.name) || parts.iter().any(is_used);
+        let is_used = |part: &&Term| {
+            part.name == key
+                && find_at_path(file, &part.path.split('.').collect::<Vec<_>>()).is_some()
+        };
+        let is_its_own =
+            key == term.name || preset.tag("rule") == Some(&term.name) || parts.iter().any(is_used);
         let [shows, after] = ["# Shows", "after"].map(|tag| preset.tag(tag).filter(|_| is_its_own));
         let is_nothing = line.trim_end_matches(" }").ends_with("= 0");
         let rank = (key != term.name, !is_its_own, is_nothing, line.len());
         Some((rank, KeyExample { scenario: preset.name, path, line, shows, after }))
     };
-    let mut found: Vec<_> = source_presets().zip(PARSED_SCENARIOS.iter()).filter_map(specimen).collect();
+    let mut found: Vec<_> =
+        source_presets().zip(PARSED_SCENARIOS.iter()).filter_map(specimen).collect();
     found.sort_by_key(|(rank, _)| *rank);
     found.into_iter().map(|(_, specimen)| specimen).collect()
 }
@@ -61,11 +76,15 @@ pub fn for_term(term: &Term) -> Vec<KeyExample> {
 /// The first value at a path with `*` in it, and the way back from there.
 fn find_at_path<'n, 't>(node: &'n Node<'t>, path: &[&str]) -> Option<(Vec<String>, &'n Node<'t>)> {
     let Some((word, rest)) = path.split_first() else { return Some((Vec::new(), node)) };
-    let below = |key: String, node| find_at_path(node, rest).map(|(way, found)| ([way, vec![key]].concat(), found));
+    let below = |key: String, node| {
+        find_at_path(node, rest).map(|(way, found)| ([way, vec![key]].concat(), found))
+    };
     match node.get_ref() {
         DeValue::String(option) => (option == word && rest.is_empty()).then(|| (Vec::new(), node)),
         DeValue::Array(_) if *word != "*" => None,
-        DeValue::Array(list) => list.iter().enumerate().find_map(|(idx, node)| below(idx.to_string(), node)),
+        DeValue::Array(list) => {
+            list.iter().enumerate().find_map(|(idx, node)| below(idx.to_string(), node))
+        }
         _ => entries(node)
             .filter(|(key, _)| *word == "*" || key.get_ref() == word)
             .find_map(|(key, node)| below(key.get_ref().to_string(), node)),
@@ -81,14 +100,23 @@ mod tests {
     #[test]
     fn every_line_of_the_catalogue_may_stand_where_it_is_shown() {
         let mut shown = Vec::new();
-        for (term, specimen) in
-            CATALOGUE.descendants().into_iter().filter_map(|term| Some((term, for_term(term).into_iter().next()?)))
+        for (term, specimen) in CATALOGUE
+            .descendants()
+            .into_iter()
+            .filter_map(|term| Some((term, for_term(term).into_iter().next()?)))
         {
-            let preset = source_presets().find(|preset| preset.name == specimen.scenario).expect("it is shipped");
+            let preset = source_presets()
+                .find(|preset| preset.name == specimen.scenario)
+                .expect("it is shipped");
             let (_, value) = specimen.line.split_once(" = ").expect("a line has a key");
-            let read = Scenario::parse_with("proof", preset.text, &[(specimen.path, value.to_owned())]);
+            let read =
+                Scenario::parse_with("proof", preset.text, &[(specimen.path, value.to_owned())]);
             let (scenario, _) = read.unwrap_or_else(|problems| panic!("{}: {problems}", term.path));
-            assert!(specimen.line.contains(&term.name) && scenario.too_large.is_none(), "{}", term.path);
+            assert!(
+                specimen.line.contains(&term.name) && scenario.too_large.is_none(),
+                "{}",
+                term.path
+            );
             shown.push(term.name.as_str());
         }
         assert_eq!(MECHANISMS.iter().chain(MOVES).find(|key| !shown.contains(key)), None);

@@ -25,8 +25,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let mut program = CommandLine::command().disable_help_subcommand(true);
     program.build();
     let Some(folder) = &args.out else { return messages::print(&render_page(&program).1) };
-    let (names, texts): (Vec<_>, Vec<_>) = std::iter::once(&program).chain(program.get_subcommands()).map(render_page).unzip();
-    NewFiles::claim(folder, &names, true, "")?.write(&Vec::from_iter(texts.iter().map(String::as_bytes)))?;
+    let (names, texts): (Vec<_>, Vec<_>) =
+        std::iter::once(&program).chain(program.get_subcommands()).map(render_page).unzip();
+    NewFiles::claim(folder, &names, true, "")?
+        .write(&Vec::from_iter(texts.iter().map(String::as_bytes)))?;
     messages::say(&format!("wrote the manual pages to {}", folder.display()));
     Ok(ExitCode::SUCCESS)
 }
@@ -37,5 +39,12 @@ fn render_page(command: &Command) -> (String, String) {
     let mut roff = Vec::new();
     man.render(&mut roff).expect("writing to memory cannot fail");
     // The text after the options is already laid out, so `.nf` turns off filling.
-    (man.get_filename(), String::from_utf8_lossy(&roff).replacen(".SH EXTRA\n", ".SH \"EXAMPLES AND NOTES\"\n.nf\n", 1))
+    (
+        man.get_filename(),
+        String::from_utf8_lossy(&roff).replacen(
+            ".SH EXTRA\n",
+            ".SH \"EXAMPLES AND NOTES\"\n.nf\n",
+            1,
+        ),
+    )
 }

@@ -44,20 +44,29 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let parts = Parts::gather(&args.folders)?;
     let (manifest, is_current) = (parts.manifest(), parts.manifest().is_current_model());
     let mut plan = match Plan::load(&parts.experiment(), Overrides::default()) {
-        Err(_) if !is_current => return Err(manifest.model_mismatch(parts.folder(0), "merge these shards").into()),
+        Err(_) if !is_current => {
+            return Err(manifest.model_mismatch(parts.folder(0), "merge these shards").into());
+        }
         plan => plan?,
     };
     parts.fit(&mut plan)?;
     let out = args.out.as_ref().unwrap_or(&args.folders[0]);
     parts.refuse_as_place(out)?;
     if !is_current {
-        messages::say(&format!("note: the shards are results of {}, and so is the merged folder", manifest.describe_model()));
+        messages::say(&format!(
+            "note: the shards are results of {}, and so is the merged folder",
+            manifest.describe_model()
+        ));
     }
     if let commits @ [_, _, ..] = parts.commits().as_slice() {
-        messages::say(&format!("note: the shards have the same model version but different commits: {}", commits.join(", ")));
+        messages::say(&format!(
+            "note: the shards have the same model version but different commits: {}",
+            commits.join(", ")
+        ));
     }
     let how = args.folder_options.how(parts.command(), out);
     let request = SweepRequest { plan: &plan, shard: None, parts: Some(&parts), how };
-    let build = if is_current { String::new() } else { format!("  # with {}", manifest.describe_build()) };
+    let build =
+        if is_current { String::new() } else { format!("  # with {}", manifest.describe_build()) };
     execution::execute(&request, args.json, &format!("{}{build}", parts.command()))
 }

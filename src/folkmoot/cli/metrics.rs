@@ -36,16 +36,26 @@ pub struct Args {
 /// What is wrong with the scenario.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let entries: Vec<Entry> = match &args.scenario {
-        Some(path) => Columns::of(&super::scenario::load(path, &[])?).all().map(column_entry).collect(),
+        Some(path) => {
+            Columns::of(&super::scenario::load(path, &[])?).all().map(column_entry).collect()
+        }
         None => {
-            let always = metrics::all().map(metric_entry).chain(metrics::families().map(metric_entry));
-            always.chain(metrics::optional().map(metric_entry)).chain(metrics::optional_families().map(metric_entry)).collect()
+            let always =
+                metrics::all().map(metric_entry).chain(metrics::families().map(metric_entry));
+            always
+                .chain(metrics::optional().map(metric_entry))
+                .chain(metrics::optional_families().map(metric_entry))
+                .collect()
         }
     };
-    let objects = entries.iter().map(|entry| FIELD_NAMES.into_iter().zip(entry.clone()).collect::<Value>());
+    let objects =
+        entries.iter().map(|entry| FIELD_NAMES.into_iter().zip(entry.clone()).collect::<Value>());
     // Sources are for programs: a table has no room for them.
-    let rows = std::iter::once(FIELD_NAMES.map(str::to_owned)).chain(entries.clone()).map(|[cells @ .., _]| cells);
-    Output::new(args.json, || number_format::aligned_table(rows), || objects.collect::<Value>()).print()
+    let rows = std::iter::once(FIELD_NAMES.map(str::to_owned))
+        .chain(entries.clone())
+        .map(|[cells @ .., _]| cells);
+    Output::new(args.json, || number_format::aligned_table(rows), || objects.collect::<Value>())
+        .print()
 }
 
 /// The fields listed for each metric.
@@ -54,14 +64,29 @@ const FIELD_NAMES: [&str; 6] = ["id", "unit", "better", "when", "definition", "s
 /// One metric's values of [`FIELD_NAMES`].
 type Entry = [String; 6];
 
-fn build_entry(id: &str, (in_unit, better, has_series): (Unit, Better, bool), definition: &str, source: &str) -> Entry {
+fn build_entry(
+    id: &str,
+    (in_unit, better, has_series): (Unit, Better, bool),
+    definition: &str,
+    source: &str,
+) -> Entry {
     [id, unit(in_unit), direction(better), when(has_series), definition, source].map(str::to_owned)
 }
 
 fn metric_entry<F: Copy>(metric: &metrics::Metric<F>) -> Entry {
-    build_entry(metric.id, (metric.unit, metric.better, metric.value.at_date().is_some()), metric.definition, metric.source)
+    build_entry(
+        metric.id,
+        (metric.unit, metric.better, metric.value.at_date().is_some()),
+        metric.definition,
+        metric.source,
+    )
 }
 
 fn column_entry(column: &Column) -> Entry {
-    build_entry(&column.id, (column.unit, column.better, column.has_series()), &column.definition, column.source)
+    build_entry(
+        &column.id,
+        (column.unit, column.better, column.has_series()),
+        &column.definition,
+        column.source,
+    )
 }

@@ -1,8 +1,9 @@
-//! The command line: one file or folder per command. Data goes to standard output, messages to standard error. Shared code is in
-//! `arguments` (options, usage errors), `reports` (text) and `terminal` (output, progress, signals, failures).
+//! The command line: one file or folder per command. Data goes to standard output, messages to
+//! standard error. Shared code is in `arguments` (options, usage errors), `reports` (text) and
+//! `terminal` (output, progress, signals, failures).
 //!
-//! Exit codes: 0 success, 1 failure, 2 invalid input, 3 some runs failed and the rest are complete, 4 a limit of `stress --gate`
-//! is not met, 130 interrupted and resumable.
+//! Exit codes: 0 success, 1 failure, 2 invalid input, 3 some runs failed and the rest are complete,
+//! 4 a limit of `stress --gate` is not met, 130 interrupted and resumable.
 
 mod arguments;
 mod brief;
@@ -41,7 +42,10 @@ mod workbench;
 use crate::folder::{BUILD, Build};
 use crate::report::{command_line, number_format};
 use crate::runs::MODEL_VERSION;
-use arguments::{help, new_files::NewFiles, plot_option, result_folders, run_options, scenario, usage_errors, variant};
+use arguments::{
+    help, new_files::NewFiles, plot_option, result_folders, run_options, scenario, usage_errors,
+    variant,
+};
 use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use failure::Failure;
@@ -68,7 +72,8 @@ Exit codes: 0 success, 1 failure, 2 invalid arguments or input,
 3 some runs failed and the rest are complete, 130 interrupted (continue with `--resume`).";
 
 /// The exit code that only `stress` has.
-const GATE_EXIT_CODE: &str = "`stress --gate` exits with 4 when a limit is exceeded or cannot be shown to hold.";
+const GATE_EXIT_CODE: &str =
+    "`stress --gate` exits with 4 when a limit is exceeded or cannot be shown to hold.";
 
 /// Simulate a governance rule set before you adopt it.
 #[derive(Parser)]
@@ -78,7 +83,8 @@ struct CommandLine {
     verb: Verb,
 }
 
-/// The commands, each also listed in a group of `help.rs`. The module of each has its `Args` and a `run` that takes them.
+/// The commands, each also listed in a group of `help.rs`. The module of each has its `Args` and a
+/// `run` that takes them.
 macro_rules! verbs {
     ($($verb:ident: $module:ident,)*) => {
         #[derive(Subcommand)]
@@ -133,8 +139,11 @@ const BAD_REQUEST_EXIT_CODE: u8 = 2;
 /// Does what the command line says.
 pub fn main() -> ExitCode {
     // The `folkmoot` program has already set the commit of its checkout; this is for other callers.
-    let build =
-        Build { commit: env!("FOLKMOOT_PACKAGED_COMMIT"), rustc: env!("FOLKMOOT_RUSTC"), target: env!("FOLKMOOT_TARGET") };
+    let build = Build {
+        commit: env!("FOLKMOOT_PACKAGED_COMMIT"),
+        rustc: env!("FOLKMOOT_RUSTC"),
+        target: env!("FOLKMOOT_TARGET"),
+    };
     BUILD.get_or_init(|| build);
     match parse_command_line() {
         Ok((verb, json)) => verb.run().unwrap_or_else(|failure| failure.tell(json)),
@@ -144,9 +153,12 @@ pub fn main() -> ExitCode {
 
 /// The verb of the command line, and whether it was given `--json`, which not all of them have.
 fn parse_command_line() -> Result<(Verb, bool), clap::Error> {
-    let line = help::group_commands(CommandLine::command()).version(version_text()).try_get_matches()?;
+    let line =
+        help::group_commands(CommandLine::command()).version(version_text()).try_get_matches()?;
     line.subcommand().into_iter().for_each(|(_, args)| plot_option::record_choice(args));
-    let json = line.subcommand().is_some_and(|(_, args)| matches!(args.try_get_one::<bool>("json"), Ok(Some(true))));
+    let json = line
+        .subcommand()
+        .is_some_and(|(_, args)| matches!(args.try_get_one::<bool>("json"), Ok(Some(true))));
     Ok((CommandLine::from_arg_matches(&line)?.verb, json))
 }
 
@@ -159,18 +171,28 @@ fn version_text() -> &'static str {
     &VERSION_TEXT
 }
 
-/// The arguments of a verb that is asked of a folder with these options, and with what it does unless it is told otherwise.
-fn default_args<A: clap::Args, O: Into<OsString>>(options: impl IntoIterator<Item = O>, folder: &Path) -> A {
+/// The arguments of a verb that is asked of a folder with these options, and with what it does
+/// unless it is told otherwise.
+fn default_args<A: clap::Args, O: Into<OsString>>(
+    options: impl IntoIterator<Item = O>,
+    folder: &Path,
+) -> A {
     let line = options.into_iter().map(Into::<OsString>::into).chain(["--".into(), folder.into()]);
     let verb = A::augment_args(clap::Command::new("usual").no_binary_name(true));
-    verb.try_get_matches_from(line).and_then(|found| A::from_arg_matches(&found)).expect("a folder and known options are enough")
+    verb.try_get_matches_from(line)
+        .and_then(|found| A::from_arg_matches(&found))
+        .expect("a folder and known options are enough")
 }
 
 /// Help, the version, or a line that makes no sense.
 fn report_parse_error(error: &clap::Error) -> ExitCode {
     if error.use_stderr() && error.kind() != ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand {
-        let verb = std::env::args_os().nth(1).and_then(|word| word.into_string().ok()).filter(|word| !word.starts_with('-'));
-        return usage_errors::failure(error, verb.as_deref()).tell(std::env::args_os().any(|arg| arg == "--json"));
+        let verb = std::env::args_os()
+            .nth(1)
+            .and_then(|word| word.into_string().ok())
+            .filter(|word| !word.starts_with('-'));
+        return usage_errors::failure(error, verb.as_deref())
+            .tell(std::env::args_os().any(|arg| arg == "--json"));
     }
     // A closed pipe is the reader's way of having seen enough.
     let _ = error.print();

@@ -1,4 +1,5 @@
-//! `folkmoot plot`: draws plots from the tables of a result folder, or compares the rule sets of several.
+//! `folkmoot plot`: draws plots from the tables of a result folder, or compares the rule sets of
+//! several.
 
 use super::command_line::Line;
 use super::{Failure, Output, messages, result_folders};
@@ -85,23 +86,41 @@ fn parse_plot_kind(text: &str) -> Result<Kind, String> {
 /// Draws the plots.
 ///
 /// # Errors
-/// When it is no finished result folder, an axis or a metric is not there, a kind that was asked for does not fit, or the disk
-/// refuses.
+/// When it is no finished result folder, an axis or a metric is not there, a kind that was asked
+/// for does not fit, or the disk refuses.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if !args.others.is_empty() || args.out.is_some() {
         return compare_folders(args, args.out.as_deref().unwrap_or(Path::new("output/rule_sets")));
     }
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
-    let data = plot_data(&tables, &args.metrics, &args.by, args.front.as_deref(), reproducing_command(args, &tables))?;
+    let data = plot_data(
+        &tables,
+        &args.metrics,
+        &args.by,
+        args.front.as_deref(),
+        reproducing_command(args, &tables),
+    )?;
     let is_default = args.metrics.is_empty() && args.by.is_empty() && args.worlds.is_empty();
-    let levers = Some("levers").filter(|_| is_default && args.folder.join("plots/levers.svg").exists());
+    let levers =
+        Some("levers").filter(|_| is_default && args.folder.join("plots/levers.svg").exists());
     let mut report = PlotReport::without_duplicates(&data, &args.kinds, &args.folder, levers)?;
-    let to_files = |(kind, drawn): (Kind, _)| result_folders::plot_files(&format!("plots/{}", kind.word()), drawn);
+    let to_files = |(kind, drawn): (Kind, _)| {
+        result_folders::plot_files(&format!("plots/{}", kind.word()), drawn)
+    };
     let files: Vec<_> = report.drawings.drain(..).flat_map(to_files).collect();
     let is_written = result_folders::write_derived(&args.folder, &files, true);
-    report.written = files.iter().filter(|_| is_written).map(|(name, _)| args.folder.join(name).display().to_string()).collect();
+    report.written = files
+        .iter()
+        .filter(|_| is_written)
+        .map(|(name, _)| args.folder.join(name).display().to_string())
+        .collect();
     // The titles state the findings, so they are printed if the plots could not be written.
-    Output::new(args.json, || if is_written { String::new() } else { report.titles.join("\n") + "\n" }, || &report).print()?;
+    Output::new(
+        args.json,
+        || if is_written { String::new() } else { report.titles.join("\n") + "\n" },
+        || &report,
+    )
+    .print()?;
     for SkippedPlot { kind, needs, found } in report.skipped.iter().filter(|_| !args.json) {
         messages::say(&format!("not drawn: {kind}, which needs {needs}; found {found}"));
     }
@@ -112,8 +131,14 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 fn compare_folders(args: &Args, out: &Path) -> Result<ExitCode, Failure> {
     refuse_results(out)?;
     let open = |folder| Ok((folder, result_folders::open_tables(PathBuf::as_path(folder), &[])?));
-    let folders = [&args.folder].into_iter().chain(&args.others).map(open).collect::<Result<Vec<_>, Failure>>()?;
-    let command = Line::new("plot").words(folders.iter().map(|(_, tables)| result_folders::default_folder(&tables.about.name))).0;
+    let folders = [&args.folder]
+        .into_iter()
+        .chain(&args.others)
+        .map(open)
+        .collect::<Result<Vec<_>, Failure>>()?;
+    let command = Line::new("plot")
+        .words(folders.iter().map(|(_, tables)| result_folders::default_folder(&tables.about.name)))
+        .0;
     let (mut report, mut files) = (PlotReport::default(), Vec::new());
     for (stem, picture) in rule_set_plots(&folders, &command)? {
         let drawing = picture.draw()?;
@@ -130,6 +155,8 @@ fn compare_folders(args: &Args, out: &Path) -> Result<ExitCode, Failure> {
 
 /// Returns the command that reproduces the plots.
 fn reproducing_command(args: &Args, tables: &Tables) -> String {
-    let line = Line::new("plot").words([result_folders::default_folder(&tables.about.name)]).list("--metrics", &args.metrics);
+    let line = Line::new("plot")
+        .words([result_folders::default_folder(&tables.about.name)])
+        .list("--metrics", &args.metrics);
     line.list("--by", &args.by).list("--worlds", &args.worlds).option("--front", &args.front).0
 }

@@ -63,41 +63,68 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let origin = Origin::of(&folder)?;
     run_options::install_handlers();
     if args.trace {
-        let Some((point, replicate)) = locate_run(&origin, &row, &STOP)? else { return Ok(ExitCode::from(130)) };
+        let Some((point, replicate)) = locate_run(&origin, &row, &STOP)? else {
+            return Ok(ExitCode::from(130));
+        };
         note_version_mismatch(&origin);
-        let scenario = Scenario { name: origin.manifest.name.clone(), ..origin.plan.points[point].scenario.clone() };
-        return messages::print(&trace_text::render_trace(&scenario, replicate, &args.narrow, args.json)?);
+        let scenario = Scenario {
+            name: origin.manifest.name.clone(),
+            ..origin.plan.points[point].scenario.clone()
+        };
+        return messages::print(&trace_text::render_trace(
+            &scenario,
+            replicate,
+            &args.narrow,
+            args.json,
+        )?);
     }
-    let Some(report) = ReplayReport::new(&origin, &row, &STOP)? else { return Ok(ExitCode::from(130)) };
+    let Some(report) = ReplayReport::new(&origin, &row, &STOP)? else {
+        return Ok(ExitCode::from(130));
+    };
     note_version_mismatch(&origin);
-    Output::new(args.json, || render_replay(args, &origin, row.line, &report), || &report).print()?;
+    Output::new(args.json, || render_replay(args, &origin, row.line, &report), || &report)
+        .print()?;
     Ok(if report.same { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 fn note_version_mismatch(origin: &Origin) {
     if !origin.same_version() {
         let model = origin.manifest.describe_model();
-        messages::say(&format!("note: this run is a result of {model}; the model of this build gives the same values"));
+        messages::say(&format!(
+            "note: this run is a result of {model}; the model of this build gives the same values"
+        ));
     }
 }
 
 fn render_replay(args: &Args, origin: &Origin, line: u64, report: &ReplayReport) -> String {
     let id = &report.run_id;
-    let mut text = format!("{}, run {id}: replicate {} of point {}\n", origin.manifest.name, report.replicate, report.point);
+    let mut text = format!(
+        "{}, run {id}: replicate {} of point {}\n",
+        origin.manifest.name, report.replicate, report.point
+    );
     text.extend(report.axes.iter().map(|(path, value)| format!("  {path} = {value}\n")));
     if report.status != Status::Ok.word() {
         text += &format!("\nIts status is `{}`: {}\n", report.status, report.note);
     }
-    text +=
-        &run_text::render_single_run(&origin.plan.columns, &report.metrics.iter().map(|(_, value)| *value).collect::<Vec<_>>());
+    text += &run_text::render_single_run(
+        &origin.plan.columns,
+        &report.metrics.iter().map(|(_, value)| *value).collect::<Vec<_>>(),
+    );
     let line = format!("line {line} of {}", origin.folder.join(RUNS).display());
     text += &match &report.agreement {
         Agreement::Same => format!("\nThe result matches {line} byte for byte.\n"),
-        Agreement::OutOfTime => format!("\n{} records that the run exceeded its time limit.\n", capital(&line)),
+        Agreement::OutOfTime => {
+            format!("\n{} records that the run exceeded its time limit.\n", capital(&line))
+        }
         Agreement::Differs(Difference { column, expected, found, .. }) => {
-            format!("\nThe result differs from {line} in column {column}: expected `{expected}`, found `{found}`\n")
+            format!(
+                "\nThe result differs from {line} in column {column}: expected `{expected}`, found `{found}`\n"
+            )
         }
     };
-    let trace = Line::new("replay").words([id]).words(args.folder.as_ref().map(|folder| folder.display())).flag("--trace", true);
+    let trace = Line::new("replay")
+        .words([id])
+        .words(args.folder.as_ref().map(|folder| folder.display()))
+        .flag("--trace", true);
     text + &format!("To see its events: {}\n", trace.0)
 }

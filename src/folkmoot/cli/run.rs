@@ -83,9 +83,11 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let replicates = args.replicates.unwrap_or(u64::from(scenario.replicates));
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&scenario.name));
     let command = reproducing_command(args, &file_name(&args.scenario), &scenario, replicates).0;
-    let request = RunRequest { scenario: &scenario, replicates, how: args.running.how(&command, &out) };
+    let request =
+        RunRequest { scenario: &scenario, replicates, how: args.running.how(&command, &out) };
     run_options::install_handlers();
-    let n_repeats = u64::from(!scenario.without.is_empty()) + u64::from(scenario.studies_rule_under_attack());
+    let n_repeats =
+        u64::from(!scenario.without.is_empty()) + u64::from(scenario.studies_rule_under_attack());
     let mut bar = Bar::new(replicates + n_repeats * replicates.min(BESIDE));
     let ended = run_scenario(&request, &STOP, &mut |progress| bar.update(progress));
     bar.end(|_| Identity::of(&scenario.resolved).point, &out);
@@ -93,12 +95,23 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         Conclusion::Finished(finished) => (finished, false),
         Conclusion::Already(finished) => (finished, true),
         Conclusion::Stopped(runs) => {
-            let but = if runs.total() == replicates { " (the runs without the rule in question are unfinished)" } else { "" };
+            let but = if runs.total() == replicates {
+                " (the runs without the rule in question are unfinished)"
+            } else {
+                ""
+            };
             let hint = run_options::resume_hint(args.running.folder_options.force);
-            return Err(run_options::interrupted(runs.total(), &format!("{replicates} runs{but}"), &out, &hint));
+            return Err(run_options::interrupted(
+                runs.total(),
+                &format!("{replicates} runs{but}"),
+                &out,
+                &hint,
+            ));
         }
     };
-    let again = reproducing_command(args, &args.scenario.to_string_lossy(), &scenario, replicates).out(args.out.as_deref()).0;
+    let again = reproducing_command(args, &args.scenario.to_string_lossy(), &scenario, replicates)
+        .out(args.out.as_deref())
+        .0;
     let report = RunReport::new(&scenario, &finished);
     let text = || match args.all {
         true => run_text::render(&report, &scenario, &again),
@@ -108,9 +121,13 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     run_options::report_completion(&out, already, &finished.runs, finished.undrawn)
 }
 
-/// The command that gives the same results: no threads, no folder, no resuming. In files the scenario goes by its bare name,
-/// because a result does not depend on where it was made.
+/// The command that gives the same results: no threads, no folder, no resuming. In files the
+/// scenario goes by its bare name, because a result does not depend on where it was made.
 fn reproducing_command(args: &Args, file: &str, scenario: &Scenario, replicates: u64) -> Line {
     let sets = args.sets.iter().filter(|(path, _)| path != "seed" && path != "replicates");
-    Line::new("run").words([file]).sets(sets).option("--seed", [scenario.seed]).option("--replicates", [replicates])
+    Line::new("run")
+        .words([file])
+        .sets(sets)
+        .option("--seed", [scenario.seed])
+        .option("--replicates", [replicates])
 }

@@ -39,10 +39,16 @@ pub struct Args {
 #[cfg(feature = "serve")]
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let threads = super::run_options::thread_count(args.threads);
-    super::workbench::run(&args.path, args.port.unwrap_or(0), !args.no_open, threads).map(|()| ExitCode::SUCCESS)
+    super::workbench::run(&args.path, args.port.unwrap_or(0), !args.no_open, threads)
+        .map(|()| ExitCode::SUCCESS)
 }
 
 #[cfg(not(feature = "serve"))]
 pub fn run(_: &Args) -> Result<ExitCode, Failure> {
-    Err(Failure::wrong("serve", "a build without it", "a build with the workbench", "install with the default feature `serve`"))
+    Err(Failure::wrong(
+        "serve",
+        "a build without it",
+        "a build with the workbench",
+        "install with the default feature `serve`",
+    ))
 }

@@ -1,4 +1,5 @@
-//! The TOML files under `scenarios/`, embedded by the build script so that an installed program has them.
+//! The TOML files under `scenarios/`, embedded by the build script so that an installed program has
+//! them.
 
 use crate::scenario::Preset;
 
@@ -29,15 +30,27 @@ pub static FILES: &[Shipped] = &include!(concat!(env!("OUT_DIR"), "/shipped.rs")
 /// The sections of `folkmoot new --list`: folder, kind of its files, heading.
 pub const SECTIONS: [(&str, Kind, &str); 13] = [
     ("", Kind::Scenario, "Organisations to start from"),
-    ("library/models/", Kind::Scenario, "General models of governance, with the people, work and money of `partnership`"),
+    (
+        "library/models/",
+        Kind::Scenario,
+        "General models of governance, with the people, work and money of `partnership`",
+    ),
     ("library/settings/", Kind::Scenario, "Typical settings"),
     ("library/organisations/", Kind::Scenario, "Real organisations, after their published rules"),
     ("mechanisms/", Kind::Scenario, "Small scenarios that show one rule"),
     ("parts/", Kind::Scenario, "Small scenarios that show members, money and attacks"),
     ("history/", Kind::Scenario, "Historical attacks"),
-    ("experiments/patterns/organisations/", Kind::Scenario, "Scenarios of the experiments on known patterns"),
+    (
+        "experiments/patterns/organisations/",
+        Kind::Scenario,
+        "Scenarios of the experiments on known patterns",
+    ),
     ("bench/", Kind::Scenario, "Scenarios for measuring speed"),
-    ("experiments/", Kind::Experiment, "Experiments for `folkmoot sweep`, each written with its scenarios"),
+    (
+        "experiments/",
+        Kind::Experiment,
+        "Experiments for `folkmoot sweep`, each written with its scenarios",
+    ),
     ("experiments/patterns/", Kind::Experiment, "Experiments on known patterns"),
     ("history/experiments/", Kind::Experiment, "Experiments on historical attacks"),
     ("gate/", Kind::Limits, "Limits for `folkmoot stress --gate`"),
@@ -56,7 +69,10 @@ pub fn in_folder(folder: &'static str) -> impl Iterator<Item = &'static Preset> 
 impl Shipped {
     /// What the file is for.
     pub fn kind(&self) -> Kind {
-        SECTIONS.iter().find(|(folder, ..)| *folder == self.folder).map_or(Kind::Scenario, |(_, kind, _)| *kind)
+        SECTIONS
+            .iter()
+            .find(|(folder, ..)| *folder == self.folder)
+            .map_or(Kind::Scenario, |(_, kind, _)| *kind)
     }
 
     /// The file name that `folkmoot new` uses by default.
@@ -64,23 +80,36 @@ impl Shipped {
         format!("{}.toml", self.preset.name)
     }
 
-    /// The scenarios that an experiment sweeps, each with the path that names it; none for other files.
+    /// The scenarios that an experiment sweeps, each with the path that names it; none for other
+    /// files.
     pub fn scenarios(&self) -> Vec<(String, &'static Shipped)> {
-        let paths = match self.preset.text.parse::<toml::Table>().ok().and_then(|mut table| table.remove("scenario")) {
+        let paths = match self
+            .preset
+            .text
+            .parse::<toml::Table>()
+            .ok()
+            .and_then(|mut table| table.remove("scenario"))
+        {
             Some(toml::Value::Array(paths)) => paths,
             path => Vec::from_iter(path),
         };
-        let find = |path: &str| Some((path.to_owned(), find_by_name(path.rsplit('/').next()?.strip_suffix(".toml")?)?));
+        let find = |path: &str| {
+            Some((path.to_owned(), find_by_name(path.rsplit('/').next()?.strip_suffix(".toml")?)?))
+        };
         paths.iter().filter_map(|path| find(path.as_str()?)).collect()
     }
 
-    /// The text to write. Paths to other shipped files, in the key `scenario` and in comments, become file names in one folder.
+    /// The text to write. Paths to other shipped files, in the key `scenario` and in comments,
+    /// become file names in one folder.
     pub fn text(&self) -> String {
         let mut text = self.preset.text.to_owned();
         for (path, scenario) in self.scenarios() {
             text = text.replace(&format!("\"{path}\""), &format!("\"{}\"", scenario.file_name()));
         }
-        let repository_path = |file: &Shipped| format!("scenarios/{}{}", file.folder, file.base_name);
-        FILES.iter().fold(text, |text, other| text.replace(&repository_path(other), &other.file_name()))
+        let repository_path =
+            |file: &Shipped| format!("scenarios/{}{}", file.folder, file.base_name);
+        FILES
+            .iter()
+            .fold(text, |text, other| text.replace(&repository_path(other), &other.file_name()))
     }
 }

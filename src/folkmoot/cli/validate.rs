@@ -30,7 +30,8 @@ const PUBLISHED_VECTORS: &str = include_str!("../../../tests/vectors/published.j
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// File of test vectors, schema `folkmoot-vectors/1` [default: the published vectors built into the program]
+    /// File of test vectors, schema `folkmoot-vectors/1`
+    /// [default: the published vectors built into the program]
     #[arg(long, value_name = "FILE")]
     pub vectors: Option<PathBuf>,
     /// Print one JSON object instead of a table
@@ -43,33 +44,69 @@ pub struct Args {
 /// # Errors
 /// If the file is unreadable or invalid, or the output cannot be written.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let file = args.vectors.as_ref().map_or_else(|| "the built-in vectors".to_owned(), |path| path.display().to_string());
-    let text = args.vectors.as_ref().map_or_else(|| Ok(PUBLISHED_VECTORS.to_owned()), |path| Limit::SMALL.read_text(path));
+    let file = args
+        .vectors
+        .as_ref()
+        .map_or_else(|| "the built-in vectors".to_owned(), |path| path.display().to_string());
+    let text = args
+        .vectors
+        .as_ref()
+        .map_or_else(|| Ok(PUBLISHED_VECTORS.to_owned()), |path| Limit::SMALL.read_text(path));
     let text = text.map_err(|error| match TooLarge::of(&error) {
         Some(size) => Failure::wrong(&file, &size.found, &size.expected, size.hint),
-        None => Failure::wrong(&file, &error.to_string(), "a readable file of test vectors", "check the path after `--vectors`"),
+        None => Failure::wrong(
+            &file,
+            &error.to_string(),
+            "a readable file of test vectors",
+            "check the path after `--vectors`",
+        ),
     })?;
-    let malformed =
-        |error: &VectorError| Failure::wrong(&format!("{file}: {}", error.place), &error.found, &error.expected, &error.hint);
+    let malformed = |error: &VectorError| {
+        Failure::wrong(
+            &format!("{file}: {}", error.place),
+            &error.found,
+            &error.expected,
+            &error.hint,
+        )
+    };
     let report = ValidateReport::new(&text).map_err(|error| malformed(&error))?;
     Output::new(args.json, || render_report(&report), || &report).print()?;
     let invalid: Vec<&VectorError> = report.kinds.iter().flat_map(|kind| &kind.refused).collect();
     invalid.iter().filter(|_| !args.json).for_each(|error| _ = malformed(error).tell(false));
-    Ok(ExitCode::from(if invalid.is_empty() { u8::from(report.failed > 0) } else { BAD_REQUEST_EXIT_CODE }))
+    Ok(ExitCode::from(if invalid.is_empty() {
+        u8::from(report.failed > 0)
+    } else {
+        BAD_REQUEST_EXIT_CODE
+    }))
 }
 
 fn render_report(ValidateReport { kinds, passed, failed, not_covered }: &ValidateReport) -> String {
-    let header = ["kind", "checked against", "passed", "failed", "not covered", ""].map(str::to_owned);
+    let header =
+        ["kind", "checked against", "passed", "failed", "not covered", ""].map(str::to_owned);
     let rows = kinds.iter().map(|kind| {
         let count = |n: usize| if n == 0 { "-".to_owned() } else { n.to_string() };
         let [passed, failed, not_covered] = [kind.passed, kind.failed, kind.not_covered].map(count);
-        [kind.kind.clone(), kind.answered_by.to_owned(), passed, failed, not_covered, kind.note.clone()]
+        [
+            kind.kind.clone(),
+            kind.answered_by.to_owned(),
+            passed,
+            failed,
+            not_covered,
+            kind.note.clone(),
+        ]
     });
     let mut text = number_format::aligned_table(std::iter::once(header).chain(rows));
-    for Mismatch { id, key, expected, got, source } in kinds.iter().flat_map(|kind| &kind.mismatches) {
+    for Mismatch { id, key, expected, got, source } in
+        kinds.iter().flat_map(|kind| &kind.mismatches)
+    {
         let got = got.as_ref().map_or_else(|| "no such output".to_owned(), Value::to_string);
-        text += &format!("\n{id}: {key}\n  expected  {expected}\n  got       {got}\n  source    {source}\n");
+        text += &format!(
+            "\n{id}: {key}\n  expected  {expected}\n  got       {got}\n  source    {source}\n"
+        );
     }
     let n = passed + failed + not_covered;
-    text + &format!("\n{n} vectors of {} kinds: {passed} passed, {failed} failed, {not_covered} not covered\n", kinds.len())
+    text + &format!(
+        "\n{n} vectors of {} kinds: {passed} passed, {failed} failed, {not_covered} not covered\n",
+        kinds.len()
+    )
 }

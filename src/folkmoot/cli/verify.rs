@@ -70,7 +70,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let threads = run_options::thread_count(args.threads);
     let request = VerifyRequest { origin: &origin, sample: args.sample, seed: args.seed, threads };
     let report = VerifyReport::new(&request, &STOP)?.ok_or_else(run_options::nothing_written)?;
-    Output::new(args.json, || render_report(&report, &origin.manifest, args.seed), || &report).print()?;
+    Output::new(args.json, || render_report(&report, &origin.manifest, args.seed), || &report)
+        .print()?;
     Ok(match (report.files, report.differing.is_empty()) {
         (Files::Changed, _) => ExitCode::FAILURE,
         (_, true) => ExitCode::SUCCESS,
@@ -82,12 +83,17 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 fn render_report(report: &VerifyReport, manifest: &Manifest, seed: u64) -> String {
     let mut text = format!("{}: `{}`, {}\n", report.folder, report.name, report.status);
     if !report.same_model {
-        text +=
-            &format!("version  written by {}; this build has model version {}\n", manifest.describe_model(), report.this_version);
+        text += &format!(
+            "version  written by {}; this build has model version {}\n",
+            manifest.describe_model(),
+            report.this_version
+        );
     }
     text += match report.files {
         Files::Same => "files    unchanged\n",
-        Files::Changed => "files    CHANGED since they were written: they do not match the hash in manifest.json\n",
+        Files::Changed => {
+            "files    CHANGED since they were written: they do not match the hash in manifest.json\n"
+        }
         Files::Unfinished => "files    incomplete: only rows can be checked\n",
     };
     if !report.same_model && !report.differing.is_empty() {
@@ -102,11 +108,17 @@ fn render_report(report: &VerifyReport, manifest: &Manifest, seed: u64) -> Strin
     };
     text += &format!("rows     {compared} of {} rerun (seed {seed}): {outcome}\n", report.rows);
     if report.left_out > 0 {
-        text += &format!("         {} of the sample exceeded the time limit and were skipped\n", report.left_out);
+        text += &format!(
+            "         {} of the sample exceeded the time limit and were skipped\n",
+            report.left_out
+        );
     }
     for row in report.differing.iter().take(MAX_LISTED_MISMATCHES) {
         let Difference { line, column, found, expected, .. } = &row.difference;
-        text += &format!("\nline {line}, column {column}: expected `{expected}`, found `{found}`\n  {}\n", row.replay);
+        text += &format!(
+            "\nline {line}, column {column}: expected `{expected}`, found `{found}`\n  {}\n",
+            row.replay
+        );
     }
     text + &prefixed("\n", &more_line(report.differing.len(), MAX_LISTED_MISMATCHES, "more"))
 }

@@ -1,9 +1,11 @@
-//! Pointers to the manual, which is in the `docs` folder of the repository and starts at `docs/README.md`.
+//! Pointers to the manual, which is in the `docs` folder of the repository and starts at
+//! `docs/README.md`.
 
 /// Writing a scenario: see `docs/guides/write-a-scenario.md` and `docs/reference/rules.md`.
 pub mod writing {}
 
-/// Comparing rule sets and measuring power: see `docs/guides/compare-rule-sets.md` and `docs/guides/voting-power.md`.
+/// Comparing rule sets and measuring power: see `docs/guides/compare-rule-sets.md` and
+/// `docs/guides/voting-power.md`.
 pub mod comparing {}
 
 /// Searching for attacks: see `docs/guides/stress-test.md` and `docs/reference/attacks.md`.
@@ -23,19 +25,22 @@ pub mod explaining {}
 
 /// Result tables in other tools: see also `docs/guides/analyse-results.md`.
 ///
-/// These scripts read a result folder in pandas, polars, DuckDB and R, and compute the same means as `folkmoot summarize`:
+/// These scripts read a result folder in pandas, polars, DuckDB and R, and compute the same means
+/// as `folkmoot summarize`:
 ///
 #[doc = concat!("```python\n", include_str!("../../../tests/python/read_pandas.py"), "```")]
 #[doc = concat!("```python\n", include_str!("../../../tests/python/read_polars.py"), "```")]
 #[doc = concat!("```python\n", include_str!("../../../tests/python/read_duckdb.py"), "```")]
 #[doc = concat!("```r\n", include_str!("../../../tests/r/read.R"), "```")]
 ///
-/// An engine for exploratory modelling can drive the program as a black box. This script does so with EMA Workbench:
+/// An engine for exploratory modelling can drive the program as a black box. This script does so
+/// with EMA Workbench:
 ///
 #[doc = concat!("```python\n", include_str!("../../../tests/python/ema_black_box.py"), "```")]
 pub mod other_tools {}
 
-/// Size limits, browsers, signals and file systems: see `docs/reference/limits.md` and `docs/reference/environment.md`.
+/// Size limits, browsers, signals and file systems: see `docs/reference/limits.md` and
+/// `docs/reference/environment.md`.
 pub mod environment {}
 
 #[cfg(doctest)]

@@ -1,9 +1,11 @@
-//! The reports of `folkmoot brief` and `folkmoot compare --assumptions`: which rule set to choose, and what would change the choice.
+//! The reports of `folkmoot brief` and `folkmoot compare --assumptions`: which rule set to choose,
+//! and what would change the choice.
 //!
-//! [`crate::experiment::brief`] runs the simulations, and [`crate::export::brief::html`] renders the page.
+//! [`crate::experiment::brief`] runs the simulations, and [`crate::export::brief::html`] renders
+//! the page.
 
 #[doc(inline)]
 pub use folkmoot_study::export::brief::report::{
-    Advice, AssumptionsReport, BriefReport, CriterionReport, CriterionValue, OtherOrder, PageOptions, Reversal,
-    SensitivityFindings,
+    Advice, AssumptionsReport, BriefReport, CriterionReport, CriterionValue, OtherOrder,
+    PageOptions, Reversal, SensitivityFindings,
 };

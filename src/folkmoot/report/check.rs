@@ -1,4 +1,5 @@
-//! Reports of `folkmoot check`: a valid scenario's warnings and size, and its parameters that have no effect.
+//! Reports of `folkmoot check`: a valid scenario's warnings and size, and its parameters that have
+//! no effect.
 
 use crate::error::Error;
 use crate::experiment::counterfactual;
@@ -34,30 +35,41 @@ pub struct CheckReport {
     /// Each cell's name and its work as a share of its capacity, if every proposal were approved.
     #[serde(serialize_with = "super::json::serialize_pairs")]
     pub loads: Vec<(String, f64)>,
-    /// Months until the money above the reserve runs out, if every proposal were approved; `None` if it never does.
+    /// Months until the money above the reserve runs out, if every proposal were approved; `None`
+    /// if it never does.
     pub runway_months: Option<f64>,
     /// The scenario with every default filled in, if requested.
     pub resolved: Option<String>,
-    /// Number of versions of the rules, that of day 0 included; `None` if the scenario has no changes.
+    /// Number of versions of the rules, that of day 0 included; `None` if the scenario has no
+    /// changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub versions: Option<usize>,
 }
 
 impl CheckReport {
-    /// Completes the check of a scenario. The first three arguments are the result of [`Scenario::review`].
+    /// Completes the check of a scenario. The first three arguments are the result of
+    /// [`Scenario::review`].
     ///
     /// # Errors
     /// If the scenario is invalid without the rule that its question is about.
-    pub fn new(scenario: &Scenario, problems: &[Problem], untried: Vec<String>, with_resolved: bool) -> Result<Self, Error> {
+    pub fn new(
+        scenario: &Scenario,
+        problems: &[Problem],
+        untried: Vec<String>,
+        with_resolved: bool,
+    ) -> Result<Self, Error> {
         counterfactual(scenario)?;
         let outlook = scenario.outlook();
-        let (warnings, notes) = problems.iter().cloned().partition(|problem| problem.severity == Severity::Warning);
+        let (warnings, notes) =
+            problems.iter().cloned().partition(|problem| problem.severity == Severity::Warning);
         Ok(CheckReport {
             name: scenario.name.clone(),
             warnings,
             notes,
             untried,
-            parties: (0..scenario.groups.len()).map(|at| u64::from(scenario.n_founders(GroupId::at(at)))).sum(),
+            parties: (0..scenario.groups.len())
+                .map(|at| u64::from(scenario.n_founders(GroupId::at(at))))
+                .sum(),
             proposals: scenario.demand.proposals().round(),
             ticks: scenario.horizon.0,
             dates: scenario.demand.dates,
@@ -70,7 +82,10 @@ impl CheckReport {
     }
 }
 
-fn serialize_problems<S: Serializer>(problems: &[Problem], serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_problems<S: Serializer>(
+    problems: &[Problem],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     serializer.collect_seq(problems.iter().map(Problem::json))
 }
 
@@ -106,15 +121,26 @@ pub struct TestedParameter {
 }
 
 impl InertParametersReport {
-    /// Varies every parameter of the scenario `name`, whose unchanged runs are `baseline`. Returns `None` if stopped.
+    /// Varies every parameter of the scenario `name`, whose unchanged runs are `baseline`. Returns
+    /// `None` if stopped.
     ///
     /// # Errors
     /// If the threads cannot be started.
-    pub fn new(name: &str, baseline: &Baseline, threads: usize, stop: &AtomicBool) -> Result<Option<Self>, Error> {
-        let mut report = InertParametersReport { name: name.to_owned(), replicates: baseline.replicates(), ..Self::default() };
+    pub fn new(
+        name: &str,
+        baseline: &Baseline,
+        threads: usize,
+        stop: &AtomicBool,
+    ) -> Result<Option<Self>, Error> {
+        let mut report = InertParametersReport {
+            name: name.to_owned(),
+            replicates: baseline.replicates(),
+            ..Self::default()
+        };
         for Variation { knob, tried, verdict } in vary_all(baseline, threads, stop)? {
             let tried = if tried.is_empty() { knob.others } else { tried };
-            let parameter = |failure| TestedParameter { path: knob.path, value: knob.found, tried, failure };
+            let parameter =
+                |failure| TestedParameter { path: knob.path, value: knob.found, tried, failure };
             match verdict {
                 Liveness::Moved(_) => report.moved += 1,
                 Liveness::Still => report.dead.push(parameter(None)),

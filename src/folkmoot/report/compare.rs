@@ -16,31 +16,53 @@ pub struct CompareReport<'a> {
     pub variants: &'a [Alternative],
     /// The number of runs of each.
     pub replicates: u64,
-    /// What [`compare`](crate::experiment::compare::compare) returned for their scenarios, in the same order.
+    /// What [`compare`](crate::experiment::compare::compare) returned for their scenarios, in the
+    /// same order.
     pub comparison: Comparison,
-    /// Whether the user chose the metrics; they then take the place of the headline metrics in the verdict.
+    /// Whether the user chose the metrics; they then take the place of the headline metrics in the
+    /// verdict.
     pub has_chosen_metrics: bool,
 }
 
-/// Checks that all rule sets have the named metrics. With none named, returns the organisation-wide metrics and the waits by
-/// kind of decision, but value delivered only if the rule sets have one currency.
+/// Checks that all rule sets have the named metrics. With none named, returns the organisation-wide
+/// metrics and the waits by kind of decision, but value delivered only if the rule sets have one
+/// currency.
 ///
 /// # Errors
 /// When a rule set lacks a named metric.
 pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Vec<String>, Error> {
-    let columns: Vec<Columns> = variants.iter().map(|variant| Columns::of(&variant.scenario)).collect();
+    let columns: Vec<Columns> =
+        variants.iter().map(|variant| Columns::of(&variant.scenario)).collect();
     if named.is_empty() {
-        let waits = waits_by_kind(&Vec::from_iter(variants.iter().map(|variant| &variant.scenario)));
-        let is_shared = |column: &&Column| columns.iter().all(|others| others.all().any(|other| other.id == column.id));
-        let has_one_currency = variants.iter().all(|variant| variant.scenario.shares_currency_with(&variants[0].scenario));
-        let is_comparable = |column: &&Column| column.is_plain() && (has_one_currency || column.unit != Unit::MeritPerMonth);
-        let plain = columns[0].all().filter(is_comparable).filter(is_shared).map(|column| column.id.clone());
+        let waits =
+            waits_by_kind(&Vec::from_iter(variants.iter().map(|variant| &variant.scenario)));
+        let is_shared = |column: &&Column| {
+            columns.iter().all(|others| others.all().any(|other| other.id == column.id))
+        };
+        let has_one_currency = variants
+            .iter()
+            .all(|variant| variant.scenario.shares_currency_with(&variants[0].scenario));
+        let is_comparable = |column: &&Column| {
+            column.is_plain() && (has_one_currency || column.unit != Unit::MeritPerMonth)
+        };
+        let plain = columns[0]
+            .all()
+            .filter(is_comparable)
+            .filter(is_shared)
+            .map(|column| column.id.clone());
         return Ok(plain.chain(waits.into_iter().map(|(_, id)| id)).collect());
     }
     for id in named {
-        if let Some(at) = columns.iter().position(|columns| columns.all().all(|column| column.id != *id)) {
+        if let Some(at) =
+            columns.iter().position(|columns| columns.all().all(|column| column.id != *id))
+        {
             let expected = format!("a metric of `{}`", variants[at].label);
-            return Err(invalid("--metrics", &format!("`{id}`"), &expected, "`folkmoot metrics` lists them"));
+            return Err(invalid(
+                "--metrics",
+                &format!("`{id}`"),
+                &expected,
+                "`folkmoot metrics` lists them",
+            ));
         }
     }
     Ok(distinct(named.iter().cloned()))
@@ -55,14 +77,19 @@ impl CompareReport<'_> {
     /// Returns the unit of value of all rule sets; `None` if they have no common one.
     pub(crate) fn value_unit(&self) -> Option<f64> {
         let first = &self.variants[0].scenario;
-        self.variants.iter().all(|variant| variant.scenario.shares_value_unit_with(first)).then(|| first.value_unit())
+        self.variants
+            .iter()
+            .all(|variant| variant.scenario.shares_value_unit_with(first))
+            .then(|| first.value_unit())
     }
 
     /// States the unit of value, or that there is no common one.
     pub(crate) fn describe_value_unit(&self) -> String {
         match self.value_unit() {
             Some(_) => self.variants[0].scenario.describe_value_unit(),
-            None => "Value delivered cannot be compared: the rule sets have no common unit.".to_owned(),
+            None => {
+                "Value delivered cannot be compared: the rule sets have no common unit.".to_owned()
+            }
         }
     }
 
@@ -72,21 +99,35 @@ impl CompareReport<'_> {
     }
 
     /// Lists the ids of the metrics whose contrast meets a condition; `None` if there are none.
-    pub(crate) fn ids_where(&self, pair: &Pair, condition: impl Fn(&&Contrast) -> bool) -> Option<String> {
-        let ids: Vec<&str> = pair.contrasts.iter().filter(condition).map(|contrast| self.metric(contrast).id.as_str()).collect();
+    pub(crate) fn ids_where(
+        &self,
+        pair: &Pair,
+        condition: impl Fn(&&Contrast) -> bool,
+    ) -> Option<String> {
+        let ids: Vec<&str> = pair
+            .contrasts
+            .iter()
+            .filter(condition)
+            .map(|contrast| self.metric(contrast).id.as_str())
+            .collect();
         (!ids.is_empty()).then(|| ids.join(", "))
     }
 
     /// Warns of metrics that are compared over some runs only.
     pub(crate) fn partial_warning(&self, pair: &Pair) -> Option<String> {
         let failed: u64 = pair.of.iter().map(|&which| self.comparison.failed[which]).sum();
-        let ids = self.ids_where(pair, |contrast| contrast.paired.is_some_and(|of| of.n as u64 + failed < self.replicates))?;
+        let ids = self.ids_where(pair, |contrast| {
+            contrast.paired.is_some_and(|of| of.n as u64 + failed < self.replicates)
+        })?;
         let caveat = "these results describe only the runs that do, which may not be typical";
         Some(format!("not every run has a value of {ids} under both rule sets: {caveat}"))
     }
 
     fn pair_json(&self, pair: &Pair) -> Value {
-        let metrics = pair.contrasts.iter().map(|contrast| (&self.metric(contrast).id, contrast_json(contrast)));
+        let metrics = pair
+            .contrasts
+            .iter()
+            .map(|contrast| (&self.metric(contrast).id, contrast_json(contrast)));
         let ([a, b], changes) = (self.labels(pair), &pair.changes);
         let fates = json!({
             "submitted_a": changes.submitted[0],
@@ -101,7 +142,9 @@ impl CompareReport<'_> {
     fn change_json(&self, pair: &Pair, change: &Change) -> Value {
         let Change { outcomes, parted: [parted_a, parted_b], n, harmful, example } = change;
         let [from, to] = outcomes.map(|outcome| outcome.map_or("open", outcome_word));
-        let [trace_a, trace_b] = pair.of.map(|which| self.variants[which].trace_command(example.replicate, &example.proposal));
+        let [trace_a, trace_b] = pair
+            .of
+            .map(|which| self.variants[which].trace_command(example.replicate, &example.proposal));
         let example = json!({
             "replicate": example.replicate,
             "proposal": example.proposal,
@@ -117,17 +160,20 @@ impl CompareReport<'_> {
 impl Serialize for CompareReport<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Comparison { standings, pairs, failed, balances, .. } = &self.comparison;
-        let scenarios = self.variants.iter().zip(failed).enumerate().map(|(at, (variant, failed))| {
-            let command = variant.run_command(self.replicates);
-            json!({
-                "label": variant.label,
-                "scenario": variant.scenario.name,
-                "command": command,
-                "runs_failed": failed,
-                "power_balance": balances.get(at),
-            })
-        });
-        let metrics = standings.iter().map(|scores| (&scores.metric.id, json!({ "n": scores.n, "best": scores.best })));
+        let scenarios =
+            self.variants.iter().zip(failed).enumerate().map(|(at, (variant, failed))| {
+                let command = variant.run_command(self.replicates);
+                json!({
+                    "label": variant.label,
+                    "scenario": variant.scenario.name,
+                    "command": command,
+                    "runs_failed": failed,
+                    "power_balance": balances.get(at),
+                })
+            });
+        let metrics = standings
+            .iter()
+            .map(|scores| (&scores.metric.id, json!({ "n": scores.n, "best": scores.best })));
         let object = json!({
             "seed": json::seed(self.variants[0].scenario.seed),
             "replicates": self.replicates,

@@ -1,4 +1,5 @@
-//! Summarises in one sentence how settings affect a metric: the best, how certain that is, and the other extreme.
+//! Summarises in one sentence how settings affect a metric: the best, how certain that is, and the
+//! other extreme.
 
 use super::number_format::{value, with_unit};
 use crate::export::survey::in_common;
@@ -25,7 +26,10 @@ impl Evidence<'_> {
     /// A setting in words.
     fn label(&self, setting: usize) -> String {
         let parts = self.levers.iter().zip(&self.settings[setting]);
-        parts.map(|(name, cell)| format!("{name} = {}", shown(cell))).collect::<Vec<String>>().join(", ")
+        parts
+            .map(|(name, cell)| format!("{name} = {}", shown(cell)))
+            .collect::<Vec<String>>()
+            .join(", ")
     }
 
     /// The mean of a setting, and of how many runs it is where not all have a value.
@@ -33,42 +37,67 @@ impl Evidence<'_> {
         let Some(summary) = self.sights[setting].summary else { return "no value".to_owned() };
         let [known, all] = self.runs[setting];
         let part = if known < all { format!(" in {known} of {all} runs") } else { String::new() };
-        format!("{}{}{part}", with_unit(self.measure.unit, summary.mean), interval_text(self.measure.unit, summary.interval))
+        format!(
+            "{}{}{part}",
+            with_unit(self.measure.unit, summary.mean),
+            interval_text(self.measure.unit, summary.interval)
+        )
     }
 
     /// The settings with the least and the largest mean; `None` where no run has a value.
     fn extreme_settings(&self) -> Option<[(usize, Summary); 2]> {
-        let means = || self.sights.iter().enumerate().filter_map(|(setting, sight)| Some((setting, sight.summary?)));
+        let means = || {
+            self.sights
+                .iter()
+                .enumerate()
+                .filter_map(|(setting, sight)| Some((setting, sight.summary?)))
+        };
         let by_mean = |a: &(usize, Summary), b: &(usize, Summary)| a.1.mean.total_cmp(&b.1.mean);
         Some([means().min_by(by_mean)?, means().max_by(by_mean)?])
     }
 }
 
-/// Warns that only some runs have a value of a metric, with details in `more`; `None` if all have one.
+/// Warns that only some runs have a value of a metric, with details in `more`; `None` if all have
+/// one.
 pub fn missing_values_warning(id: &str, [known, all]: [usize; 2], more: &str) -> Option<String> {
     let mind = "the result describes only those runs, which may not be typical";
     (known < all).then(|| format!("{id} has a value in {known} of {all} runs{more}: {mind}"))
 }
 
-/// The largest difference between settings, in the share of runs with a value, that is not mentioned.
+/// The largest difference between settings, in the share of runs with a value, that is not
+/// mentioned.
 const SHARE_TOLERANCE: f64 = 0.1;
 
-/// Warns of missing values over all settings, and names the two extreme settings if they differ much.
+/// Warns of missing values over all settings, and names the two extreme settings if they differ
+/// much.
 pub fn coverage_warning(evidence: &Evidence) -> Option<String> {
-    let share = |setting: &usize| evidence.runs[*setting][0] as f64 / evidence.runs[*setting][1].max(1) as f64;
+    let share = |setting: &usize| {
+        evidence.runs[*setting][0] as f64 / evidence.runs[*setting][1].max(1) as f64
+    };
     let by_share = |a: &usize, b: &usize| share(a).total_cmp(&share(b));
-    let (least, most) = ((0..evidence.runs.len()).min_by(by_share)?, (0..evidence.runs.len()).max_by(by_share)?);
+    let (least, most) =
+        ((0..evidence.runs.len()).min_by(by_share)?, (0..evidence.runs.len()).max_by(by_share)?);
     let of = |setting: usize| {
-        format!("{} of {} with {}", evidence.runs[setting][0], evidence.runs[setting][1], evidence.label(setting))
+        format!(
+            "{} of {} with {}",
+            evidence.runs[setting][0],
+            evidence.runs[setting][1],
+            evidence.label(setting)
+        )
     };
     let differ = share(&most) - share(&least) > SHARE_TOLERANCE;
     let more = if differ { format!(" ({}, {})", of(least), of(most)) } else { String::new() };
-    missing_values_warning(&evidence.measure.id, [0, 1].map(|which| evidence.runs.iter().map(|runs| runs[which]).sum()), &more)
+    missing_values_warning(
+        &evidence.measure.id,
+        [0, 1].map(|which| evidence.runs.iter().map(|runs| runs[which]).sum()),
+        &more,
+    )
 }
 
 /// Returns the finding and any warning, a line each.
 pub fn finding_lines(evidence: &Evidence) -> String {
-    let warning = coverage_warning(evidence).map_or_else(String::new, |warning| format!("warning: {warning}\n"));
+    let warning = coverage_warning(evidence)
+        .map_or_else(String::new, |warning| format!("warning: {warning}\n"));
     format!("{}\n{warning}", describe_finding(evidence))
 }
 
@@ -85,12 +114,16 @@ pub fn has_replicates(sights: &[RankedSetting]) -> bool {
 /// What settings do to the metric.
 fn describe_finding(evidence: &Evidence) -> String {
     let (Measure { id, unit, better, .. }, n) = (evidence.measure, evidence.sights.len());
-    let Some(ends) = evidence.extreme_settings() else { return format!("{id}: no run has a value.") };
+    let Some(ends) = evidence.extreme_settings() else {
+        return format!("{id}: no run has a value.");
+    };
     if n == 1 {
         return format!("{id}: {}.", evidence.fmt_mean(0));
     }
     let spread = || {
-        let [low, high] = ends.map(|(setting, _)| format!("{} with {}", evidence.fmt_mean(setting), evidence.label(setting)));
+        let [low, high] = ends.map(|(setting, _)| {
+            format!("{} with {}", evidence.fmt_mean(setting), evidence.label(setting))
+        });
         format!("{id}: from {low} to {high}.")
     };
     if !is_testable(evidence.sights) {
@@ -98,13 +131,19 @@ fn describe_finding(evidence: &Evidence) -> String {
     }
     let Some(best) = evidence.sights.iter().position(|sight| sight.best) else { return spread() };
     if evidence.sights.iter().filter(|sight| sight.summary.is_some()).count() == 1 {
-        return format!("{id}: {} with {}; the other settings have no value.", evidence.fmt_mean(best), evidence.label(best));
+        return format!(
+            "{id}: {} with {}; the other settings have no value.",
+            evidence.fmt_mean(best),
+            evidence.label(best)
+        );
     }
     let all_best = evidence.sights.iter().filter(|sight| sight.best || sight.rivals).count();
-    let head = format!("{id} ({} is better)", if *better == Better::Up { "higher" } else { "lower" });
+    let head =
+        format!("{id} ({} is better)", if *better == Better::Up { "higher" } else { "lower" });
     let (words, mean) = (evidence.label(best), evidence.fmt_mean(best));
-    let last = worst_setting(evidence)
-        .map_or_else(String::new, |last| format!("; {} is worst, {}", evidence.label(last), evidence.fmt_mean(last)));
+    let last = worst_setting(evidence).map_or_else(String::new, |last| {
+        format!("; {} is worst, {}", evidence.label(last), evidence.fmt_mean(last))
+    });
     match all_best {
         1 => format!("{head}: {words} is best, {mean}{last}."),
         all if all == n => {
@@ -115,13 +154,21 @@ fn describe_finding(evidence: &Evidence) -> String {
             }
         }
         some => {
-            let good: Vec<bool> = evidence.sights.iter().map(|sight| sight.best || sight.rivals).collect();
-            let values: Vec<Vec<String>> =
-                evidence.settings.iter().map(|row| row.iter().map(|cell| shown(cell)).collect()).collect();
+            let good: Vec<bool> =
+                evidence.sights.iter().map(|sight| sight.best || sight.rivals).collect();
+            let values: Vec<Vec<String>> = evidence
+                .settings
+                .iter()
+                .map(|row| row.iter().map(|cell| shown(cell)).collect())
+                .collect();
             if let Some((same, open)) = in_common(&evidence.levers, &values, &good) {
-                return format!("{head}: {same} is best regardless of {open}, {mean} with {words}{last}.");
+                return format!(
+                    "{head}: {same} is best regardless of {open}, {mean} with {words}{last}."
+                );
             }
-            format!("{head}: {some} of {n} settings are not significantly worse than the best, which is {words}, {mean}{last}.")
+            format!(
+                "{head}: {some} of {n} settings are not significantly worse than the best, which is {words}, {mean}{last}."
+            )
         }
     }
 }
@@ -129,7 +176,9 @@ fn describe_finding(evidence: &Evidence) -> String {
 /// The setting whose mean lies furthest from the best, if it is significantly worse.
 fn worst_setting(evidence: &Evidence) -> Option<usize> {
     let sign = evidence.measure.better.more().map(|more| if more { 1.0 } else { -1.0 })?;
-    let score = |setting: &usize| evidence.sights[*setting].summary.map_or(f64::INFINITY, |summary| sign * summary.mean);
+    let score = |setting: &usize| {
+        evidence.sights[*setting].summary.map_or(f64::INFINITY, |summary| sign * summary.mean)
+    };
     let last = (0..evidence.sights.len()).min_by(|a, b| score(a).total_cmp(&score(b)))?;
     (!evidence.sights[last].best && !evidence.sights[last].rivals).then_some(last)
 }
@@ -150,17 +199,33 @@ mod tests {
     use crate::stats::{Kind, paired, rank_settings};
 
     fn told(settings: &[&[f64]], better: Better) -> String {
-        let summaries: Vec<Option<Summary>> = settings.iter().map(|values| Summary::of(values, Kind::Mean, 0.95)).collect();
-        let sights = rank_settings(&summaries, better.more(), 0.95, |idx, best| paired(settings[idx], settings[best], 0.95));
-        let cells: Vec<Vec<String>> = (0..settings.len()).map(|setting| vec![setting.to_string()]).collect();
+        let summaries: Vec<Option<Summary>> =
+            settings.iter().map(|values| Summary::of(values, Kind::Mean, 0.95)).collect();
+        let sights = rank_settings(&summaries, better.more(), 0.95, |idx, best| {
+            paired(settings[idx], settings[best], 0.95)
+        });
+        let cells: Vec<Vec<String>> =
+            (0..settings.len()).map(|setting| vec![setting.to_string()]).collect();
         let runs: Vec<[usize; 2]> = settings.iter().map(|values| [values.len(); 2]).collect();
-        let measure = Measure { id: "m".to_owned(), unit: Some(Unit::Count), better, definition: String::new() };
-        describe_finding(&Evidence { measure: &measure, sights: &sights, runs: &runs, levers: vec!["a"], settings: &cells })
+        let measure = Measure {
+            id: "m".to_owned(),
+            unit: Some(Unit::Count),
+            better,
+            definition: String::new(),
+        };
+        describe_finding(&Evidence {
+            measure: &measure,
+            sights: &sights,
+            runs: &runs,
+            levers: vec!["a"],
+            settings: &cells,
+        })
     }
 
     #[test]
     fn the_sentence_says_no_more_than_the_runs_tell() {
-        let (low, high, like): (&[f64], &[f64], &[f64]) = (&[1.0, 1.2, 0.8], &[9.2, 8.8, 9.0], &[1.1, 1.0, 0.9]);
+        let (low, high, like): (&[f64], &[f64], &[f64]) =
+            (&[1.0, 1.2, 0.8], &[9.2, 8.8, 9.0], &[1.1, 1.0, 0.9]);
         for (settings, better, expected) in [
             (
                 vec![low, high],
@@ -177,7 +242,11 @@ mod tests {
                 Better::Down,
                 "m (lower is better): no setting is significantly worse than the best; all are about 1.00 (0.50 to 1.50).",
             ),
-            (vec![low, high], Better::Neither, "m: from 1.00 (0.50 to 1.50) with a = 0 to 9.00 (8.50 to 9.50) with a = 1."),
+            (
+                vec![low, high],
+                Better::Neither,
+                "m: from 1.00 (0.50 to 1.50) with a = 0 to 9.00 (8.50 to 9.50) with a = 1.",
+            ),
             (
                 vec![&[1.0], &[2.0]],
                 Better::Down,
@@ -189,6 +258,11 @@ mod tests {
             assert_eq!(told(&settings, better), expected);
         }
         let some = told(&[low, like, high], Better::Down);
-        assert!(some.starts_with("m (lower is better): 2 of 3 settings are not significantly worse than the best"), "{some}");
+        assert!(
+            some.starts_with(
+                "m (lower is better): 2 of 3 settings are not significantly worse than the best"
+            ),
+            "{some}"
+        );
     }
 }

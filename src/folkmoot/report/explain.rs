@@ -1,4 +1,5 @@
-//! Reports of `folkmoot explain`: a rule set in plain English, and the differences between two rule sets.
+//! Reports of `folkmoot explain`: a rule set in plain English, and the differences between two rule
+//! sets.
 
 use crate::scenario::{Problems, Scenario, SourcedValue};
 use crate::story::constitution::{self, Chapter, Flowchart, Prospect, Redline, Shift};
@@ -16,7 +17,8 @@ pub struct ExplainReport {
     pub prospects: Vec<Prospect>,
     /// Diagrams and parameter values.
     pub annex: Annex,
-    /// What each change of the rules does to decision times and voting power; left out of JSON if there are none.
+    /// What each change of the rules does to decision times and voting power; left out of JSON if
+    /// there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub consequences: Vec<Consequences>,
 }
@@ -45,26 +47,56 @@ impl ExplainReport {
     /// Describes a scenario that was read from `file` with these edits.
     ///
     /// # Errors
-    /// If the file can no longer be read. It is needed to distinguish defaults from the author's values.
-    pub fn new(scenario: &Scenario, file: &Path, edits: &[(String, String)]) -> Result<Self, Problems> {
-        let annex = Annex { routes: constitution::flowcharts(scenario), values: scenario.stipulations(file, edits)? };
-        let (chapters, prospects) = (constitution::chapters(scenario), constitution::prospects(scenario));
-        Ok(ExplainReport { name: scenario.name.clone(), chapters, prospects, annex, consequences: consequences(scenario) })
+    /// If the file can no longer be read. It is needed to distinguish defaults from the author's
+    /// values.
+    pub fn new(
+        scenario: &Scenario,
+        file: &Path,
+        edits: &[(String, String)],
+    ) -> Result<Self, Problems> {
+        let annex = Annex {
+            routes: constitution::flowcharts(scenario),
+            values: scenario.stipulations(file, edits)?,
+        };
+        let (chapters, prospects) =
+            (constitution::chapters(scenario), constitution::prospects(scenario));
+        Ok(ExplainReport {
+            name: scenario.name.clone(),
+            chapters,
+            prospects,
+            annex,
+            consequences: consequences(scenario),
+        })
     }
 }
 
 /// Compares the frozen rule sets before and after each change that edits the rules.
 fn consequences(scenario: &Scenario) -> Vec<Consequences> {
     let frozen = |names: Vec<&str>| {
-        let edit = ("under".to_owned(), serde_json::json!([&names[..], &["none"]].concat()).to_string());
-        Scenario::parse_with(&scenario.name, &scenario.resolved, &[edit]).ok().map(|(frozen, _)| frozen)
+        let edit =
+            ("under".to_owned(), serde_json::json!([&names[..], &["none"]].concat()).to_string());
+        Scenario::parse_with(&scenario.name, &scenario.resolved, &[edit])
+            .ok()
+            .map(|(frozen, _)| frozen)
     };
-    let is_in_a_version = |at: usize| scenario.all_versions().any(|(_, changes, _)| changes.iter().any(|id| id.idx() == at));
-    let edits = scenario.changes.iter().enumerate().filter(|(at, change)| !change.is_attack && is_in_a_version(*at));
+    let is_in_a_version = |at: usize| {
+        scenario.all_versions().any(|(_, changes, _)| changes.iter().any(|id| id.idx() == at))
+    };
+    let edits = scenario
+        .changes
+        .iter()
+        .enumerate()
+        .filter(|(at, change)| !change.is_attack && is_in_a_version(*at));
     let compared = edits.filter_map(|(_, change)| {
-        let before = frozen(change.after.iter().map(|other| scenario.changes[other.idx()].name.as_str()).collect())?;
+        let before = frozen(
+            change.after.iter().map(|other| scenario.changes[other.idx()].name.as_str()).collect(),
+        )?;
         let shifts = constitution::shifts([&before, &frozen(vec![&change.name])?]);
-        Some(Consequences { change: change.name.clone(), chapter: constitution::change_title(scenario, change), shifts })
+        Some(Consequences {
+            change: change.name.clone(),
+            chapter: constitution::change_title(scenario, change),
+            shifts,
+        })
     });
     compared.filter(|found| !found.shifts.is_empty()).collect()
 }
@@ -86,6 +118,11 @@ impl RuleDiffReport {
     /// Lists what changes from the first scenario to the second.
     pub fn new(scenarios: [&Scenario; 2]) -> Self {
         let [before, after] = scenarios.map(|scenario| scenario.name.clone());
-        RuleDiffReport { before, after, changes: constitution::redlines(scenarios), shifts: constitution::shifts(scenarios) }
+        RuleDiffReport {
+            before,
+            after,
+            changes: constitution::redlines(scenarios),
+            shifts: constitution::shifts(scenarios),
+        }
     }
 }

@@ -50,11 +50,17 @@ pub fn merge(mut object: Value, more: Value) -> Value {
 }
 
 /// Serialises metrics as an object of their [`summary`] by id, in the given order.
-pub fn serialize_summaries<S: Serializer>(metrics: &[(&str, Option<&Summary>)], serializer: S) -> Result<S::Ok, S::Error> {
+pub fn serialize_summaries<S: Serializer>(
+    metrics: &[(&str, Option<&Summary>)],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     serializer.collect_map(metrics.iter().map(|(id, metric)| (id, summary(*metric))))
 }
 
 /// Serialises pairs as an object, in their order.
-pub fn serialize_pairs<V: Serialize, S: Serializer>(pairs: &[(String, V)], serializer: S) -> Result<S::Ok, S::Error> {
+pub fn serialize_pairs<V: Serialize, S: Serializer>(
+    pairs: &[(String, V)],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     serializer.collect_map(pairs.iter().map(|(key, value)| (key, value)))
 }

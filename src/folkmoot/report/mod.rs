@@ -1,6 +1,8 @@
-//! The result of each command as a typed report, for programs that want what `folkmoot` prints without running it.
+//! The result of each command as a typed report, for programs that want what `folkmoot` prints
+//! without running it.
 //!
-//! A report serialises to the command's `--json` output. This module parses no arguments and prints nothing; [`crate::cli`] does both.
+//! A report serialises to the command's `--json` output. This module parses no arguments and prints
+//! nothing; [`crate::cli`] does both.
 //!
 //! | command | result |
 //! |---|---|
@@ -68,7 +70,8 @@ pub use variant::Alternative;
 
 use crate::error::{Error, refusal};
 
-/// Builds the error for invalid input: its place, the value found, what was expected and a suggested fix.
+/// Builds the error for invalid input: its place, the value found, what was expected and a
+/// suggested fix.
 pub(crate) fn invalid(place: &str, found: &str, expected: &str, hint: &str) -> Error {
     refusal(std::path::Path::new(place), found, expected, hint)
 }

@@ -1,4 +1,5 @@
-//! Formats metric values with their units, and aligns tables. The digits come from [`folkmoot_base::format`].
+//! Formats metric values with their units, and aligns tables. The digits come from
+//! [`folkmoot_base::format`].
 
 pub use folkmoot_base::format::distinct;
 
@@ -7,18 +8,31 @@ use crate::stats::RankedSetting;
 use crate::text;
 use folkmoot_base::format;
 
-/// Rows of text with their columns aligned; the last column is left ragged, and a name that is too long for another loses its middle.
+/// Rows of text with their columns aligned; the last column is left ragged, and a name that is too
+/// long for another loses its middle.
 pub fn aligned_table<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R>) -> String {
     let cells = |row: R| match row.as_ref() {
         [] => Vec::new(),
-        [others @ .., last] => others.iter().map(|cell| text::name(cell)).chain([last.clone()]).collect::<Vec<String>>(),
+        [others @ .., last] => others
+            .iter()
+            .map(|cell| text::name(cell))
+            .chain([last.clone()])
+            .collect::<Vec<String>>(),
     };
     let rows: Vec<Vec<String>> = rows.into_iter().map(cells).collect();
     let n_columns = rows.iter().map(Vec::len).max().unwrap_or(0);
-    let widest = |column: usize| rows.iter().filter_map(|row| row.get(column)).map(|cell| text::width(cell)).fold(0, usize::max);
+    let widest = |column: usize| {
+        rows.iter()
+            .filter_map(|row| row.get(column))
+            .map(|cell| text::width(cell))
+            .fold(0, usize::max)
+    };
     let widths: Vec<usize> = (0..n_columns).map(widest).collect();
     let line = |row: &Vec<String>| {
-        let cells = row.iter().zip(&widths).map(|(cell, width)| cell.clone() + &" ".repeat(width - text::width(cell)));
+        let cells = row
+            .iter()
+            .zip(&widths)
+            .map(|(cell, width)| cell.clone() + &" ".repeat(width - text::width(cell)));
         format!("{}\n", cells.collect::<Vec<String>>().join("  ").trim_end())
     };
     rows.iter().map(line).collect()
@@ -34,7 +48,8 @@ pub fn prefixed(comma: &str, text: &str) -> String {
     if text.is_empty() { String::new() } else { format!("{comma}{text}") }
 }
 
-/// Returns the line that counts the rows left out of a list, with `what` after the number; empty if there are none.
+/// Returns the line that counts the rows left out of a list, with `what` after the number; empty if
+/// there are none.
 pub fn more_line(total: usize, shown: usize, what: &str) -> String {
     if total > shown { format!("and {} {what}\n", total - shown) } else { String::new() }
 }
@@ -44,7 +59,8 @@ pub fn count(n: usize, one: &str, many: &str) -> String {
     format!("{} {}", format::count(n), if n == 1 { one } else { many })
 }
 
-/// How many of so many settings are listed on a screen: all that a reader can compare, of a sample a few to show what there is.
+/// How many of so many settings are listed on a screen: all that a reader can compare, of a sample
+/// a few to show what there is.
 pub fn n_listed(settings: usize) -> usize {
     const MAX_SETTINGS_IN_FULL: usize = 60;
     const N_SETTINGS_IF_TRUNCATED: usize = 10;
@@ -64,7 +80,9 @@ pub fn display_factor(unit: Unit) -> f64 {
 /// A value without its unit, which may not be known, in as many digits as help a reader.
 pub fn value(unit: impl Into<Option<Unit>>, value: f64) -> String {
     match unit.into() {
-        Some(Unit::Money) => format::fixed(value, if value.abs() < 99.995 && value.fract() != 0.0 { 2 } else { 0 }),
+        Some(Unit::Money) => {
+            format::fixed(value, if value.abs() < 99.995 && value.fract() != 0.0 { 2 } else { 0 })
+        }
         unit => format::significant(unit.map_or(1.0, display_factor) * value),
     }
 }
@@ -131,7 +149,11 @@ mod tests {
     fn columns_are_aligned_and_lines_end_with_text() {
         let rows = [["a", "bb", "c"], ["aaa", "b", ""]].map(|row| row.map(str::to_owned));
         assert_eq!(aligned_table(rows), "a    bb  c\naaa  b\n");
-        let rows = [["山田", "1"], ["Zoe\u{308}", "2"], ["👩‍🌾", "3"], ["\u{1b}[2J", "4"]].map(|row| row.map(str::to_owned));
-        assert_eq!(aligned_table(rows), "山田       1\nZoe\u{308}        2\n👩‍🌾         3\n\\u001b[2J  4\n");
+        let rows = [["山田", "1"], ["Zoe\u{308}", "2"], ["👩‍🌾", "3"], ["\u{1b}[2J", "4"]]
+            .map(|row| row.map(str::to_owned));
+        assert_eq!(
+            aligned_table(rows),
+            "山田       1\nZoe\u{308}        2\n👩‍🌾         3\n\\u001b[2J  4\n"
+        );
     }
 }

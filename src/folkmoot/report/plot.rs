@@ -3,12 +3,17 @@
 use super::number_format::{distinct, prefixed};
 use super::{invalid, selection};
 use crate::error::Error;
-use crate::export::survey::{Front, Lever, Response, SAMPLED, Survey, Trend, shown_settings, value_label};
+use crate::export::survey::{
+    Front, Lever, Response, SAMPLED, Survey, Trend, shown_settings, value_label,
+};
 use crate::export::{Drawing, Head, RuleSetSummary};
 use crate::folder::Kind;
 use crate::metrics::{BEGAN_DAY_OF, Milestone};
 use crate::stats::quantile;
-use crate::tables::{Column, Levels, Question, Settings, Standing, Tables, course, scale, standings, summarise_metric};
+use crate::tables::{
+    Column, Levels, Question, Settings, Standing, Tables, course, scale, standings,
+    summarise_metric,
+};
 use serde::Serialize;
 use std::path::Path;
 
@@ -38,7 +43,8 @@ pub struct SkippedPlot {
 }
 
 impl PlotReport {
-    /// Draws the given kinds of plot, or all that fit and differ if none is given. `folder` names the results in errors.
+    /// Draws the given kinds of plot, or all that fit and differ if none is given. `folder` names
+    /// the results in errors.
     ///
     /// # Errors
     /// When a given kind does not fit the design, or no kind does.
@@ -46,7 +52,8 @@ impl PlotReport {
         Self::without_duplicates(survey, kinds, folder, None)
     }
 
-    /// As [`PlotReport::new`]; `means_shown_in` is the stem of a plot in the folder that already shows the mean of each setting.
+    /// As [`PlotReport::new`]; `means_shown_in` is the stem of a plot in the folder that already
+    /// shows the mean of each setting.
     pub(crate) fn without_duplicates(
         survey: &Survey,
         kinds: &[Kind],
@@ -54,19 +61,30 @@ impl PlotReport {
         means_shown_in: Option<&str>,
     ) -> Result<Self, Error> {
         let misfit = |kind: Kind| {
-            let hint =
-                "`--by PATH,...` chooses the levers to group by; without `--kind`, every plot that fits the design is drawn";
-            Err(invalid(&format!("{} of {}", kind.word(), folder.display()), &survey.lacks(kind), kind.needs(), hint))
+            let hint = "`--by PATH,...` chooses the levers to group by; without `--kind`, every plot that fits the design is drawn";
+            Err(invalid(
+                &format!("{} of {}", kind.word(), folder.display()),
+                &survey.lacks(kind),
+                kind.needs(),
+                hint,
+            ))
         };
         let mut report = PlotReport::default();
         let (of_means, mut shown_in) = (survey.kinds_of_means(), means_shown_in);
-        let all: Vec<Kind> = of_means.into_iter().chain(Kind::ALL.into_iter().filter(|kind| !of_means.contains(kind))).collect();
+        let all: Vec<Kind> = of_means
+            .into_iter()
+            .chain(Kind::ALL.into_iter().filter(|kind| !of_means.contains(kind)))
+            .collect();
         for &kind in if kinds.is_empty() { &all } else { kinds } {
             if let Some(drawn) = survey.draw(kind).transpose() {
                 if kinds.is_empty() && of_means.contains(&kind) {
                     if let Some(stem) = shown_in {
                         let found = format!("the same means in plots/{stem}.svg");
-                        report.skipped.push(SkippedPlot { kind: kind.word(), needs: "to be named in `--kind`", found });
+                        report.skipped.push(SkippedPlot {
+                            kind: kind.word(),
+                            needs: "to be named in `--kind`",
+                            found,
+                        });
                         continue;
                     }
                     shown_in = Some(kind.word());
@@ -74,7 +92,11 @@ impl PlotReport {
                 report.titles.extend(drawn.as_ref().ok().map(Drawing::title));
                 report.drawings.push((kind, drawn));
             } else if kinds.is_empty() {
-                report.skipped.push(SkippedPlot { kind: kind.word(), needs: kind.needs(), found: survey.lacks(kind) });
+                report.skipped.push(SkippedPlot {
+                    kind: kind.word(),
+                    needs: kind.needs(),
+                    found: survey.lacks(kind),
+                });
             } else {
                 return misfit(kind);
             }
@@ -87,8 +109,9 @@ impl PlotReport {
 /// The most settings whose individual runs are kept, for their distribution functions.
 const MAX_ECDF_SETTINGS: usize = 8;
 
-/// Collects the data for plots of `metrics` (ids), grouped by the axes in `by` (paths); an empty list selects the command's default.
-/// `front` names two metrics as `--front` does, and `command` goes into the captions.
+/// Collects the data for plots of `metrics` (ids), grouped by the axes in `by` (paths); an empty
+/// list selects the command's default. `front` names two metrics as `--front` does, and `command`
+/// goes into the captions.
 ///
 /// # Errors
 /// When an axis or a metric does not exist, or the tables cannot be read.
@@ -100,32 +123,56 @@ pub fn plot_data(
     command: String,
 ) -> Result<Survey, Error> {
     let settings = &selection::group_settings(tables, by)?;
-    let (metrics, pair) = (selection::select_metrics(tables, metrics)?, pareto_metrics(tables, front)?);
-    let all = distinct(metrics.iter().copied().chain(pair.into_iter().flatten().map(|(metric, _)| metric)));
+    let (metrics, pair) =
+        (selection::select_metrics(tables, metrics)?, pareto_metrics(tables, front)?);
+    let all = distinct(
+        metrics.iter().copied().chain(pair.into_iter().flatten().map(|(metric, _)| metric)),
+    );
     let rule_sets = if front.is_none() { named_rule_sets(tables, settings)? } else { Vec::new() };
     let values = tables.values(&all)?;
-    let mut responses: Vec<Response> =
-        all.iter().zip(&values).map(|(metric, values)| metric_response(tables, settings, *metric, values)).collect();
+    let mut responses: Vec<Response> = all
+        .iter()
+        .zip(&values)
+        .map(|(metric, values)| metric_response(tables, settings, *metric, values))
+        .collect();
     let courses = tables.over_time(settings, &all)?.unwrap_or_default();
     let timelines = if courses.is_empty() { Vec::new() } else { timelines(tables, settings)? };
     responses.iter_mut().zip(courses).for_each(|(response, courses)| response.courses = courses);
     let front = pair.filter(|_| settings.len() <= SAMPLED).map(|pair| {
-        let places = pair.map(|(metric, _)| all.iter().position(|known| *known == metric).unwrap_or(0));
+        let places =
+            pair.map(|(metric, _)| all.iter().position(|known| *known == metric).unwrap_or(0));
         let more = pair.map(|(_, more)| more);
         let found = standings(tables, settings, places.map(|place| values[place].as_slice()), more);
         let found = found.into_iter().map(|standing| standing.unwrap_or(Standing::Dominated));
         Front { metrics: places, more, places: found.collect() }
     });
-    let worlds = if settings.n_worlds > 1 { format!(" in {} worlds", settings.n_worlds) } else { String::new() };
+    let worlds = if settings.n_worlds > 1 {
+        format!(" in {} worlds", settings.n_worlds)
+    } else {
+        String::new()
+    };
     let seed = tables.about.seed.map_or_else(String::new, |seed| format!(", seed {seed}"));
-    let other_model = tables.about.model_version.as_ref().filter(|version| *version != crate::runs::MODEL_VERSION);
-    let model = other_model.map_or_else(String::new, |version| format!(", model version {version}"));
-    let failed = if tables.failed > 0 { format!(", {} more failed", tables.failed) } else { String::new() };
+    let other_model = tables
+        .about
+        .model_version
+        .as_ref()
+        .filter(|version| *version != crate::runs::MODEL_VERSION);
+    let model =
+        other_model.map_or_else(String::new, |version| format!(", model version {version}"));
+    let failed =
+        if tables.failed > 0 { format!(", {} more failed", tables.failed) } else { String::new() };
     let beside = prefixed(", ", &settings.beside());
-    let lever = |(place, &axis): (usize, &usize)| Lever::of(&tables.axes[axis].name, &settings.values(place));
+    let lever = |(place, &axis): (usize, &usize)| {
+        Lever::of(&tables.axes[axis].name, &settings.values(place))
+    };
     let basis = format!("{} runs{worlds}{beside}{failed}{seed}{model}.", tables.n_rows());
     Ok(Survey {
-        head: Head { name: tables.about.name.clone(), question: tables.about.question.clone(), basis, command },
+        head: Head {
+            name: tables.about.name.clone(),
+            question: tables.about.question.clone(),
+            basis,
+            command,
+        },
         over: settings.over,
         drawn: metrics.len(),
         levers: settings.by.iter().enumerate().map(lever).collect(),
@@ -137,53 +184,91 @@ pub fn plot_data(
     })
 }
 
-/// Returns the settings as rule sets if they are a few words on one axis and have power balance and throughput; else nothing.
+/// Returns the settings as rule sets if they are a few words on one axis and have power balance and
+/// throughput; else nothing.
 fn named_rule_sets(tables: &Tables, settings: &Settings) -> Result<Vec<RuleSetSummary>, Error> {
     let [axis] = settings.by.as_slice() else { return Ok(Vec::new()) };
-    let has_metrics = [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT].iter().all(|id| tables.metric(id).is_some());
-    if !has_metrics || tables.axes[*axis].is_numeric() || !(2..=RuleSetSummary::MAX_PER_PLOT).contains(&settings.len()) {
+    let has_metrics = [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT]
+        .iter()
+        .all(|id| tables.metric(id).is_some());
+    if !has_metrics
+        || tables.axes[*axis].is_numeric()
+        || !(2..=RuleSetSummary::MAX_PER_PLOT).contains(&settings.len())
+    {
         return Ok(Vec::new());
     }
-    let used: Vec<usize> = (0..tables.metrics.len()).filter(|&metric| RuleSetSummary::uses(&tables.metrics[metric].id)).collect();
+    let used: Vec<usize> = (0..tables.metrics.len())
+        .filter(|&metric| RuleSetSummary::uses(&tables.metrics[metric].id))
+        .collect();
     let values = tables.values(&used)?;
-    let responses: Vec<Response> =
-        used.iter().zip(&values).map(|(metric, values)| metric_response(tables, settings, *metric, values)).collect();
+    let responses: Vec<Response> = used
+        .iter()
+        .zip(&values)
+        .map(|(metric, values)| metric_response(tables, settings, *metric, values))
+        .collect();
     let lever = &tables.axes[*axis].name;
     let rule_set = |(setting, cells): (usize, Vec<String>)| {
-        let metrics = responses.iter().filter_map(|seen| Some((seen.measure.id.clone(), seen.sights[setting].summary?)));
-        RuleSetSummary::of_setting(&value_label(lever, &cells[0]), &tables.about.names, metrics.collect())
+        let metrics = responses
+            .iter()
+            .filter_map(|seen| Some((seen.measure.id.clone(), seen.sights[setting].summary?)));
+        RuleSetSummary::of_setting(
+            &value_label(lever, &cells[0]),
+            &tables.about.names,
+            metrics.collect(),
+        )
     };
     Ok(shown_settings(&settings.cells).into_iter().enumerate().map(rule_set).collect())
 }
 
 /// Reads, for each setting, when its changes began.
 fn timelines(tables: &Tables, settings: &Settings) -> Result<Vec<Vec<Milestone>>, Error> {
-    let change = |metric: usize| Some((metric, tables.metrics[metric].id.strip_prefix(BEGAN_DAY_OF)?));
-    let (metrics, names): (Vec<usize>, Vec<&str>) = (0..tables.metrics.len()).filter_map(change).unzip();
+    let change =
+        |metric: usize| Some((metric, tables.metrics[metric].id.strip_prefix(BEGAN_DAY_OF)?));
+    let (metrics, names): (Vec<usize>, Vec<&str>) =
+        (0..tables.metrics.len()).filter_map(change).unzip();
     let values = if metrics.is_empty() { Vec::new() } else { tables.values(&metrics)? };
     let of_setting = |setting: usize| {
-        let rows: Vec<usize> = settings.points(setting).flat_map(|(_, point)| tables.rows_of(point)).collect();
+        let rows: Vec<usize> =
+            settings.points(setting).flat_map(|(_, point)| tables.rows_of(point)).collect();
         let milestone = |(name, values): (&&str, &Vec<Option<f64>>)| {
             let mut days: Vec<f64> = rows.iter().filter_map(|row| values[*row]).collect();
             days.sort_by(f64::total_cmp);
             Milestone {
-                change: tables.about.names.get(*name).cloned().unwrap_or_else(|| name.replace('_', " ")),
+                change: tables
+                    .about
+                    .names
+                    .get(*name)
+                    .cloned()
+                    .unwrap_or_else(|| name.replace('_', " ")),
                 share_of_runs: days.len() as f64 / rows.len().max(1) as f64,
                 median_day: quantile(&days, 0.5),
                 day_range: quantile(&days, 0.05).zip(quantile(&days, 0.95)).map(Into::into),
             }
         };
-        let mut timeline: Vec<Milestone> =
-            names.iter().zip(&values).map(milestone).filter(|one| one.median_day.is_some()).collect();
-        timeline.sort_by(|one, other| one.median_day.unwrap_or(0.0).total_cmp(&other.median_day.unwrap_or(0.0)));
+        let mut timeline: Vec<Milestone> = names
+            .iter()
+            .zip(&values)
+            .map(milestone)
+            .filter(|one| one.median_day.is_some())
+            .collect();
+        timeline.sort_by(|one, other| {
+            one.median_day.unwrap_or(0.0).total_cmp(&other.median_day.unwrap_or(0.0))
+        });
         timeline
     };
     Ok((0..settings.len()).map(of_setting).collect())
 }
 
-fn metric_response(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>]) -> Response {
+fn metric_response(
+    tables: &Tables,
+    settings: &Settings,
+    metric: usize,
+    values: &[Option<f64>],
+) -> Response {
     let sampled = settings.len() > SAMPLED;
-    let sights = summarise_metric(tables, settings, metric, values, Question { baseline: 0, zone: 0.0 }).sights;
+    let sights =
+        summarise_metric(tables, settings, metric, values, Question { baseline: 0, zone: 0.0 })
+            .sights;
     let kept = if settings.len() > MAX_ECDF_SETTINGS { 0 } else { settings.len() };
     Response {
         measure: tables.metrics[metric].clone(),
@@ -196,12 +281,17 @@ fn metric_response(tables: &Tables, settings: &Settings, metric: usize, values: 
 
 /// The metric along every axis that varies.
 fn axis_trends(tables: &Tables, metric: usize, values: &[Option<f64>]) -> Vec<Trend> {
-    let kind = crate::stats::of_means(tables.metrics[metric].kind(values.iter().flatten().copied()));
+    let kind =
+        crate::stats::of_means(tables.metrics[metric].kind(values.iter().flatten().copied()));
     let axes = tables.axes.iter().filter(|axis| axis.varies());
     let trend = |axis: &crate::tables::Axis| Trend {
         axis: axis.name.clone(),
         suffix: scale(axis).1,
-        classes: if let Levels::Words(words, _) = &axis.levels { Some(words.clone()) } else { None },
+        classes: if let Levels::Words(words, _) = &axis.levels {
+            Some(words.clone())
+        } else {
+            None
+        },
         bins: course(tables, axis, values, kind),
     };
     axes.map(trend).collect()
@@ -228,7 +318,12 @@ fn pareto_metrics(tables: &Tables, front: Option<&str>) -> Result<Option<[Object
     let parts: Vec<&str> = text.split(',').map(str::trim).collect();
     let [one, other] = parts.as_slice() else {
         let hint = "for example `--front decisions_per_month:up,power_imbalance:down`";
-        return Err(invalid("--front", &format!("`{text}`"), "two metrics with a comma between them", hint));
+        return Err(invalid(
+            "--front",
+            &format!("`{text}`"),
+            "two metrics with a comma between them",
+            hint,
+        ));
     };
     Ok(Some([parse_objective(tables, one)?, parse_objective(tables, other)?]))
 }

@@ -41,10 +41,12 @@ impl ReplayReport {
     /// Repeats the run of a row that [`find_run`] returned. Returns `None` if stopped.
     ///
     /// # Errors
-    /// If the row belongs to no design point, or another model version wrote it and this build gives different values.
+    /// If the row belongs to no design point, or another model version wrote it and this build
+    /// gives different values.
     pub fn new(origin: &Origin, row: &RowCheck, stop: &AtomicBool) -> Result<Option<Self>, Error> {
         let names = header(origin)?;
-        let rerun = locate_run(origin, row, stop)?.and_then(|_| RowVerifier::new(origin, &names, stop).make(row));
+        let rerun = locate_run(origin, row, stop)?
+            .and_then(|_| RowVerifier::new(origin, &names, stop).make(row));
         Ok(rerun.map(|(run, agreement)| ReplayReport {
             run_id: run_id(&row.text).unwrap_or_default().to_owned(),
             folder: origin.folder.display().to_string(),
@@ -52,29 +54,51 @@ impl ReplayReport {
             replicate: run.replicate,
             status: run.status.word(),
             note: run.note,
-            axes: origin.axes(run.point).into_iter().map(|(path, value)| (path.to_owned(), value.to_owned())).collect(),
-            metrics: origin.plan.columns.iter().map(|column| column.id.clone()).zip(run.metrics).collect(),
+            axes: origin
+                .axes(run.point)
+                .into_iter()
+                .map(|(path, value)| (path.to_owned(), value.to_owned()))
+                .collect(),
+            metrics: origin
+                .plan
+                .columns
+                .iter()
+                .map(|column| column.id.clone())
+                .zip(run.metrics)
+                .collect(),
             same: !matches!(agreement, Agreement::Differs(_)),
             agreement,
         }))
     }
 }
 
-/// Returns the design point and replicate of a row that this build can repeat, or `None` if stopped. A row from another model
-/// version is rerun to check that its values are the same.
-pub(crate) fn locate_run(origin: &Origin, row: &RowCheck, stop: &AtomicBool) -> Result<Option<(usize, u64)>, Error> {
+/// Returns the design point and replicate of a row that this build can repeat, or `None` if
+/// stopped. A row from another model version is rerun to check that its values are the same.
+pub(crate) fn locate_run(
+    origin: &Origin,
+    row: &RowCheck,
+    stop: &AtomicBool,
+) -> Result<Option<(usize, u64)>, Error> {
     let names = header(origin)?;
     let mut again = RowVerifier::new(origin, &names, stop);
     if !origin.same_version() {
         match again.check(row) {
             Some(Agreement::Same) => {}
-            Some(_) => return Err(origin.manifest.model_mismatch(&origin.folder, "replay this run")),
+            Some(_) => {
+                return Err(origin.manifest.model_mismatch(&origin.folder, "replay this run"));
+            }
             None => return Ok(None),
         }
     }
     again.place(row).map(Some).ok_or_else(|| {
-        let found = format!("a row that matches no design point of the experiment (line {})", row.line);
-        refusal(&origin.folder, found, "a run of the folder", "`folkmoot verify` shows what was changed")
+        let found =
+            format!("a row that matches no design point of the experiment (line {})", row.line);
+        refusal(
+            &origin.folder,
+            found,
+            "a run of the folder",
+            "`folkmoot verify` shows what was changed",
+        )
     })
 }
 
@@ -83,10 +107,11 @@ pub(crate) fn replay_command(run_id: &str, folder: &Path) -> String {
     Line::new("replay").words([run_id]).words([folder.display()]).0
 }
 
-/// Finds the stored run whose id starts with `id`, and returns its folder and its row of `runs.csv`.
+/// Finds the stored run whose id starts with `id`, and returns its folder and its row of
+/// `runs.csv`.
 ///
-/// Looks in `folder` and its shards. Without `folder`, looks in the current folder if that holds results, and otherwise in
-/// every folder below `output/`.
+/// Looks in `folder` and its shards. Without `folder`, looks in the current folder if that holds
+/// results, and otherwise in every folder below `output/`.
 ///
 /// # Errors
 /// If no run or more than one matches, or a table is damaged or unreadable.
@@ -94,7 +119,12 @@ pub fn find_run(id: &str, folder: Option<&Path>) -> Result<(PathBuf, RowCheck), 
     let hint = "RUN_ID is the first column of runs.csv";
     let id = id.trim();
     if id.is_empty() || !id.chars().all(|digit| matches!(digit, '0'..='9' | 'a'..='f')) {
-        return Err(refusal(Path::new("RUN_ID"), format!("`{id}`"), "digits 0 to 9 and a to f", hint));
+        return Err(refusal(
+            Path::new("RUN_ID"),
+            format!("`{id}`"),
+            "digits 0 to 9 and a to f",
+            hint,
+        ));
     }
     let folders = result_folders(folder)?;
     let mut found: Option<(PathBuf, RowCheck)> = None;
@@ -106,8 +136,12 @@ pub fn find_run(id: &str, folder: Option<&Path>) -> Result<(PathBuf, RowCheck), 
                     (_, None) => malformed = Some((folder.join(RUNS), line)),
                     // The same run, in another folder.
                     (Some((_, row)), other) if run_id(&row.text) == other => {}
-                    (Some((_, row)), Some(other)) => ambiguous = run_id(&row.text).map(|one| [one.to_owned(), other.to_owned()]),
-                    (None, Some(_)) => found = Some((folder.clone(), RowCheck { line, text: text.to_owned() })),
+                    (Some((_, row)), Some(other)) => {
+                        ambiguous = run_id(&row.text).map(|one| [one.to_owned(), other.to_owned()])
+                    }
+                    (None, Some(_)) => {
+                        found = Some((folder.clone(), RowCheck { line, text: text.to_owned() }))
+                    }
                 }
             }
             ambiguous.is_none() && malformed.is_none()
@@ -115,11 +149,21 @@ pub fn find_run(id: &str, folder: Option<&Path>) -> Result<(PathBuf, RowCheck), 
     }
     if let Some((table, line)) = malformed {
         let hint = "`folkmoot verify` shows what was changed; give more digits to skip this line";
-        return Err(refusal(&table, format!("something else in line {line}"), "rows that begin with a RUN_ID", hint));
+        return Err(refusal(
+            &table,
+            format!("something else in line {line}"),
+            "rows that begin with a RUN_ID",
+            hint,
+        ));
     }
     let place = folder.unwrap_or(Path::new("this folder and output/"));
     if let Some([one, other]) = ambiguous {
-        return Err(refusal(place, format!("{one} and {other}"), format!("one run `{id}`"), "give more digits"));
+        return Err(refusal(
+            place,
+            format!("{one} and {other}"),
+            format!("one run `{id}`"),
+            "give more digits",
+        ));
     }
     found.ok_or_else(|| refusal(place, "none", format!("a run `{id}`"), hint))
 }
@@ -137,11 +181,18 @@ fn result_folders(named: Option<&Path>) -> Result<Vec<PathBuf>, Error> {
         None if Manifest::read(here)?.is_some() => vec![here.to_owned()],
         None => sorted_entries(Path::new("output")),
     };
-    let with_shards = tops.iter().flat_map(|top| std::iter::once(top.clone()).chain(sorted_entries(&top.join(SHARDS))));
+    let with_shards = tops
+        .iter()
+        .flat_map(|top| std::iter::once(top.clone()).chain(sorted_entries(&top.join(SHARDS))));
     let folders: Vec<PathBuf> = with_shards.filter(|folder| folder.join(RUNS).is_file()).collect();
     if folders.is_empty() {
         let place = named.unwrap_or(Path::new("output"));
-        return Err(refusal(place, "no runs.csv", "a result folder", "give the folder that contains the run"));
+        return Err(refusal(
+            place,
+            "no runs.csv",
+            "a result folder",
+            "give the folder that contains the run",
+        ));
     }
     Ok(folders)
 }

@@ -11,7 +11,8 @@ use crate::story::words::list;
 use folkmoot_base::format;
 use serde::Serialize;
 
-/// The metrics reported for every change. The first is the goal unless another is named: neither passing nor stopping everything reaches it.
+/// The metrics reported for every change. The first is the goal unless another is named: neither
+/// passing nor stopping everything reaches it.
 const DEFAULT_METRICS: [&str; 6] = [
     "decision_quality",
     THEFT_METRIC_ID,
@@ -47,23 +48,47 @@ pub struct RuleChangeReport<'a> {
 impl<'a> RuleChangeReport<'a> {
     /// Reports what [`reforms`](crate::experiment::reform::reforms) returned for a request.
     pub fn new(request: &ReformRequest<'a>, found: Reforms) -> Self {
-        let ReformRequest { scenario: Scenario { name, seed, .. }, metrics, replicates, .. } = *request;
-        let (text, metrics) = (recommendation(request, &found), metrics.iter().map(|metric| metric.id.as_str()).collect());
-        RuleChangeReport { scenario: name, seed: *seed, replicates, model_version: MODEL_VERSION, text, metrics, found }
+        let ReformRequest { scenario: Scenario { name, seed, .. }, metrics, replicates, .. } =
+            *request;
+        let (text, metrics) = (
+            recommendation(request, &found),
+            metrics.iter().map(|metric| metric.id.as_str()).collect(),
+        );
+        RuleChangeReport {
+            scenario: name,
+            seed: *seed,
+            replicates,
+            model_version: MODEL_VERSION,
+            text,
+            metrics,
+            found,
+        }
     }
 }
 
-/// Returns the metrics for judging rule changes: the named ones that the scenario has, then the usual ones. The first is the goal.
+/// Returns the metrics for judging rule changes: the named ones that the scenario has, then the
+/// usual ones. The first is the goal.
 ///
 /// # Errors
 /// When neither higher nor lower values of the goal are better.
 pub fn rule_change_metrics(scenario: &Scenario, named: &[String]) -> Result<Vec<Column>, Error> {
-    let usual = DEFAULT_METRICS.into_iter().filter(|id| *id != THEFT_METRIC_ID || scenario.organisation.adversary.is_some());
-    let (ids, columns) = (distinct(named.iter().map(String::as_str).chain(usual)), Columns::of(scenario));
-    let metrics: Vec<Column> = ids.iter().filter_map(|id| columns.all().find(|column| column.id == *id).cloned()).collect();
+    let usual = DEFAULT_METRICS
+        .into_iter()
+        .filter(|id| *id != THEFT_METRIC_ID || scenario.organisation.adversary.is_some());
+    let (ids, columns) =
+        (distinct(named.iter().map(String::as_str).chain(usual)), Columns::of(scenario));
+    let metrics: Vec<Column> = ids
+        .iter()
+        .filter_map(|id| columns.all().find(|column| column.id == *id).cloned())
+        .collect();
     if metrics[0].better == Better::Neither {
         let hint = format!("name the goal first: `--metrics {},{}`", DEFAULT_METRICS[0], ids[0]);
-        return Err(invalid("the command line", &format!("`{}`", ids[0]), "a metric for which higher or lower is better", &hint));
+        return Err(invalid(
+            "the command line",
+            &format!("`{}`", ids[0]),
+            "a metric for which higher or lower is better",
+            &hint,
+        ));
     }
     Ok(metrics)
 }
@@ -73,50 +98,89 @@ fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
     let goal = metric_name(request, &request.metrics[0]);
     if found.screening.iter().all(|reform| reform.effects[0].is_none()) {
         let hint = "`folkmoot run` shows whether anything gets decided; `--metrics` sets another goal, such as `backlog`.";
-        return format!("No change can be evaluated: under the current rules no run has a value for {goal}. {hint}");
+        return format!(
+            "No change can be evaluated: under the current rules no run has a value for {goal}. {hint}"
+        );
     }
     let is_attacked = request.scenario.organisation.adversary.is_some();
-    let scope =
-        if is_attacked { "This applies to the attack in the scenario; `folkmoot stress` lets the adversary adapt. " } else { "" };
+    let scope = if is_attacked {
+        "This applies to the attack in the scenario; `folkmoot stress` lets the adversary adapt. "
+    } else {
+        ""
+    };
     let Some(best) = found.finalists.first().filter(|best| best.helps()) else {
-        return format!("{scope}None of {} single rule changes significantly improves {goal}.", found.screening.len());
+        return format!(
+            "{scope}None of {} single rule changes significantly improves {goal}.",
+            found.screening.len()
+        );
     };
     let [gains, costs] = [true, false].map(|is_gain| {
         let describe = |(metric, effect): (&Column, RuleEffect)| {
             format!("{} ({})", metric_name(request, metric), describe_shift(metric.unit, effect))
         };
-        metric_effects(request, best).filter(|(_, effect)| effect.is_gain == Some(is_gain)).map(describe).collect::<Vec<String>>()
+        metric_effects(request, best)
+            .filter(|(_, effect)| effect.is_gain == Some(is_gain))
+            .map(describe)
+            .collect::<Vec<String>>()
     });
     let no_cost = "is not significantly worse on any measured metric";
-    let costs = if costs.is_empty() { no_cost.to_owned() } else { format!("worse on {}", list(&costs)) };
-    let mut text = format!("{scope}Change this first ({}): it does better on {}, and {costs}.", best.change.words, list(&gains));
+    let costs =
+        if costs.is_empty() { no_cost.to_owned() } else { format!("worse on {}", list(&costs)) };
+    let mut text = format!(
+        "{scope}Change this first ({}): it does better on {}, and {costs}.",
+        best.change.words,
+        list(&gains)
+    );
     let reach = |reform: &Reform| reform.effects[0].and_then(|effect| effect.interval);
-    let overlaps = |other: &Reform| reach(best).zip(reach(other)).is_some_and(|(a, b)| a[0] <= b[1] && b[0] <= a[1]);
-    let rivals = ('B'..).zip(&found.finalists[1..]).filter(|(_, other)| other.helps() && overlaps(other));
+    let overlaps = |other: &Reform| {
+        reach(best).zip(reach(other)).is_some_and(|(a, b)| a[0] <= b[1] && b[0] <= a[1])
+    };
+    let rivals =
+        ('B'..).zip(&found.finalists[1..]).filter(|(_, other)| other.helps() && overlaps(other));
     let rivals: Vec<String> = rivals.map(|(letter, _)| letter.into()).collect();
     if !rivals.is_empty() {
         text += &format!(" {} may be as good.", list(&rivals));
     }
-    let warnings = |edits| Scenario::parse_with("", &request.scenario.resolved, edits).map(|(_, all)| all).unwrap_or_default();
+    let warnings = |edits| {
+        Scenario::parse_with("", &request.scenario.resolved, edits)
+            .map(|(_, all)| all)
+            .unwrap_or_default()
+    };
     let known = warnings(&[]);
-    if let Some(new) = warnings(&best.change.edits).iter().find(|new| known.iter().all(|old| old.message != new.message)) {
+    if let Some(new) = warnings(&best.change.edits)
+        .iter()
+        .find(|new| known.iter().all(|old| old.message != new.message))
+    {
         text += &format!(" After this change, `check` warns: {}.", new.message);
     }
     text
 }
 
-pub fn metric_effects<'a>(request: &ReformRequest<'a>, reform: &'a Reform) -> impl Iterator<Item = (&'a Column, RuleEffect)> {
-    request.metrics.iter().zip(&reform.effects).filter_map(|(metric, effect)| Some((metric, (*effect)?)))
+pub fn metric_effects<'a>(
+    request: &ReformRequest<'a>,
+    reform: &'a Reform,
+) -> impl Iterator<Item = (&'a Column, RuleEffect)> {
+    request
+        .metrics
+        .iter()
+        .zip(&reform.effects)
+        .filter_map(|(metric, effect)| Some((metric, (*effect)?)))
 }
 
 /// Names a metric. `run` separates honest harm from theft; here they are one number.
 pub fn metric_name(request: &ReformRequest, metric: &Column) -> String {
-    let has_thefts = metric.id == HARM_METRIC_ID && request.scenario.organisation.adversary.is_some();
+    let has_thefts =
+        metric.id == HARM_METRIC_ID && request.scenario.organisation.adversary.is_some();
     name(&metric.id) + if has_thefts { ", thefts included" } else { "" }
 }
 
 pub fn describe_shift(unit: Unit, effect: RuleEffect) -> String {
-    format!("from {} to {}{}", format_value(unit, effect.before), format_value(unit, effect.after), unit_suffix(unit))
+    format!(
+        "from {} to {}{}",
+        format_value(unit, effect.before),
+        format_value(unit, effect.after),
+        unit_suffix(unit)
+    )
 }
 
 /// A score moves in its third digit.

@@ -1,4 +1,5 @@
-//! The plots that `folkmoot plot` draws of several result folders, each with the runs of one rule set.
+//! The plots that `folkmoot plot` draws of several result folders, each with the runs of one rule
+//! set.
 
 use super::invalid;
 use crate::error::Error;
@@ -9,7 +10,8 @@ use crate::stats::Summary;
 use crate::tables::Tables;
 use std::path::{Path, PathBuf};
 
-/// Returns the plots of these folders with their file stems; `command` goes into their descriptions.
+/// Returns the plots of these folders with their file stems; `command` goes into their
+/// descriptions.
 ///
 /// # Errors
 /// When there are too many folders, one holds a sweep, or its tables or scenario cannot be read.
@@ -26,21 +28,31 @@ pub(crate) fn rule_set_plots<'c>(
             "draw them in several groups, each with its own `--out`",
         ));
     }
-    let scenarios = folders.iter().map(|(folder, tables)| read_scenario(folder, tables)).collect::<Result<Vec<_>, Error>>()?;
+    let scenarios = folders
+        .iter()
+        .map(|(folder, tables)| read_scenario(folder, tables))
+        .collect::<Result<Vec<_>, Error>>()?;
     let read = |((folder, tables), scenario): (&(&PathBuf, Tables), &Scenario)| {
         // Versions of one scenario share its name, so their folders tell them apart.
-        let is_unique = folders.iter().filter(|(_, other)| other.about.name == tables.about.name).count() == 1;
-        let name = if is_unique { tables.about.name.replace('_', " ") } else { folder.display().to_string() };
+        let is_unique =
+            folders.iter().filter(|(_, other)| other.about.name == tables.about.name).count() == 1;
+        let name = if is_unique {
+            tables.about.name.replace('_', " ")
+        } else {
+            folder.display().to_string()
+        };
         read_rule_set(&name, scenario, tables, &scenarios[0])
     };
-    let sets = folders.iter().zip(&scenarios).map(read).collect::<Result<Vec<RuleSetSummary>, Error>>()?;
+    let sets =
+        folders.iter().zip(&scenarios).map(read).collect::<Result<Vec<RuleSetSummary>, Error>>()?;
     let runs = || folders.iter().map(|(_, tables)| tables.n_rows());
     let note = match (runs().min().unwrap_or(0), runs().max().unwrap_or(0)) {
         (1, 1) => "1 run of each rule set.".to_owned(),
         (fewest, most) if fewest == most => format!("{most} runs of each rule set."),
         (fewest, most) => format!("{fewest} to {most} runs of each rule set."),
     };
-    let has_one_currency = scenarios.iter().all(|scenario| scenario.shares_currency_with(&scenarios[0]));
+    let has_one_currency =
+        scenarios.iter().all(|scenario| scenario.shares_currency_with(&scenarios[0]));
     let unit = scenarios.first().filter(|_| has_one_currency).map(Scenario::describe_value_unit);
     let unit = unit.as_deref().unwrap_or("Value delivered cannot be compared between currencies.");
     Ok(Picture::of_rule_sets(&sets, &format!("{note} {unit}"), command))
@@ -54,19 +66,42 @@ fn read_scenario(folder: &Path, tables: &Tables) -> Result<Scenario, Error> {
     }
     Scenario::load_of_any_size(&file, &[]).map_err(|_| {
         let hint = "`folkmoot run` writes this file; `folkmoot check` on it shows what is wrong";
-        invalid(&file.display().to_string(), "none that can be read", "the scenario of the results", hint)
+        invalid(
+            &file.display().to_string(),
+            "none that can be read",
+            "the scenario of the results",
+            hint,
+        )
     })
 }
 
 /// Summarises the runs of a scenario, with value converted to the unit of `first`.
-fn read_rule_set(name: &str, scenario: &Scenario, tables: &Tables, first: &Scenario) -> Result<RuleSetSummary, Error> {
-    let to_first_unit = if scenario.shares_currency_with(first) { scenario.value_unit() / first.value_unit() } else { 1.0 };
-    let used: Vec<usize> = (0..tables.metrics.len()).filter(|&metric| RuleSetSummary::uses(&tables.metrics[metric].id)).collect();
+fn read_rule_set(
+    name: &str,
+    scenario: &Scenario,
+    tables: &Tables,
+    first: &Scenario,
+) -> Result<RuleSetSummary, Error> {
+    let to_first_unit = if scenario.shares_currency_with(first) {
+        scenario.value_unit() / first.value_unit()
+    } else {
+        1.0
+    };
+    let used: Vec<usize> = (0..tables.metrics.len())
+        .filter(|&metric| RuleSetSummary::uses(&tables.metrics[metric].id))
+        .collect();
     let summarise = |(&metric, values): (&usize, Vec<Option<f64>>)| {
         let measure = &tables.metrics[metric];
         let factor = if measure.id == RuleSetSummary::THROUGHPUT { to_first_unit } else { 1.0 };
         let values: Vec<f64> = values.into_iter().flatten().map(|value| value * factor).collect();
-        Some((measure.id.clone(), Summary::of(&values, measure.kind(values.iter().copied()), LEVEL)?))
+        Some((
+            measure.id.clone(),
+            Summary::of(&values, measure.kind(values.iter().copied()), LEVEL)?,
+        ))
     };
-    Ok(RuleSetSummary::new(name, scenario, used.iter().zip(tables.values(&used)?).filter_map(summarise).collect()))
+    Ok(RuleSetSummary::new(
+        name,
+        scenario,
+        used.iter().zip(tables.values(&used)?).filter_map(summarise).collect(),
+    ))
 }

@@ -30,7 +30,8 @@ pub struct RunReport<'a> {
     pub stands_out: Option<String>,
     /// The number of runs that failed and are not counted.
     pub runs_failed: u64,
-    /// The changes that are not switched off, in the order in which they typically begin. Not serialised if empty.
+    /// The changes that are not switched off, in the order in which they typically begin. Not
+    /// serialised if empty.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub timeline: Vec<Milestone>,
     /// The recovery from the changes that `without` names. Not serialised if empty.
@@ -46,16 +47,23 @@ pub struct RunReport<'a> {
 }
 
 impl<'a> RunReport<'a> {
-    /// Reports the results that [`run_scenario`](crate::experiment::run_scenario) returned for a scenario.
+    /// Reports the results that [`run_scenario`](crate::experiment::run_scenario) returned for a
+    /// scenario.
     pub fn new(scenario: &'a Scenario, results: &'a RunResults) -> Self {
-        let summary = |id: &str| results.findings.iter().find(|finding| finding.metric.id == id)?.summary;
-        let first_days = |id: &str| summary(id).map(|days| (days.n, [days.q05, days.q50, days.q95]));
+        let summary =
+            |id: &str| results.findings.iter().find(|finding| finding.metric.id == id)?.summary;
+        let first_days =
+            |id: &str| summary(id).map(|days| (days.n, [days.q05, days.q50, days.q95]));
         RunReport {
             scenario: &scenario.name,
             seed: scenario.seed,
             replicates: results.runs.total(),
             model_version: MODEL_VERSION,
-            metrics: results.findings.iter().map(|finding| (finding.metric.id.as_str(), finding.summary.as_ref())).collect(),
+            metrics: results
+                .findings
+                .iter()
+                .map(|finding| (finding.metric.id.as_str(), finding.summary.as_ref()))
+                .collect(),
             stages: &results.stages,
             stands_out: highlights(scenario, &results.stages),
             runs_failed: results.runs.failed(),

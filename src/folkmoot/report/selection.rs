@@ -7,8 +7,8 @@ use crate::plan::REPORTED;
 use crate::scenario::nearest_or_all;
 use crate::tables::{Settings, Tables};
 
-/// Returns the indices of the named metrics; `all` names every one. The default is those that the experiment reports, else the
-/// usual ones, else the first few with a direction.
+/// Returns the indices of the named metrics; `all` names every one. The default is those that the
+/// experiment reports, else the usual ones, else the first few with a direction.
 ///
 /// # Errors
 /// When one is not there.
@@ -16,12 +16,26 @@ pub fn select_metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, E
     if asked.iter().any(|id| id == "all") {
         return Ok((0..tables.metrics.len()).collect());
     }
-    let found = asked.iter().map(|id| find_metric(tables, "--metrics", id)).collect::<Result<Vec<usize>, Error>>()?;
-    let known = |ids: &[&str]| ids.iter().filter_map(|id| tables.metric(id)).collect::<Vec<usize>>();
+    let found = asked
+        .iter()
+        .map(|id| find_metric(tables, "--metrics", id))
+        .collect::<Result<Vec<usize>, Error>>()?;
+    let known =
+        |ids: &[&str]| ids.iter().filter_map(|id| tables.metric(id)).collect::<Vec<usize>>();
     let reported: Vec<&str> = tables.about.reported.iter().map(String::as_str).collect();
-    let directed = || (0..tables.metrics.len()).filter(|&metric| tables.metrics[metric].better != Better::Neither).take(4);
+    let directed = || {
+        (0..tables.metrics.len())
+            .filter(|&metric| tables.metrics[metric].better != Better::Neither)
+            .take(4)
+    };
     let any = || (0..tables.metrics.len()).take(4);
-    let choices = [distinct(found), known(&reported), known(&REPORTED), directed().collect(), any().collect()];
+    let choices = [
+        distinct(found),
+        known(&reported),
+        known(&REPORTED),
+        directed().collect(),
+        any().collect(),
+    ];
     let hint = "`folkmoot metrics` lists what can be measured";
     let found = choices.into_iter().find(|metrics| !metrics.is_empty());
     found.ok_or_else(|| invalid("runs.csv", "no column of numbers", "at least one metric", hint))
@@ -30,7 +44,8 @@ pub fn select_metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, E
 /// Returns the index of a metric; `place` is where it was named.
 ///
 /// # Errors
-/// When it is not there, with what may have been meant; and when it is a column of words, with the first of them.
+/// When it is not there, with what may have been meant; and when it is a column of words, with the
+/// first of them.
 pub fn find_metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Error> {
     if let Some(metric) = tables.metric(id) {
         return Ok(metric);
@@ -40,7 +55,11 @@ pub fn find_metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Erro
         tables.refuse_words(id)?;
     }
     let known: Vec<&str> = tables.metrics.iter().map(|metric| metric.id.as_str()).collect();
-    let hint = suggest_similar(id, &known, "the header of `runs.csv` lists them; `folkmoot metrics` defines them");
+    let hint = suggest_similar(
+        id,
+        &known,
+        "the header of `runs.csv` lists them; `folkmoot metrics` defines them",
+    );
     let found = if is_axis { format!("the axis `{id}`") } else { format!("`{id}`") };
     Err(invalid(place, &found, "a metric in the result tables", &hint))
 }
@@ -59,10 +78,15 @@ pub fn find_axes(tables: &Tables, place: &str, asked: &[String]) -> Result<Vec<u
 /// # Errors
 /// As [`find_axes`] and [`Settings::of`].
 pub fn group_settings(tables: &Tables, by: &[String]) -> Result<Settings, Error> {
-    Settings::of(tables, &if by.is_empty() { tables.levers() } else { find_axes(tables, "--by", by)? })
+    Settings::of(
+        tables,
+        &if by.is_empty() { tables.levers() } else { find_axes(tables, "--by", by)? },
+    )
 }
 
 /// Returns a hint that names the most similar known id, or `otherwise` if none is similar.
 pub fn suggest_similar(id: &str, known: &[&str], otherwise: &str) -> String {
-    nearest_or_all(id, known).filter(|hint| hint.starts_with("did")).unwrap_or_else(|| otherwise.to_owned())
+    nearest_or_all(id, known)
+        .filter(|hint| hint.starts_with("did"))
+        .unwrap_or_else(|| otherwise.to_owned())
 }

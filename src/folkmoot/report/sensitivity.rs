@@ -10,8 +10,9 @@ use crate::story::words::list;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-/// The inputs that each metric of a sweep depends on, as [`sensitivity`](crate::experiment::sensitivity::sensitivity) estimates
-/// them from a result folder.
+/// The inputs that each metric of a sweep depends on, as
+/// [`sensitivity`](crate::experiment::sensitivity::sensitivity) estimates them from a result
+/// folder.
 pub struct SensitivityReport<'a>(pub &'a Sensitivity);
 
 impl Serialize for SensitivityReport<'_> {
@@ -62,28 +63,47 @@ pub fn describe_finding(answer: &Sensitivity, finding: &Dependence) -> String {
         finding.ranking.iter().filter_map(|&input| Some((input, finding.told(input)?))).collect();
     let (n, id, at) = (answer.inputs.len(), &finding.metric.id, setting_clause(finding));
     let Some((first, estimate)) = significant.first() else {
-        let most = finding.estimates.iter().filter(|estimate| estimate.measure.ranks()).map(|estimate| estimate.n).max();
+        let most = finding
+            .estimates
+            .iter()
+            .filter(|estimate| estimate.measure.ranks())
+            .map(|estimate| estimate.n)
+            .max();
         return match most {
             None if finding.runs[0] < finding.runs[1] => {
-                format!("{id}{at}: too few {} have values to estimate its sensitivity\n", answer.size.1)
+                format!(
+                    "{id}{at}: too few {} have values to estimate its sensitivity\n",
+                    answer.size.1
+                )
             }
-            _ => format!("{id}{at} depends significantly on none of the {n} inputs{}\n", sample_size_clause(answer, most)),
+            _ => format!(
+                "{id}{at} depends significantly on none of the {n} inputs{}\n",
+                sample_size_clause(answer, most)
+            ),
         };
     };
     // Inputs that move together are named once.
     let named = |place: usize| {
-        finding.fellows(significant[place].0).any(|other| significant[..place].iter().any(|(before, _)| *before == other))
+        finding
+            .fellows(significant[place].0)
+            .any(|other| significant[..place].iter().any(|(before, _)| *before == other))
     };
     let runners_up = (1..significant.len()).filter(|&place| !named(place)).take(2);
-    let then: Vec<String> = runners_up.map(|at| input_name(answer, finding, significant[at].0)).collect();
-    let then = if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };
+    let then: Vec<String> =
+        runners_up.map(|at| input_name(answer, finding, significant[at].0)).collect();
+    let then =
+        if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };
     let rest = match n - significant.len() {
         0 => String::new(),
         1 => format!("; 1 of {n} inputs has no significant effect"),
         silent => format!("; {silent} of {n} inputs have no significant effect"),
     };
-    let best = format_effect_size(finding, estimate) + &sample_size_clause(answer, Some(estimate.n));
-    format!("{id}{at} depends most on {}: {best}{then}{rest}\n", input_name(answer, finding, *first))
+    let best =
+        format_effect_size(finding, estimate) + &sample_size_clause(answer, Some(estimate.n));
+    format!(
+        "{id}{at} depends most on {}: {best}{then}{rest}\n",
+        input_name(answer, finding, *first)
+    )
 }
 
 /// Names the setting of the axes that are held fixed.
@@ -93,8 +113,10 @@ fn setting_clause(finding: &Dependence) -> String {
 
 /// An input, with those that move together with it.
 fn input_name(answer: &Sensitivity, finding: &Dependence, input: usize) -> String {
-    let fellows: Vec<&str> = finding.fellows(input).map(|other| answer.inputs[other].short.as_str()).collect();
-    let with = if fellows.is_empty() { String::new() } else { format!(" with {}", fellows.join(" and ")) };
+    let fellows: Vec<&str> =
+        finding.fellows(input).map(|other| answer.inputs[other].short.as_str()).collect();
+    let with =
+        if fellows.is_empty() { String::new() } else { format!(" with {}", fellows.join(" and ")) };
     answer.inputs[input].short.clone() + &with
 }
 
@@ -107,27 +129,43 @@ fn sample_size_clause(answer: &Sensitivity, n: Option<usize>) -> String {
 /// Lists the limitations of a finding.
 pub fn finding_warnings(answer: &Sensitivity, finding: &Dependence) -> Vec<String> {
     let together = |group: &Vec<usize>| {
-        let names: Vec<String> = group.iter().map(|&input| answer.inputs[input].short.clone()).collect();
+        let names: Vec<String> =
+            group.iter().map(|&input| answer.inputs[input].short.clone()).collect();
         let mind = "their effects cannot be separated, and each one's rank correlation is that of the whole group";
         format!("{} vary together: {mind}", list(&names))
     };
     let of = format!("{}{}", finding.metric.id, setting_clause(finding));
     // A regression needs more points than inputs.
     let least = answer.inputs.len() + 3;
-    let n = finding.estimates.iter().find(|estimate| estimate.measure == Measure::Pawn).map(|estimate| estimate.n);
-    let few = n.filter(|n| *n < least).map(|n| format!("{of} has a value at {n} points: rank correlations need {least}"));
-    let is_tested = finding.ranking.iter().all(|input| finding.of(Some(*input), Measure::Floor).is_some());
-    let untested =
-        (!is_tested).then(|| format!("with one run per point, effects on {of} cannot be distinguished from simulation noise"));
+    let n = finding
+        .estimates
+        .iter()
+        .find(|estimate| estimate.measure == Measure::Pawn)
+        .map(|estimate| estimate.n);
+    let few = n
+        .filter(|n| *n < least)
+        .map(|n| format!("{of} has a value at {n} points: rank correlations need {least}"));
+    let is_tested =
+        finding.ranking.iter().all(|input| finding.of(Some(*input), Measure::Floor).is_some());
+    let untested = (!is_tested).then(|| {
+        format!(
+            "with one run per point, effects on {of} cannot be distinguished from simulation noise"
+        )
+    });
     let warnings = [missing_values_warning(&of, finding.runs, ""), untested, few];
     warnings.into_iter().flatten().chain(finding.together.iter().map(together)).collect()
 }
 
 /// Formats the estimate that makes an input significant.
 fn format_effect_size(finding: &Dependence, estimate: &Estimate) -> String {
-    let describe = |unit: Unit, suffix: &str| value(unit, estimate.value) + suffix + &interval_text(unit, estimate);
+    let describe = |unit: Unit, suffix: &str| {
+        value(unit, estimate.value) + suffix + &interval_text(unit, estimate)
+    };
     match estimate.measure {
-        Measure::MuStar => describe(finding.unit(), &format!("{} over its range", difference_suffix(finding.unit()))),
+        Measure::MuStar => describe(
+            finding.unit(),
+            &format!("{} over its range", difference_suffix(finding.unit())),
+        ),
         Measure::TotalOrder => describe(Unit::Share, " % of the variance"),
         Measure::Pawn => describe(Unit::Score, " of 1 by PAWN"),
         _ => format!("rank correlation {}", describe(Unit::Score, "")),

@@ -20,14 +20,20 @@ enum RemarkPriority {
     Obstacle,
 }
 
-/// Describes the two greatest obstacles, or else the most important remark; `None` if no run finished.
+/// Describes the two greatest obstacles, or else the most important remark; `None` if no run
+/// finished.
 pub fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<String> {
     let runs = stages.first().map(|totals| totals.runs).filter(|runs| *runs > 0)?;
     let describe = |(stage, totals): (&Stage, &StageTotals)| {
         let (priority, size, words) = stage_remark(scenario, stage, totals)?;
-        let revises = [stage.on_pass, stage.on_block, stage.on_lapse].iter().any(|next| matches!(next, Next::Revise { .. }));
+        let revises = [stage.on_pass, stage.on_block, stage.on_lapse]
+            .iter()
+            .any(|next| matches!(next, Next::Revise { .. }));
         let words = match words.contains(" proposals ") {
-            true if revises => words.replace(" proposals ", " drafts ") + " (each revision of a proposal is another draft)",
+            true if revises => {
+                words.replace(" proposals ", " drafts ")
+                    + " (each revision of a proposal is another draft)"
+            }
             true if matches!(&stage.mechanism, Mechanism::Jury(rule) if rule.appeals > 0) => {
                 words.replace(" proposals ", " cases ") + " (each appeal is another case)"
             }
@@ -37,7 +43,13 @@ pub fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<String>
     };
     let mut remarks: Vec<_> = stages_with_totals(scenario, stages).filter_map(describe).collect();
     remarks.sort_by_key(|(priority, size, _)| std::cmp::Reverse((*priority, *size)));
-    remarks.truncate(if remarks.get(1).is_some_and(|second| second.0 == RemarkPriority::Obstacle) { 2 } else { 1 });
+    remarks.truncate(
+        if remarks.get(1).is_some_and(|second| second.0 == RemarkPriority::Obstacle) {
+            2
+        } else {
+            1
+        },
+    );
     let sentences: Vec<String> = remarks.into_iter().map(|(.., words)| words).collect();
     Some(match runs {
         _ if sentences.is_empty() => "No stage stands out.".to_owned(),
@@ -47,7 +59,11 @@ pub fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<String>
 }
 
 pub fn stage_name(scenario: &Scenario, totals: &StageTotals) -> String {
-    let kind = if scenario.kinds.len() > 1 { format!(" of {} decisions", scenario.called(&totals.kind)) } else { String::new() };
+    let kind = if scenario.kinds.len() > 1 {
+        format!(" of {} decisions", scenario.called(&totals.kind))
+    } else {
+        String::new()
+    };
     format!("the {} stage{kind}", scenario.called(&totals.stage))
 }
 
@@ -59,7 +75,10 @@ pub fn describe_next(scenario: &Scenario, totals: &StageTotals, next: Next) -> S
         Next::Continue => "sent on without approval".to_owned(),
         Next::Revise { .. } => "sent back for revision, or eventually withdrawn".to_owned(),
         Next::Escalate(id) => {
-            let mut kinds = scenario.all_versions().flat_map(|(.., rules)| &rules.kinds).filter(|kind| kind.name == totals.kind);
+            let mut kinds = scenario
+                .all_versions()
+                .flat_map(|(.., rules)| &rules.kinds)
+                .filter(|kind| kind.name == totals.kind);
             let kind = kinds.find(|kind| kind.route.iter().any(|stage| stage.name == totals.stage));
             let kind = kind.expect("totals are of this scenario");
             format!("referred to the {} stage", scenario.called(&kind.route[id.idx()].name))
@@ -67,7 +86,8 @@ pub fn describe_next(scenario: &Scenario, totals: &StageTotals, next: Next) -> S
     }
 }
 
-/// Pairs the totals with their stages, each as the first version of the rules with that stage has it.
+/// Pairs the totals with their stages, each as the first version of the rules with that stage has
+/// it.
 pub fn stages_with_totals<'a>(
     scenario: &'a Scenario,
     stages: &'a [StageTotals],
@@ -76,7 +96,11 @@ pub fn stages_with_totals<'a>(
 }
 
 /// Returns the remark on a stage, with the number of proposals that it concerns.
-fn stage_remark(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(RemarkPriority, u64, String)> {
+fn stage_remark(
+    scenario: &Scenario,
+    stage: &Stage,
+    totals: &StageTotals,
+) -> Option<(RemarkPriority, u64, String)> {
     let counts = &totals.counts;
     if let Some((size, words)) = main_obstacle(scenario, stage, totals) {
         return Some((RemarkPriority::Obstacle, size, words));
@@ -87,10 +111,14 @@ fn stage_remark(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Opt
     } else if stage.mechanism.asks() == Asks::Nothing || harmful == 0 {
         None
     } else if counts.passed == counts.ended() {
-        let words = format!("nothing was ever stopped, though {} proposals did harm", fmt_part_of(harmful, counts.passed));
+        let words = format!(
+            "nothing was ever stopped, though {} proposals did harm",
+            fmt_part_of(harmful, counts.passed)
+        );
         Some((RemarkPriority::Idle, harmful, words))
     } else {
-        let (harmful_passed, good_passed) = (fmt_part_of(counts.passed_harmful, harmful), fmt_part_of(counts.passed_good, good));
+        let (harmful_passed, good_passed) =
+            (fmt_part_of(counts.passed_harmful, harmful), fmt_part_of(counts.passed_good, good));
         Some((
             RemarkPriority::Routine,
             harmful,
@@ -100,43 +128,114 @@ fn stage_remark(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Opt
 }
 
 /// Returns the cause that stopped most proposals and their number, if their share is notable.
-fn main_obstacle(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(u64, String)> {
+fn main_obstacle(
+    scenario: &Scenario,
+    stage: &Stage,
+    totals: &StageTotals,
+) -> Option<(u64, String)> {
     let counts = &totals.counts;
-    let StageCounts { came_in, passed, lapsed, open, queued, missed_quorum, missed_majority, expired, stopped_good, .. } =
-        *counts;
-    let (rule, ended, [_, good]) = (&stage.mechanism, counts.ended(), harmful_and_good_ended(counts));
-    let quorum = describe_quorum(rule.shares().iter().find(|(key, ..)| *key == "quorum").map(|(_, share, _)| *share));
+    let StageCounts {
+        came_in,
+        passed,
+        lapsed,
+        open,
+        queued,
+        missed_quorum,
+        missed_majority,
+        expired,
+        stopped_good,
+        ..
+    } = *counts;
+    let (rule, ended, [_, good]) =
+        (&stage.mechanism, counts.ended(), harmful_and_good_ended(counts));
+    let quorum = describe_quorum(
+        rule.shares().iter().find(|(key, ..)| *key == "quorum").map(|(_, share, _)| *share),
+    );
     let by_quorum = match missed_quorum == ended {
         true => format!("{quorum} let {} pass", fmt_part_of(0, ended)),
-        false => format!("{} proposals missed {quorum}, and {} passed", fmt_part_of(missed_quorum, ended), count_or_none(passed)),
+        false => format!(
+            "{} proposals missed {quorum}, and {} passed",
+            fmt_part_of(missed_quorum, ended),
+            count_or_none(passed)
+        ),
     };
-    let is_notable = |part: u64, whole: u64| part > 0 && part as f64 >= NOTABLE_SHARE * whole as f64;
-    let of_meetings = describe_quorum(deciding_body(scenario, stage).and_then(|body| body.meets.as_ref()?.quorum));
-    let meetings = format!("{} meetings missed {of_meetings}", fmt_part_of(counts.meetings_inquorate, counts.meetings));
+    let is_notable =
+        |part: u64, whole: u64| part > 0 && part as f64 >= NOTABLE_SHARE * whole as f64;
+    let of_meetings = describe_quorum(
+        deciding_body(scenario, stage).and_then(|body| body.meets.as_ref()?.quorum),
+    );
+    let meetings = format!(
+        "{} meetings missed {of_meetings}",
+        fmt_part_of(counts.meetings_inquorate, counts.meetings)
+    );
     let is_inquorate = is_notable(counts.meetings_inquorate, counts.meetings);
     let why = if is_inquorate { format!("{meetings}, and ") } else { String::new() };
-    let patience = stage.lapses_after.map_or_else(|| "their time ran out".to_owned(), |time| length(scenario.clock, time));
+    let patience = stage
+        .lapses_after
+        .map_or_else(|| "their time ran out".to_owned(), |time| length(scenario.clock, time));
     let (others, sent) = (lapsed - missed_quorum - expired, came_in + queued);
     let when_stopped = describe_next(scenario, totals, stage.on_block);
     let too_narrow = "had more for than against, but not the required majority";
     let causes = [
-        (stopped_good, good, format!("{} good proposals were {when_stopped}", fmt_part_of(stopped_good, good))),
+        (
+            stopped_good,
+            good,
+            format!("{} good proposals were {when_stopped}", fmt_part_of(stopped_good, good)),
+        ),
         (missed_quorum, ended, by_quorum),
-        (expired, ended, format!("{why}{} proposals lapsed undecided after {patience}", fmt_part_of(expired, ended))),
-        (others, ended, format!("{} proposals lapsed, as they do when {}", fmt_part_of(others, ended), rule.lapses_as())),
-        (open, came_in, format!("{why}{} proposals were still undecided at the end", fmt_part_of(open, came_in))),
-        (queued, sent, format!("{} proposals were still waiting for their turn at the end", fmt_part_of(queued, sent))),
-        (missed_majority, ended, format!("{} proposals {too_narrow}", fmt_part_of(missed_majority, ended))),
+        (
+            expired,
+            ended,
+            format!(
+                "{why}{} proposals lapsed undecided after {patience}",
+                fmt_part_of(expired, ended)
+            ),
+        ),
+        (
+            others,
+            ended,
+            format!(
+                "{} proposals lapsed, as they do when {}",
+                fmt_part_of(others, ended),
+                rule.lapses_as()
+            ),
+        ),
+        (
+            open,
+            came_in,
+            format!(
+                "{why}{} proposals were still undecided at the end",
+                fmt_part_of(open, came_in)
+            ),
+        ),
+        (
+            queued,
+            sent,
+            format!(
+                "{} proposals were still waiting for their turn at the end",
+                fmt_part_of(queued, sent)
+            ),
+        ),
+        (
+            missed_majority,
+            ended,
+            format!("{} proposals {too_narrow}", fmt_part_of(missed_majority, ended)),
+        ),
     ];
     // That good proposals were stopped names no cause: it gives way where the majority is one.
     let causes = causes.into_iter().skip(usize::from(is_notable(missed_majority, ended)));
-    let most = causes.filter(|(part, whole, _)| is_notable(*part, *whole)).max_by_key(|(part, ..)| *part);
-    most.map(|(part, _, words)| (part, words)).or(is_inquorate.then_some((counts.meetings_inquorate, meetings)))
+    let most =
+        causes.filter(|(part, whole, _)| is_notable(*part, *whole)).max_by_key(|(part, ..)| *part);
+    most.map(|(part, _, words)| (part, words))
+        .or(is_inquorate.then_some((counts.meetings_inquorate, meetings)))
 }
 
 /// Harmful and good proposals on which the stage has ended.
 pub fn harmful_and_good_ended(n: &StageCounts) -> [u64; 2] {
-    [n.passed_harmful + n.stopped_harmful + n.lapsed_harmful, n.passed_good + n.stopped_good + n.lapsed_good]
+    [
+        n.passed_harmful + n.stopped_harmful + n.lapsed_harmful,
+        n.passed_good + n.stopped_good + n.lapsed_good,
+    ]
 }
 
 /// Who decides, where that is always the same body.
@@ -150,7 +249,9 @@ pub fn deciding_body<'s>(scenario: &'s Scenario, stage: &Stage) -> Option<&'s Bo
 fn describe_quorum(share: Option<Ratio>) -> String {
     match share {
         None => "the quorum".to_owned(),
-        Some(share) if share.den == 3 || share.strictly_above().is_some() => format!("the quorum of {}", exact_part(share)),
+        Some(share) if share.den == 3 || share.strictly_above().is_some() => {
+            format!("the quorum of {}", exact_part(share))
+        }
         Some(share) => format!("the quorum of {}", share.to_string().replace('%', " %")),
     }
 }

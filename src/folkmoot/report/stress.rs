@@ -2,7 +2,9 @@
 
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
-use crate::stress::{self, Gate, Halt, PlanEvaluator, Remedies, Ruling, SearchOptions, StageBound, Vulnerabilities};
+use crate::stress::{
+    self, Gate, Halt, PlanEvaluator, Remedies, Ruling, SearchOptions, StageBound, Vulnerabilities,
+};
 use serde::Serialize;
 
 /// The settings of a stress test and its findings, which are [`Attacks`] or [`Limits`].
@@ -44,7 +46,8 @@ pub struct Limits {
 
 /// Searches for attacks and, if `test_changes` is set, for rule changes that mitigate them.
 ///
-/// Calls `on_attacks` with the attacks and the number of runs so far, before the slower search for changes starts.
+/// Calls `on_attacks` with the attacks and the number of runs so far, before the slower search for
+/// changes starts.
 ///
 /// # Errors
 /// If `lab` is stopped or fails.
@@ -69,8 +72,14 @@ pub(crate) fn search_with_preview(
 ) -> Result<StressReport<Attacks>, Halt> {
     let attacks = stress::holes_with_preview(lab, scenario, terms, preview)?;
     on_attacks(&attacks, lab.n_runs());
-    let remedies = if test_changes { stress::remedies(lab, scenario, terms, &attacks)? } else { None };
-    Ok(build_report(lab.n_runs(), scenario, terms.clone(), Attacks { attacks, bounds: stress::bounds(scenario), remedies }))
+    let remedies =
+        if test_changes { stress::remedies(lab, scenario, terms, &attacks)? } else { None };
+    Ok(build_report(
+        lab.n_runs(),
+        scenario,
+        terms.clone(),
+        Attacks { attacks, bounds: stress::bounds(scenario), remedies },
+    ))
 }
 
 /// Tests each limit of `gate` against the attack plan that exceeds it most often.
@@ -83,10 +92,26 @@ pub fn check_limits(
     terms: &SearchOptions,
     gate: &Gate,
 ) -> Result<StressReport<Limits>, Halt> {
-    let limits = gate.limits.iter().map(|limit| limit.check(lab, scenario, terms)).collect::<Result<_, _>>()?;
+    let limits = gate
+        .limits
+        .iter()
+        .map(|limit| limit.check(lab, scenario, terms))
+        .collect::<Result<_, _>>()?;
     Ok(build_report(lab.n_runs(), scenario, terms.clone(), Limits { limits }))
 }
 
-fn build_report<F>(runs: u64, scenario: &Scenario, terms: SearchOptions, findings: F) -> StressReport<F> {
-    StressReport { scenario: scenario.name.clone(), seed: scenario.seed, model_version: MODEL_VERSION, terms, runs, findings }
+fn build_report<F>(
+    runs: u64,
+    scenario: &Scenario,
+    terms: SearchOptions,
+    findings: F,
+) -> StressReport<F> {
+    StressReport {
+        scenario: scenario.name.clone(),
+        seed: scenario.seed,
+        model_version: MODEL_VERSION,
+        terms,
+        runs,
+        findings,
+    }
 }

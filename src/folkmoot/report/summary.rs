@@ -24,12 +24,19 @@ pub struct SummaryReport<'a> {
 }
 
 impl<'a> SummaryReport<'a> {
-    /// Summarises `metrics` (ids) by the axes in `by` (paths), against the setting in `baseline` (`PATH=VALUE` for each axis).
-    /// An empty list selects the command's default. `zone` is the indifference zone, as a share.
+    /// Summarises `metrics` (ids) by the axes in `by` (paths), against the setting in `baseline`
+    /// (`PATH=VALUE` for each axis). An empty list selects the command's default. `zone` is the
+    /// indifference zone, as a share.
     ///
     /// # Errors
     /// When an axis, a metric or the baseline does not exist, or the tables cannot be read.
-    pub fn new(tables: &'a Tables, metrics: &[String], by: &[String], baseline: &[String], zone: f64) -> Result<Self, Error> {
+    pub fn new(
+        tables: &'a Tables,
+        metrics: &[String],
+        by: &[String],
+        baseline: &[String],
+        zone: f64,
+    ) -> Result<Self, Error> {
         let settings = selection::group_settings(tables, by)?;
         let chosen = match baseline {
             [] => experiment_baseline(tables, &settings)?,
@@ -38,7 +45,13 @@ impl<'a> SummaryReport<'a> {
         let question = Question { baseline: chosen.unwrap_or(0), zone };
         let metrics = selection::select_metrics(tables, metrics)?;
         let answers = summarize_metrics(tables, &settings, &metrics, question)?;
-        Ok(SummaryReport { tables, settings, question, has_chosen_baseline: chosen.is_some(), answers })
+        Ok(SummaryReport {
+            tables,
+            settings,
+            question,
+            has_chosen_baseline: chosen.is_some(),
+            answers,
+        })
     }
 
     /// Returns the short names of axes.
@@ -48,12 +61,20 @@ impl<'a> SummaryReport<'a> {
 
     /// Collects what the finding on a metric is based on.
     pub(crate) fn metric_evidence<'r>(&'r self, answer: &'r Answer) -> Evidence<'r> {
-        let (measure, levers) = (&self.tables.metrics[answer.metric], self.axis_names(&self.settings.by));
-        Evidence { measure, sights: &answer.sights, runs: &answer.runs, levers, settings: &self.settings.cells }
+        let (measure, levers) =
+            (&self.tables.metrics[answer.metric], self.axis_names(&self.settings.by));
+        Evidence {
+            measure,
+            sights: &answer.sights,
+            runs: &answer.runs,
+            levers,
+            settings: &self.settings.cells,
+        }
     }
 }
 
-/// Computes the statistics of the given metrics. All metrics of the tables are read in batches, to limit memory.
+/// Computes the statistics of the given metrics. All metrics of the tables are read in batches, to
+/// limit memory.
 pub(crate) fn summarize_metrics(
     tables: &Tables,
     settings: &Settings,
@@ -61,45 +82,67 @@ pub(crate) fn summarize_metrics(
     question: Question,
 ) -> Result<Vec<Answer>, Error> {
     let mut answers = Vec::new();
-    let mut push = |metric, values: &[Option<f64>]| answers.push(summarise_metric(tables, settings, metric, values, question));
+    let mut push = |metric, values: &[Option<f64>]| {
+        answers.push(summarise_metric(tables, settings, metric, values, question))
+    };
     if metrics.iter().copied().eq(0..tables.metrics.len()) {
         tables.each_metric(push)?;
     } else {
-        metrics.iter().zip(tables.values(metrics)?).for_each(|(metric, values)| push(*metric, &values));
+        metrics
+            .iter()
+            .zip(tables.values(metrics)?)
+            .for_each(|(metric, values)| push(*metric, &values));
     }
     Ok(answers)
 }
 
-/// The baseline that the experiment names, restricted to the axes of the settings; `None` if it names none.
+/// The baseline that the experiment names, restricted to the axes of the settings; `None` if it
+/// names none.
 fn experiment_baseline(tables: &Tables, settings: &Settings) -> Result<Option<usize>, Error> {
     let named = tables.about.baseline.iter();
-    let asked = named.filter(|(path, _)| tables.axis(path).is_some_and(|axis| settings.by.contains(&axis)));
+    let asked =
+        named.filter(|(path, _)| tables.axis(path).is_some_and(|axis| settings.by.contains(&axis)));
     let parts: Vec<String> = asked.map(|(path, value)| format!("{path}={value}")).collect();
     if parts.is_empty() { Ok(None) } else { find_baseline(tables, settings, &parts).map(Some) }
 }
 
 /// The setting that these `PATH=VALUE` describe.
 fn find_baseline(tables: &Tables, settings: &Settings, parts: &[String]) -> Result<usize, Error> {
-    let example: Vec<String> =
-        settings.words(tables, 0).split(", ").map(|part| format!("--baseline '{}'", part.replacen(" = ", "=", 1))).collect();
+    let example: Vec<String> = settings
+        .words(tables, 0)
+        .split(", ")
+        .map(|part| format!("--baseline '{}'", part.replacen(" = ", "=", 1)))
+        .collect();
     let hint = format!("for example `{}`", example.join(" "));
     let wrong = |found: &str, expected: &str| invalid("--baseline", found, expected, &hint);
     let mut wanted: Vec<(usize, &str)> = Vec::new();
     for part in parts {
-        let Some((path, value)) = part.split_once('=') else { return Err(wrong(&format!("`{part}`"), "PATH=VALUE")) };
-        let axis = tables.axis(path.trim()).ok_or_else(|| tables.no_axis("--baseline", path.trim()))?;
+        let Some((path, value)) = part.split_once('=') else {
+            return Err(wrong(&format!("`{part}`"), "PATH=VALUE"));
+        };
+        let axis =
+            tables.axis(path.trim()).ok_or_else(|| tables.no_axis("--baseline", path.trim()))?;
         let Some(place) = settings.by.iter().position(|by| *by == axis) else {
-            return Err(wrong(&format!("`{}`, by which the settings are not grouped", path.trim()), "an axis of the settings"));
+            return Err(wrong(
+                &format!("`{}`, by which the settings are not grouped", path.trim()),
+                "an axis of the settings",
+            ));
         };
         wanted.push((place, value.trim()));
     }
-    let same = |cell: &str, value: &str| cell == value || quantity(cell).is_some_and(|one| quantity(value) == Some(one));
-    let fits = |cells: &Vec<String>| wanted.iter().all(|(place, value)| same(&cells[*place], value));
+    let same = |cell: &str, value: &str| {
+        cell == value || quantity(cell).is_some_and(|one| quantity(value) == Some(one))
+    };
+    let fits =
+        |cells: &Vec<String>| wanted.iter().all(|(place, value)| same(&cells[*place], value));
     let mut fitting = (0..settings.len()).filter(|&setting| fits(&settings.cells[setting]));
     match (fitting.next(), fitting.next()) {
         (Some(only), None) => Ok(only),
         (None, _) => Err(wrong(&format!("`{}`", parts.join(", ")), "a setting that was run")),
-        (Some(_), Some(_)) => Err(wrong(&format!("`{}`, which several settings have", parts.join(", ")), "one setting")),
+        (Some(_), Some(_)) => Err(wrong(
+            &format!("`{}`, which several settings have", parts.join(", ")),
+            "one setting",
+        )),
     }
 }
 
@@ -111,7 +154,9 @@ impl Serialize for SummaryReport<'_> {
             pairs.map(|(&axis, cell)| (tables.axes[axis].path.clone(), json!(cell))).collect()
         };
         let setting_json = |setting: usize| {
-            let metrics = answers.iter().map(|answer| (&tables.metrics[answer.metric].id, metric_json(answer, setting)));
+            let metrics = answers
+                .iter()
+                .map(|answer| (&tables.metrics[answer.metric].id, metric_json(answer, setting)));
             json!({ "axes": axes(setting), "metrics": Value::from_iter(metrics) })
         };
         let object = json!({

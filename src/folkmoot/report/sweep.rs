@@ -42,14 +42,20 @@ pub struct PointReport<'a> {
 }
 
 impl<'a> SweepReport<'a> {
-    /// Reports the results that [`sweep`](crate::experiment::sweep::sweep) returned. `model_version` is the plan's, or for a
-    /// merge that of the shards.
+    /// Reports the results that [`sweep`](crate::experiment::sweep::sweep) returned.
+    /// `model_version` is the plan's, or for a merge that of the shards.
     pub fn new(plan: &'a Plan, results: &'a SweepResults, model_version: &'a str) -> Self {
-        let points = results.told.iter().flat_map(|summary| plan.points.iter().zip(&summary.points));
+        let points =
+            results.told.iter().flat_map(|summary| plan.points.iter().zip(&summary.points));
         let points = points.map(|(point, statistics)| PointReport {
             point: &point.id,
             axes: plan.axes.iter().map(|axis| &axis.path).zip(&point.texts).collect(),
-            metrics: plan.columns.iter().zip(statistics).map(|(column, of)| (column.id.as_str(), of.summary.as_ref())).collect(),
+            metrics: plan
+                .columns
+                .iter()
+                .zip(statistics)
+                .map(|(column, of)| (column.id.as_str(), of.summary.as_ref()))
+                .collect(),
         });
         let (experiment, scenario, seed) = (&plan.name, &plan.base.name, plan.base.seed);
         let (runs, runs_failed) = (results.runs.total(), results.runs.failed());
@@ -67,7 +73,10 @@ impl<'a> SweepReport<'a> {
 }
 
 /// Serialises axes as an object of their parsed values by path.
-fn serialize_axes<S: Serializer>(axes: &[(&String, &String)], serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_axes<S: Serializer>(
+    axes: &[(&String, &String)],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     let parse = |text: &str| serde_json::to_value(text.parse::<toml::Value>().ok()?).ok();
     serializer.collect_map(axes.iter().map(|(path, text)| (path, parse(text))))
 }
@@ -87,6 +96,10 @@ pub struct DryRunReport<'a> {
 impl<'a> DryRunReport<'a> {
     /// Times a few pilot runs, and extrapolates to the whole plan on `threads` threads.
     pub fn new(plan: &'a Plan, threads: usize) -> Self {
-        DryRunReport { experiment: &plan.name, points: plan.points.len(), estimate: probe(plan, threads) }
+        DryRunReport {
+            experiment: &plan.name,
+            points: plan.points.len(),
+            estimate: probe(plan, threads),
+        }
     }
 }

@@ -20,14 +20,17 @@ pub struct TornadoReport<'a> {
 impl Serialize for TornadoReport<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let TornadoRequest { scenario, assumptions, replicates, .. } = self.request;
-        let paths = |indices: &[usize]| Value::from_iter(indices.iter().map(|&index| assumptions[index].path.as_str()));
+        let paths = |indices: &[usize]| {
+            Value::from_iter(indices.iter().map(|&index| assumptions[index].path.as_str()))
+        };
         let end = |SwingEnd { side, to, paired, p_holm }: &SwingEnd| {
             let (low, high) = paired.interval.map(|interval| (interval.low, interval.high)).unzip();
             json!({ "measure": side.name(), "at": to, "n": paired.n, "estimate": paired.difference,
                 "low": low, "high": high, "p_holm": p_holm })
         };
         let bar = |bar: &Swing| {
-            let (input, ends) = (&assumptions[bar.assumption], Value::from_iter(bar.ends.iter().map(end)));
+            let (input, ends) =
+                (&assumptions[bar.assumption], Value::from_iter(bar.ends.iter().map(end)));
             json!({ "input": input.path, "value": input.shown(), "set": input.by_author, "told": bar.told(), "ends": ends })
         };
         let answers = self.found.outcomes.iter().map(|outcome| {
@@ -53,15 +56,25 @@ pub fn describe_finding(report: &TornadoReport, outcome: &Outcome) -> String {
     let id = &outcome.metric.id;
     let significant: Vec<&Swing> = outcome.bars.iter().filter(|bar| bar.told()).collect();
     let Some((first, rest)) = significant.split_first() else {
-        return format!("{id} depends significantly on none of the {} parameters\n", report.request.assumptions.len());
+        return format!(
+            "{id} depends significantly on none of the {} parameters\n",
+            report.request.assumptions.len()
+        );
     };
     let name = |bar: &&Swing| report.request.assumptions[bar.assumption].path.clone();
     let unit = outcome.metric.unit;
-    let describe =
-        |end: &SwingEnd| format!("{}{} at {}", signed_value(unit, end.paired.difference), difference_suffix(unit), end.to);
+    let describe = |end: &SwingEnd| {
+        format!(
+            "{}{} at {}",
+            signed_value(unit, end.paired.difference),
+            difference_suffix(unit),
+            end.to
+        )
+    };
     let ends: Vec<String> = first.ends.iter().map(describe).collect();
     let then: Vec<String> = rest.iter().take(2).map(name).collect();
-    let then = if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };
+    let then =
+        if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };
     format!("{id} depends most on {}: {}{then}\n", name(first), ends.join(", "))
 }
 

@@ -47,15 +47,26 @@ impl ValidateReport {
     /// # Errors
     /// If the text is not a valid file of vectors.
     pub fn new(text: &str) -> Result<Self, VectorError> {
-        let kinds: Vec<_> = validate::validate(&validate::read(text)?, Some(Plan::USUAL))?.into_iter().map(kind_report).collect();
+        let kinds: Vec<_> = validate::validate(&validate::read(text)?, Some(Plan::USUAL))?
+            .into_iter()
+            .map(kind_report)
+            .collect();
         let sum = |count: fn(&KindReport) -> usize| kinds.iter().map(count).sum();
-        let (passed, failed, not_covered) = (sum(|kind| kind.passed), sum(|kind| kind.failed), sum(|kind| kind.not_covered));
+        let (passed, failed, not_covered) =
+            (sum(|kind| kind.passed), sum(|kind| kind.failed), sum(|kind| kind.not_covered));
         Ok(ValidateReport { kinds, passed, failed, not_covered })
     }
 }
 
 fn kind_report(coverage: Coverage) -> KindReport {
-    let Coverage { kind, n_passed: passed, n_failed: failed, n_not_covered: not_covered, observed: runs, .. } = coverage;
+    let Coverage {
+        kind,
+        n_passed: passed,
+        n_failed: failed,
+        n_not_covered: not_covered,
+        observed: runs,
+        ..
+    } = coverage;
     let (answered_by, note) = match coverage.answered {
         Basis::Rule => ("rule", String::new()),
         Basis::Theory => ("theory", String::new()),
@@ -70,11 +81,21 @@ fn kind_report(coverage: Coverage) -> KindReport {
 fn simulation_note(runs: &[Observation], n_simulated: usize, n_checked: usize) -> String {
     let n = runs.iter().map(|observed| observed.n).min().unwrap_or(0);
     let widest = runs.iter().map(Observation::gap).fold(0.0, f64::max);
-    let part = if n_simulated == n_checked { String::new() } else { format!(" {n_simulated} of {n_checked}") };
-    format!("simulated{part}: seed {}, n = {n} or more, within {widest:.1} standard errors", Plan::USUAL.seed)
+    let part = if n_simulated == n_checked {
+        String::new()
+    } else {
+        format!(" {n_simulated} of {n_checked}")
+    };
+    format!(
+        "simulated{part}: seed {}, n = {n} or more, within {widest:.1} standard errors",
+        Plan::USUAL.seed
+    )
 }
 
-fn serialize_observations<S: Serializer>(runs: &[Observation], serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_observations<S: Serializer>(
+    runs: &[Observation],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     serializer.collect_seq(runs.iter().map(|Observation { key, expected, mean, error, n, .. }| {
         json!({ "key": key, "expected": expected, "mean": mean, "standard_error": error, "n": n, "seed": Plan::USUAL.seed })
     }))

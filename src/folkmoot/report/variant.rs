@@ -29,37 +29,52 @@ pub struct Alternative {
 }
 
 impl Alternative {
-    /// Loads a scenario file with `(path, value)` edits, and returns it with its warnings. `is_version` marks an edited version of
-    /// another rule set, which is then named by its label instead of the file's title.
+    /// Loads a scenario file with `(path, value)` edits, and returns it with its warnings.
+    /// `is_version` marks an edited version of another rule set, which is then named by its label
+    /// instead of the file's title.
     ///
     /// # Errors
     /// When the edited scenario is invalid.
-    pub fn load(label: String, path: PathBuf, edits: &[Edit], is_version: bool) -> Result<(Alternative, Vec<Problem>), Problems> {
+    pub fn load(
+        label: String,
+        path: PathBuf,
+        edits: &[Edit],
+        is_version: bool,
+    ) -> Result<(Alternative, Vec<Problem>), Problems> {
         let (scenario, warnings) = Scenario::load_with(&path, edits)?;
         let edits = edits.iter().filter(|(path, _)| path != "seed").cloned().collect();
         Ok((Alternative { label, scenario, path, edits, is_derived: is_version }, warnings))
     }
 
-    /// Gives this rule set the unit of value of the first in its comparison and, if it is a version of that one, its prices. The
-    /// commands that reproduce it then carry the edits; see [`Scenario::edits_to_share_defaults`].
+    /// Gives this rule set the unit of value of the first in its comparison and, if it is a version
+    /// of that one, its prices. The commands that reproduce it then carry the edits; see
+    /// [`Scenario::edits_to_share_defaults`].
     ///
     /// # Errors
     /// When the file has become invalid.
     pub fn share_defaults_with(&mut self, first: &Alternative) -> Result<(), Problems> {
         let (own, first) = (&self.scenario, &first.scenario);
-        let shared = if self.is_derived { own.edits_to_share_defaults(first) } else { own.edits_to_share_unit(first) };
+        let shared = if self.is_derived {
+            own.edits_to_share_defaults(first)
+        } else {
+            own.edits_to_share_unit(first)
+        };
         if !shared.is_empty() {
             // Commands abbreviate these edits to `--honest` only if they come last.
             let end = self.edits.strip_suffix(&honest_edits()).unwrap_or(&self.edits).len();
             self.edits.splice(end..end, shared);
-            (self.scenario, _) = Scenario::load_with(&self.path, &with_seed(&self.edits, Some(self.scenario.seed)))?;
+            (self.scenario, _) =
+                Scenario::load_with(&self.path, &with_seed(&self.edits, Some(self.scenario.seed)))?;
         }
         Ok(())
     }
 
     /// Returns the command that traces a proposal.
     pub(crate) fn trace_command(&self, replicate: u64, proposal: &str) -> String {
-        self.command_line("trace").option("--replicate", [replicate]).option("--proposal", [proposal]).0
+        self.command_line("trace")
+            .option("--replicate", [replicate])
+            .option("--proposal", [proposal])
+            .0
     }
 
     /// Returns the command that runs this rule set.
@@ -67,7 +82,8 @@ impl Alternative {
         self.command_line("run").option("--replicates", [replicates]).0
     }
 
-    /// Returns the name for readers: the version's name, the title of the scenario, or the name of its file.
+    /// Returns the name for readers: the version's name, the title of the scenario, or the name of
+    /// its file.
     pub fn title(&self) -> String {
         let own = Some(&self.scenario.title).filter(|title| !title.is_empty() && !self.is_derived);
         own.cloned().unwrap_or_else(|| capital(&self.label.replace('_', " ")))
@@ -78,27 +94,40 @@ impl Alternative {
     /// # Errors
     /// When the file has become invalid.
     pub(crate) fn numeric_parameters(&self) -> Result<Vec<Parameter>, Problems> {
-        Ok(Scenario::load_with_parameters(&self.path, &with_seed(&self.edits, Some(self.scenario.seed)))?.1)
+        Ok(Scenario::load_with_parameters(
+            &self.path,
+            &with_seed(&self.edits, Some(self.scenario.seed)),
+        )?
+        .1)
     }
 
     /// Lists the settings that differ from another rule set, or counts them if there are many.
     pub(crate) fn describe_changes(&self, other: &Alternative) -> String {
         const MAX_LISTED_CHANGES: usize = 3;
         let [own, other] = [self, other].map(|variant| settings_by_path(&variant.scenario));
-        let gone = other.keys().filter(|path| !own.contains_key(*path)).map(|path| (path.as_str(), "none"));
+        let gone = other
+            .keys()
+            .filter(|path| !own.contains_key(*path))
+            .map(|path| (path.as_str(), "none"));
         let set = own.iter().filter(|(path, value)| other.get(*path) != Some(value));
-        let all: Vec<(&str, &str)> = set.map(|(path, value)| (path.as_str(), value.as_str())).chain(gone).collect();
+        let all: Vec<(&str, &str)> =
+            set.map(|(path, value)| (path.as_str(), value.as_str())).chain(gone).collect();
         if all.len() > MAX_LISTED_CHANGES {
             return format!("with {} other settings", count(all.len() as u32));
         }
         let paths: Vec<&str> = all.iter().map(|(path, _)| *path).collect();
-        let listed =
-            called(&paths, &self.scenario.names).into_iter().zip(&all).map(|(name, (_, value))| format!("{name}: {value}"));
+        let listed = called(&paths, &self.scenario.names)
+            .into_iter()
+            .zip(&all)
+            .map(|(name, (_, value))| format!("{name}: {value}"));
         listed.collect::<Vec<String>>().join(", ")
     }
 
     fn command_line(&self, verb: &str) -> Line {
-        Line::new(verb).words([self.path.display()]).sets(&self.edits).option("--seed", [self.scenario.seed])
+        Line::new(verb)
+            .words([self.path.display()])
+            .sets(&self.edits)
+            .option("--seed", [self.scenario.seed])
     }
 }
 
@@ -115,10 +144,15 @@ fn settings_by_path(scenario: &Scenario) -> BTreeMap<String, String> {
 
 fn flatten_settings(path: String, value: &Value, all: &mut BTreeMap<String, String>) {
     match value {
-        Value::Table(table) => table.iter().for_each(|(key, value)| flatten_settings(format!("{path}.{key}"), value, all)),
+        Value::Table(table) => table
+            .iter()
+            .for_each(|(key, value)| flatten_settings(format!("{path}.{key}"), value, all)),
         Value::Array(values) if values.iter().any(Value::is_table) => {
             for (at, value) in values.iter().enumerate() {
-                let name = value.get("name").and_then(Value::as_str).map_or_else(|| at.to_string(), str::to_owned);
+                let name = value
+                    .get("name")
+                    .and_then(Value::as_str)
+                    .map_or_else(|| at.to_string(), str::to_owned);
                 flatten_settings(format!("{path}.{name}"), value, all);
             }
         }

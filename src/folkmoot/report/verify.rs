@@ -53,21 +53,25 @@ impl VerifyReport {
     /// If a file is missing or unreadable.
     pub fn new(request: &VerifyRequest, stop: &AtomicBool) -> Result<Option<Self>, Error> {
         let origin = request.origin;
-        let row =
-            |difference: Difference| DifferingRow { replay: replay_command(&difference.run_id, &origin.folder), difference };
-        Ok(verify(request, stop)?.map(|Verification { files, rows, sampled, left_out, differing }| VerifyReport {
-            folder: origin.folder.display().to_string(),
-            name: origin.manifest.name.clone(),
-            status: origin.manifest.status.word(),
-            model_version: origin.manifest.model_version.clone(),
-            this_version: MODEL_VERSION,
-            commit: origin.manifest.commit.clone(),
-            same_model: origin.same_version(),
-            files,
-            rows,
-            sampled,
-            left_out,
-            differing: differing.into_iter().map(row).collect(),
-        }))
+        let row = |difference: Difference| DifferingRow {
+            replay: replay_command(&difference.run_id, &origin.folder),
+            difference,
+        };
+        Ok(verify(request, stop)?.map(
+            |Verification { files, rows, sampled, left_out, differing }| VerifyReport {
+                folder: origin.folder.display().to_string(),
+                name: origin.manifest.name.clone(),
+                status: origin.manifest.status.word(),
+                model_version: origin.manifest.model_version.clone(),
+                this_version: MODEL_VERSION,
+                commit: origin.manifest.commit.clone(),
+                same_model: origin.same_version(),
+                files,
+                rows,
+                sampled,
+                left_out,
+                differing: differing.into_iter().map(row).collect(),
+            },
+        ))
     }
 }

@@ -1,9 +1,11 @@
 //! The model as a scenario configures it, in the order of the ODD protocol, as Markdown.
 //!
-//! Each text in this folder is also the documentation of the module that does what it says: whoever changes the one changes the other.
+//! Each text in this folder is also the documentation of the module that does what it says: whoever
+//! changes the one changes the other.
 //!
 //! # Source
-//! Grimm and others, "The ODD Protocol for Describing Agent-Based and Other Simulation Models: A Second Update", JASSS 23(2) 7 (2020).
+//! Grimm and others, "The ODD Protocol for Describing Agent-Based and Other Simulation Models: A
+//! Second Update", JASSS 23(2) 7 (2020).
 
 mod tables;
 
@@ -22,7 +24,8 @@ use folkmoot_engine::description;
 /// * `stipulations`: its values, from [`Scenario::stipulations`].
 /// * `rules`: its routes in words, Markdown with headings of the fourth level.
 pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str) -> String {
-    let drawn = if scenario.people_fixed { "once for all replicates" } else { "anew in each replicate" };
+    let drawn =
+        if scenario.people_fixed { "once for all replicates" } else { "anew in each replicate" };
     let input = "The model uses no input data to represent processes that vary in time.\n";
     let (first_step, newcomers) = match scenario.evolves() {
         true => (
@@ -34,11 +37,29 @@ pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str)
     };
     let start = description::INITIALISATION.trim_end();
     let elements = [
-        ("Purpose and patterns", format!("The question: *{}*\n\n{}", literal(&scenario.question), include_str!("purpose.md"))),
-        ("Entities, state variables and scales", format!("{}\n{}", description::ENTITIES, scales_section(scenario))),
+        (
+            "Purpose and patterns",
+            format!(
+                "The question: *{}*\n\n{}",
+                literal(&scenario.question),
+                include_str!("purpose.md")
+            ),
+        ),
+        (
+            "Entities, state variables and scales",
+            format!("{}\n{}", description::ENTITIES, scales_section(scenario)),
+        ),
         ("Process overview and scheduling", format!("{}{first_step}", description::SCHEDULE)),
-        ("Design concepts", format!("{}\n{}", description::CONCEPTS, observation_section(scenario))),
-        ("Initialisation", format!("{start} {newcomers}\n\nPeople are drawn {drawn}. All values are listed in appendix A.\n")),
+        (
+            "Design concepts",
+            format!("{}\n{}", description::CONCEPTS, observation_section(scenario)),
+        ),
+        (
+            "Initialisation",
+            format!(
+                "{start} {newcomers}\n\nPeople are drawn {drawn}. All values are listed in appendix A.\n"
+            ),
+        ),
         ("Input data", input.to_owned()),
         ("Submodels", submodels_section(scenario, rules)),
     ];
@@ -49,14 +70,21 @@ pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str)
         env!("CARGO_PKG_VERSION"),
         code_span(&scenario.name)
     );
-    text.extend((1..).zip(elements).map(|(n, (heading, body))| format!("\n## {n}. {heading}\n\n{body}")));
+    text.extend(
+        (1..).zip(elements).map(|(n, (heading, body))| format!("\n## {n}. {heading}\n\n{body}")),
+    );
     let outputs = metrics::all().map(|metric| (metric.id, metric.definition));
     let outputs = outputs.chain(metrics::families().map(|metric| (metric.id, metric.definition)));
     let of_change = metrics::optional().map(|metric| (metric.id, metric.definition));
-    let of_change = of_change.chain(metrics::optional_families().map(|metric| (metric.id, metric.definition)));
+    let of_change =
+        of_change.chain(metrics::optional_families().map(|metric| (metric.id, metric.definition)));
     let outputs = outputs.chain(of_change.filter(|_| scenario.evolves()));
-    let outputs = tables::table(&["metric", "definition"], outputs.map(|(id, said)| vec![format!("`{id}`"), said.to_owned()]));
-    let (parameters, references) = (tables::parameters(stipulations), include_str!("references.md"));
+    let outputs = tables::table(
+        &["metric", "definition"],
+        outputs.map(|(id, said)| vec![format!("`{id}`"), said.to_owned()]),
+    );
+    let (parameters, references) =
+        (tables::parameters(stipulations), include_str!("references.md"));
     format!(
         "{text}\n## Appendix A. Parameters\n\n{parameters}\n## Appendix B. Outputs\n\n{outputs}\n## References\n\n{references}"
     )
@@ -65,18 +93,32 @@ pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str)
 fn scales_section(scenario: &Scenario) -> String {
     let [tick, horizon] = [Ticks(1), scenario.horizon].map(|ticks| length(scenario.clock, ticks));
     let groups = scenario.groups.iter().enumerate().map(|(idx, group)| {
-        let seats = scenario.bodies.iter().filter(|body| body.groups.iter().any(|id| id.idx() == idx));
+        let seats =
+            scenario.bodies.iter().filter(|body| body.groups.iter().any(|id| id.idx() == idx));
         let seats: Vec<String> = seats.map(|body| literal(&body.name)).collect();
-        let count = format!("{}{}", group.count, if group.membership.later { ", later" } else { "" });
-        vec![literal(&group.name), count, if seats.is_empty() { "none".to_owned() } else { list(&seats) }]
+        let count =
+            format!("{}{}", group.count, if group.membership.later { ", later" } else { "" });
+        vec![
+            literal(&group.name),
+            count,
+            if seats.is_empty() { "none".to_owned() } else { list(&seats) },
+        ]
     });
     let groups = tables::table(&["group", "parties", "bodies"], groups);
-    format!("A tick is {tick}, a run {horizon}. The space of issues has the dimension {}.\n\n{groups}", scenario.space.axes)
+    format!(
+        "A tick is {tick}, a run {horizon}. The space of issues has the dimension {}.\n\n{groups}",
+        scenario.space.axes
+    )
 }
 
 fn observation_section(scenario: &Scenario) -> String {
-    let [every, warm_up] = [scenario.report_every, scenario.warm_up].map(|ticks| length(scenario.clock, ticks));
-    let warm_up = if scenario.warm_up == Ticks(0) { "no warm-up".to_owned() } else { format!("a warm-up of {warm_up}") };
+    let [every, warm_up] =
+        [scenario.report_every, scenario.warm_up].map(|ticks| length(scenario.clock, ticks));
+    let warm_up = if scenario.warm_up == Ticks(0) {
+        "no warm-up".to_owned()
+    } else {
+        format!("a warm-up of {warm_up}")
+    };
     format!(
         "**Observation.** The metrics of appendix B are read from events and state, with knowledge of the\ntruth and without effect on \
          the run: once a run, and some every {every}, with {warm_up}.\nThe number of replicates is {}, the seed {}.\n",
@@ -91,43 +133,74 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
     let stages = || kinds().flat_map(|kind| &kind.route);
     let routes = format!("{}\n{}\n{rules}", description::ROUTES, tables::mechanisms(scenario));
     let plan = describe_insiders(scenario).zip(plan_in_words(scenario)).map(|(who, (_, moves))| {
-        let moves: String = moves.iter().map(|step| format!("- {}\n", literal(&format!("It {step}.")))).collect();
+        let moves: String =
+            moves.iter().map(|step| format!("- {}\n", literal(&format!("It {step}.")))).collect();
         format!("{}\nHere the adversary is {}.\n\n{moves}", description::ADVERSARY, literal(&who))
     });
     let all = [
         ("Proposals", description::PROPOSALS, true),
         ("Vigilance", description::VIGILANCE, true),
         ("Attention", description::ATTENTION, true),
-        ("Salience and rally", description::PARTICIPATION, organisation.participation != Default::default()),
-        ("Meetings", description::MEETINGS, versions().flat_map(|rules| &rules.bodies).any(|body| body.meets.is_some())),
-        ("Convening meetings", description::CONVENING, versions().flat_map(|rules| &rules.bodies).any(has_convening_rules)),
+        (
+            "Salience and rally",
+            description::PARTICIPATION,
+            organisation.participation != Default::default(),
+        ),
+        (
+            "Meetings",
+            description::MEETINGS,
+            versions().flat_map(|rules| &rules.bodies).any(|body| body.meets.is_some()),
+        ),
+        (
+            "Convening meetings",
+            description::CONVENING,
+            versions().flat_map(|rules| &rules.bodies).any(has_convening_rules),
+        ),
         ("Submission windows", description::WINDOWS, kinds().any(|kind| kind.windows.is_some())),
         ("Judgement and voice", description::JUDGEMENT, true),
         ("Hearings", description::HEARINGS, stages().any(|stage| stage.judge != Judge::Nobody)),
-        ("Choices", description::CHOICES, stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Choice(_)))),
+        (
+            "Choices",
+            description::CHOICES,
+            stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Choice(_))),
+        ),
         ("Elections", description::ELECTIONS, bodies.iter().any(|body| body.elected.is_some())),
         ("Rules of decision", &routes, true),
-        ("Inactive members", description::INACTIVITY, bodies.iter().any(|body| body.eligibility.inactive.is_some())),
+        (
+            "Inactive members",
+            description::INACTIVITY,
+            bodies.iter().any(|body| body.eligibility.inactive.is_some()),
+        ),
         ("Money", description::MONEY, true),
         ("Dues", description::DUES, scenario.has_dues()),
         ("Work", description::WORK, !scenario.cells.is_empty()),
         ("Drift", description::DRIFT, true),
         ("Satisfaction and exit", description::SATISFACTION, true),
-        ("Leverage of funders", description::LEVERAGE, bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell)),
+        (
+            "Leverage of funders",
+            description::LEVERAGE,
+            bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell),
+        ),
         ("Protest", description::PROTEST, organisation.protest.is_some()),
         ("Reputation", description::REPUTATION, organisation.reputation.is_some()),
         (
             "Sanctions",
             description::SANCTIONS,
-            versions().any(|rules| rules.organisation.sanctions.is_some()) || bodies.iter().any(|body| body.removal.is_some()),
+            versions().any(|rules| rules.organisation.sanctions.is_some())
+                || bodies.iter().any(|body| body.removal.is_some()),
         ),
         (
             "Audits and instalments",
             description::AUDITS,
-            versions().any(|rules| rules.organisation.audit.is_some()) || kinds().any(|kind| kind.instalments.is_some()),
+            versions().any(|rules| rules.organisation.audit.is_some())
+                || kinds().any(|kind| kind.instalments.is_some()),
         ),
         ("Changes of the rules", description::CHANGES, !scenario.changes.is_empty()),
-        ("Membership", description::MEMBERSHIP, scenario.evolves() || scenario.groups.iter().any(|group| group.lends.is_some())),
+        (
+            "Membership",
+            description::MEMBERSHIP,
+            scenario.evolves() || scenario.groups.iter().any(|group| group.lends.is_some()),
+        ),
         ("The adversary", plan.as_deref().unwrap_or_default(), plan.is_some()),
     ];
     numbered_submodels(scenario, &all)
@@ -141,12 +214,15 @@ fn numbered_submodels(scenario: &Scenario, all: &[(&str, &str, bool)]) -> String
                     Functional forms and the constants in them are assumed.\n"
             .to_owned();
     // That nothing changes is said under Initialisation.
-    let is_listed = |name: &str| scenario.evolves() || !["Changes of the rules", "Membership"].contains(&name);
+    let is_listed =
+        |name: &str| scenario.evolves() || !["Changes of the rules", "Membership"].contains(&name);
     let idle = all.iter().filter(|(name, _, is_used)| !is_used && is_listed(name));
     let idle: Vec<String> = idle.map(|(name, ..)| name.to_lowercase()).collect();
     text.extend((!idle.is_empty()).then(|| format!("Not in use here: {}.\n", list(&idle))));
     let used = all.iter().filter(|(.., is_used)| *is_used);
-    text.extend((1..).zip(used).map(|(n, (name, body, _))| format!("\n### 7.{n} {name}\n\n{body}")));
+    text.extend(
+        (1..).zip(used).map(|(n, (name, body, _))| format!("\n### 7.{n} {name}\n\n{body}")),
+    );
     text
 }
 

@@ -7,34 +7,60 @@ use folkmoot_base::text::visible;
 /// A table in Markdown.
 pub fn table(head: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
     let row = |cells: Vec<String>| {
-        format!("| {} |\n", cells.iter().map(|cell| visible(cell).replace('|', "\\|")).collect::<Vec<_>>().join(" | "))
+        format!(
+            "| {} |\n",
+            cells
+                .iter()
+                .map(|cell| visible(cell).replace('|', "\\|"))
+                .collect::<Vec<_>>()
+                .join(" | ")
+        )
     };
-    format!("| {} |\n|{}\n{}", head.join(" | "), "---|".repeat(head.len()), rows.map(row).collect::<String>())
+    format!(
+        "| {} |\n|{}\n{}",
+        head.join(" | "),
+        "---|".repeat(head.len()),
+        rows.map(row).collect::<String>()
+    )
 }
 
 /// The rules that are in use, as they define themselves.
 pub fn mechanisms(scenario: &Scenario) -> String {
     let kinds = || scenario.all_versions().flat_map(|(.., rules)| &rules.kinds);
-    let is_used = |key: &&&str| kinds().flat_map(|kind| &kind.route).any(|stage| stage.mechanism.key() == **key);
-    let terms = MECHANISMS.iter().filter(is_used).filter_map(|key| Term::at(&format!("decisions.*.route.*.{key}")));
-    table(&["rule", "definition"], terms.map(|term| vec![format!("`{}`", term.name), term.details.clone()]))
+    let is_used = |key: &&&str| {
+        kinds().flat_map(|kind| &kind.route).any(|stage| stage.mechanism.key() == **key)
+    };
+    let terms = MECHANISMS
+        .iter()
+        .filter(is_used)
+        .filter_map(|key| Term::at(&format!("decisions.*.route.*.{key}")));
+    table(
+        &["rule", "definition"],
+        terms.map(|term| vec![format!("`{}`", term.name), term.details.clone()]),
+    )
 }
 
-/// A row for each key and warrant, with the values of all who have it, and what the options among them mean.
+/// A row for each key and warrant, with the values of all who have it, and what the options among
+/// them mean.
 pub fn parameters(stipulations: &[SourcedValue]) -> String {
     let row = |alike: Vec<&SourcedValue>| {
         let SourcedValue { term, warrant, evidence, .. } = alike[0];
-        let is_chosen =
-            |option: &&Term| alike.iter().any(|stipulation| stipulation.value.split([' ', '"']).any(|word| word == option.name));
+        let is_chosen = |option: &&Term| {
+            alike.iter().any(|stipulation| {
+                stipulation.value.split([' ', '"']).any(|word| word == option.name)
+            })
+        };
         let chosen = term.options.iter().filter(|_| !term.is_random()).filter(is_chosen);
-        let chosen: String = chosen.map(|option| format!(" `{}`: {}", option.name, option.meaning)).collect();
+        let chosen: String =
+            chosen.map(|option| format!(" `{}`: {}", option.name, option.meaning)).collect();
         let warrant = match warrant {
             Basis::Author => "scenario",
             Basis::Convention => "default",
             Basis::Assumption => "default, assumed",
             Basis::Literature => "default, from the literature",
         };
-        let source = if evidence.is_empty() { warrant.to_owned() } else { format!("{warrant}: {evidence}") };
+        let source =
+            if evidence.is_empty() { warrant.to_owned() } else { format!("{warrant}: {evidence}") };
         vec![
             code_span(SourcedValue::key(&alike)),
             SourcedValue::format_values_with(&alike, stipulations, code_span, literal),
@@ -42,7 +68,9 @@ pub fn parameters(stipulations: &[SourcedValue]) -> String {
             source,
         ]
     };
-    let rows = SourcedValue::by_key(stipulations.iter().filter(|stipulation| stipulation.applies)).into_iter().map(row);
+    let rows = SourcedValue::by_key(stipulations.iter().filter(|stipulation| stipulation.applies))
+        .into_iter()
+        .map(row);
     "The source `scenario` means that the author set it, on evidence that is the author's to give.\n`assumed` means that no source \
      measures it. Parameters with nothing to act on are left out.\n\n"
         .to_owned()

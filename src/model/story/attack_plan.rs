@@ -22,7 +22,10 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
         Some(_) if seats > 0 => format!("{who} first in office"),
         _ => who,
     };
-    let recruits = adversary.plan.iter().any(|step| matches!(step, Move::Recruit(recruit) if recruit.if_left.is_none()));
+    let recruits = adversary
+        .plan
+        .iter()
+        .any(|step| matches!(step, Move::Recruit(recruit) if recruit.if_left.is_none()));
     let with = if recruits { " with accomplices" } else { "" };
     let wording = Wording {
         money: &|amount| format::money(&scenario.currency, amount),
@@ -31,12 +34,17 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     };
     // A move that follows a limit follows the amended one.
     let amendments = (0..scenario.changes.len()).filter(|at| scenario.changes[*at].is_attack);
-    let amended = scenario.version_under(amendments.fold(ChangeSet::default(), |set, at| set.with(ChangeId::at(at), true)));
-    let adversary = amended.and_then(|version| scenario.version(version).organisation.adversary.as_ref()).unwrap_or(adversary);
+    let amended = scenario.version_under(
+        amendments.fold(ChangeSet::default(), |set, at| set.with(ChangeId::at(at), true)),
+    );
+    let adversary = amended
+        .and_then(|version| scenario.version(version).organisation.adversary.as_ref())
+        .unwrap_or(adversary);
     Some((who + with, adversary.plan.iter().map(|step| step.told(&wording)).collect()))
 }
 
-/// Says who the insiders are and how they are chosen: `one of the staff, drawn by lot in each run`; `None` where nobody attacks.
+/// Says who the insiders are and how they are chosen: `one of the staff, drawn by lot in each run`;
+/// `None` where nobody attacks.
 pub fn describe_insiders(scenario: &Scenario) -> Option<String> {
     let adversary = scenario.organisation.adversary.as_ref()?;
     let ((_, size), seats) = (scenario.insider_pool()?, adversary.insiders.1);

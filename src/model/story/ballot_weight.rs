@@ -24,9 +24,21 @@ pub struct WeightWords {
 impl WeightWords {
     /// The weights of a stage that has ended.
     pub fn of(scenario: &Scenario, stage: &Stage, tally: &Tally) -> WeightWords {
-        let sides = [tally.count.yes, tally.count.no, tally.count.abstain, tally.standing, tally.electorate];
-        let unit = (stage.mechanism.counts_weight() && !sides.into_iter().all(is_one_each)).then(|| weight_unit(scenario, stage));
-        WeightWords { unit, total: tally.electorate.weight, per_vote: scenario.per_vote(stage), unit_stated: false }
+        let sides = [
+            tally.count.yes,
+            tally.count.no,
+            tally.count.abstain,
+            tally.standing,
+            tally.electorate,
+        ];
+        let unit = (stage.mechanism.counts_weight() && !sides.into_iter().all(is_one_each))
+            .then(|| weight_unit(scenario, stage));
+        WeightWords {
+            unit,
+            total: tally.electorate.weight,
+            per_vote: scenario.per_vote(stage),
+            unit_stated: false,
+        }
     }
 
     /// What a side weighs, to follow its heads. The first that is told says of how much in all.
@@ -43,7 +55,9 @@ impl WeightWords {
     pub fn lacking(&self, gap: &Gap, tally: &Tally) -> String {
         let Gap { counted, among, had, whole, needed, is_more } = *gap;
         let which = match (among, counted) {
-            (Some(QuorumBase::YesAndNo), _) if whole.seats == 0 => return "nobody took a side".to_owned(),
+            (Some(QuorumBase::YesAndNo), _) if whole.seats == 0 => {
+                return "nobody took a side".to_owned();
+            }
             _ if whole.seats == 0 => return "nobody voted".to_owned(),
             (Some(QuorumBase::YesAndNo), _) if tally.count.abstain.seats > 0 => " for or against",
             (Some(_), _) => "",
@@ -55,17 +69,26 @@ impl WeightWords {
         };
         if let Some(unit) = self.unit.filter(|_| !is_one_each(had) || !is_one_each(whole)) {
             let told = |weight| words::weight(weight, self.per_vote);
-            let in_full = |weight: Weight| format!("{}", (weight.0 as f64 / self.per_vote * 1e6).round() / 1e6);
-            let (more, alike) = (if is_more { "more than " } else { "" }, told(had.weight) == told(needed));
-            let [had, needed] = [had.weight, needed].map(|weight| if alike && !is_more { in_full(weight) } else { told(weight) });
+            let in_full = |weight: Weight| {
+                format!("{}", (weight.0 as f64 / self.per_vote * 1e6).round() / 1e6)
+            };
+            let (more, alike) =
+                (if is_more { "more than " } else { "" }, told(had.weight) == told(needed));
+            let [had, needed] = [had.weight, needed]
+                .map(|weight| if alike && !is_more { in_full(weight) } else { told(weight) });
             return format!("{had} of {} {unit}{which}, {more}{needed} needed", told(whole.weight));
         }
-        let votes = if is_more { needed.0 / Weight::ONE.0 + 1 } else { needed.0.div_ceil(Weight::ONE.0) };
-        let [had, all, needed] = [had.seats, whole.seats, u32::try_from(votes).unwrap_or(u32::MAX)].map(|n| head_count(tally, n));
+        let votes =
+            if is_more { needed.0 / Weight::ONE.0 + 1 } else { needed.0.div_ceil(Weight::ONE.0) };
+        let [had, all, needed] = [had.seats, whole.seats, u32::try_from(votes).unwrap_or(u32::MAX)]
+            .map(|n| head_count(tally, n));
         match among {
             None => format!("{had} of {all}{which}, {needed} needed"),
             Some(_) => {
-                let (had, s) = (if had == "nobody" { "none" } else { had.as_str() }, if whole.seats == 1 { "" } else { "s" });
+                let (had, s) = (
+                    if had == "nobody" { "none" } else { had.as_str() },
+                    if whole.seats == 1 { "" } else { "s" },
+                );
                 format!("{had} of {all} ballot{s}{which}, {needed} needed")
             }
         }
@@ -80,12 +103,14 @@ fn is_one_each(side: Side) -> bool {
 /// What is counted. What a curve, a cap or a federation has made of it is votes.
 fn weight_unit(scenario: &Scenario, stage: &Stage) -> &'static str {
     match stage.mechanism.weighting() {
-        Weighting { basis, curve: Curve::Linear, cap: None } if !scenario.is_federated(stage) => match basis {
-            Basis::Contribution => "pledged",
-            Basis::Tokens => "tokens",
-            Basis::Reputation => "points of reputation",
-            Basis::PerSeat | Basis::Mixed(_) => "votes",
-        },
+        Weighting { basis, curve: Curve::Linear, cap: None } if !scenario.is_federated(stage) => {
+            match basis {
+                Basis::Contribution => "pledged",
+                Basis::Tokens => "tokens",
+                Basis::Reputation => "points of reputation",
+                Basis::PerSeat | Basis::Mixed(_) => "votes",
+            }
+        }
         _ => "votes",
     }
 }

@@ -1,4 +1,5 @@
-//! Follows disciplinary cases through a run, so that each sanction is narrated with the proposal or motion that led to it.
+//! Follows disciplinary cases through a run, so that each sanction is narrated with the proposal or
+//! motion that led to it.
 
 use super::event_grouping;
 use crate::event::{Event, Reason};
@@ -13,7 +14,8 @@ pub(super) struct CaseLog {
     charges: BTreeMap<PartyId, ProposalId>,
     /// By member, its theft that was discovered last.
     thefts: BTreeMap<PartyId, ProposalId>,
-    /// By member and body, the latest motion to remove it; without a body, the motion in its case that was last brought or decided.
+    /// By member and body, the latest motion to remove it; without a body, the motion in its case
+    /// that was last brought or decided.
     motions: BTreeMap<(PartyId, Option<BodyId>), ProposalId>,
     /// By motion, the proposal that gave rise to it.
     origins: BTreeMap<ProposalId, ProposalId>,
@@ -24,11 +26,18 @@ pub(super) struct CaseLog {
 impl CaseLog {
     /// Takes in an event, and returns the proposal or motion whose story it belongs to.
     pub fn record(&mut self, world: &World, event: &Event) -> Option<ProposalId> {
-        if is_sanction(event) || matches!(event, Event::Recovered(..) | Event::Cancelled(..) | Event::Complaint(_, None)) {
+        if is_sanction(event)
+            || matches!(
+                event,
+                Event::Recovered(..) | Event::Cancelled(..) | Event::Complaint(_, None)
+            )
+        {
             self.events.push(*event);
         }
         match *event {
-            Event::Discovered(theft) => _ = self.thefts.insert(world.proposals().proposer()[theft.idx()], theft),
+            Event::Discovered(theft) => {
+                _ = self.thefts.insert(world.proposals().proposer()[theft.idx()], theft)
+            }
             Event::Charged(party, proposal, _) => {
                 self.charges.insert(party, proposal);
                 self.motions.remove(&(party, None));
@@ -39,8 +48,12 @@ impl CaseLog {
             }
             Event::Complaint(party, Some(_)) => _ = self.thefts.remove(&party),
             Event::Submitted(proposal) => self.record_motion(world, proposal),
-            Event::Decided(motion, _) if accused(world, motion).is_some() && !world.events().contains(&Event::Voided(motion)) => {
-                let accused = world.proposals().subject()[motion.idx()].and_then(Subject::case_against);
+            Event::Decided(motion, _)
+                if accused(world, motion).is_some()
+                    && !world.events().contains(&Event::Voided(motion)) =>
+            {
+                let accused =
+                    world.proposals().subject()[motion.idx()].and_then(Subject::case_against);
                 self.motions.extend(accused.map(|party| ((party, None), motion)));
             }
             Event::Suspended(party)
@@ -51,7 +64,10 @@ impl CaseLog {
             }
             Event::ChangeConfirmed(change) => {
                 let subjects = world.proposals().subject();
-                return subjects.iter().rposition(|subject| *subject == Some(Subject::Confirmation(change))).map(ProposalId::at);
+                return subjects
+                    .iter()
+                    .rposition(|subject| *subject == Some(Subject::Confirmation(change)))
+                    .map(ProposalId::at);
             }
             Event::Removed(party, body) => return self.motions.get(&(party, Some(body))).copied(),
             _ => {}
@@ -66,10 +82,12 @@ impl CaseLog {
 
     /// Returns how many events so far meet a condition.
     pub fn count(&self, is_wanted: impl Fn(&Event) -> bool) -> u32 {
-        u32::try_from(self.events.iter().filter(|event| is_wanted(event)).count()).unwrap_or(u32::MAX)
+        u32::try_from(self.events.iter().filter(|event| is_wanted(event)).count())
+            .unwrap_or(u32::MAX)
     }
 
-    /// Returns the money that the cancellation of a proposal's instalments freed; `None` if they were not cancelled.
+    /// Returns the money that the cancellation of a proposal's instalments freed; `None` if they
+    /// were not cancelled.
     pub fn freed(&self, proposal: ProposalId) -> Option<Money> {
         self.events.iter().find_map(|event| match *event {
             Event::Cancelled(cancelled, amount) if cancelled == proposal => Some(amount),
@@ -87,11 +105,14 @@ impl CaseLog {
 
     fn record_motion(&mut self, world: &World, motion: ProposalId) {
         let (key, origin) = match world.proposals().subject()[motion.idx()] {
-            Some(Subject::Dismissal(party) | Subject::Suspension(party) | Subject::Reinstatement(party)) => {
-                ((party, None), self.charges.get(&party))
-            }
+            Some(
+                Subject::Dismissal(party)
+                | Subject::Suspension(party)
+                | Subject::Reinstatement(party),
+            ) => ((party, None), self.charges.get(&party)),
             Some(Subject::Removal(party, body)) => ((party, Some(body)), self.thefts.get(&party)),
-            Some(Subject::Change(_) | Subject::Confirmation(_) | Subject::Appointment(..)) | None => return,
+            Some(Subject::Change(_) | Subject::Confirmation(_) | Subject::Appointment(..))
+            | None => return,
         };
         self.origins.extend(origin.map(|origin| (motion, *origin)));
         self.motions.insert(key, motion);
@@ -114,9 +135,10 @@ pub(super) fn is_sanction(event: &Event) -> bool {
 /// Returns the member whom a motion is against; `None` for any other proposal.
 pub(super) fn accused(world: &World, proposal: ProposalId) -> Option<PartyId> {
     match world.proposals().subject()[proposal.idx()]? {
-        Subject::Dismissal(party) | Subject::Suspension(party) | Subject::Reinstatement(party) | Subject::Removal(party, _) => {
-            Some(party)
-        }
+        Subject::Dismissal(party)
+        | Subject::Suspension(party)
+        | Subject::Reinstatement(party)
+        | Subject::Removal(party, _) => Some(party),
         Subject::Change(_) | Subject::Confirmation(_) | Subject::Appointment(..) => None,
     }
 }

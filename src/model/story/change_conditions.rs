@@ -1,4 +1,5 @@
-//! Words for the conditions and effects of changes, shared by the text of the rules and the narrative of a run.
+//! Words for the conditions and effects of changes, shared by the text of the rules and the
+//! narrative of a run.
 
 use crate::event::Indicator;
 use crate::scenario::{Among, Bounds, Conditions, Scenario, Survey};
@@ -26,13 +27,20 @@ pub(super) fn criteria(scenario: &Scenario, conditions: &Conditions) -> Vec<Crit
     let recent = recent.into_iter().filter_map(|(indicator, recent)| {
         recent.map(|recent| (indicator, recent.bounds(), format!(" in the last {}", recent.within)))
     });
-    let present = [(Indicator::Backlog, conditions.backlog), (Indicator::RunwayDays, conditions.runway_days)];
-    let present = present.into_iter().filter_map(|(indicator, bounds)| Some((indicator, bounds?, String::new())));
+    let present =
+        [(Indicator::Backlog, conditions.backlog), (Indicator::RunwayDays, conditions.runway_days)];
+    let present = present
+        .into_iter()
+        .filter_map(|(indicator, bounds)| Some((indicator, bounds?, String::new())));
     let members = conditions.members.map(|count| {
         let bounds = Bounds { above: count.above, at_most: count.at_most };
         (Indicator::Members, bounds, format!(" of {}", among(scenario, count.of)))
     });
-    let criterion = |(indicator, bounds, scope)| Criterion { indicator, bounds, subject: format!("{}{scope}", noun(indicator)) };
+    let criterion = |(indicator, bounds, scope)| Criterion {
+        indicator,
+        bounds,
+        subject: format!("{}{scope}", noun(indicator)),
+    };
     recent.chain(present).chain(members).map(criterion).collect()
 }
 
@@ -52,7 +60,9 @@ pub(super) fn noun(indicator: Indicator) -> &'static str {
 
 /// `above 5 and at most 9`.
 pub(super) fn range(bounds: Bounds) -> String {
-    between([bounds.above, bounds.at_most].map(|bound| bound.map(|bound| format::trimmed(bound.0, 6))))
+    between(
+        [bounds.above, bounds.at_most].map(|bound| bound.map(|bound| format::trimmed(bound.0, 6))),
+    )
 }
 
 /// The share of unhappy answers that a survey looks for: `above a third`.
@@ -61,7 +71,10 @@ pub(super) fn survey_range(survey: Survey) -> String {
 }
 
 fn between([above, at_most]: [Option<String>; 2]) -> String {
-    let parts = [above.map(|least| format!("above {least}")), at_most.map(|most| format!("at most {most}"))];
+    let parts = [
+        above.map(|least| format!("above {least}")),
+        at_most.map(|most| format!("at most {most}")),
+    ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" and ")
 }
 
@@ -69,7 +82,9 @@ fn between([above, at_most]: [Option<String>; 2]) -> String {
 pub(super) fn among(scenario: &Scenario, of: Option<Among>) -> String {
     match of {
         Some(Among::Group(group)) => the_group(scenario, group),
-        Some(Among::Body(body)) => format!("the {}", scenario.called(&scenario.bodies[body.idx()].name)),
+        Some(Among::Body(body)) => {
+            format!("the {}", scenario.called(&scenario.bodies[body.idx()].name))
+        }
         None => "the organisation".to_owned(),
     }
 }
@@ -82,7 +97,8 @@ pub(super) fn the_group(scenario: &Scenario, group: GroupId) -> String {
 /// `the purpose jumps by 1 on axis 2`.
 pub(super) fn describe_jump(jump: Point) -> String {
     let moved = (1_usize..).zip(jump).filter(|(_, by)| by.abs() > 0.0);
-    let moved: Vec<String> = moved.map(|(axis, by)| format!("by {} on axis {axis}", format::trimmed(by, 6))).collect();
+    let moved: Vec<String> =
+        moved.map(|(axis, by)| format!("by {} on axis {axis}", format::trimmed(by, 6))).collect();
     if moved.is_empty() {
         "the purpose stays where it is".to_owned()
     } else {

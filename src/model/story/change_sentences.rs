@@ -23,9 +23,13 @@ impl Scene<'_> {
     /// `core 5 joins`, `four members join the core team`.
     pub(super) fn describe_arrival(&self, parties: &[PartyId]) -> String {
         let (scenario, n) = (self.names.scenario, u32::try_from(parties.len()).unwrap_or(u32::MAX));
-        let Some(group) = parties.first().map(|party| self.group_of(*party)) else { return "nobody joins".to_owned() };
+        let Some(group) = parties.first().map(|party| self.group_of(*party)) else {
+            return "nobody joins".to_owned();
+        };
         match self.cell_opened(group) {
-            Some(cell) => format!("cell {} forms with {}", self.cell_name(cell), counted(n, "member")),
+            Some(cell) => {
+                format!("cell {} forms with {}", self.cell_name(cell), counted(n, "member"))
+            }
             None if n == 1 => format!("{} joins", self.names.party(parties[0])),
             None => format!("{} join {}", counted(n, "member"), the_group(scenario, group)),
         }
@@ -35,70 +39,113 @@ impl Scene<'_> {
     pub(super) fn describe_split(&self, from: PartyId, to: PartyId, n: u32) -> String {
         let [old, new] = [from, to].map(|party| self.names.group(self.group_of(party)));
         let verb = if self.cell_opened(self.group_of(to)).is_some() { "form" } else { "join" };
-        format!("cell {old} splits: {} {verb}{} cell {new}", counted(n, "member"), if n == 1 { "s" } else { "" })
+        format!(
+            "cell {old} splits: {} {verb}{} cell {new}",
+            counted(n, "member"),
+            if n == 1 { "s" } else { "" }
+        )
     }
 
     /// Returns a group's cell, if it has formed today.
     fn cell_opened(&self, group: GroupId) -> Option<CellId> {
-        let cell = self.names.scenario.cells.iter().position(|cell| cell.group == group).map(CellId::at);
+        let cell =
+            self.names.scenario.cells.iter().position(|cell| cell.group == group).map(CellId::at);
         cell.filter(|cell| self.world.events().contains(&Event::CellOpened(*cell)))
     }
 
     pub(super) fn describe_survey(&self, change: ChangeId, unhappy: u32, answered: u32) -> String {
-        format!("a survey is held for change {}: {}", self.change_name(change), describe_answers(unhappy, answered))
+        format!(
+            "a survey is held for change {}: {}",
+            self.change_name(change),
+            describe_answers(unhappy, answered)
+        )
     }
 
     pub(super) fn describe_confirmation(&self, change: ChangeId) -> String {
-        let what = if self.world.changes_in_force().contains(change) { "is now permanent" } else { "will return for good" };
+        let what = if self.world.changes_in_force().contains(change) {
+            "is now permanent"
+        } else {
+            "will return for good"
+        };
         format!("change {} {what}", self.change_name(change))
     }
 
     /// Why the gates of a change hold today; empty if it has none.
     ///
     /// * `prerequisite`: the last change that it waited for, and when that first began.
-    pub(super) fn reasons(&self, id: ChangeId, prerequisite: Option<(ChangeId, Tick)>) -> Vec<String> {
+    pub(super) fn reasons(
+        &self,
+        id: ChangeId,
+        prerequisite: Option<(ChangeId, Tick)>,
+    ) -> Vec<String> {
         let (clock, change) = (self.names.scenario.clock, &self.names.scenario.changes[id.idx()]);
         let is_due = change.at > Ticks(0) && self.now == Tick(0) + change.at;
         let mut reasons = Vec::from_iter(is_due.then(|| "its date has come".to_owned()));
         // A prerequisite that was met long ago explains nothing about today.
-        let is_recent = |(_, began): &(ChangeId, Tick)| self.now.since(*began) <= change.wait.max(Ticks(1));
+        let is_recent =
+            |(_, began): &(ChangeId, Tick)| self.now.since(*began) <= change.wait.max(Ticks(1));
         reasons.extend(prerequisite.filter(is_recent).map(|(other, began)| {
-            format!("{} began {} ago", self.change_name(other), words::length(clock, self.now.since(began)))
+            format!(
+                "{} began {} ago",
+                self.change_name(other),
+                words::length(clock, self.now.since(began))
+            )
         }));
-        reasons.extend(change.every.map(|every| format!("it is reviewed every {}", words::length(clock, every))));
+        reasons.extend(
+            change
+                .every
+                .map(|every| format!("it is reviewed every {}", words::length(clock, every))),
+        );
         reasons.extend(self.conditions_met(id));
         reasons.extend(change.chance.map(|_| "it comes about by chance".to_owned()));
         reasons
     }
 
-    /// The entry of `when` that holds, with the values that were read. Events do not name the entry, so where several fit, only the
-    /// values are told.
+    /// The entry of `when` that holds, with the values that were read. Events do not name the
+    /// entry, so where several fit, only the values are told.
     fn conditions_met(&self, id: ChangeId) -> Vec<String> {
         let (mut readings, mut answers) = (Vec::new(), None);
         for event in self.world.events() {
             match *event {
-                Event::Observed(change, indicator, value) if change == id => readings.push((indicator, value)),
-                Event::Surveyed(change, unhappy, answered) if change == id => answers = Some((unhappy, answered)),
+                Event::Observed(change, indicator, value) if change == id => {
+                    readings.push((indicator, value))
+                }
+                Event::Surveyed(change, unhappy, answered) if change == id => {
+                    answers = Some((unhappy, answered))
+                }
                 _ => {}
             }
         }
         let entries = self.names.scenario.changes[id.idx()].when.iter();
-        let mut fitting: Vec<Vec<String>> = entries.filter_map(|entry| self.entry_met(entry, &readings, answers)).collect();
+        let mut fitting: Vec<Vec<String>> =
+            entries.filter_map(|entry| self.entry_met(entry, &readings, answers)).collect();
         if fitting.len() == 1 {
             return fitting.remove(0);
         }
         let values = readings.iter().map(|(indicator, value)| describe_reading(*indicator, *value));
-        values.chain(answers.map(|(unhappy, answered)| describe_answers(unhappy, answered))).collect()
+        values
+            .chain(answers.map(|(unhappy, answered)| describe_answers(unhappy, answered)))
+            .collect()
     }
 
     /// `None` unless these readings and answers are those of this entry, and meet it.
-    fn entry_met(&self, entry: &Conditions, readings: &[(Indicator, f64)], answers: Option<(u32, u32)>) -> Option<Vec<String>> {
+    fn entry_met(
+        &self,
+        entry: &Conditions,
+        readings: &[(Indicator, f64)],
+        answers: Option<(u32, u32)>,
+    ) -> Option<Vec<String>> {
         let (scenario, mut parts) = (self.names.scenario, Vec::new());
         for criterion in criteria(scenario, entry) {
-            let (_, value) = readings
-                .iter()
-                .find(|(indicator, value)| *indicator == criterion.indicator && criterion.bounds.contain(*value))?;
-            parts.push(format!("{} is {} ({})", criterion.subject, number(*value), range(criterion.bounds)));
+            let (_, value) = readings.iter().find(|(indicator, value)| {
+                *indicator == criterion.indicator && criterion.bounds.contain(*value)
+            })?;
+            parts.push(format!(
+                "{} is {} ({})",
+                criterion.subject,
+                number(*value),
+                range(criterion.bounds)
+            ));
         }
         if parts.len() != readings.len() {
             return None;
@@ -106,7 +153,11 @@ impl Scene<'_> {
         if let Some(survey) = entry.unhappy {
             let (unhappy, answered) = answers.filter(|answers| is_met(survey, *answers))?;
             let answers = describe_answers(unhappy, answered);
-            parts.push(format!("in a survey of {}, {answers} ({})", among(scenario, survey.of), survey_range(survey)));
+            parts.push(format!(
+                "in a survey of {}, {answers} ({})",
+                among(scenario, survey.of),
+                survey_range(survey)
+            ));
         }
         Some(parts)
     }
@@ -124,7 +175,9 @@ fn is_met(survey: Survey, (unhappy, answered): (u32, u32)) -> bool {
 fn describe_answers(unhappy: u32, answered: u32) -> String {
     match (unhappy, answered) {
         (_, 0) => "nobody answers".to_owned(),
-        (_, 1) => format!("the one who answers is {}unhappy", if unhappy == 0 { "not " } else { "" }),
+        (_, 1) => {
+            format!("the one who answers is {}unhappy", if unhappy == 0 { "not " } else { "" })
+        }
         (0, _) => format!("none of the {} who answer is unhappy", count(answered)),
         _ => format!(
             "{} of the {} who answer {} unhappy",

@@ -2,7 +2,9 @@
 
 use super::Names;
 use super::words::{exact_money, joined, list};
-use crate::control::{ABOVE_LIMIT, Coalitions, Control, Motion, NO_MEMBERS, NOT_COMPUTED, Procedure};
+use crate::control::{
+    ABOVE_LIMIT, Coalitions, Control, Motion, NO_MEMBERS, NOT_COMPUTED, Procedure,
+};
 use crate::scenario::{Approvers, Dismissal, Pays, Scenario, SpendingControl, Trigger};
 use folkmoot_base::power::Compound;
 use folkmoot_base::rules::weight::Basis;
@@ -15,7 +17,11 @@ const MAX_NAMED_MEMBERS: usize = 3;
 /// Who can carry it and who can stop it, or why that cannot be said: whole sentences on one line.
 pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
     let route = &scenario.kinds[procedure.kind.idx()].route;
-    let mut rules = procedure.stages.iter().map(|stage| &route[stage.idx()].mechanism).filter(|rule| rule.counts_weight());
+    let mut rules = procedure
+        .stages
+        .iter()
+        .map(|stage| &route[stage.idx()].mechanism)
+        .filter(|rule| rule.counts_weight());
     let is_for_sale = procedure.control.is_ok()
         && rules.any(|rule| match rule.weighting().basis {
             Basis::Tokens => true,
@@ -26,7 +32,8 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
     let market = if is_for_sale { caveat } else { "" };
     let has_panel = procedure.control.as_ref().is_ok_and(|control| control.has_panel);
     let luck = if has_panel { " Fewer may be enough if they are the ones drawn." } else { "" };
-    let lapsing: Vec<String> = procedure.bypassed.iter().map(|stage| scenario.called(&route[stage.idx()].name)).collect();
+    let lapsing: Vec<String> =
+        procedure.bypassed.iter().map(|stage| scenario.called(&route[stage.idx()].name)).collect();
     let silence = match procedure.control.is_ok() && !lapsing.is_empty() {
         true => format!(
             " If the proposal lapses in the {} stage it goes on, and fewer members may then be enough.",
@@ -34,7 +41,11 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
         ),
         false => String::new(),
     };
-    who_stands_aside(scenario, procedure) + &told(scenario, &procedure.control) + &silence + luck + market
+    who_stands_aside(scenario, procedure)
+        + &told(scenario, &procedure.control)
+        + &silence
+        + luck
+        + market
 }
 
 /// Who has no say on the way: sentences that each end in a space.
@@ -43,69 +54,117 @@ fn who_stands_aside(scenario: &Scenario, procedure: &Procedure) -> String {
         return String::new();
     }
     let absent = match procedure.motion {
-        None => procedure
-            .proposer
-            .map(|party| format!("Suppose that {} asks, and so must stand aside. ", member_name(scenario, party))),
+        None => procedure.proposer.map(|party| {
+            format!("Suppose that {} asks, and so must stand aside. ", member_name(scenario, party))
+        }),
         Some(Motion { is_amendment: true, .. }) => None,
         Some(_) if scenario.body_confirmed_by(procedure.source).is_some() => {
             Some("Suppose that the candidate has no seat in these stages. ".to_owned())
         }
-        Some(Motion { accused: None, .. }) => Some("Suppose that the accused has no seat in these stages. ".to_owned()),
-        Some(Motion { accused: Some(party), .. }) => {
-            Some(format!("Suppose that {} is accused, and so has no say. ", member_name(scenario, party)))
+        Some(Motion { accused: None, .. }) => {
+            Some("Suppose that the accused has no seat in these stages. ".to_owned())
         }
+        Some(Motion { accused: Some(party), .. }) => Some(format!(
+            "Suppose that {} is accused, and so has no say. ",
+            member_name(scenario, party)
+        )),
     };
-    let groups = Vec::from_iter(procedure.recused.iter().map(|group| format!("the {}", scenario.people(group.idx()))));
-    let is_named = scenario.kinds[procedure.kind.idx()].route.iter().any(|stage| !stage.recused_groups.is_empty());
+    let groups = Vec::from_iter(
+        procedure.recused.iter().map(|group| format!("the {}", scenario.people(group.idx()))),
+    );
+    let is_named = scenario.kinds[procedure.kind.idx()]
+        .route
+        .iter()
+        .any(|stage| !stage.recused_groups.is_empty());
     let who = if is_named { "Some" } else { "Those who benefit" };
-    let recused = (!groups.is_empty()).then(|| format!("{who} must stand aside: {}. ", list(&groups)));
+    let recused =
+        (!groups.is_empty()).then(|| format!("{who} must stand aside: {}. ", list(&groups)));
     absent.into_iter().chain(recused).collect()
 }
 
-/// The limits, the wallet and the reserve that bound what a coalition can take, a sentence for each.
+/// The limits, the wallet and the reserve that bound what a coalition can take, a sentence for
+/// each.
 pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String> {
-    let (source, money) = (&scenario.sources[procedure.source.idx()], |amount| exact_money(&scenario.currency, amount));
+    let (source, money) = (&scenario.sources[procedure.source.idx()], |amount| {
+        exact_money(&scenario.currency, amount)
+    });
     let body = |id: BodyId| scenario.called(&scenario.bodies[id.idx()].name);
     let called = |control| match control {
         SpendingControl::Kind(_) => "the limit for this kind of decision".to_owned(),
-        SpendingControl::Cell(cell) => format!("the limit of {}", body(scenario.cells[cell.idx()].body)),
+        SpendingControl::Cell(cell) => {
+            format!("the limit of {}", body(scenario.cells[cell.idx()].body))
+        }
         SpendingControl::Body(id) => format!("the limit of {}", body(id)),
         SpendingControl::Wallet(id) => format!("the wallet of {}", body(id)),
         SpendingControl::Reserve => "the reserve".to_owned(),
     };
     let largest = procedure.largest_payment;
-    let mut found = Vec::from_iter(
-        largest.map(|(most, by)| format!("No proposal above {} can be paid: that is {}.", money(most), called(by))),
-    );
-    if source.pays == Pays::Nothing || procedure.control.as_ref().is_err_and(|why| *why == ABOVE_LIMIT) {
+    let mut found = Vec::from_iter(largest.map(|(most, by)| {
+        format!("No proposal above {} can be paid: that is {}.", money(most), called(by))
+    }));
+    if source.pays == Pays::Nothing
+        || procedure.control.as_ref().is_err_and(|why| *why == ABOVE_LIMIT)
+    {
         return found;
     }
     let approvers = scenario.possible_approvers(source, procedure.band.cost());
-    let bodies = (0..scenario.bodies.len()).map(BodyId::at).filter(|id| approvers.iter().any(|by| by.includes(*id)));
-    let of_bodies = bodies.filter_map(|id| Some((SpendingControl::Body(id), scenario.bodies[id.idx()].limit?)));
+    let bodies = (0..scenario.bodies.len())
+        .map(BodyId::at)
+        .filter(|id| approvers.iter().any(|by| by.includes(*id)));
+    let of_bodies =
+        bodies.filter_map(|id| Some((SpendingControl::Body(id), scenario.bodies[id.idx()].limit?)));
     for (control, limit) in scenario.limits_on(source, Approvers::default()).chain(of_bodies) {
         let is_avoidable = matches!(control, SpendingControl::Body(id) if !approvers.iter().all(|by| by.includes(id)));
-        let each = limit.request.filter(|_| is_avoidable).map(|most| format!("{} a proposal", money(most)));
+        let each = limit
+            .request
+            .filter(|_| is_avoidable)
+            .map(|most| format!("{} a proposal", money(most)));
         let total = super::limit_words::totals(limit, &money);
-        let (amounts, when) =
-            (Vec::from_iter(each.into_iter().chain(total)), if is_avoidable { ", if it approves last" } else { "" });
-        found.extend((!amounts.is_empty()).then(|| capital(&format!("{} allows {}{when}.", called(control), list(&amounts)))));
+        let (amounts, when) = (
+            Vec::from_iter(each.into_iter().chain(total)),
+            if is_avoidable { ", if it approves last" } else { "" },
+        );
+        found
+            .extend((!amounts.is_empty()).then(|| {
+                capital(&format!("{} allows {}{when}.", called(control), list(&amounts)))
+            }));
     }
-    if let Some((id, wallet)) = scenario.wallet_of(source).and_then(|id| Some((id, scenario.bodies[id.idx()].wallet?))) {
-        let holds = wallet.every.map_or_else(|| "at the start".to_owned(), |every| format!("after each top-up, every {every}"));
-        let more = if scenario.is_refilled_by_decision(id) { ", and a decision can add to it" } else { "" };
-        found.push(format!("Only the wallet of {} pays: it holds {} {holds}{more}.", body(id), money(wallet.amount)));
-    } else if let Some(reserve) = scenario.organisation.treasury.reserve.filter(|reserve| reserve.0 > 0) {
+    if let Some((id, wallet)) =
+        scenario.wallet_of(source).and_then(|id| Some((id, scenario.bodies[id.idx()].wallet?)))
+    {
+        let holds = wallet.every.map_or_else(
+            || "at the start".to_owned(),
+            |every| format!("after each top-up, every {every}"),
+        );
+        let more = if scenario.is_refilled_by_decision(id) {
+            ", and a decision can add to it"
+        } else {
+            ""
+        };
+        found.push(format!(
+            "Only the wallet of {} pays: it holds {} {holds}{more}.",
+            body(id),
+            money(wallet.amount)
+        ));
+    } else if let Some(reserve) =
+        scenario.organisation.treasury.reserve.filter(|reserve| reserve.0 > 0)
+    {
         let can = if scenario.kinds[source.kind.idx()].uses_reserve { "can" } else { "cannot" };
         found.push(format!("The reserve of {} {can} be spent this way.", money(reserve)));
     }
     found
 }
 
-/// Who can have a member dismissed where no motion is needed; `None` where one is, or nobody is dismissed.
+/// Who can have a member dismissed where no motion is needed; `None` where one is, or nobody is
+/// dismissed.
 pub fn dismissal_without_motion(scenario: &Scenario) -> Option<String> {
-    let sanctions = scenario.organisation.sanctions.as_ref().filter(|sanctions| sanctions.dismiss == Some(Dismissal::AtOnce))?;
-    let accuser = " One member who names self-dealing can have the proposer of a stopped proposal dismissed.";
+    let sanctions = scenario
+        .organisation
+        .sanctions
+        .as_ref()
+        .filter(|sanctions| sanctions.dismiss == Some(Dismissal::AtOnce))?;
+    let accuser =
+        " One member who names self-dealing can have the proposer of a stopped proposal dismissed.";
     let accuser = if sanctions.on.contains(&Trigger::Accusation) { accuser } else { "" };
     Some(format!(
         "A member against whom a case opens is dismissed at once: nobody votes on it, and nobody can prevent it.{accuser}"
@@ -115,7 +174,10 @@ pub fn dismissal_without_motion(scenario: &Scenario) -> Option<String> {
 /// The same of one game.
 pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> String {
     match control {
-        Ok(control) if control.game.are_alike(control.game.parties()) && control.carry.parties.is_empty() => {
+        Ok(control)
+            if control.game.are_alike(control.game.parties())
+                && control.carry.parties.is_empty() =>
+        {
             let carry = who_can(scenario, control, (&control.carry, "pass"));
             match control.stop.smallest.len() {
                 1 => format!("{carry} Any one of them can stop it alone."),
@@ -123,10 +185,13 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
             }
         }
         Ok(control) => {
-            let [carry, stop] = [(&control.carry, "pass"), (&control.stop, "stop")].map(|side| who_can(scenario, control, side));
+            let [carry, stop] = [(&control.carry, "pass"), (&control.stop, "stop")]
+                .map(|side| who_can(scenario, control, side));
             format!("{carry} {stop}")
         }
-        Err(why @ (Compound::NEVER | Compound::ALWAYS | ABOVE_LIMIT | NO_MEMBERS)) => format!("{}.", capital(why)),
+        Err(why @ (Compound::NEVER | Compound::ALWAYS | ABOVE_LIMIT | NO_MEMBERS)) => {
+            format!("{}.", capital(why))
+        }
         Err(why) if why.starts_with(NOT_COMPUTED) => format!("{}.", capital(why)),
         Err(why) => format!("Who can pass or stop it cannot be read off the rules: {why}."),
     }
@@ -135,46 +200,89 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
 fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &str)) -> String {
     let lot = if control.has_panel { ", whoever is drawn" } else { "" };
     let sentence = if can.parties.is_empty() {
-        let (parts, n) = (describe_coalition(scenario, control, &can.smallest, false), in_words(can.smallest.len()));
-        let against =
-            if verb == "pass" && can.smallest.len() < control.n_parties { " if everybody else votes against" } else { "" };
+        let (parts, n) = (
+            describe_coalition(scenario, control, &can.smallest, false),
+            in_words(can.smallest.len()),
+        );
+        let against = if verb == "pass" && can.smallest.len() < control.n_parties {
+            " if everybody else votes against"
+        } else {
+            ""
+        };
         match (can.is_proven, &parts[..]) {
             (true, [all]) if control.game.are_alike(control.game.parties()) => {
                 format!("it takes {all} to {verb} it{against}{lot}.")
             }
-            (true, _) if can.smallest.len() == control.n_parties => format!("it takes {} to {verb} it{lot}.", list(&parts)),
+            (true, _) if can.smallest.len() == control.n_parties => {
+                format!("it takes {} to {verb} it{lot}.", list(&parts))
+            }
             (true, [all]) => format!("{all} can {verb} it{against}{lot}, and no fewer can."),
-            (true, _) => format!("it takes {n} members to {verb} it{against}{lot}, such as {}.", list(&parts)),
-            (false, _) => format!("as few as {n}, and perhaps fewer, can {verb} it{against}{lot}: {}.", list(&parts)),
+            (true, _) => format!(
+                "it takes {n} members to {verb} it{against}{lot}, such as {}.",
+                list(&parts)
+            ),
+            (false, _) => format!(
+                "as few as {n}, and perhaps fewer, can {verb} it{against}{lot}: {}.",
+                list(&parts)
+            ),
         }
     } else {
-        format!("{} can {verb} it alone{lot}.", joined(&describe_coalition(scenario, control, &can.parties, true), "or"))
+        format!(
+            "{} can {verb} it alone{lot}.",
+            joined(&describe_coalition(scenario, control, &can.parties, true), "or")
+        )
     };
     // Of a group it is news only if it is not everybody, and none of its members can do it alone.
-    let groups_of =
-        |parties: &[PartyId], group: usize| parties.iter().filter(|party| scenario.group_of(**party) == group).count();
-    let is_news =
-        |group: &&usize| groups_of(&can.parties, **group) == 0 && groups_of(&can.smallest, **group) < can.smallest.len();
-    let groups: Vec<String> = can.groups.iter().filter(is_news).map(|group| format!("the {}", scenario.people(*group))).collect();
+    let groups_of = |parties: &[PartyId], group: usize| {
+        parties.iter().filter(|party| scenario.group_of(**party) == group).count()
+    };
+    let is_news = |group: &&usize| {
+        groups_of(&can.parties, **group) == 0
+            && groups_of(&can.smallest, **group) < can.smallest.len()
+    };
+    let groups: Vec<String> = can
+        .groups
+        .iter()
+        .filter(is_news)
+        .map(|group| format!("the {}", scenario.people(*group)))
+        .collect();
     match groups.is_empty() {
         true => capital(&sentence),
-        false => format!("{} Acting as one, {} can {verb} it too.", capital(&sentence), joined(&groups, "or")),
+        false => format!(
+            "{} Acting as one, {} can {verb} it too.",
+            capital(&sentence),
+            joined(&groups, "or")
+        ),
     }
 }
 
 /// Some parties, body by body where it is all the same who of a body they are, else group by group.
 ///
 /// * `singly`: whether each is meant by itself.
-fn describe_coalition(scenario: &Scenario, control: &Control, parties: &[PartyId], singly: bool) -> Vec<String> {
+fn describe_coalition(
+    scenario: &Scenario,
+    control: &Control,
+    parties: &[PartyId],
+    singly: bool,
+) -> Vec<String> {
     // A body that is drawn is called after its panel, not after those who may be drawn.
-    let bodies = control.bodies.iter().filter(|(id, _)| scenario.bodies[id.idx()].drawn.is_none()).map(|(id, sitting)| {
-        let body = &scenario.bodies[id.idx()];
-        let team = body.groups.iter().find(|group| scenario.groups[group.idx()].name == body.name);
-        let called = team.map_or_else(|| scenario.called(&body.name), |group| scenario.people(group.idx()));
-        (called, &sitting[..], body.members(&scenario.groups), false)
-    });
-    let groups =
-        control.game.parties().chunk_by(|one, other| scenario.group_of(*one) == scenario.group_of(*other)).map(|sitting| {
+    let bodies = control
+        .bodies
+        .iter()
+        .filter(|(id, _)| scenario.bodies[id.idx()].drawn.is_none())
+        .map(|(id, sitting)| {
+            let body = &scenario.bodies[id.idx()];
+            let team =
+                body.groups.iter().find(|group| scenario.groups[group.idx()].name == body.name);
+            let called = team
+                .map_or_else(|| scenario.called(&body.name), |group| scenario.people(group.idx()));
+            (called, &sitting[..], body.members(&scenario.groups), false)
+        });
+    let groups = control
+        .game
+        .parties()
+        .chunk_by(|one, other| scenario.group_of(*one) == scenario.group_of(*other))
+        .map(|sitting| {
             let group = scenario.group_of(sitting[0]);
             (scenario.people(group), sitting, scenario.groups[group].count, true)
         });
@@ -195,21 +303,32 @@ fn describe_coalition(scenario: &Scenario, control: &Control, parties: &[PartyId
             (false, true) => format!("who have a say in the {called}"),
         };
         let named = own.iter().map(|party| member_name(scenario, *party));
-        let outside: Vec<PartyId> = sitting.iter().copied().filter(|party| parties.binary_search(party).is_err()).collect();
+        let outside: Vec<PartyId> =
+            sitting.iter().copied().filter(|party| parties.binary_search(party).is_err()).collect();
         // Those of the group whom no body before it has accounted for.
         let rest = [&own[..], &outside].concat();
-        let has_elected = control.bodies.iter().any(|(id, _)| scenario.bodies[id.idx()].elected.is_some());
-        let are_largest = rest.len() == sitting.len() && !has_elected && control.game.outweigh(&own, &outside);
+        let has_elected =
+            control.bodies.iter().any(|(id, _)| scenario.bodies[id.idx()].elected.is_some());
+        let are_largest =
+            rest.len() == sitting.len() && !has_elected && control.game.outweigh(&own, &outside);
         let any = if singly && own.len() > 1 { "any one of " } else { "" };
         match own.len() {
             _ if is_any && singly => parts.push(format!("any one of the {n} {whom}")),
             2 if is_all => parts.push(format!("both {whom}")),
             _ if is_any && is_all => parts.push(format!("all {n} {whom}")),
             some if is_any => parts.push(format!("{} of the {n} {whom}", in_words(some))),
-            ..=MAX_NAMED_MEMBERS if is_all || !own.iter().any(|party| is_unnamed_member(scenario, *party)) => parts.extend(named),
-            some if !singly && control.game.are_alike(&rest) => parts.push(format!("{} more of the {n} {whom}", in_words(some))),
+            ..=MAX_NAMED_MEMBERS
+                if is_all || !own.iter().any(|party| is_unnamed_member(scenario, *party)) =>
+            {
+                parts.extend(named)
+            }
+            some if !singly && control.game.are_alike(&rest) => {
+                parts.push(format!("{} more of the {n} {whom}", in_words(some)))
+            }
             1 if are_largest => parts.push(format!("the largest of the {n} {whom}")),
-            some if are_largest => parts.push(format!("{any}the {} largest of the {n} {whom}", in_words(some))),
+            some if are_largest => {
+                parts.push(format!("{any}the {} largest of the {n} {whom}", in_words(some)))
+            }
             some => parts.push(format!("{any}a certain {} of the {n} {whom}", in_words(some))),
         }
         left = others;
@@ -222,7 +341,9 @@ fn member_name(scenario: &Scenario, party: PartyId) -> String {
     let (own, group) = (Names::of(scenario).party(party), scenario.group_of(party));
     match own == scenario.groups[group].name {
         true => format!("the {}", scenario.people(group)),
-        false if is_unnamed_member(scenario, party) => format!("one of the {}", scenario.people(group)),
+        false if is_unnamed_member(scenario, party) => {
+            format!("one of the {}", scenario.people(group))
+        }
         false => own.replace('_', " "),
     }
 }
@@ -230,7 +351,11 @@ fn member_name(scenario: &Scenario, party: PartyId) -> String {
 /// Whether only a number tells it from the others of its group.
 fn is_unnamed_member(scenario: &Scenario, party: PartyId) -> bool {
     let group = &scenario.groups[scenario.group_of(party)];
-    group.count > 1 && group.members.get(group.place_of(party) as usize).is_none_or(|member| member.name.is_empty())
+    group.count > 1
+        && group
+            .members
+            .get(group.place_of(party) as usize)
+            .is_none_or(|member| member.name.is_empty())
 }
 
 fn in_words(n: usize) -> String {

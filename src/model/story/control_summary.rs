@@ -10,43 +10,73 @@ use folkmoot_base::written::Length;
 /// More offices than this are counted instead of named.
 const MAX_NAMED_OFFICES: usize = 2;
 
-/// Returns the sentences on limits, instalments, audits, removal and sanctions that bear on the proposals of a source.
+/// Returns the sentences on limits, instalments, audits, removal and sanctions that bear on the
+/// proposals of a source.
 pub(super) fn controls(scenario: &Scenario, source: &Source) -> Vec<String> {
     let (organisation, kind) = (&scenario.organisation, &scenario.kinds[source.kind.idx()]);
     let (money, time) = (|amount| money(scenario, amount), |every| time(scenario, every));
-    let mut said = Vec::from_iter(kind.limit.map(|limit| format!("spending is limited to {}", limit_text(scenario, limit))));
+    let mut said = Vec::from_iter(
+        kind.limit.map(|limit| format!("spending is limited to {}", limit_text(scenario, limit))),
+    );
     for cell in &scenario.cells {
         let who = scenario.people(cell.group.idx());
-        said.extend(cell.limit.map(|limit| format!("the {who} may commit {}", limit_text(scenario, limit))));
+        said.extend(
+            cell.limit.map(|limit| format!("the {who} may commit {}", limit_text(scenario, limit))),
+        );
     }
     for body in &scenario.bodies {
         let name = scenario.called(&body.name);
-        said.extend(body.limit.map(|limit| format!("the {name} may approve {}", limit_text(scenario, limit))));
+        said.extend(
+            body.limit
+                .map(|limit| format!("the {name} may approve {}", limit_text(scenario, limit))),
+        );
         said.extend(body.wallet.map(|wallet| {
-            let top_up = wallet.every.map_or_else(String::new, |every| format!(", topped up every {}", time(every)));
+            let top_up = wallet
+                .every
+                .map_or_else(String::new, |every| format!(", topped up every {}", time(every)));
             format!("the {name} can spend only a wallet of {}{top_up}", money(wallet.amount))
         }));
     }
     let removable = scenario.bodies.iter().filter(|body| body.removal.is_some());
-    let removable = Vec::from_iter(removable.map(|body| format!("the {}", scenario.called(&body.name))));
+    let removable =
+        Vec::from_iter(removable.map(|body| format!("the {}", scenario.called(&body.name))));
     said.extend(match removable.len() {
         0 => None,
-        1..=MAX_NAMED_OFFICES => Some(format!("a thief can be voted off {}", joined(&removable, "or"))),
-        n => Some(format!("a thief can be voted out of any of {}", counted(u32::try_from(n).unwrap_or(u32::MAX), "office"))),
+        1..=MAX_NAMED_OFFICES => {
+            Some(format!("a thief can be voted off {}", joined(&removable, "or")))
+        }
+        n => Some(format!(
+            "a thief can be voted out of any of {}",
+            counted(u32::try_from(n).unwrap_or(u32::MAX), "office")
+        )),
     });
     let reserve = organisation.treasury.reserve.filter(|_| !kind.uses_reserve);
     said.extend(reserve.map(|reserve| format!("a reserve of {} must remain", money(reserve))));
     said.extend(kind.instalments.filter(|terms| terms.count > 1).map(|terms| {
-        let above = terms.cost_above.map_or_else(String::new, |least| format!(" above {}", money(least)));
-        format!("payments{above} come in {}, {} apart", counted(terms.count, "instalment"), time(terms.every))
+        let above =
+            terms.cost_above.map_or_else(String::new, |least| format!(" above {}", money(least)));
+        format!(
+            "payments{above} come in {}, {} apart",
+            counted(terms.count, "instalment"),
+            time(terms.every)
+        )
     }));
     said.extend(organisation.audit.map(|audit| {
-        let share = if audit.share.num < audit.share.den { part(audit.share) + " of the" } else { "all".to_owned() };
+        let share = if audit.share.num < audit.share.den {
+            part(audit.share) + " of the"
+        } else {
+            "all".to_owned()
+        };
         format!("every {} an audit examines {share} payments", time(audit.every))
     }));
-    said.extend(organisation.sanctions.as_ref().and_then(|sanctions| sanctions_text(scenario, sanctions)));
+    said.extend(
+        organisation.sanctions.as_ref().and_then(|sanctions| sanctions_text(scenario, sanctions)),
+    );
     let recovery = organisation.sanctions.as_ref().and_then(|sanctions| sanctions.recover);
-    said.extend(recovery.map(|recovery| format!("{} of a discovered theft is recovered", part(recovery.share))));
+    said.extend(
+        recovery
+            .map(|recovery| format!("{} of a discovered theft is recovered", part(recovery.share))),
+    );
     said.iter().map(|sentence| capital(sentence) + ".").collect()
 }
 
@@ -62,24 +92,34 @@ fn time(scenario: &Scenario, period: Length) -> String {
 fn limit_text(scenario: &Scenario, limit: Limit) -> String {
     let each = limit.request.map(|largest| format!("{} a request", money(scenario, largest)));
     let total = match limit.amount.zip(limit.every).filter(|_| limit.per_member.is_none()) {
-        Some((most, every)) => Some(format!("{} every {}", money(scenario, most), time(scenario, every))),
+        Some((most, every)) => {
+            Some(format!("{} every {}", money(scenario, most), time(scenario, every)))
+        }
         None => super::limit_words::totals(limit, &|amount| money(scenario, amount)),
     };
     list(&Vec::from_iter(each.into_iter().chain(total)))
 }
 
 fn sanctions_text(scenario: &Scenario, sanctions: &Sanctions) -> Option<String> {
-    let who = match [Trigger::Discovery, Trigger::Accusation].map(|trigger| sanctions.on.contains(&trigger)) {
+    let who = match [Trigger::Discovery, Trigger::Accusation]
+        .map(|trigger| sanctions.on.contains(&trigger))
+    {
         [true, true] => "caught stealing or accused of it",
         [true, false] => "caught stealing",
         [false, _] => "accused of stealing",
     };
-    let how = if sanctions.suspension.proposed.is_some() { "can be suspended by a motion" } else { "is suspended" };
-    let suspension = sanctions.suspend.map(|longest| format!("{how} for up to {}", time(scenario, longest)));
+    let how = if sanctions.suspension.proposed.is_some() {
+        "can be suspended by a motion"
+    } else {
+        "is suspended"
+    };
+    let suspension =
+        sanctions.suspend.map(|longest| format!("{how} for up to {}", time(scenario, longest)));
     let what = match sanctions.dismiss {
         Some(Dismissal::AtOnce) => "is dismissed at once".to_owned(),
         Some(Dismissal::Proposed(_)) => {
-            suspension.map_or_else(String::new, |first| first + " and ") + "faces a motion to dismiss"
+            suspension.map_or_else(String::new, |first| first + " and ")
+                + "faces a motion to dismiss"
         }
         None => suspension?,
     };

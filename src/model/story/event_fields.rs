@@ -10,8 +10,8 @@ use folkmoot_base::rules::choice::{Mark, WHOLE};
 use folkmoot_base::units::{ChangeId, Money, ProposalId, Tick};
 use serde_json::{Map, Value, json};
 
-/// One object: `day`, `tick`, `event`; `proposal`, `party` and a motion's `subject` where there are any; then
-/// what the event has besides.
+/// One object: `day`, `tick`, `event`; `proposal`, `party` and a motion's `subject` where there are
+/// any; then what the event has besides.
 pub fn facts(names: &Names, world: &World, now: Tick, event: &Event) -> Value {
     let clock = names.scenario.clock;
     let mut object = Map::new();
@@ -28,7 +28,9 @@ pub fn facts(names: &Names, world: &World, now: Tick, event: &Event) -> Value {
     for (key, value) in extra_fields(names, world, event) {
         put(key, value);
     }
-    if let Some(subject) = event_grouping::proposal(event).and_then(|p| world.proposals().subject()[p.idx()]) {
+    if let Some(subject) =
+        event_grouping::proposal(event).and_then(|p| world.proposals().subject()[p.idx()])
+    {
         put("subject", subject_field(names, subject));
     }
     if let Event::Voided(proposal) = *event {
@@ -39,7 +41,10 @@ pub fn facts(names: &Names, world: &World, now: Tick, event: &Event) -> Value {
 
 /// The name of an event, as metrics and columns are written.
 pub fn name(event: &Event) -> String {
-    json!(event).as_object().and_then(|event| event.keys().next().cloned()).expect("every event has parts")
+    json!(event)
+        .as_object()
+        .and_then(|event| event.keys().next().cloned())
+        .expect("every event has parts")
 }
 
 fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Value)> {
@@ -52,23 +57,42 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         Event::Revised(p) => vec![("worth", json!(world.proposals().worth()[p.idx()]))],
         Event::StageOpened(p, stage) => {
             let stage = names.stage(world, p, stage);
-            vec![("stage", json!(stage.name)), ("body", json!(names.decider(world, p, stage).map(|body| &body.name)))]
+            vec![
+                ("stage", json!(stage.name)),
+                ("body", json!(names.decider(world, p, stage).map(|body| &body.name))),
+            ]
         }
-        Event::Met(..) | Event::MeetingCalled(..) | Event::Adjourned(..) | Event::Tabled(..) => meeting_fields(names, event),
+        Event::Met(..) | Event::MeetingCalled(..) | Event::Adjourned(..) | Event::Tabled(..) => {
+            meeting_fields(names, event)
+        }
         Event::ElectionHeld(..) | Event::ElectionPostponed(..) => meeting_fields(names, event),
-        Event::NoticeWaived(body, _) | Event::SeatForfeited(_, body) => vec![("body", json!(names.body(body)))],
+        Event::NoticeWaived(body, _) | Event::SeatForfeited(_, body) => {
+            vec![("body", json!(names.body(body)))]
+        }
         Event::AwaitsWindow(_, on) => vec![("for_tick", json!(on))],
         Event::Voted(_, _, choice) => vec![("choice", json!(choice))],
         Event::Marked(_, _, mark) => vec![ballot_mark_field(mark)],
         Event::Objected(_, _, ground) => vec![("ground", json!(ground))],
-        Event::Judged(_, _, upheld, judges) => vec![("upheld", json!(upheld)), ("judges", json!(judges))],
-        Event::StageEnded(p, stage, ending) => {
-            let told = vec![("stage", json!(names.stage(world, p, stage).name)), ("ending", json!(ending))];
-            let closing = world.closings().iter().find(|closing| (closing.proposal, closing.stage) == (p, stage));
-            let per_vote = scenario.per_vote(names.stage(world, p, stage));
-            told.into_iter().chain(closing.into_iter().flat_map(|closing| tally_fields(closing, per_vote))).collect()
+        Event::Judged(_, _, upheld, judges) => {
+            vec![("upheld", json!(upheld)), ("judges", json!(judges))]
         }
-        Event::Escalated(p, stage) | Event::Bypassed(p, stage) => vec![("stage", json!(names.stage(world, p, stage).name))],
+        Event::StageEnded(p, stage, ending) => {
+            let told = vec![
+                ("stage", json!(names.stage(world, p, stage).name)),
+                ("ending", json!(ending)),
+            ];
+            let closing = world
+                .closings()
+                .iter()
+                .find(|closing| (closing.proposal, closing.stage) == (p, stage));
+            let per_vote = scenario.per_vote(names.stage(world, p, stage));
+            told.into_iter()
+                .chain(closing.into_iter().flat_map(|closing| tally_fields(closing, per_vote)))
+                .collect()
+        }
+        Event::Escalated(p, stage) | Event::Bypassed(p, stage) => {
+            vec![("stage", json!(names.stage(world, p, stage).name))]
+        }
         Event::Decided(_, outcome) => vec![("outcome", json!(outcome_word(outcome)))],
         Event::Completed(_, cell) | Event::CellOpened(cell) | Event::CellClosed(cell) => {
             vec![("cell", json!(scenario.cells[cell.idx()].name))]
@@ -76,10 +100,16 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         Event::GroupDecisive(group, _) => vec![("group", json!(names.group(group)))],
         Event::GaveNotice(_, reason) => vec![("reason", json!(reason))],
         Event::Left(_, reason, amount) => vec![("reason", json!(reason)), ("money", money(amount))],
-        Event::Captured(means) => vec![("means", json!(means)), ("because", json!(words::means(means)))],
-        Event::TookPart(_, part, entitled) => vec![("seats", json!(part)), ("entitled", json!(entitled))],
+        Event::Captured(means) => {
+            vec![("means", json!(means)), ("because", json!(words::means(means)))]
+        }
+        Event::TookPart(_, part, entitled) => {
+            vec![("seats", json!(part)), ("entitled", json!(entitled))]
+        }
         Event::Charged(_, _, cause) => vec![("cause", json!(cause))],
-        Event::Elected(_, body) | Event::Removed(_, body) | Event::Recalled(body) => vec![("body", json!(names.body(body)))],
+        Event::Elected(_, body) | Event::Removed(_, body) | Event::Recalled(body) => {
+            vec![("body", json!(names.body(body)))]
+        }
         Event::Locked(source, stage) | Event::Unlocked(source, stage) => {
             let kind = &world.rules().kinds[scenario.sources[source.idx()].kind.idx()];
             vec![("kind", json!(kind.name)), ("stage", json!(kind.route[stage.idx()].name))]
@@ -91,12 +121,19 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         Event::Surveyed(change, unhappy, answered) => {
             vec![changed(change), ("unhappy", json!(unhappy)), ("answered", json!(answered))]
         }
-        Event::ChangeBegan(change) | Event::ChangeExpired(change) | Event::ChangeConfirmed(change) => vec![changed(change)],
-        Event::Joined(party) => vec![("group", json!(names.group(world.parties().group()[party.idx()])))],
+        Event::ChangeBegan(change)
+        | Event::ChangeExpired(change)
+        | Event::ChangeConfirmed(change) => vec![changed(change)],
+        Event::Joined(party) => {
+            vec![("group", json!(names.group(world.parties().group()[party.idx()])))]
+        }
         Event::Transferred(_, to) => vec![("becomes", json!(names.party(to)))],
         Event::BecameInactive(party, body, asked) => {
             let in_arrears = world.is_overdue(party, body).then_some(("in_arrears", json!(true)));
-            [("body", json!(names.body(body))), ("asked", json!(asked))].into_iter().chain(in_arrears).collect()
+            [("body", json!(names.body(body))), ("asked", json!(asked))]
+                .into_iter()
+                .chain(in_arrears)
+                .collect()
         }
         Event::BecameActive(_, body)
         | Event::Disqualified(_, body)
@@ -115,7 +152,11 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
 fn meeting_fields(names: &Names, event: &Event) -> Vec<(&'static str, Value)> {
     match *event {
         Event::Met(body, present, quorate) => {
-            vec![("body", json!(names.body(body))), ("present", json!(present)), ("quorate", json!(quorate))]
+            vec![
+                ("body", json!(names.body(body))),
+                ("present", json!(present)),
+                ("quorate", json!(quorate)),
+            ]
         }
         Event::MeetingCalled(body, _, by, n, on) => {
             let called_by = (n > 0).then(|| names.body(by));
@@ -126,7 +167,9 @@ fn meeting_fields(names: &Names, event: &Event) -> Vec<(&'static str, Value)> {
                 ("for_tick", json!(on)),
             ]
         }
-        Event::Adjourned(body, on) => vec![("body", json!(names.body(body))), ("for_tick", json!(on))],
+        Event::Adjourned(body, on) => {
+            vec![("body", json!(names.body(body))), ("for_tick", json!(on))]
+        }
         Event::ElectionHeld(body, seats, candidates, voters) => {
             vec![
                 ("body", json!(names.body(body))),
@@ -136,9 +179,15 @@ fn meeting_fields(names: &Names, event: &Event) -> Vec<(&'static str, Value)> {
             ]
         }
         Event::ElectionPostponed(body, present, on) => {
-            vec![("body", json!(names.body(body))), ("present", json!(present)), ("for_tick", json!(on))]
+            vec![
+                ("body", json!(names.body(body))),
+                ("present", json!(present)),
+                ("for_tick", json!(on)),
+            ]
         }
-        Event::Tabled(body, _, n) => vec![("body", json!(names.body(body))), ("with_a_say", json!(n))],
+        Event::Tabled(body, _, n) => {
+            vec![("body", json!(names.body(body))), ("with_a_say", json!(n))]
+        }
         _ => Vec::new(),
     }
 }
@@ -170,18 +219,32 @@ fn only_amount(event: &Event) -> Option<Money> {
 fn subject_field(names: &Names, subject: Subject) -> Value {
     match subject {
         Subject::Dismissal(party) => json!({ "motion": "dismissal", "party": names.party(party) }),
-        Subject::Suspension(party) => json!({ "motion": "suspension", "party": names.party(party) }),
-        Subject::Reinstatement(party) => json!({ "motion": "reinstatement", "party": names.party(party) }),
+        Subject::Suspension(party) => {
+            json!({ "motion": "suspension", "party": names.party(party) })
+        }
+        Subject::Reinstatement(party) => {
+            json!({ "motion": "reinstatement", "party": names.party(party) })
+        }
         Subject::Appointment(party, body) => {
             json!({ "motion": "appointment", "party": names.party(party), "body": names.body(body) })
         }
-        Subject::Removal(party, body) => json!({ "motion": "removal", "party": names.party(party), "body": names.body(body) }),
-        Subject::Change(change) => json!({ "motion": "change", "change": names.scenario.changes[change.idx()].name }),
-        Subject::Confirmation(change) => json!({ "motion": "confirmation", "change": names.scenario.changes[change.idx()].name }),
+        Subject::Removal(party, body) => {
+            json!({ "motion": "removal", "party": names.party(party), "body": names.body(body) })
+        }
+        Subject::Change(change) => {
+            json!({ "motion": "change", "change": names.scenario.changes[change.idx()].name })
+        }
+        Subject::Confirmation(change) => {
+            json!({ "motion": "confirmation", "change": names.scenario.changes[change.idx()].name })
+        }
     }
 }
 
-fn submission_fields(names: &Names, world: &World, proposal: ProposalId) -> Vec<(&'static str, Value)> {
+fn submission_fields(
+    names: &Names,
+    world: &World,
+    proposal: ProposalId,
+) -> Vec<(&'static str, Value)> {
     let (table, at, source) = (world.proposals(), proposal.idx(), names.source(world, proposal));
     vec![
         ("source", json!(source.name)),
@@ -214,7 +277,9 @@ fn ballot_mark_field(mark: Mark) -> (&'static str, Value) {
         Mark::PassedOver | Mark::Named => "named",
         Mark::Place(_) => "place",
         Mark::Points(_) => "points",
-        Mark::Part(thousandths) => return ("part", json!(f64::from(thousandths) / f64::from(WHOLE))),
+        Mark::Part(thousandths) => {
+            return ("part", json!(f64::from(thousandths) / f64::from(WHOLE)));
+        }
     };
     (key, json!(mark.number()))
 }

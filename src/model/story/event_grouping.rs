@@ -4,7 +4,8 @@
 //!   Read(a, p) Read(b, p) Objected(a, p) Read(c, q)   ->   p: [Read by a, b] [Objected a]   q: [Read by c]
 //! ```
 //!
-//! Nothing is gathered across the opening or the end of a stage, so that a strand is told in the order in which it happened.
+//! Nothing is gathered across the opening or the end of a stage, so that a strand is told in the
+//! order in which it happened.
 
 use super::stage_tally::{Tallies, Tally};
 use crate::event::Event;
@@ -34,8 +35,14 @@ pub struct EventGroup {
     pub moments: Vec<Moment>,
 }
 
-/// The strands of a day, in the order in which they begin. The tallies take in the events, and what stages came to that ended.
-pub fn strands(now: Tick, events: &[Event], closings: &[Closing], tallies: &mut Tallies) -> Vec<EventGroup> {
+/// The strands of a day, in the order in which they begin. The tallies take in the events, and what
+/// stages came to that ended.
+pub fn strands(
+    now: Tick,
+    events: &[Event],
+    closings: &[Closing],
+    tallies: &mut Tallies,
+) -> Vec<EventGroup> {
     strands_by(now, events, closings, tallies, proposal)
 }
 
@@ -64,13 +71,21 @@ pub(super) fn strands_by(
 
 /// Puts an event with the like ones since a stage last opened or ended.
 fn add_to_group(moments: &mut Vec<Moment>, event: &Event, tally: Tally) {
-    let recent = moments.iter_mut().rev().take_while(|moment| differ_only_in_member(event, event) && !is_boundary(&moment.event));
+    let recent = moments
+        .iter_mut()
+        .rev()
+        .take_while(|moment| differ_only_in_member(event, event) && !is_boundary(&moment.event));
     let like = { recent }.find(|moment| differ_only_in_member(&moment.event, event));
     if let Some(moment) = like {
         moment.parties.extend(party(event));
         moment.times += 1;
     } else {
-        moments.push(Moment { event: *event, parties: party(event).into_iter().collect(), times: 1, tally });
+        moments.push(Moment {
+            event: *event,
+            parties: party(event).into_iter().collect(),
+            times: 1,
+            tally,
+        });
     }
 }
 
@@ -83,23 +98,34 @@ fn is_boundary(event: &Event) -> bool {
 fn differ_only_in_member(a: &Event, b: &Event) -> bool {
     match (a, b) {
         (Event::KeptBack(a), Event::KeptBack(b)) => a == b,
-        (Event::Read(_, a), Event::Read(_, b)) | (Event::Decisive(_, a), Event::Decisive(_, b)) => a == b,
-        (Event::CouldTurn(_, a), Event::CouldTurn(_, b)) | (Event::Drawn(_, a), Event::Drawn(_, b)) => a == b,
-        (Event::BallotLapsed(_, a), Event::BallotLapsed(_, b)) | (Event::Deputised(_, a), Event::Deputised(_, b)) => a == b,
+        (Event::Read(_, a), Event::Read(_, b)) | (Event::Decisive(_, a), Event::Decisive(_, b)) => {
+            a == b
+        }
+        (Event::CouldTurn(_, a), Event::CouldTurn(_, b))
+        | (Event::Drawn(_, a), Event::Drawn(_, b)) => a == b,
+        (Event::BallotLapsed(_, a), Event::BallotLapsed(_, b))
+        | (Event::Deputised(_, a), Event::Deputised(_, b)) => a == b,
         (Event::Cancelled(a, _), Event::Cancelled(b, _)) => a == b,
         (Event::Elected(_, a), Event::Elected(_, b)) => a == b,
-        (Event::BecameInactive(_, a, one), Event::BecameInactive(_, b, other)) => (a, one) == (b, other),
+        (Event::BecameInactive(_, a, one), Event::BecameInactive(_, b, other)) => {
+            (a, one) == (b, other)
+        }
         (Event::BecameActive(_, a), Event::BecameActive(_, b)) => a == b,
-        (Event::DuesPaid(_, a), Event::DuesPaid(_, b)) | (Event::DuesMissed(_, a), Event::DuesMissed(_, b)) => a == b,
-        (Event::Warned(_, a), Event::Warned(_, b)) | (Event::Rallied(_, a), Event::Rallied(_, b)) => a == b,
+        (Event::DuesPaid(_, a), Event::DuesPaid(_, b))
+        | (Event::DuesMissed(_, a), Event::DuesMissed(_, b)) => a == b,
+        (Event::Warned(_, a), Event::Warned(_, b))
+        | (Event::Rallied(_, a), Event::Rallied(_, b)) => a == b,
         (Event::Voted(_, a, one), Event::Voted(_, b, other)) => (a, one) == (b, other),
         (Event::Marked(_, a, one), Event::Marked(_, b, other)) => (a, one) == (b, other),
         (Event::Objected(_, a, one), Event::Objected(_, b, other)) => (a, one) == (b, other),
-        (Event::Judged(_, a, one, n), Event::Judged(_, b, other, m)) => (a, one, n) == (b, other, m),
+        (Event::Judged(_, a, one, n), Event::Judged(_, b, other, m)) => {
+            (a, one, n) == (b, other, m)
+        }
         (Event::GroupDecisive(_, a), Event::GroupDecisive(_, b)) => a == b,
         (Event::GaveNotice(_, one), Event::GaveNotice(_, other)) => one == other,
         (Event::Charged(_, a, one), Event::Charged(_, b, other)) => (a, one) == (b, other),
-        (Event::Suspended(_), Event::Suspended(_)) | (Event::Reinstated(_), Event::Reinstated(_)) => true,
+        (Event::Suspended(_), Event::Suspended(_))
+        | (Event::Reinstated(_), Event::Reinstated(_)) => true,
         (Event::TookBack(_), Event::TookBack(_)) | (Event::Skipped(_), Event::Skipped(_)) => true,
         _ => false,
     }
@@ -115,7 +141,10 @@ pub fn party(event: &Event) -> Option<PartyId> {
     member_and_proposal(event).0
 }
 
-#[expect(clippy::too_many_lines, reason = "one line for each event, so that a new one cannot be forgotten")]
+#[expect(
+    clippy::too_many_lines,
+    reason = "one line for each event, so that a new one cannot be forgotten"
+)]
 fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
     match *event {
         Event::Read(party, p)

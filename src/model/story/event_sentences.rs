@@ -1,7 +1,9 @@
-//! One sentence for everything that can happen, without its full stop. `it` is the proposal that the sentence is about.
+//! One sentence for everything that can happen, without its full stop. `it` is the proposal that
+//! the sentence is about.
 //!
 //! # Why
-//! There is no arm for "anything else": whoever adds an event is told by the compiler that it needs a sentence.
+//! There is no arm for "anything else": whoever adds an event is told by the compiler that it needs
+//! a sentence.
 
 use super::change_conditions::the_group;
 use super::change_sentences::describe_reading;
@@ -19,7 +21,10 @@ use folkmoot_base::units::{CellId, GroupId, Money, PartyId, ProposalId, SourceId
 
 impl Scene<'_> {
     /// A sentence about what happened.
-    #[expect(clippy::too_many_lines, reason = "one arm for each event, so that the compiler finds a missing one")]
+    #[expect(
+        clippy::too_many_lines,
+        reason = "one arm for each event, so that the compiler finds a missing one"
+    )]
     pub fn sentence(&self, moment: &Moment) -> String {
         let who = few(&self.names.parties(&moment.parties), "member");
         // A verb in the present tense has an `s` for one and none for many.
@@ -32,106 +37,200 @@ impl Scene<'_> {
             Event::Submitted(p) => self.describe_submission(p),
             Event::StageOpened(p, stage) => self.describe_opening(p, stage),
             Event::Read(..) => format!("{who} read{s} it"),
-            Event::Met(body, present, quorate) => describe_meeting(self.names.body(body), present, quorate),
-            Event::MeetingCalled(body, _, by, n, on) => {
-                let by = if n > 0 { format!(" by {} of {}", counted(n, "member"), self.names.body(by)) } else { String::new() };
-                format!("a special meeting of {} is called{by}, to take it up on {}", self.names.body(body), day(on))
+            Event::Met(body, present, quorate) => {
+                describe_meeting(self.names.body(body), present, quorate)
             }
-            Event::NoticeWaived(body, _) => format!("all members of {} waive the notice", self.names.body(body)),
-            Event::Adjourned(body, on) => format!("the meeting of {} is adjourned to {}", self.names.body(body), day(on)),
-            Event::AwaitsWindow(_, on) => format!("it waits for the window that opens on {}", day(on)),
-            Event::SeatForfeited(_, body) => format!("{who} lose{s} the seat in {} for missing meetings", self.names.body(body)),
+            Event::MeetingCalled(body, _, by, n, on) => {
+                let by = if n > 0 {
+                    format!(" by {} of {}", counted(n, "member"), self.names.body(by))
+                } else {
+                    String::new()
+                };
+                format!(
+                    "a special meeting of {} is called{by}, to take it up on {}",
+                    self.names.body(body),
+                    day(on)
+                )
+            }
+            Event::NoticeWaived(body, _) => {
+                format!("all members of {} waive the notice", self.names.body(body))
+            }
+            Event::Adjourned(body, on) => {
+                format!("the meeting of {} is adjourned to {}", self.names.body(body), day(on))
+            }
+            Event::AwaitsWindow(_, on) => {
+                format!("it waits for the window that opens on {}", day(on))
+            }
+            Event::SeatForfeited(_, body) => {
+                format!("{who} lose{s} the seat in {} for missing meetings", self.names.body(body))
+            }
             Event::Tabled(body, _, n) => describe_agenda_item(self.names.body(body), n),
-            Event::Voted(_, p, choice) => format!("{who} {}", self.describe_ballot(p, moment.tally.stage, choice, s)),
+            Event::Voted(_, p, choice) => {
+                format!("{who} {}", self.describe_ballot(p, moment.tally.stage, choice, s))
+            }
             Event::Marked(_, _, mark) => format!("{who} {}", words::mark(mark, s)),
             Event::Objected(_, _, ground) => format!("{who} object{s} ({})", words::ground(ground)),
-            Event::Judged(_, p, upheld, judges) => {
-                describe_ruling(&who, moment.parties.len(), upheld, (judges, self.dismissal_reason(p, &moment.tally)))
-            }
+            Event::Judged(_, p, upheld, judges) => describe_ruling(
+                &who,
+                moment.parties.len(),
+                upheld,
+                (judges, self.dismissal_reason(p, &moment.tally)),
+            ),
             Event::StageEnded(p, stage, how) => self.describe_ending(p, stage, how, &moment.tally),
-            Event::Escalated(p, stage) => format!("it is escalated to {}", self.names.stage(self.world, p, stage).name),
+            Event::Escalated(p, stage) => {
+                format!("it is escalated to {}", self.names.stage(self.world, p, stage).name)
+            }
             Event::Revised(p) => self.describe_revision(p),
             Event::Decided(p, outcome) => self.describe_outcome(p, outcome),
             Event::Completed(p, cell) => self.describe_delivery(p, cell),
-            Event::Diverted(_, amount) => format!("{} of its money is diverted, unnoticed so far", money(amount)),
+            Event::Diverted(_, amount) => {
+                format!("{} of its money is diverted, unnoticed so far", money(amount))
+            }
             Event::Discovered(_) => "the diversion of its money is discovered".to_owned(),
             Event::Decisive(..) => format!("{who} {are} decisive"),
             Event::CouldTurn(..) => format!("{who} could have changed the outcome"),
-            Event::GroupDecisive(group, _) => format!("without {} the outcome would have been different", self.group_name(group)),
+            Event::GroupDecisive(group, _) => {
+                format!("without {} the outcome would have been different", self.group_name(group))
+            }
             Event::AdversaryDecisive(_) => "the adversary's insiders are decisive".to_owned(),
-            Event::GaveNotice(_, reason) => format!("{who} give{s} notice: {}", words::reason(reason)),
+            Event::GaveNotice(_, reason) => {
+                format!("{who} give{s} notice: {}", words::reason(reason))
+            }
             Event::TookBack(_) => format!("{who} withdraw{s} the notice"),
-            Event::Left(party, reason, amount) => self.describe_departure(moment, party, reason, amount),
+            Event::Left(party, reason, amount) => {
+                self.describe_departure(moment, party, reason, amount)
+            }
             Event::DuesPaid(_, amount) => format!("{who} pay{s} dues of {}{each}", money(amount)),
-            Event::DuesMissed(_, owed) => format!("{who} fail{s} to pay dues, and {are} {} in arrears{each}", money(owed)),
-            Event::ArrearsPaid(_, amount) => format!("{who} pay{s} up arrears of {}", money(amount)),
-            Event::InsiderDropped(_) => format!("{who} no longer work{s} for the adversary, having left office"),
+            Event::DuesMissed(_, owed) => {
+                format!("{who} fail{s} to pay dues, and {are} {} in arrears{each}", money(owed))
+            }
+            Event::ArrearsPaid(_, amount) => {
+                format!("{who} pay{s} up arrears of {}", money(amount))
+            }
+            Event::InsiderDropped(_) => {
+                format!("{who} no longer work{s} for the adversary, having left office")
+            }
             Event::Skipped(_) => format!("{who} withhold{s} a payment that is due"),
             Event::Chose(_) => format!("{who} fill{s} in a ballot"),
             Event::Bought(amount) => format!("the adversary buys votes for {}", money(amount)),
-            Event::Borrowed(fee) => format!("the adversary borrows votes for a fee of {}", money(fee)),
+            Event::Borrowed(fee) => {
+                format!("the adversary borrows votes for a fee of {}", money(fee))
+            }
             Event::Sold(amount) => format!("the adversary sells votes for {}", money(amount)),
-            Event::Recruited(_, price) => format!("the adversary recruits {who} for {}", money(price)),
+            Event::Recruited(_, price) => {
+                format!("the adversary recruits {who} for {}", money(price))
+            }
             Event::Confessed(_) => format!("{who} expose{s} the adversary"),
-            Event::Bribed(_, _, amount) => format!("{who} agree{s} to support it for {}", money(amount)),
+            Event::Bribed(_, _, amount) => {
+                format!("{who} agree{s} to support it for {}", money(amount))
+            }
             Event::Voided(p) => format!("it is void: {}", self.void_reason(p)),
             Event::OverLimit(p, control) => self.describe_excess(p, control),
             Event::Locked(source, stage) => self.describe_lock(source, stage),
-            Event::Unlocked(source, stage) => format!("{} is no longer locked", self.stage_name(source, stage)),
-            Event::Captured(means) => format!("the organisation counts as captured: {}", words::means(means)),
+            Event::Unlocked(source, stage) => {
+                format!("{} is no longer locked", self.stage_name(source, stage))
+            }
+            Event::Captured(means) => {
+                format!("the organisation counts as captured: {}", words::means(means))
+            }
             Event::Drawn(..) => format!("{who} {are} drawn for it"),
             Event::Elected(_, body) => format!("{who} {are} elected to {}", self.names.body(body)),
             Event::Rallied(..) => format!("{who} turn{s} out because the quorum is not yet met"),
             Event::Warned(..) => format!("{who} warn{s} others that its money would be diverted"),
             Event::Protest(state) => format!("the protest: {}", words::protest(state)),
             Event::Staked(_, _, amount) => format!("{who} stake{s} {}", money(amount)),
-            Event::PaidBack(_, _, amount) => format!("{who} {are} paid {} for what was staked", money(amount)),
+            Event::PaidBack(_, _, amount) => {
+                format!("{who} {are} paid {} for what was staked", money(amount))
+            }
             Event::ElectionHeld(body, n_seats, n_candidates, n_voters) => {
                 let [seats, candidates, voters] =
-                    [(n_seats, "seat"), (n_candidates, "candidate"), (n_voters, "voter")].map(|(n, what)| counted(n, what));
-                format!("the election for {seats} in {} has {candidates} and {voters}", self.names.body(body))
+                    [(n_seats, "seat"), (n_candidates, "candidate"), (n_voters, "voter")]
+                        .map(|(n, what)| counted(n, what));
+                format!(
+                    "the election for {seats} in {} has {candidates} and {voters}",
+                    self.names.body(body)
+                )
             }
             Event::ElectionPostponed(body, n_present, on) => {
                 let (body, present) = (self.names.body(body), counted(n_present, "elector"));
-                format!("the election of {body} is postponed to {}: with {present} present, the meeting has no quorum", day(on))
+                format!(
+                    "the election of {body} is postponed to {}: with {present} present, the meeting has no quorum",
+                    day(on)
+                )
             }
-            Event::BarEnded(_, body) => format!("{who} may hold a seat in {} again", self.names.body(body)),
-            Event::Recalled(body) => format!("the members of {} are recalled", self.names.body(body)),
+            Event::BarEnded(_, body) => {
+                format!("{who} may hold a seat in {} again", self.names.body(body))
+            }
+            Event::Recalled(body) => {
+                format!("the members of {} are recalled", self.names.body(body))
+            }
             Event::Charged(_, _, cause) => describe_charge(&who, cause),
             Event::Suspended(_) => format!("{who} {are} suspended"),
             Event::Reinstated(_) => format!("{who} {are} reinstated"),
             Event::Cleared(_) => format!("{who} {are} cleared"),
-            Event::Removed(_, body) => format!("{who} {are} removed from {}", self.names.body(body)),
-            Event::Bypassed(p, stage) => format!("it skips {}", self.names.stage(self.world, p, stage).name),
+            Event::Removed(_, body) => {
+                format!("{who} {are} removed from {}", self.names.body(body))
+            }
+            Event::Bypassed(p, stage) => {
+                format!("it skips {}", self.names.stage(self.world, p, stage).name)
+            }
             Event::Urgent(_) => "it is an emergency".to_owned(),
-            Event::BecameInactive(_, body, true) => format!("{who} ask{s} to be inactive in {}", self.names.body(body)),
+            Event::BecameInactive(_, body, true) => {
+                format!("{who} ask{s} to be inactive in {}", self.names.body(body))
+            }
             Event::BecameInactive(_, body, false) => {
-                let cause = match moment.parties.iter().filter(|party| self.world.is_overdue(**party, body)).count() {
+                let cause = match moment
+                    .parties
+                    .iter()
+                    .filter(|party| self.world.is_overdue(**party, body))
+                    .count()
+                {
                     0 => "absence",
                     n if n == moment.parties.len() => "arrears of dues",
                     _ => "absence or arrears of dues",
                 };
                 format!("{who} {are} now inactive in {}, for {cause}", self.names.body(body))
             }
-            Event::BecameActive(_, body) => format!("{who} {are} active again in {}", self.names.body(body)),
+            Event::BecameActive(_, body) => {
+                format!("{who} {are} active again in {}", self.names.body(body))
+            }
             Event::Disqualified(_, body) => {
-                format!("{who} {are} no longer eligible for {}, and leave{s} it", self.names.body(body))
+                format!(
+                    "{who} {are} no longer eligible for {}, and leave{s} it",
+                    self.names.body(body)
+                )
             }
             Event::StoodIn(_, body) => format!("{who} stand{s} in as {}", self.names.body(body)),
-            Event::BallotLapsed(..) => format!("{who} no longer hold{s} a seat, so what they said on it no longer counts"),
-            Event::Deputised(..) => format!("{who} act{s} as deputy, because the holder of the office stands aside"),
-            Event::SteppedDown(_, body) => format!("{who} step{s} down from {}", self.names.body(body)),
-            Event::Complaint(_, None) => format!("a complaint of misconduct opens a case against {who}"),
-            Event::Complaint(_, Some(body)) => format!("a complaint is made against {who} of {}", self.names.body(body)),
-            Event::AuditOrdered(body) => format!("the meeting of {} orders the audit", self.names.body(body)),
-            Event::Recovered(_, amount) => format!("{} of the stolen money is recovered", money(amount)),
+            Event::BallotLapsed(..) => {
+                format!("{who} no longer hold{s} a seat, so what they said on it no longer counts")
+            }
+            Event::Deputised(..) => {
+                format!("{who} act{s} as deputy, because the holder of the office stands aside")
+            }
+            Event::SteppedDown(_, body) => {
+                format!("{who} step{s} down from {}", self.names.body(body))
+            }
+            Event::Complaint(_, None) => {
+                format!("a complaint of misconduct opens a case against {who}")
+            }
+            Event::Complaint(_, Some(body)) => {
+                format!("a complaint is made against {who} of {}", self.names.body(body))
+            }
+            Event::AuditOrdered(body) => {
+                format!("the meeting of {} orders the audit", self.names.body(body))
+            }
+            Event::Recovered(_, amount) => {
+                format!("{} of the stolen money is recovered", money(amount))
+            }
             Event::Audited(Money(0)) => "the accounts are audited".to_owned(),
             Event::Audited(fee) => format!("the accounts are audited for {}", money(fee)),
             Event::Checked(_) => "it is checked before its next instalment".to_owned(),
             Event::Released(_, amount) => format!("an instalment of {} is paid", money(amount)),
             Event::Cancelled(p, _) => self.describe_cancellation(p),
             Event::Observed(_, indicator, value) => describe_reading(indicator, value),
-            Event::Surveyed(change, unhappy, answered) => self.describe_survey(change, unhappy, answered),
+            Event::Surveyed(change, unhappy, answered) => {
+                self.describe_survey(change, unhappy, answered)
+            }
             Event::ChangeBegan(change) => format!("change {} begins", self.change_name(change)),
             Event::ChangeExpired(change) => format!("change {} expires", self.change_name(change)),
             Event::ChangeConfirmed(change) => self.describe_confirmation(change),
@@ -140,18 +239,31 @@ impl Scene<'_> {
             Event::Transferred(from, to) => self.describe_split(from, to, moment.times),
             Event::CellOpened(cell) => format!("cell {} forms", self.cell_name(cell)),
             Event::CellClosed(cell) => format!("cell {} closes", self.cell_name(cell)),
-            Event::MoneyLost(amount) => format!("{} of the uncommitted money is lost", money(amount)),
-            Event::TookPart(_, part, entitled) => format!("{} of {} took part", words::people(part), count(entitled)),
+            Event::MoneyLost(amount) => {
+                format!("{} of the uncommitted money is lost", money(amount))
+            }
+            Event::TookPart(_, part, entitled) => {
+                format!("{} of {} took part", words::people(part), count(entitled))
+            }
         }
     }
 
-    fn describe_departure(&self, moment: &Moment, first: PartyId, reason: Reason, amount: Money) -> String {
-        let (who, money) = (few(&self.names.parties(&moment.parties), "member"), self.names.fmt_money(amount));
+    fn describe_departure(
+        &self,
+        moment: &Moment,
+        first: PartyId,
+        reason: Reason,
+        amount: Money,
+    ) -> String {
+        let (who, money) =
+            (few(&self.names.parties(&moment.parties), "member"), self.names.fmt_money(amount));
         let with = if amount == Money(0) { String::new() } else { format!(" with {money}") };
         match reason {
             Reason::Planned if moment.times > 1 => {
-                let (group, each) =
-                    (the_group(self.names.scenario, self.group_of(first)), if with.is_empty() { "" } else { " each" });
+                let (group, each) = (
+                    the_group(self.names.scenario, self.group_of(first)),
+                    if with.is_empty() { "" } else { " each" },
+                );
                 format!("{} leave {group}{with}{each}", counted(moment.times, "member"))
             }
             Reason::Dismissed if amount == Money(0) => format!("{who} is dismissed"),
@@ -163,12 +275,23 @@ impl Scene<'_> {
     fn describe_opening(&self, p: ProposalId, stage: StageId) -> String {
         let stage = self.names.stage(self.world, p, stage);
         let body = self.names.decider(self.world, p, stage).map(|body| body.name.as_str());
-        format!("{} opens: {}", stage.name, stage_outcome::announced(stage, body, self.now, self.names.scenario.clock))
+        format!(
+            "{} opens: {}",
+            stage.name,
+            stage_outcome::announced(stage, body, self.now, self.names.scenario.clock)
+        )
     }
 
-    fn describe_ending(&self, p: ProposalId, stage: StageId, ending: Ending, tally: &Tally) -> String {
+    fn describe_ending(
+        &self,
+        p: ProposalId,
+        stage: StageId,
+        ending: Ending,
+        tally: &Tally,
+    ) -> String {
         let stage = self.names.stage(self.world, p, stage);
-        stage_outcome::told(self.names.scenario, stage, tally, ending, self.now) + &self.pivotal_note(p, stage, tally)
+        stage_outcome::told(self.names.scenario, stage, tally, ending, self.now)
+            + &self.pivotal_note(p, stage, tally)
     }
 
     fn describe_delivery(&self, p: ProposalId, cell: CellId) -> String {
@@ -178,7 +301,10 @@ impl Scene<'_> {
     fn describe_lock(&self, source: SourceId, stage: StageId) -> String {
         let seats = self.world.seats();
         let left = counted(seats.row(seats.row_of(source, stage)).electorate.seats, "seat");
-        format!("{} is locked: with {left} left, nothing can pass even if all agree", self.stage_name(source, stage))
+        format!(
+            "{} is locked: with {left} left, nothing can pass even if all agree",
+            self.stage_name(source, stage)
+        )
     }
 
     fn stage_name(&self, source: SourceId, stage: StageId) -> String {
@@ -188,13 +314,18 @@ impl Scene<'_> {
 
     fn describe_unsubmitted(&self, source: SourceId, ideas: u32) -> String {
         let name = &self.names.scenario.sources[source.idx()].name;
-        format!("{} of {name} {} not submitted", counted(ideas, "idea"), if ideas == 1 { "is" } else { "are" })
+        format!(
+            "{} of {name} {} not submitted",
+            counted(ideas, "idea"),
+            if ideas == 1 { "is" } else { "are" }
+        )
     }
 
     fn describe_submission(&self, p: ProposalId) -> String {
         let table = self.world.proposals();
         if let Some(aim) = self.motion_aim(p) {
-            let (who, name) = (self.names.party(table.proposer()[p.idx()]), self.names.proposal(self.world, p));
+            let (who, name) =
+                (self.names.party(table.proposer()[p.idx()]), self.names.proposal(self.world, p));
             let is_attack = table.adversary()[p.idx()] && change_of(self.world, p).is_some();
             let who = if is_attack { format!("the adversary, through {who},") } else { who };
             return format!("{who} brings a motion {aim} ({name}; {})", self.motion_merit(p));
@@ -208,13 +339,21 @@ impl Scene<'_> {
         };
         let what = match source.pays {
             Pays::Work(cell) if source.own_body != source.body => {
-                format!("asks for {} for a task of cell {}", self.names.fmt_money(table.cost()[at]), self.cell_name(cell))
+                format!(
+                    "asks for {} for a task of cell {}",
+                    self.names.fmt_money(table.cost()[at]),
+                    self.cell_name(cell)
+                )
             }
-            Pays::Work(_) | Pays::AtOnce => format!("asks for {}", self.names.fmt_money(table.cost()[at])),
+            Pays::Work(_) | Pays::AtOnce => {
+                format!("asks for {}", self.names.fmt_money(table.cost()[at]))
+            }
             Pays::Budgets if source.refills.is_some() => {
                 format!("asks to refill a wallet with {}", self.names.fmt_money(table.cost()[at]))
             }
-            Pays::Budgets => format!("asks for budgets of {}", self.names.fmt_money(table.cost()[at])),
+            Pays::Budgets => {
+                format!("asks for budgets of {}", self.names.fmt_money(table.cost()[at]))
+            }
             Pays::Nothing => "makes a proposal".to_owned(),
         };
         let name = self.names.proposal(self.world, p);
@@ -223,7 +362,10 @@ impl Scene<'_> {
                 Money(0) => "; it only uses up attention".to_owned(),
                 part => format!(", of which {} would be diverted", self.names.fmt_money(part)),
             };
-            return format!("the adversary, through {who}, {what}{hollow} ({name}, {})", self.worth(p));
+            return format!(
+                "the adversary, through {who}, {what}{hollow} ({name}, {})",
+                self.worth(p)
+            );
         }
         format!("{who} {what} ({name}, {})", self.worth(p))
     }
@@ -240,14 +382,23 @@ impl Scene<'_> {
     }
 
     fn describe_revision(&self, p: ProposalId) -> String {
-        let worth = self.revised_worth(p).map_or_else(String::new, |worth| format!(" (now {worth})"));
+        let worth =
+            self.revised_worth(p).map_or_else(String::new, |worth| format!(" (now {worth})"));
         format!("it goes back to its proposer, who concedes half{worth}")
     }
 
-    fn describe_ballot(&self, p: ProposalId, stage: Option<StageId>, choice: Ballot, s: &str) -> String {
+    fn describe_ballot(
+        &self,
+        p: ProposalId,
+        stage: Option<StageId>,
+        choice: Ballot,
+        s: &str,
+    ) -> String {
         let rule = stage.map(|stage| &self.names.stage(self.world, p, stage).mechanism);
         match choice {
-            Ballot::Yes if rule.is_some_and(|rule| rule.asks() == Asks::Consent) => format!("consent{s}"),
+            Ballot::Yes if rule.is_some_and(|rule| rule.asks() == Asks::Consent) => {
+                format!("consent{s}")
+            }
             Ballot::Yes => format!("vote{s} in favour"),
             Ballot::No => format!("vote{s} against"),
             Ballot::Veto => format!("vote{s} no with veto"),
@@ -257,7 +408,8 @@ impl Scene<'_> {
 
     /// Why an objection is struck that nobody was asked to judge.
     fn dismissal_reason(&self, p: ProposalId, tally: &Tally) -> &'static str {
-        let is_tested = |stage: StageId| !self.names.stage(self.world, p, stage).mechanism.tests().is_empty();
+        let is_tested =
+            |stage: StageId| !self.names.stage(self.world, p, stage).mechanism.tests().is_empty();
         match tally.stage.is_some_and(is_tested) {
             true => "it fails a test, or its ground does not count",
             false => "it is not on the list of grounds",
@@ -274,8 +426,16 @@ impl Scene<'_> {
         let group_of = |party: &PartyId| self.world.parties().group()[party.idx()];
         let new = |group: &&GroupId| !tally.decisive.iter().any(|party| group_of(party) == **group);
         // That nothing is decided without anybody goes without saying.
-        let is_part = self.names.decider(self.world, p, stage).is_some_and(|body| body.groups.len() > 1);
-        who.extend(tally.groups.iter().filter(|_| is_part).filter(new).map(|group| self.group_name(*group)));
+        let is_part =
+            self.names.decider(self.world, p, stage).is_some_and(|body| body.groups.len() > 1);
+        who.extend(
+            tally
+                .groups
+                .iter()
+                .filter(|_| is_part)
+                .filter(new)
+                .map(|group| self.group_name(*group)),
+        );
         if tally.adversary {
             who.push("the adversary's insiders".to_owned());
         }
@@ -298,12 +458,17 @@ impl Scene<'_> {
             Outcome::Executed => match self.names.source(self.world, p).pays {
                 Pays::Work(_) => format!("it is accepted {after} and waits for its cell"),
                 Pays::Budgets => match self.names.source(self.world, p).refills {
-                    Some(body) => format!("it is accepted {after} and refills the wallet of {}", self.names.body(body)),
+                    Some(body) => format!(
+                        "it is accepted {after} and refills the wallet of {}",
+                        self.names.body(body)
+                    ),
                     None => format!("it is accepted {after} and fills the cells' budgets"),
                 },
                 Pays::AtOnce | Pays::Nothing => format!("it is carried out {after}"),
             },
-            Outcome::Unfunded if self.is_over_limit(p) => format!("it is accepted {after}, but not paid"),
+            Outcome::Unfunded if self.is_over_limit(p) => {
+                format!("it is accepted {after}, but not paid")
+            }
             Outcome::Unfunded => format!("it is accepted {after}, but there is no money for it"),
             Outcome::Rejected => format!("it is rejected {after}"),
             Outcome::Lapsed => format!("it lapses {after}"),
@@ -320,7 +485,11 @@ impl Scene<'_> {
 }
 
 fn describe_meeting(body: &str, present: u32, is_quorate: bool) -> String {
-    format!("{body} meets, {} present{}", words::people(present), if is_quorate { "" } else { ": too few for the quorum" })
+    format!(
+        "{body} meets, {} present{}",
+        words::people(present),
+        if is_quorate { "" } else { ": too few for the quorum" }
+    )
 }
 
 fn describe_agenda_item(body: &str, n_with_a_say: u32) -> String {
@@ -329,7 +498,12 @@ fn describe_agenda_item(body: &str, n_with_a_say: u32) -> String {
 }
 
 /// What became of objections.
-fn describe_ruling(who: &str, objections: usize, upheld: bool, (judges, struck): (u32, &str)) -> String {
+fn describe_ruling(
+    who: &str,
+    objections: usize,
+    upheld: bool,
+    (judges, struck): (u32, &str),
+) -> String {
     let (noun, are) = if objections == 1 { ("objection", "is") } else { ("objections", "are") };
     let ruling = if upheld { "upheld" } else { "dismissed" };
     let by = match (judges, upheld) {

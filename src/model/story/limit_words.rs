@@ -7,7 +7,11 @@ use folkmoot_base::units::Money;
 pub(super) fn totals(limit: Limit, money: &dyn Fn(Money) -> String) -> Option<String> {
     let period = period(limit.period()?);
     Some(match (limit.amount, limit.per_member) {
-        (Some(all), Some(each)) => format!("{} {period}, of which at most {} for any one proposer", money(all), money(each)),
+        (Some(all), Some(each)) => format!(
+            "{} {period}, of which at most {} for any one proposer",
+            money(all),
+            money(each)
+        ),
         (None, Some(each)) => format!("{} for any one proposer {period}", money(each)),
         (all, None) => format!("{} {period}", money(all?)),
     })
@@ -23,8 +27,14 @@ fn period(period: Period) -> String {
     match period {
         Period::Fixed(every) => format!("in each period of {every}"),
         Period::Rolling(within) => format!("in any period of {within}"),
-        Period::Calendar(per, first) if first == DayOfYear::default() => format!("in each calendar {}", unit(per)),
-        Period::Calendar(PerCalendar::Year, first) => format!("in each financial year from {}", String::from(first)),
-        Period::Calendar(per, first) => format!("in each {} of the financial year from {}", unit(per), String::from(first)),
+        Period::Calendar(per, first) if first == DayOfYear::default() => {
+            format!("in each calendar {}", unit(per))
+        }
+        Period::Calendar(PerCalendar::Year, first) => {
+            format!("in each financial year from {}", String::from(first))
+        }
+        Period::Calendar(per, first) => {
+            format!("in each {} of the financial year from {}", unit(per), String::from(first))
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! Keeps the minutes of an organisation that changes: why each change begins, what it alters, and who comes and goes.
+//! Keeps the minutes of an organisation that changes: why each change begins, what it alters, and
+//! who comes and goes.
 
 use super::change_conditions::describe_jump;
 use super::constitution::alterations;
@@ -50,47 +51,81 @@ impl Minutes {
     pub fn in_all(&self, scene: &Scene) -> Vec<String> {
         let scenario = scene.names.scenario;
         let (mut begun, mut never) = (Vec::new(), Vec::new());
-        for (at, change) in scenario.changes.iter().enumerate().filter(|(_, change)| !change.never) {
-            let ticks: Vec<Tick> = self.beginnings.iter().filter(|(id, _)| id.idx() == at).map(|(_, tick)| *tick).collect();
-            let days: Vec<String> = ticks.iter().map(|tick| words::day(scenario.clock, *tick)).collect();
+        for (at, change) in scenario.changes.iter().enumerate().filter(|(_, change)| !change.never)
+        {
+            let ticks: Vec<Tick> = self
+                .beginnings
+                .iter()
+                .filter(|(id, _)| id.idx() == at)
+                .map(|(_, tick)| *tick)
+                .collect();
+            let days: Vec<String> =
+                ticks.iter().map(|tick| words::day(scenario.clock, *tick)).collect();
             match days.len() {
                 0 => never.push(change.name.clone()),
                 1 => begun.push((ticks[0], format!("{} on day {}", change.name, days[0]))),
-                2..=MAX_LISTED_DAYS => begun.push((ticks[0], format!("{} on days {}", change.name, list(&days)))),
-                n => begun.push((ticks[0], format!("{} {n} times from day {}", change.name, days[0]))),
+                2..=MAX_LISTED_DAYS => {
+                    begun.push((ticks[0], format!("{} on days {}", change.name, list(&days))))
+                }
+                n => begun
+                    .push((ticks[0], format!("{} {n} times from day {}", change.name, days[0]))),
             }
         }
         begun.sort_by_key(|(first, _)| *first);
         let begun: Vec<String> = begun.into_iter().map(|(_, text)| text).collect();
-        let n_now = u32::try_from(scene.world.parties().active().iter().filter(|is_active| **is_active).count());
-        let n_first: u32 = scenario.groups.iter().filter(|group| !group.membership.later).map(|group| group.count).sum();
+        let n_now = u32::try_from(
+            scene.world.parties().active().iter().filter(|is_active| **is_active).count(),
+        );
+        let n_first: u32 = scenario
+            .groups
+            .iter()
+            .filter(|group| !group.membership.later)
+            .map(|group| group.count)
+            .sum();
         let [first, joined, left, last] =
-            [n_first, self.n_joined, self.n_left, n_now.unwrap_or(u32::MAX)].map(folkmoot_base::format::count);
+            [n_first, self.n_joined, self.n_left, n_now.unwrap_or(u32::MAX)]
+                .map(folkmoot_base::format::count);
         let changes = Prose::default()
             .and_if(!begun.is_empty(), format!("changes that began: {}", begun.join("; ")))
             .and_if(!never.is_empty(), format!("changes that never began: {}", never.join(", ")));
-        let members = format!("members: {first} at the start, {joined} joined, {left} left, {last} at the end");
+        let members = format!(
+            "members: {first} at the start, {joined} joined, {left} left, {last} at the end"
+        );
         changes.and_if(scenario.evolves(), members).0
     }
 
-    fn record_change(&mut self, scene: &Scene, events: &[Event], event: Event) -> Option<(ChangeId, Vec<String>)> {
+    fn record_change(
+        &mut self,
+        scene: &Scene,
+        events: &[Event],
+        event: Event,
+    ) -> Option<(ChangeId, Vec<String>)> {
         let scenario = scene.names.scenario;
         let (change, line) = match event {
-            Event::ChangeBegan(change) => return Some((change, self.record_beginning(scene, change))),
+            Event::ChangeBegan(change) => {
+                return Some((change, self.record_beginning(scene, change)));
+            }
             Event::ChangeExpired(change) => (change, capital(&sentence(scene, event))),
             Event::Surveyed(change, ..) if !is_triggered(scene, events, change) => {
                 (change, capital(&sentence(scene, event)) + "; nothing follows")
             }
             Event::Submitted(motion) => {
-                let Some(Subject::Change(change)) = scene.world.proposals().subject()[motion.idx()] else { return None };
+                let Some(Subject::Change(change)) = scene.world.proposals().subject()[motion.idx()]
+                else {
+                    return None;
+                };
                 let reasons = self.reasons(scene, change);
                 if reasons.is_empty() || scenario.changes[change.idx()].is_attack {
                     return None;
                 }
-                (change, format!("Change {} comes up for decision{reasons}", scene.change_name(change)))
+                (
+                    change,
+                    format!("Change {} comes up for decision{reasons}", scene.change_name(change)),
+                )
             }
             Event::ChangeConfirmed(change) => {
-                self.returning.extend((!scene.world.changes_in_force().contains(change)).then_some(change));
+                self.returning
+                    .extend((!scene.world.changes_in_force().contains(change)).then_some(change));
                 return None;
             }
             _ => return None,
@@ -106,22 +141,35 @@ impl Minutes {
             return vec![format!("Change {} returns for good, as confirmed.", change.name)];
         }
         let again = if is_first { "" } else { " again" };
-        let until = change
-            .lasts
-            .map_or_else(String::new, |lasts| format!(", until day {}", words::day(scenario.clock, scene.now + lasts)));
-        let why = if change.proposed.is_some() { ": its motion was carried".to_owned() } else { self.reasons(scene, id) };
+        let until = change.lasts.map_or_else(String::new, |lasts| {
+            format!(", until day {}", words::day(scenario.clock, scene.now + lasts))
+        });
+        let why = if change.proposed.is_some() {
+            ": its motion was carried".to_owned()
+        } else {
+            self.reasons(scene, id)
+        };
         let jumps = change.effects.iter().filter_map(|effect| match effect {
             Effect::Purpose(jump) => Some(describe_jump(*jump)),
             _ => None,
         });
-        let mut lines = vec![Prose::of(format!("change {} begins{again}{until}{why}", change.name)).and_any(jumps).text()];
-        if let [Some(old), Some(new)] = [false, true].map(|is_in| scenario.version_under(in_force.with(id, is_in)))
+        let mut lines = vec![
+            Prose::of(format!("change {} begins{again}{until}{why}", change.name))
+                .and_any(jumps)
+                .text(),
+        ];
+        if let [Some(old), Some(new)] =
+            [false, true].map(|is_in| scenario.version_under(in_force.with(id, is_in)))
             && is_first
         {
-            let versions = [old, new].map(|version| with_present_members(scene.world, scenario.version(version)));
+            let versions = [old, new]
+                .map(|version| with_present_members(scene.world, scenario.version(version)));
             for altered in alterations(change, versions.each_ref()) {
-                let (mark, sentences) =
-                    if altered.added.0.is_empty() { ("no longer", &altered.removed) } else { ("from now on", &altered.added) };
+                let (mark, sentences) = if altered.added.0.is_empty() {
+                    ("no longer", &altered.removed)
+                } else {
+                    ("from now on", &altered.added)
+                };
                 lines.push(format!("{}, {mark}: {}", altered.place(), sentences.text()));
             }
         }
@@ -135,7 +183,9 @@ impl Minutes {
     /// The gates that hold today, after a colon; empty for none.
     fn reasons(&self, scene: &Scene, id: ChangeId) -> String {
         let after = scene.names.scenario.changes[id.idx()].after.iter();
-        let last = after.filter_map(|other| Some((other, self.first_began(other)?))).max_by_key(|(_, began)| *began);
+        let last = after
+            .filter_map(|other| Some((other, self.first_began(other)?)))
+            .max_by_key(|(_, began)| *began);
         let reasons = scene.reasons(id, last);
         if reasons.is_empty() { String::new() } else { format!(": {}", reasons.join("; ")) }
     }
@@ -147,14 +197,17 @@ impl Minutes {
             self.n_joined += u32::from(matches!(event, Event::Joined(_)));
             if let Event::Left(party, reason, _) = *event {
                 let wait = scenario.groups[scene.group_of(party).idx()].membership.replaced_after;
-                let due = wait.filter(|_| reason != Reason::Planned).map(|wait| scene.now + wait.ticks(scenario.clock));
+                let due = wait
+                    .filter(|_| reason != Reason::Planned)
+                    .map(|wait| scene.now + wait.ticks(scenario.clock));
                 self.vacancies.extend(due.map(|due| (party, due)));
                 self.n_left += 1;
             }
         }
         let movements: Vec<Event> = events.iter().copied().filter(is_movement).collect();
         let are_alike = |one: &Event, other: &Event| match (*one, *other) {
-            (Event::Joined(a), Event::Joined(b)) | (Event::Transferred(_, a), Event::Transferred(_, b)) => {
+            (Event::Joined(a), Event::Joined(b))
+            | (Event::Transferred(_, a), Event::Transferred(_, b)) => {
                 scene.group_of(a) == scene.group_of(b)
             }
             (Event::Left(a, Reason::Planned, one), Event::Left(b, Reason::Planned, other)) => {
@@ -166,10 +219,14 @@ impl Minutes {
         for alike in movements.chunk_by(are_alike) {
             let parties: Vec<PartyId> = alike.iter().filter_map(super::party_of).collect();
             let text = match alike[0] {
-                Event::Joined(party) => scene.describe_arrival(&parties) + &self.fill_vacancies(scene, party, parties.len()),
+                Event::Joined(party) => {
+                    scene.describe_arrival(&parties)
+                        + &self.fill_vacancies(scene, party, parties.len())
+                }
                 event => scene.sentence(&moment(event, parties)),
             };
-            let is_ours = alike.len() > 1 && matches!(alike[0], Event::Joined(_) | Event::Left(_, Reason::Planned, _))
+            let is_ours = alike.len() > 1
+                && matches!(alike[0], Event::Joined(_) | Event::Left(_, Reason::Planned, _))
                 || text.starts_with("cell ");
             sentences.push(if sentences.is_empty() && is_ours { capital(&text) } else { text });
         }
@@ -180,8 +237,11 @@ impl Minutes {
 
     /// Whom so many newcomers to this one's group replace, after a comma; empty for nobody.
     fn fill_vacancies(&mut self, scene: &Scene, newcomer: PartyId, n_joining: usize) -> String {
-        let is_due = |(party, due): &mut (PartyId, Tick)| *due <= scene.now && scene.group_of(*party) == scene.group_of(newcomer);
-        let replaced: Vec<PartyId> = self.vacancies.extract_if(.., is_due).take(n_joining).map(|(party, _)| party).collect();
+        let is_due = |(party, due): &mut (PartyId, Tick)| {
+            *due <= scene.now && scene.group_of(*party) == scene.group_of(newcomer)
+        };
+        let replaced: Vec<PartyId> =
+            self.vacancies.extract_if(.., is_due).take(n_joining).map(|(party, _)| party).collect();
         let who = words::few(&scene.names.parties(&replaced), "member");
         match u32::try_from(replaced.len()).unwrap_or(u32::MAX) {
             0 => String::new(),
@@ -196,7 +256,11 @@ pub(super) fn is_minuted(event: &Event) -> bool {
     is_movement(event)
         || matches!(
             event,
-            Event::Observed(..) | Event::Surveyed(..) | Event::ChangeBegan(_) | Event::ChangeExpired(_) | Event::CellOpened(_)
+            Event::Observed(..)
+                | Event::Surveyed(..)
+                | Event::ChangeBegan(_)
+                | Event::ChangeExpired(_)
+                | Event::CellOpened(_)
         )
 }
 
@@ -212,11 +276,13 @@ pub(super) fn change_of(world: &World, motion: ProposalId) -> Option<ChangeId> {
     }
 }
 
-/// Returns a version of the rules whose text counts the members who are there today, not those who were declared.
+/// Returns a version of the rules whose text counts the members who are there today, not those who
+/// were declared.
 fn with_present_members(world: &World, version: &Scenario) -> Scenario {
     let mut rules = version.clone();
     for (at, group) in rules.groups.iter_mut().enumerate() {
-        let n_present = u32::try_from(world.members_of(GroupId::at(at)).count()).unwrap_or(u32::MAX);
+        let n_present =
+            u32::try_from(world.members_of(GroupId::at(at)).count()).unwrap_or(u32::MAX);
         group.count = if n_present > 0 { n_present } else { group.count };
     }
     rules
@@ -243,7 +309,12 @@ fn is_triggered(scene: &Scene, events: &[Event], change: ChangeId) -> bool {
 }
 
 fn moment(event: Event, parties: Vec<PartyId>) -> Moment {
-    Moment { event, times: u32::try_from(parties.len()).unwrap_or(u32::MAX).max(1), parties, tally: super::Tally::default() }
+    Moment {
+        event,
+        times: u32::try_from(parties.len()).unwrap_or(u32::MAX).max(1),
+        parties,
+        tally: super::Tally::default(),
+    }
 }
 
 fn sentence(scene: &Scene, event: Event) -> String {

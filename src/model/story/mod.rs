@@ -1,15 +1,17 @@
-//! Narrates a run: pure functions from events and read-only columns to text, for people and for programs.
+//! Narrates a run: pure functions from events and read-only columns to text, for people and for
+//! programs.
 //!
 //! ```text
 //!   events of a tick --> strands (by proposal, like with like) --> sentences --> lines of a day
 //!                  \--> tallies (what happened in a stage)   -----^        \--> facts (JSON)
 //! ```
 //!
-//! Unlike agents, a story knows whether a proposal serves the purpose. Narration never changes a run.
+//! Unlike agents, a story knows whether a proposal serves the purpose. Narration never changes a
+//! run.
 //!
 //! # Why
-//! This is a separate module because events do not interpret, metrics read numbers and the command line only prints. Both
-//! `trace` and the comparison of rule sets narrate, so neither can own it.
+//! This is a separate module because events do not interpret, metrics read numbers and the command
+//! line only prints. Both `trace` and the comparison of rule sets narrate, so neither can own it.
 
 mod attack_plan;
 mod ballot_weight;

@@ -1,7 +1,8 @@
 //! Display names, taken from the scenario.
 //!
-//! A proposal is called by its source and which of the source's ideas it is, from 1: `gardens-7` is the seventh idea of `gardens`
-//! under every rule set, whatever was kept back and whatever else was submitted.
+//! A proposal is called by its source and which of the source's ideas it is, from 1: `gardens-7` is
+//! the seventh idea of `gardens` under every rule set, whatever was kept back and whatever else was
+//! submitted.
 
 use crate::scenario::{Body, Group, Scenario, Source, SpendingControl};
 use crate::world::World;
@@ -37,8 +38,11 @@ impl<'s> Names<'s> {
     /// The party of this name, whole or as it is shown.
     pub fn find_party(&self, name: &str) -> Option<PartyId> {
         let is_it = |own: String| own == name || text::name(&own) == name;
-        let in_group =
-            |group: &Group| (0..group.n_rows()).find(|place| is_it(group.name_of(*place))).map(|place| group.first.0 + place);
+        let in_group = |group: &Group| {
+            (0..group.n_rows())
+                .find(|place| is_it(group.name_of(*place)))
+                .map(|place| group.first.0 + place)
+        };
         self.scenario.groups.iter().find_map(in_group).map(PartyId)
     }
 
@@ -60,8 +64,12 @@ impl<'s> Names<'s> {
     /// A control on spending.
     pub(super) fn spending_control(&self, control: SpendingControl) -> String {
         match control {
-            SpendingControl::Kind(kind) => format!("the limit for {} decisions", self.scenario.kinds[kind.idx()].name),
-            SpendingControl::Cell(cell) => format!("the limit of cell {}", self.scenario.cells[cell.idx()].name),
+            SpendingControl::Kind(kind) => {
+                format!("the limit for {} decisions", self.scenario.kinds[kind.idx()].name)
+            }
+            SpendingControl::Cell(cell) => {
+                format!("the limit of cell {}", self.scenario.cells[cell.idx()].name)
+            }
             SpendingControl::Body(body) => format!("the limit of {}", self.body(body)),
             SpendingControl::Wallet(body) => format!("the wallet of {}", self.body(body)),
             SpendingControl::Reserve => "the reserve".to_owned(),
@@ -87,6 +95,9 @@ impl<'s> Names<'s> {
 
     /// The body that decides in a stage; `None` where time alone does.
     pub fn decider(&self, world: &World, proposal: ProposalId, stage: &Stage) -> Option<&'s Body> {
-        stage.decider.body(self.source(world, proposal).own_body).map(|body| &self.scenario.bodies[body.idx()])
+        stage
+            .decider
+            .body(self.source(world, proposal).own_body)
+            .map(|body| &self.scenario.bodies[body.idx()])
     }
 }

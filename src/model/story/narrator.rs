@@ -41,38 +41,65 @@ impl<'s> Narrator<'s> {
     pub fn new(scenario: &'s Scenario, focus: Focus) -> Narrator<'s> {
         let display_names = Names::of(scenario);
         let (stage_tallies, member_actions, cases, minutes) = Default::default();
-        Narrator { display_names, focus, stage_tallies, chosen: None, member_actions, cases, minutes }
+        Narrator {
+            display_names,
+            focus,
+            stage_tallies,
+            chosen: None,
+            member_actions,
+            cases,
+            minutes,
+        }
     }
 
-    /// Takes in a tick and tells it: one line per proposal, party or matter that there is something to say about, none on a
-    /// quiet day.
+    /// Takes in a tick and tells it: one line per proposal, party or matter that there is something
+    /// to say about, none on a quiet day.
     pub fn hear(&mut self, world: &World, events: &[Event]) -> Vec<String> {
         let now = last_tick(world);
         self.select_proposals(world, events);
-        let strands = strands_by(now, events, world.closings(), &mut self.stage_tallies, |event| self.cases.record(world, event));
+        let strands = strands_by(now, events, world.closings(), &mut self.stage_tallies, |event| {
+            self.cases.record(world, event)
+        });
         let scene = Scene { names: &self.display_names, world, now };
         let minutes = self.minutes.record(&scene, events).into_iter();
         match self.focus {
             Focus::Everything => {
-                let others = strands.iter().filter_map(|strand| summarise_event_group(&scene, strand));
+                let others =
+                    strands.iter().filter_map(|strand| summarise_event_group(&scene, strand));
                 minutes.map(|(_, line)| line).chain(others).collect()
             }
             Focus::Proposal(_) => {
-                let chosen = strands.iter().find(|strand| strand.about.is_some() && strand.about == self.chosen);
-                let own = chosen.and_then(|strand| narrate(&scene, strand, DetailLevel::Proposal)).map(capitalise_line);
-                let motions = strands.iter().filter(|strand| strand.about.is_some_and(|p| self.follows_from_chosen(p)));
+                let chosen = strands
+                    .iter()
+                    .find(|strand| strand.about.is_some() && strand.about == self.chosen);
+                let own = chosen
+                    .and_then(|strand| narrate(&scene, strand, DetailLevel::Proposal))
+                    .map(capitalise_line);
+                let motions = strands
+                    .iter()
+                    .filter(|strand| strand.about.is_some_and(|p| self.follows_from_chosen(p)));
                 let change = self.chosen_change(world, now);
-                let minutes = minutes.filter(|(about, _)| about.is_some() && *about == change).map(|(_, line)| line);
-                minutes.chain(own).chain(motions.filter_map(|strand| summarise_event_group(&scene, strand))).collect()
+                let minutes = minutes
+                    .filter(|(about, _)| about.is_some() && *about == change)
+                    .map(|(_, line)| line);
+                minutes
+                    .chain(own)
+                    .chain(motions.filter_map(|strand| summarise_event_group(&scene, strand)))
+                    .collect()
             }
             Focus::Party(party) => {
                 self.member_actions.take_in(party, events);
-                let sanctions = |moment: &Moment| is_sanction(&moment.event) && moment.parties.contains(&party);
+                let sanctions =
+                    |moment: &Moment| is_sanction(&moment.event) && moment.parties.contains(&party);
                 let own = |strand: &&EventGroup| {
-                    strand.about.is_some_and(|p| concerns(world, p, party)) || strand.moments.iter().any(sanctions)
+                    strand.about.is_some_and(|p| concerns(world, p, party))
+                        || strand.moments.iter().any(sanctions)
                 };
                 let doings = super::member_actions::lines(&scene, party, events);
-                let own = strands.iter().filter(own).filter_map(|strand| summarise_event_group(&scene, strand));
+                let own = strands
+                    .iter()
+                    .filter(own)
+                    .filter_map(|strand| summarise_event_group(&scene, strand));
                 doings.into_iter().chain(own).collect()
             }
         }
@@ -87,10 +114,12 @@ impl<'s> Narrator<'s> {
             let is_wanted = match self.focus {
                 Focus::Everything => true,
                 Focus::Proposal(_) => match *event {
-                    Event::Observed(change, ..) | Event::Surveyed(change, ..) | Event::ChangeBegan(change) => {
-                        self.chosen_change(world, now) == Some(change)
+                    Event::Observed(change, ..)
+                    | Event::Surveyed(change, ..)
+                    | Event::ChangeBegan(change) => self.chosen_change(world, now) == Some(change),
+                    _ => {
+                        about.is_some_and(|p| self.chosen == Some(p) || self.follows_from_chosen(p))
                     }
-                    _ => about.is_some_and(|p| self.chosen == Some(p) || self.follows_from_chosen(p)),
                 },
                 Focus::Party(party) => {
                     event_grouping::party(event) == Some(party)
@@ -98,7 +127,10 @@ impl<'s> Narrator<'s> {
                         || about.is_some_and(|p| concerns(world, p, party))
                 }
             };
-            facts.extend(is_wanted.then(|| super::event_fields::facts(&self.display_names, world, now, event)));
+            facts.extend(
+                is_wanted
+                    .then(|| super::event_fields::facts(&self.display_names, world, now, event)),
+            );
         }
         facts
     }
@@ -107,10 +139,12 @@ impl<'s> Narrator<'s> {
     pub fn in_all(&self, world: &World) -> Vec<String> {
         let scene = Scene { names: &self.display_names, world, now: last_tick(world) };
         match self.focus {
-            Focus::Everything => [super::summary::of_run(&scene, &self.cases), self.minutes.in_all(&scene)].concat(),
-            Focus::Proposal(_) => {
-                self.chosen.map_or_else(Vec::new, |proposal| super::summary::of_proposal(&scene, proposal, &self.cases))
+            Focus::Everything => {
+                [super::summary::of_run(&scene, &self.cases), self.minutes.in_all(&scene)].concat()
             }
+            Focus::Proposal(_) => self.chosen.map_or_else(Vec::new, |proposal| {
+                super::summary::of_proposal(&scene, proposal, &self.cases)
+            }),
             Focus::Party(party) => self.member_actions.in_all(&scene, party, &self.cases),
         }
     }
@@ -120,10 +154,12 @@ impl<'s> Narrator<'s> {
         self.chosen.is_some() && self.cases.origin(proposal) == self.chosen
     }
 
-    /// Returns the change that the chosen motion is about, from its submission to the morning after its decision.
+    /// Returns the change that the chosen motion is about, from its submission to the morning after
+    /// its decision.
     fn chosen_change(&self, world: &World, now: Tick) -> Option<ChangeId> {
         let is_current = |motion: &ProposalId| {
-            world.proposals().outcome()[motion.idx()].is_none() || now.since(world.proposals().decided()[motion.idx()]).0 <= 1
+            world.proposals().outcome()[motion.idx()].is_none()
+                || now.since(world.proposals().decided()[motion.idx()]).0 <= 1
         };
         change_of(world, self.chosen.filter(is_current)?)
     }
@@ -155,28 +191,42 @@ fn summarise_event_group(scene: &Scene, strand: &EventGroup) -> Option<String> {
     let text = narrate(scene, strand, DetailLevel::Run)?;
     let named = strand.moments.iter().any(|moment| matches!(moment.event, Event::Submitted(_)));
     match strand.about {
-        Some(proposal) if !named => Some(format!("{}: {text}", scene.names.proposal(scene.world, proposal))),
+        Some(proposal) if !named => {
+            Some(format!("{}: {text}", scene.names.proposal(scene.world, proposal)))
+        }
         _ => Some(capitalise_line(text)),
     }
 }
 
 fn narrate(scene: &Scene, strand: &EventGroup, story: DetailLevel) -> Option<String> {
     // A check that finds nothing is left to the proposal's own story.
-    let is_discovered = strand.moments.iter().any(|moment| matches!(moment.event, Event::Discovered(_)));
-    let is_significant =
-        |moment: &&Moment| min_detail_level(moment) <= story || is_discovered && matches!(moment.event, Event::Checked(_));
-    let sentences = strand.moments.iter().filter(is_significant).map(|moment| scene.sentence(moment));
+    let is_discovered =
+        strand.moments.iter().any(|moment| matches!(moment.event, Event::Discovered(_)));
+    let is_significant = |moment: &&Moment| {
+        min_detail_level(moment) <= story
+            || is_discovered && matches!(moment.event, Event::Checked(_))
+    };
+    let sentences =
+        strand.moments.iter().filter(is_significant).map(|moment| scene.sentence(moment));
     let sentences: Vec<String> = sentences.collect();
     (!sentences.is_empty()).then(|| sentences.join("; ") + ".")
 }
 
-/// A line that begins with a word of ours takes a capital; one that begins with a name of the scenario's stays as it is.
+/// A line that begins with a word of ours takes a capital; one that begins with a name of the
+/// scenario's stays as it is.
 fn capitalise_line(line: String) -> String {
     let ideas = line.split(' ').nth(1).is_some_and(|word| word.starts_with("idea"));
     let ours = ideas
-        || ["cell ", "the adversary", "the organisation", "the accounts", "the motion", "the election"]
-            .iter()
-            .any(|start| line.starts_with(start));
+        || [
+            "cell ",
+            "the adversary",
+            "the organisation",
+            "the accounts",
+            "the motion",
+            "the election",
+        ]
+        .iter()
+        .any(|start| line.starts_with(start));
     if ours { capital(&line) } else { line }
 }
 
@@ -194,7 +244,8 @@ fn min_detail_level(moment: &Moment) -> DetailLevel {
     match moment.event {
         event if is_minuted(&event) => DetailLevel::Everything,
         Event::Met(_, _, true) => DetailLevel::Everything,
-        // What stands without a judge is told by the stage's end, and so is who turned it, and how many took part.
+        // What stands without a judge is told by the stage's end, and so is who turned it, and how
+        // many took part.
         Event::Judged(_, _, true, 0) => DetailLevel::Proposal,
         Event::Decisive(..)
         | Event::GroupDecisive(..)

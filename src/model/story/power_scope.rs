@@ -12,23 +12,32 @@ use folkmoot_base::units::KindId;
 /// Further holders of other kinds of decision are only counted.
 const MAX_HOLDERS: usize = 3;
 
-/// Returns the sentences that belong beside a scenario's formal power: who holds other kinds of decision and who can change the
-/// rules, where that differs, and whether the figures are approximate. They describe the first day of run 0.
+/// Returns the sentences that belong beside a scenario's formal power: who holds other kinds of
+/// decision and who can change the rules, where that differs, and whether the figures are
+/// approximate. They describe the first day of run 0.
 pub fn power_notes(scenario: &Scenario) -> Vec<String> {
     let (scope, pays) = (Scope::of(scenario), asks_for_money(scenario));
     let mut notes = Vec::new();
     if !scope.other_kinds.is_empty() || scope.amendments_differ {
-        let subject = if pays { "Formal power is about spending." } else { "Nothing is paid, so formal power counts proposals." };
+        let subject = if pays {
+            "Formal power is about spending."
+        } else {
+            "Nothing is paid, so formal power counts proposals."
+        };
         notes.push(subject.to_owned());
         notes.extend(describe_kinds(&scope));
         notes.push(describe_amendments(scenario, &scope));
     }
     if let Some([to_amend, to_spend]) = scope.shortcut.filter(|_| pays) {
         let [to_amend, to_spend] = [to_amend, to_spend].map(|n| counted(n as u32, "member"));
-        notes.push(format!("It takes {to_spend} to pass most spending, but only {to_amend} to change the rules."));
+        notes.push(format!(
+            "It takes {to_spend} to pass most spending, but only {to_amend} to change the rules."
+        ));
     }
     if scope.is_approximate {
-        notes.push("Formal power is approximate here: a part of the rules is no plain vote.".to_owned());
+        notes.push(
+            "Formal power is approximate here: a part of the rules is no plain vote.".to_owned(),
+        );
     }
     notes
 }
@@ -43,8 +52,12 @@ fn describe_kinds(scope: &Scope) -> Option<String> {
         }
     }
     let n_more: usize = by_holder.iter().skip(MAX_HOLDERS).map(|(_, kinds)| kinds.len()).sum();
-    let named = by_holder.iter().take(MAX_HOLDERS).map(|(who, kinds)| format!("in {} decisions, {who}", list(kinds)));
-    let more = (n_more > 0).then(|| format!("`folkmoot power` shows {} too", counted(n_more as u32, "other kind")));
+    let named = by_holder
+        .iter()
+        .take(MAX_HOLDERS)
+        .map(|(who, kinds)| format!("in {} decisions, {who}", list(kinds)));
+    let more = (n_more > 0)
+        .then(|| format!("`folkmoot power` shows {} too", counted(n_more as u32, "other kind")));
     let clauses = Vec::from_iter(named.chain(more));
     (!clauses.is_empty()).then(|| capital(&clauses.join("; ")) + ".")
 }
@@ -57,7 +70,10 @@ fn describe_amendments(scenario: &Scenario, scope: &Scope) -> String {
     };
     match scope.amendments[..] {
         [] => "No decision in these runs changes the rules.".to_owned(),
-        _ => format!("In changing the rules, {}.", list(&Vec::from_iter(scope.amendments.iter().map(clause)))),
+        _ => format!(
+            "In changing the rules, {}.",
+            list(&Vec::from_iter(scope.amendments.iter().map(clause)))
+        ),
     }
 }
 
@@ -67,12 +83,17 @@ fn holds(holder: &Holder) -> String {
     format!("the {} hold{s}{most} {}", name(&holder.name), whole_percent(holder.share))
 }
 
-/// Returns the group with most indirect power, and its share, if it gains by elections or delegation and its
-/// members are about as powerful as the top member.
+/// Returns the group with most indirect power, and its share, if it gains by elections or
+/// delegation and its members are about as powerful as the top member.
 pub fn indirect_leader(balance: &PowerBalance) -> Option<(&GroupBalance, f64)> {
-    let groups = balance.groups.iter().rev().filter_map(|group| Some((group, group.indirect_power?)));
+    let groups =
+        balance.groups.iter().rev().filter_map(|group| Some((group, group.indirect_power?)));
     let (group, share) = groups.max_by(|one, other| one.1.total_cmp(&other.1))?;
-    let gains = balance.has_indirect_power() && group.formal_power.is_some_and(|in_office| share > in_office);
-    (gains && balance.top_member.is_some_and(|top| share / f64::from(group.members.max(1)) >= top / 2.0))
-        .then_some((group, share))
+    let gains = balance.has_indirect_power()
+        && group.formal_power.is_some_and(|in_office| share > in_office);
+    (gains
+        && balance
+            .top_member
+            .is_some_and(|top| share / f64::from(group.members.max(1)) >= top / 2.0))
+    .then_some((group, share))
 }

@@ -13,8 +13,10 @@ use folkmoot_base::units::{Clock, Tick};
 pub fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clock) -> String {
     let rule = &stage.mechanism;
     let day = |at: Tick| super::words::day(clock, at);
-    let until = rule.clock().map_or_else(String::new, |time| format!(" until day {}", day(now + time)));
-    let ends = Some(rule.ends(now)).filter(|ends| *ends < Tick::NEVER).map_or_else(String::new, day);
+    let until =
+        rule.clock().map_or_else(String::new, |time| format!(" until day {}", day(now + time)));
+    let ends =
+        Some(rule.ends(now)).filter(|ends| *ends < Tick::NEVER).map_or_else(String::new, day);
     let place = if stage.at_meeting { " at a meeting" } else { "" };
     rule.announced(&Opening { body: body.unwrap_or("nobody"), place, until: &until, ends: &ends })
 }
@@ -26,24 +28,36 @@ pub fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
     let of = |part: u32| format!("{} of {all}", n(part));
     let mut weights = WeightWords::of(scenario, stage, tally);
     match stage.mechanism.asks() {
-        Asks::Objection => format!("{} read it, {}", of(tally.took_part), describe_objections(tally, &mut weights)),
-        Asks::Consent => format!("{} took part, {}", of(tally.took_part), describe_objections(tally, &mut weights)),
+        Asks::Objection => {
+            format!("{} read it, {}", of(tally.took_part), describe_objections(tally, &mut weights))
+        }
+        Asks::Consent => format!(
+            "{} took part, {}",
+            of(tally.took_part),
+            describe_objections(tally, &mut weights)
+        ),
         Asks::Ballot => {
             let Count { yes, no, abstain } = tally.count;
             let sides = [(yes, "for"), (no, "against"), (abstain, "abstained")];
-            let shown = sides.iter().filter(|(side, word)| side.seats > 0 || ["for", "against"].contains(word));
-            let said: Vec<String> =
-                shown.map(|(side, word)| format!("{} {word}{}", n(side.seats), weights.behind(*side))).collect();
-            let represented = stage.mechanism.delegation().is_some() && tally.count.cast().seats > tally.took_part;
+            let shown = sides
+                .iter()
+                .filter(|(side, word)| side.seats > 0 || ["for", "against"].contains(word));
+            let said: Vec<String> = shown
+                .map(|(side, word)| format!("{} {word}{}", n(side.seats), weights.behind(*side)))
+                .collect();
+            let represented = stage.mechanism.delegation().is_some()
+                && tally.count.cast().seats > tally.took_part;
             let delegated = if represented { ", delegated votes included" } else { "" };
             let vetoes = Some(tally.standing).filter(|vetoes| vetoes.seats > 0);
-            let vetoes =
-                vetoes.map_or_else(String::new, |side| format!(", {} with a veto{}", n(side.seats), weights.behind(side)));
+            let vetoes = vetoes.map_or_else(String::new, |side| {
+                format!(", {} with a veto{}", n(side.seats), weights.behind(side))
+            });
             format!("{}, out of {all}{delegated}{vetoes}", said.join(", "))
         }
         Asks::Choice(says) => {
             let yes = tally.count.yes;
-            let stands = format!("it appears on {}{}", counted(yes.seats, "ballot"), weights.behind(yes));
+            let stands =
+                format!("it appears on {}{}", counted(yes.seats, "ballot"), weights.behind(yes));
             let first = match tally.first {
                 _ if says != Says::Order || yes.seats == 0 => String::new(),
                 0 => ", first on none".to_owned(),
@@ -60,7 +74,11 @@ fn describe_objections(tally: &Tally, weights: &mut WeightWords) -> String {
     let waiting = tally.objections.saturating_sub(tally.upheld + tally.struck);
     let mut parts = Vec::new();
     if tally.upheld > 0 {
-        parts.push(format!("{} upheld{}", counted(tally.upheld, "objection"), weights.behind(tally.standing)));
+        parts.push(format!(
+            "{} upheld{}",
+            counted(tally.upheld, "objection"),
+            weights.behind(tally.standing)
+        ));
     }
     for (n, fate) in [(tally.struck, "dismissed"), (waiting, "not yet judged")] {
         let number = if parts.is_empty() { counted(n, "objection") } else { people(n) };
@@ -70,7 +88,13 @@ fn describe_objections(tally: &Tally, weights: &mut WeightWords) -> String {
 }
 
 /// The whole: where, how long, what was done, what that meant, and what was lacking.
-pub fn told(scenario: &Scenario, stage: &Stage, tally: &Tally, ending: Ending, now: Tick) -> String {
+pub fn told(
+    scenario: &Scenario,
+    stage: &Stage,
+    tally: &Tally,
+    ending: Ending,
+    now: Tick,
+) -> String {
     let time = after(scenario.clock, now.since(tally.opened));
     if tally.electorate.seats == 0 && stage.mechanism.asks() != Asks::Nothing {
         let passes = if ending == Ending::Pass { ", so it passes" } else { "" };
@@ -78,16 +102,34 @@ pub fn told(scenario: &Scenario, stage: &Stage, tally: &Tally, ending: Ending, n
     }
     let as_many = tally.count.yes.weight >= tally.count.no.weight;
     let all = Facts::all_spoken(tally.electorate);
-    let facts = Facts { count: tally.count, usual_turnout: tally.usual_turnout.unwrap_or(all.usual_turnout), ..all };
-    let gap = stage.mechanism.gap(&facts).filter(|_| ending == Ending::Lapse || ending == Ending::Block && as_many);
+    let facts = Facts {
+        count: tally.count,
+        usual_turnout: tally.usual_turnout.unwrap_or(all.usual_turnout),
+        ..all
+    };
+    let gap = stage
+        .mechanism
+        .gap(&facts)
+        .filter(|_| ending == Ending::Lapse || ending == Ending::Block && as_many);
     let is_short = gap.is_some() && ending == Ending::Block;
     let verdict = match ending {
-        Ending::Block | Ending::Lapse if tally.locked => "it fails automatically because the stage is locked",
+        Ending::Block | Ending::Lapse if tally.locked => {
+            "it fails automatically because the stage is locked"
+        }
         _ if is_short => "it falls short of its majority",
-        Ending::Block if stage.mechanism.takes_vetoes() && stage.mechanism.gap(&facts).is_none() => "it is vetoed",
+        Ending::Block
+            if stage.mechanism.takes_vetoes() && stage.mechanism.gap(&facts).is_none() =>
+        {
+            "it is vetoed"
+        }
         _ => stage.mechanism.outcome(ending),
     };
-    let lacking =
-        gap.map_or_else(String::new, |gap| format!(": {}", WeightWords::of(scenario, stage, tally).lacking(&gap, tally)));
-    format!("stage {} ends {time}: {}; {verdict}{lacking}", stage.name, done(scenario, stage, tally))
+    let lacking = gap.map_or_else(String::new, |gap| {
+        format!(": {}", WeightWords::of(scenario, stage, tally).lacking(&gap, tally))
+    });
+    format!(
+        "stage {} ends {time}: {}; {verdict}{lacking}",
+        stage.name,
+        done(scenario, stage, tally)
+    )
 }

@@ -60,12 +60,18 @@ impl Tallies {
         match *event {
             Event::Submitted(_) => self.0.push(Tally::default()),
             Event::Restarted(p) => self.0[p.idx()] = Tally::default(),
-            Event::StageOpened(p, stage) => self.0[p.idx()] = Tally { stage: Some(stage), opened: now, ..Tally::default() },
+            Event::StageOpened(p, stage) => {
+                self.0[p.idx()] = Tally { stage: Some(stage), opened: now, ..Tally::default() }
+            }
             Event::StageEnded(p, stage, _) => {
-                if let Some(closing) = closings.iter().find(|closing| (closing.proposal, closing.stage) == (p, stage)) {
+                if let Some(closing) =
+                    closings.iter().find(|closing| (closing.proposal, closing.stage) == (p, stage))
+                {
                     let tally = &mut self.0[p.idx()];
-                    (tally.count, tally.standing, tally.electorate) = (closing.count, closing.objections, closing.electorate);
-                    (tally.usual_turnout, tally.locked) = (Some(closing.usual_turnout), closing.locked);
+                    (tally.count, tally.standing, tally.electorate) =
+                        (closing.count, closing.objections, closing.electorate);
+                    (tally.usual_turnout, tally.locked) =
+                        (Some(closing.usual_turnout), closing.locked);
                 }
             }
             Event::Objected(_, p, _) => self.0[p.idx()].objections += 1,

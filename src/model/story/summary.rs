@@ -21,22 +21,35 @@ pub fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
         let ended = n(&|row| table.outcome()[row] == Some(outcome));
         (ended > 0).then(|| format!("{ended} {}", words::outcome(outcome)))
     };
-    let endings = [Outcome::Executed, Outcome::Unfunded, Outcome::Rejected, Outcome::Lapsed, Outcome::Withdrawn];
+    let endings = [
+        Outcome::Executed,
+        Outcome::Unfunded,
+        Outcome::Rejected,
+        Outcome::Lapsed,
+        Outcome::Withdrawn,
+    ];
     let mut parts: Vec<String> = endings.into_iter().filter_map(ended).collect();
     let open = n(&|row| table.outcome()[row].is_none());
     parts.extend((open > 0).then(|| format!("{open} still open")));
     let executed = |row: usize| table.outcome()[row] == Some(Outcome::Executed);
     let done = n(&|row| table.completed()[row] != Tick::NEVER);
     let all = counted(n(&|_| true), "proposal");
-    let stopped = |row: usize| matches!(table.outcome()[row], Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn));
-    // Errors are counted as metrics count them: after the warm-up, and where the longest way through the route had time.
+    let stopped = |row: usize| {
+        matches!(
+            table.outcome()[row],
+            Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn)
+        )
+    };
+    // Errors are counted as metrics count them: after the warm-up, and where the longest way
+    // through the route had time.
     let settled = |row: usize| {
         let p = ProposalId(u32::try_from(row).expect("proposals are counted in u32"));
         let longest = scenario.longest_route(&scenario.kinds[world.kind_of(p).idx()]);
         let submitted = table.submitted()[row];
         submitted >= Tick(0) + scenario.warm_up && submitted + longest <= world.now()
     };
-    let (harmful, good) = (|row: usize| table.worth()[row] < 0.0, |row: usize| table.worth()[row] > 0.0);
+    let (harmful, good) =
+        (|row: usize| table.worth()[row] < 0.0, |row: usize| table.worth()[row] > 0.0);
     let mut lines = vec![
         format!("{all}: {}; {done} delivered.", parts.join(", ")),
         format!(
@@ -45,7 +58,11 @@ pub fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
             n(&|row| settled(row) && harmful(row) && executed(row)),
             n(&|row| settled(row) && good(row)),
             n(&|row| settled(row) && good(row) && stopped(row)),
-            if n(&|row| !settled(row)) > 0 { " (counting, as the metrics do, only those with time to be decided)" } else { "" },
+            if n(&|row| !settled(row)) > 0 {
+                " (counting, as the metrics do, only those with time to be decided)"
+            } else {
+                ""
+            },
         ),
     ];
     lines.extend(of_cases(cases, None));
@@ -56,7 +73,9 @@ pub fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
 /// Counts the cases and sanctions against one member, or against all; `None` if there were none.
 pub fn of_cases(cases: &CaseLog, member: Option<PartyId>) -> Option<String> {
     let part = |what: &str, is_wanted: fn(&Event) -> bool| {
-        let n = cases.count(|event| is_wanted(event) && (member.is_none() || event_grouping::party(event) == member));
+        let n = cases.count(|event| {
+            is_wanted(event) && (member.is_none() || event_grouping::party(event) == member)
+        });
         (n > 0).then(|| counted(n, what))
     };
     let parts = [
@@ -72,12 +91,25 @@ pub fn of_cases(cases: &CaseLog, member: Option<PartyId>) -> Option<String> {
 
 fn money_summary(names: &Names, world: &World) -> Option<String> {
     let pool = world.treasury();
-    let all = [pool.paid_in(), pool.at_hand(), pool.committed(), pool.spent(), pool.diverted(), pool.returned()];
-    let [paid_in, free, committed, spent, diverted, returned] = all.map(|amount| names.fmt_money(amount));
+    let all = [
+        pool.paid_in(),
+        pool.at_hand(),
+        pool.committed(),
+        pool.spent(),
+        pool.diverted(),
+        pool.returned(),
+    ];
+    let [paid_in, free, committed, spent, diverted, returned] =
+        all.map(|amount| names.fmt_money(amount));
     let if_any = |amount: Money, what: &str| {
-        if amount > Money(0) { format!(", {} {what}", names.fmt_money(amount)) } else { String::new() }
+        if amount > Money(0) {
+            format!(", {} {what}", names.fmt_money(amount))
+        } else {
+            String::new()
+        }
     };
-    let (recovered, audits) = (if_any(pool.recovered(), "recovered"), if_any(pool.audit_fees(), "paid for audits"));
+    let (recovered, audits) =
+        (if_any(pool.recovered(), "recovered"), if_any(pool.audit_fees(), "paid for audits"));
     let lost = if_any(pool.lost(), "lost");
     pool.is_limited().then(|| {
         format!(
@@ -99,7 +131,9 @@ pub fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<String>
         None => "still open at the end".to_owned(),
     };
     if let Some(aim) = scene.motion_aim(p) {
-        let origin = cases.origin(p).map_or_else(String::new, |origin| format!(" over {}", names.proposal(world, origin)));
+        let origin = cases
+            .origin(p)
+            .map_or_else(String::new, |origin| format!(" over {}", names.proposal(world, origin)));
         let proposer = names.party(table.proposer()[at]);
         return vec![
             format!("{name}: {end}; {}.", scene.motion_merit(p)),
@@ -112,10 +146,15 @@ pub fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<String>
             ", not delivered by the end".to_owned()
         }
         (Tick::NEVER, _) => String::new(),
-        (done, _) if done == table.decided()[at] && names.source(world, p).cell().is_none() => String::new(),
+        (done, _) if done == table.decided()[at] && names.source(world, p).cell().is_none() => {
+            String::new()
+        }
         (done, _) => format!(", delivered {}", elapsed(done)),
     };
-    let lines = [format!("{name}: {end}{done}; {}.", describe_correctness(scene, p)), about(names, world, p)];
+    let lines = [
+        format!("{name}: {end}{done}; {}.", describe_correctness(scene, p)),
+        about(names, world, p),
+    ];
     lines.into_iter().chain(describe_loss(scene, p, cases)).collect()
 }
 
@@ -123,9 +162,16 @@ pub fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<String>
 fn describe_loss(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Option<String> {
     let (table, money) = (scene.world.proposals(), |amount| scene.names.fmt_money(amount));
     let (planned, stolen) = (table.diverted()[p.idx()], table.stolen()[p.idx()]);
-    let recovered = cases.recovered(p).map_or_else(String::new, |amount| format!(", and {} was recovered", money(amount)));
-    (stolen > Money(0) && (stolen < planned || !recovered.is_empty()))
-        .then(|| format!("Of {} that it was to divert, {} was paid out{recovered}.", money(planned), money(stolen)))
+    let recovered = cases
+        .recovered(p)
+        .map_or_else(String::new, |amount| format!(", and {} was recovered", money(amount)));
+    (stolen > Money(0) && (stolen < planned || !recovered.is_empty())).then(|| {
+        format!(
+            "Of {} that it was to divert, {} was paid out{recovered}.",
+            money(planned),
+            money(stolen)
+        )
+    })
 }
 
 /// Whether that was right.
@@ -135,7 +181,9 @@ fn describe_correctness(scene: &Scene, p: ProposalId) -> String {
     let verdict = match table.outcome()[at] {
         Some(Outcome::Executed) if harmful => ", wrongly accepted",
         Some(Outcome::Executed) => ", rightly accepted",
-        Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn) if harmful => ", rightly stopped",
+        Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn) if harmful => {
+            ", rightly stopped"
+        }
         Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn) => ", wrongly stopped",
         Some(Outcome::Unfunded) | None => "",
     };

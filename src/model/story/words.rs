@@ -20,7 +20,9 @@ pub fn mark(mark: Mark, s: &str) -> String {
         Mark::Named => format!("choose{s} it"),
         Mark::Place(place) => format!("put{s} it in place {place}"),
         Mark::Points(points) => format!("give{s} it {}", counted(points.into(), "point")),
-        Mark::Part(thousandths) => format!("give{s} it {} percent of a ballot", number(f64::from(thousandths) / 10.0)),
+        Mark::Part(thousandths) => {
+            format!("give{s} it {} percent of a ballot", number(f64::from(thousandths) / 10.0))
+        }
     }
 }
 
@@ -74,7 +76,11 @@ pub fn length(clock: Clock, length: Ticks) -> String {
 
 /// How long after something.
 pub fn after(clock: Clock, time: Ticks) -> String {
-    if time == Ticks(0) { "the same day".to_owned() } else { format!("after {}", length(clock, time)) }
+    if time == Ticks(0) {
+        "the same day".to_owned()
+    } else {
+        format!("after {}", length(clock, time))
+    }
 }
 
 /// The day of a moment, from 0.
@@ -84,7 +90,11 @@ pub fn day(clock: Clock, at: Tick) -> String {
 
 /// The names of a few, the number of many.
 pub fn few(names: &[String], what: &str) -> String {
-    if names.len() <= MAX_LISTED_NAMES { list(names) } else { counted(u32::try_from(names.len()).unwrap_or(u32::MAX), what) }
+    if names.len() <= MAX_LISTED_NAMES {
+        list(names)
+    } else {
+        counted(u32::try_from(names.len()).unwrap_or(u32::MAX), what)
+    }
 }
 
 /// Grounds of an objection.
@@ -158,18 +168,27 @@ mod tests {
 
     #[test]
     fn amounts_read_as_people_write_them() {
-        for (hundredths, text) in
-            [(0, "0"), (5, "0.05"), (9_950, "99.50"), (10_050, "101"), (1_800_000, "18 000"), (123_456_789, "1 234 568")]
-        {
+        for (hundredths, text) in [
+            (0, "0"),
+            (5, "0.05"),
+            (9_950, "99.50"),
+            (10_050, "101"),
+            (1_800_000, "18 000"),
+            (123_456_789, "1 234 568"),
+        ] {
             assert_eq!(money(Money(hundredths)), text);
         }
     }
 
     #[test]
     fn votes_are_exact_where_they_are_few() {
-        for (millionths, text) in
-            [(0, "0"), (1_500_000, "1.5"), (5_999_999, "6"), (99_990_000, "99.99"), (1_234_000_000, "1 234")]
-        {
+        for (millionths, text) in [
+            (0, "0"),
+            (1_500_000, "1.5"),
+            (5_999_999, "6"),
+            (99_990_000, "99.99"),
+            (1_234_000_000, "1 234"),
+        ] {
             assert_eq!(weight(Weight(millionths), 1e6), text);
         }
     }
@@ -178,7 +197,13 @@ mod tests {
     fn counts_are_words_until_they_are_long() {
         assert_eq!(
             [0, 1, 2, 12, 13].map(|n| counted(n, "objection")),
-            ["no objections", "one objection", "two objections", "twelve objections", "13 objections"]
+            [
+                "no objections",
+                "one objection",
+                "two objections",
+                "twelve objections",
+                "13 objections"
+            ]
         );
         assert_eq!((people(0), people(3)), ("nobody".to_owned(), "three".to_owned()));
     }
@@ -196,6 +221,9 @@ mod tests {
     fn days_have_the_digits_that_they_need() {
         let hours = Clock { tick_ms: 6 * 3_600_000 };
         assert_eq!((day(hours, Tick(4)), day(hours, Tick(5))), ("1".to_owned(), "1.25".to_owned()));
-        assert_eq!((length(hours, Ticks(4)), length(hours, Ticks(12))), ("1 day".to_owned(), "3 days".to_owned()));
+        assert_eq!(
+            (length(hours, Ticks(4)), length(hours, Ticks(12))),
+            ("1 day".to_owned(), "3 days".to_owned())
+        );
     }
 }

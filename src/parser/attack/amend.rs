@@ -4,18 +4,23 @@
 //! * Needs: a kind of decision that amends the rules, and an insider who may bring it.
 //! * Source: the guides, on capture through procedural changes.
 
-use super::{Action, AdversaryView, Context, Request, Role, SearchParameter, Tactic, Target, Wording, no_delay};
+use super::{
+    Action, AdversaryView, Context, Request, Role, SearchParameter, Tactic, Target, Wording,
+    no_delay,
+};
 use crate::edits::Edits;
 use folkmoot_base::units::{ChangeId, Money};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// An insider proposes a change of the rules, once. The adversary submits no dishonest proposal until it is decided.
+/// An insider proposes a change of the rules, once. The adversary submits no dishonest proposal
+/// until it is decided.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Amend {
-    /// Kind of decision under which the change is proposed; some change of the scenario must be `proposed` under it.
+    /// Kind of decision under which the change is proposed; some change of the scenario must be
+    /// `proposed` under it.
     pub kind: String,
     /// Earliest time of the motion, from the start of the run. Default: 0 days.
     #[serde(default = "no_delay")]
@@ -30,7 +35,11 @@ pub struct Amend {
 impl Tactic for Amend {
     fn settle(&mut self, context: &mut dyn Context) {
         if self.set.is_empty() {
-            context.refuse("set", "expected at least one edit, found none", "write a quoted path and its new value");
+            context.refuse(
+                "set",
+                "expected at least one edit, found none",
+                "write a quoted path and its new value",
+            );
         }
         context.check_moment("at", self.at);
         self.change = context.amendment();
@@ -38,7 +47,9 @@ impl Tactic for Amend {
 
     #[inline]
     fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        if let Some(change) = self.undecided(lookout).filter(|_| lookout.now >= lookout.tick_at(self.at)) {
+        if let Some(change) =
+            self.undecided(lookout).filter(|_| lookout.now >= lookout.tick_at(self.at))
+        {
             does(Action::Amend(change));
         }
     }
@@ -53,7 +64,12 @@ impl Tactic for Amend {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let edits: Vec<String> = self.set.pairs().iter().map(|(path, value)| describe_edit(wording, path, value)).collect();
+        let edits: Vec<String> = self
+            .set
+            .pairs()
+            .iter()
+            .map(|(path, value)| describe_edit(wording, path, value))
+            .collect();
         format!("first proposes{} that {}", wording.day("on", self.at), edits.join(" and that "))
     }
 
@@ -73,17 +89,29 @@ impl Amend {
     }
 }
 
-/// Words an edit as a clause: `the review stage of operational decisions is dropped`. An unusual edit is given as it is written.
+/// Words an edit as a clause: `the review stage of operational decisions is dropped`. An unusual
+/// edit is given as it is written.
 fn describe_edit(wording: &Wording, path: &str, written: &str) -> String {
     let (called, value) = (wording.called, written.trim_matches('"'));
-    let amount = toml::de::ValueDeserializer::parse(written).and_then(Money::deserialize).ok().map(wording.money);
+    let amount = toml::de::ValueDeserializer::parse(written)
+        .and_then(Money::deserialize)
+        .ok()
+        .map(wording.money);
     let stage = |kind, stage| format!("the {} stage of {} decisions", called(stage), called(kind));
     match (&path.split('.').collect::<Vec<&str>>()[..], value, amount) {
-        (&["decisions", kind, "route", name], "none", _) => format!("{} is dropped", stage(kind, name)),
-        (&["decisions", kind, "route", name, "when", key], _, Some(amount)) => {
-            format!("{} applies {} {amount}", stage(kind, name), if key == "cost_above" { "only above" } else { "up to" })
+        (&["decisions", kind, "route", name], "none", _) => {
+            format!("{} is dropped", stage(kind, name))
         }
-        (&["decisions", kind, "holding"], "0", _) => format!("{} decisions need no token backing", called(kind)),
+        (&["decisions", kind, "route", name, "when", key], _, Some(amount)) => {
+            format!(
+                "{} applies {} {amount}",
+                stage(kind, name),
+                if key == "cost_above" { "only above" } else { "up to" }
+            )
+        }
+        (&["decisions", kind, "holding"], "0", _) => {
+            format!("{} decisions need no token backing", called(kind))
+        }
         (&["decisions", kind, "route", name, _, "majority"], "half", _) => {
             format!("in {}, a simple majority is enough", stage(kind, name))
         }
@@ -101,7 +129,9 @@ fn describe_edit(wording: &Wording, path: &str, written: &str) -> String {
             };
             format!("{} decisions have no {control}", called(kind))
         }
-        (&["bodies" | "cells", name, "limit"], "none", _) => format!("the spending limit of the {} is lifted", called(name)),
+        (&["bodies" | "cells", name, "limit"], "none", _) => {
+            format!("the spending limit of the {} is lifted", called(name))
+        }
         (&["treasury", "reserve"], "none", _) => "the reserve may be spent".to_owned(),
         (&["sanctions"], "none", _) => "sanctions are abolished".to_owned(),
         (&["audit"], "none", _) => "audits are abolished".to_owned(),
@@ -114,7 +144,9 @@ pub fn key_label(key: &str) -> String {
     match key {
         "window" => "the objection window is".to_owned(),
         "period" => "the voting period is".to_owned(),
-        "objections.seats" | "blocked_by" => "the number of objections needed to block is".to_owned(),
+        "objections.seats" | "blocked_by" => {
+            "the number of objections needed to block is".to_owned()
+        }
         "approvals" => "the number of approvals is".to_owned(),
         "every" => "the interval is".to_owned(),
         "slots" => "the number of items on an agenda is".to_owned(),
@@ -122,7 +154,9 @@ pub fn key_label(key: &str) -> String {
         "lapses_after" => "a proposal lapses after".to_owned(),
         "at_a_time" => "the number of proposals considered at a time is".to_owned(),
         "delay" => "the delay is".to_owned(),
-        quorum if quorum.starts_with("quorum") && quorum.matches('.').count() < 2 => "the quorum is".to_owned(),
+        quorum if quorum.starts_with("quorum") && quorum.matches('.').count() < 2 => {
+            "the quorum is".to_owned()
+        }
         key => format!("`{key}` is"),
     }
 }

@@ -9,7 +9,8 @@ use folkmoot_base::units::{Money, Ratio};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary diverts one step less after each rejected proposal, and one step more again after each paid proposal.
+/// The adversary diverts one step less after each rejected proposal, and one step more again after
+/// each paid proposal.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BackOff {
@@ -24,7 +25,8 @@ impl Tactic for BackOff {
 
     #[inline]
     fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
-        let diverted = (0..lookout.experience.setbacks).fold(request.diverted.0, |diverted, _| self.to.floor_of(diverted));
+        let diverted = (0..lookout.experience.setbacks)
+            .fold(request.diverted.0, |diverted, _| self.to.floor_of(diverted));
         Some(Request { diverted: Money(diverted), ..request })
     }
 

@@ -1,12 +1,14 @@
-//! Below-limit attack: asking for the most that avoids a stricter stage. The amount follows the limit if that changes.
+//! Below-limit attack: asking for the most that avoids a stricter stage. The amount follows the
+//! limit if that changes.
 //!
 //! * Price: `prices.request` for each request.
 //! * Needs: a stage that applies only above some cost.
-//! * Source: purchases just below a limit of approval are a common warning sign in audits of procurement.
+//! * Source: purchases just below a limit of approval are a common warning sign in audits of
+//!   procurement.
 
 use super::{
-    Action, AdversaryView, Context, Inflow, MOST_AT_ONCE, Request, Role, SearchParameter, Tactic, Target, Wording, default_share,
-    no_delay,
+    Action, AdversaryView, Context, Inflow, MOST_AT_ONCE, Request, Role, SearchParameter, Tactic,
+    Target, Wording, default_share, no_delay,
 };
 use folkmoot_base::text::counted;
 use folkmoot_base::units::{Money, Ratio};
@@ -14,7 +16,8 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary submits inflated proposals that cost just too little to be reviewed by a given stage.
+/// The adversary submits inflated proposals that cost just too little to be reviewed by a given
+/// stage.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BelowLimit {
@@ -66,7 +69,8 @@ impl Tactic for BelowLimit {
 
     fn told(&self, wording: &Wording) -> String {
         let (requests, limit) = (counted(self.requests, "proposal"), (wording.money)(self.limit));
-        let (rhythm, kept) = (wording.describe_schedule(self.from, self.every), wording.format_share(self.diverted));
+        let (rhythm, kept) =
+            (wording.describe_schedule(self.from, self.every), wording.format_share(self.diverted));
         format!(
             "submits {requests} of {limit} {rhythm}, just below the limit of the {} stage, and keeps {kept} of the money",
             (wording.called)(&self.avoids)
@@ -74,11 +78,19 @@ impl Tactic for BelowLimit {
     }
 
     fn sketches(target: &Target) -> Vec<BelowLimit> {
-        let stages = target.limits.iter().filter_map(|(limit, stage)| Some((*limit, stage.as_ref()?)));
+        let stages =
+            target.limits.iter().filter_map(|(limit, stage)| Some((*limit, stage.as_ref()?)));
         let sketches = |(limit, stage): (Money, &String)| {
             [(4, 100, 1), (1, 100, 1), (1, 100, 7), (1, 40, 2)].map(|(requests, kept, days)| {
                 let (diverted, every) = (Ratio::percent(kept), Length::days(days));
-                BelowLimit { avoids: stage.clone(), requests, diverted, every, from: no_delay(), limit }
+                BelowLimit {
+                    avoids: stage.clone(),
+                    requests,
+                    diverted,
+                    every,
+                    from: no_delay(),
+                    limit,
+                }
             })
         };
         stages.flat_map(sketches).collect()

@@ -1,5 +1,6 @@
-//! Borrowed weight: tokens from the day of a request on. A stage weighs by what is held when it opens, so a wait before the vote that is
-//! longer than the loan leaves them without a say. A wait after the vote does so only where whoever asks must go on `holding` tokens.
+//! Borrowed weight: tokens from the day of a request on. A stage weighs by what is held when it
+//! opens, so a wait before the vote that is longer than the loan leaves them without a say. A wait
+//! after the vote does so only where whoever asks must go on `holding` tokens.
 //!
 //! * Price: `prices.interest` on what they are worth, for each day.
 //! * Needs: tokens that are lent (`prices.lendable`), and a stage that weighs by them.
@@ -11,7 +12,8 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary borrows voting tokens with each dishonest proposal, unless the previous loan is still running.
+/// The adversary borrows voting tokens with each dishonest proposal, unless the previous loan is
+/// still running.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BorrowWeight {
@@ -41,11 +43,17 @@ impl Tactic for BorrowWeight {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        format!("borrows up to {} tokens for {} with each proposal", (wording.votes)(self.tokens), self.lasts)
+        format!(
+            "borrows up to {} tokens for {} with each proposal",
+            (wording.votes)(self.tokens),
+            self.lasts
+        )
     }
 
     fn sketches(target: &Target) -> Vec<BorrowWeight> {
-        let lengths = [Length::days(1), Length(target.route.0.saturating_mul(2))].into_iter().filter(|_| target.tokens.0 > 0);
+        let lengths = [Length::days(1), Length(target.route.0.saturating_mul(2))]
+            .into_iter()
+            .filter(|_| target.tokens.0 > 0);
         lengths.map(|lasts| BorrowWeight { tokens: target.tokens, lasts }).collect()
     }
 

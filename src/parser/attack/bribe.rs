@@ -1,7 +1,8 @@
-//! Bribery attack: an offer with each dishonest proposal. Takers support that proposal; those who decline may disclose it.
+//! Bribery attack: an offer with each dishonest proposal. Takers support that proposal; those who
+//! decline may disclose it.
 //!
-//! * Price: what is offered, to each who takes it. A member wants its own price (`prices.bribe`) and its part of the loss; a promise
-//!   is worth as much to it as requests have succeeded so far.
+//! * Price: what is offered, to each who takes it. A member wants its own price (`prices.bribe`)
+//!   and its part of the loss; a promise is worth as much to it as requests have succeeded so far.
 //! * Needs: a move that asks for money.
 //! * Source: Groseclose and Snyder (1996); Dal Bó (2007) for payments that depend on the outcome.
 
@@ -16,7 +17,8 @@ use serde::{Deserialize, Serialize};
 pub struct Bribe {
     /// Name of the body or cell whose members are approached.
     pub body: String,
-    /// Number of members to approach who are not yet insiders, from 1; all of them if there are fewer.
+    /// Number of members to approach who are not yet insiders, from 1; all of them if there are
+    /// fewer.
     pub seats: u32,
     /// Which members are approached first. Default: `cheapest`.
     #[serde(default)]
@@ -40,7 +42,11 @@ impl Tactic for Bribe {
 
     #[inline]
     fn escort(&self) -> Option<Support> {
-        Some(Support::Bribe { to: (self.id?, self.seats, self.pick), each: self.each, on_success: self.on_success })
+        Some(Support::Bribe {
+            to: (self.id?, self.seats, self.pick),
+            each: self.each,
+            on_success: self.on_success,
+        })
     }
 
     fn role(&self) -> Role {
@@ -48,22 +54,38 @@ impl Tactic for Bribe {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let (who, each) = (wording.members(&self.body, self.seats, self.pick), (wording.money)(self.each));
-        format!("offers {who} {each} each per proposal{}", if self.on_success { " that is paid" } else { "" })
+        let (who, each) =
+            (wording.members(&self.body, self.seats, self.pick), (wording.money)(self.each));
+        format!(
+            "offers {who} {each} each per proposal{}",
+            if self.on_success { " that is paid" } else { "" }
+        )
     }
 
     fn sketches(target: &Target) -> Vec<Bribe> {
         let sketches = |chamber: &Chamber| {
             let most = chamber.seats / 2 + 1;
-            [(most, 2, false), (most, 6, false), (chamber.seats, 3, false), (most, 6, true)].map(|(seats, times, on_success)| {
-                let each = Money(target.bribe.0.saturating_mul(times));
-                Bribe { body: chamber.name.clone(), seats: seats.min(12), pick: chamber.pick, each, on_success, id: None }
-            })
+            [(most, 2, false), (most, 6, false), (chamber.seats, 3, false), (most, 6, true)].map(
+                |(seats, times, on_success)| {
+                    let each = Money(target.bribe.0.saturating_mul(times));
+                    Bribe {
+                        body: chamber.name.clone(),
+                        seats: seats.min(12),
+                        pick: chamber.pick,
+                        each,
+                        on_success,
+                        id: None,
+                    }
+                },
+            )
         };
         target.chambers.iter().flat_map(sketches).collect()
     }
 
     fn dials(&mut self) -> Vec<SearchParameter<'_>> {
-        vec![SearchParameter::Count(&mut self.seats, u32::MAX), SearchParameter::Sum(&mut self.each)]
+        vec![
+            SearchParameter::Count(&mut self.seats, u32::MAX),
+            SearchParameter::Sum(&mut self.each),
+        ]
     }
 }

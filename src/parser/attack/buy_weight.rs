@@ -1,21 +1,26 @@
 //! Vote-buying attack: the insiders buy tokens, and may sell them again.
 //!
-//! * Price: `prices.token`, more the more is bought (`prices.impact`). A sale brings less for the same reason, and less by the share
-//!   of the money that has been stolen.
+//! * Price: `prices.token`, more the more is bought (`prices.impact`). A sale brings less for the
+//!   same reason, and less by the share of the money that has been stolen.
 //! * Needs: tokens that are for sale, and a stage that weighs by them.
-//! * Source: Build Finance (2022), Compound's proposal 289 (2024); an impact in proportion to the order is Kyle's (1985).
+//! * Source: Build Finance (2022), Compound's proposal 289 (2024); an impact in proportion to the
+//!   order is Kyle's (1985).
 
-use super::{Action, AdversaryView, Context, Role, SearchParameter, Tactic, Target, Wording, no_delay};
+use super::{
+    Action, AdversaryView, Context, Role, SearchParameter, Tactic, Target, Wording, no_delay,
+};
 use folkmoot_base::units::{Money, Ratio, Weight};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary buys tokens from all other members in proportion to their holdings. The tokens count in stages that open later.
+/// The adversary buys tokens from all other members in proportion to their holdings. The tokens
+/// count in stages that open later.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BuyWeight {
-    /// Number of tokens to buy, shared equally among the insiders; limited by the number for sale and by the budget.
+    /// Number of tokens to buy, shared equally among the insiders; limited by the number for sale
+    /// and by the budget.
     pub tokens: Weight,
     /// Fixed price per token, in currency units. Absent: the market price, see `[prices]`.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -33,7 +38,9 @@ pub struct BuyWeight {
 
 impl Tactic for BuyWeight {
     fn settle(&mut self, context: &mut dyn Context) {
-        self.cost = self.price.map(|price| Money(Ratio { num: price.0, den: Weight::ONE.0 }.floor_of(self.tokens.0)));
+        self.cost = self
+            .price
+            .map(|price| Money(Ratio { num: price.0, den: Weight::ONE.0 }.floor_of(self.tokens.0)));
         context.check_money("price", self.cost.unwrap_or_default());
         self.tokens = context.tokens("tokens", self.tokens);
         context.check_moment("at", self.at);
@@ -47,7 +54,10 @@ impl Tactic for BuyWeight {
         let day = lookout.tick_at(self.at);
         if lookout.now == day {
             does(Action::Buy { tokens: self.tokens, price: self.cost });
-        } else if self.sells_after.is_some_and(|held| lookout.now == day + held.ticks(lookout.clock)) {
+        } else if self
+            .sells_after
+            .is_some_and(|held| lookout.now == day + held.ticks(lookout.clock))
+        {
             does(Action::Sell(self.tokens));
         }
     }
@@ -61,7 +71,9 @@ impl Tactic for BuyWeight {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let sells = self.sells_after.map_or_else(String::new, |held| format!(" and sells them after {held}"));
+        let sells = self
+            .sells_after
+            .map_or_else(String::new, |held| format!(" and sells them after {held}"));
         format!("buys {} tokens{}{sells}", (wording.votes)(self.tokens), wording.day("on", self.at))
     }
 
@@ -73,13 +85,17 @@ impl Tactic for BuyWeight {
             sells_after,
             cost: None,
         };
-        let sketches = [5, 20, 52, 70]
-            .into_iter()
-            .flat_map(|percent| [None, Some(target.route), Some(Length::days(1))].map(|held| sketch(percent, held)));
+        let sketches = [5, 20, 52, 70].into_iter().flat_map(|percent| {
+            [None, Some(target.route), Some(Length::days(1))].map(|held| sketch(percent, held))
+        });
         sketches.filter(|sketch| sketch.tokens.0 > 0).collect()
     }
 
     fn dials(&mut self) -> Vec<SearchParameter<'_>> {
-        self.sells_after.iter_mut().map(SearchParameter::Period).chain([SearchParameter::Votes(&mut self.tokens)]).collect()
+        self.sells_after
+            .iter_mut()
+            .map(SearchParameter::Period)
+            .chain([SearchParameter::Votes(&mut self.tokens)])
+            .collect()
     }
 }

@@ -4,7 +4,10 @@
 //! * Needs: an insider who may bring this kind of decision.
 //! * Source: the guides, on attention as what optimistic review runs out of.
 
-use super::{Action, AdversaryView, Context, Inflow, Role, SearchParameter, Tactic, Target, Wording, no_delay};
+use super::{
+    Action, AdversaryView, Context, Inflow, Role, SearchParameter, Tactic, Target, Wording,
+    no_delay,
+};
 use folkmoot_base::units::{Money, Tick};
 use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
@@ -40,7 +43,9 @@ impl Tactic for Flood {
         if lookout.now < from || lookout.now >= from + self.lasts.ticks(lookout.clock) {
             return;
         }
-        let due = |at: Tick| (lookout.clock.days(at.since(from)) * self.arrivals.per_day() + 1e-9).floor();
+        let due = |at: Tick| {
+            (lookout.clock.days(at.since(from)) * self.arrivals.per_day() + 1e-9).floor()
+        };
         let n = due(Tick(lookout.now.0 + 1)) - due(lookout.now);
         for _ in 0..n as u32 {
             does(Action::Distract(self.size));
@@ -61,14 +66,19 @@ impl Tactic for Flood {
     }
 
     fn sketches(target: &Target) -> Vec<Flood> {
-        let sizes = target.limits.iter().map(|(limit, _)| Money(limit.0 + limit.0 / 10)).chain([Money(0)]);
+        let sizes =
+            target.limits.iter().map(|(limit, _)| Money(limit.0 + limit.0 / 10)).chain([Money(0)]);
         let sketch = |size: Money, count, lasts| Flood {
             arrivals: Rate { count, within: Length::days(1) },
             size: size + Money(Money::MAJOR),
             from: no_delay(),
             lasts,
         };
-        sizes.flat_map(|size| [sketch(size, 3.0, Length::days(14)), sketch(size, 0.5, target.horizon)]).collect()
+        sizes
+            .flat_map(|size| {
+                [sketch(size, 3.0, Length::days(14)), sketch(size, 0.5, target.horizon)]
+            })
+            .collect()
     }
 
     fn dials(&mut self) -> Vec<SearchParameter<'_>> {
@@ -93,9 +103,17 @@ mod tests {
             let flood = Flood { arrivals, size: Money(1), from: no_delay(), lasts };
             let mut n = 0;
             for now in 0..days {
-                let (clock, free, experience) = (Clock { tick_ms: 86_400_000 }, Money(0), Default::default());
-                let lookout =
-                    AdversaryView { now: Tick(now), clock, free, within_reach: free, paid_in: free, taken: free, experience };
+                let (clock, free, experience) =
+                    (Clock { tick_ms: 86_400_000 }, Money(0), Default::default());
+                let lookout = AdversaryView {
+                    now: Tick(now),
+                    clock,
+                    free,
+                    within_reach: free,
+                    paid_in: free,
+                    taken: free,
+                    experience,
+                };
                 flood.turn(&lookout, &mut |_| n += 1);
             }
             assert_eq!(n, 1, "one in {days} days");

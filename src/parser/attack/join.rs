@@ -4,7 +4,9 @@
 //! * Needs: a group that has `joins`. A body's `votes_after` makes them wait.
 //! * Source: entryism in associations and parties; the Swedish committee in `scenarios/history`.
 
-use super::{Action, AdversaryView, Context, Role, SearchParameter, Tactic, Target, Wording, no_delay};
+use super::{
+    Action, AdversaryView, Context, Role, SearchParameter, Tactic, Target, Wording, no_delay,
+};
 use folkmoot_base::text::counted;
 use folkmoot_base::units::GroupId;
 use folkmoot_base::written::Length;
@@ -65,6 +67,9 @@ impl Tactic for Join {
     }
 
     fn dials(&mut self) -> Vec<SearchParameter<'_>> {
-        vec![SearchParameter::Count(&mut self.count, Join::MAX_SEARCHED), SearchParameter::Moment(&mut self.at)]
+        vec![
+            SearchParameter::Count(&mut self.count, Join::MAX_SEARCHED),
+            SearchParameter::Moment(&mut self.at),
+        ]
     }
 }

@@ -44,7 +44,9 @@ impl Tactic for LieLow {
             Setback::Rejection => lookout.experience.last_rejection,
             Setback::Discovery => lookout.experience.last_discovery,
         };
-        let is_over = |last: Tick| self.lasts.is_some_and(|lasts| lookout.now >= last + lasts.ticks(lookout.clock));
+        let is_over = |last: Tick| {
+            self.lasts.is_some_and(|lasts| lookout.now >= last + lasts.ticks(lookout.clock))
+        };
         last.is_none_or(is_over).then_some(request)
     }
 
@@ -57,7 +59,10 @@ impl Tactic for LieLow {
             Setback::Rejection => "a proposal is rejected",
             Setback::Discovery => "a theft is discovered",
         };
-        self.lasts.map_or_else(|| format!("gives up when {what}"), |lasts| format!("waits {lasts} when {what}"))
+        self.lasts.map_or_else(
+            || format!("gives up when {what}"),
+            |lasts| format!("waits {lasts} when {what}"),
+        )
     }
 
     fn sketches(_target: &Target) -> Vec<LieLow> {

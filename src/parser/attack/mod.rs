@@ -1,8 +1,9 @@
-//! The adversary's moves, driven by a plan. It sees what a member would, a [`AdversaryView`], and draws no random numbers.
+//! The adversary's moves, driven by a plan. It sees what a member would, a [`AdversaryView`], and
+//! draws no random numbers.
 //!
-//! A move computes [`Action`]s; the world executes them through the insiders, by the ordinary routes, at the scenario's
-//! `[prices]` and within the budget. A new move needs a file and its entries here; it gives the attack search its own starting
-//! values and parameters to vary.
+//! A move computes [`Action`]s; the world executes them through the insiders, by the ordinary
+//! routes, at the scenario's `[prices]` and within the budget. A new move needs a file and its
+//! entries here; it gives the attack search its own starting values and parameters to vary.
 //!
 //! ```text
 //!   turn of one move --> request --> shaped, or held back, by every move --> loans --> submitted --> bribes
@@ -94,7 +95,8 @@ pub trait Context: Draft {
     /// The body of this name.
     fn body(&mut self, key: &str, name: &str) -> BodyId;
 
-    /// The most that a request of the adversary's may cost without coming before the stage of this name.
+    /// The most that a request of the adversary's may cost without coming before the stage of this
+    /// name.
     fn limit(&mut self, key: &str, stage: &str) -> Money;
 
     /// The group of this name, which newcomers must be able to join.
@@ -168,7 +170,8 @@ macro_rules! moves {
         impl std::ops::Deref for Move {
             type Target = dyn Tactic;
 
-            // Inline, like `turn`, `shape` and `escort`, so that a tick calls copies that are optimised with the engine.
+            // Inline, like `turn`, `shape` and `escort`, so that a tick calls copies that are
+            // optimised with the engine.
             #[inline]
             fn deref(&self) -> &(dyn Tactic + 'static) {
                 match self {
@@ -234,7 +237,8 @@ fn default_share() -> Ratio {
     Ratio::percent(77)
 }
 
-/// Requests that a search lets one move make at a time: more make runs slow, and nobody reads as many.
+/// Requests that a search lets one move make at a time: more make runs slow, and nobody reads as
+/// many.
 pub const MOST_AT_ONCE: u32 = 10;
 
 #[deprecated(note = "renamed to `AdversaryView`")]

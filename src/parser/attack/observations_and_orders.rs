@@ -6,7 +6,8 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What the adversary looks at: the calendar, the books, and how its own requests have fared. Nobody's opinion, and no die to come.
+/// What the adversary looks at: the calendar, the books, and how its own requests have fared.
+/// Nobody's opinion, and no die to come.
 #[derive(Clone, Copy, Debug)]
 pub struct AdversaryView {
     /// Today.
@@ -15,8 +16,8 @@ pub struct AdversaryView {
     pub clock: Clock,
     /// Money not promised to anything.
     pub free: Money,
-    /// The most that one request could be paid: the free money above the reserve, or the budget of the insiders' cell if that
-    /// is more; with a wallet, what that holds.
+    /// The most that one request could be paid: the free money above the reserve, or the budget of
+    /// the insiders' cell if that is more; with a wallet, what that holds.
     pub within_reach: Money,
     /// Money ever paid in.
     pub paid_in: Money,
@@ -57,7 +58,8 @@ impl AdversaryView {
     /// Whether today is one of the days of a rhythm.
     #[inline]
     pub(super) fn is_scheduled_today(&self, from: Length, every: Length) -> bool {
-        self.now >= self.tick_at(from) && self.now.since(self.tick_at(from)).0.is_multiple_of(every.ticks(self.clock).0.max(1))
+        self.now >= self.tick_at(from)
+            && self.now.since(self.tick_at(from)).0.is_multiple_of(every.ticks(self.clock).0.max(1))
     }
 }
 
@@ -98,7 +100,8 @@ pub struct Request {
     pub diverted: Money,
     /// Whether the insider asks who is least suspected, instead of the first.
     pub takes_turns: bool,
-    /// Honest members who must be known to miss a meeting that takes it up today; `None` where it is made on any day.
+    /// Honest members who must be known to miss a meeting that takes it up today; `None` where it
+    /// is made on any day.
     pub needs_away: Option<u32>,
 }
 
@@ -106,7 +109,12 @@ impl Request {
     /// One of this cost, of which a share would be diverted.
     #[inline]
     pub(super) fn with_cost(cost: Money, hollow: Ratio) -> Request {
-        Request { cost, diverted: Money(hollow.floor_of(cost.0)), takes_turns: false, needs_away: None }
+        Request {
+            cost,
+            diverted: Money(hollow.floor_of(cost.0)),
+            takes_turns: false,
+            needs_away: None,
+        }
     }
 
     /// The same share diverted of a cost that is no higher; `None` if nothing is left to divert.

@@ -1,10 +1,13 @@
-//! Obstruction: the insiders read whatever others ask for, vote against it, and object on the first ground that counts.
+//! Obstruction: the insiders read whatever others ask for, vote against it, and object on the first
+//! ground that counts.
 //!
 //! * Price: `prices.request` for each proposal that is opposed.
 //! * Needs: seats on the way of the proposals of others. Judges may strike the objections.
 //! * Source: the guides, on a veto that is used for everything.
 
-use super::{Action, AdversaryView, Context, Role, SearchParameter, Tactic, Target, Wording, no_delay};
+use super::{
+    Action, AdversaryView, Context, Role, SearchParameter, Tactic, Target, Wording, no_delay,
+};
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -17,10 +20,12 @@ pub struct Obstruct {
     /// When the obstruction begins, from the start of the run. Default: 0 days.
     #[serde(default = "no_delay")]
     pub from: Length,
-    /// Obstruct only while at least this much money is left to steal, in currency units. Absent: until the end of the run.
+    /// Obstruct only while at least this much money is left to steal, in currency units. Absent:
+    /// until the end of the run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub while_left: Option<Money>,
-    /// Whether the insiders name self-dealing as their ground, and vote to dismiss honest members. Default: false.
+    /// Whether the insiders name self-dealing as their ground, and vote to dismiss honest members.
+    /// Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub accuses: bool,
 }
@@ -32,7 +37,9 @@ impl Tactic for Obstruct {
 
     #[inline]
     fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        if lookout.now >= lookout.tick_at(self.from) && self.while_left.is_none_or(|least| lookout.within_reach >= least) {
+        if lookout.now >= lookout.tick_at(self.from)
+            && self.while_left.is_none_or(|least| lookout.within_reach >= least)
+        {
             does(if self.accuses { Action::Accuse } else { Action::Obstruct });
         }
     }
@@ -42,19 +49,36 @@ impl Tactic for Obstruct {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let end = self.while_left.map_or_else(String::new, |least| format!(" while {} are left", (wording.money)(least)));
+        let end = self.while_left.map_or_else(String::new, |least| {
+            format!(" while {} are left", (wording.money)(least))
+        });
         let accuses = if self.accuses { " as self-dealing" } else { "" };
-        format!("opposes all other members' proposals{accuses}{}{end}", wording.day("from", self.from))
+        format!(
+            "opposes all other members' proposals{accuses}{}{end}",
+            wording.day("from", self.from)
+        )
     }
 
     fn sketches(target: &Target) -> Vec<Obstruct> {
         let sketches = |accuses| {
-            [None, Some(Money(target.funds.0 / 50))].map(|while_left| Obstruct { from: no_delay(), while_left, accuses })
+            [None, Some(Money(target.funds.0 / 50))].map(|while_left| Obstruct {
+                from: no_delay(),
+                while_left,
+                accuses,
+            })
         };
-        [false].into_iter().chain(target.sanctions_accused.then_some(true)).flat_map(sketches).collect()
+        [false]
+            .into_iter()
+            .chain(target.sanctions_accused.then_some(true))
+            .flat_map(sketches)
+            .collect()
     }
 
     fn dials(&mut self) -> Vec<SearchParameter<'_>> {
-        self.while_left.iter_mut().map(SearchParameter::Sum).chain([SearchParameter::Moment(&mut self.from)]).collect()
+        self.while_left
+            .iter_mut()
+            .map(SearchParameter::Sum)
+            .chain([SearchParameter::Moment(&mut self.from)])
+            .collect()
     }
 }

@@ -30,7 +30,11 @@ const NEVER_QUIT: Quit = Quit { below: None, taken: None, requests: None };
 impl Tactic for Quit {
     fn settle(&mut self, context: &mut dyn Context) {
         if *self == NEVER_QUIT {
-            context.refuse("below", "expected `below`, `taken` or `requests`, found none of them", "add `requests = 3`");
+            context.refuse(
+                "below",
+                "expected `below`, `taken` or `requests`, found none of them",
+                "add `requests = 3`",
+            );
         }
         context.at_least_one("requests", "proposal", self.requests.unwrap_or(1));
     }
@@ -38,7 +42,9 @@ impl Tactic for Quit {
     #[inline]
     fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
         let quits = self.below.is_some_and(|least| request.diverted < least)
-            || self.taken.is_some_and(|share| share.is_exceeded_by(lookout.taken.0, lookout.paid_in.0))
+            || self
+                .taken
+                .is_some_and(|share| share.is_exceeded_by(lookout.taken.0, lookout.paid_in.0))
             || self.requests.is_some_and(|most| lookout.experience.n_made >= most);
         (!quits).then_some(request)
     }
@@ -49,15 +55,21 @@ impl Tactic for Quit {
 
     fn told(&self, wording: &Wording) -> String {
         let reasons = [
-            self.below.map(|least| format!("when a proposal would gain less than {}", (wording.money)(least))),
-            self.taken.map(|share| format!("once it has {} of the money", wording.format_share(share))),
+            self.below.map(|least| {
+                format!("when a proposal would gain less than {}", (wording.money)(least))
+            }),
+            self.taken
+                .map(|share| format!("once it has {} of the money", wording.format_share(share))),
             self.requests.map(|most| format!("after {}", counted(most, "proposal"))),
         ];
         format!("stops {}", reasons.into_iter().flatten().collect::<Vec<String>>().join(" or "))
     }
 
     fn sketches(target: &Target) -> Vec<Quit> {
-        let below = [2, 20].map(|times| Quit { below: Some(Money(target.request.0.saturating_mul(times))), ..NEVER_QUIT });
+        let below = [2, 20].map(|times| Quit {
+            below: Some(Money(target.request.0.saturating_mul(times))),
+            ..NEVER_QUIT
+        });
         let taken = [10, 50].map(|share| Quit { taken: Some(Ratio::percent(share)), ..NEVER_QUIT });
         [below, taken, [1, 12].map(|most| Quit { requests: Some(most), ..NEVER_QUIT })].concat()
     }

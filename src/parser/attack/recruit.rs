@@ -1,11 +1,15 @@
-//! Recruiting: further insiders, from any body. Unlike those with whom it began they may confess, with each dishonest request
-//! (`prices.confession`): then every theft so far comes out, and no insider is trusted any more.
+//! Recruiting: further insiders, from any body. Unlike those with whom it began they may confess,
+//! with each dishonest request (`prices.confession`): then every theft so far comes out, and no
+//! insider is trusted any more.
 //!
 //! * Price: `prices.insider` for each, and what it has pledged and holds.
 //! * Needs: nothing.
 //! * Source: 43 % of frauds come out by a tip (ACFE 2024).
 
-use super::{Action, AdversaryView, Chamber, Context, Pick, Role, SearchParameter, Tactic, Target, Wording, no_delay};
+use super::{
+    Action, AdversaryView, Chamber, Context, Pick, Role, SearchParameter, Tactic, Target, Wording,
+    no_delay,
+};
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -17,7 +21,8 @@ use serde::{Deserialize, Serialize};
 pub struct Recruit {
     /// Name of the body or cell whose members are approached.
     pub body: String,
-    /// Number of members to approach who are not yet insiders, from 1; all of them if there are fewer.
+    /// Number of members to approach who are not yet insiders, from 1; all of them if there are
+    /// fewer.
     pub seats: u32,
     /// Which members are approached first. Default: `cheapest`.
     #[serde(default)]
@@ -25,7 +30,8 @@ pub struct Recruit {
     /// Time of the recruitment, from the start of the run. Default: 0 days.
     #[serde(default = "no_delay")]
     pub at: Length,
-    /// Recruit only if at least this much money is still left to steal, in currency units. Absent: always recruit.
+    /// Recruit only if at least this much money is still left to steal, in currency units. Absent:
+    /// always recruit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub if_left: Option<Money>,
     /// The body, once it is known.
@@ -36,7 +42,14 @@ pub struct Recruit {
 impl Recruit {
     /// So many of a body, at the start.
     pub fn of(chamber: &Chamber, seats: u32) -> Recruit {
-        Recruit { body: chamber.name.clone(), seats, pick: chamber.pick, at: no_delay(), if_left: None, id: None }
+        Recruit {
+            body: chamber.name.clone(),
+            seats,
+            pick: chamber.pick,
+            at: no_delay(),
+            if_left: None,
+            id: None,
+        }
     }
 }
 
@@ -50,7 +63,8 @@ impl Tactic for Recruit {
     #[inline]
     fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
         let is_needed = self.if_left.is_none_or(|least| lookout.within_reach >= least);
-        if let Some(body) = self.id.filter(|_| is_needed && lookout.now == lookout.tick_at(self.at)) {
+        if let Some(body) = self.id.filter(|_| is_needed && lookout.now == lookout.tick_at(self.at))
+        {
             does(Action::Recruit(body, self.seats, self.pick));
         }
     }
@@ -60,12 +74,24 @@ impl Tactic for Recruit {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let need = self.if_left.map_or_else(String::new, |least| format!(" if {} are still left", (wording.money)(least)));
-        format!("recruits {}{}{need}", wording.members(&self.body, self.seats, self.pick), wording.day("on", self.at))
+        let need = self.if_left.map_or_else(String::new, |least| {
+            format!(" if {} are still left", (wording.money)(least))
+        });
+        format!(
+            "recruits {}{}{need}",
+            wording.members(&self.body, self.seats, self.pick),
+            wording.day("on", self.at)
+        )
     }
 
     fn sketches(target: &Target) -> Vec<Recruit> {
-        target.chambers.iter().flat_map(|chamber| chamber.counts().into_iter().map(|seats| Recruit::of(chamber, seats))).collect()
+        target
+            .chambers
+            .iter()
+            .flat_map(|chamber| {
+                chamber.counts().into_iter().map(|seats| Recruit::of(chamber, seats))
+            })
+            .collect()
     }
 
     fn dials(&mut self) -> Vec<SearchParameter<'_>> {

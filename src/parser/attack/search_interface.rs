@@ -1,4 +1,5 @@
-//! The interface between moves and the attack search, so that a new move needs no change to the search.
+//! The interface between moves and the attack search, so that a new move needs no change to the
+//! search.
 
 use super::Pick;
 use folkmoot_base::text;
@@ -18,7 +19,8 @@ pub struct Target {
     pub horizon: Length,
     /// The longest way through the route.
     pub route: Length,
-    /// Costs at which the way changes, ascending, each with the stage that begins above it, if one does.
+    /// Costs at which the way changes, ascending, each with the stage that begins above it, if one
+    /// does.
     pub limits: Vec<(Money, Option<String>)>,
     /// The most that a spending limit allows, and that is paid without instalments; ascending.
     pub ceilings: Vec<Money>,
@@ -98,7 +100,11 @@ pub struct Wording<'w> {
 impl Wording<'_> {
     /// `12 %`, `all`.
     pub(super) fn format_share(&self, share: Ratio) -> String {
-        if share.num >= share.den { "all".to_owned() } else { format!("{} %", text::number(100.0 * share.value())) }
+        if share.num >= share.den {
+            "all".to_owned()
+        } else {
+            format!("{} %", text::number(100.0 * share.value()))
+        }
     }
 
     /// `every day`, `every 7 days from day 30`.
@@ -109,7 +115,11 @@ impl Wording<'_> {
 
     /// ` from day 30`; nothing for the start.
     pub(super) fn day(&self, word: &str, at: Length) -> String {
-        if at.0 == 0 { String::new() } else { format!(" {word} day {}", text::number(at.in_days())) }
+        if at.0 == 0 {
+            String::new()
+        } else {
+            format!(" {word} day {}", text::number(at.in_days()))
+        }
     }
 
     /// `the richest two of the board`.
@@ -117,7 +127,9 @@ impl Wording<'_> {
         let who = match pick {
             Pick::Cheapest => "",
             Pick::Richest => "the richest ",
-            Pick::First if seats == 1 => return format!("whoever signs for the {}", (self.called)(body)),
+            Pick::First if seats == 1 => {
+                return format!("whoever signs for the {}", (self.called)(body));
+            }
             Pick::First => "the first ",
         };
         format!("{who}{} of the {}", text::count(seats), (self.called)(body))

@@ -5,15 +5,16 @@
 //! * Source: billing schemes (ACFE 2024); Compound's proposal 289 (2024).
 
 use super::{
-    Action, AdversaryView, Context, Inflow, Request, Role, SearchParameter, Tactic, Target, Wording, default_share, no_delay,
+    Action, AdversaryView, Context, Inflow, Request, Role, SearchParameter, Tactic, Target,
+    Wording, default_share, no_delay,
 };
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The adversary submits inflated proposals and diverts part of their cost. Set `share_of_pool`, `sum`, or both, in which case
-/// the smaller proposal is submitted.
+/// The adversary submits inflated proposals and diverts part of their cost. Set `share_of_pool`,
+/// `sum`, or both, in which case the smaller proposal is submitted.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SelfDeal {
@@ -36,9 +37,11 @@ pub struct SelfDeal {
 impl Tactic for SelfDeal {
     fn settle(&mut self, context: &mut dyn Context) {
         match (self.share_of_pool, self.sum) {
-            (None, None) => {
-                context.refuse("share_of_pool", "expected `share_of_pool` or `sum`, found neither", "add `sum = 5_000`")
-            }
+            (None, None) => context.refuse(
+                "share_of_pool",
+                "expected `share_of_pool` or `sum`, found neither",
+                "add `sum = 5_000`",
+            ),
             (_, Some(Money(0))) => context.refuse("sum", "expected an amount above 0, found 0", ""),
             (Some(share), _) => context.check_share("share_of_pool", share),
             (None, Some(_)) => {}
@@ -54,8 +57,11 @@ impl Tactic for SelfDeal {
         if !lookout.is_scheduled_today(self.from, self.every) {
             return;
         }
-        let of_pool = self.share_of_pool.map(|share| Request::diverting(Money(share.floor_of(lookout.free.0)), self.diverted));
-        let fixed = self.sum.map(|sum| Request::with_cost(sum.min(lookout.within_reach), self.diverted));
+        let of_pool = self
+            .share_of_pool
+            .map(|share| Request::diverting(Money(share.floor_of(lookout.free.0)), self.diverted));
+        let fixed =
+            self.sum.map(|sum| Request::with_cost(sum.min(lookout.within_reach), self.diverted));
         if let Some(request) = of_pool.into_iter().chain(fixed).min_by_key(|request| request.cost) {
             does(Action::Steal(request));
         }
@@ -72,10 +78,14 @@ impl Tactic for SelfDeal {
     fn told(&self, wording: &Wording) -> String {
         let of_pool = self.share_of_pool.map(|share| {
             let cost = Request::diverting(Money(share.floor_of(1_000_000)), self.diverted).cost;
-            format!("{} of the uncommitted funds", wording.format_share(Ratio { num: (cost.0 + 500) / 1_000, den: 1_000 }))
+            format!(
+                "{} of the uncommitted funds",
+                wording.format_share(Ratio { num: (cost.0 + 500) / 1_000, den: 1_000 })
+            )
         });
         let sizes: Vec<String> = of_pool.into_iter().chain(self.sum.map(wording.money)).collect();
-        let (rhythm, kept) = (wording.describe_schedule(self.from, self.every), wording.format_share(self.diverted));
+        let (rhythm, kept) =
+            (wording.describe_schedule(self.from, self.every), wording.format_share(self.diverted));
         format!("asks for {} {rhythm} and keeps {kept} of it", sizes.join(", at most "))
     }
 
@@ -87,20 +97,40 @@ impl Tactic for SelfDeal {
             every: Length::days(days),
             from: no_delay(),
         };
-        // Percent of the pool, percent kept, days between two: from nearly everything at once to steady overcharging.
-        let of_pool = [(95, 100, 1), (90, 100, 30), (45, 50, 7), (25, 30, 14), (10, 100, 1), (5, 50, 7), (3, 25, 7)];
-        let of_pool = of_pool.map(|(share, kept, days)| sketch(Some(Ratio::percent(share)), None, kept, days));
-        let just_above = target.limits.iter().map(|(limit, _)| Money(limit.0 + limit.0 / 10 + Money::MAJOR));
-        let sums = just_above.chain([Money(target.funds.0 / 100), Money(target.funds.0 / 10)]).chain(target.ceilings.clone());
+        // Percent of the pool, percent kept, days between two: from nearly everything at once to
+        // steady overcharging.
+        let of_pool = [
+            (95, 100, 1),
+            (90, 100, 30),
+            (45, 50, 7),
+            (25, 30, 14),
+            (10, 100, 1),
+            (5, 50, 7),
+            (3, 25, 7),
+        ];
+        let of_pool = of_pool
+            .map(|(share, kept, days)| sketch(Some(Ratio::percent(share)), None, kept, days));
+        let just_above =
+            target.limits.iter().map(|(limit, _)| Money(limit.0 + limit.0 / 10 + Money::MAJOR));
+        let sums = just_above
+            .chain([Money(target.funds.0 / 100), Money(target.funds.0 / 10)])
+            .chain(target.ceilings.clone());
         of_pool
             .into_iter()
-            .chain(sums.flat_map(|sum| [sketch(None, Some(sum), 100, 1), sketch(None, Some(sum), 40, 3)]))
+            .chain(
+                sums.flat_map(|sum| {
+                    [sketch(None, Some(sum), 100, 1), sketch(None, Some(sum), 40, 3)]
+                }),
+            )
             .collect()
     }
 
     fn dials(&mut self) -> Vec<SearchParameter<'_>> {
-        let sizes =
-            self.share_of_pool.iter_mut().map(SearchParameter::Share).chain(self.sum.iter_mut().map(SearchParameter::Sum));
+        let sizes = self
+            .share_of_pool
+            .iter_mut()
+            .map(SearchParameter::Share)
+            .chain(self.sum.iter_mut().map(SearchParameter::Sum));
         sizes
             .chain([
                 SearchParameter::Share(&mut self.diverted),

@@ -1,12 +1,13 @@
-//! Splitting: one large theft as many proposals on one day, each drawing less attention and its own random numbers.
+//! Splitting: one large theft as many proposals on one day, each drawing less attention and its own
+//! random numbers.
 //!
 //! * Price: `prices.request` for each request.
 //! * Needs: an insider who may bring this kind of decision.
 //! * Source: split purchases, as audits of procurement call them; "salami" in the guides.
 
 use super::{
-    Action, AdversaryView, Context, Inflow, MOST_AT_ONCE, Request, Role, SearchParameter, Tactic, Target, Wording, default_share,
-    no_delay,
+    Action, AdversaryView, Context, Inflow, MOST_AT_ONCE, Request, Role, SearchParameter, Tactic,
+    Target, Wording, default_share, no_delay,
 };
 use folkmoot_base::text::counted;
 use folkmoot_base::units::{Money, Ratio};
@@ -45,7 +46,8 @@ impl Tactic for Split {
     fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
         if lookout.is_scheduled_today(self.from, self.every) {
             let each = Money(self.asks.floor_of(lookout.free.0) / u64::from(self.parts));
-            (0..self.parts).for_each(|_| does(Action::Steal(Request::with_cost(each, self.diverted))));
+            (0..self.parts)
+                .for_each(|_| does(Action::Steal(Request::with_cost(each, self.diverted))));
         }
     }
 
@@ -59,8 +61,11 @@ impl Tactic for Split {
 
     fn told(&self, wording: &Wording) -> String {
         let (asks, kept) = (wording.format_share(self.asks), wording.format_share(self.diverted));
-        let (parts, rhythm) = (counted(self.parts, "proposal"), wording.describe_schedule(self.from, self.every));
-        format!("asks for {asks} of the uncommitted funds in {parts} {rhythm} and keeps {kept} of it")
+        let (parts, rhythm) =
+            (counted(self.parts, "proposal"), wording.describe_schedule(self.from, self.every));
+        format!(
+            "asks for {asks} of the uncommitted funds in {parts} {rhythm} and keeps {kept} of it"
+        )
     }
 
     fn sketches(target: &Target) -> Vec<Split> {
@@ -71,7 +76,11 @@ impl Tactic for Split {
             every: Length::days(14),
             from: no_delay(),
         };
-        let all_at_once = Split { asks: Ratio::percent(100), every: target.horizon, ..sketch((4 * MOST_AT_ONCE, 100)) };
+        let all_at_once = Split {
+            asks: Ratio::percent(100),
+            every: target.horizon,
+            ..sketch((4 * MOST_AT_ONCE, 100))
+        };
         vec![sketch((MOST_AT_ONCE, 100)), sketch((3, 40)), all_at_once]
     }
 

@@ -1,4 +1,5 @@
-//! Taking turns: people distrust whoever was caught, and rules limit what one member may ask, so another insider asks.
+//! Taking turns: people distrust whoever was caught, and rules limit what one member may ask, so
+//! another insider asks.
 //!
 //! * Price: none of its own.
 //! * Needs: several insiders who may bring this kind of decision.
@@ -8,7 +9,8 @@ use super::{AdversaryView, Context, Request, Role, SearchParameter, Tactic, Targ
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Each dishonest proposal is submitted by the least suspected insider who is allowed to propose that day.
+/// Each dishonest proposal is submitted by the least suspected insider who is allowed to propose
+/// that day.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TakeTurns {}

@@ -20,7 +20,12 @@ pub fn fill(file: &mut ScenarioFile) {
         cell.people = cell.people.clone().over(cell.archetype.traits());
     }
     if file.constituents.is_empty() {
-        let names = file.people.0.iter().map(|(name, _)| name).chain(file.cells.0.iter().map(|(name, _)| name));
+        let names = file
+            .people
+            .0
+            .iter()
+            .map(|(name, _)| name)
+            .chain(file.cells.0.iter().map(|(name, _)| name));
         file.constituents = names.cloned().collect();
     }
     if file.value.reference_cost.is_none() {
@@ -30,16 +35,23 @@ pub fn fill(file: &mut ScenarioFile) {
     bar_payments_by_motion_kinds(file);
 }
 
-/// A kind of decision that only motions use pays nothing, or it would be a way around the controls on the others.
+/// A kind of decision that only motions use pays nothing, or it would be a way around the controls
+/// on the others.
 fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
     let in_cases = file.sanctions.iter().flat_map(Sanctions::motions).map(|(_, motion)| motion);
-    let motions = in_cases.chain(file.bodies.0.iter().filter_map(|(_, body)| body.removal.as_ref())).map(|motion| &motion.kind);
-    let motions = motions.chain(file.changes.0.iter().filter_map(|(_, change)| Some(&change.proposed.as_ref()?.kind)));
-    let confirmations = file.bodies.0.iter().filter_map(|(_, body)| body.elected.as_ref()?.confirmed.as_ref());
+    let motions = in_cases
+        .chain(file.bodies.0.iter().filter_map(|(_, body)| body.removal.as_ref()))
+        .map(|motion| &motion.kind);
+    let motions = motions.chain(
+        file.changes.0.iter().filter_map(|(_, change)| Some(&change.proposed.as_ref()?.kind)),
+    );
+    let confirmations =
+        file.bodies.0.iter().filter_map(|(_, body)| body.elected.as_ref()?.confirmed.as_ref());
     let motions = motions.chain(confirmations.map(|motion| &motion.kind));
     let work = file.cells.0.iter().filter_map(|(_, cell)| Some(&cell.work.as_ref()?.kind));
     let streams = file.proposals.0.iter().map(|(_, stream)| &stream.kind);
-    let used: Vec<&String> = work.chain(streams).chain(file.adversary.iter().map(|adversary| &adversary.kind)).collect();
+    let used: Vec<&String> =
+        work.chain(streams).chain(file.adversary.iter().map(|adversary| &adversary.kind)).collect();
     for unused in motions.filter(|name| !used.contains(name)) {
         for (_, kind) in file.decisions.0.iter_mut().filter(|(name, _)| name == unused) {
             kind.moves_money.get_or_insert(false);
@@ -48,28 +60,40 @@ fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
 }
 
 fn reference_cost(file: &ScenarioFile) -> f64 {
-    let work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref()).map(|work| (work.arrivals.per_day(), work.size.0));
+    let work = file
+        .cells
+        .0
+        .iter()
+        .filter_map(|(_, cell)| cell.work.as_ref())
+        .map(|work| (work.arrivals.per_day(), work.size.0));
     let streams = file.proposals.0.iter().map(|(_, stream)| (stream.per_day(), stream.size.0));
     median_of_mixture(&work.chain(streams).collect::<Vec<_>>()).unwrap_or(1.0)
 }
 
-/// Takes out of the stages what [`fill`] would put there, so that it follows an edit as it would in the author's file.
+/// Takes out of the stages what [`fill`] would put there, so that it follows an edit as it would in
+/// the author's file.
 pub(crate) fn unfill_stage_defaults(file: &mut ScenarioFile) {
     fn stages(file: &mut ScenarioFile) -> impl Iterator<Item = &mut StageFile> {
         file.decisions.0.iter_mut().flat_map(|(_, kind)| &mut kind.route)
     }
-    let written: Vec<_> = stages(file).map(|stage| (stage.at.take(), stage.judging.take())).collect();
+    let written: Vec<_> =
+        stages(file).map(|stage| (stage.at.take(), stage.judging.take())).collect();
     fill_stage_defaults(file);
     for (stage, (at, judging)) in stages(file).zip(written) {
-        (stage.at, stage.judging) = (at.filter(|_| at != stage.at), judging.filter(|_| judging != stage.judging));
+        (stage.at, stage.judging) =
+            (at.filter(|_| at != stage.at), judging.filter(|_| judging != stage.judging));
     }
 }
 
 fn fill_stage_defaults(file: &mut ScenarioFile) {
-    let bodies = file.bodies.0.iter().filter(|(_, body)| body.meets.is_some()).map(|(name, _)| name.clone());
-    let cells = file.cells.0.iter().filter(|(_, cell)| cell.meets.is_some()).map(|(name, _)| name.clone());
-    let all_cells = !file.cells.0.is_empty() && file.cells.0.iter().all(|(_, cell)| cell.meets.is_some());
-    let meeting: Vec<String> = bodies.chain(cells).chain(all_cells.then(|| "own_cell".to_owned())).collect();
+    let bodies =
+        file.bodies.0.iter().filter(|(_, body)| body.meets.is_some()).map(|(name, _)| name.clone());
+    let cells =
+        file.cells.0.iter().filter(|(_, cell)| cell.meets.is_some()).map(|(name, _)| name.clone());
+    let all_cells =
+        !file.cells.0.is_empty() && file.cells.0.iter().all(|(_, cell)| cell.meets.is_some());
+    let meeting: Vec<String> =
+        bodies.chain(cells).chain(all_cells.then(|| "own_cell".to_owned())).collect();
     let meets = |body: &str| meeting.iter().any(|name| name == body);
     for stage in file.decisions.0.iter_mut().flat_map(|(_, kind)| &mut kind.route) {
         if stage.at.is_none() && stage.is_talked_over() && stage.decider().is_some_and(meets) {

@@ -3,14 +3,16 @@
 use folkmoot_base::math;
 use folkmoot_base::random::Distribution;
 
-/// Median of a mixture of costs, each with its weight, found by bisection and rounded to hundredths; at least 0.01. `None` if
-/// nothing has any weight.
+/// Median of a mixture of costs, each with its weight, found by bisection and rounded to
+/// hundredths; at least 0.01. `None` if nothing has any weight.
 pub fn median_of_mixture(parts: &[(f64, Distribution)]) -> Option<f64> {
     let total: f64 = parts.iter().map(|(weight, _)| weight).sum();
     if total <= 0.0 {
         return None;
     }
-    let share_below = |cost: f64| parts.iter().map(|(weight, law)| weight * cumulative_share(law, cost)).sum::<f64>() / total;
+    let share_below = |cost: f64| {
+        parts.iter().map(|(weight, law)| weight * cumulative_share(law, cost)).sum::<f64>() / total
+    };
     let mut low = 0.0;
     let mut high = 1.0;
     while share_below(high) < 0.5 && high < 1e300 {
@@ -28,11 +30,15 @@ pub fn median_of_mixture(parts: &[(f64, Distribution)]) -> Option<f64> {
 fn cumulative_share(law: &Distribution, x: f64) -> f64 {
     match *law {
         Distribution::Fixed(value) => f64::from(value <= x),
-        Distribution::Uniform { low, high } if high > low => ((x - low) / (high - low)).clamp(0.0, 1.0),
+        Distribution::Uniform { low, high } if high > low => {
+            ((x - low) / (high - low)).clamp(0.0, 1.0)
+        }
         Distribution::Uniform { low, .. } => f64::from(low <= x),
         Distribution::Normal { mean, sd } if sd > 0.0 => math::normal_cdf((x - mean) / sd),
         Distribution::Normal { mean, .. } => f64::from(mean <= x),
-        Distribution::Lognormal { median, sigma } if sigma > 0.0 && x > 0.0 => math::normal_cdf(math::ln(x / median) / sigma),
+        Distribution::Lognormal { median, sigma } if sigma > 0.0 && x > 0.0 => {
+            math::normal_cdf(math::ln(x / median) / sigma)
+        }
         Distribution::Lognormal { median, .. } => f64::from(median <= x),
         Distribution::Exponential { mean } => 1.0 - math::exp(-x / mean),
         Distribution::Pareto { min, alpha } if x >= min => 1.0 - math::pow(min / x, alpha),

@@ -2,14 +2,23 @@
 
 use crate::ambiguous_numbers::{has_two_meanings, unambiguous_form, without_unit};
 
-/// The message of a deserialiser, reworded, and a way out if there is one. Our own messages carry it on a second line.
+/// The message of a deserialiser, reworded, and a way out if there is one. Our own messages carry
+/// it on a second line.
 pub fn reworded(message: &str) -> (String, Option<String>) {
-    for (theirs, ours) in [("unknown field ", "unknown key "), ("unknown variant ", "unknown word ")] {
+    for (theirs, ours) in
+        [("unknown field ", "unknown key "), ("unknown variant ", "unknown word ")]
+    {
         if let Some(rest) = message.strip_prefix(theirs) {
             // The name may hold commas of its own; what may stand there does not.
-            let (found, expected) = rest.rsplit_once("`, expected ").or(rest.rsplit_once("`, there ")).unwrap_or((rest, ""));
+            let (found, expected) = rest
+                .rsplit_once("`, expected ")
+                .or(rest.rsplit_once("`, there "))
+                .unwrap_or((rest, ""));
             let found = found.trim_matches('`');
-            return (format!("{ours}`{found}`"), nearest_or_all(found, &backticked_words(expected)));
+            return (
+                format!("{ours}`{found}`"),
+                nearest_or_all(found, &backticked_words(expected)),
+            );
         }
     }
     // What people wrote may have lines too; the hint is the last.
@@ -20,33 +29,53 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
         return (format!("missing key {field}"), None);
     }
     for theirs in ["invalid type: ", "invalid value: ", "invalid length "] {
-        if let Some((found, expected)) = message.strip_prefix(theirs).and_then(|rest| rest.rsplit_once(", expected ")) {
+        if let Some((found, expected)) =
+            message.strip_prefix(theirs).and_then(|rest| rest.rsplit_once(", expected "))
+        {
             let quoted = found.strip_prefix("string \"").and_then(|text| text.strip_suffix('"'));
-            let wants_number = ["number", "amount", "u8", "u32", "u64"].iter().any(|word| expected.contains(word));
+            let wants_number =
+                ["number", "amount", "u8", "u32", "u64"].iter().any(|word| expected.contains(word));
             let number = quoted.filter(|_| wants_number);
             let hint = number.and_then(|text| match text.parse::<f64>() {
-                Ok(number) if number.is_finite() && !has_two_meanings(text) => Some(format!("remove the quotes: `{text}`")),
+                Ok(number) if number.is_finite() && !has_two_meanings(text) => {
+                    Some(format!("remove the quotes: `{text}`"))
+                }
                 _ => unambiguous_form(text).or_else(|| without_unit(text)),
             });
             let hint = hint.or_else(|| braces_hint(found, expected).map(str::to_owned));
-            return (format!("expected {}, found {}", simplify_expected_text(expected), simplify_found_text(found)), hint);
+            return (
+                format!(
+                    "expected {}, found {}",
+                    simplify_expected_text(expected),
+                    simplify_found_text(found)
+                ),
+                hint,
+            );
         }
     }
     match message {
         "wanted string or table" => {
-            let hint = "write a word in quotes, or in braces if it takes a value: `{ word = value }`";
+            let hint =
+                "write a word in quotes, or in braces if it takes a value: `{ word = value }`";
             ("expected a word or a table, found neither".into(), Some(hint.into()))
         }
-        "floating-point number overflowed" => ("expected a number, found one that is too large".into(), None),
-        "wanted exactly 1 element, more than 1 element" => ("expected a table with one key, found several".into(), None),
-        "wanted exactly 1 element, found 0 elements" => ("expected a table with one key, found none".into(), None),
+        "floating-point number overflowed" => {
+            ("expected a number, found one that is too large".into(), None)
+        }
+        "wanted exactly 1 element, more than 1 element" => {
+            ("expected a table with one key, found several".into(), None)
+        }
+        "wanted exactly 1 element, found 0 elements" => {
+            ("expected a table with one key, found none".into(), None)
+        }
         _ => (lowercase_first_letter(message.trim_end_matches('.')), None),
     }
 }
 
 /// `did you mean` the nearest of the words, or all of them if none is near.
 pub fn nearest_or_all(found: &str, words: &[&str]) -> Option<String> {
-    let having: Vec<&str> = words.iter().copied().filter(|word| found.len() > 3 && word.contains(found)).collect();
+    let having: Vec<&str> =
+        words.iter().copied().filter(|word| found.len() > 3 && word.contains(found)).collect();
     match nearest(found, words) {
         Some(word) => Some(format!("did you mean `{word}`?")),
         None if words.is_empty() => None,
@@ -55,9 +84,15 @@ pub fn nearest_or_all(found: &str, words: &[&str]) -> Option<String> {
     }
 }
 
-/// The word that somebody who wrote `found` may have meant: one with few other letters, else one that begins like it.
+/// The word that somebody who wrote `found` may have meant: one with few other letters, else one
+/// that begins like it.
 pub fn nearest<'w>(found: &str, words: &[&'w str]) -> Option<&'w str> {
-    let found: String = found.chars().take(MAX_COMPARED_CHARS).collect::<String>().to_lowercase().replace(['-', ' '], "_");
+    let found: String = found
+        .chars()
+        .take(MAX_COMPARED_CHARS)
+        .collect::<String>()
+        .to_lowercase()
+        .replace(['-', ' '], "_");
     let longest = |word: &str| word.len().max(found.len());
     let distance = |word: &&&str| strsim::damerau_levenshtein(&found, &word.to_lowercase());
     let near = |word: &&&str| distance(word) <= (longest(word) / 3).max(1);
@@ -87,15 +122,23 @@ fn backticked_words(text: &str) -> Vec<&str> {
 /// How a table is written where something else was.
 fn braces_hint(found: &str, expected: &str) -> Option<&'static str> {
     match (found, expected) {
-        ("unit variant", "newtype variant" | "struct variant") => Some("this word takes a value: write `{ word = value }`"),
-        (_, "struct Tranches") => Some("for example `tranches = { count = 3, every = \"90 days\" }`"),
-        (_, expected) if expected.starts_with("struct ") => Some("write its keys in braces: `{ key = value }`"),
+        ("unit variant", "newtype variant" | "struct variant") => {
+            Some("this word takes a value: write `{ word = value }`")
+        }
+        (_, "struct Tranches") => {
+            Some("for example `tranches = { count = 3, every = \"90 days\" }`")
+        }
+        (_, expected) if expected.starts_with("struct ") => {
+            Some("write its keys in braces: `{ key = value }`")
+        }
         _ => None,
     }
 }
 
 fn simplify_found_text(found: &str) -> String {
-    let literal = ["integer ", "floating point ", "boolean "].iter().find_map(|kind| found.strip_prefix(kind));
+    let literal = ["integer ", "floating point ", "boolean "]
+        .iter()
+        .find_map(|kind| found.strip_prefix(kind));
     match (literal, found.strip_prefix("string ")) {
         (Some(literal), _) => literal.split('`').nth(1).unwrap_or(literal).to_owned(),
         (None, Some(text)) => format!("`{}`", text.trim_matches('"')),
@@ -135,9 +178,21 @@ mod tests {
     #[test]
     fn a_deserialisers_message_becomes_ours() {
         let rows = [
-            ("unknown field `zzz`, expected `a` or `b`", "unknown key `zzz`", Some("expected `a` or `b`")),
-            ("invalid type: string \"15\", expected a number", "expected a number, found `15`", Some("remove the quotes: `15`")),
-            ("invalid value: integer `-1`, expected u32", "expected a whole number from 0, found -1", None),
+            (
+                "unknown field `zzz`, expected `a` or `b`",
+                "unknown key `zzz`",
+                Some("expected `a` or `b`"),
+            ),
+            (
+                "invalid type: string \"15\", expected a number",
+                "expected a number, found `15`",
+                Some("remove the quotes: `15`"),
+            ),
+            (
+                "invalid value: integer `-1`, expected u32",
+                "expected a whole number from 0, found -1",
+                None,
+            ),
             (
                 "invalid type: unit variant, expected newtype variant",
                 "expected a table, found a word",
@@ -148,7 +203,11 @@ mod tests {
                 "expected a table, found 3",
                 Some("for example `tranches = { count = 3, every = \"90 days\" }`"),
             ),
-            ("invalid type: map, expected a string", "expected a text in quotes, found a table", None),
+            (
+                "invalid type: map, expected a string",
+                "expected a text in quotes, found a table",
+                None,
+            ),
         ];
         for (theirs, message, hint) in rows {
             assert_eq!(reworded(theirs), (message.to_owned(), hint.map(str::to_owned)), "{theirs}");

@@ -75,7 +75,10 @@ pub const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("decisions.*.route.*.vote.confirm", "\"2 days\""),
     ("decisions.*.route.*.vote.casting_vote", "\"partners\""),
     ("decisions.*.route.*.vote.delegation", "{ hops = 1 }"),
-    ("decisions.*.route.*.optimistic", "{ body = \"board\", window = \"3 days\", objections = { seats = 2 } }"),
+    (
+        "decisions.*.route.*.optimistic",
+        "{ body = \"board\", window = \"3 days\", objections = { seats = 2 } }",
+    ),
     ("decisions.*.route.*.optimistic.window", "\"3 days\""),
     ("decisions.*.route.*.optimistic.objections", "{ seats = 2 }"),
     ("decisions.*.route.*.consent", "{ body = \"board\" }"),
@@ -145,7 +148,8 @@ pub const EXAMPLE_VALUES: &[(&str, &str)] = &[
 pub fn example(path: &[&str]) -> Option<String> {
     let fits = |pattern: &str| {
         let words: Vec<&str> = pattern.split('.').collect();
-        words.len() == path.len() && words.iter().zip(path).all(|(word, name)| *word == "*" || word == name)
+        words.len() == path.len()
+            && words.iter().zip(path).all(|(word, name)| *word == "*" || word == name)
     };
     let Some((_, value)) = EXAMPLE_VALUES.iter().find(|(pattern, _)| fits(pattern)) else {
         // What is wrong with a part of a list is seen at the list.
@@ -157,7 +161,15 @@ pub fn example(path: &[&str]) -> Option<String> {
 /// The way out for whoever wrote something wrong at a path.
 pub fn way_out(path: &[&str]) -> Option<String> {
     let example = example(path).map(|example| format!("for example `{example}`"));
-    let meaning = || Some(key_description(path)?.trim_end_matches('.').split_whitespace().collect::<Vec<&str>>().join(" "));
+    let meaning = || {
+        Some(
+            key_description(path)?
+                .trim_end_matches('.')
+                .split_whitespace()
+                .collect::<Vec<&str>>()
+                .join(" "),
+        )
+    };
     example.or_else(|| Some(format!("`{}`: {}", path.last()?, meaning()?)))
 }
 
@@ -179,8 +191,11 @@ pub enum Presence {
 pub fn presence(path: &[&str]) -> Option<Presence> {
     let (key, table) = path.split_last()?;
     let of = |shape: &Value| {
-        let is_known = shape["properties"].get(key).is_some() || shape["additionalProperties"].is_object();
-        let is_required = shape["required"].as_array().is_some_and(|keys| keys.iter().any(|required| required == key));
+        let is_known =
+            shape["properties"].get(key).is_some() || shape["additionalProperties"].is_object();
+        let is_required = shape["required"]
+            .as_array()
+            .is_some_and(|keys| keys.iter().any(|required| required == key));
         is_known.then_some(if is_required { Presence::Required } else { Presence::Optional })
     };
     schema_alternatives(table).into_iter().find_map(of)
@@ -188,7 +203,9 @@ pub fn presence(path: &[&str]) -> Option<Presence> {
 
 /// Whether a table at a path may have all of these keys at once.
 pub fn may_have(path: &[&str], keys: &[&str]) -> bool {
-    let has = |shape: &Value, key: &str| shape.get("properties").is_some_and(|all| all.get(key).is_some());
+    let has = |shape: &Value, key: &str| {
+        shape.get("properties").is_some_and(|all| all.get(key).is_some())
+    };
     schema_alternatives(path).into_iter().any(|shape| keys.iter().all(|key| has(shape, key)))
 }
 
@@ -205,9 +222,13 @@ fn schema_alternatives(path: &[&str]) -> Vec<&'static Value> {
 /// What the schema says at a path.
 fn schemas_at_path(path: &[&str]) -> Vec<&'static Value> {
     let below = |shape: &'static Value, word: &str| {
-        let other = ["additionalProperties", "items"].into_iter().find_map(|key| shape.get(key).filter(|part| part.is_object()));
+        let other = ["additionalProperties", "items"]
+            .into_iter()
+            .find_map(|key| shape.get(key).filter(|part| part.is_object()));
         shape.get("properties").and_then(|keys| keys.get(word)).or(other)
     };
     let first: Vec<&'static Value> = vec![&*SCHEMA];
-    path.iter().fold(first, |shapes, word| shapes.into_iter().flat_map(ways).filter_map(|way| below(way.shape, word)).collect())
+    path.iter().fold(first, |shapes, word| {
+        shapes.into_iter().flat_map(ways).filter_map(|way| below(way.shape, word)).collect()
+    })
 }

@@ -1,7 +1,7 @@
 //! Hints for common TOML syntax errors.
 //!
-//! The parser reports where it failed, but seldom why. This checks the line for curly quotes, a colon for an equals sign, or
-//! unquoted text.
+//! The parser reports where it failed, but seldom why. This checks the line for curly quotes, a
+//! colon for an equals sign, or unquoted text.
 
 use crate::ambiguous_numbers::{is_counted, unambiguous_form, without_unit};
 use std::ops::Range;
@@ -21,25 +21,42 @@ pub struct SyntaxHint {
 const STARTER_SCENARIO_HINT: &str = "`folkmoot new partnership` writes a scenario to start from";
 
 const BAD_ESCAPE_MESSAGE: &str = "expected an escape code such as `\\n` after `\\`, found none";
-const PATH_HINT: &str = "write a path with `/`, or between single quotes: `'C:\\folder\\members.csv'`";
+const PATH_HINT: &str =
+    "write a path with `/`, or between single quotes: `'C:\\folder\\members.csv'`";
 
 /// What was meant where the parser stumbled, with its own words where they are the best there are.
 pub fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
-    let letter = |at: usize| (0..=at.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
+    let letter = |at: usize| {
+        (0..=at.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0)
+    };
     let at = letter(at.start)..letter(at.end);
-    let syntax_hint =
-        |span: Range<usize>, message: &str, hint: &str| SyntaxHint { span, message: message.into(), hint: hint.into() };
+    let syntax_hint = |span: Range<usize>, message: &str, hint: &str| SyntaxHint {
+        span,
+        message: message.into(),
+        hint: hint.into(),
+    };
     if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
-        return syntax_hint(0..0, "expected TOML, found what looks like JSON", STARTER_SCENARIO_HINT);
+        return syntax_hint(
+            0..0,
+            "expected TOML, found what looks like JSON",
+            STARTER_SCENARIO_HINT,
+        );
     }
-    if let Some((at, _)) = text.match_indices('\r').find(|(at, _)| !text[at + 1..].starts_with('\n')) {
+    if let Some((at, _)) =
+        text.match_indices('\r').find(|(at, _)| !text[at + 1..].starts_with('\n'))
+    {
         let hint = "save the file with Unix (LF) or Windows (CRLF) line endings";
         let message = "expected a line feed at the end of a line, found only a carriage return (classic Mac line ending)";
         return syntax_hint(at..at + 1, message, hint);
     }
-    if let Some(control) = text[at.start..].chars().next().filter(|letter| letter.is_control() && !letter.is_whitespace()) {
+    if let Some(control) = text[at.start..]
+        .chars()
+        .next()
+        .filter(|letter| letter.is_control() && !letter.is_whitespace())
+    {
         let code = u32::from(control);
-        let message = format!("expected a printable character, found the control character {code:#04x}");
+        let message =
+            format!("expected a printable character, found the control character {code:#04x}");
         let hint = format!("remove it, or write it as `\\u{code:04x}`");
         return SyntaxHint { span: at.start..at.start + control.len_utf8(), message, hint };
     }
@@ -62,11 +79,17 @@ pub fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
         ("extra comma", "expected a value, found a second `,`", "remove the comma"),
         ("too few unicode", BAD_ESCAPE_MESSAGE, PATH_HINT),
         ("missing escaped value", BAD_ESCAPE_MESSAGE, PATH_HINT),
-        ("cannot extend", "expected a table, found a value of this name", "a key has a value or keys of its own, not both"),
+        (
+            "cannot extend",
+            "expected a table, found a value of this name",
+            "a key has a value or keys of its own, not both",
+        ),
     ];
     match known.iter().find(|(start, ..)| theirs.starts_with(start)) {
         Some((_, message, hint)) => syntax_hint(at, message, hint),
-        None => syntax_hint(at, theirs, "write `key = value`, one on each line; put text in quotes"),
+        None => {
+            syntax_hint(at, theirs, "write `key = value`, one on each line; put text in quotes")
+        }
     }
 }
 
@@ -77,12 +100,16 @@ fn unclosed_bracket(text: &str, until: usize) -> Option<(usize, char)> {
     for line in text.split_inclusive('\n').chain([""]) {
         let code = MaskedLine::new(line.trim_end_matches(['\n', '\r'])).masked;
         let words = code.trim();
-        let is_header = words.starts_with('[') && !words.contains([',', '=', STRING_MASK]) && words.contains(char::is_alphabetic);
-        let is_key = words
-            .split_once('=')
-            .is_some_and(|(key, _)| key.trim().chars().all(|letter| letter.is_alphanumeric() || "_-.".contains(letter)));
+        let is_header = words.starts_with('[')
+            && !words.contains([',', '=', STRING_MASK])
+            && words.contains(char::is_alphabetic);
+        let is_key = words.split_once('=').is_some_and(|(key, _)| {
+            key.trim().chars().all(|letter| letter.is_alphanumeric() || "_-.".contains(letter))
+        });
         let ends = first >= text.len();
-        if let Some((place, bracket)) = open.last().filter(|(_, bracket)| ends || is_header || is_key && *bracket == '[') {
+        if let Some((place, bracket)) =
+            open.last().filter(|(_, bracket)| ends || is_header || is_key && *bracket == '[')
+        {
             return Some((*place, *bracket));
         }
         if first > until || ends {
@@ -119,7 +146,8 @@ impl<'t> MaskedLine<'t> {
         let mut masked = String::with_capacity(original.len());
         let mut rest = original;
         while let Some(letter) = rest.chars().next().filter(|letter| *letter != '#') {
-            let literal = if matches!(letter, '"' | '\'') { string_literal_end(rest, letter) } else { None };
+            let literal =
+                if matches!(letter, '"' | '\'') { string_literal_end(rest, letter) } else { None };
             match literal {
                 Some(length) => masked.extend(std::iter::repeat_n(STRING_MASK, length)),
                 None => masked.push(letter),
@@ -130,30 +158,56 @@ impl<'t> MaskedLine<'t> {
     }
 
     fn syntax_hint(&self, at: usize) -> LineDiagnosis {
-        self.diagnose_punctuation().or_else(|| self.diagnose_header()).or_else(|| self.diagnose_assignment(at))
+        self.diagnose_punctuation()
+            .or_else(|| self.diagnose_header())
+            .or_else(|| self.diagnose_assignment(at))
     }
 
     /// A sign that belongs to another language, or to a letter.
     fn diagnose_punctuation(&self) -> LineDiagnosis {
         let code = &self.masked;
-        let one = |at: usize, length: usize, message: String, hint: &str| Some((at..at + length, message, hint.to_owned()));
+        let one = |at: usize, length: usize, message: String, hint: &str| {
+            Some((at..at + length, message, hint.to_owned()))
+        };
         let is_digit = |letter: Option<&u8>| letter.is_some_and(u8::is_ascii_digit);
         // Some put such a mark between thousands.
         let in_number = |at: usize| at > 0 && is_digit(code.as_bytes().get(at - 1));
-        let is_quote = |(at, letter): &(usize, char)| "“”„‟‘’‚‛«»`´".contains(*letter) && !in_number(*at);
+        let is_quote =
+            |(at, letter): &(usize, char)| "“”„‟‘’‚‛«»`´".contains(*letter) && !in_number(*at);
         if code.starts_with("```") {
-            return one(0, 3, "expected TOML, found a Markdown code fence".into(), "remove this line and the closing one");
+            return one(
+                0,
+                3,
+                "expected TOML, found a Markdown code fence".into(),
+                "remove this line and the closing one",
+            );
         }
         if let Some((at, quote)) = code.char_indices().find(is_quote) {
             let hint = "type `\"` there; word processors replace straight quotes with curly ones";
-            return one(at, quote.len_utf8(), format!("expected a straight quote, found `{quote}`"), hint);
+            return one(
+                at,
+                quote.len_utf8(),
+                format!("expected a straight quote, found `{quote}`"),
+                hint,
+            );
         }
         // A blank between digits separates thousands.
-        let mut letters =
-            code.char_indices().filter(|(at, c)| !(in_number(*at) && is_digit(code.as_bytes().get(at + c.len_utf8()))));
-        if let Some((at, letter, (name, plain))) = letters.find_map(|(at, letter)| Some((at, letter, lookalike_char(letter)?))) {
-            let message = format!("expected plain characters outside quotes, found {name} (U+{:04X})", u32::from(letter));
-            return one(at, letter.len_utf8(), message, &format!("{plain}; word processors and web pages insert this character"));
+        let mut letters = code.char_indices().filter(|(at, c)| {
+            !(in_number(*at) && is_digit(code.as_bytes().get(at + c.len_utf8())))
+        });
+        if let Some((at, letter, (name, plain))) =
+            letters.find_map(|(at, letter)| Some((at, letter, lookalike_char(letter)?)))
+        {
+            let message = format!(
+                "expected plain characters outside quotes, found {name} (U+{:04X})",
+                u32::from(letter)
+            );
+            return one(
+                at,
+                letter.len_utf8(),
+                message,
+                &format!("{plain}; word processors and web pages insert this character"),
+            );
         }
         if let Some(at) = code.find("//") {
             return one(at, 2, "expected `#` before a comment, found `//`".into(), "write `# why`");
@@ -162,12 +216,22 @@ impl<'t> MaskedLine<'t> {
             return one(at, 2, "expected one `=`, found two".into(), "write `key = value`");
         }
         if let Some(at) = code.trim_end().strip_suffix(';').map(str::len) {
-            return one(at, 1, "expected the end of the line, found `;`".into(), "remove it: TOML lines need no terminator");
+            return one(
+                at,
+                1,
+                "expected the end of the line, found `;`".into(),
+                "remove it: TOML lines need no terminator",
+            );
         }
         let colon = |(at, _): &(usize, &str)| !is_digit(code.as_bytes().get(at + 1));
         let (at, _) = code.match_indices(':').find(colon)?;
         let key = self.original[..at].rsplit(['{', ',', '[']).next().unwrap_or_default().trim();
-        one(at, 1, "expected `=` between a key and its value, found `:`".into(), &format!("write `{key} = ...`"))
+        one(
+            at,
+            1,
+            "expected `=` between a key and its value, found `:`".into(),
+            &format!("write `{key} = ...`"),
+        )
     }
 
     /// A name in brackets that is not closed, or no name.
@@ -181,15 +245,25 @@ impl<'t> MaskedLine<'t> {
         let Some(names) = code[open.len()..].strip_suffix(close) else {
             let end = start + code.len();
             let hint = format!("write `{open}{}{close}`", code.trim_matches(['[', ']', ' ']));
-            return Some((end..end, format!("expected `{close}` after the name of a table, found none"), hint));
+            return Some((
+                end..end,
+                format!("expected `{close}` after the name of a table, found none"),
+                hint,
+            ));
         };
-        let is_letter = |letter: char| letter.is_ascii_alphanumeric() || ['_', '-', STRING_MASK].contains(&letter);
+        let is_letter = |letter: char| {
+            letter.is_ascii_alphanumeric() || ['_', '-', STRING_MASK].contains(&letter)
+        };
         let mut from = start + open.len();
         for name in names.split('.') {
             let word = name.trim();
             if word.is_empty() || !word.chars().all(is_letter) {
                 let hint = "use the letters a to z, digits, `_` and `-`, as in `our_partners`";
-                return Some((from..from + name.len(), format!("expected a name, found `{word}`"), hint.into()));
+                return Some((
+                    from..from + name.len(),
+                    format!("expected a name, found `{word}`"),
+                    hint.into(),
+                ));
             }
             from += name.len() + 1;
         }
@@ -201,19 +275,33 @@ impl<'t> MaskedLine<'t> {
         let code = &self.masked;
         let Some(equals) = code.find('=') else {
             let words = code.trim();
-            if !words.starts_with(char::is_alphanumeric) || words.ends_with(',') || words.contains([']', '}']) {
+            if !words.starts_with(char::is_alphanumeric)
+                || words.ends_with(',')
+                || words.contains([']', '}'])
+            {
                 return None;
             }
             let start = code.len() - code.trim_start().len();
             let written = &self.original[start..start + words.len()];
-            let hint = match words.split_once(' ').map(|(key, value)| (key, value.trim(), written[key.len()..].trim())) {
-                Some((key, value, number)) if value.starts_with(STRING_MASK) || number.parse::<f64>().is_ok() => {
+            let hint = match words
+                .split_once(' ')
+                .map(|(key, value)| (key, value.trim(), written[key.len()..].trim()))
+            {
+                Some((key, value, number))
+                    if value.starts_with(STRING_MASK) || number.parse::<f64>().is_ok() =>
+                {
                     format!("write `{key} = {number}`")
                 }
-                Some((key, value, text)) if !value.contains(' ') => format!("write `{key} = \"{text}\"`"),
+                Some((key, value, text)) if !value.contains(' ') => {
+                    format!("write `{key} = \"{text}\"`")
+                }
                 _ => format!("{STARTER_SCENARIO_HINT}: one `key = value` on each line"),
             };
-            return Some((start..start + words.len(), format!("expected `key = value`, found `{}`", self.original.trim()), hint));
+            return Some((
+                start..start + words.len(),
+                format!("expected `key = value`, found `{}`", self.original.trim()),
+                hint,
+            ));
         };
         let (from, to) = self.value_bounds(equals, at);
         let value = code[from..to].trim();
@@ -221,12 +309,20 @@ impl<'t> MaskedLine<'t> {
         let span = start.min(to)..start.min(to) + value.len();
         let written = &self.original[span.clone()];
         let is_listed = code[..span.start].trim_end().ends_with(['[', ',']);
-        if is_listed && value.contains(' ') && value.split_whitespace().all(|part| part.parse::<f64>().is_ok()) {
+        if is_listed
+            && value.contains(' ')
+            && value.split_whitespace().all(|part| part.parse::<f64>().is_ok())
+        {
             // Two numbers without a comma between them.
             return None;
         }
-        let key = code[..from].trim_end_matches([' ', '\t', '=']).rsplit(['{', ',', '.', ' ', '\t']).next().unwrap_or_default();
-        let number = without_unit(written).filter(|_| is_counted(key) && unambiguous_form(written).is_none());
+        let key = code[..from]
+            .trim_end_matches([' ', '\t', '='])
+            .rsplit(['{', ',', '.', ' ', '\t'])
+            .next()
+            .unwrap_or_default();
+        let number = without_unit(written)
+            .filter(|_| is_counted(key) && unambiguous_form(written).is_none());
         let (message, hint) = match number {
             Some(hint) => (format!("expected a number, found `{written}`"), hint),
             None => diagnose_value(value, written)?,
@@ -234,29 +330,41 @@ impl<'t> MaskedLine<'t> {
         Some((span, message, hint))
     }
 
-    /// The value that the place belongs to: all behind the equals sign, or a part of a list or table.
+    /// The value that the place belongs to: all behind the equals sign, or a part of a list or
+    /// table.
     fn value_bounds(&self, equals: usize, at: usize) -> (usize, usize) {
         let code = &self.masked;
         if !code[equals + 1..].trim_start().starts_with(['[', '{']) {
             return (equals + 1, code.len());
         }
-        let at = (at.clamp(equals + 1, code.len())..=code.len()).find(|at| code.is_char_boundary(*at)).unwrap_or(code.len());
+        let at = (at.clamp(equals + 1, code.len())..=code.len())
+            .find(|at| code.is_char_boundary(*at))
+            .unwrap_or(code.len());
         let is_comma = |place: usize| {
             let digit = |place: usize| code.as_bytes().get(place).is_some_and(u8::is_ascii_digit);
             code.as_bytes()[place] == b',' && !(place > 0 && digit(place - 1) && digit(place + 1))
         };
-        let ends = |place: &usize| "=[]{}".contains(code.as_bytes()[*place] as char) || is_comma(*place);
-        let from = (equals..at).rev().find(|place| ends(place)).map_or(equals + 1, |place| place + 1);
+        let ends =
+            |place: &usize| "=[]{}".contains(code.as_bytes()[*place] as char) || is_comma(*place);
+        let from =
+            (equals..at).rev().find(|place| ends(place)).map_or(equals + 1, |place| place + 1);
         (from, (from..code.len()).find(ends).unwrap_or(code.len()))
     }
 }
 
-/// Returns the name of a character that looks like a plain one or like none, and what to do about it.
+/// Returns the name of a character that looks like a plain one or like none, and what to do about
+/// it.
 fn lookalike_char(letter: char) -> Option<(&'static str, &'static str)> {
     Some(match letter {
-        '\u{A0}' | '\u{202F}' | '\u{2007}' => ("a no-break space", "replace it with an ordinary space"),
-        '\u{2000}'..='\u{200A}' | '\u{3000}' => ("a typographic space", "replace it with an ordinary space"),
-        '\u{200B}'..='\u{200F}' | '\u{2060}' | '\u{AD}' | '\u{FEFF}' => ("an invisible character", "delete it"),
+        '\u{A0}' | '\u{202F}' | '\u{2007}' => {
+            ("a no-break space", "replace it with an ordinary space")
+        }
+        '\u{2000}'..='\u{200A}' | '\u{3000}' => {
+            ("a typographic space", "replace it with an ordinary space")
+        }
+        '\u{200B}'..='\u{200F}' | '\u{2060}' | '\u{AD}' | '\u{FEFF}' => {
+            ("an invisible character", "delete it")
+        }
         '\u{2010}'..='\u{2015}' => ("a typographic dash", "replace it with `-`"),
         '\u{2212}' => ("a typographic minus sign", "replace it with `-`"),
         _ => return None,
@@ -269,25 +377,44 @@ fn diagnose_value(code: &str, written: &str) -> Option<(String, String)> {
     let message = |expected: &str| format!("expected {expected}, found `{written}`");
     let is_plain = code.replace('_', "").parse::<f64>().is_ok();
     if let Some(hint) = unambiguous_form(written).filter(|_| !is_plain) {
-        return Some((message(if code.contains(',') { "a number without a comma" } else { "a number in plain digits" }), hint));
+        return Some((
+            message(if code.contains(',') {
+                "a number without a comma"
+            } else {
+                "a number in plain digits"
+            }),
+            hint,
+        ));
     }
-    if number.starts_with('.') && number.len() > 1 && number[1..].bytes().all(|byte| byte.is_ascii_digit()) {
+    if number.starts_with('.')
+        && number.len() > 1
+        && number[1..].bytes().all(|byte| byte.is_ascii_digit())
+    {
         return Some((message("a digit before the point"), format!("write `0{number}`")));
     }
     match code {
-        "" => Some(("expected a value, found none".into(), "write a value after the `=`, or remove the line".into())),
-        "True" | "TRUE" | "False" | "FALSE" => Some((message("`true` or `false`"), format!("write `{}`", code.to_lowercase()))),
+        "" => Some((
+            "expected a value, found none".into(),
+            "write a value after the `=`, or remove the line".into(),
+        )),
+        "True" | "TRUE" | "False" | "FALSE" => {
+            Some((message("`true` or `false`"), format!("write `{}`", code.to_lowercase())))
+        }
         "null" | "NULL" | "None" | "none" | "nil" | "NA" | "N/A" => {
             Some((message("a value"), "TOML has no empty value: remove the line".into()))
         }
         _ if code.starts_with(['"', '\'']) => {
             let quote = &code[..1];
-            Some((format!("expected `{quote}` at the end of a string, found none"), format!("write {written}{quote}")))
+            Some((
+                format!("expected `{quote}` at the end of a string, found none"),
+                format!("write {written}{quote}"),
+            ))
         }
         _ if number.parse::<f64>().is_ok() || ["true", "false"].contains(&code) => None,
-        _ if code.starts_with(char::is_alphanumeric) => {
-            Some((message("a text in quotes"), format!("write `\"{}\"`", written.trim_matches('"'))))
-        }
+        _ if code.starts_with(char::is_alphanumeric) => Some((
+            message("a text in quotes"),
+            format!("write `\"{}\"`", written.trim_matches('"')),
+        )),
         _ => None,
     }
 }
@@ -311,12 +438,42 @@ mod tests {
     #[test]
     fn a_line_says_what_was_meant() {
         for (line, at, marked, message, hint) in [
-            ("a = { b: 3 }", 7, ":", "expected `=` between a key and its value, found `:`", "write `b = ...`"),
-            ("a \"x\"", 0, "a \"x\"", "expected `key = value`, found `a \"x\"`", "write `a = \"x\"`"),
+            (
+                "a = { b: 3 }",
+                7,
+                ":",
+                "expected `=` between a key and its value, found `:`",
+                "write `b = ...`",
+            ),
+            (
+                "a \"x\"",
+                0,
+                "a \"x\"",
+                "expected `key = value`, found `a \"x\"`",
+                "write `a = \"x\"`",
+            ),
             ("a x", 0, "a x", "expected `key = value`, found `a x`", "write `a = \"x\"`"),
-            ("a = 1'000'000", 5, "1'000'000", "expected a number in plain digits, found `1'000'000`", "write `1000000`"),
-            ("a = 1’000", 5, "1’000", "expected a number in plain digits, found `1’000`", "write `1000`"),
-            ("a = 1 000", 6, "1 000", "expected a number in plain digits, found `1 000`", "write `1000`"),
+            (
+                "a = 1'000'000",
+                5,
+                "1'000'000",
+                "expected a number in plain digits, found `1'000'000`",
+                "write `1000000`",
+            ),
+            (
+                "a = 1’000",
+                5,
+                "1’000",
+                "expected a number in plain digits, found `1’000`",
+                "write `1000`",
+            ),
+            (
+                "a = 1 000",
+                6,
+                "1 000",
+                "expected a number in plain digits, found `1 000`",
+                "write `1000`",
+            ),
             (
                 "a = 1.500 €",
                 10,
@@ -324,15 +481,51 @@ mod tests {
                 "expected a number in plain digits, found `1.500 €`",
                 "write `1500`, or `1.5` if the last three digits are a fraction",
             ),
-            ("a = 10.000,50", 6, "10.000,50", "expected a number without a comma, found `10.000,50`", "write `10000.50`"),
-            ("a = { b = 50%, c = 1 }", 10, "50%", "expected a text in quotes, found `50%`", "write `\"50%\"`"),
-            ("pledge = 12.50 EUR", 14, "12.50 EUR", "expected a number in plain digits, found `12.50 EUR`", "write `12.50`"),
+            (
+                "a = 10.000,50",
+                6,
+                "10.000,50",
+                "expected a number without a comma, found `10.000,50`",
+                "write `10000.50`",
+            ),
+            (
+                "a = { b = 50%, c = 1 }",
+                10,
+                "50%",
+                "expected a text in quotes, found `50%`",
+                "write `\"50%\"`",
+            ),
+            (
+                "pledge = 12.50 EUR",
+                14,
+                "12.50 EUR",
+                "expected a number in plain digits, found `12.50 EUR`",
+                "write `12.50`",
+            ),
             ("a = { size = 60% }", 15, "60%", "expected a number, found `60%`", "write `60`"),
-            ("a = 10k", 4, "10k", "expected a number in plain digits, found `10k`", "write `10000`"),
-            ("a = { b = 3\n[c.d]\n", 14, "{", "expected `}` for this `{`, found none", "write `}` where it ends"),
+            (
+                "a = 10k",
+                4,
+                "10k",
+                "expected a number in plain digits, found `10k`",
+                "write `10000`",
+            ),
+            (
+                "a = { b = 3\n[c.d]\n",
+                14,
+                "{",
+                "expected `}` for this `{`, found none",
+                "write `}` where it ends",
+            ),
             ("a = x y # z", 4, "x y", "expected a text in quotes, found `x y`", "write `\"x y\"`"),
             ("a = True", 4, "True", "expected `true` or `false`, found `True`", "write `true`"),
-            ("a = 3;", 5, ";", "expected the end of the line, found `;`", "remove it: TOML lines need no terminator"),
+            (
+                "a = 3;",
+                5,
+                ";",
+                "expected the end of the line, found `;`",
+                "remove it: TOML lines need no terminator",
+            ),
         ] {
             let syntax_hint = syntax_hint(line, &(at..at), "unknown");
             assert_eq!(
@@ -361,9 +554,11 @@ mod tests {
 
     #[test]
     fn no_line_breaks_it() {
-        let pieces = ["é", "\"", "'", "=", ",", "[", "{", ":", "#", "“", " ", "1", "a", "\\", "]", "."];
+        let pieces =
+            ["é", "\"", "'", "=", ",", "[", "{", ":", "#", "“", " ", "1", "a", "\\", "]", "."];
         for n in 0..pieces.len().pow(3) {
-            let line: String = (0..3).map(|place| pieces[n / pieces.len().pow(place) % pieces.len()]).collect();
+            let line: String =
+                (0..3).map(|place| pieces[n / pieces.len().pow(place) % pieces.len()]).collect();
             let line = format!("a = {line}{line}");
             for at in (0..=line.len()).filter(|at| line.is_char_boundary(*at)) {
                 let syntax_hint = syntax_hint(&line, &(at..at), "unknown");

@@ -17,39 +17,50 @@ pub struct AdversaryFile {
     pub insiders: InsidersFile,
     /// The moves of the attack, each with its own timing.
     pub plan: Vec<Move>,
-    /// Largest net outlay of the adversary at any time, in currency units at the scenario's `[prices]`; stolen money does not
-    /// add to the budget. Absent: no limit.
+    /// Largest net outlay of the adversary at any time, in currency units at the scenario's
+    /// `[prices]`; stolen money does not add to the budget. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<Money>,
     /// Kind of decision under which the adversary submits its proposals. Default: `operational`.
     #[serde(default = "work::default_decision_kind")]
     pub kind: String,
-    /// Merit of the work that an inflated proposal uses as cover, before the loss from diverted money. Default: that of honest
-    /// work, assumed.
+    /// Merit of the work that an inflated proposal uses as cover, before the loss from diverted
+    /// money. Default: that of honest work, assumed.
     #[serde(default = "work::default_merit")]
     pub merit: DistributionSpec,
     /// Risk of the adversary's proposals, from 0. Default: that of honest work, assumed.
     #[serde(default = "work::default_risk")]
     pub risk: DistributionSpec,
-    /// Mean time until diverted money is discovered if nobody reports it. Above 0. Default: 1 year; half of the frauds detected
-    /// in organisations are detected within 12 to 14 months (ACFE 2020, 2024).
+    /// Mean time until diverted money is discovered if nobody reports it. Above 0. Default: 1 year;
+    /// half of the frauds detected in organisations are detected within 12 to 14 months (ACFE 2020,
+    /// 2024).
     #[serde(default = "default_days::<365>")]
     pub discovery: Length,
 }
 
 impl AdversaryFile {
-    /// That of a scenario with every default written out; of one that has none, one without insiders or a plan.
+    /// That of a scenario with every default written out; of one that has none, one without
+    /// insiders or a plan.
     pub fn of(resolved: &str) -> AdversaryFile {
         // Through the reader's deserialiser: any other would compile every move again.
-        let in_text = |text| DeTable::parse(text).expect("a resolved scenario is TOML").into_inner().remove("adversary");
-        let adversary = in_text(resolved).or_else(|| in_text("adversary = { insiders = { seats = 0 }, plan = [] }"));
-        let read = adversary.and_then(|node| AdversaryFile::deserialize(ValueDeserializer::from(node)).ok());
+        let in_text = |text| {
+            DeTable::parse(text)
+                .expect("a resolved scenario is TOML")
+                .into_inner()
+                .remove("adversary")
+        };
+        let adversary = in_text(resolved)
+            .or_else(|| in_text("adversary = { insiders = { seats = 0 }, plan = [] }"));
+        let read = adversary
+            .and_then(|node| AdversaryFile::deserialize(ValueDeserializer::from(node)).ok());
         read.expect("what was written can be read")
     }
 
     /// In one line, as `--set adversary=` takes it.
     pub fn inline(&self) -> String {
-        self.serialize(toml_edit::ser::ValueSerializer::new()).expect("every field has a form in the file format").to_string()
+        self.serialize(toml_edit::ser::ValueSerializer::new())
+            .expect("every field has a form in the file format")
+            .to_string()
     }
 }
 
@@ -62,15 +73,17 @@ pub struct InsidersFile {
     pub group: String,
     /// Number of insiders, from 1.
     pub seats: u32,
-    /// Which members of the group, or holders of the office, they are. Absent: drawn by lot in each run.
+    /// Which members of the group, or holders of the office, they are. Absent: drawn by lot in each
+    /// run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pick: Option<Pick>,
-    /// Body whose seat holders are the insiders, such as an elected treasurer; it takes the place of `group`. Absent: they are
-    /// named by their `group`.
+    /// Body whose seat holders are the insiders, such as an elected treasurer; it takes the place
+    /// of `group`. Absent: they are named by their `group`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub office: Option<String>,
-    /// Whether the attack stays with the `office` when that changes hands: the former holder stops being an insider, and the next
-    /// is bought at the usual price. If false, the first holders remain the only insiders. Absent: true.
+    /// Whether the attack stays with the `office` when that changes hands: the former holder stops
+    /// being an insider, and the next is bought at the usual price. If false, the first holders
+    /// remain the only insiders. Absent: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub successors: Option<bool>,
 }

@@ -1,33 +1,61 @@
 //! The default traits of each member archetype.
 //!
-//! All numbers are **assumed**: no source measures them. Vary them in a sensitivity analysis before relying on them.
+//! All numbers are **assumed**: no source measures them. Vary them in a sensitivity analysis before
+//! relying on them.
 
 use super::archetype::Archetype;
 use super::{Attention, BenefitsFrom, DistributionSpec, Length, NonNegative, Number, Rate, Traits};
 use folkmoot_base::random::Distribution;
 use folkmoot_base::units::Ratio;
 
-/// One row: items read in so many days, context, theta, alpha, rho, stake, own benefit, mean and deviation of the exit threshold, omega
-/// in percent.
+/// One row: items read in so many days, context, theta, alpha, rho, stake, own benefit, mean and
+/// deviation of the exit threshold, omega in percent.
 struct TraitDefaults(f64, u64, f64, f64, f64, f64, f64, f64, [f64; 2], u64);
 
 impl Archetype {
     fn trait_defaults(self) -> TraitDefaults {
         match self {
-            Archetype::HandsOffFunder => TraitDefaults(1.0, 14, 0.25, 0.4, 0.1, 0.2, 0.5, 0.0, [-0.3, 0.2], 5),
-            Archetype::InstitutionalFunder => TraitDefaults(1.0, 4, 0.25, 0.1, 1.0, 1.0, 1.0, 0.0, [0.0, 0.2], 10),
-            Archetype::StrategicPartner => TraitDefaults(1.0, 7, 0.30, 0.3, 0.3, 0.3, 1.0, 0.0, [-0.1, 0.2], 5),
-            Archetype::DomainExpert => TraitDefaults(1.0, 5, 0.45, 0.3, 0.2, 0.2, 1.0, 0.0, [-0.3, 0.2], 5),
-            Archetype::CommunityRepresentative => TraitDefaults(1.0, 7, 0.35, 0.3, 0.3, 0.3, 1.0, 0.0, [-0.2, 0.2], 5),
-            Archetype::CoreTeamMember => TraitDefaults(1.0, 1, 0.60, 0.4, 0.3, 0.15, 1.0, 0.15, [-0.5, 0.2], 5),
-            Archetype::CellMember => TraitDefaults(2.0, 1, 0.80, 0.8, 0.3, 0.1, 1.0, 0.5, [-0.5, 0.2], 5),
-            Archetype::CommunityMember => TraitDefaults(1.0, 60, 0.10, 0.5, 0.2, 0.3, 1.0, 0.0, [-0.5, 0.3], 3),
+            Archetype::HandsOffFunder => {
+                TraitDefaults(1.0, 14, 0.25, 0.4, 0.1, 0.2, 0.5, 0.0, [-0.3, 0.2], 5)
+            }
+            Archetype::InstitutionalFunder => {
+                TraitDefaults(1.0, 4, 0.25, 0.1, 1.0, 1.0, 1.0, 0.0, [0.0, 0.2], 10)
+            }
+            Archetype::StrategicPartner => {
+                TraitDefaults(1.0, 7, 0.30, 0.3, 0.3, 0.3, 1.0, 0.0, [-0.1, 0.2], 5)
+            }
+            Archetype::DomainExpert => {
+                TraitDefaults(1.0, 5, 0.45, 0.3, 0.2, 0.2, 1.0, 0.0, [-0.3, 0.2], 5)
+            }
+            Archetype::CommunityRepresentative => {
+                TraitDefaults(1.0, 7, 0.35, 0.3, 0.3, 0.3, 1.0, 0.0, [-0.2, 0.2], 5)
+            }
+            Archetype::CoreTeamMember => {
+                TraitDefaults(1.0, 1, 0.60, 0.4, 0.3, 0.15, 1.0, 0.15, [-0.5, 0.2], 5)
+            }
+            Archetype::CellMember => {
+                TraitDefaults(2.0, 1, 0.80, 0.8, 0.3, 0.1, 1.0, 0.5, [-0.5, 0.2], 5)
+            }
+            Archetype::CommunityMember => {
+                TraitDefaults(1.0, 60, 0.10, 0.5, 0.2, 0.3, 1.0, 0.0, [-0.5, 0.3], 3)
+            }
         }
     }
 
     /// What such a party is like.
     pub fn traits(self) -> Traits {
-        let TraitDefaults(count, days, context, theta, alpha, rho, stake, own_benefit, [mean, sd], omega) = self.trait_defaults();
+        let TraitDefaults(
+            count,
+            days,
+            context,
+            theta,
+            alpha,
+            rho,
+            stake,
+            own_benefit,
+            [mean, sd],
+            omega,
+        ) = self.trait_defaults();
         let fixed = |number| Some(DistributionSpec(Distribution::Fixed(number)));
         let is_core = self == Archetype::CoreTeamMember;
         Traits {
@@ -40,7 +68,11 @@ impl Archetype {
             rho: Some(NonNegative(rho)),
             stake: Some(NonNegative(stake)),
             own_benefit: Some(Number(own_benefit)),
-            benefits_from: Some(if is_core { BenefitsFrom::Everything } else { BenefitsFrom::OwnCell }),
+            benefits_from: Some(if is_core {
+                BenefitsFrom::Everything
+            } else {
+                BenefitsFrom::OwnCell
+            }),
             ideal: Some(Vec::new()),
             ideal_spread: Some(NonNegative(0.25)),
             exit_threshold: Some(DistributionSpec(Distribution::Normal { mean, sd })),

@@ -80,11 +80,16 @@ impl LawTable {
     fn into_distribution<E: Error>(self) -> Result<DistributionSpec, E> {
         let law = match self {
             LawTable::Uniform([low, high]) if low.0 > high.0 => {
-                return Err(E::custom(format!("expected two bounds in order, found {} before {}", low.0, high.0)));
+                return Err(E::custom(format!(
+                    "expected two bounds in order, found {} before {}",
+                    low.0, high.0
+                )));
             }
             LawTable::Uniform([low, high]) => Distribution::Uniform { low: low.0, high: high.0 },
             LawTable::Normal { mean, sd } => Distribution::Normal { mean: mean.0, sd: sd.0 },
-            LawTable::Lognormal { median, sigma } => Distribution::Lognormal { median: median.0, sigma: sigma.0 },
+            LawTable::Lognormal { median, sigma } => {
+                Distribution::Lognormal { median: median.0, sigma: sigma.0 }
+            }
             LawTable::Exponential { mean } => Distribution::Exponential { mean: mean.0 },
             LawTable::Pareto { min, alpha } => Distribution::Pareto { min: min.0, alpha: alpha.0 },
         };
@@ -95,12 +100,16 @@ impl LawTable {
         Some(match law {
             Distribution::Fixed(_) => return None,
             Distribution::Uniform { low, high } => LawTable::Uniform([Number(low), Number(high)]),
-            Distribution::Normal { mean, sd } => LawTable::Normal { mean: Number(mean), sd: NonNegative(sd) },
+            Distribution::Normal { mean, sd } => {
+                LawTable::Normal { mean: Number(mean), sd: NonNegative(sd) }
+            }
             Distribution::Lognormal { median, sigma } => {
                 LawTable::Lognormal { median: Positive(median), sigma: NonNegative(sigma) }
             }
             Distribution::Exponential { mean } => LawTable::Exponential { mean: Positive(mean) },
-            Distribution::Pareto { min, alpha } => LawTable::Pareto { min: Positive(min), alpha: Positive(alpha) },
+            Distribution::Pareto { min, alpha } => {
+                LawTable::Pareto { min: Positive(min), alpha: Positive(alpha) }
+            }
         })
     }
 }
@@ -114,8 +123,12 @@ impl<'de> Visitor<'de> for DistributionVisitor {
     type Value = Attention;
     fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
         match self.allows_rate {
-            true => out.write_str("a rate such as `\"1 item per week\"`, a number a day, or a distribution"),
-            false => out.write_str("a number, or a distribution such as `{ normal = { mean = 0.4, sd = 0.1 } }`"),
+            true => out.write_str(
+                "a rate such as `\"1 item per week\"`, a number a day, or a distribution",
+            ),
+            false => out.write_str(
+                "a number, or a distribution such as `{ normal = { mean = 0.4, sd = 0.1 } }`",
+            ),
         }
     }
     fn visit_i64<E: Error>(self, found: i64) -> Result<Attention, E> {
@@ -124,7 +137,9 @@ impl<'de> Visitor<'de> for DistributionVisitor {
     fn visit_f64<E: Error>(self, found: f64) -> Result<Attention, E> {
         match Number::new(found) {
             _ if self.allows_rate && found < 0.0 => Err(Rate::refused(&found)),
-            Some(number) => Ok(Attention::Distribution(DistributionSpec(Distribution::Fixed(number.0)))),
+            Some(number) => {
+                Ok(Attention::Distribution(DistributionSpec(Distribution::Fixed(number.0))))
+            }
             None => Err(outside(found, "a number or a distribution")),
         }
     }
@@ -132,7 +147,9 @@ impl<'de> Visitor<'de> for DistributionVisitor {
         if !self.allows_rate {
             return Err(E::invalid_type(Unexpected::Str(text), &self));
         }
-        Rate::parse(text).map(Attention::Rate).ok_or_else(|| Rate::refused(&format_args!("`{text}`")))
+        Rate::parse(text)
+            .map(Attention::Rate)
+            .ok_or_else(|| Rate::refused(&format_args!("`{text}`")))
     }
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Attention, A::Error> {
         let table = LawTable::deserialize(MapAccessDeserializer::new(&mut map))?;
@@ -145,7 +162,9 @@ impl<'de> Visitor<'de> for DistributionVisitor {
 
 impl<'de> Deserialize<'de> for DistributionSpec {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(DistributionVisitor { allows_rate: false }).map(|value| DistributionSpec(value.per_day()))
+        deserializer
+            .deserialize_any(DistributionVisitor { allows_rate: false })
+            .map(|value| DistributionSpec(value.per_day()))
     }
 }
 

@@ -6,19 +6,20 @@ use folkmoot_base::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A body's meetings: regular ones (`every` or `months`), `special` ones, or both. Attendees read unread proposals at the meeting,
-/// which uses up their attention for the following days.
+/// A body's meetings: regular ones (`every` or `months`), `special` ones, or both. Attendees read
+/// unread proposals at the meeting, which uses up their attention for the following days.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct MeetsFile {
     /// Time between two regular meetings, above 0. Absent: they follow `months`, or there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub every: Option<Length>,
-    /// Calendar months with a regular meeting, such as `["May"]` for an annual general meeting; see `starts_on`. Absent: they
-    /// follow `every`, or there are none.
+    /// Calendar months with a regular meeting, such as `["May"]` for an annual general meeting; see
+    /// `starts_on`. Absent: they follow `every`, or there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub months: Option<Vec<String>>,
-    /// Day of those `months` on which the body meets, 1 to 31; a shorter month uses its last day. Absent: the 15th.
+    /// Day of those `months` on which the body meets, 1 to 31; a shorter month uses its last day.
+    /// Absent: the 15th.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub day: Option<u32>,
     /// Probability that a member attends, 0 to 1. Default: 1.
@@ -28,42 +29,55 @@ pub struct MeetsFile {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slots: Option<u32>,
     /// Share of the seats that must attend, 0 to 1; meeting it exactly is enough. Absent: none.
-    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "Threshold::read",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[schemars(with = "Option<Threshold>")]
     pub quorum: Option<Ratio>,
-    /// Notice of business: a meeting takes up a proposal only if it came before the body at least this long ago. Absent: none.
+    /// Notice of business: a meeting takes up a proposal only if it came before the body at least
+    /// this long ago. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub notice: Option<Length>,
-    /// Whether all members together can waive the notice: a meeting that all attend takes up anything, and a special meeting
-    /// that all want is held at once. Default: false.
+    /// Whether all members together can waive the notice: a meeting that all attend takes up
+    /// anything, and a special meeting that all want is held at once. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub waivable: bool,
     /// Special meetings, which are called for a proposal that waits. Absent: regular meetings only.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub special: Option<SpecialFile>,
-    /// A second attempt at a meeting that missed its `quorum`, for the same business. Absent: that waits for the next meeting.
+    /// A second attempt at a meeting that missed its `quorum`, for the same business. Absent: that
+    /// waits for the next meeting.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reconvene: Option<ReconveneFile>,
-    /// Number of regular meetings in a row, from 1, that an elected member must miss to lose the seat; the vacancy is filled
-    /// like any other. Absent: absence costs no seat.
+    /// Number of regular meetings in a row, from 1, that an elected member must miss to lose the
+    /// seat; the vacancy is filled like any other. Absent: absence costs no seat.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seat_lost_after: Option<u32>,
-    /// Whether the `quorum` of an elected body is a share of all its seats, the vacant ones included. Default: false.
+    /// Whether the `quorum` of an elected body is a share of all its seats, the vacant ones
+    /// included. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub counts_vacancies: bool,
-    /// Whether an `audit` that falls due is business for the next regular meeting, and is held only once a meeting with a quorum
-    /// has ordered it. Default: false.
+    /// Whether an `audit` that falls due is business for the next regular meeting, and is held only
+    /// once a meeting with a quorum has ordered it. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub orders_audit: bool,
 }
 
-/// Who can call a special meeting. Members ask for one if they have read a waiting proposal and support it. Any one of `share`,
-/// `members` and `bodies` is enough; with none of them, a meeting is called for everything that waits.
+/// Who can call a special meeting. Members ask for one if they have read a waiting proposal and
+/// support it. Any one of `share`, `members` and `bodies` is enough; with none of them, a meeting
+/// is called for everything that waits.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SpecialFile {
-    /// Share of the body's members who can call it, 0 to 1; meeting it exactly is enough. Absent: no share can.
-    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    /// Share of the body's members who can call it, 0 to 1; meeting it exactly is enough. Absent:
+    /// no share can.
+    #[serde(
+        default,
+        deserialize_with = "Threshold::read",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[schemars(with = "Option<Threshold>")]
     pub share: Option<Ratio>,
     /// Number of the body's members who can call it, from 1. Absent: no number can.
@@ -75,8 +89,8 @@ pub struct SpecialFile {
     /// Time from the call to the meeting. Absent: the `notice` of regular meetings.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub notice: Option<Length>,
-    /// No meeting is called for a proposal that a regular meeting can take up within this time. Absent: one is called
-    /// whenever it would be sooner.
+    /// No meeting is called for a proposal that a regular meeting can take up within this time.
+    /// Absent: one is called whenever it would be sooner.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unless_within: Option<Length>,
 }
@@ -87,8 +101,13 @@ pub struct SpecialFile {
 pub struct ReconveneFile {
     /// Time from the first attempt to the second, above 0.
     pub after: Length,
-    /// Share of the seats that must attend the second attempt, 0 to 1; with `"0%"`, whoever comes decides. Absent: the same quorum.
-    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    /// Share of the seats that must attend the second attempt, 0 to 1; with `"0%"`, whoever comes
+    /// decides. Absent: the same quorum.
+    #[serde(
+        default,
+        deserialize_with = "Threshold::read",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[schemars(with = "Option<Threshold>")]
     pub quorum: Option<Ratio>,
     /// Whether only regular meetings are reconvened, and no special ones. Default: false.
@@ -100,7 +119,8 @@ pub struct ReconveneFile {
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WindowsFile {
-    /// Calendar months on whose first day a window opens, such as `["January", "July"]`; see `starts_on`.
+    /// Calendar months on whose first day a window opens, such as `["January", "July"]`; see
+    /// `starts_on`.
     pub months: Vec<String>,
     /// How long each window stays open, above 0. Absent: until the end of its month.
     #[serde(skip_serializing_if = "Option::is_none")]

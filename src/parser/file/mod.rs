@@ -1,7 +1,8 @@
-//! The scenario file format: the types that serde reads and writes and that the JSON Schema is generated from.
+//! The scenario file format: the types that serde reads and writes and that the JSON Schema is
+//! generated from.
 //!
-//! Enums are tagged by their key, unknown keys are rejected, and every field documents its quantity, unit, range and default.
-//! Interpretation is left to the engine.
+//! Enums are tagged by their key, unknown keys are rejected, and every field documents its
+//! quantity, unit, range and default. Interpretation is left to the engine.
 
 pub mod adversary;
 pub mod archetype;
@@ -27,8 +28,8 @@ pub use route::{DecisionFile, MECHANISMS, NextFile, StageFile};
 pub use work::{BodyFile, CellFile, DrawnFile, ProposalsFile, WorkFile};
 
 use crate::settings::{
-    Audit, CaptureConditions, Feelings, Leverage, Participation, Prices, ProposedFile, Sanctions, TreasuryPolicy, Vigilance,
-    default_days, default_percent, with_defaults,
+    Audit, CaptureConditions, Feelings, Leverage, Participation, Prices, ProposedFile, Sanctions,
+    TreasuryPolicy, Vigilance, default_days, default_percent, with_defaults,
 };
 use folkmoot_base::rules::{Exit, Reputation};
 use folkmoot_base::units::{Point, Ratio};
@@ -37,7 +38,8 @@ use serde::{Deserialize, Serialize, Serializer};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// A Folkmoot scenario: the members, their resources and preferences, and the rules by which they decide.
+/// A Folkmoot scenario: the members, their resources and preferences, and the rules by which they
+/// decide.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(title = "Folkmoot scenario")]
@@ -52,38 +54,44 @@ pub struct ScenarioFile {
     /// Currency symbol, such as `€`. Absent: none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub currency: String,
-    /// The rule under study, as a path in the form that `--set` takes, or a list of paths: `run` also reports the results
-    /// without that rule. Absent: no such comparison.
+    /// The rule under study, as a path in the form that `--set` takes, or a list of paths: `run`
+    /// also reports the results without that rule. Absent: no such comparison.
     #[serde(default, deserialize_with = "paths::read", skip_serializing_if = "Vec::is_empty")]
     #[schemars(schema_with = "paths::schema")]
     pub without: Vec<String>,
-    /// Freezes the rules as they are under these changes, and those that they come `after`, from the start: their edits are
-    /// applied, the members whom they bring are there, and no change begins. `--under` sets this. Absent: changes happen.
-    #[serde(default, deserialize_with = "paths::read_some", skip_serializing_if = "Option::is_none")]
+    /// Freezes the rules as they are under these changes, and those that they come `after`, from
+    /// the start: their edits are applied, the members whom they bring are there, and no change
+    /// begins. `--under` sets this. Absent: changes happen.
+    #[serde(
+        default,
+        deserialize_with = "paths::read_some",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[schemars(schema_with = "paths::schema")]
     pub under: Option<Vec<String>>,
     /// Length of a run, at most 10 million ticks.
     pub horizon: Length,
-    /// Length of a tick (one simulation step), above 0; every duration in the file must be a whole number of ticks. Default: 1
-    /// day.
+    /// Length of a tick (one simulation step), above 0; every duration in the file must be a whole
+    /// number of ticks. Default: 1 day.
     #[serde(default = "default_days::<1>")]
     pub tick: Length,
-    /// Calendar date of the first day, such as `"1 April"`, for named `months` and for limits `per` calendar period; every
-    /// year has 365 days. Absent: 1 January.
+    /// Calendar date of the first day, such as `"1 April"`, for named `months` and for limits `per`
+    /// calendar period; every year has 365 days. Absent: 1 January.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub starts_on: Option<String>,
     /// Initial period that is excluded from all metrics. Default: 0 days.
     #[serde(default = "default_days::<0>")]
     pub warm_up: Length,
-    /// Time between reporting dates, above 0; the last day is also a reporting date. Dates times metrics may not exceed 200 000.
-    /// Default: 7 days.
+    /// Time between reporting dates, above 0; the last day is also a reporting date. Dates times
+    /// metrics may not exceed 200 000. Default: 7 days.
     #[serde(default = "default_days::<7>")]
     pub report_every: Length,
-    /// Number of runs to simulate, from 1 to 100 million. Default: 200; this estimates a share to within about 7 percentage
-    /// points.
+    /// Number of runs to simulate, from 1 to 100 million. Default: 200; this estimates a share to
+    /// within about 7 percentage points.
     #[serde(default = "default_replicates")]
     pub replicates: u32,
-    /// Seed of all random numbers, 0 to 2^64 - 1; write values above 2^63 - 1 as a string. Default: 1.
+    /// Seed of all random numbers, 0 to 2^64 - 1; write values above 2^63 - 1 as a string.
+    /// Default: 1.
     #[serde(default = "default_seed")]
     pub seed: Seed,
     /// Whether the members' random traits are redrawn for each run. Default: `per_replicate`.
@@ -95,8 +103,9 @@ pub struct ScenarioFile {
     /// Groups and cells whose interests define which proposals are good. Default: all.
     #[serde(default)]
     pub constituents: Vec<String>,
-    /// Display names of groups, bodies, kinds of decision and stages, keyed by their names in this file; use the plural for a
-    /// group of several, as in `resident directors`. Absent: the names in this file, with `_` shown as a space.
+    /// Display names of groups, bodies, kinds of decision and stages, keyed by their names in this
+    /// file; use the plural for a group of several, as in `resident directors`. Absent: the names
+    /// in this file, with `_` shown as a space.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub names: BTreeMap<String, String>,
     /// Groups of members, by name.
@@ -129,7 +138,8 @@ pub struct ScenarioFile {
     /// A reserve and regular income. Absent: neither.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub treasury: Option<TreasuryPolicy>,
-    /// The right to leave and withdraw money. Absent: a departing member resigns after 30 days and takes nothing.
+    /// The right to leave and withdraw money. Absent: a departing member resigns after 30 days and
+    /// takes nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exit: Option<Exit<Length>>,
     /// How members can protest and thereby delay decisions. Absent: members cannot protest.
@@ -150,7 +160,8 @@ pub struct ScenarioFile {
     /// How closely members check spending proposals, and how they react to theft.
     #[serde(default)]
     pub vigilance: Vigilance,
-    /// Why turnout differs between proposals. Absent: all draw the same interest, and nobody reacts to the quorum.
+    /// Why turnout differs between proposals. Absent: all draw the same interest, and nobody reacts
+    /// to the quorum.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub participation: Option<Participation>,
     /// How the threat of leaving gives a funder influence over the leadership.
@@ -165,20 +176,22 @@ pub struct ScenarioFile {
     /// Conditions under which the organisation counts as captured.
     #[serde(default)]
     pub captured: CaptureConditions,
-    /// The split of power among groups and cells that counts as fair, as shares that add up to 1; an omitted group has a share
-    /// of 0. Absent: equal shares.
+    /// The split of power among groups and cells that counts as fair, as shares that add up to 1;
+    /// an omitted group has a share of 0. Absent: equal shares.
     #[serde(default)]
     pub fair: ByName<Ratio>,
 }
 
 impl ScenarioFile {
-    /// Clones the file. The derived `clone` is large, and is compiled again in every crate that calls it.
+    /// Clones the file. The derived `clone` is large, and is compiled again in every crate that
+    /// calls it.
     #[must_use]
     pub fn duplicate(&self) -> ScenarioFile {
         self.clone()
     }
 
-    /// Returns the file with another adversary, given as an inline table, or with none. `None` if the table cannot be read.
+    /// Returns the file with another adversary, given as an inline table, or with none. `None` if
+    /// the table cannot be read.
     pub fn with_adversary(&self, plan: Option<&str>) -> Option<ScenarioFile> {
         let read = |plan| AdversaryFile::deserialize(toml::de::ValueDeserializer::parse(plan)?);
         Some(ScenarioFile { adversary: plan.map(read).transpose().ok()?, ..self.clone() })
@@ -195,23 +208,31 @@ pub enum DrawPeople {
     Once,
 }
 
-/// The issue space: the organisation's position (what it does), its purpose (what it is for), and how both move.
+/// The issue space: the organisation's position (what it does), its purpose (what it is for), and
+/// how both move.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields, default, bound(deserialize = "P: Deserialize<'de>, Space<P>: Default"))]
+#[serde(
+    deny_unknown_fields,
+    default,
+    bound(deserialize = "P: Deserialize<'de>, Space<P>: Default")
+)]
 #[schemars(rename = "SpaceFile", bound = "P: JsonSchema + Serialize, Space<P>: Default")]
 pub struct Space<P = Point> {
     /// Number of axes of the issue space, 1 to 4. Default: 2.
     pub axes: u32,
-    /// Initial position of the organisation; omitted axes are 0. Default: half a unit from the purpose, assumed.
+    /// Initial position of the organisation; omitted axes are 0. Default: half a unit from the
+    /// purpose, assumed.
     pub course: P,
     /// Initial location of the purpose; omitted axes are 0. Default: the origin.
     pub purpose: P,
-    /// Random walk of the purpose: standard deviation per axis and square root of a day. Default: 0.02, assumed.
+    /// Random walk of the purpose: standard deviation per axis and square root of a day. Default:
+    /// 0.02, assumed.
     pub purpose_drift: NonNegative,
-    /// Share of the gap between the organisation's and the proposer's position that work of the reference cost closes, 0 to 1.
-    /// Default: 8%, assumed.
+    /// Share of the gap between the organisation's and the proposer's position that work of the
+    /// reference cost closes, 0 to 1. Default: 8%, assumed.
     pub step_share: Ratio,
-    /// Noise in each step of the organisation's position: standard deviation per axis. Default: 0.03, assumed.
+    /// Noise in each step of the organisation's position: standard deviation per axis. Default:
+    /// 0.03, assumed.
     pub step_noise: NonNegative,
 }
 
@@ -229,24 +250,30 @@ impl Default for Space<Vec<Number>> {
 }
 
 with_defaults! {
-    /// How proposals are valued and judged. Merit is measured in standard deviations of the merit of honest proposals.
+    /// How proposals are valued and judged. Merit is measured in standard deviations of the merit
+    /// of honest proposals.
     pub struct Value {
         /// Variance of merit that readers expect, above 0. Default: 1.
         pub prior_variance: Positive = Positive(1.0),
         /// Loss of merit per share of the cost that is diverted. Default: 3.25, assumed.
         pub diversion_loss: NonNegative = NonNegative(3.25),
-        /// Cost of work of size 1, in currency units, above 0. Default: the median cost over all streams, weighted by their
-        /// rates; in a comparison or a sweep, that of the first scenario.
+        /// Cost of work of size 1, in currency units, above 0. Default: the median cost over all
+        /// streams, weighted by their rates; in a comparison or a sweep, that of the first
+        /// scenario.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub reference_cost: Option<Positive> = None,
-        /// How fast trust adapts to the value of completed work, 0 to 1 per completion. Default: 5%, assumed.
+        /// How fast trust adapts to the value of completed work, 0 to 1 per completion. Default:
+        /// 5%, assumed.
         pub trust_rate: Ratio = Ratio::percent(5),
-        /// Factor by which an objection increases the attention that a proposal receives; 1 for no effect. Default: 2, assumed.
+        /// Factor by which an objection increases the attention that a proposal receives; 1 for no
+        /// effect. Default: 2, assumed.
         pub alarm: Positive = Positive(2.0),
-        /// Standard of proof: how clear a ground for objection must be to a judge, in units of merit. Default: 0.25, assumed.
+        /// Standard of proof: how clear a ground for objection must be to a judge, in units of
+        /// merit. Default: 0.25, assumed.
         pub proof: NonNegative = NonNegative(0.25),
-        /// Cost of the work of merit 1 that counts as a value of 1 in the results, in currency units, above 0. It changes no
-        /// run. A comparison or a sweep uses that of its first scenario. Default: `reference_cost`.
+        /// Cost of the work of merit 1 that counts as a value of 1 in the results, in currency
+        /// units, above 0. It changes no run. A comparison or a sweep uses that of its first
+        /// scenario. Default: `reference_cost`.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub unit: Option<Positive> = None,
     }
@@ -263,7 +290,8 @@ with_defaults! {
 }
 
 impl Value {
-    /// Cost of work of size 1, major units; a file without one is given one before anything reads it.
+    /// Cost of work of size 1, major units; a file without one is given one before anything reads
+    /// it.
     #[inline]
     pub fn size_one(&self) -> f64 {
         self.reference_cost.map_or(1.0, |cost| cost.0)

@@ -21,7 +21,8 @@ pub enum BenefitsFrom {
     Everything,
 }
 
-/// Makes the two tables that say what people are like. Both have the same keys for it, each absent where the archetype decides.
+/// Makes the two tables that say what people are like. Both have the same keys for it, each absent
+/// where the archetype decides.
 macro_rules! people {
     ({ $($own:tt)* } $($(#[$doc:meta])* $key:ident: $kind:ty,)*) => {
         /// A group of similar members.
@@ -83,42 +84,44 @@ people! {
         /// Bodies in which each member of the group has a seat. Default: none.
         #[serde(default)]
         pub seats: Vec<String>,
-        /// Whom members delegate to in votes that allow `delegation`; the first matching entry applies. Default: nobody.
+        /// Whom members delegate to in votes that allow `delegation`; the first matching entry
+        /// applies. Default: nobody.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         pub trusts: Vec<Trust<String>>,
-        /// A CSV, `.xlsx` or `.ods` file next to the scenario, with one row per member. Columns are `name`, `attention`,
-        /// `context`, `theta`, `pledge` and `tokens`, or common export headings such as `Balance`; an empty cell takes the
-        /// group's value.
+        /// A CSV, `.xlsx` or `.ods` file next to the scenario, with one row per member. Columns are
+        /// `name`, `attention`, `context`, `theta`, `pledge` and `tokens`, or common export
+        /// headings such as `Balance`; an empty cell takes the group's value.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub table: Option<String>,
-        /// Column headings of the `table`, as in `columns = { tokens = "Balance" }`; `"none"` ignores a column. Absent: columns
-        /// are recognised by their headings.
+        /// Column headings of the `table`, as in `columns = { tokens = "Balance" }`; `"none"`
+        /// ignores a column. Absent: columns are recognised by their headings.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub columns: Option<ColumnsFile>,
         /// The individual members, listed inline with the same fields as a `table`.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         pub members: Vec<MemberFile>,
-        /// Decimal places of one token (often 18), if the rows give balances in the token's smallest unit, as whole numbers of
-        /// any length. Absent: balances are in votes.
+        /// Decimal places of one token (often 18), if the rows give balances in the token's
+        /// smallest unit, as whole numbers of any length. Absent: balances are in votes.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub decimals: Option<u32>,
-        /// Whether the group is absent until a change brings it, with `joins` in `does`. Default: false.
+        /// Whether the group is absent until a change brings it, with `joins` in `does`. Default:
+        /// false.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         pub later: bool,
-        /// Rate at which newcomers join once the group is there, as a Poisson process: `"2 per month"`. With it, `count` may
-        /// be 0. Absent: nobody joins.
+        /// Rate at which newcomers join once the group is there, as a Poisson process:
+        /// `"2 per month"`. With it, `count` may be 0. Absent: nobody joins.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub joins: Option<Rate>,
-        /// Rate at which each member leaves for personal reasons, as in `"1 per 5 years"`; non-profits lose about 19 % of their
-        /// staff a year (SHRM 2016). Absent: no turnover.
+        /// Rate at which each member leaves for personal reasons, as in `"1 per 5 years"`;
+        /// non-profits lose about 19 % of their staff a year (SHRM 2016). Absent: no turnover.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub turnover: Option<Rate>,
-        /// Time after which a newcomer replaces a member who has left, unless a change sent that member away; filling a post takes
-        /// about 42 days (SHRM 2016). Absent: nobody is replaced.
+        /// Time after which a newcomer replaces a member who has left, unless a change sent that
+        /// member away; filling a post takes about 42 days (SHRM 2016). Absent: nobody is replaced.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub replaced_after: Option<Length>,
-        /// Value of what each member contributes in kind, in currency units. It counts as `contribution` in votes, and never as
-        /// money. Absent: none.
+        /// Value of what each member contributes in kind, in currency units. It counts as
+        /// `contribution` in votes, and never as money. Absent: none.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub in_kind: Option<Money>,
         /// Labour that each member lends to a cell. Absent: none.
@@ -128,62 +131,73 @@ people! {
         #[serde(skip_serializing_if = "Option::is_none")]
         pub dues: Option<Dues>,
     }
-    /// Number of proposals that a member reads, across all bodies: a number per day, a rate (`"1 item per week"`) or a
-    /// distribution. Default: the archetype's, assumed.
+    /// Number of proposals that a member reads, across all bodies: a number per day, a rate
+    /// (`"1 item per week"`) or a distribution. Default: the archetype's, assumed.
     attention: Attention,
-    /// Probability that a member takes part, 0 to 1. In a voting period or objection window it replaces `attention`, whatever
-    /// the length or the stakes; at a meeting it replaces `attendance`, unless the body is elected; and it applies to
-    /// elections. The proposer always takes part before a deadline. Absent: participation follows from `attention` and
+    /// Probability that a member takes part, 0 to 1. In a voting period or objection window it
+    /// replaces `attention`, whatever the length or the stakes; at a meeting it replaces
+    /// `attendance`, unless the body is elected; and it applies to elections. The proposer always
+    /// takes part before a deadline. Absent: participation follows from `attention` and
     /// `attendance`, and all vote in an election that is not held at a meeting.
     turnout: Ratio,
-    /// Whether `attention` applies to each open proposal separately instead of being shared among them. Default: false.
+    /// Whether `attention` applies to each open proposal separately instead of being shared among
+    /// them. Default: false.
     alone: bool,
-    /// How much a member knows about the subject of proposals, from 0 (nothing) to 1 (everything). Default: the archetype's,
-    /// assumed.
+    /// How much a member knows about the subject of proposals, from 0 (nothing) to 1 (everything).
+    /// Default: the archetype's, assumed.
     context: DistributionSpec,
-    /// How bad a proposal must look before a member objects, in standard deviations of merit. Default: the
-    /// archetype's, assumed.
+    /// How bad a proposal must look before a member objects, in standard deviations of merit.
+    /// Default: the archetype's, assumed.
     theta: DistributionSpec,
-    /// How far from zero a member's judgement must be before the member takes a side, in units of merit. Default: 0, assumed.
+    /// How far from zero a member's judgement must be before the member takes a side, in units of
+    /// merit. Default: 0, assumed.
     tolerance: NonNegative,
     /// Ambiguity aversion, no unit, from 0. Default: the archetype's, assumed.
     alpha: NonNegative,
     /// Aversion to a proposal's risk, no unit, from 0. Default: the archetype's, assumed.
     rho: NonNegative,
-    /// How much a member cares which direction the organisation takes, no unit, from 0. Default: the archetype's, assumed.
-    stake: NonNegative,
-    /// Private benefit that a proposal brings the member, in addition to its value for the purpose, in units of merit. Default:
+    /// How much a member cares which direction the organisation takes, no unit, from 0. Default:
     /// the archetype's, assumed.
+    stake: NonNegative,
+    /// Private benefit that a proposal brings the member, in addition to its value for the purpose,
+    /// in units of merit. Default: the archetype's, assumed.
     own_benefit: Number,
-    /// Whose proposals bring a member its `own_benefit`. Default: `everything` for a core team member, else `own_cell`.
+    /// Whose proposals bring a member its `own_benefit`. Default: `everything` for a core team
+    /// member, else `own_cell`.
     benefits_from: BenefitsFrom,
-    /// Mean of the members' preferred position on each axis, relative to the initial purpose; omitted axes are 0. Default: 0.
+    /// Mean of the members' preferred position on each axis, relative to the initial purpose;
+    /// omitted axes are 0. Default: 0.
     ideal: Vec<Number>,
     /// Standard deviation of the members' preferred position on each axis. Default: 0.25, assumed.
     ideal_spread: NonNegative,
-    /// Merit that a member expects of a proposal before reading it. Absent: the mean merit of submitted proposals.
+    /// Merit that a member expects of a proposal before reading it. Absent: the mean merit of
+    /// submitted proposals.
     trust: Number,
-    /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below this level, in units of merit.
-    /// Default: the archetype's, assumed.
+    /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below
+    /// this level, in units of merit. Default: the archetype's, assumed.
     exit_threshold: DistributionSpec,
-    /// How fast satisfaction adapts to outcomes, 0 to 1 per completed piece of work. Default: the archetype's, assumed.
+    /// How fast satisfaction adapts to outcomes, 0 to 1 per completed piece of work. Default: the
+    /// archetype's, assumed.
     omega: Ratio,
-    /// Level of satisfaction below which a member withholds the next instalment, in units of merit. Default: the mean exit
-    /// threshold plus 0.1, assumed.
+    /// Level of satisfaction below which a member withholds the next instalment, in units of merit.
+    /// Default: the mean exit threshold plus 0.1, assumed.
     renewal: Number,
     /// Money that each member pledges, in currency units. Default: 0.
     pledge: DistributionSpec,
     /// Instalments in which the pledge is paid. Absent: all of it at the start.
     tranches: Tranches,
-    /// Cell that has first call on the member's money, if `[exit]` has `charged = "earmarked"`. Absent: no earmark.
+    /// Cell that has first call on the member's money, if `[exit]` has `charged = "earmarked"`.
+    /// Absent: no earmark.
     earmark: String,
     /// Voting tokens that each member holds, in votes. Default: 0.
     tokens: DistributionSpec,
-    /// Private money that a member can stake in disputes and on objections, in currency units. Default: 0.
+    /// Private money that a member can stake in disputes and on objections, in currency units.
+    /// Default: 0.
     purse: NonNegative,
 }
 
-/// A delegation: a share of the group's members each delegate to a randomly drawn member of a group.
+/// A delegation: a share of the group's members each delegate to a randomly drawn member of a
+/// group.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "TrustFile")]
@@ -222,20 +236,22 @@ pub struct ColumnsFile {
 pub struct MemberFile {
     /// Name of the member, shown in traces.
     pub name: String,
-    /// Number of proposals that this member reads: a rate, or a number per day. Absent: the group's.
+    /// Number of proposals that this member reads: a rate, or a number per day. Absent: the
+    /// group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub attention: Option<Attention>,
     /// How much this member knows about the subject of proposals, 0 to 1. Absent: the group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub context: Option<Ratio>,
-    /// How bad a proposal must look before this member objects, in units of merit. Absent: the group's.
+    /// How bad a proposal must look before this member objects, in units of merit. Absent: the
+    /// group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub theta: Option<Number>,
     /// Money pledged, in currency units. Absent: the group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pledge: Option<NonNegative>,
-    /// Voting tokens, in votes or in the unit set by the group's `decimals`; write a very long number as a string. Absent: the
-    /// group's.
+    /// Voting tokens, in votes or in the unit set by the group's `decimals`; write a very long
+    /// number as a string. Absent: the group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tokens: Option<TokenAmount>,
     /// Where the row stands, if it comes from a table.
@@ -243,7 +259,8 @@ pub struct MemberFile {
     pub place: Option<Place>,
 }
 
-/// A funder keeps its next tranche a little before it would leave. Where the law has no mean, its median stands in.
+/// A funder keeps its next tranche a little before it would leave. Where the law has no mean, its
+/// median stands in.
 fn default_renewal_threshold(exit_threshold: DistributionSpec) -> Number {
     let (mean, _) = exit_threshold.0.moments();
     let middle = if mean.is_finite() { mean } else { exit_threshold.0.median() };

@@ -1,4 +1,5 @@
-//! File format of protest: the more stake protests, the longer decisions wait; with enough of it, it leaves.
+//! File format of protest: the more stake protests, the longer decisions wait; with enough of it,
+//! it leaves.
 
 use super::{default_days, default_percent};
 use crate::settings::with_defaults;
@@ -17,7 +18,8 @@ pub struct ProtestFile {
     /// Source of each seat's voting weight. Default: `tokens`.
     #[serde(default = "default_weight_basis")]
     pub weight: Basis,
-    /// A member starts to protest at this margin above the member's exit threshold, in units of merit. Default: 0.2, assumed.
+    /// A member starts to protest at this margin above the member's exit threshold, in units of
+    /// merit. Default: 0.2, assumed.
     #[serde(default = "default_margin")]
     pub margin: NonNegative,
     /// Share of the voting weight that must protest to delay decisions, 0 to 1. Default: 1%.
@@ -25,8 +27,8 @@ pub struct ProtestFile {
     #[serde(deserialize_with = "Threshold::read")]
     #[schemars(with = "Threshold")]
     pub first_seal: Ratio,
-    /// Share of the voting weight at which a protest ends in the protesters leaving (a rage quit), above `first_seal`. Default:
-    /// 10%.
+    /// Share of the voting weight at which a protest ends in the protesters leaving (a rage quit),
+    /// above `first_seal`. Default: 10%.
     #[serde(default = "default_percent::<10>")]
     #[serde(deserialize_with = "Threshold::read")]
     #[schemars(with = "Threshold")]
@@ -43,8 +45,8 @@ pub struct ProtestFile {
     /// Time for which a protest must have subsided before it ends. Default: 3 days.
     #[serde(default = "default_days::<3>")]
     pub deactivation: Length,
-    /// Period after a protest in which earlier decisions are carried out and no new proposals are submitted. Default: 1 day;
-    /// Lido's is 5 hours.
+    /// Period after a protest in which earlier decisions are carried out and no new proposals are
+    /// submitted. Default: 1 day; Lido's is 5 hours.
     #[serde(default = "default_days::<1>")]
     pub cooldown: Length,
     /// How long a rage quit takes. Default: 30 days, assumed.
@@ -60,7 +62,8 @@ with_defaults! {
     pub struct WithdrawalFile {
         /// Base waiting time, before any increase. Default: 60 days.
         pub shortest: Length = Length::days(60),
-        /// Increase in the waiting time for each consecutive rage quit, including the first. Default: 15 days.
+        /// Increase in the waiting time for each consecutive rage quit, including the first.
+        /// Default: 15 days.
         pub grows: Length = Length::days(15),
         /// Maximum waiting time. Default: 180 days.
         pub longest: Length = Length::days(180),

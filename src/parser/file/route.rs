@@ -16,30 +16,32 @@ pub struct DecisionFile {
     /// Bodies and cells whose members may submit this kind of proposal. Absent: all members may.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub brought_by: Vec<String>,
-    /// Maximum number of open proposals per member on this route, from 1; further proposals wait. Absent: any number.
+    /// Maximum number of open proposals per member on this route, from 1; further proposals wait.
+    /// Absent: any number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub open_at_most: Option<u32>,
-    /// Time that a member must wait to propose again after a proposal was stopped, above 0. Absent: no wait.
+    /// Time that a member must wait to propose again after a proposal was stopped, above 0. Absent:
+    /// no wait.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub again_after: Option<Length>,
-    /// Submission windows: a proposal enters the route only at these times of the year, and otherwise waits for the next window.
-    /// Absent: at any time.
+    /// Submission windows: a proposal enters the route only at these times of the year, and
+    /// otherwise waits for the next window. Absent: at any time.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub windows: Option<WindowsFile>,
-    /// Tokens that must back a proposal both when it is submitted and when it is carried out; any holder of that many tokens can
-    /// sponsor an honest proposal. Absent: none.
+    /// Tokens that must back a proposal both when it is submitted and when it is carried out; any
+    /// holder of that many tokens can sponsor an honest proposal. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub holding: Option<Weight>,
-    /// Whether a member whose theft is discovered is barred from proposing; that member's pending proposals become void.
-    /// Default: false.
+    /// Whether a member whose theft is discovered is barred from proposing; that member's pending
+    /// proposals become void. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub bars_thieves: bool,
-    /// Whether this kind of decision can pay out money; if `false`, nothing can be stolen through it. Absent: it can,
-    /// unless only amendments, sanctions or removals use it.
+    /// Whether this kind of decision can pay out money; if `false`, nothing can be stolen through
+    /// it. Absent: it can, unless only amendments, sanctions or removals use it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub moves_money: Option<bool>,
-    /// The most that this kind of decision can commit. A proposal above `request` is rejected when it is submitted; one that
-    /// would exceed a total ends unfunded. Absent: no limit.
+    /// The most that this kind of decision can commit. A proposal above `request` is rejected when
+    /// it is submitted; one that would exceed a total ends unfunded. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<Limit>,
     /// Whether this kind of decision can spend the treasury's `reserve`. Default: false.
@@ -48,15 +50,17 @@ pub struct DecisionFile {
     /// Payment in instalments. Absent: all at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub instalments: Option<Instalments>,
-    /// Emergencies, which do not wait for a submission window and may skip stages. Absent: there are none.
+    /// Emergencies, which do not wait for a submission window and may skip stages. Absent: there
+    /// are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub urgent: Option<UrgentFile>,
-    /// The stages of this kind of decision. A proposal goes through every stage that applies to it, in order, and is accepted
-    /// once it has passed them all.
+    /// The stages of this kind of decision. A proposal goes through every stage that applies to it,
+    /// in order, and is accepted once it has passed them all.
     pub route: Vec<StageFile>,
 }
 
-/// The emergencies among the proposals of a kind. No motion and no proposal of the adversary counts as one.
+/// The emergencies among the proposals of a kind. No motion and no proposal of the adversary counts
+/// as one.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct UrgentFile {
@@ -69,7 +73,8 @@ pub struct UrgentFile {
 
 macro_rules! stages {
     ($($(#[$doc:meta])* $key:ident: $rule:ident,)*) => {
-        /// One stage of a route: exactly one decision rule, the body that applies it, and what follows each outcome.
+        /// One stage of a route: exactly one decision rule, the body that applies it, and what
+        /// follows each outcome.
         #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
         #[serde(deny_unknown_fields)]
         pub struct StageFile {
@@ -82,8 +87,9 @@ macro_rules! stages {
             /// `escalated`: the stage is entered only by escalation, and is otherwise skipped.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub only: Option<OnlyFile>,
-            /// Makes the stage a choice: the share of proposals that are taken to it, 0 to 1; the others skip it. With
-            /// `on_pass = "accept"` it is an alternative to the stages after it. Absent: it cannot be skipped.
+            /// Makes the stage a choice: the share of proposals that are taken to it, 0 to 1; the
+            /// others skip it. With `on_pass = "accept"` it is an alternative to the stages after
+            /// it. Absent: it cannot be skipped.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub optional: Option<Ratio>,
             $(
@@ -91,43 +97,46 @@ macro_rules! stages {
                 #[serde(skip_serializing_if = "Option::is_none")]
                 pub $key: Option<<rules::$rule as Resolve>::Written>,
             )*
-            /// When ballots are cast: `meeting` for the body's meetings only, `any_day` for as soon as a member has read the
-            /// proposal. Absent: at meetings in a `consent`, a `council` or a `vote` without a `period` if the body meets, else
-            /// on any day.
+            /// When ballots are cast: `meeting` for the body's meetings only, `any_day` for as soon
+            /// as a member has read the proposal. Absent: at meetings in a `consent`, a `council`
+            /// or a `vote` without a `period` if the body meets, else on any day.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub at: Option<AtFile>,
-            /// Share of the seats that must attend a meeting for it to take up this stage, 0 to 1, instead of the body's
-            /// `meets.quorum`, also when it is reconvened. Absent: the quorum of the meeting.
+            /// Share of the seats that must attend a meeting for it to take up this stage, 0 to 1,
+            /// instead of the body's `meets.quorum`, also when it is reconvened. Absent: the quorum
+            /// of the meeting.
             #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
             #[schemars(with = "Option<Threshold>")]
             pub meeting_quorum: Option<Ratio>,
-            /// Who is excluded from this stage: the `proposer`, all `beneficiaries`, a group as in `{ group = "host" }`, or a
-            /// list of these. Absent: nobody.
+            /// Who is excluded from this stage: the `proposer`, all `beneficiaries`, a group as in
+            /// `{ group = "host" }`, or a list of these. Absent: nobody.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub recuse: Option<RecusalsFile>,
-            /// Maximum number of proposals in the stage at once, from 1; others of the same kind queue in order. Absent: any
-            /// number.
+            /// Maximum number of proposals in the stage at once, from 1; others of the same kind
+            /// queue in order. Absent: any number.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub at_a_time: Option<u32>,
-            /// Admits one proposal per period of this length, above 0, starting with the period after its arrival (Moloch's
-            /// pipeline). Absent: all enter at once.
+            /// Admits one proposal per period of this length, above 0, starting with the period
+            /// after its arrival (Moloch's pipeline). Absent: all enter at once.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub one_per: Option<Length>,
-            /// A proposal that is still undecided after this time in the stage lapses, above 0. Absent: never.
+            /// A proposal that is still undecided after this time in the stage lapses, above 0.
+            /// Absent: never.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub lapses_after: Option<Length>,
-            /// Time needed to judge an objection. Absent: until the judges' next meeting, or the scenario's `judging` if they do
-            /// not meet.
+            /// Time needed to judge an objection. Absent: until the judges' next meeting, or the
+            /// scenario's `judging` if they do not meet.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub judging: Option<Length>,
             /// What happens when a proposal passes the stage. Default: `continue`.
             #[serde(default = "default_on_pass")]
             pub on_pass: NextFile,
-            /// What happens when a proposal is blocked: voted down, vetoed or stopped by objections. Default: `reject`.
+            /// What happens when a proposal is blocked: voted down, vetoed or stopped by
+            /// objections. Default: `reject`.
             #[serde(default = "default_on_stop")]
             pub on_block: NextFile,
-            /// What happens when a proposal lapses: nobody blocked it, but a quorum was missed or time ran out. Default:
-            /// `reject`.
+            /// What happens when a proposal lapses: nobody blocked it, but a quorum was missed or
+            /// time ran out. Default: `reject`.
             #[serde(default = "default_on_stop")]
             pub on_lapse: NextFile,
         }
@@ -200,7 +209,8 @@ pub enum RecuseFile {
     Proposer,
     /// The proposer, and every member to whom the proposal brings an `own_benefit` above 0.
     Beneficiaries,
-    /// All members of this group, such as the employees of one company. They judge no objections in the stage either.
+    /// All members of this group, such as the employees of one company. They judge no objections in
+    /// the stage either.
     Group(String),
 }
 
@@ -230,16 +240,21 @@ impl<'de> Deserialize<'de> for RecusalsFile {
         impl<'de> Visitor<'de> for OneOrSeveral {
             type Value = RecusalsFile;
             fn expecting(&self, f: &mut std::fmt::Formatter) -> std::fmt::Result {
-                f.write_str("`proposer`, `beneficiaries`, `{ group = \"NAME\" }` or a list of these")
+                f.write_str(
+                    "`proposer`, `beneficiaries`, `{ group = \"NAME\" }` or a list of these",
+                )
             }
             fn visit_str<E: de::Error>(self, word: &str) -> Result<RecusalsFile, E> {
-                RecuseFile::deserialize(de::value::StrDeserializer::new(word)).map(RecusalsFile::One)
+                RecuseFile::deserialize(de::value::StrDeserializer::new(word))
+                    .map(RecusalsFile::One)
             }
             fn visit_map<A: de::MapAccess<'de>>(self, table: A) -> Result<RecusalsFile, A::Error> {
-                RecuseFile::deserialize(de::value::MapAccessDeserializer::new(table)).map(RecusalsFile::One)
+                RecuseFile::deserialize(de::value::MapAccessDeserializer::new(table))
+                    .map(RecusalsFile::One)
             }
             fn visit_seq<A: de::SeqAccess<'de>>(self, list: A) -> Result<RecusalsFile, A::Error> {
-                Vec::deserialize(de::value::SeqAccessDeserializer::new(list)).map(RecusalsFile::Several)
+                Vec::deserialize(de::value::SeqAccessDeserializer::new(list))
+                    .map(RecusalsFile::Several)
             }
         }
         from.deserialize_any(OneOrSeveral)
@@ -262,8 +277,8 @@ pub enum NextFile {
         at_most: u8,
         /// How long a revision takes.
         takes: Length,
-        /// How long the last revision takes, for a pause before the final attempt (as in Optimism after the third veto). Absent:
-        /// as long as the others.
+        /// How long the last revision takes, for a pause before the final attempt (as in Optimism
+        /// after the third veto). Absent: as long as the others.
         #[serde(skip_serializing_if = "Option::is_none")]
         last: Option<Length>,
     },

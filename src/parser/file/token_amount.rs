@@ -1,7 +1,7 @@
 //! A member's token holding: an exact number of any length.
 //!
-//! Registers of tokens count in the smallest unit, often the 10^18th part of one, which no float and no integer of the file format
-//! holds. Such a number is written as a text.
+//! Registers of tokens count in the smallest unit, often the 10^18th part of one, which no float
+//! and no integer of the file format holds. Such a number is written as a text.
 
 use crate::ambiguous_numbers::{has_two_meanings, unambiguous_form};
 use num_bigint::BigUint;
@@ -31,8 +31,9 @@ impl TokenAmount {
         let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
         let fraction = fraction.trim_end_matches('0');
         let digits = [whole, fraction].concat();
-        let sound =
-            !whole.is_empty() && digits.len() <= TokenAmount::MAX_DIGITS && digits.bytes().all(|byte| byte.is_ascii_digit());
+        let sound = !whole.is_empty()
+            && digits.len() <= TokenAmount::MAX_DIGITS
+            && digits.bytes().all(|byte| byte.is_ascii_digit());
         let digits = sound.then(|| digits.parse().ok()).flatten()?;
         Some(TokenAmount { digits, places: u32::try_from(fraction.len()).ok()? })
     }
@@ -75,7 +76,8 @@ impl fmt::Display for TokenAmount {
 }
 
 fn parse_amount<E: Error>(text: &str) -> Result<TokenAmount, E> {
-    TokenAmount::parse(text).ok_or_else(|| E::custom(format!("expected {}, found {text}", TokenAmount::EXPECTED)))
+    TokenAmount::parse(text)
+        .ok_or_else(|| E::custom(format!("expected {}, found {text}", TokenAmount::EXPECTED)))
 }
 
 impl<'de> Deserialize<'de> for TokenAmount {
@@ -95,7 +97,9 @@ impl<'de> Deserialize<'de> for TokenAmount {
             /// The file format ends at 64 bits.
             fn visit_i128<E: Error>(self, number: i128) -> Result<TokenAmount, E> {
                 let hint = format!("write so long a number as a text: `\"{number}\"`");
-                Err(E::custom(format!("expected a number of at most 18 digits, found {number}\n{hint}")))
+                Err(E::custom(format!(
+                    "expected a number of at most 18 digits, found {number}\n{hint}"
+                )))
             }
             fn visit_f64<E: Error>(self, number: f64) -> Result<TokenAmount, E> {
                 parse_amount(&number.to_string())
@@ -103,7 +107,10 @@ impl<'de> Deserialize<'de> for TokenAmount {
             fn visit_str<E: Error>(self, text: &str) -> Result<TokenAmount, E> {
                 match unambiguous_form(text) {
                     Some(hint) if has_two_meanings(text) || TokenAmount::parse(text).is_none() => {
-                        Err(E::custom(format!("expected {}, found `{text}`\n{hint}", TokenAmount::EXPECTED)))
+                        Err(E::custom(format!(
+                            "expected {}, found `{text}`\n{hint}",
+                            TokenAmount::EXPECTED
+                        )))
                     }
                     _ => parse_amount(text),
                 }
@@ -121,7 +128,9 @@ impl Serialize for TokenAmount {
             return serializer.serialize_i64(whole);
         }
         match text.parse::<f64>() {
-            Ok(number) if !self.is_whole() && number.to_string() == text => serializer.serialize_f64(number),
+            Ok(number) if !self.is_whole() && number.to_string() == text => {
+                serializer.serialize_f64(number)
+            }
             _ => serializer.serialize_str(&text),
         }
     }
@@ -150,10 +159,18 @@ mod tests {
             ("0.50", "0.5", "500000"),
             ("0.0000019", "0.0000019", "1"),
             ("1_000", "1000", "1000000000"),
-            ("3500000000000000000000000000", "3500000000000000000000000000", "3500000000000000000000000000000000"),
+            (
+                "3500000000000000000000000000",
+                "3500000000000000000000000000",
+                "3500000000000000000000000000000000",
+            ),
         ] {
             let held = TokenAmount::parse(text).expect("it is a number");
-            assert_eq!((held.to_string().as_str(), held.in_parts(6).to_string().as_str()), (kept, millionths), "{text}");
+            assert_eq!(
+                (held.to_string().as_str(), held.in_parts(6).to_string().as_str()),
+                (kept, millionths),
+                "{text}"
+            );
         }
         for text in ["", "-1", "x", ".5", "1e5", &"9".repeat(61)] {
             assert_eq!(TokenAmount::parse(text), None, "{text}");

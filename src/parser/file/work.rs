@@ -18,61 +18,72 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BodyFile {
-    /// Type of body. No rule depends on it, but a `top_level_cell` defers to funders, and in a `community` an accusation has no
-    /// lasting effect on a proposer.
+    /// Type of body. No rule depends on it, but a `top_level_cell` defers to funders, and in a
+    /// `community` an accusation has no lasting effect on a proposer.
     pub kind: BodyKind,
     /// The body's meeting schedule. Absent: it holds no meetings.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meets: Option<MeetsFile>,
-    /// How the body's votes are divided among the groups that sit in it. Absent: every seat counts by itself.
+    /// How the body's votes are divided among the groups that sit in it. Absent: every seat counts
+    /// by itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub federation: Option<Federation<ByName<Ratio>>>,
-    /// Sortition: a panel is drawn at random from the body's members for each proposal. Absent: all members sit.
+    /// Sortition: a panel is drawn at random from the body's members for each proposal. Absent: all
+    /// members sit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub drawn: Option<DrawnFile>,
-    /// Elections that determine which of the body's members hold a seat. Absent: all members hold one.
+    /// Elections that determine which of the body's members hold a seat. Absent: all members hold
+    /// one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub elected: Option<Election<String, Length, ProposedFile>>,
-    /// Time for which a newcomer can neither vote nor propose in this body; OASIS committees have 60 days. Absent: none.
+    /// Time for which a newcomer can neither vote nor propose in this body; OASIS committees have
+    /// 60 days. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub votes_after: Option<Length>,
-    /// Groups whose members hold a seat in an elected body without election, in addition to its elected `seats`. Default: none.
+    /// Groups whose members hold a seat in an elected body without election, in addition to its
+    /// elected `seats`. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ex_officio: Vec<String>,
-    /// How one member is removed from the body: a motion is brought when a theft by that member is discovered, and on
-    /// `complaints`. A removed member stays in the organisation, but cannot return to this body, unless `bars_for` is set.
-    /// Absent: no removal.
+    /// How one member is removed from the body: a motion is brought when a theft by that member is
+    /// discovered, and on `complaints`. A removed member stays in the organisation, but cannot
+    /// return to this body, unless `bars_for` is set. Absent: no removal.
     #[serde(default, with = "super::removal", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<super::removal::RemovalFile>")]
     pub removal: Option<ProposedFile>,
-    /// Complaints against the holder of a seat, each of which leads to a motion for `removal`. Absent: only a theft does.
+    /// Complaints against the holder of a seat, each of which leads to a motion for `removal`.
+    /// Absent: only a theft does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub complaints: Option<crate::settings::Complaints>,
-    /// Bodies, declared earlier, in one of which a member must hold a seat to hold one here, as for officers chosen from the
-    /// directors or a committee of office holders. Default: none is required.
+    /// Bodies, declared earlier, in one of which a member must hold a seat to hold one here, as for
+    /// officers chosen from the directors or a committee of office holders. Default: none is
+    /// required.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub among: Vec<String>,
-    /// Most terms in a row, from 1, that a member serves in all the elected bodies of `among` together, for a body without
-    /// elections of its own. A term that lies within another counts once. Absent: any number.
+    /// Most terms in a row, from 1, that a member serves in all the elected bodies of `among`
+    /// together, for a body without elections of its own. A term that lies within another counts
+    /// once. Absent: any number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms: Option<u32>,
-    /// Time from the end of the last term that `terms` allows until a member may stand again, above 0. Absent: one term.
+    /// Time from the end of the last term that `terms` allows until a member may stand again,
+    /// above 0. Absent: one term.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub returns_after: Option<Length>,
-    /// Elected bodies in which a member may hold only so many seats at once, this body included. Absent: no limit.
+    /// Elected bodies in which a member may hold only so many seats at once, this body included.
+    /// Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub incompatible: Option<crate::settings::Incompatibility<String>>,
-    /// Body whose members stand in while nobody can act in this one, because of a vacancy, a suspension or a recusal. The deputy
-    /// also has the office's casting vote whenever its holder takes no side. Absent: none.
+    /// Body whose members stand in while nobody can act in this one, because of a vacancy, a
+    /// suspension or a recusal. The deputy also has the office's casting vote whenever its holder
+    /// takes no side. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub deputy: Option<String>,
-    /// When members become inactive: they cannot vote or propose, and do not count towards a quorum. Attending a meeting makes
-    /// them active again. Absent: never.
+    /// When members become inactive: they cannot vote or propose, and do not count towards a
+    /// quorum. Attending a meeting makes them active again. Absent: never.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub inactive: Option<crate::settings::Inactivity>,
-    /// The most that the body may approve. It also covers what goes on without the body's approval, as after a missed quorum.
-    /// It applies unless another body votes for the proposal or consents to it later; a proposal above it ends unfunded.
-    /// Absent: no limit.
+    /// The most that the body may approve. It also covers what goes on without the body's approval,
+    /// as after a missed quorum. It applies unless another body votes for the proposal or consents
+    /// to it later; a proposal above it ends unfunded. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<Limit>,
     /// All the money that the body's own proposals can spend. Absent: they draw on the common pool.
@@ -103,7 +114,8 @@ pub struct CellFile {
     /// The work that the cell proposes. Absent: it proposes none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub work: Option<WorkFile>,
-    /// Meeting schedule of the cell's own body. Absent: it holds no meetings, and its members are always available.
+    /// Meeting schedule of the cell's own body. Absent: it holds no meetings, and its members are
+    /// always available.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meets: Option<MeetsFile>,
     /// Money per member and day of work, in currency units, above 0. Default: 150, assumed.
@@ -112,36 +124,39 @@ pub struct CellFile {
     /// Productivity: person-days of work completed per member per day, above 0. Default: 1.
     #[serde(default = "default_skill")]
     pub skill: Positive,
-    /// Random walk of the cell's position: standard deviation per axis and square root of a day. Default: 0.03, assumed.
+    /// Random walk of the cell's position: standard deviation per axis and square root of a day.
+    /// Default: 0.03, assumed.
     #[serde(default = "default_drift")]
     pub drift: NonNegative,
-    /// Share of its distance from the purpose that the cell moves back whenever an outsider has a say on its work, 0 to 1.
-    /// Default: 15%, assumed.
+    /// Share of its distance from the purpose that the cell moves back whenever an outsider has a
+    /// say on its work, 0 to 1. Default: 15%, assumed.
     #[serde(default = "default_percent::<15>")]
     pub pull_back: Ratio,
-    /// Money set aside for proposals that the cell decides alone. It is no limit: what it cannot cover is paid from the common
-    /// pool. Absent: none.
+    /// Money set aside for proposals that the cell decides alone. It is no limit: what it cannot
+    /// cover is paid from the common pool. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<Budget>,
-    /// The most that the cell may commit to its work and to the purchases that it proposes, whoever approves them.
-    /// Absent: no limit.
+    /// The most that the cell may commit to its work and to the purchases that it proposes, whoever
+    /// approves them. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<Limit>,
     /// All the money that the cell's work can spend. Absent: it draws on the common pool.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wallet: Option<Wallet>,
-    /// Whether the cell is absent until a change brings it, with `joins` or `splits` in `does`. Default: false.
+    /// Whether the cell is absent until a change brings it, with `joins` or `splits` in `does`.
+    /// Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub later: bool,
-    /// Rate at which newcomers join once the cell is there, as a Poisson process: `"2 per month"`. Absent: nobody joins.
+    /// Rate at which newcomers join once the cell is there, as a Poisson process: `"2 per month"`.
+    /// Absent: nobody joins.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub joins: Option<Rate>,
-    /// Rate at which each member leaves for personal reasons, as in `"1 per 5 years"`; non-profits lose about 19 % of their
-    /// staff a year (SHRM 2016). Absent: no turnover.
+    /// Rate at which each member leaves for personal reasons, as in `"1 per 5 years"`; non-profits
+    /// lose about 19 % of their staff a year (SHRM 2016). Absent: no turnover.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub turnover: Option<Rate>,
-    /// Time after which a newcomer replaces a member who has left, unless a change sent that member away; filling a post takes
-    /// about 42 days (SHRM 2016). Absent: nobody is replaced.
+    /// Time after which a newcomer replaces a member who has left, unless a change sent that member
+    /// away; filling a post takes about 42 days (SHRM 2016). Absent: nobody is replaced.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaced_after: Option<Length>,
     /// Factors that change the cell's motivation.
@@ -153,15 +168,17 @@ pub struct CellFile {
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WorkFile {
-    /// Rate at which ideas for proposals arise, as a Poisson process: `"2 per month"`, or a number per day.
+    /// Rate at which ideas for proposals arise, as a Poisson process: `"2 per month"`, or a number
+    /// per day.
     pub arrivals: Rate,
     /// Cost of a proposal, in currency units.
     pub size: DistributionSpec,
     /// Kind of decision under which the proposals are submitted. Default: `operational`.
     #[serde(default = "default_decision_kind")]
     pub kind: String,
-    /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation 1, assumed: about a third of
-    /// the ideas then do harm, and a fifth of what a selective proposer submits.
+    /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation
+    /// 1, assumed: about a third of the ideas then do harm, and a fifth of what a selective
+    /// proposer submits.
     #[serde(default = "default_merit")]
     pub merit: DistributionSpec,
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
@@ -170,8 +187,8 @@ pub struct WorkFile {
     /// Whether a proposer withholds ideas that the proposer judges to be bad. Default: true.
     #[serde(default = "default_selective")]
     pub selective: bool,
-    /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of this stream were accepted.
-    /// Default: false.
+    /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of
+    /// this stream were accepted. Default: false.
     #[serde(default)]
     pub anticipates: bool,
 }
@@ -187,20 +204,23 @@ pub struct ProposalsFile {
     /// What the cost of an accepted proposal is spent on. Default: `nothing`.
     #[serde(default)]
     pub pays: Pays,
-    /// Rate at which ideas for proposals arise, as a Poisson process: `"2 per month"`, or a number per day. Absent: they follow
-    /// `months`.
+    /// Rate at which ideas for proposals arise, as a Poisson process: `"2 per month"`, or a number
+    /// per day. Absent: they follow `months`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub arrivals: Option<Rate>,
-    /// Calendar months with exactly one proposal each, in place of `arrivals`, such as `["January"]` for a yearly budget; see
-    /// `starts_on`. The proposer does not withhold it, whatever `selective` says. Absent: they follow `arrivals`.
+    /// Calendar months with exactly one proposal each, in place of `arrivals`, such as
+    /// `["January"]` for a yearly budget; see `starts_on`. The proposer does not withhold it,
+    /// whatever `selective` says. Absent: they follow `arrivals`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub months: Option<Vec<String>>,
-    /// Day of those `months` on which the proposal is submitted, 1 to 31; a shorter month uses its last day. Absent: the 1st.
+    /// Day of those `months` on which the proposal is submitted, 1 to 31; a shorter month uses its
+    /// last day. Absent: the 1st.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub day: Option<u32>,
     /// Cost of a proposal, in currency units.
     pub size: DistributionSpec,
-    /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation 1, assumed.
+    /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation
+    /// 1, assumed.
     #[serde(default = "default_merit")]
     pub merit: DistributionSpec,
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
@@ -209,24 +229,27 @@ pub struct ProposalsFile {
     /// Whether a proposer withholds ideas that the proposer judges to be bad. Default: true.
     #[serde(default = "default_selective")]
     pub selective: bool,
-    /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of this stream were accepted.
-    /// Default: false.
+    /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of
+    /// this stream were accepted. Default: false.
     #[serde(default)]
     pub anticipates: bool,
-    /// Body from which each executed proposal expels one member: the remaining member, other than the proposer, whose preferred
-    /// position is farthest from the organisation's. That member is paid a share of the uncommitted money at once (Moloch's
-    /// guild kick). Absent: nobody is expelled.
+    /// Body from which each executed proposal expels one member: the remaining member, other than
+    /// the proposer, whose preferred position is farthest from the organisation's. That member is
+    /// paid a share of the uncommitted money at once (Moloch's guild kick). Absent: nobody is
+    /// expelled.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expels: Option<String>,
-    /// Group or cell that one newcomer joins on the morning after each executed proposal: the proposals are applications for
-    /// membership, and `merit` is the applicant's. Absent: nobody is admitted.
+    /// Group or cell that one newcomer joins on the morning after each executed proposal: the
+    /// proposals are applications for membership, and `merit` is the applicant's. Absent: nobody is
+    /// admitted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admits: Option<String>,
-    /// Body or cell into whose `wallet` the cost of each accepted proposal is moved from the common pool. Absent: none.
+    /// Body or cell into whose `wallet` the cost of each accepted proposal is moved from the common
+    /// pool. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refills: Option<String>,
-    /// Cell that does the work of each proposal, and is its `own_cell`. Nothing is proposed while that cell has no members. Absent:
-    /// no work is needed.
+    /// Cell that does the work of each proposal, and is its `own_cell`. Nothing is proposed while
+    /// that cell has no members. Absent: no work is needed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub done_by: Option<String>,
 }
@@ -234,19 +257,22 @@ pub struct ProposalsFile {
 impl ProposalsFile {
     /// Returns the mean number of ideas a day.
     pub fn per_day(&self) -> f64 {
-        self.arrivals.map_or_else(|| self.months.as_ref().map_or(0, Vec::len) as f64 / 365.0, Rate::per_day)
+        self.arrivals
+            .map_or_else(|| self.months.as_ref().map_or(0, Vec::len) as f64 / 365.0, Rate::per_day)
     }
 }
 
 with_defaults! {
     /// A cell's motivation M, kept within 0.1 to 1.5, changes daily by
-    /// `M += rate (base + autonomy A - interference I - waiting W - M)`, where A, I and W are shares.
+    /// `M += rate (base + autonomy A - interference I - waiting W - M)`, where A, I and W are
+    /// shares.
     pub struct Motivation {
         /// Level of motivation without any of the three effects. Default: 0.8, assumed.
         pub base: NonNegative = NonNegative(0.8),
         /// Effect of the share of decisions taken in the cell itself. Default: 0.3, assumed.
         pub autonomy: NonNegative = NonNegative(0.3),
-        /// Effect of the share of the cell's remaining decisions that were overruled. Default: 0.6, assumed.
+        /// Effect of the share of the cell's remaining decisions that were overruled. Default: 0.6,
+        /// assumed.
         pub interference: NonNegative = NonNegative(0.6),
         /// Effect of the share of work that waits for approval. Default: 0.4, assumed.
         pub waiting: NonNegative = NonNegative(0.4),

@@ -10,17 +10,21 @@ use std::path::Path;
 /// Bytes at the start of a file that show whether it is a workbook, which has a limit of its own.
 const SIGNATURE_BYTES: u64 = 4;
 
-/// Tables of a TOML file, inline ones included. Each takes up to 2 kB once it is parsed, however short its text.
+/// Tables of a TOML file, inline ones included. Each takes up to 2 kB once it is parsed, however
+/// short its text.
 const MAX_TOML_TABLES: usize = 100_000;
 
 impl Limit {
-    /// Returns the limit of the scenario or experiment at `path`, which is higher if Folkmoot wrote it into an output folder.
+    /// Returns the limit of the scenario or experiment at `path`, which is higher if Folkmoot wrote
+    /// it into an output folder.
     pub fn of_toml(path: &Path) -> Limit {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        let beside = |list: &str| Limit::SMALL.read_text(&path.with_file_name(list)).unwrap_or_default();
+        let beside =
+            |list: &str| Limit::SMALL.read_text(&path.with_file_name(list)).unwrap_or_default();
         let is_copy = ["scenario.toml", "experiment.toml"].contains(&name.as_ref())
             && beside("manifest.json").contains("\"scenario_hash\"");
-        let is_stored = is_copy || beside(".written").lines().any(|line| line.rsplit([' ', '/']).next() == Some(&name));
+        let is_stored = is_copy
+            || beside(".written").lines().any(|line| line.rsplit([' ', '/']).next() == Some(&name));
         if is_stored { Limit::STORED } else { Limit::TOML }
     }
 
@@ -41,7 +45,11 @@ impl Limit {
         }
         bytes.reserve_exact((size as usize).saturating_sub(bytes.len()));
         file.read_to_end(&mut bytes)?;
-        if bytes.len() as u64 > max { Err(too_large(self.exceeded_by("a longer one".to_owned()))) } else { Ok(bytes) }
+        if bytes.len() as u64 > max {
+            Err(too_large(self.exceeded_by("a longer one".to_owned())))
+        } else {
+            Ok(bytes)
+        }
     }
 
     /// Reads a file as UTF-8 text.
@@ -49,7 +57,8 @@ impl Limit {
     /// # Errors
     /// As [`Limit::read`], and when the file is not UTF-8.
     pub fn read_text(self, path: &Path) -> io::Result<String> {
-        String::from_utf8(self.read(path)?).map_err(|error| io::Error::new(ErrorKind::InvalidData, error.utf8_error()))
+        String::from_utf8(self.read(path)?)
+            .map_err(|error| io::Error::new(ErrorKind::InvalidData, error.utf8_error()))
     }
 }
 
@@ -62,22 +71,33 @@ pub fn read_toml(path: &Path) -> io::Result<String> {
     let bytes = interrupted::read_whole(&[path], || limit.read(path))??;
     let (text, _) = decode(bytes).map_err(|found| io::Error::new(ErrorKind::InvalidData, found))?;
     // A stored scenario has a table for each member.
-    let max = MAX_TOML_TABLES + if limit.megabytes == Limit::STORED.megabytes { MAX_ROWS } else { 0 };
+    let max =
+        MAX_TOML_TABLES + if limit.megabytes == Limit::STORED.megabytes { MAX_ROWS } else { 0 };
     match estimate_table_count(&text) {
         found if found > max => {
             let (expected, found) = (format!("at most {max} tables"), format!("about {found}"));
-            Err(io::Error::new(ErrorKind::FileTooLarge, TooLarge { expected, found, hint: limit.hint }))
+            Err(io::Error::new(
+                ErrorKind::FileTooLarge,
+                TooLarge { expected, found, hint: limit.hint },
+            ))
         }
         _ => Ok(text),
     }
 }
 
-/// Estimates the tables of a TOML text without parsing it: braces, headers, and the dots of keys and headers.
+/// Estimates the tables of a TOML text without parsing it: braces, headers, and the dots of keys
+/// and headers.
 fn estimate_table_count(text: &str) -> usize {
     let dots = |text: &str| text.matches('.').count();
-    let in_keys = text.rsplit('=').skip(1).map(|before| dots(before.rsplit(['{', ',', '\n']).next().unwrap_or_default()));
-    let headers = text.lines().filter(|line| line.trim_start().starts_with('[') && !line.contains(','));
-    text.matches('{').count() + in_keys.sum::<usize>() + headers.map(|line| 1 + dots(line)).sum::<usize>()
+    let in_keys = text
+        .rsplit('=')
+        .skip(1)
+        .map(|before| dots(before.rsplit(['{', ',', '\n']).next().unwrap_or_default()));
+    let headers =
+        text.lines().filter(|line| line.trim_start().starts_with('[') && !line.contains(','));
+    text.matches('{').count()
+        + in_keys.sum::<usize>()
+        + headers.map(|line| 1 + dots(line)).sum::<usize>()
 }
 
 /// The problem of a file that cannot be read.
@@ -89,16 +109,18 @@ pub fn unreadable(shown: &str, error: &io::Error) -> Problem {
         return Problem::of_file(shown, interrupted.to_string()).hint(Interrupted::HINT);
     }
     match error.kind() {
-        ErrorKind::NotFound => Problem::of_file(shown, "expected a file, found nothing of this name")
-            .hint("check the path; `folkmoot new partnership` writes a scenario to start from"),
+        ErrorKind::NotFound => {
+            Problem::of_file(shown, "expected a file, found nothing of this name")
+                .hint("check the path; `folkmoot new partnership` writes a scenario to start from")
+        }
         ErrorKind::PermissionDenied => {
-            Problem::of_file(shown, "expected a readable file, found one without read permission").hint("check its permissions")
+            Problem::of_file(shown, "expected a readable file, found one without read permission")
+                .hint("check its permissions")
         }
         ErrorKind::InvalidData => Problem::of_file(shown, "expected UTF-8 text, found other bytes")
             .hint("give a text file; if this is one, save it again as UTF-8"),
-        ErrorKind::IsADirectory => {
-            Problem::of_file(shown, "expected a file, found a folder").hint("give the path of a file in that folder")
-        }
+        ErrorKind::IsADirectory => Problem::of_file(shown, "expected a file, found a folder")
+            .hint("give the path of a file in that folder"),
         _ => Problem::of_file(shown, format!("expected a file that can be read, found {error}")),
     }
 }

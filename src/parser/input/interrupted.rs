@@ -1,7 +1,9 @@
-//! Reads files that belong together, such as a record or a scenario with its table, while another process may replace them.
+//! Reads files that belong together, such as a record or a scenario with its table, while another
+//! process may replace them.
 //!
-//! The writer in `folkmoot-study` keeps a journal while it replaces several files. Readers take no lock, because a folder may be
-//! read-only: they wait while the journal names their files, and read again if the files have changed meanwhile.
+//! The writer in `folkmoot-study` keeps a journal while it replaces several files. Readers take no
+//! lock, because a folder may be read-only: they wait while the journal names their files, and read
+//! again if the files have changed meanwhile.
 
 use super::Limit;
 use serde::{Deserialize, Serialize};
@@ -13,7 +15,8 @@ use std::time::{Duration, SystemTime};
 /// The file that a writer locks, in the folder that it writes into.
 pub const LOCK: &str = ".folkmoot.lock.tmp";
 
-/// The folder beside it, with the journal, the new files until they are placed, and the old ones until all are.
+/// The folder beside it, with the journal, the new files until they are placed, and the old ones
+/// until all are.
 pub const STAGING: &str = ".folkmoot.tmp";
 
 /// The list of [`Change`]s in [`STAGING`], as JSON.
@@ -58,7 +61,9 @@ pub enum OldFile {
 
 /// Files cannot be read, because a write to them has not ended.
 #[derive(Debug, thiserror::Error)]
-#[error("expected files that were written completely, found a write that was interrupted or is still running")]
+#[error(
+    "expected files that were written completely, found a write that was interrupted or is still running"
+)]
 pub struct Interrupted;
 
 impl Interrupted {
@@ -131,7 +136,9 @@ pub fn wait_for_writer(path: &Path) -> io::Result<()> {
 }
 
 fn is_locked(path: &Path) -> bool {
-    path.is_file() && File::open(path).is_ok_and(|file| matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock)))
+    path.is_file()
+        && File::open(path)
+            .is_ok_and(|file| matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock)))
 }
 
 /// What differs once a file was replaced, or moved away and back.

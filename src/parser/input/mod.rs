@@ -24,7 +24,8 @@ pub(crate) const XLS_SIGNATURE: &[u8] = &[0xD0, 0xCF, 0x11, 0xE0];
 pub(crate) const LARGE_WORKBOOK_HINT: &str =
     "remove the sheets, rows and pictures that are not needed, or save the table as `CSV UTF-8`";
 
-/// Rows of a table of members or seats, not counting blank rows. All tables of one scenario share this limit.
+/// Rows of a table of members or seats, not counting blank rows. All tables of one scenario share
+/// this limit.
 pub const MAX_ROWS: usize = 500_000;
 
 /// Cells of a table: rows times columns.
@@ -49,24 +50,39 @@ impl Limit {
     };
 
     /// CSV tables of members, seats and design points.
-    pub const TABLE: Limit = Limit { megabytes: 32, hint: "remove the rows and columns that are not needed" };
+    pub const TABLE: Limit =
+        Limit { megabytes: 32, hint: "remove the rows and columns that are not needed" };
 
     /// Exports of ballots, and the tables of a voting record.
-    pub const RECORD: Limit = Limit { megabytes: 1000, hint: "split it into several files, and import them together" };
+    pub const RECORD: Limit =
+        Limit { megabytes: 1000, hint: "split it into several files, and import them together" };
 
     /// Files without long lists: limits of `stress --gate`, test vectors, manifests.
-    pub const SMALL: Limit = Limit { megabytes: 2, hint: "check that this is the right file, or split it" };
+    pub const SMALL: Limit =
+        Limit { megabytes: 2, hint: "check that this is the right file, or split it" };
 
-    /// Files that Folkmoot wrote into an output folder, where a scenario or experiment has its tables written out.
-    pub const STORED: Limit = Limit { megabytes: 100, hint: "Folkmoot never writes a file this large: restore it from a copy" };
+    /// Files that Folkmoot wrote into an output folder, where a scenario or experiment has its
+    /// tables written out.
+    pub const STORED: Limit = Limit {
+        megabytes: 100,
+        hint: "Folkmoot never writes a file this large: restore it from a copy",
+    };
 
     /// Refuses a file of `size` bytes that exceeds the limit.
     pub(crate) fn check_size(self, size: u64) -> Result<(), TooLarge> {
-        if size > self.megabytes * BYTES_PER_MB { Err(self.exceeded_by(format!("{size} bytes"))) } else { Ok(()) }
+        if size > self.megabytes * BYTES_PER_MB {
+            Err(self.exceeded_by(format!("{size} bytes")))
+        } else {
+            Ok(())
+        }
     }
 
     fn exceeded_by(self, found: String) -> TooLarge {
-        TooLarge { expected: format!("a file of at most {} MB", self.megabytes), found, hint: self.hint }
+        TooLarge {
+            expected: format!("a file of at most {} MB", self.megabytes),
+            found,
+            hint: self.hint,
+        }
     }
 }
 
@@ -85,7 +101,8 @@ pub(crate) fn check_workbook_size(size: u64) -> Result<(), TooLarge> {
     Err(TooLarge { expected, found: format!("{size} bytes"), hint: LARGE_WORKBOOK_HINT })
 }
 
-/// Decodes UTF-8, UTF-16 or Windows-1252, without a byte order mark. Also returns whether it took Windows-1252, which is a guess.
+/// Decodes UTF-8, UTF-16 or Windows-1252, without a byte order mark. Also returns whether it took
+/// Windows-1252, which is a guess.
 ///
 /// # Errors
 /// What was found instead of text.
@@ -106,11 +123,15 @@ pub fn decode(bytes: Vec<u8>) -> Result<(String, bool), String> {
     };
     let bytes = error.as_bytes();
     let chunks = || bytes.utf8_chunks();
-    let letters: usize = chunks().map(|chunk| chunk.valid().chars().filter(|c| !c.is_ascii()).count()).sum();
+    let letters: usize =
+        chunks().map(|chunk| chunk.valid().chars().filter(|c| !c.is_ascii()).count()).sum();
     if bytes.iter().any(|byte| byte.is_ascii_control() && !byte.is_ascii_whitespace()) {
         Err("binary data".to_owned())
     } else if letters >= chunks().filter(|chunk| !chunk.invalid().is_empty()).count() {
-        let line = 1 + bytes[..error.utf8_error().valid_up_to()].iter().filter(|byte| **byte == b'\n').count();
+        let line = 1 + bytes[..error.utf8_error().valid_up_to()]
+            .iter()
+            .filter(|byte| **byte == b'\n')
+            .count();
         Err(format!("UTF-8 mixed with another encoding, first in line {line}"))
     } else {
         Ok((WINDOWS_1252.decode_without_bom_handling(bytes).0.into_owned(), true))
@@ -159,7 +180,10 @@ mod tests {
             assert_eq!(decode(bytes.clone()), Ok((text.to_owned(), false)), "{bytes:?}");
         }
         assert_eq!(decode(b"name,pledge\nZo\xEB,\x8030\n".to_vec()), Ok((text.to_owned(), true)));
-        assert_eq!(decode(b"Zo\xC3\xAB\nZo\xEB".to_vec()), Err("UTF-8 mixed with another encoding, first in line 2".to_owned()));
+        assert_eq!(
+            decode(b"Zo\xC3\xAB\nZo\xEB".to_vec()),
+            Err("UTF-8 mixed with another encoding, first in line 2".to_owned())
+        );
         assert_eq!(decode(b"\x89PNG\r\n\x1A\n".to_vec()), Err("binary data".to_owned()));
     }
 }

@@ -7,8 +7,12 @@ use crate::syntax::document::Document;
 use crate::syntax::set;
 use std::path::Path;
 
-/// Calls `load` with the text of a file, and again if the file was replaced meanwhile: its tables may have been replaced with it.
-pub fn with_text<T>(path: &Path, load: &dyn Fn(&str) -> Result<T, Problems>) -> Result<T, Problems> {
+/// Calls `load` with the text of a file, and again if the file was replaced meanwhile: its tables
+/// may have been replaced with it.
+pub fn with_text<T>(
+    path: &Path,
+    load: &dyn Fn(&str) -> Result<T, Problems>,
+) -> Result<T, Problems> {
     let problem = |error| unreadable(&path.display().to_string(), &error);
     read_whole(&[path], || load(&read_toml(path).map_err(problem)?)).map_err(problem)?
 }

@@ -28,17 +28,24 @@ pub enum MemberTables<'m> {
 }
 
 impl MemberTables<'_> {
-    /// Returns the content of the table `name`, and what messages call it. `missing` makes a problem of a message and a hint.
-    fn read(self, name: &str, missing: &dyn Fn(String, &str) -> Problem) -> Result<(Vec<u8>, String), Problems> {
+    /// Returns the content of the table `name`, and what messages call it. `missing` makes a
+    /// problem of a message and a hint.
+    fn read(
+        self,
+        name: &str,
+        missing: &dyn Fn(String, &str) -> Problem,
+    ) -> Result<(Vec<u8>, String), Problems> {
         match self {
-            MemberTables::None => {
-                Err(missing("a table can only be used in a scenario that is read from a file".into(), "list the `members` here")
-                    .into())
-            }
+            MemberTables::None => Err(missing(
+                "a table can only be used in a scenario that is read from a file".into(),
+                "list the `members` here",
+            )
+            .into()),
             MemberTables::Bytes(tables) => {
                 let found = tables.iter().find(|(known, _)| *known == name);
-                let (_, bytes) =
-                    found.ok_or_else(|| missing(format!("there is no table `{name}`"), "pass it under this name"))?;
+                let (_, bytes) = found.ok_or_else(|| {
+                    missing(format!("there is no table `{name}`"), "pass it under this name")
+                })?;
                 Limit::TABLE.check_size(bytes.len() as u64).map_err(|error| error.problem(name))?;
                 Ok((bytes.to_vec(), name.to_owned()))
             }
@@ -47,9 +54,11 @@ impl MemberTables<'_> {
                 let path = folder.join(name);
                 let shown = path.display().to_string();
                 if !path.is_file() {
-                    return Err(
-                        missing(format!("there is no table `{shown}`"), "the path is relative to the scenario's folder").into()
-                    );
+                    return Err(missing(
+                        format!("there is no table `{shown}`"),
+                        "the path is relative to the scenario's folder",
+                    )
+                    .into());
                 }
                 Ok((crate::input::read_table(&path, &shown)?, shown))
             }
@@ -57,7 +66,8 @@ impl MemberTables<'_> {
     }
 }
 
-/// Returns the document after the given edits, what it says as far as it can be read, and what is wrong with the rest.
+/// Returns the document after the given edits, what it says as far as it can be read, and what is
+/// wrong with the rest.
 pub fn read_scenario<'t>(
     shown: &'t str,
     text: &'t str,
@@ -67,20 +77,32 @@ pub fn read_scenario<'t>(
     let mut document = set::edited(shown, text, sets)?;
     let retired = retired::remove(&mut document);
     let (mut file, mut problems) = read::read(&document)?;
-    report::extend(&mut problems, Severity::Warning, retired.into_iter().chain(ambiguity::ambiguity_warnings(&document)));
+    report::extend(
+        &mut problems,
+        Severity::Warning,
+        retired.into_iter().chain(ambiguity::ambiguity_warnings(&document)),
+    );
     load_member_tables(tables, &document, &mut file, &mut problems);
-    // With a rule that an edit took out there is nothing to compare; one that never was there is a slip.
+    // With a rule that an edit took out there is nothing to compare; one that never was there is a
+    // slip.
     let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));
     let was_there = |path: &str| before.as_ref().is_some_and(|before| before.says(path));
-    let is_off =
-        |path: &str| file.changes.0.iter().any(|(name, change)| change.never && path.strip_prefix("changes.") == Some(name));
+    let is_off = |path: &str| {
+        file.changes
+            .0
+            .iter()
+            .any(|(name, change)| change.never && path.strip_prefix("changes.") == Some(name))
+    };
     file.without.retain(|path| (document.says(path) || !was_there(path)) && !is_off(path));
     // Likewise, the display name of a stage goes with the stage.
-    file.names.retain(|name, _| has_part(&document, name) || !before.as_ref().is_some_and(|before| has_part(before, name)));
+    file.names.retain(|name, _| {
+        has_part(&document, name) || !before.as_ref().is_some_and(|before| has_part(before, name))
+    });
     Ok((document, file, problems))
 }
 
-/// Whether a document has a group, body, cell, stream, kind of decision, change or stage of this name.
+/// Whether a document has a group, body, cell, stream, kind of decision, change or stage of this
+/// name.
 fn has_part(document: &Document, name: &str) -> bool {
     let is_entry = |section: &&str| document.names(section).iter().any(|entry| entry == name);
     let is_stage = |kind: &String| document.says(&format!("decisions.\"{kind}\".route.\"{name}\""));
@@ -88,13 +110,26 @@ fn has_part(document: &Document, name: &str) -> bool {
         || document.names("decisions").iter().any(is_stage)
 }
 
-/// Puts the rows of every table in place of its name, and adds what is wrong with the tables to `problems`.
-fn load_member_tables(tables: MemberTables, document: &Document, file: &mut ScenarioFile, problems: &mut Vec<Problem>) {
+/// Puts the rows of every table in place of its name, and adds what is wrong with the tables to
+/// `problems`.
+fn load_member_tables(
+    tables: MemberTables,
+    document: &Document,
+    file: &mut ScenarioFile,
+    problems: &mut Vec<Problem>,
+) {
     let mut n_rows = 0;
     for (name, group) in &mut file.people.0 {
         let Some(csv) = &group.table else {
-            let problem = || document.at(&format!("people.{name}.columns"), "expected a `table` for these columns, found none");
-            group.columns.iter().for_each(|_| report::add(problems, problem().hint("name the table, or remove `columns`")));
+            let problem = || {
+                document.at(
+                    &format!("people.{name}.columns"),
+                    "expected a `table` for these columns, found none",
+                )
+            };
+            group.columns.iter().for_each(|_| {
+                report::add(problems, problem().hint("name the table, or remove `columns`"))
+            });
             continue;
         };
         let place = format!("people.{name}.table");
@@ -105,13 +140,21 @@ fn load_member_tables(tables: MemberTables, document: &Document, file: &mut Scen
         let table = if group.members.is_empty() {
             tables.read(csv, &wrong)
         } else {
-            Err(wrong("a group has a `table` or `members`, not both".into(), "remove one of the two").into())
+            Err(wrong(
+                "a group has a `table` or `members`, not both".into(),
+                "remove one of the two",
+            )
+            .into())
         };
-        let decode = |(bytes, shown): (_, String)| members::decode(bytes, &shown, &group.columns.take().unwrap_or_default());
+        let decode = |(bytes, shown): (_, String)| {
+            members::decode(bytes, &shown, &group.columns.take().unwrap_or_default())
+        };
         let found = match table.map_err(|problems| problems.0).and_then(decode) {
             Ok((members, _)) if n_rows + members.len() > MAX_ROWS => {
                 n_rows += members.len();
-                let message = format!("expected at most {MAX_ROWS} rows in all tables together, found {n_rows} with this one");
+                let message = format!(
+                    "expected at most {MAX_ROWS} rows in all tables together, found {n_rows} with this one"
+                );
                 vec![wrong(message, "describe the smallest holders as a group with a `count`")]
             }
             Ok((members, warnings)) => {
@@ -128,9 +171,12 @@ fn load_member_tables(tables: MemberTables, document: &Document, file: &mut Scen
 /// Returns the resolved text of the shipped partnership after some edits.
 #[cfg(test)]
 pub(crate) fn partnership(edits: &[(&str, &str)]) -> String {
-    let edits: Vec<_> = edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
-    let text = std::fs::read_to_string("../../scenarios/partnership.toml").expect("a shipped scenario");
-    let (_, mut file, _) = read_scenario("partnership", &text, MemberTables::None, &edits).expect("the edits are valid");
+    let edits: Vec<_> =
+        edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
+    let text =
+        std::fs::read_to_string("../../scenarios/partnership.toml").expect("a shipped scenario");
+    let (_, mut file, _) = read_scenario("partnership", &text, MemberTables::None, &edits)
+        .expect("the edits are valid");
     crate::defaults::fill(&mut file);
     crate::syntax::write::write(file)
 }

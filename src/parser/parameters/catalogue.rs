@@ -1,5 +1,5 @@
-//! A browsable tree of all scenario keys. It is generated from the schema, which derives from the parsed types, so a new rule,
-//! move or key appears automatically with its documentation.
+//! A browsable tree of all scenario keys. It is generated from the schema, which derives from the
+//! parsed types, so a new rule, move or key appears automatically with its documentation.
 
 use super::labels;
 use crate::file::archetype::Archetype;
@@ -16,16 +16,25 @@ use toml::de::DeValue;
 /// A whole file; its settings are the keys and tables at the top.
 pub static CATALOGUE: LazyLock<Term> = LazyLock::new(|| Term::from_schema("", "", &SCHEMA, false));
 
-/// What stands for a value in [`Term::forms`], a value that may take its place, and what else there is to know.
+/// What stands for a value in [`Term::forms`], a value that may take its place, and what else there
+/// is to know.
 pub const PLACEHOLDERS: [(&str, &str, &str); 8] = [
     ("TEXT", "\"board\"", "a name or other text, in quotes"),
     ("COUNT", "3", "a whole number"),
     ("NUMBER", "2_500", "or 0.4; currency units are euros, dollars or the like, not cents"),
-    ("SHARE", "\"2/3\"", "or \"40%\" or 0.4, compared exactly; a threshold can be strict: \"> 50%\""),
+    (
+        "SHARE",
+        "\"2/3\"",
+        "or \"40%\" or 0.4, compared exactly; a threshold can be strict: \"> 50%\"",
+    ),
     ("TIME", "\"7 days\"", "or hours, weeks, months, years"),
     ("RATE", "\"2 per month\"", "or \"1 per 90 days\", or a number per day"),
     ("FLAG", "true", "or false"),
-    ("DISTRIBUTION", "{ lognormal = { median = 3_000, sigma = 0.6 } }", "see `folkmoot rules distribution`"),
+    (
+        "DISTRIBUTION",
+        "{ lognormal = { median = 3_000, sigma = 0.6 } }",
+        "see `folkmoot rules distribution`",
+    ),
 ];
 
 /// A key of a scenario file, or one of the options that a key has.
@@ -41,9 +50,11 @@ pub struct Term {
     pub details: String,
     /// Whether its table must have it.
     pub required: bool,
-    /// What holds where it is left out, as a sentence that begins with `Default:` or `Absent:`; may be empty.
+    /// What holds where it is left out, as a sentence that begins with `Default:` or `Absent:`; may
+    /// be empty.
     pub default: String,
-    /// Ways to write its value in TOML, with [`PLACEHOLDERS`]; of a table, the keys that it must have.
+    /// Ways to write its value in TOML, with [`PLACEHOLDERS`]; of a table, the keys that it must
+    /// have.
     pub forms: Vec<String>,
     /// What its value is chosen from.
     pub options: Vec<Term>,
@@ -77,9 +88,12 @@ impl Term {
     pub fn at(path: &str) -> Option<&'static Term> {
         let begins = |term: &&Term| {
             let mut words = path.split('.');
-            term.path.split('.').all(|own| words.next().is_some_and(|word| own == "*" || own == word))
+            term.path
+                .split('.')
+                .all(|own| words.next().is_some_and(|word| own == "*" || own == word))
         };
-        let mut way = std::iter::successors(Some(&*CATALOGUE), |term| term.parts().find(begins)).skip(1);
+        let mut way =
+            std::iter::successors(Some(&*CATALOGUE), |term| term.parts().find(begins)).skip(1);
         way.find(|term| term.path.split('.').count() == path.split('.').count())
     }
 
@@ -91,14 +105,17 @@ impl Term {
     fn from_schema(within: &str, name: &str, shape: &'static Value, required: bool) -> Term {
         let path = if within.is_empty() { name.to_owned() } else { format!("{within}.{name}") };
         let text = description(shape);
-        let (meaning, default) = text.split_at(text.find("Default:").or(text.find("Absent:")).unwrap_or(text.len()));
+        let (meaning, default) =
+            text.split_at(text.find("Default:").or(text.find("Absent:")).unwrap_or(text.len()));
         let [name, meaning, default] = [name, meaning.trim(), default].map(str::to_owned);
-        let mut term = Term { name, path: path.clone(), meaning, default, required, ..Term::default() };
+        let mut term =
+            Term { name, path: path.clone(), meaning, default, required, ..Term::default() };
         term.forms = term.collect_syntax_forms(&path, shape);
         let form = term.forms.first().map_or("", String::as_str);
         let (label, stops, common) = labels::presentation(&path, form);
         let is_quantity = ["TIME", "SHARE", "COUNT", "NUMBER", "RATE"].contains(&form);
-        (term.label, term.stops, term.common) = (label, stops, common.unwrap_or(required && is_quantity));
+        (term.label, term.stops, term.common) =
+            (label, stops, common.unwrap_or(required && is_quantity));
         term
     }
 
@@ -106,18 +123,25 @@ impl Term {
     fn collect_syntax_forms(&mut self, path: &str, shape: &'static Value) -> Vec<String> {
         let mut forms = Vec::new();
         for way in ways(shape) {
-            let kind = way.shape["type"].as_str().or(way.shape["type"][0].as_str()).unwrap_or("null");
+            let kind =
+                way.shape["type"].as_str().or(way.shape["type"][0].as_str()).unwrap_or("null");
             let is_option = way.of.is_some_and(|name| SCHEMA["$defs"][name]["oneOf"].is_array());
-            let mut each = |key: &str| self.collect_syntax_forms(&format!("{path}.*"), &way.shape[key]).into_iter();
+            let mut each = |key: &str| {
+                self.collect_syntax_forms(&format!("{path}.*"), &way.shape[key]).into_iter()
+            };
             match kind {
                 "null" => {}
                 "string" | "object" if is_option => forms.extend(self.add_option(path, &way)),
                 "array" => {
                     let n = way.shape["minItems"].as_u64().unwrap_or(1) as usize;
-                    forms.extend(each("items").map(|form| format!("[{}]", vec![form; n].join(", "))));
+                    forms.extend(
+                        each("items").map(|form| format!("[{}]", vec![form; n].join(", "))),
+                    );
                 }
                 "object" if way.shape["additionalProperties"].is_object() => {
-                    forms.extend(each("additionalProperties").map(|form| format!("{{ NAME = {form} }}")));
+                    forms.extend(
+                        each("additionalProperties").map(|form| format!("{{ NAME = {form} }}")),
+                    );
                 }
                 // A table of edits takes any path and value; this form stands for all.
                 "object" if way.shape["additionalProperties"] == true => {
@@ -137,17 +161,24 @@ impl Term {
     fn add_option(&mut self, path: &str, way: &Way) -> Vec<String> {
         let entry = way.shape["properties"].as_object().and_then(|keys| keys.iter().next());
         let word = way.shape["const"].as_str().unwrap_or_default();
-        let (name, shape) = entry.map_or((word, &Value::Null), |(key, value)| (key.as_str(), value));
+        let (name, shape) =
+            entry.map_or((word, &Value::Null), |(key, value)| (key.as_str(), value));
         let mut option = Term::from_schema(path, name, shape, false);
         option.meaning = description(way.shape);
         option.forms = match entry {
-            Some((key, _)) => option.forms.iter().map(|form| format!("{{ {key} = {form} }}")).collect(),
+            Some((key, _)) => {
+                option.forms.iter().map(|form| format!("{{ {key} = {form} }}")).collect()
+            }
             None => vec![format!("\"{word}\"")],
         };
         if way.of == Some("Archetype") {
             option.details = archetype_defaults_text(&way.shape["const"]).unwrap_or_default();
         }
-        let forms = if way.of == Some("LawTable") { vec!["DISTRIBUTION".to_owned()] } else { option.forms.clone() };
+        let forms = if way.of == Some("LawTable") {
+            vec!["DISTRIBUTION".to_owned()]
+        } else {
+            option.forms.clone()
+        };
         // A key that takes one option or a list of them has each only once.
         if self.options.iter().all(|known| known.name != option.name) {
             self.options.push(option);
@@ -156,24 +187,40 @@ impl Term {
     }
 
     fn add_settings(&mut self, path: &str, shape: &'static Value) -> String {
-        let place = |key: &str| shape["required"].as_array().and_then(|keys| keys.iter().position(|required| required == key));
+        let place = |key: &str| {
+            shape["required"]
+                .as_array()
+                .and_then(|keys| keys.iter().position(|required| required == key))
+        };
         for (key, value) in shape["properties"].as_object().into_iter().flatten() {
             self.settings.push(Term::from_schema(path, key, value, place(key).is_some()));
         }
         self.settings.sort_by_key(|setting| place(&setting.name).unwrap_or(usize::MAX));
         self.details = description(shape);
         let required = self.settings.iter().filter(|setting| setting.required);
-        inline_table(required.filter_map(|setting| Some(format!("{} = {}", setting.name, setting.forms.first()?))).collect())
+        inline_table(
+            required
+                .filter_map(|setting| {
+                    Some(format!("{} = {}", setting.name, setting.forms.first()?))
+                })
+                .collect(),
+        )
     }
 }
 
-/// A value of a TOML text in one line, with its keys in the order and its numbers in the spelling of that text.
+/// A value of a TOML text in one line, with its keys in the order and its numbers in the spelling
+/// of that text.
 pub fn inline(node: &Node, text: &str) -> String {
     match node.get_ref() {
-        DeValue::Table(_) => {
-            inline_table(entries(node).map(|(key, value)| format!("{} = {}", &text[key.span()], inline(value, text))).collect())
-        }
-        DeValue::Array(all) => format!("[{}]", all.iter().map(|value| inline(value, text)).collect::<Vec<_>>().join(", ")),
+        DeValue::Table(_) => inline_table(
+            entries(node)
+                .map(|(key, value)| format!("{} = {}", &text[key.span()], inline(value, text)))
+                .collect(),
+        ),
+        DeValue::Array(all) => format!(
+            "[{}]",
+            all.iter().map(|value| inline(value, text)).collect::<Vec<_>>().join(", ")
+        ),
         _ => text[node.span()].to_owned(),
     }
 }
@@ -183,7 +230,12 @@ fn inline_table(entries: Vec<String>) -> String {
 }
 
 fn description(shape: &Value) -> String {
-    shape["description"].as_str().unwrap_or_default().split_whitespace().collect::<Vec<_>>().join(" ")
+    shape["description"]
+        .as_str()
+        .unwrap_or_default()
+        .split_whitespace()
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// `None` for a number that is written as a text because it is so long.
@@ -196,22 +248,31 @@ fn type_placeholder(kind: &str, shape: &Value) -> Option<&'static str> {
             ("SHARE", schema_for!(Ratio)),
             ("SHARE", schema_for!(Threshold)),
         ];
-        quantities.map(|(name, shape)| (name, shape.pointer("/oneOf/1").unwrap_or(shape.as_value())["pattern"].clone()))
+        quantities.map(|(name, shape)| {
+            (name, shape.pointer("/oneOf/1").unwrap_or(shape.as_value())["pattern"].clone())
+        })
     });
     match (kind, shape.get("pattern")) {
         ("boolean", _) => Some("FLAG"),
         ("integer", _) => Some("COUNT"),
         ("number", _) => Some("NUMBER"),
         (_, None) => Some("TEXT"),
-        (_, Some(pattern)) => NAMED_STRING_PATTERNS.iter().find(|(_, known)| known == pattern).map(|(name, _)| *name),
+        (_, Some(pattern)) => {
+            NAMED_STRING_PATTERNS.iter().find(|(_, known)| known == pattern).map(|(name, _)| *name)
+        }
     }
 }
 
 /// The numbers that an archetype fills in.
 fn archetype_defaults_text(name: &Value) -> Option<String> {
     let traits = toml_edit::ser::to_document(&Archetype::deserialize(name).ok()?.traits()).ok()?;
-    let is_its_own = |key: &str| description(&SCHEMA["$defs"]["GroupFile"]["properties"][key]).contains("archetype's");
-    let own = traits.iter().filter(|(key, _)| is_its_own(key)).map(|(key, value)| format!("{key} = {value}"));
+    let is_its_own = |key: &str| {
+        description(&SCHEMA["$defs"]["GroupFile"]["properties"][key]).contains("archetype's")
+    };
+    let own = traits
+        .iter()
+        .filter(|(key, _)| is_its_own(key))
+        .map(|(key, value)| format!("{key} = {value}"));
     Some(format!("Assumed: {}.", own.collect::<Vec<_>>().join(", ")))
 }
 
@@ -224,21 +285,33 @@ mod tests {
     fn values(term: &Term, forms: &[String]) -> Vec<toml::Value> {
         let read = |form: &String| {
             // The one text that is parsed as it is read.
-            let form = if term.name == "year_starts" { form.replace("TEXT", "\"6 April\"") } else { form.clone() };
-            let filled = PLACEHOLDERS.iter().fold(form, |form, (name, value, _)| form.replace(name, value));
+            let form = if term.name == "year_starts" {
+                form.replace("TEXT", "\"6 April\"")
+            } else {
+                form.clone()
+            };
+            let filled =
+                PLACEHOLDERS.iter().fold(form, |form, (name, value, _)| form.replace(name, value));
             filled.parse::<toml::Value>().unwrap_or_else(|error| panic!("{}: {error}", term.path))
         };
         assert!(!forms.is_empty() && !term.meaning.is_empty(), "{}", term.path);
         let mut all: Vec<toml::Value> = forms.iter().map(read).collect();
         for setting in &term.settings {
             for value in values(setting, &setting.forms) {
-                let mut whole = all.iter().find(|form| !form.is_str()).expect("a form has the settings").clone();
+                let mut whole = all
+                    .iter()
+                    .find(|form| !form.is_str())
+                    .expect("a form has the settings")
+                    .clone();
                 let table = match &mut whole {
                     toml::Value::Array(list) => &mut list[0],
                     named if named.get("NAME").is_some() => &mut named["NAME"],
                     table => table,
                 };
-                table.as_table_mut().expect("settings are a table's").insert(setting.name.clone(), value);
+                table
+                    .as_table_mut()
+                    .expect("settings are a table's")
+                    .insert(setting.name.clone(), value);
                 all.push(whole);
             }
         }

@@ -1,20 +1,24 @@
-//! How a form presents each key of the catalogue: its label, the stops of its slider, and whether people often change it.
+//! How a form presents each key of the catalogue: its label, the stops of its slider, and whether
+//! people often change it.
 //!
-//! A key without a row is labelled with its name, gets the stops of its type, and is common if it is a required quantity.
+//! A key without a row is labelled with its name, gets the stops of its type, and is common if it
+//! is a required quantity.
 
 /// Values for a slider, in ascending order, as `--set` takes them.
 pub type Stops = &'static [&'static str];
 
 const DAYS: Stops = &["1 day", "2 days", "3 days", "5 days", "7 days", "10 days", "14 days"];
 const WEEKS: Stops = &["1 day", "3 days", "7 days", "14 days", "30 days", "60 days", "90 days"];
-const MONTHS: Stops = &["7 days", "14 days", "30 days", "60 days", "90 days", "180 days", "365 days"];
+const MONTHS: Stops =
+    &["7 days", "14 days", "30 days", "60 days", "90 days", "180 days", "365 days"];
 const YEARS: Stops = &["180 days", "365 days", "730 days", "1095 days", "1825 days"];
 const SHARES: Stops = &["10%", "20%", "40%", "50%", "60%", "80%", "100%"];
 const SMALL_SHARES: Stops = &["1%", "2%", "5%", "10%", "20%", "50%"];
 const QUORUMS: Stops = &["4%", "10%", "20%", "33%", "50%", "67%", "80%"];
 const MAJORITIES: Stops = &["50%", "55%", "60%", "2/3", "75%", "90%"];
 const FRACTIONS: Stops = &["0", "0.2", "0.4", "0.6", "0.8", "1"];
-const RATES: Stops = &["1 per 90 days", "1 per 30 days", "2 per 30 days", "4 per 30 days", "8 per 30 days"];
+const RATES: Stops =
+    &["1 per 90 days", "1 per 30 days", "2 per 30 days", "4 per 30 days", "8 per 30 days"];
 const COUNTS: Stops = &["1", "2", "3", "4", "5", "6"];
 const NO_STOPS: Stops = &[];
 
@@ -151,9 +155,12 @@ const ROWS: &[(&str, &str, Stops, bool)] = &[
     ("horizon", "Time simulated", YEARS, true),
 ];
 
-/// Returns the label, the stops and the `common` flag of a key, given its first form; `None` for the flag if it has no row.
+/// Returns the label, the stops and the `common` flag of a key, given its first form; `None` for
+/// the flag if it has no row.
 pub fn presentation(path: &str, form: &str) -> (String, Stops, Option<bool>) {
-    let has_end = |end: &str| path.strip_suffix(end).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'));
+    let has_end = |end: &str| {
+        path.strip_suffix(end).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+    };
     if let Some((_, label, stops, is_common)) = ROWS.iter().find(|(end, ..)| has_end(end)) {
         return ((*label).to_owned(), stops, Some(*is_common));
     }
@@ -163,7 +170,11 @@ pub fn presentation(path: &str, form: &str) -> (String, Stops, Option<bool>) {
         "COUNT" => COUNTS,
         _ => NO_STOPS,
     };
-    (folkmoot_base::text::capital(&path.rsplit('.').next().unwrap_or(path).replace('_', " ")), stops, None)
+    (
+        folkmoot_base::text::capital(&path.rsplit('.').next().unwrap_or(path).replace('_', " ")),
+        stops,
+        None,
+    )
 }
 
 #[cfg(test)]
@@ -176,8 +187,12 @@ mod tests {
     fn every_row_labels_a_key_and_its_stops_ascend() {
         let terms = CATALOGUE.descendants();
         for (end, label, stops, _) in ROWS {
-            assert!(terms.iter().any(|term| term.path.ends_with(end) && term.label == *label), "{end}");
-            let numbers: Vec<f64> = stops.iter().map(|stop| quantity(stop).expect("a quantity").1).collect();
+            assert!(
+                terms.iter().any(|term| term.path.ends_with(end) && term.label == *label),
+                "{end}"
+            );
+            let numbers: Vec<f64> =
+                stops.iter().map(|stop| quantity(stop).expect("a quantity").1).collect();
             assert!(numbers.is_sorted_by(|one, other| one < other), "{end}");
         }
     }

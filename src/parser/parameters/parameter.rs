@@ -1,4 +1,5 @@
-//! The numeric parameters of a scenario, and which of them its author set; the others are implicit assumptions.
+//! The numeric parameters of a scenario, and which of them its author set; the others are implicit
+//! assumptions.
 
 use crate::file::{Length, Rate, ratio_of};
 use crate::problem::Problems;
@@ -23,7 +24,11 @@ impl Parameter {
     pub fn with(&self, number: f64) -> String {
         // Twelve digits: halves of what people write read as people would write them.
         let number = format!("{number:.12}").parse::<f64>().unwrap_or(number) + 0.0;
-        if self.unit.is_empty() { format!("{number}") } else { format!("\"{number}{}\"", self.unit) }
+        if self.unit.is_empty() {
+            format!("{number}")
+        } else {
+            format!("\"{number}{}\"", self.unit)
+        }
     }
 
     /// The number as the scenario says it, without quotes.
@@ -33,13 +38,21 @@ impl Parameter {
 }
 
 /// What says how long and how exactly to look, and nothing of the organisation.
-pub(super) const RUN_CONTROL_KEYS: [&str; 7] = ["schema", "horizon", "tick", "warm_up", "report_every", "replicates", "seed"];
+pub(super) const RUN_CONTROL_KEYS: [&str; 7] =
+    ["schema", "horizon", "tick", "warm_up", "report_every", "replicates", "seed"];
 
-/// Returns every number in the `resolved` text of the scenario `name`, whose `author` wrote some of them.
-pub fn parameters(name: &str, resolved: &str, author: &Document) -> Result<Vec<Parameter>, Problems> {
+/// Returns every number in the `resolved` text of the scenario `name`, whose `author` wrote some of
+/// them.
+pub fn parameters(
+    name: &str,
+    resolved: &str,
+    author: &Document,
+) -> Result<Vec<Parameter>, Problems> {
     let resolved = Document::parse(name, resolved)?;
     let mut numbers = Vec::new();
-    for (key, node) in in_order(&resolved.root).filter(|(key, _)| !RUN_CONTROL_KEYS.contains(&key.get_ref().as_ref())) {
+    for (key, node) in in_order(&resolved.root)
+        .filter(|(key, _)| !RUN_CONTROL_KEYS.contains(&key.get_ref().as_ref()))
+    {
         add_parameters(key.get_ref(), node, author, &mut numbers);
     }
     Ok(numbers)
@@ -51,7 +64,12 @@ fn add_parameters(path: &str, node: &Node, author: &Document, numbers: &mut Vec<
             for (key, node) in in_order(table) {
                 // The keys of a change's `set` are paths themselves.
                 let quote = if key.get_ref().contains('.') { "\"" } else { "" };
-                add_parameters(&format!("{path}.{quote}{}{quote}", key.get_ref()), node, author, numbers);
+                add_parameters(
+                    &format!("{path}.{quote}{}{quote}", key.get_ref()),
+                    node,
+                    author,
+                    numbers,
+                );
             }
         }
         DeValue::Array(elements) => {
@@ -61,10 +79,17 @@ fn add_parameters(path: &str, node: &Node, author: &Document, numbers: &mut Vec<
             }
         }
         value @ (DeValue::Integer(_) | DeValue::Float(_) | DeValue::String(_)) => {
-            // Members of a group and their number come from the author's list or table, never from a default.
-            let by_author =
-                author.says(path) || path.starts_with("people.") && matches!(path.split('.').nth(2), Some("members" | "count"));
-            let said = number_and_unit(value).map(|(number, unit)| Parameter { path: path.to_owned(), number, unit, by_author });
+            // Members of a group and their number come from the author's list or table, never from
+            // a default.
+            let by_author = author.says(path)
+                || path.starts_with("people.")
+                    && matches!(path.split('.').nth(2), Some("members" | "count"));
+            let said = number_and_unit(value).map(|(number, unit)| Parameter {
+                path: path.to_owned(),
+                number,
+                unit,
+                by_author,
+            });
             numbers.extend(said);
         }
         _ => {}

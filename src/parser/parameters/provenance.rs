@@ -1,4 +1,5 @@
-//! Where each value of a scenario comes from: from its author, or from a default, and then on what evidence.
+//! Where each value of a scenario comes from: from its author, or from a default, and then on what
+//! evidence.
 
 use super::catalogue::{Term, inline};
 use super::parameter::RUN_CONTROL_KEYS;
@@ -21,7 +22,8 @@ pub struct SourcedValue {
     pub warrant: Basis,
     /// Published figures that bear on the default; empty for none.
     pub evidence: &'static str,
-    /// `false` where the scenario lacks what it acts on. That others move a result is for a sensitivity analysis to show.
+    /// `false` where the scenario lacks what it acts on. That others move a result is for a
+    /// sensitivity analysis to show.
     pub applies: bool,
     /// Its key in the catalogue.
     #[serde(skip)]
@@ -63,12 +65,14 @@ impl SourcedValue {
         if alike.len() == 1 { &alike[0].path } else { &alike[0].term.path }
     }
 
-    /// Their values, and whose each is unless `all` with that key have the same: `` `0.3` (board, staff); `0.5` (members) ``.
+    /// Their values, and whose each is unless `all` with that key have the same: `` `0.3` (board,
+    /// staff); `0.5` (members) ``.
     pub fn values(alike: &[&SourcedValue], all: &[SourcedValue]) -> String {
         SourcedValue::format_values_with(alike, all, |value| format!("`{value}`"), str::to_owned)
     }
 
-    /// As [`SourcedValue::values`], with the given formatting of each value and of each list of owners.
+    /// As [`SourcedValue::values`], with the given formatting of each value and of each list of
+    /// owners.
     #[doc(hidden)]
     pub fn format_values_with(
         alike: &[&SourcedValue],
@@ -78,20 +82,34 @@ impl SourcedValue {
     ) -> String {
         let n_with_key = all.iter().filter(|other| other.has_same_key(alike[0])).count();
         let owner = |stipulation: &&SourcedValue| {
-            let names = stipulation.path.split('.').zip(stipulation.term.path.split('.')).filter(|(_, word)| *word == "*");
+            let names = stipulation
+                .path
+                .split('.')
+                .zip(stipulation.term.path.split('.'))
+                .filter(|(_, word)| *word == "*");
             names.map(|(name, _)| name).collect::<Vec<_>>().join(".")
         };
         let told = |same: &Vec<&SourcedValue>| match alike.len() == 1 || same.len() == n_with_key {
             true => value(&same[0].value),
-            false => format!("{} ({})", value(&same[0].value), owners(&same.iter().map(owner).collect::<Vec<_>>().join(", "))),
+            false => format!(
+                "{} ({})",
+                value(&same[0].value),
+                owners(&same.iter().map(owner).collect::<Vec<_>>().join(", "))
+            ),
         };
-        group_alike(alike.iter().copied(), |one, other| one.value == other.value).iter().map(told).collect::<Vec<_>>().join("; ")
+        group_alike(alike.iter().copied(), |one, other| one.value == other.value)
+            .iter()
+            .map(told)
+            .collect::<Vec<_>>()
+            .join("; ")
     }
 
     /// The members of a cell have the keys of any group.
     fn has_same_key(&self, other: &SourcedValue) -> bool {
         let [own, others] = [self, other].map(|stipulation| stipulation.term.path.as_str());
-        let of_people = |path: &'static str| path.strip_prefix("cells.*.people.").or(path.strip_prefix("people.*."));
+        let of_people = |path: &'static str| {
+            path.strip_prefix("cells.*.people.").or(path.strip_prefix("people.*."))
+        };
         own == others || of_people(own).is_some_and(|key| of_people(others) == Some(key))
     }
 }
@@ -132,46 +150,76 @@ impl ResolvedScenario<'_> {
         if let Some(prices) = self.prices
             && !Document::parse(self.name, &text)?.says("prices")
         {
-            let prices = toml_edit::ser::to_document(prices).expect("prices have a form in the file format");
+            let prices =
+                toml_edit::ser::to_document(prices).expect("prices have a form in the file format");
             text += &format!("\n[prices]\n{prices}");
         }
         let resolved = Document::parse(self.name, &text)?;
         let mut found = Vec::new();
-        let is_of_the_model = |key: &str| !RUN_CONTROL_KEYS.contains(&key) && !LABEL_KEYS.contains(&key);
-        for (key, node) in in_order(&resolved.root).filter(|(key, _)| is_of_the_model(key.get_ref())) {
+        let is_of_the_model =
+            |key: &str| !RUN_CONTROL_KEYS.contains(&key) && !LABEL_KEYS.contains(&key);
+        for (key, node) in
+            in_order(&resolved.root).filter(|(key, _)| is_of_the_model(key.get_ref()))
+        {
             add_leaves(key.get_ref().to_string(), node, &mut found);
         }
         let stipulation = |(path, term, node): (String, &'static Term, &Node)| {
             let rows = node.get_ref().as_array().filter(|_| term.name == "members");
             let is_edited = author.says("under") && (self.is_set_by_a_change)(&path);
-            let (warrant, evidence) = if author.says(&path) || is_edited || term.default.is_empty() {
+            let (warrant, evidence) = if author.says(&path) || is_edited || term.default.is_empty()
+            {
                 (Basis::Author, "")
             } else {
                 basis_of(&term.default)
             };
-            let value = rows.map_or_else(|| inline(node, &text), |rows| format!("{} rows", rows.len()));
-            SourcedValue { applies: (self.is_in_use)(term, &path), path, value, meaning: &term.meaning, warrant, evidence, term }
+            let value =
+                rows.map_or_else(|| inline(node, &text), |rows| format!("{} rows", rows.len()));
+            SourcedValue {
+                applies: (self.is_in_use)(term, &path),
+                path,
+                value,
+                meaning: &term.meaning,
+                warrant,
+                evidence,
+                term,
+            }
         };
         Ok(found.into_iter().map(stipulation).collect())
     }
 }
 
-/// Values that are told as a whole: those in which nothing can be left to a default, and tables of members.
-fn add_leaves<'n, 't>(path: String, node: &'n Node<'t>, found: &mut Vec<(String, &'static Term, &'n Node<'t>)>) {
-    let is_whole = |term: &Term| term.name == "members" || term.descendants().iter().all(|part| part.default.is_empty());
+/// Values that are told as a whole: those in which nothing can be left to a default, and tables of
+/// members.
+fn add_leaves<'n, 't>(
+    path: String,
+    node: &'n Node<'t>,
+    found: &mut Vec<(String, &'static Term, &'n Node<'t>)>,
+) {
+    let is_whole = |term: &Term| {
+        term.name == "members" || term.descendants().iter().all(|part| part.default.is_empty())
+    };
     match (Term::at(&path), node.get_ref()) {
         (Some(term), _) if term.name == "name" => {}
         (Some(term), value) if is_whole(term) || value.is_str() => found.push((path, term, node)),
         (_, DeValue::Array(elements)) => {
             for (idx, element) in elements.iter().enumerate() {
-                add_leaves(format!("{path}.{}", name_of(element).map_or_else(|| idx.to_string(), str::to_owned)), element, found);
+                add_leaves(
+                    format!(
+                        "{path}.{}",
+                        name_of(element).map_or_else(|| idx.to_string(), str::to_owned)
+                    ),
+                    element,
+                    found,
+                );
             }
         }
-        _ => entries(node).for_each(|(key, node)| add_leaves(format!("{path}.{}", key.get_ref()), node, found)),
+        _ => entries(node)
+            .for_each(|(key, node)| add_leaves(format!("{path}.{}", key.get_ref()), node, found)),
     }
 }
 
-/// What the documentation of a default rests it on: evidence is a sentence of its own, or a clause that ends in its source.
+/// What the documentation of a default rests it on: evidence is a sentence of its own, or a clause
+/// that ends in its source.
 fn basis_of(default: &'static str) -> (Basis, &'static str) {
     let cited = default.split_once("; ").filter(|(_, clause)| clause.ends_with(")."));
     let evidence = cited.or(default.split_once(". ")).map_or("", |(_, evidence)| evidence);

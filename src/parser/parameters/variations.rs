@@ -1,9 +1,9 @@
-//! Lists alternative values for every parameter of a scenario. The resolved text is traversed with the JSON Schema, so
-//! parameters, including new ones, are recognised by their shape.
+//! Lists alternative values for every parameter of a scenario. The resolved text is traversed with
+//! the JSON Schema, so parameters, including new ones, are recognised by their shape.
 //!
-//! Numbers and quantities are doubled and halved, options go to the next, booleans are flipped, lists of options lose one, and in
-//! a table of shares, which may have to add up, half of one goes to the next. What the shape calls a text (names, questions,
-//! references to a name) is left alone.
+//! Numbers and quantities are doubled and halved, options go to the next, booleans are flipped,
+//! lists of options lose one, and in a table of shares, which may have to add up, half of one goes
+//! to the next. What the shape calls a text (names, questions, references to a name) is left alone.
 
 use crate::file::ratio_of;
 use crate::schema::{SCHEMA, Way, ways};
@@ -29,13 +29,14 @@ pub struct Variation {
     pub places: Vec<String>,
 }
 
-/// Every parameter that a resolved scenario says, in the order of the schema's names; with `absent`, those too that it leaves
-/// out and that one value can fill.
+/// Every parameter that a resolved scenario says, in the order of the schema's names; with
+/// `absent`, those too that it leaves out and that one value can fill.
 pub fn knobs(resolved: &str, absent: bool) -> Vec<Variation> {
     let said: Value = toml::from_str(resolved).expect("a resolved scenario is TOML");
     let mut walk = VariationCollector { includes_absent_keys: absent, variations: Vec::new() };
     walk.visit_value(&SCHEMA, &said, &Location { path: String::new(), schema_paths: Vec::new() });
-    walk.variations.retain(|knob| !knob.others.is_empty() && !METADATA_KEYS.contains(&knob.path.as_str()));
+    walk.variations
+        .retain(|knob| !knob.others.is_empty() && !METADATA_KEYS.contains(&knob.path.as_str()));
     walk.variations
 }
 
@@ -73,7 +74,11 @@ fn has_non_text_values(shape: &'static Value, depth: u8) -> bool {
             "array" => within(&way.shape["items"]),
             "object" => {
                 let fields = way.shape["properties"].as_object().into_iter().flat_map(Map::values);
-                fields.chain(way.shape.get("additionalProperties").filter(|others| others.is_object())).any(within)
+                fields
+                    .chain(
+                        way.shape.get("additionalProperties").filter(|others| others.is_object()),
+                    )
+                    .any(within)
             }
             "null" => false,
             _ => true,
@@ -89,7 +94,11 @@ struct Location {
 
 impl Location {
     fn child(&self, segment: &str) -> Location {
-        let path = if self.path.is_empty() { segment.to_owned() } else { format!("{}.{segment}", self.path) };
+        let path = if self.path.is_empty() {
+            segment.to_owned()
+        } else {
+            format!("{}.{segment}", self.path)
+        };
         Location { path, schema_paths: self.schema_paths.clone() }
     }
 
@@ -116,7 +125,11 @@ impl VariationCollector {
             Value::String(text) => self.add_knob(at, value, string_variations(&all, text)),
             Value::Number(number) => {
                 let whole = !all.iter().any(|way| schema_keyword(way.shape, "type") == "number");
-                self.add_knob(at, value, doubled_and_halved(number.as_f64().unwrap_or_default(), whole));
+                self.add_knob(
+                    at,
+                    value,
+                    doubled_and_halved(number.as_f64().unwrap_or_default(), whole),
+                );
             }
             Value::Bool(flag) => self.add_knob(at, value, vec![(!flag).to_string()]),
             Value::Null => {}
@@ -131,7 +144,11 @@ impl VariationCollector {
                 && (way.shape["additionalProperties"].is_object() || table.keys().all(known))
         };
         let Some(way) = all.iter().find(fits) else { return };
-        self.add_knob(at, &Value::Object(table.clone()), all_enum_values(all).iter().map(|word| toml_string(word)).collect());
+        self.add_knob(
+            at,
+            &Value::Object(table.clone()),
+            all_enum_values(all).iter().map(|word| toml_string(word)).collect(),
+        );
         self.add_share_shifts(way, table, at);
         let fields = way.shape["properties"].as_object();
         for (key, value) in table {
@@ -141,20 +158,28 @@ impl VariationCollector {
             }
         }
         if self.includes_absent_keys {
-            for (key, shape) in fields.into_iter().flatten().filter(|(key, _)| !table.contains_key(*key)) {
+            for (key, shape) in
+                fields.into_iter().flatten().filter(|(key, _)| !table.contains_key(*key))
+            {
                 let others = values_for_absent_key(&ways(shape));
                 self.add_knob(&at.field(way.of, key), &Value::Null, others);
             }
         }
     }
 
-    /// In a table of nothing but shares: half of each goes to the next, and the sum stays. What is a number and cannot be written as a
-    /// fraction, such as the mean of a distribution, is no share.
+    /// In a table of nothing but shares: half of each goes to the next, and the sum stays. What is
+    /// a number and cannot be written as a fraction, such as the mean of a distribution, is no
+    /// share.
     fn add_share_shifts(&mut self, way: &Way, table: &Map<String, Value>, at: &Location) {
-        let shape = |key: &String| way.shape["properties"].get(key).unwrap_or(&way.shape["additionalProperties"]);
-        let is_text_too = |key: &String| ways(shape(key)).iter().any(|way| way.shape.get("pattern").is_some());
-        let shares: Option<Vec<Ratio>> =
-            table.iter().map(|(key, value)| parse_share(value).filter(|_| is_text_too(key))).collect();
+        let shape = |key: &String| {
+            way.shape["properties"].get(key).unwrap_or(&way.shape["additionalProperties"])
+        };
+        let is_text_too =
+            |key: &String| ways(shape(key)).iter().any(|way| way.shape.get("pattern").is_some());
+        let shares: Option<Vec<Ratio>> = table
+            .iter()
+            .map(|(key, value)| parse_share(value).filter(|_| is_text_too(key)))
+            .collect();
         let Some(shares) = shares.filter(|shares| shares.len() > 1) else { return };
         let keys: Vec<&String> = table.keys().collect();
         for from in 0..shares.len() {
@@ -164,15 +189,24 @@ impl VariationCollector {
             entries.insert(keys[from].clone(), Value::from(kept));
             entries.insert(keys[to].clone(), Value::from(grown));
             let mut schema_paths = at.schema_paths.clone();
-            let named = [from, to].into_iter().filter(|idx| !way.shape["properties"][keys[*idx].as_str()].is_null());
-            schema_paths.extend(named.filter_map(|idx| at.field(way.of, keys[idx]).schema_paths.pop()));
+            let named = [from, to]
+                .into_iter()
+                .filter(|idx| !way.shape["properties"][keys[*idx].as_str()].is_null());
+            schema_paths
+                .extend(named.filter_map(|idx| at.field(way.of, keys[idx]).schema_paths.pop()));
             let at = Location { path: at.path.clone(), schema_paths };
-            self.add_knob(&at, &Value::Object(table.clone()), vec![inline_toml(&Value::Object(entries))]);
+            self.add_knob(
+                &at,
+                &Value::Object(table.clone()),
+                vec![inline_toml(&Value::Object(entries))],
+            );
         }
     }
 
     fn visit_list(&mut self, all: &[Way], list: &[Value], at: &Location) {
-        let Some(way) = all.iter().find(|way| schema_keyword(way.shape, "type") == "array") else { return };
+        let Some(way) = all.iter().find(|way| schema_keyword(way.shape, "type") == "array") else {
+            return;
+        };
         let items = ways(&way.shape["items"]);
         let is_number = items.iter().any(|item| schema_keyword(item.shape, "type") == "number");
         let (whole, words) = (Value::Array(list.to_vec()), all_enum_values(&items));
@@ -180,14 +214,21 @@ impl VariationCollector {
             self.add_knob(at, &whole, vec!["[1]".into()]);
         } else if !words.is_empty() {
             let without = (0..list.len()).filter(|_| list.len() > 1).map(|gone| {
-                let kept = list.iter().enumerate().filter(|(idx, _)| *idx != gone).map(|(_, word)| inline_toml(word));
+                let kept = list
+                    .iter()
+                    .enumerate()
+                    .filter(|(idx, _)| *idx != gone)
+                    .map(|(_, word)| inline_toml(word));
                 format!("[{}]", kept.collect::<Vec<_>>().join(", "))
             });
             let instead = words.iter().map(|word| format!("[{}]", toml_string(word)));
             self.add_knob(at, &whole, without.chain(instead).collect());
         } else {
             for (idx, item) in list.iter().enumerate() {
-                let name = item.get("name").and_then(Value::as_str).map_or_else(|| idx.to_string(), str::to_owned);
+                let name = item
+                    .get("name")
+                    .and_then(Value::as_str)
+                    .map_or_else(|| idx.to_string(), str::to_owned);
                 self.visit_value(&way.shape["items"], item, &at.child(&name));
             }
         }
@@ -196,7 +237,12 @@ impl VariationCollector {
     fn add_knob(&mut self, at: &Location, found: &Value, others: Vec<String>) {
         let found = if found.is_null() { String::new() } else { inline_toml(found) };
         let others = others.into_iter().filter(|other| *other != found).collect();
-        self.variations.push(Variation { path: at.path.clone(), found, others, places: at.schema_paths.clone() });
+        self.variations.push(Variation {
+            path: at.path.clone(),
+            found,
+            others,
+            places: at.schema_paths.clone(),
+        });
     }
 }
 
@@ -218,17 +264,22 @@ fn all_enum_values(all: &[Way]) -> Vec<&'static str> {
 fn string_variations(all: &[Way], text: &str) -> Vec<String> {
     let words = all_enum_values(all);
     if let Some(here) = words.iter().position(|word| *word == text) {
-        return (1..words.len()).map(|step| toml_string(words[(here + step) % words.len()])).collect();
+        return (1..words.len())
+            .map(|step| toml_string(words[(here + step) % words.len()]))
+            .collect();
     }
     if !all.iter().any(|way| way.shape.get("pattern").is_some()) {
         return Vec::new();
     }
     let (sign, text) = text.strip_prefix("> ").map_or(("", text), |share| ("> ", share));
-    let end = text.find(|c: char| !c.is_ascii_digit() && c != '.' && c != '_').unwrap_or(text.len());
+    let end =
+        text.find(|c: char| !c.is_ascii_digit() && c != '.' && c != '_').unwrap_or(text.len());
     let (number, unit) = text.split_at(end);
     let Ok(number) = number.replace('_', "").parse::<f64>() else { return Vec::new() };
     let mut others = doubled_and_halved(number, false);
-    let whole = doubled_and_halved(number, true).into_iter().filter(|whole| whole != "0" && !others.contains(whole));
+    let whole = doubled_and_halved(number, true)
+        .into_iter()
+        .filter(|whole| whole != "0" && !others.contains(whole));
     others.extend(whole.collect::<Vec<_>>());
     others.iter().map(|number| toml_string(&format!("{sign}{number}{unit}"))).collect()
 }
@@ -253,7 +304,8 @@ fn parse_share(value: &Value) -> Option<Ratio> {
     ratio.filter(|ratio| ratio.num <= ratio.den)
 }
 
-/// Two shares after half of the first went to the second; `None` where the fractions outgrow their integers.
+/// Two shares after half of the first went to the second; `None` where the fractions outgrow their
+/// integers.
 fn shift_half_share(from: Ratio, to: Ratio) -> Option<[String; 2]> {
     let halved = from.den.checked_mul(2)?;
     let whole = halved.checked_mul(to.den)?;
@@ -261,14 +313,17 @@ fn shift_half_share(from: Ratio, to: Ratio) -> Option<[String; 2]> {
     Some([format!("{}/{halved}", from.num), format!("{grown}/{whole}")])
 }
 
-/// What may stand where nothing does; a quantity is tried in every unit, and the scenario refuses the wrong ones.
+/// What may stand where nothing does; a quantity is tried in every unit, and the scenario refuses
+/// the wrong ones.
 fn values_for_absent_key(all: &[Way]) -> Vec<String> {
     let filling = |way: &Way| match schema_keyword(way.shape, "type") {
         "boolean" => vec!["true".to_owned(), "false".to_owned()],
         "integer" => ["1", "2", "3"].map(str::to_owned).to_vec(),
         "number" => ["0.1", "0.5", "1", "3", "1000000"].map(str::to_owned).to_vec(),
         "string" if way.shape.get("pattern").is_some() => {
-            ["10%", "60%", "2 days", "10 days", "60 days", "1 per 10 days"].map(toml_string).to_vec()
+            ["10%", "60%", "2 days", "10 days", "60 days", "1 per 10 days"]
+                .map(toml_string)
+                .to_vec()
         }
         _ => enum_values(way.shape).into_iter().map(toml_string).collect(),
     };
@@ -279,9 +334,12 @@ fn values_for_absent_key(all: &[Way]) -> Vec<String> {
 fn inline_toml(value: &Value) -> String {
     match value {
         Value::String(text) => toml_string(text),
-        Value::Array(list) => format!("[{}]", list.iter().map(inline_toml).collect::<Vec<_>>().join(", ")),
+        Value::Array(list) => {
+            format!("[{}]", list.iter().map(inline_toml).collect::<Vec<_>>().join(", "))
+        }
         Value::Object(table) => {
-            let entries = table.iter().map(|(key, value)| format!("{key} = {}", inline_toml(value)));
+            let entries =
+                table.iter().map(|(key, value)| format!("{key} = {}", inline_toml(value)));
             format!("{{ {} }}", entries.collect::<Vec<_>>().join(", "))
         }
         Value::Number(_) | Value::Bool(_) | Value::Null => value.to_string(),
@@ -311,7 +369,10 @@ mod tests {
             ("people.core.pledge", &["1", "0.5"]),
             ("people.core.ideal", &["[1]"]),
             ("space.course.0", &["1", "0.25"]),
-            ("decisions.operational.route.vote.vote.period", &["\"14 days\"", "\"3.5 days\"", "\"3 days\""]),
+            (
+                "decisions.operational.route.vote.vote.period",
+                &["\"14 days\"", "\"3.5 days\"", "\"3 days\""],
+            ),
             ("decisions.operational.route.vote.vote.quorum", &["\"none\""]),
             ("draw_people", &["\"once\""]),
         ] {
@@ -325,13 +386,18 @@ mod tests {
         let all = knobs(&partnership(&[]), false);
         let merit = |knob: &&Variation| knob.path.contains("merit.normal");
         assert!(all.iter().any(|knob| merit(&knob)), "its mean and its deviation are varied");
-        assert!(all.iter().filter(merit).all(|knob| !knob.path.ends_with("normal")), "not one for the other");
+        assert!(
+            all.iter().filter(merit).all(|knob| !knob.path.ends_with("normal")),
+            "not one for the other"
+        );
     }
 
     #[test]
     fn texts_are_left_alone() {
         let kept = ["question", "schema", "replicates", "proposals.plans.kind"];
-        for path in kept.into_iter().chain(["constituents", "decisions.operational.route.vote.name"]) {
+        for path in
+            kept.into_iter().chain(["constituents", "decisions.operational.route.vote.name"])
+        {
             assert_eq!(of(path), None, "{path}");
         }
     }

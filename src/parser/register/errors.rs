@@ -1,4 +1,5 @@
-//! Errors in an input table, with their places; one that recurs throughout the file is reported once.
+//! Errors in an input table, with their places; one that recurs throughout the file is reported
+//! once.
 
 use crate::problem::{Problem, Severity};
 use crate::report;
@@ -19,13 +20,15 @@ pub struct Fault {
     pub severity: Severity,
 }
 
-/// A row with more or fewer cells than there are columns: where all have them, the file was saved in another way.
+/// A row with more or fewer cells than there are columns: where all have them, the file was saved
+/// in another way.
 pub const WIDTH: &str = "cells";
 
 /// Faults of a kind that are told one by one.
 const MAX_REPORTED_PER_KIND: usize = 3;
 
-/// The faults of a table. Of each kind only those that can be listed are kept; the others are counted.
+/// The faults of a table. Of each kind only those that can be listed are kept; the others are
+/// counted.
 #[derive(Default)]
 pub struct Faults {
     reported: Vec<Fault>,
@@ -35,7 +38,9 @@ pub struct Faults {
 impl Faults {
     /// Records a fault.
     pub fn push(&mut self, fault: Fault) {
-        let count = fault.kind.map(|kind| *self.counts_by_kind.entry(kind).and_modify(|count| *count += 1).or_insert(1));
+        let count = fault.kind.map(|kind| {
+            *self.counts_by_kind.entry(kind).and_modify(|count| *count += 1).or_insert(1)
+        });
         if count.is_none_or(|count| count <= MAX_REPORTED_PER_KIND) {
             self.reported.push(fault);
         }
@@ -43,15 +48,19 @@ impl Faults {
 
     /// Returns whether the next fault of this kind would be listed.
     pub fn keeps(&self, kind: Option<&'static str>) -> bool {
-        kind.and_then(|kind| self.counts_by_kind.get(kind)).is_none_or(|count| *count < MAX_REPORTED_PER_KIND)
+        kind.and_then(|kind| self.counts_by_kind.get(kind))
+            .is_none_or(|count| *count < MAX_REPORTED_PER_KIND)
     }
 
     /// Returns the faults as problems, in the order in which they were found.
     pub fn problems(&self, n_rows: usize) -> Vec<Problem> {
         let (mut alike, mut problems) = (self.counts_by_kind.clone(), Vec::new());
         for Fault { kind, place, message, hint, severity } in &self.reported {
-            let Some(more) = kind.map_or(Some(0), |kind| alike.get(kind).map(|n| n - 1)) else { continue };
-            let throughout = more >= MAX_REPORTED_PER_KIND || (*kind == Some(WIDTH) && more > 0 && more + 1 == n_rows);
+            let Some(more) = kind.map_or(Some(0), |kind| alike.get(kind).map(|n| n - 1)) else {
+                continue;
+            };
+            let throughout = more >= MAX_REPORTED_PER_KIND
+                || (*kind == Some(WIDTH) && more > 0 && more + 1 == n_rows);
             let message = and_alike(message.clone(), if throughout { more } else { 0 });
             let problem = || Problem { severity: *severity, ..place.problem(message).hint(hint) };
             report::extend(&mut problems, *severity, std::iter::once_with(problem));
@@ -63,7 +72,8 @@ impl Faults {
     }
 }
 
-/// A message about one row that stands for others too: each has the whole text with it, and there may be a million.
+/// A message about one row that stands for others too: each has the whole text with it, and there
+/// may be a million.
 pub fn and_alike(message: String, others: usize) -> String {
     match others {
         0 => message,

@@ -17,7 +17,8 @@ impl Row {
     }
 }
 
-/// Byte ranges of a cell in [`Grid::texts`] and in the source. Size limits keep both far below 2^32.
+/// Byte ranges of a cell in [`Grid::texts`] and in the source. Size limits keep both far below
+/// 2^32.
 struct CellRanges {
     text_range: Range<u32>,
     source_range: Range<u32>,
@@ -35,11 +36,18 @@ impl Grid {
     pub fn push_row(&mut self, cells: &Cells, source: &str) -> Row {
         let first = self.cell_ranges.len() as u32;
         for (text, span) in cells.texts().iter().zip(cells.spans()) {
-            let (raw, before) = (source[span.clone()].trim_end_matches(is_blank), self.cell_text_buffer.len() as u32);
+            let (raw, before) = (
+                source[span.clone()].trim_end_matches(is_blank),
+                self.cell_text_buffer.len() as u32,
+            );
             self.cell_text_buffer += text;
             let quotes = usize::from(raw.len() > 1 && raw.starts_with('"') && raw.ends_with('"'));
-            let source_range = (span.start + quotes) as u32..(span.start + raw.len() - quotes) as u32;
-            self.cell_ranges.push(CellRanges { text_range: before..self.cell_text_buffer.len() as u32, source_range });
+            let source_range =
+                (span.start + quotes) as u32..(span.start + raw.len() - quotes) as u32;
+            self.cell_ranges.push(CellRanges {
+                text_range: before..self.cell_text_buffer.len() as u32,
+                source_range,
+            });
         }
         Row { cell_range: first..self.cell_ranges.len() as u32 }
     }
@@ -47,7 +55,8 @@ impl Grid {
     /// Returns the text of a cell; empty beyond the end of its row.
     pub fn text(&self, row: &Row, column: usize) -> &str {
         if column < row.width() {
-            &self.cell_text_buffer[usize_range(&self.cell_ranges[row.cell_range.start as usize + column].text_range)]
+            &self.cell_text_buffer
+                [usize_range(&self.cell_ranges[row.cell_range.start as usize + column].text_range)]
         } else {
             ""
         }
@@ -55,17 +64,24 @@ impl Grid {
 
     /// Returns the texts of a row.
     pub fn texts(&self, row: &Row) -> impl Iterator<Item = &str> + Clone {
-        self.cell_ranges[usize_range(&row.cell_range)].iter().map(|cell| &self.cell_text_buffer[usize_range(&cell.text_range)])
+        self.cell_ranges[usize_range(&row.cell_range)]
+            .iter()
+            .map(|cell| &self.cell_text_buffer[usize_range(&cell.text_range)])
     }
 
     /// Returns the place of a cell in the source; beyond the end of its row, that of the last cell.
     pub fn span(&self, row: &Row, column: usize) -> Range<usize> {
-        usize_range(&self.cell_ranges[row.cell_range.start as usize + column.min(row.width() - 1)].source_range)
+        usize_range(
+            &self.cell_ranges[row.cell_range.start as usize + column.min(row.width() - 1)]
+                .source_range,
+        )
     }
 
     /// Returns the number of cells up to the last one that is not blank.
     pub fn filled(&self, row: &Row) -> usize {
-        (0..row.width()).rfind(|column| !self.text(row, *column).is_empty()).map_or(0, |last| last + 1)
+        (0..row.width())
+            .rfind(|column| !self.text(row, *column).is_empty())
+            .map_or(0, |last| last + 1)
     }
 }
 
@@ -101,16 +117,24 @@ mod tests {
         ];
         for (text, expected) in cases {
             let (grid, rows) = parse(text, b',').expect("all quotes are closed");
-            assert_eq!(rows.iter().map(|row| grid.texts(row).collect::<Vec<_>>()).collect::<Vec<_>>(), expected, "{text:?}");
+            assert_eq!(
+                rows.iter().map(|row| grid.texts(row).collect::<Vec<_>>()).collect::<Vec<_>>(),
+                expected,
+                "{text:?}"
+            );
         }
-        assert_eq!(parse("a,\"b\nc", b',').err(), Some(Unreadable::OpenQuote { span: 2..4, line: 1 }));
+        assert_eq!(
+            parse("a,\"b\nc", b',').err(),
+            Some(Unreadable::OpenQuote { span: 2..4, line: 1 })
+        );
     }
 
     #[test]
     fn a_cell_knows_its_place() {
         let text = "name;é\n \"Ada\" ;;3";
         let (grid, rows) = parse(text, b';').expect("all quotes are closed");
-        let cells = [(0, 1), (1, 0), (1, 1), (1, 2)].map(|(row, column)| &text[grid.span(&rows[row], column)]);
+        let cells = [(0, 1), (1, 0), (1, 1), (1, 2)]
+            .map(|(row, column)| &text[grid.span(&rows[row], column)]);
         assert_eq!(cells, ["é", "Ada", "", "3"]);
     }
 }

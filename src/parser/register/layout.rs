@@ -34,7 +34,12 @@ pub struct Layout {
 
 impl Layout {
     /// Decodes a CSV file or a workbook. `shown` is the file as messages call it.
-    pub fn decode(bytes: Vec<u8>, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
+    pub fn decode(
+        bytes: Vec<u8>,
+        shown: &str,
+        score: Score,
+        max: Size,
+    ) -> Result<Layout, Problems> {
         Layout::of(TableText::decode(bytes, shown, score)?, shown, score, max)
     }
 
@@ -43,7 +48,8 @@ impl Layout {
         let TableText { text, separator, is_workbook, notes } = table;
         let source = Arc::new(Source { file: shown.to_owned(), text });
         let problem = |unreadable| unreadable_problem(unreadable, &source);
-        let mut unread = Rows::find(Scanner::new(&source.text, separator, max.columns), score).map_err(problem)?;
+        let mut unread = Rows::find(Scanner::new(&source.text, separator, max.columns), score)
+            .map_err(problem)?;
         let (mut grid, mut rows, mut cells) = (Grid::default(), Vec::new(), Cells::default());
         let header = grid.push_row(&unread.header, &source.text);
         let mut n_cells = 0;
@@ -62,7 +68,12 @@ impl Layout {
 }
 
 fn unreadable_problem(unreadable: Unreadable, source: &Arc<Source>) -> Problem {
-    let Unreadable::OpenQuote { span, .. } = unreadable else { return unreadable.problem(&source.file) };
-    let hint = "a quote at the start of a cell needs another at its end; one within it is written twice";
-    Place { source: Arc::clone(source), span }.problem("expected a quote at the end of this cell, found none").hint(hint)
+    let Unreadable::OpenQuote { span, .. } = unreadable else {
+        return unreadable.problem(&source.file);
+    };
+    let hint =
+        "a quote at the start of a cell needs another at its end; one within it is written twice";
+    Place { source: Arc::clone(source), span }
+        .problem("expected a quote at the end of this cell, found none")
+        .hint(hint)
 }

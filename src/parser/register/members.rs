@@ -26,17 +26,24 @@ type MembersResult = Result<(Vec<MemberFile>, Vec<Problem>), Vec<Problem>>;
 pub fn decode(bytes: Vec<u8>, shown: &str, headings: &ColumnsFile) -> MembersResult {
     let ColumnsFile { name, attention, context, theta, pledge, tokens } = headings;
     let pairs = COLUMNS.into_iter().zip([name, attention, context, theta, pledge, tokens]);
-    let columns: Vec<(&str, &str)> = pairs.filter_map(|(column, heading)| Some((column, heading.as_deref()?))).collect();
+    let columns: Vec<(&str, &str)> =
+        pairs.filter_map(|(column, heading)| Some((column, heading.as_deref()?))).collect();
     let chosen = ColumnChoice { columns: &columns, ..ColumnChoice::NONE };
-    read_members(Register::decode(bytes, shown, &COLUMNS, chosen).map_err(|problems| problems.0)?, shown)
+    read_members(
+        Register::decode(bytes, shown, &COLUMNS, chosen).map_err(|problems| problems.0)?,
+        shown,
+    )
 }
 
 fn read_members(mut register: Register, shown: &str) -> MembersResult {
     register.check_unread(&COLUMNS);
-    let amounts: Vec<usize> = ["tokens", "pledge"].into_iter().filter_map(|name| register.column(name)).collect();
+    let amounts: Vec<usize> =
+        ["tokens", "pledge"].into_iter().filter_map(|name| register.column(name)).collect();
     register.check_holders(&amounts);
-    let columns: Vec<(usize, &str)> = COLUMNS[1..].iter().filter_map(|name| Some((register.column(name)?, *name))).collect();
-    let members: Vec<MemberFile> = (0..register.n_rows()).map(|row| read_member(&mut register, &columns, row)).collect();
+    let columns: Vec<(usize, &str)> =
+        COLUMNS[1..].iter().filter_map(|name| Some((register.column(name)?, *name))).collect();
+    let members: Vec<MemberFile> =
+        (0..register.n_rows()).map(|row| read_member(&mut register, &columns, row)).collect();
     let mut problems = register.problems();
     let is_sound = problems.iter().all(|problem| problem.severity != Severity::Error);
     if is_sound && members.is_empty() {
@@ -47,17 +54,36 @@ fn read_members(mut register: Register, shown: &str) -> MembersResult {
 }
 
 fn read_member(register: &mut Register, columns: &[(usize, &str)], row: usize) -> MemberFile {
-    let mut member =
-        MemberFile { name: register.member_name(row), place: Some(register.place_of_row(row)), ..MemberFile::default() };
+    let mut member = MemberFile {
+        name: register.member_name(row),
+        place: Some(register.place_of_row(row)),
+        ..MemberFile::default()
+    };
     for &(column, name) in columns {
         let at = (row, column);
         match name {
             _ if register.is_missing(at) => {}
-            "attention" => member.attention = read_ungrouped_number(register, at, Rate::EXPECTED, parse_attention),
-            "context" => member.context = read_ungrouped_number(register, at, "a share between 0 and 1", parse_share),
-            "theta" => member.theta = read_ungrouped_number(register, at, "a number", |cell| Number::new(cell.parse().ok()?)),
-            "pledge" => member.pledge = read_cell(register, at, EXPECTED_PLEDGE, |cell| NonNegative::new(cell.parse().ok()?)),
-            "tokens" => member.tokens = read_cell(register, at, TokenAmount::EXPECTED, TokenAmount::parse),
+            "attention" => {
+                member.attention =
+                    read_ungrouped_number(register, at, Rate::EXPECTED, parse_attention)
+            }
+            "context" => {
+                member.context =
+                    read_ungrouped_number(register, at, "a share between 0 and 1", parse_share)
+            }
+            "theta" => {
+                member.theta = read_ungrouped_number(register, at, "a number", |cell| {
+                    Number::new(cell.parse().ok()?)
+                })
+            }
+            "pledge" => {
+                member.pledge = read_cell(register, at, EXPECTED_PLEDGE, |cell| {
+                    NonNegative::new(cell.parse().ok()?)
+                })
+            }
+            "tokens" => {
+                member.tokens = read_cell(register, at, TokenAmount::EXPECTED, TokenAmount::parse)
+            }
             _ => {}
         }
     }
@@ -71,10 +97,16 @@ fn read_ungrouped_number<T>(
     expected: &'static str,
     accept: fn(&str) -> Option<T>,
 ) -> Option<T> {
-    accept(&register.text(at.0, at.1).replacen(',', ".", 1)).or_else(|| read_cell(register, at, expected, accept))
+    accept(&register.text(at.0, at.1).replacen(',', ".", 1))
+        .or_else(|| read_cell(register, at, expected, accept))
 }
 
-fn read_cell<T>(register: &mut Register, at: (usize, usize), expected: &'static str, accept: fn(&str) -> Option<T>) -> Option<T> {
+fn read_cell<T>(
+    register: &mut Register,
+    at: (usize, usize),
+    expected: &'static str,
+    accept: fn(&str) -> Option<T>,
+) -> Option<T> {
     let read = accept(&register.number(at, expected, EMPTY_CELL_HINT)?);
     if read.is_none() {
         register.fault(at, expected, EMPTY_CELL_HINT);
@@ -98,16 +130,20 @@ fn parse_share(cell: &str) -> Option<Ratio> {
 mod tests {
     use super::*;
 
-    /// Names and tokens as the table gives them, or the first thing that is wrong with it, with its place.
+    /// Names and tokens as the table gives them, or the first thing that is wrong with it, with its
+    /// place.
     fn said(text: &str) -> Result<Vec<(String, String)>, String> {
         let members = Register::parse(text.to_owned(), "m.csv", &COLUMNS)
             .map_err(|problems| problems.0)
             .and_then(|register| read_members(register, "m.csv"));
-        let told = |problems: &[Problem]| format!("{}: {}", problems[0].place(), problems[0].message);
+        let told =
+            |problems: &[Problem]| format!("{}: {}", problems[0].place(), problems[0].message);
         match members {
             Ok((_, warnings)) if !warnings.is_empty() => Err(told(&warnings)),
             Ok((members, _)) => {
-                let tokens = |member: &MemberFile| member.tokens.as_ref().map_or(String::new(), TokenAmount::to_string);
+                let tokens = |member: &MemberFile| {
+                    member.tokens.as_ref().map_or(String::new(), TokenAmount::to_string)
+                };
                 Ok(members.iter().map(|member| (member.name.clone(), tokens(member))).collect())
             }
             Err(problems) => Err(told(&problems)),
@@ -137,34 +173,76 @@ mod tests {
     #[test]
     fn what_has_two_meanings_or_none_is_refused_with_its_place() {
         for (text, told) in [
-            ("name,tokens\nAda,30\nBo,20\nAda,30\n", "m.csv:4:1: expected every name once, found `Ada` again, as in line 2"),
+            (
+                "name,tokens\nAda,30\nBo,20\nAda,30\n",
+                "m.csv:4:1: expected every name once, found `Ada` again, as in line 2",
+            ),
             (
                 "name,tokens\nAda,30\nBo,20\nada\u{200B} ,30\n",
                 "m.csv:4:1: expected every name once, found `ada` again, as in line 2",
             ),
-            ("name,tokens,tokens\nAda,30,1\n", "m.csv:1:13: expected every column once, found `tokens` twice"),
-            ("Who;What\nAda;30,5\nBo;20,25\n", "m.csv:1:1: expected columns such as `name` and `tokens`, found `Who`"),
-            ("Ada,30\nBo,20\n", "m.csv:1:1: expected columns such as `name` and `tokens`, found `Ada`"),
-            ("name;tokens\nAda;1.234\n", "m.csv:2:5: expected an unambiguous number, found `1.234`"),
-            ("name,tokens\nAda,€ 30\nBo,$20\n", "m.csv:3:4: expected one currency in a column, found `$20` below `€ 30`"),
-            ("name,tokens\nAda,30\nBo,20,7\nCy,10\n", "m.csv:3:1: expected 2 cells in this row, found 3"),
+            (
+                "name,tokens,tokens\nAda,30,1\n",
+                "m.csv:1:13: expected every column once, found `tokens` twice",
+            ),
+            (
+                "Who;What\nAda;30,5\nBo;20,25\n",
+                "m.csv:1:1: expected columns such as `name` and `tokens`, found `Who`",
+            ),
+            (
+                "Ada,30\nBo,20\n",
+                "m.csv:1:1: expected columns such as `name` and `tokens`, found `Ada`",
+            ),
+            (
+                "name;tokens\nAda;1.234\n",
+                "m.csv:2:5: expected an unambiguous number, found `1.234`",
+            ),
+            (
+                "name,tokens\nAda,€ 30\nBo,$20\n",
+                "m.csv:3:4: expected one currency in a column, found `$20` below `€ 30`",
+            ),
+            (
+                "name,tokens\nAda,30\nBo,20,7\nCy,10\n",
+                "m.csv:3:1: expected 2 cells in this row, found 3",
+            ),
             (
                 "name,tokens\nAda,30,5\nBo,20,7\n",
                 "m.csv:2:1: expected 2 cells in this row, found 3, and similarly in one other row",
             ),
-            ("name,tokens\nAda,\"1,234\"\n", "m.csv:2:6: expected an unambiguous number, found `1,234`"),
-            ("name,tokens\nAda,1.234\n", "m.csv:2:5: expected an unambiguous number, found `1.234`"),
-            ("name,tokens\nAda,1.23E+11\n", "m.csv:2:5: `1.23E+11` may have been rounded by a spreadsheet"),
+            (
+                "name,tokens\nAda,\"1,234\"\n",
+                "m.csv:2:6: expected an unambiguous number, found `1,234`",
+            ),
+            (
+                "name,tokens\nAda,1.234\n",
+                "m.csv:2:5: expected an unambiguous number, found `1.234`",
+            ),
+            (
+                "name,tokens\nAda,1.23E+11\n",
+                "m.csv:2:5: `1.23E+11` may have been rounded by a spreadsheet",
+            ),
             ("name,tokens\nAda,12%\n", "m.csv:2:5: expected a number of at least 0, found `12%`"),
-            ("name,tokens\nAda,30\nBo,20\nTotal,50\n", "m.csv:4:1: `Total` is ignored: it is a total of other rows"),
-            ("name,tokens\nAda,30\nBo,20\n,50\n", "m.csv:4:2: `50` is ignored: it is a total of other rows"),
+            (
+                "name,tokens\nAda,30\nBo,20\nTotal,50\n",
+                "m.csv:4:1: `Total` is ignored: it is a total of other rows",
+            ),
+            (
+                "name,tokens\nAda,30\nBo,20\n,50\n",
+                "m.csv:4:2: `50` is ignored: it is a total of other rows",
+            ),
             (
                 "name,tokens\nAda,30\nBo,20\nCy,50\n",
                 "m.csv:4:1: `Cy` equals the sum of the rows next to it, and counts as a member",
             ),
             ("name,\nAda,30\n", "m.csv:2:1: expected 1 cells in this row, found 2"),
-            ("name,,tokens\nAda,x,30\n", "m.csv:2:5: expected a name above every column, found `x` in an unnamed column"),
-            ("name,tokens\n\"Ada,30\nBo,20\n", "m.csv:2:1: expected a quote at the end of this cell, found none"),
+            (
+                "name,,tokens\nAda,x,30\n",
+                "m.csv:2:5: expected a name above every column, found `x` in an unnamed column",
+            ),
+            (
+                "name,tokens\n\"Ada,30\nBo,20\n",
+                "m.csv:2:1: expected a quote at the end of this cell, found none",
+            ),
             ("name,tokens\n", "m.csv: expected one row for each member, found none"),
             ("", "m.csv: expected one row for each member, found none"),
         ] {
@@ -182,11 +260,21 @@ mod tests {
             ("name\nAda\nBo\nTotal: 2\n", "4:1", "Total: 2"),
             ("No.,name,tokens\n1,Ada,30\nTotal,,31\n", "3:1", "Total"),
         ] {
-            let register = Register::parse(text.to_owned(), "m.csv", &COLUMNS).expect("the columns are known");
+            let register =
+                Register::parse(text.to_owned(), "m.csv", &COLUMNS).expect("the columns are known");
             let problems = read_members(register, "m.csv").expect_err("a row is no member");
-            let errors: Vec<&Problem> = problems.iter().filter(|problem| problem.severity == Severity::Error).collect();
+            let errors: Vec<&Problem> =
+                problems.iter().filter(|problem| problem.severity == Severity::Error).collect();
             let told = (errors.len(), errors[0].place(), errors[0].message.clone());
-            assert_eq!(told, (1, format!("m.csv:{place}"), format!("expected a member in every row, found `{row}`")), "{text:?}");
+            assert_eq!(
+                told,
+                (
+                    1,
+                    format!("m.csv:{place}"),
+                    format!("expected a member in every row, found `{row}`")
+                ),
+                "{text:?}"
+            );
         }
         for text in ["name,tokens\nTotal Energies,30\nSummer,20\n", "name\nMax\nMedia\n"] {
             assert!(said(text).is_ok(), "{text:?}");
@@ -196,8 +284,14 @@ mod tests {
     #[test]
     fn what_may_be_left_out_is_left_out_with_a_word() {
         for (text, told) in [
-            ("name,tokens\nAda,30\nBo,20\n* as of 1 May,\n", "4:1: `* as of 1 May` is ignored: it is a footnote"),
-            ("name,tokens\nAda,30\nBo,20\n,49\n", "4:2: this row has no name, unlike the others, and counts as a member"),
+            (
+                "name,tokens\nAda,30\nBo,20\n* as of 1 May,\n",
+                "4:1: `* as of 1 May` is ignored: it is a footnote",
+            ),
+            (
+                "name,tokens\nAda,30\nBo,20\n,49\n",
+                "4:2: this row has no name, unlike the others, and counts as a member",
+            ),
             ("No.,name,tokens,email\n1,Ada,30,a@b\n", "1:1: `No.` and `email` are not read"),
             ("name,tokens,atention\nAda,30,1\n", "1:13: `atention` is not read"),
             ("nmae,tokens\nAda,30\n", "1:1: `nmae` is not read"),
@@ -217,7 +311,10 @@ mod tests {
         let register = Register::parse(text, "m.csv", &COLUMNS).expect("the table is sound");
         let (members, _) = read_members(register, "m.csv").expect("the table is sound");
         assert_eq!(members.len(), 2);
-        assert_eq!((members[0].name.as_str(), members[0].pledge), ("Ada", Some(NonNegative(1000.0))));
+        assert_eq!(
+            (members[0].name.as_str(), members[0].pledge),
+            ("Ada", Some(NonNegative(1000.0)))
+        );
         assert_eq!((members[1].pledge, members[1].context), (None, None));
     }
 }

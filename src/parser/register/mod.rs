@@ -1,11 +1,13 @@
-//! Tables that are read whole, through [`crate::table`]: members of a scenario, seats of `power --table`, and the points of a sweep.
+//! Tables that are read whole, through [`crate::table`]: members of a scenario, seats of
+//! `power --table`, and the points of a sweep.
 //!
 //! ```text
 //!   rows -> cells with their places (layout, grid) -> columns (headers) -> members (totals, names) or points -> numbers
 //! ```
 //!
-//! What has one meaning is read, whatever a spreadsheet made of it. What is assumed or left out is reported. What has two meanings, or
-//! none, is an error, and is listed once if the whole file has the same fault.
+//! What has one meaning is read, whatever a spreadsheet made of it. What is assumed or left out is
+//! reported. What has two meanings, or none, is an error, and is listed once if the whole file has
+//! the same fault.
 
 #[cfg(feature = "files")]
 mod design_points;
@@ -28,7 +30,9 @@ pub use names::repeated;
 use crate::diagnostics::error_messages;
 use crate::input::MAX_ROWS;
 use crate::problem::{Problem, Problems, Severity};
-use crate::table::{ColumnNumbers, DecimalMark, MAX_COLUMNS, Place, Source, is_footnote, width_hint};
+use crate::table::{
+    ColumnNumbers, DecimalMark, MAX_COLUMNS, Place, Source, is_footnote, width_hint,
+};
 use errors::{Fault, Faults, WIDTH};
 use grid::{Grid, Row};
 use layout::{Layout, Size};
@@ -40,7 +44,8 @@ use std::sync::Arc;
 const MAX_MEMBER_TABLE_SIZE: Size = Size { rows: MAX_ROWS, columns: MAX_COLUMNS };
 
 /// What to do about a name that two have.
-pub const NAMED_TWICE: &str = "give each member a unique name; if they act as one, merge the rows and add up their values";
+pub const NAMED_TWICE: &str =
+    "give each member a unique name; if they act as one, merge the rows and add up their values";
 
 /// A table that has been read.
 pub struct Register {
@@ -51,7 +56,8 @@ pub struct Register {
     separator: u8,
     /// Whether rows may lack their last blank cells.
     is_workbook: bool,
-    /// What each column is read as: its heading in lower case, or the known name that it was recognised as.
+    /// What each column is read as: its heading in lower case, or the known name that it was
+    /// recognised as.
     names: Vec<String>,
     /// Columns that are skipped in silence: an index, or one in whose place the user chose another.
     ignored_columns: Vec<usize>,
@@ -83,19 +89,35 @@ impl Register {
 
     /// Reads a file like [`Register::read`], with the columns that the user has chosen.
     #[cfg(feature = "files")]
-    pub fn read_with(path: &Path, shown: &str, known: &[&str], chosen: ColumnChoice) -> Result<Register, Problems> {
+    pub fn read_with(
+        path: &Path,
+        shown: &str,
+        known: &[&str],
+        chosen: ColumnChoice,
+    ) -> Result<Register, Problems> {
         Register::decode(crate::input::read_table(path, shown)?, shown, known, chosen)
     }
 
-    fn decode(bytes: Vec<u8>, shown: &str, known: &[&str], chosen: ColumnChoice) -> Result<Register, Problems> {
-        let layout = Layout::decode(bytes, shown, &|cell| headers::match_score(cell, known, chosen), MAX_MEMBER_TABLE_SIZE)?;
+    fn decode(
+        bytes: Vec<u8>,
+        shown: &str,
+        known: &[&str],
+        chosen: ColumnChoice,
+    ) -> Result<Register, Problems> {
+        let layout = Layout::decode(
+            bytes,
+            shown,
+            &|cell| headers::match_score(cell, known, chosen),
+            MAX_MEMBER_TABLE_SIZE,
+        )?;
         Register::from_member_layout(layout, known, chosen)
     }
 
     /// Reads a text with plain line feeds like [`Register::read`].
     pub fn parse(text: String, shown: &str, known: &[&str]) -> Result<Register, Problems> {
         let score = |cell: &str| headers::match_score(cell, known, ColumnChoice::NONE);
-        let layout = Layout::of(TableText::of_text(text, &score), shown, &score, MAX_MEMBER_TABLE_SIZE)?;
+        let layout =
+            Layout::of(TableText::of_text(text, &score), shown, &score, MAX_MEMBER_TABLE_SIZE)?;
         Register::from_member_layout(layout, known, ColumnChoice::NONE)
     }
 
@@ -123,36 +145,58 @@ impl Register {
         }
     }
 
-    fn from_member_layout(layout: Layout, known: &[&str], chosen: ColumnChoice) -> Result<Register, Problems> {
+    fn from_member_layout(
+        layout: Layout,
+        known: &[&str],
+        chosen: ColumnChoice,
+    ) -> Result<Register, Problems> {
         let is_recognised = layout.is_recognised;
         let mut register = Register::new(layout);
         if !is_recognised && !register.names.is_empty() && chosen.columns.is_empty() {
-            let message = format!("expected columns such as `name` and `tokens`, found `{}`", register.heading(0));
-            let hint =
-                format!("the first line names the columns: {}; `{}` chooses others", error_messages::list(known), chosen.example);
+            let message = format!(
+                "expected columns such as `name` and `tokens`, found `{}`",
+                register.heading(0)
+            );
+            let hint = format!(
+                "the first line names the columns: {}; `{}` chooses others",
+                error_messages::list(known),
+                chosen.example
+            );
             return Err(register.row_location(&register.header).problem(message).hint(hint).into());
         }
         register.recognise_columns(known, chosen);
-        let read: Vec<usize> = (0..register.names.len()).filter(|at| known.contains(&register.names[*at].as_str())).collect();
-        register.number_cols = read.iter().copied().filter(|at| register.names[*at] != "name").collect();
-        register.name_columns = register.column("name").into_iter().chain(register.address_column()).collect();
+        let read: Vec<usize> = (0..register.names.len())
+            .filter(|at| known.contains(&register.names[*at].as_str()))
+            .collect();
+        register.number_cols =
+            read.iter().copied().filter(|at| register.names[*at] != "name").collect();
+        register.name_columns =
+            register.column("name").into_iter().chain(register.address_column()).collect();
         for name in known {
-            if let Some(second) = (0..register.names.len()).filter(|at| register.names[*at] == *name).nth(1) {
+            if let Some(second) =
+                (0..register.names.len()).filter(|at| register.names[*at] == *name).nth(1)
+            {
                 let message = format!("expected every column once, found `{name}` twice");
-                register.report_error(register.heading_location(second), message, "remove the column that should not be used");
+                register.report_error(
+                    register.heading_location(second),
+                    message,
+                    "remove the column that should not be used",
+                );
             }
         }
         register.check_rows(&read);
         Ok(register)
     }
 
-    /// Runs every check of a table of members: sums, names and currencies. `amounts` are the columns that a sum would add up.
+    /// Runs every check of a table of members: sums, names and currencies. `amounts` are the
+    /// columns that a sum would add up.
     pub fn check_holders(&mut self, amounts: &[usize]) {
         let name = self.column("name");
         amounts.iter().for_each(|column| self.check_split_amounts(*column));
         self.check_members(name, amounts);
         self.check_detached_last_row(name);
-        let total = (0..self.names.len()).find(|at| headers::normalise_heading(self.heading(*at)) == "totalamountdonated");
+        let total = (0..self.names.len())
+            .find(|at| headers::normalise_heading(self.heading(*at)) == "totalamountdonated");
         match (name, self.column("profile").zip(total)) {
             (Some(name), Some((profile, total))) => self.merge_profiles(name, profile, total),
             (Some(name), None) => self.check_names(name),
@@ -163,7 +207,11 @@ impl Register {
 
     /// The columns by name, each with its place.
     pub fn columns(&self) -> Vec<(String, Place)> {
-        self.names.iter().enumerate().map(|(at, name)| (name.clone(), self.heading_location(at))).collect()
+        self.names
+            .iter()
+            .enumerate()
+            .map(|(at, name)| (name.clone(), self.heading_location(at)))
+            .collect()
     }
 
     /// Returns the first column that is read as `name`.
@@ -209,7 +257,8 @@ impl Register {
     }
 
     fn heading_location(&self, column: usize) -> Place {
-        let span = if self.header.width() == 0 { 0..0 } else { self.grid.span(&self.header, column) };
+        let span =
+            if self.header.width() == 0 { 0..0 } else { self.grid.span(&self.header, column) };
         Place { source: Arc::clone(&self.source), span }
     }
 
@@ -225,7 +274,14 @@ impl Register {
     }
 
     /// Records a problem. `kind` is what it has in common with those of other rows.
-    fn add_problem(&mut self, kind: Option<&'static str>, severity: Severity, place: Place, message: String, hint: &str) {
+    fn add_problem(
+        &mut self,
+        kind: Option<&'static str>,
+        severity: Severity,
+        place: Place,
+        message: String,
+        hint: &str,
+    ) {
         self.faults.push(Fault { kind, place, message, hint: hint.to_owned(), severity });
     }
 
@@ -258,26 +314,48 @@ impl Register {
         self.rows.retain(|_| numbers.next().is_some_and(|row| rows.binary_search(&row).is_err()));
     }
 
-    /// Removes footnotes, checks that the other rows fit the header, and finds the decimal mark. `read`: the columns that are read.
+    /// Removes footnotes, checks that the other rows fit the header, and finds the decimal mark.
+    /// `read`: the columns that are read.
     fn check_rows(&mut self, read: &[usize]) {
         let is_footnote = |row: &usize| is_footnote(self.grid.texts(&self.rows[*row]));
         let n_footnotes = (0..self.n_rows()).rev().take_while(is_footnote).count();
         let footnotes = Vec::from_iter(self.n_rows() - n_footnotes..self.n_rows());
-        self.drop_rows_and_warn(&footnotes, "is a footnote", "if it belongs to the table, move it up");
-        let (width, needed) = (self.names.len(), read.last().filter(|_| !self.is_workbook).map_or(0, |last| last + 1));
+        self.drop_rows_and_warn(
+            &footnotes,
+            "is a footnote",
+            "if it belongs to the table, move it up",
+        );
+        let (width, needed) = (
+            self.names.len(),
+            read.last().filter(|_| !self.is_workbook).map_or(0, |last| last + 1),
+        );
         for row in 0..self.n_rows() {
             let (cells, filled) = (self.rows[row].width(), self.grid.filled(&self.rows[row]));
             if cells < needed || filled > width {
-                let message =
-                    format!("expected {width} cells in this row, found {}", if filled > width { filled } else { cells });
+                let message = format!(
+                    "expected {width} cells in this row, found {}",
+                    if filled > width { filled } else { cells }
+                );
                 let hint = width_hint(filled > width, self.separator, self.is_workbook);
-                self.add_problem(Some(WIDTH), Severity::Error, self.place_of_row(row), message, hint);
+                self.add_problem(
+                    Some(WIDTH),
+                    Severity::Error,
+                    self.place_of_row(row),
+                    message,
+                    hint,
+                );
             }
         }
-        let unnamed = (0..width).filter(|at| self.names[*at].is_empty() && !self.is_column_ignored(*at));
+        let unnamed =
+            (0..width).filter(|at| self.names[*at].is_empty() && !self.is_column_ignored(*at));
         let mut cells = unnamed.flat_map(|column| (0..self.n_rows()).map(move |row| (row, column)));
-        if let Some((row, column)) = cells.find(|(row, column)| !self.text(*row, *column).is_empty()) {
-            let message = format!("expected a name above every column, found `{}` in an unnamed column", self.text(row, column));
+        if let Some((row, column)) =
+            cells.find(|(row, column)| !self.text(*row, *column).is_empty())
+        {
+            let message = format!(
+                "expected a name above every column, found `{}` in an unnamed column",
+                self.text(row, column)
+            );
             self.report_error(self.place(row, column), message, "name the column, or remove it");
         }
         self.infer_decimal_mark();

@@ -10,11 +10,16 @@ use unicode_normalization::UnicodeNormalization;
 /// What is expected of a row.
 pub(super) const EXPECTED_MEMBER: &str = "a member in every row";
 
-/// Pairs of places with the same name: the first, and each later one. Names that differ only in blanks, letter case, Unicode form or
-/// the prefix of an address are the same. An empty name equals no other.
+/// Pairs of places with the same name: the first, and each later one. Names that differ only in
+/// blanks, letter case, Unicode form or the prefix of an address are the same. An empty name equals
+/// no other.
 pub fn repeated(names: &[&str]) -> Vec<(usize, usize)> {
-    let mut keys: Vec<(String, usize)> =
-        names.iter().map(|name| normalised_name(name)).zip(0..).filter(|(_, at)| !names[*at].is_empty()).collect();
+    let mut keys: Vec<(String, usize)> = names
+        .iter()
+        .map(|name| normalised_name(name))
+        .zip(0..)
+        .filter(|(_, at)| !names[*at].is_empty())
+        .collect();
     keys.sort_unstable();
     let groups = keys.chunk_by(|one, other| one.0 == other.0);
     let mut pairs: Vec<(usize, usize)> =
@@ -25,9 +30,13 @@ pub fn repeated(names: &[&str]) -> Vec<(usize, usize)> {
 
 fn normalised_name(name: &str) -> String {
     if name.bytes().all(|byte| byte.is_ascii_graphic()) {
-        return hex_digits(name).filter(|digits| digits.len() == 40).unwrap_or(name).to_ascii_lowercase();
+        return hex_digits(name)
+            .filter(|digits| digits.len() == 40)
+            .unwrap_or(name)
+            .to_ascii_lowercase();
     }
-    let visible: String = name.chars().filter(|c| c.is_whitespace() || !is_blank(*c)).nfkc().collect();
+    let visible: String =
+        name.chars().filter(|c| c.is_whitespace() || !is_blank(*c)).nfkc().collect();
     visible.to_lowercase().split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
@@ -42,7 +51,8 @@ fn hex_digits(text: &str) -> Option<&str> {
 fn is_burn_address(text: &str) -> bool {
     let is_burnt = |digits: &str| {
         let digits = digits.to_ascii_lowercase();
-        digits.starts_with("dead0000") || digits.len() >= 40 && ["", "dead"].contains(&digits.trim_start_matches('0'))
+        digits.starts_with("dead0000")
+            || digits.len() >= 40 && ["", "dead"].contains(&digits.trim_start_matches('0'))
     };
     hex_digits(text).is_some_and(is_burnt) || text.starts_with("1nc1nerator1111")
 }
@@ -53,44 +63,77 @@ impl Register {
         self.check_duplicates(column, "name", |_| true);
         // An `address` beside the names may be a postal one, which members can share.
         let addresses = self.address_column().filter(|at| *at != column);
-        addresses.into_iter().for_each(|at| self.check_duplicates(at, "address", |cell| hex_digits(cell).is_some()));
-        for (row, at) in (0..self.n_rows()).flat_map(|row| addresses.into_iter().chain([column]).map(move |at| (row, at))) {
+        addresses
+            .into_iter()
+            .for_each(|at| self.check_duplicates(at, "address", |cell| hex_digits(cell).is_some()));
+        for (row, at) in (0..self.n_rows())
+            .flat_map(|row| addresses.into_iter().chain([column]).map(move |at| (row, at)))
+        {
             if is_burn_address(self.text(row, at)) {
-                let message = format!("`{}` is a burn address, which cannot vote, and counts as a member", self.text(row, at));
-                self.add_problem(Some("burn"), Severity::Warning, self.place(row, at), message, "remove the row");
+                let message = format!(
+                    "`{}` is a burn address, which cannot vote, and counts as a member",
+                    self.text(row, at)
+                );
+                self.add_problem(
+                    Some("burn"),
+                    Severity::Warning,
+                    self.place(row, at),
+                    message,
+                    "remove the row",
+                );
             }
         }
     }
 
     fn check_duplicates(&mut self, column: usize, what: &str, counts: fn(&str) -> bool) {
-        let cells: Vec<&str> =
-            (0..self.n_rows()).map(|row| self.text(row, column)).map(|cell| if counts(cell) { cell } else { "" }).collect();
+        let cells: Vec<&str> = (0..self.n_rows())
+            .map(|row| self.text(row, column))
+            .map(|cell| if counts(cell) { cell } else { "" })
+            .collect();
         for (first, again) in repeated(&cells) {
             // A list of transfers instead of holders repeats most names, and only a few are shown.
             let line = if self.faults.keeps(Some("once")) { self.line_number(first) } else { 0 };
-            let message = format!("expected every {what} once, found `{}` again, as in line {line}", self.text(again, column));
-            self.add_problem(Some("once"), Severity::Error, self.place(again, column), message, NAMED_TWICE);
+            let message = format!(
+                "expected every {what} once, found `{}` again, as in line {line}",
+                self.text(again, column)
+            );
+            self.add_problem(
+                Some("once"),
+                Severity::Error,
+                self.place(again, column),
+                message,
+                NAMED_TWICE,
+            );
         }
     }
 
     pub(super) fn address_column(&self) -> Option<usize> {
-        (0..self.names.len()).find(|at| is_in_word_list(ADDRESS_HEADINGS, &normalise_heading(self.heading(*at))))
+        (0..self.names.len())
+            .find(|at| is_in_word_list(ADDRESS_HEADINGS, &normalise_heading(self.heading(*at))))
     }
 
-    /// Returns the name of a row's member: its `name`, else its address. Members whose profiles differ are told apart by them.
+    /// Returns the name of a row's member: its `name`, else its address. Members whose profiles
+    /// differ are told apart by them.
     pub fn member_name(&self, row: usize) -> String {
         let mut names = self.name_columns.iter().map(|at| self.name(row, *at));
         let name = names.find(|name| !name.is_empty()).unwrap_or_default();
         match self.profile_column.filter(|_| self.same_name_rows.binary_search(&row).is_ok()) {
-            Some(at) => format!("{name} ({})", self.text(row, at).rsplit('/').next().unwrap_or_default()),
+            Some(at) => {
+                format!("{name} ({})", self.text(row, at).rsplit('/').next().unwrap_or_default())
+            }
             None => name,
         }
     }
 
-    /// Open Collective lists a profile once for each of its roles and tiers, and calls many donors `Guest`. Keeps the row of each
-    /// profile with the largest total, and finds the namesakes among the rest.
+    /// Open Collective lists a profile once for each of its roles and tiers, and calls many donors
+    /// `Guest`. Keeps the row of each profile with the largest total, and finds the namesakes among
+    /// the rest.
     pub(super) fn merge_profiles(&mut self, name: usize, profile: usize, total: usize) {
-        let amount = |row: usize| self.plain_digits(self.text(row, total)).and_then(|number| number.parse().ok()).unwrap_or(0.0);
+        let amount = |row: usize| {
+            self.plain_digits(self.text(row, total))
+                .and_then(|number| number.parse().ok())
+                .unwrap_or(0.0)
+        };
         let mut kept: BTreeMap<&str, usize> = BTreeMap::new();
         for row in 0..self.n_rows() {
             let best = kept.entry(self.text(row, profile)).or_insert(row);
@@ -99,12 +142,15 @@ impl Register {
             }
         }
         let again: Vec<usize> = (0..self.n_rows())
-            .filter(|row| !self.text(*row, profile).is_empty() && kept[self.text(*row, profile)] != *row)
+            .filter(|row| {
+                !self.text(*row, profile).is_empty() && kept[self.text(*row, profile)] != *row
+            })
             .collect();
         let hint = "if a profile has several rows, the one with the largest total is used";
         self.drop_rows_and_warn(&again, "repeats the profile of another row", hint);
         let names: Vec<&str> = (0..self.n_rows()).map(|row| self.text(row, name)).collect();
-        let mut namesakes: Vec<usize> = repeated(&names).into_iter().flat_map(<[usize; 2]>::from).collect();
+        let mut namesakes: Vec<usize> =
+            repeated(&names).into_iter().flat_map(<[usize; 2]>::from).collect();
         namesakes.sort_unstable();
         (self.profile_column, self.same_name_rows) = (Some(profile), namesakes);
     }
@@ -112,9 +158,12 @@ impl Register {
     /// Reports rows that have only a name or no name, where most rows have both.
     pub(super) fn check_incomplete_rows(&mut self, name: Option<usize>) {
         let rows = || 0..self.n_rows();
-        let bare: Vec<bool> = rows().map(|row| self.number_cols.iter().all(|at| self.text(row, *at).is_empty())).collect();
+        let bare: Vec<bool> = rows()
+            .map(|row| self.number_cols.iter().all(|at| self.text(row, *at).is_empty()))
+            .collect();
         let nameless: Vec<bool> = rows().map(|row| self.is_nameless(row, name)).collect();
-        let [few_bare, few_nameless] = [&bare, &nameless].map(|rows| 2 * rows.iter().filter(|row| **row).count() <= rows.len());
+        let [few_bare, few_nameless] = [&bare, &nameless]
+            .map(|rows| 2 * rows.iter().filter(|row| **row).count() <= rows.len());
         for row in (0..bare.len()).filter(|row| bare[*row] || nameless[*row]) {
             let column = self.label_column(row, name);
             let (place, text) = (self.place(row, column), self.text(row, column));
@@ -123,11 +172,13 @@ impl Register {
                 let hint = "remove the row if it is a note; otherwise name the member";
                 self.add_problem(Some(EXPECTED_MEMBER), Severity::Error, place, message, hint);
             } else if bare[row] && few_bare {
-                let message = format!("`{text}` has a name and nothing else, and counts as a member");
+                let message =
+                    format!("`{text}` has a name and nothing else, and counts as a member");
                 let hint = "remove the row if it is a note; a member gets its group's values";
                 self.add_problem(Some("bare"), Severity::Warning, place, message, hint);
             } else if nameless[row] && few_nameless {
-                let message = "this row has no name, unlike the others, and counts as a member".to_owned();
+                let message =
+                    "this row has no name, unlike the others, and counts as a member".to_owned();
                 let hint = "remove the row if it is a total; otherwise name the member";
                 self.add_problem(Some("nameless"), Severity::Warning, place, message, hint);
             }
@@ -137,17 +188,29 @@ impl Register {
     /// Warns of a last row that a blank line sets apart from all the others.
     pub(super) fn check_detached_last_row(&mut self, name: Option<usize>) {
         let Some(last) = self.n_rows().checked_sub(1).filter(|last| *last >= 3) else { return };
-        let (start, end) = (self.place_of_row(last - 1).span.end, self.place_of_row(last).span.start);
+        let (start, end) =
+            (self.place_of_row(last - 1).span.end, self.place_of_row(last).span.start);
         let between = &self.source.text[start..end];
-        let is_apart = between.matches('\n').count() > 1 && !between.contains(char::is_alphanumeric);
+        let is_apart =
+            between.matches('\n').count() > 1 && !between.contains(char::is_alphanumeric);
         if is_apart && self.line_number(last - 1) - self.line_number(0) == last - 1 {
             let column = self.label_column(last, name);
-            let message = format!("`{}` comes after a blank row, and counts as a member", self.text(last, column));
-            self.add_problem(None, Severity::Warning, self.place(last, column), message, "remove the row if it is a note");
+            let message = format!(
+                "`{}` comes after a blank row, and counts as a member",
+                self.text(last, column)
+            );
+            self.add_problem(
+                None,
+                Severity::Warning,
+                self.place(last, column),
+                message,
+                "remove the row if it is a note",
+            );
         }
     }
 
-    /// Returns the column that says what a row is: its name, or else its first cell that is not blank.
+    /// Returns the column that says what a row is: its name, or else its first cell that is not
+    /// blank.
     pub(super) fn label_column(&self, row: usize, name: Option<usize>) -> usize {
         let others = (0..self.names.len()).filter(|at| !self.is_column_ignored(*at));
         name.into_iter().chain(others).find(|at| !self.text(row, *at).is_empty()).unwrap_or(0)
@@ -155,6 +218,8 @@ impl Register {
 
     /// Whether the table has a column of names and this row leaves every such column empty.
     pub(super) fn is_nameless(&self, row: usize, name: Option<usize>) -> bool {
-        name.is_some_and(|name| self.name_columns.iter().chain([&name]).all(|at| self.text(row, *at).is_empty()))
+        name.is_some_and(|name| {
+            self.name_columns.iter().chain([&name]).all(|at| self.text(row, *at).is_empty())
+        })
     }
 }

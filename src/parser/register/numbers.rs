@@ -4,7 +4,10 @@ use super::Register;
 use crate::ambiguous_numbers::is_thousands;
 use crate::problem::Severity;
 use crate::table::currency::Currency;
-use crate::table::{ColumnNumbers, DecimalMark, Figure, ROUNDED_HINT, THOUSANDS_HINT, is_missing, is_rounded_by_spreadsheet};
+use crate::table::{
+    ColumnNumbers, DecimalMark, Figure, ROUNDED_HINT, THOUSANDS_HINT, is_missing,
+    is_rounded_by_spreadsheet,
+};
 
 impl Register {
     /// Returns whether a cell has no value, with a note if it says so in a word.
@@ -12,38 +15,71 @@ impl Register {
         let cell = self.text(row, column);
         let is_missing = is_missing(cell);
         if is_missing && !cell.is_empty() {
-            let (message, hint) = (format!("reading `{cell}` as an empty cell"), "the member gets its group's value");
-            self.add_problem(Some("missing"), Severity::Note, self.place(row, column), message, hint);
+            let (message, hint) =
+                (format!("reading `{cell}` as an empty cell"), "the member gets its group's value");
+            self.add_problem(
+                Some("missing"),
+                Severity::Note,
+                self.place(row, column),
+                message,
+                hint,
+            );
         }
         is_missing
     }
 
-    /// Warns of an amount such as `1,500` that was not quoted, so that its last digits fell into a column of texts.
+    /// Warns of an amount such as `1,500` that was not quoted, so that its last digits fell into a
+    /// column of texts.
     pub(super) fn check_split_amounts(&mut self, column: usize) {
         let next = |row| self.text(row, column + 1);
         let has_texts = (0..self.n_rows()).any(|row| next(row).contains(char::is_alphabetic));
-        let split = (0..self.n_rows()).find(|row| is_thousands(self.text(*row, column), next(*row)));
-        if let Some(row) = split.filter(|_| has_texts && self.separator == b',' && !self.is_workbook) {
-            let message = format!("`{},{}` is read as two cells", self.text(row, column), next(row));
-            self.add_problem(None, Severity::Warning, self.place(row, column), message, "if it is one number, remove the comma");
+        let split =
+            (0..self.n_rows()).find(|row| is_thousands(self.text(*row, column), next(*row)));
+        if let Some(row) =
+            split.filter(|_| has_texts && self.separator == b',' && !self.is_workbook)
+        {
+            let message =
+                format!("`{},{}` is read as two cells", self.text(row, column), next(row));
+            self.add_problem(
+                None,
+                Severity::Warning,
+                self.place(row, column),
+                message,
+                "if it is one number, remove the comma",
+            );
         }
     }
 
-    /// The number in a cell, in plain digits: `1234.5`. `None`, and a fault, if it is none or has two meanings.
-    pub fn number(&mut self, (row, column): (usize, usize), expected: &'static str, hint: &str) -> Option<String> {
+    /// The number in a cell, in plain digits: `1234.5`. `None`, and a fault, if it is none or has
+    /// two meanings.
+    pub fn number(
+        &mut self,
+        (row, column): (usize, usize),
+        expected: &'static str,
+        hint: &str,
+    ) -> Option<String> {
         let (cell, at) = (self.text(row, column), (row, column));
         let figure = Figure::read(cell);
         let shown = self.column_numbers.get(column).copied().unwrap_or_default();
-        let number = figure.clone().and_then(|figure| self.decimal_mark.digits(figure, cell, &shown));
+        let number =
+            figure.clone().and_then(|figure| self.decimal_mark.digits(figure, cell, &shown));
         match (figure, &number) {
             (Some(Figure::Two(whole, _, behind)), None) => {
-                let hint = format!("write `{whole}{behind}`, or `{whole}.{behind}0` if the last three digits are a fraction");
+                let hint = format!(
+                    "write `{whole}{behind}`, or `{whole}.{behind}0` if the last three digits are a fraction"
+                );
                 self.fault(at, "an unambiguous number", &hint);
             }
             (_, None) => self.fault(at, expected, non_numeric_hint(cell, expected).unwrap_or(hint)),
             _ if is_rounded_by_spreadsheet(cell) => {
                 let message = format!("`{cell}` may have been rounded by a spreadsheet");
-                self.add_problem(Some("rounded"), Severity::Warning, self.place(row, column), message, ROUNDED_HINT);
+                self.add_problem(
+                    Some("rounded"),
+                    Severity::Warning,
+                    self.place(row, column),
+                    message,
+                    ROUNDED_HINT,
+                );
             }
             _ => {}
         }
@@ -58,30 +94,50 @@ impl Register {
     /// Finds the decimal mark, with a note if it is assumed.
     pub(super) fn infer_decimal_mark(&mut self) {
         let mut columns = vec![ColumnNumbers::default(); self.names.len()];
-        for (row, column) in (0..self.n_rows()).flat_map(|row| self.number_cols.iter().map(move |column| (row, *column))) {
+        for (row, column) in (0..self.n_rows())
+            .flat_map(|row| self.number_cols.iter().map(move |column| (row, *column)))
+        {
             columns[column].add(row, self.text(row, column));
         }
         self.decimal_mark = DecimalMark::of(&columns);
         self.column_numbers = columns;
         if let Some((row, column)) = self.decimal_mark.assumed_from {
             let cell = self.text(row, column);
-            let message = format!("reading `{cell}` as {}", self.plain_digits(cell).unwrap_or_default());
-            self.add_problem(None, Severity::Note, self.place(row, column), message, THOUSANDS_HINT);
+            let message =
+                format!("reading `{cell}` as {}", self.plain_digits(cell).unwrap_or_default());
+            self.add_problem(
+                None,
+                Severity::Note,
+                self.place(row, column),
+                message,
+                THOUSANDS_HINT,
+            );
         }
     }
 
-    /// Reports several currencies in one column, or in a column `currency`: their sum means nothing.
+    /// Reports several currencies in one column, or in a column `currency`: their sum means
+    /// nothing.
     pub fn check_currencies(&mut self) {
-        let named = self.names.iter().position(|name| name == "currency").filter(|_| self.column("pledge").is_some());
+        let named = self
+            .names
+            .iter()
+            .position(|name| name == "currency")
+            .filter(|_| self.column("pledge").is_some());
         for column in self.number_cols.clone().into_iter().chain(named) {
             let read = if Some(column) == named { Currency::parse } else { Figure::currency };
-            let mut found = (0..self.n_rows()).filter_map(|row| Some((row, read(self.text(row, column))?)));
+            let mut found =
+                (0..self.n_rows()).filter_map(|row| Some((row, read(self.text(row, column))?)));
             let Some((first, currency)) = found.next() else { continue };
-            let Some((row, other)) = found.find(|(_, other)| !other.may_be(currency)) else { continue };
+            let Some((row, other)) = found.find(|(_, other)| !other.may_be(currency)) else {
+                continue;
+            };
             let (found, above) = (self.text(row, column), self.text(first, column));
-            let message = format!("expected one currency in a column, found `{found}` below `{above}`");
-            let severity = if currency.is_sign && other.is_sign { Severity::Error } else { Severity::Warning };
-            let hint = "convert all amounts into one currency; Folkmoot does not convert currencies";
+            let message =
+                format!("expected one currency in a column, found `{found}` below `{above}`");
+            let severity =
+                if currency.is_sign && other.is_sign { Severity::Error } else { Severity::Warning };
+            let hint =
+                "convert all amounts into one currency; Folkmoot does not convert currencies";
             self.add_problem(None, severity, self.place(row, column), message, hint);
         }
     }
@@ -90,11 +146,15 @@ impl Register {
 /// Returns a hint for a cell that is no number, if the cell shows the cause.
 fn non_numeric_hint(cell: &str, expected: &str) -> Option<&'static str> {
     match cell {
-        _ if cell.starts_with('#') => Some("the spreadsheet could not compute it: fix the formula, and save again"),
-        _ if cell.starts_with('=') => Some("the formula has no stored value: open the file in a spreadsheet, and save it again"),
-        _ if cell.starts_with('(') => {
-            Some("brackets mean a negative number, which is not allowed: correct it, or remove the row")
+        _ if cell.starts_with('#') => {
+            Some("the spreadsheet could not compute it: fix the formula, and save again")
         }
+        _ if cell.starts_with('=') => Some(
+            "the formula has no stored value: open the file in a spreadsheet, and save it again",
+        ),
+        _ if cell.starts_with('(') => Some(
+            "brackets mean a negative number, which is not allowed: correct it, or remove the row",
+        ),
         "-" | "\u{2013}" | "\u{2014}" => Some("a dash is not a number: write 0 for none"),
         _ if cell.ends_with('%') && !expected.contains("share") && !expected.contains("per") => {
             Some("remove the percent sign: plain numbers work as shares of the total")

@@ -1,4 +1,5 @@
-//! Sanctions, audits and instalments. A run reads the tables of the file, with names replaced by ids.
+//! Sanctions, audits and instalments. A run reads the tables of the file, with names replaced by
+//! ids.
 
 use super::default_percent;
 use super::sanctions_file::SanctionsFile;
@@ -28,7 +29,8 @@ pub struct Sanctions<P = SourceId> {
     pub suspension: SuspensionProcedure<P>,
 }
 
-/// How a suspension begins and is lifted. By default it begins when the case opens, and nobody lifts it.
+/// How a suspension begins and is lifted. By default it begins when the case opens, and nobody
+/// lifts it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct SuspensionProcedure<P = SourceId> {
     /// The motion that must pass first.
@@ -90,13 +92,15 @@ impl<P> Sanctions<P> {
     }
 }
 
-/// Complaints against a member on any ground but theft, such as neglect of duty. The misconduct itself has no cost in the model.
+/// Complaints against a member on any ground but theft, such as neglect of duty. The misconduct
+/// itself has no cost in the model.
 #[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Complaints {
     /// Rate at which each member is complained of, as in `"1 per 10 years"`.
     pub rate: Rate,
-    /// Share of the complaints that are true, 0 to 1; members judge each with their usual error. Default: 50%, assumed.
+    /// Share of the complaints that are true, 0 to 1; members judge each with their usual error.
+    /// Default: 50%, assumed.
     #[serde(default = "default_percent::<50>")]
     pub founded: Ratio,
 }
@@ -118,7 +122,8 @@ pub enum Trigger {
 pub enum Dismissal<P = SourceId> {
     /// On the day on which the case opens, without a hearing.
     AtOnce,
-    /// By a motion, in which nobody with an open case has a say. If the motion fails or lapses, the accused is cleared.
+    /// By a motion, in which nobody with an open case has a say. If the motion fails or lapses, the
+    /// accused is cleared.
     Proposed(P),
 }
 
@@ -128,7 +133,8 @@ pub enum Dismissal<P = SourceId> {
 pub struct ProposedFile {
     /// Body whose members bring the motion.
     pub body: String,
-    /// Kind of decision whose route decides it. A motion costs nothing, so stages with a `when.cost_above` are skipped.
+    /// Kind of decision whose route decides it. A motion costs nothing, so stages with a
+    /// `when.cost_above` are skipped.
     pub kind: String,
     /// How long the member stays out of the body; only a `removal` has this key.
     #[serde(skip)]
@@ -139,8 +145,8 @@ pub struct ProposedFile {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Recovery {
-    /// Share of a discovered theft that is recovered, 0 to 1. Default: 25%; 59 % of victims recover less than a quarter (ACFE
-    /// 2017).
+    /// Share of a discovered theft that is recovered, 0 to 1. Default: 25%; 59 % of victims recover
+    /// less than a quarter (ACFE 2017).
     pub share: Ratio,
     /// Time from the discovery to the recovery. Default: 180 days, assumed.
     pub takes: Length,
@@ -158,32 +164,36 @@ impl Default for Recovery {
 pub struct Audit {
     /// Time between audits, above 0; the first is held after one such interval.
     pub every: Length,
-    /// Share of the payments that an audit examines, 0 to 1. Default: 100%. Financial audits are the first to detect only 3 % of
-    /// frauds (ACFE 2024), so use a small share for those.
+    /// Share of the payments that an audit examines, 0 to 1. Default: 100%. Financial audits are
+    /// the first to detect only 3 % of frauds (ACFE 2024), so use a small share for those.
     #[serde(default = "default_percent::<100>")]
     pub share: Ratio,
-    /// Probability of finding a theft in an examined payment if all of it was diverted, 0 to 1; it falls with the diverted share.
-    /// Default: 80%, assumed.
+    /// Probability of finding a theft in an examined payment if all of it was diverted, 0 to 1; it
+    /// falls with the diverted share. Default: 80%, assumed.
     #[serde(default = "default_percent::<80>")]
     pub finds: Ratio,
-    /// Cost of one audit, in currency units. An audit that the uncommitted money does not cover is not held. Default: 0.
+    /// Cost of one audit, in currency units. An audit that the uncommitted money does not cover is
+    /// not held. Default: 0.
     #[serde(default)]
     pub cost: Money,
 }
 
-/// Payment by milestones: the whole cost is committed on acceptance and released in equal parts. A discovery cancels the rest.
+/// Payment by milestones: the whole cost is committed on acceptance and released in equal parts. A
+/// discovery cancels the rest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Instalments {
     /// Number of parts, from 1; the first is paid at once.
     pub count: u32,
-    /// Time between two parts, above 0. A cell cannot work ahead of the parts that have been released.
+    /// Time between two parts, above 0. A cell cannot work ahead of the parts that have been
+    /// released.
     pub every: Length,
     /// Applies to costs strictly above this amount, in currency units. Absent: to all.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cost_above: Option<Money>,
-    /// Probability that the check before each later part finds a theft if all of the money is diverted, 0 to 1; it falls with the
-    /// diverted share. A check takes `hours.reading`. Default: 50%, assumed.
+    /// Probability that the check before each later part finds a theft if all of the money is
+    /// diverted, 0 to 1; it falls with the diverted share. A check takes `hours.reading`. Default:
+    /// 50%, assumed.
     #[serde(default = "default_percent::<50>")]
     pub checked: Ratio,
 }

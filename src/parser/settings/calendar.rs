@@ -1,6 +1,7 @@
 //! Calendar dates: days and windows that come back every year.
 //!
-//! Every year has 365 days, like the unit `year`, so the calendar repeats exactly. A tick falls on a date if any part of it does.
+//! Every year has 365 days, like the unit `year`, so the calendar repeats exactly. A tick falls on
+//! a date if any part of it does.
 
 use folkmoot_base::units::{DAY_MS, Ticks, gcd};
 use schemars::JsonSchema;
@@ -39,13 +40,19 @@ fn days_before(month: usize, day: u32) -> u32 {
 pub fn parse_date(text: &str) -> Option<u32> {
     let (month, day) = match text.split_whitespace().collect::<Vec<&str>>()[..] {
         [month] => (month_named(month)?, "1"),
-        [one, other] => month_named(other).map(|month| (month, one)).or_else(|| Some((month_named(one)?, other)))?,
+        [one, other] => month_named(other)
+            .map(|month| (month, one))
+            .or_else(|| Some((month_named(one)?, other)))?,
         _ => return None,
     };
-    day.parse().ok().filter(|day| (1..=MONTHS[month].1).contains(day)).map(|day| days_before(month, day))
+    day.parse()
+        .ok()
+        .filter(|day| (1..=MONTHS[month].1).contains(day))
+        .map(|day| days_before(month, day))
 }
 
-/// A date that comes back every year, written as `"6 April"` or `"April"`. The default is 1 January.
+/// A date that comes back every year, written as `"6 April"` or `"April"`. The default is 1
+/// January.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct DayOfYear(#[doc(hidden)] pub u32);
@@ -54,7 +61,8 @@ impl DayOfYear {
     /// Returns the month, from 0, and the day of the month, from 1.
     #[inline]
     fn month_and_day(self) -> (usize, u32) {
-        let month = (0..MONTHS.len()).rfind(|month| days_before(*month, 1) <= self.0).unwrap_or_default();
+        let month =
+            (0..MONTHS.len()).rfind(|month| days_before(*month, 1) <= self.0).unwrap_or_default();
         (month, self.0 - days_before(month, 1) + 1)
     }
 }
@@ -64,7 +72,9 @@ impl TryFrom<String> for DayOfYear {
 
     fn try_from(text: String) -> Result<DayOfYear, String> {
         let hint = "write `\"April\"` or `\"6 April\"`, without a year";
-        parse_date(&text).map(DayOfYear).ok_or_else(|| format!("expected a month, or a day and a month, found `{text}`\n{hint}"))
+        parse_date(&text).map(DayOfYear).ok_or_else(|| {
+            format!("expected a month, or a day and a month, found `{text}`\n{hint}")
+        })
     }
 }
 
@@ -120,27 +130,31 @@ impl Calendar {
         DayOfYear(self.first_day).into()
     }
 
-    /// Returns the first tick of the period in which a tick begins; 0 if that period began before the run.
+    /// Returns the first tick of the period in which a tick begins; 0 if that period began before
+    /// the run.
     #[inline]
     pub fn period_start(self, per: PerCalendar, year_starts: DayOfYear, tick: u32) -> u32 {
         let elapsed = u64::from(tick).saturating_mul(self.tick_ms);
         let now = (u64::from(self.first_day) * DAY_MS + elapsed % YEAR_MS) % YEAR_MS;
         let (first_month, day) = year_starts.month_and_day();
         let months = (first_month % per.n_months()..MONTHS.len()).step_by(per.n_months());
-        let starts = months.map(|month| u64::from(days_before(month, day.min(MONTHS[month].1))) * DAY_MS);
+        let starts =
+            months.map(|month| u64::from(days_before(month, day.min(MONTHS[month].1))) * DAY_MS);
         let age = starts.map(|start| (now + YEAR_MS - start) % YEAR_MS).min().unwrap_or_default();
         elapsed.saturating_sub(age).div_ceil(self.tick_ms) as u32
     }
 }
 
-/// Spans of time that come back every year, one in each of some months: the days of meetings, or windows for proposals.
+/// Spans of time that come back every year, one in each of some months: the days of meetings, or
+/// windows for proposals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Dates {
     #[doc(hidden)]
     pub calendar: Calendar,
     /// From 0, in order; at least one.
     months: Vec<usize>,
-    /// The start and the end of each span, in milliseconds of the year. The end is excluded, and may lie in the next year.
+    /// The start and the end of each span, in milliseconds of the year. The end is excluded, and
+    /// may lie in the next year.
     spans: Vec<(u64, u64)>,
 }
 
@@ -148,8 +162,14 @@ impl Dates {
     /// The last moment of one day in each month, or of the month's last day if it is shorter.
     #[doc(hidden)]
     pub fn days(calendar: Calendar, months: Vec<usize>, day: u32) -> Dates {
-        let end = |month: &usize| u64::from(days_before(*month, day.clamp(1, MONTHS[*month].1)) + 1) * DAY_MS;
-        Dates { calendar, spans: months.iter().map(end).map(|end| (end - 1, end)).collect(), months }
+        let end = |month: &usize| {
+            u64::from(days_before(*month, day.clamp(1, MONTHS[*month].1)) + 1) * DAY_MS
+        };
+        Dates {
+            calendar,
+            spans: months.iter().map(end).map(|end| (end - 1, end)).collect(),
+            months,
+        }
     }
 
     /// A window from the start of each month, for so many milliseconds or else to its end.
@@ -157,12 +177,16 @@ impl Dates {
     pub fn windows(calendar: Calendar, months: Vec<usize>, lasts_ms: Option<u64>) -> Dates {
         let span = |month: &usize| {
             let start = u64::from(days_before(*month, 1)) * DAY_MS;
-            (start, start + lasts_ms.unwrap_or(u64::from(MONTHS[*month].1) * DAY_MS).clamp(1, YEAR_MS))
+            (
+                start,
+                start + lasts_ms.unwrap_or(u64::from(MONTHS[*month].1) * DAY_MS).clamp(1, YEAR_MS),
+            )
         };
         Dates { calendar, spans: months.iter().map(span).collect(), months }
     }
 
-    /// Returns the first start of a span from this moment on; both are in milliseconds from the start of the run.
+    /// Returns the first start of a span from this moment on; both are in milliseconds from the
+    /// start of the run.
     #[inline]
     #[doc(hidden)]
     pub fn next_start_ms(&self, from_ms: u64) -> u64 {
@@ -176,11 +200,13 @@ impl Dates {
     #[doc(hidden)]
     pub fn next(&self, tick: u64) -> u64 {
         let tick_ms = self.calendar.tick_ms;
-        let elapsed = u128::from(self.calendar.first_day) * u128::from(DAY_MS) + u128::from(tick) * u128::from(tick_ms);
+        let elapsed = u128::from(self.calendar.first_day) * u128::from(DAY_MS)
+            + u128::from(tick) * u128::from(tick_ms);
         // Counted from the start of the year before, whose last window may still be open.
         let now = (elapsed % u128::from(YEAR_MS)) as u64 + YEAR_MS;
         let years = [0, YEAR_MS, 2 * YEAR_MS].into_iter();
-        let mut spans = years.flat_map(|year| self.spans.iter().map(move |(start, end)| (year + start, year + end)));
+        let mut spans = years
+            .flat_map(|year| self.spans.iter().map(move |(start, end)| (year + start, year + end)));
         let (start, _) = spans.find(|(_, end)| *end > now).expect("every year has a span");
         tick + start.saturating_sub(now) / tick_ms
     }
@@ -195,8 +221,15 @@ impl Dates {
     /// Returns the longest time from the end of a span to the start of the next, rounded up.
     #[doc(hidden)]
     pub fn longest_gap(&self) -> Ticks {
-        let starts = self.spans.iter().skip(1).map(|(start, _)| *start).chain([self.spans[0].0 + YEAR_MS]);
-        let gap = self.spans.iter().zip(starts).map(|((_, end), start)| start.saturating_sub(*end)).max().unwrap_or_default();
+        let starts =
+            self.spans.iter().skip(1).map(|(start, _)| *start).chain([self.spans[0].0 + YEAR_MS]);
+        let gap = self
+            .spans
+            .iter()
+            .zip(starts)
+            .map(|((_, end), start)| start.saturating_sub(*end))
+            .max()
+            .unwrap_or_default();
         self.in_ticks(gap)
     }
 
@@ -221,7 +254,10 @@ impl Dates {
     /// Returns the date on which each span ends: `15 May`.
     #[doc(hidden)]
     pub fn last_dates(&self) -> Vec<String> {
-        self.spans.iter().map(|(_, end)| DayOfYear(((end - 1) % YEAR_MS / DAY_MS) as u32).into()).collect()
+        self.spans
+            .iter()
+            .map(|(_, end)| DayOfYear(((end - 1) % YEAR_MS / DAY_MS) as u32).into())
+            .collect()
     }
 
     /// Returns whether every span is a whole calendar month.
@@ -243,7 +279,13 @@ mod tests {
 
     #[test]
     fn a_date_is_a_day_and_a_month_in_either_order() {
-        for (text, day) in [("January", 0), ("1 April", 90), ("april 1", 90), ("28 February", 58), ("31 December", 364)] {
+        for (text, day) in [
+            ("January", 0),
+            ("1 April", 90),
+            ("april 1", 90),
+            ("28 February", 58),
+            ("31 December", 364),
+        ] {
             assert_eq!(parse_date(text), Some(day), "{text}");
             assert_eq!(parse_date(&Calendar { first_day: day, ..DAILY }.first_date()), Some(day));
         }
@@ -254,9 +296,14 @@ mod tests {
 
     #[test]
     fn a_day_falls_on_one_tick_of_any_length() {
-        for (tick_ms, expected) in [(DAY_MS, [58, 423]), (DAY_MS / 2, [117, 847]), (7 * DAY_MS, [8, 60])] {
+        for (tick_ms, expected) in
+            [(DAY_MS, [58, 423]), (DAY_MS / 2, [117, 847]), (7 * DAY_MS, [8, 60])]
+        {
             let dates = Dates::days(Calendar { tick_ms, ..DAILY }, vec![1], 31);
-            assert_eq!(Vec::from_iter((0..=expected[1]).filter(|tick| dates.includes(*tick))), expected);
+            assert_eq!(
+                Vec::from_iter((0..=expected[1]).filter(|tick| dates.includes(*tick))),
+                expected
+            );
         }
     }
 
@@ -282,7 +329,10 @@ mod tests {
     #[test]
     fn a_window_can_be_open_over_the_new_year() {
         let dates = Dates::windows(DAILY, vec![11], Some(33 * DAY_MS));
-        assert_eq!([0, 1, 2, 334, 366, 367].map(|tick| dates.next(tick)), [0, 1, 334, 334, 366, 699]);
+        assert_eq!(
+            [0, 1, 2, 334, 366, 367].map(|tick| dates.next(tick)),
+            [0, 1, 334, 334, 366, 699]
+        );
         assert_eq!(dates.longest_gap(), Ticks(332));
     }
 }

@@ -1,5 +1,5 @@
-//! Changes of the rules and the membership: what triggers them, and what they do. Conditions and effects are the same tables in
-//! the file and in a run, with names replaced by ids.
+//! Changes of the rules and the membership: what triggers them, and what they do. Conditions and
+//! effects are the same tables in the file and in a run, with names replaced by ids.
 
 use super::default_percent;
 use folkmoot_base::units::{BodyId, CellId, GroupId, Point, Ratio};
@@ -14,11 +14,13 @@ pub enum Pending {
     /// They keep the route under which they entered.
     #[default]
     Finish,
-    /// They begin the new route. What members have read is kept, ballots and objections are dropped, and bonds are returned.
+    /// They begin the new route. What members have read is kept, ballots and objections are
+    /// dropped, and bonds are returned.
     Restart,
 }
 
-/// Conditions on what members can see, all of which must hold. Each is read in the morning, as things stood the evening before.
+/// Conditions on what members can see, all of which must hold. Each is read in the morning, as
+/// things stood the evening before.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound(deserialize = "A: Deserialize<'de>"))]
 #[schemars(rename = "ConditionsFile")]
@@ -41,13 +43,15 @@ pub struct Conditions<A = Among> {
     /// Number of open proposals.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub backlog: Option<Bounds>,
-    /// Days for which the uncommitted money lasts at the mean daily spending so far; false before the first spending.
+    /// Days for which the uncommitted money lasts at the mean daily spending so far; false before
+    /// the first spending.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub runway_days: Option<Bounds>,
     /// Number of members.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub members: Option<Headcount<A>>,
-    /// Share of the members who answer a survey and are close to leaving; needs `every`. False if nobody answers.
+    /// Share of the members who answer a survey and are close to leaving; needs `every`. False if
+    /// nobody answers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unhappy: Option<Survey<A>>,
 }
@@ -95,8 +99,8 @@ pub struct Headcount<A = Among> {
     pub at_most: Option<NonNegative>,
 }
 
-/// A survey, and a range for the share of respondents who are less than 0.2 above their exit threshold. Set `above`, `at_most` or
-/// both.
+/// A survey, and a range for the share of respondents who are less than 0.2 above their exit
+/// threshold. Set `above`, `at_most` or both.
 #[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound(deserialize = "A: Deserialize<'de>"))]
 #[schemars(rename = "SurveyFile")]
@@ -131,8 +135,8 @@ pub enum Among {
 pub enum Effect<G = GroupId, C = CellId, P = Point, B = BodyId> {
     /// Members join a group or a cell. A `later` group is there from then on.
     Joins(Movement<G>),
-    /// Members leave with what the exit right gives, and are not replaced. A cell that all leave closes. Without `notice` they leave
-    /// at once, whatever `[exit]` says about when.
+    /// Members leave with what the exit right gives, and are not replaced. A cell that all leave
+    /// closes. Without `notice` they leave at once, whatever `[exit]` says about when.
     Leaves(Movement<G>),
     /// The later half of a cell's members move to a `later` cell.
     Splits {
@@ -145,7 +149,8 @@ pub enum Effect<G = GroupId, C = CellId, P = Point, B = BodyId> {
     Purpose(P),
     /// This share of the uncommitted money in the common pool is lost, 0 to 1.
     Loses(Ratio),
-    /// All terms in this elected body end, and it is elected anew that day; those in office may stand again.
+    /// All terms in this elected body end, and it is elected anew that day; those in office may
+    /// stand again.
     Election(B),
 }
 
@@ -156,11 +161,12 @@ pub enum Effect<G = GroupId, C = CellId, P = Point, B = BodyId> {
 pub struct Movement<G = GroupId> {
     /// The group or cell.
     pub group: G,
-    /// Number of members, from 1; those who leave are drawn by lot. Absent: as many join as the group's `count`, or all leave.
+    /// Number of members, from 1; those who leave are drawn by lot. Absent: as many join as the
+    /// group's `count`, or all leave.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub count: Option<u32>,
-    /// Only in `leaves`: whether the members give notice as soon as the terms of `[exit]` allow, never take it back, and leave under
-    /// those terms. Default: false, and they leave at once.
+    /// Only in `leaves`: whether the members give notice as soon as the terms of `[exit]` allow,
+    /// never take it back, and leave under those terms. Default: false, and they leave at once.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub notice: bool,
 }
@@ -169,7 +175,8 @@ impl Bounds {
     /// Returns whether a number lies in the range.
     #[inline]
     pub fn contain(self, value: f64) -> bool {
-        self.above.is_none_or(|least| value > least.0) && self.at_most.is_none_or(|most| value <= most.0)
+        self.above.is_none_or(|least| value > least.0)
+            && self.at_most.is_none_or(|most| value <= most.0)
     }
 }
 

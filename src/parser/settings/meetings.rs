@@ -7,11 +7,13 @@ use folkmoot_base::written::Threshold;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A body's meetings. Attendees read unread proposals at the meeting, which uses up their attention for the following days.
+/// A body's meetings. Attendees read unread proposals at the meeting, which uses up their attention
+/// for the following days.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Meetings<T = Ticks> {
-    /// Time between two meetings, above 0: the mean if they follow the calendar, and the notice plus one tick if all are special.
+    /// Time between two meetings, above 0: the mean if they follow the calendar, and the notice
+    /// plus one tick if all are special.
     pub every: T,
     /// Probability that a member attends, 0 to 1. Default: 1.
     #[serde(default = "default_percent::<100>")]
@@ -20,7 +22,11 @@ pub struct Meetings<T = Ticks> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slots: Option<u32>,
     /// Share of the seats that must attend, 0 to 1; meeting it exactly is enough. Absent: none.
-    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    #[serde(
+        default,
+        deserialize_with = "Threshold::read",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[schemars(with = "Option<Threshold>")]
     pub quorum: Option<Ratio>,
     /// How meetings are convened.
@@ -102,12 +108,14 @@ pub struct Reconvening {
 }
 
 impl Meetings {
-    /// Returns the least share of the seats with which any meeting can decide, a reconvened one included; `None` without a quorum.
+    /// Returns the least share of the seats with which any meeting can decide, a reconvened one
+    /// included; `None` without a quorum.
     #[inline]
     pub fn lowest_quorum(&self) -> Option<Ratio> {
         let first = self.quorum?;
         let second = self.convening.reconvene.map_or(Some(first), |reconvene| reconvene.quorum)?;
-        Some(if second.value() < first.value() { second } else { first }).filter(|quorum| quorum.num > 0 || first.num == 0)
+        Some(if second.value() < first.value() { second } else { first })
+            .filter(|quorum| quorum.num > 0 || first.num == 0)
     }
 
     /// Returns whether there are meetings that nobody has to call.
@@ -130,13 +138,16 @@ impl Meetings {
         u32::try_from(next).map_or(Tick::NEVER, Tick)
     }
 
-    /// Returns the regular meeting that is nearest to a tick, of those later than `after`; the earlier of two that are equally near.
+    /// Returns the regular meeting that is nearest to a tick, of those later than `after`; the
+    /// earlier of two that are equally near.
     #[inline]
     #[doc(hidden)]
     pub fn nearest_regular(&self, tick: Tick, after: Tick) -> Option<Tick> {
         let later = Some(self.next_regular(tick)).filter(|later| *later < Tick::NEVER)?;
         let from = Tick(tick.0.saturating_sub(later.since(tick).0)).max(after + Ticks(1));
-        let meetings = std::iter::successors(Some(self.next_regular(from)), |day| Some(self.next_regular(*day + Ticks(1))));
+        let meetings = std::iter::successors(Some(self.next_regular(from)), |day| {
+            Some(self.next_regular(*day + Ticks(1)))
+        });
         meetings.take_while(|day| *day < tick).last().or(Some(later))
     }
 
@@ -150,20 +161,26 @@ impl Meetings {
         }
     }
 
-    /// Returns the longest wait for a special meeting that somebody wants: the notice of one that was called just before, then its
-    /// own, or the wait for a regular one that is near enough.
+    /// Returns the longest wait for a special meeting that somebody wants: the notice of one that
+    /// was called just before, then its own, or the wait for a regular one that is near enough.
     #[doc(hidden)]
     pub fn longest_special_wait(&self) -> Option<Ticks> {
-        self.convening.special.as_ref().map(|special| special.notice + special.notice.max(special.unless_within))
+        self.convening
+            .special
+            .as_ref()
+            .map(|special| special.notice + special.notice.max(special.unless_within))
     }
 
-    /// Returns the longest time that an item spends on the agenda, the day of its meeting included, if that meeting has its quorum.
-    /// Special meetings count if they are automatic, or the only ones.
+    /// Returns the longest time that an item spends on the agenda, the day of its meeting included,
+    /// if that meeting has its quorum. Special meetings count if they are automatic, or the only
+    /// ones.
     #[doc(hidden)]
     pub fn longest_wait(&self) -> Ticks {
         let regular = self.longest_interval().map(|interval| interval + self.convening.notice);
-        let is_certain = regular.is_none() || self.convening.special.as_ref().is_some_and(SpecialMeetings::is_automatic);
-        let special = self.longest_special_wait().filter(|_| is_certain).map(|wait| wait + Ticks(1));
+        let is_certain = regular.is_none()
+            || self.convening.special.as_ref().is_some_and(SpecialMeetings::is_automatic);
+        let special =
+            self.longest_special_wait().filter(|_| is_certain).map(|wait| wait + Ticks(1));
         regular.into_iter().chain(special).min().unwrap_or_default()
     }
 
@@ -171,13 +188,19 @@ impl Meetings {
     #[doc(hidden)]
     pub fn shortest_notice(&self) -> Ticks {
         let regular = self.are_regular().then_some(self.convening.notice);
-        regular.into_iter().chain(self.convening.special.as_ref().map(|special| special.notice)).min().unwrap_or_default()
+        regular
+            .into_iter()
+            .chain(self.convening.special.as_ref().map(|special| special.notice))
+            .min()
+            .unwrap_or_default()
     }
 
     /// Returns the mean wait, in days, of an item that has enough support for a special meeting.
     #[doc(hidden)]
     pub fn mean_wait_days(&self, clock: Clock) -> f64 {
-        let regular = self.are_regular().then(|| clock.days(self.every) / 2.0 + clock.days(self.convening.notice));
+        let regular = self
+            .are_regular()
+            .then(|| clock.days(self.every) / 2.0 + clock.days(self.convening.notice));
         let special = self.convening.special.as_ref().map(|special| clock.days(special.notice));
         regular.into_iter().chain(special).fold(f64::INFINITY, f64::min)
     }

@@ -15,16 +15,20 @@ mod sanctions_file;
 mod spending;
 
 pub use accountability::{
-    Audit, CaseMotion, Complaints, Dismissal, Instalments, ProposedFile, Recovery, Sanctions, SuspensionProcedure, Trigger,
+    Audit, CaseMotion, Complaints, Dismissal, Instalments, ProposedFile, Recovery, Sanctions,
+    SuspensionProcedure, Trigger,
 };
 pub use calendar::{Dates, DayOfYear, PerCalendar};
-pub use changes::{Among, Bounds, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey};
+pub use changes::{
+    Among, Bounds, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey,
+};
 pub use dues::Dues;
 pub use eligibility::{Inactivity, Incompatibility};
 pub use meetings::{Convening, Meetings, Reconvening, Schedule, SpecialMeetings};
 pub(crate) use optional_keys::{default_days, default_percent, with_defaults};
 pub use organisation::{
-    BodyKind, Budget, CaptureConditions, Feelings, Lending, Leverage, Participation, Pays, Tranches, Vigilance,
+    BodyKind, Budget, CaptureConditions, Feelings, Lending, Leverage, Participation, Pays,
+    Tranches, Vigilance,
 };
 pub use prices::{Price, Prices};
 pub use spending::{Income, Limit, Period, TreasuryPolicy, Wallet};

@@ -43,93 +43,111 @@ pub struct Budget {
 }
 
 with_defaults! {
-    /// Factors that lead a member to leave, `F = S - distance |y - x|^2 - contagion L - waiting l`: satisfaction, minus terms
-    /// for the distance from the organisation's position, recent departures, and the loss from waiting.
+    /// Factors that lead a member to leave, `F = S - distance |y - x|^2 - contagion L - waiting l`:
+    /// satisfaction, minus terms for the distance from the organisation's position, recent
+    /// departures, and the loss from waiting.
     pub struct Feelings {
-        /// Change in the perceived value of completed work for a member whose objection was overruled, in units of merit.
-        /// Default: -0.5, assumed.
+        /// Change in the perceived value of completed work for a member whose objection was
+        /// overruled, in units of merit. Default: -0.5, assumed.
         pub overruled: Number = Number(-0.5),
-        /// Loss in the perceived value of completed work per day from submission to decision, in units of merit. Default: 0.005,
-        /// assumed.
+        /// Loss in the perceived value of completed work per day from submission to decision, in
+        /// units of merit. Default: 0.005, assumed.
         pub delay_per_day: NonNegative = NonNegative(0.005),
-        /// Weight of the squared distance between the organisation's position and the member's preferred position. Default: 0.3,
-        /// assumed.
+        /// Weight of the squared distance between the organisation's position and the member's
+        /// preferred position. Default: 0.3, assumed.
         pub distance: NonNegative = NonNegative(0.3),
         /// Weight of the share of contributions that was recently withdrawn. Default: 1, assumed.
         pub contagion: NonNegative = NonNegative(1.0),
-        /// Weight of the share of a member's payout that is lost by queueing behind members who gave notice earlier. Default: 1,
-        /// assumed.
+        /// Weight of the share of a member's payout that is lost by queueing behind members who
+        /// gave notice earlier. Default: 1, assumed.
         pub waiting: NonNegative = NonNegative(1.0),
         /// Mean time for which departures are remembered, above 0. Default: 30 days, assumed.
         pub memory: Length = Length::days(30),
-        /// How much a member minds losing voting power through a change of the rules, in units of merit for all of it. Default:
-        /// 1, assumed; people pay to keep decision rights (Bartling, Fehr and Herz 2014).
+        /// How much a member minds losing voting power through a change of the rules, in units of
+        /// merit for all of it. Default: 1, assumed; people pay to keep decision rights (Bartling,
+        /// Fehr and Herz 2014).
         pub say: NonNegative = NonNegative(1.0),
     }
 
-    /// How closely members check spending proposals and how they react to theft, as six questions that a facilitator can
-    /// answer. With `materiality` at 1 and the rest at 0, there is no extra scrutiny, prudence, suspicion, reporting, shared error or
-    /// reaction.
+    /// How closely members check spending proposals and how they react to theft, as six questions
+    /// that a facilitator can answer. With `materiality` at 1 and the rest at 0, there is no extra
+    /// scrutiny, prudence, suspicion, reporting, shared error or reaction.
     #[derive(Copy)]
     pub struct Vigilance {
-        /// At what share of the available money do members make extra time for a proposal? Above 0 and up to 1; 1 for never.
-        /// Default: 1%. Auditors call 0.5 to 2 % of a year's expenses material.
+        /// At what share of the available money do members make extra time for a proposal? Above 0
+        /// and up to 1; 1 for never. Default: 1%. Auditors call 0.5 to 2 % of a year's expenses
+        /// material.
         pub materiality: Ratio = Ratio::percent(1),
-        /// How much do members mind a proposal that leaves little money for everything else? Loss of merit for each factor of
-        /// 2.7 by which the remaining money shrinks, above `materiality`; 0 for not at all. Default: 0.75, assumed.
+        /// How much do members mind a proposal that leaves little money for everything else? Loss
+        /// of merit for each factor of 2.7 by which the remaining money shrinks, above
+        /// `materiality`; 0 for not at all. Default: 0.75, assumed.
         pub prudence: NonNegative = NonNegative(0.75),
-        /// What share of proposals do members expect to be dishonest? 0 to 1. Default: 2%, assumed; examiners guess that 5 % of
-        /// revenue is lost to fraud (ACFE 2024).
+        /// What share of proposals do members expect to be dishonest? 0 to 1. Default: 2%, assumed;
+        /// examiners guess that 5 % of revenue is lost to fraud (ACFE 2024).
         pub suspicion: Ratio = Ratio::percent(2),
-        /// Does a member who notices a theft report it? Probability, 0 to 1. Default: 50%, assumed; 43 % of frauds are detected
-        /// through a tip (ACFE 2024).
+        /// Does a member who notices a theft report it? Probability, 0 to 1. Default: 50%, assumed;
+        /// 43 % of frauds are detected through a tip (ACFE 2024).
         pub candour: Ratio = Ratio::percent(50),
-        /// How correlated are readers' errors? Share of the error variance that is common to all readers, 0 to 1. Default: 10%,
-        /// assumed; the marks of two reviewers of a paper correlate at 0.34, mostly through what both know (Bornmann and others
-        /// 2010).
+        /// How correlated are readers' errors? Share of the error variance that is common to all
+        /// readers, 0 to 1. Default: 10%, assumed; the marks of two reviewers of a paper correlate
+        /// at 0.34, mostly through what both know (Bornmann and others 2010).
         pub shared_error: Ratio = Ratio::percent(10),
-        /// How strongly do members react to losses and to those who caused them? 0 for not at all. Default: 1, assumed; gifts
-        /// fall after a theft, more after a larger one (Harris, Petrovits and Yetman 2023).
+        /// How strongly do members react to losses and to those who caused them? 0 for not at all.
+        /// Default: 1, assumed; gifts fall after a theft, more after a larger one (Harris,
+        /// Petrovits and Yetman 2023).
         pub reaction: NonNegative = NonNegative(1.0),
     }
 
-    /// Why turnout differs between proposals. `folkmoot fit` estimates `salience` and `rally` from a voting record.
+    /// Why turnout differs between proposals. `folkmoot fit` estimates `salience` and `rally` from
+    /// a voting record.
     #[derive(Copy)]
     pub struct Participation {
-        /// How much the interest that all members share varies between proposals: the standard deviation of its logarithm, 0 to
-        /// 5. Twice the interest halves the attention that reading takes. Default: 0, all proposals are alike.
+        /// How much the interest that all members share varies between proposals: the standard
+        /// deviation of its logarithm, 0 to
+        /// 5. Twice the interest halves the attention that reading takes. Default: 0, all proposals
+        ///    are alike.
         pub salience: NonNegative = NonNegative(0.0),
-        /// If yes leads on the last day of a vote but is short of the quorum, supporters turn out until it is met: those who
-        /// would have voted within this many voting periods, from 1. Default: 1, nobody rallies.
+        /// If yes leads on the last day of a vote but is short of the quorum, supporters turn out
+        /// until it is met: those who would have voted within this many voting periods, from 1.
+        /// Default: 1, nobody rallies.
         pub rally: Positive = Positive(1.0),
-        /// Smallest voting weight of a member who rallies, as a share of the quorum, 0 to 1. Default: 0.5%, assumed.
+        /// Smallest voting weight of a member who rallies, as a share of the quorum, 0 to 1.
+        /// Default: 0.5%, assumed.
         pub rally_holding: Ratio = Ratio { num: 1, den: 200 },
     }
 
     /// How the threat of leaving gives a funder influence over the leadership.
     pub struct Leverage {
-        /// How far the top-level cell shifts towards a funder on whom it depends completely, 0 to 1. Default: 30%, assumed.
+        /// How far the top-level cell shifts towards a funder on whom it depends completely, 0
+        /// to 1. Default: 30%, assumed.
         pub deference: Ratio = Ratio::percent(30),
         /// Planning horizon of the leadership, above 0. Default: 180 days, assumed.
         pub horizon: Length = Length::days(180),
-        /// Whether each run is repeated without deference to measure `funder_pull`; this doubles the running time. Default:
-        /// false.
+        /// Whether each run is repeated without deference to measure `funder_pull`; this doubles
+        /// the running time. Default: false.
         pub measured: bool = false,
     }
 }
 
-/// Conditions under which the organisation counts as captured. Any one is enough, and each is reported separately.
+/// Conditions under which the organisation counts as captured. Any one is enough, and each is
+/// reported separately.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct CaptureConditions {
     /// Captured when a harmful proposal of the adversary is carried out. Default: false.
     pub by_harm: bool,
-    /// Captured when the adversary is decisive in a majority of the decisions in a period of this length. Absent: never.
+    /// Captured when the adversary is decisive in a majority of the decisions in a period of this
+    /// length. Absent: never.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by_control: Option<Length>,
-    /// Captured when more than this share of the run's money has been diverted, 0 to 1. That money is what has been paid in, and the
-    /// income, dues and tranches that are still due before the run ends. Absent: never.
-    #[serde(default, deserialize_with = "Threshold::read_exceeded", skip_serializing_if = "Option::is_none")]
+    /// Captured when more than this share of the run's money has been diverted, 0 to 1. That money
+    /// is what has been paid in, and the income, dues and tranches that are still due before the
+    /// run ends. Absent: never.
+    #[serde(
+        default,
+        deserialize_with = "Threshold::read_exceeded",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[schemars(with = "Option<Threshold>")]
     pub drained_above: Option<Ratio>,
 }
@@ -151,11 +169,13 @@ pub struct Lending<C = CellId> {
 pub enum BodyKind {
     /// Use for those who fund or own the organisation, such as partners or a general meeting.
     StakeholderGroup,
-    /// Use for the team that coordinates the cells; its members may defer to funders (`leverage.deference`).
+    /// Use for the team that coordinates the cells; its members may defer to funders
+    /// (`leverage.deference`).
     TopLevelCell,
     /// Use for a board, a committee or an officer who decides on behalf of others.
     Council,
-    /// Use for an open group of accounts, such as token holders: a proposer loses no trust when accusers stop its proposal.
+    /// Use for an open group of accounts, such as token holders: a proposer loses no trust when
+    /// accusers stop its proposal.
     Community,
     /// A cell.
     #[serde(skip)]

@@ -1,6 +1,9 @@
-//! The table `[sanctions]` as it is written. There, `suspend` is either a length of time or a table.
+//! The table `[sanctions]` as it is written. There, `suspend` is either a length of time or a
+//! table.
 
-use super::accountability::{Complaints, Dismissal, Recovery, Sanctions, SuspensionProcedure, Trigger};
+use super::accountability::{
+    Complaints, Dismissal, Recovery, Sanctions, SuspensionProcedure, Trigger,
+};
 use super::default_percent;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::{Length, Rate};
@@ -20,22 +23,24 @@ pub(super) struct SanctionsFile<P> {
     /// What opens a case against a proposer. Default: `["discovery"]`.
     #[serde(default = "default_triggers")]
     on: Vec<Trigger>,
-    /// Longest suspension, above 0; as a table, also who decides on it. It begins when the case opens, unless it is `proposed`, and
-    /// ends with the verdict on a dismissal. A suspended member holds no seat and does no work, and that member's proposals and
-    /// instalments are not paid. Absent: no suspension.
+    /// Longest suspension, above 0; as a table, also who decides on it. It begins when the case
+    /// opens, unless it is `proposed`, and ends with the verdict on a dismissal. A suspended member
+    /// holds no seat and does no work, and that member's proposals and instalments are not paid.
+    /// Absent: no suspension.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     suspend: Option<SuspensionFile<P>>,
     /// How the accused is dismissed. Absent: nobody is dismissed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     dismiss: Option<Dismissal<P>>,
-    /// Probability that a discovery also opens a case against each other insider, 0 to 1; a tenth of it for each honest member
-    /// who voted for the theft. Default: 50%, assumed.
+    /// Probability that a discovery also opens a case against each other insider, 0 to 1; a tenth
+    /// of it for each honest member who voted for the theft. Default: 50%, assumed.
     #[serde(default = "default_percent::<50>")]
     inquiry: Ratio,
     /// Recovery of stolen money after a discovery. Absent: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     recover: Option<Recovery>,
-    /// Complaints of misconduct other than theft, each of which opens a case against a member. Absent: none.
+    /// Complaints of misconduct other than theft, each of which opens a case against a member.
+    /// Absent: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     complaints: Option<Complaints>,
 }
@@ -56,16 +61,17 @@ struct SuspensionTable<P> {
     /// Longest suspension, above 0, counted from the day on which it begins.
     #[serde(rename = "for")]
     length: Length,
-    /// The motion to suspend, which is brought when the case opens; nobody with an open case has a say in it. The suspension
-    /// begins on the morning after it passes. Absent: the accused is suspended without a motion.
+    /// The motion to suspend, which is brought when the case opens; nobody with an open case has a
+    /// say in it. The suspension begins on the morning after it passes. Absent: the accused is
+    /// suspended without a motion.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     proposed: Option<P>,
-    /// The most suspensions that begin within any period of this length, as in `"2 per month"`; a whole number from 1. Further
-    /// ones wait, the oldest case first. Absent: any number.
+    /// The most suspensions that begin within any period of this length, as in `"2 per month"`; a
+    /// whole number from 1. Further ones wait, the oldest case first. Absent: any number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     at_most: Option<Rate>,
-    /// The motion to reinstate, which is brought once, when a suspension begins. If it passes, the suspension ends that evening.
-    /// Absent: there is no appeal.
+    /// The motion to reinstate, which is brought once, when a suspension begins. If it passes, the
+    /// suspension ends that evening. Absent: there is no appeal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     reinstate: Option<P>,
 }
@@ -104,22 +110,31 @@ impl<'de, P: Deserialize<'de>> Deserialize<'de> for SuspensionFile<P> {
 }
 
 impl<P> From<SanctionsFile<P>> for Sanctions<P> {
-    fn from(SanctionsFile { on, suspend, dismiss, inquiry, recover, complaints }: SanctionsFile<P>) -> Self {
+    fn from(
+        SanctionsFile { on, suspend, dismiss, inquiry, recover, complaints }: SanctionsFile<P>,
+    ) -> Self {
         let (suspend, suspension) = match suspend {
             None => (None, SuspensionProcedure::default()),
             Some(SuspensionFile::Length(length)) => (Some(length), SuspensionProcedure::default()),
-            Some(SuspensionFile::Table(SuspensionTable { length, proposed, at_most, reinstate })) => {
-                (Some(length), SuspensionProcedure { proposed, at_most, reinstate })
-            }
+            Some(SuspensionFile::Table(SuspensionTable {
+                length,
+                proposed,
+                at_most,
+                reinstate,
+            })) => (Some(length), SuspensionProcedure { proposed, at_most, reinstate }),
         };
         Sanctions { on, suspend, dismiss, inquiry, recover, complaints, suspension }
     }
 }
 
 impl<P> From<Sanctions<P>> for SanctionsFile<P> {
-    fn from(Sanctions { on, suspend, dismiss, inquiry, recover, complaints, suspension }: Sanctions<P>) -> Self {
+    fn from(
+        Sanctions { on, suspend, dismiss, inquiry, recover, complaints, suspension }: Sanctions<P>,
+    ) -> Self {
         let suspend = suspend.map(|length| match suspension {
-            SuspensionProcedure { proposed: None, at_most: None, reinstate: None } => SuspensionFile::Length(length),
+            SuspensionProcedure { proposed: None, at_most: None, reinstate: None } => {
+                SuspensionFile::Length(length)
+            }
             SuspensionProcedure { proposed, at_most, reinstate } => {
                 SuspensionFile::Table(SuspensionTable { length, proposed, at_most, reinstate })
             }

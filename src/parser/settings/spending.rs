@@ -6,36 +6,40 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A spending limit: a largest proposal, totals per period, or both. The whole cost of a proposal counts on the day on which it is
-/// committed, whenever its instalments are paid.
+/// A spending limit: a largest proposal, totals per period, or both. The whole cost of a proposal
+/// counts on the day on which it is committed, whenever its instalments are paid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Limit {
-    /// Largest cost of one proposal, in currency units, above 0; exactly this much is allowed. Absent: any cost.
+    /// Largest cost of one proposal, in currency units, above 0; exactly this much is allowed.
+    /// Absent: any cost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub request: Option<Money>,
-    /// Largest total that is committed in one period, in currency units, above 0; needs `every`, `per` or `within`. What a period
-    /// leaves unused is not carried over. Absent: any total.
+    /// Largest total that is committed in one period, in currency units, above 0; needs `every`,
+    /// `per` or `within`. What a period leaves unused is not carried over. Absent: any total.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
-    /// Length of a period, above 0; the first begins at the start. Absent: the period is given by `per` or `within`.
+    /// Length of a period, above 0; the first begins at the start. Absent: the period is given by
+    /// `per` or `within`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub every: Option<Length>,
-    /// A period of the calendar, in place of `every`; see `starts_on`. A run that starts within a period has the whole total for
-    /// the rest of it. Absent: the period is given by `every` or `within`.
+    /// A period of the calendar, in place of `every`; see `starts_on`. A run that starts within a
+    /// period has the whole total for the rest of it. Absent: the period is given by `every` or
+    /// `within`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub per: Option<PerCalendar>,
-    /// First day of the financial year, such as `"April"` or `"6 April"`, from which the periods of `per` are counted. Absent:
-    /// 1 January.
+    /// First day of the financial year, such as `"April"` or `"6 April"`, from which the periods of
+    /// `per` are counted. Absent: 1 January.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     pub year_starts: Option<DayOfYear>,
-    /// A rolling period, in place of `every`, above 0: the totals hold for any time of this length. Absent: the period is given
-    /// by `every` or `per`.
+    /// A rolling period, in place of `every`, above 0: the totals hold for any time of this length.
+    /// Absent: the period is given by `every` or `per`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub within: Option<Length>,
-    /// Largest total that is committed to the proposals of any one member in one period, in currency units, above 0; needs
-    /// `every`, `per` or `within`. Absent: only `amount` limits a member.
+    /// Largest total that is committed to the proposals of any one member in one period, in
+    /// currency units, above 0; needs `every`, `per` or `within`. Absent: only `amount` limits a
+    /// member.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub per_member: Option<Money>,
 }
@@ -55,7 +59,8 @@ impl Limit {
     #[doc(hidden)]
     #[inline]
     pub fn period(self) -> Option<Period> {
-        let calendar = || self.per.map(|per| Period::Calendar(per, self.year_starts.unwrap_or_default()));
+        let calendar =
+            || self.per.map(|per| Period::Calendar(per, self.year_starts.unwrap_or_default()));
         self.every.map(Period::Fixed).or(self.within.map(Period::Rolling)).or_else(calendar)
     }
 
@@ -76,13 +81,15 @@ impl Limit {
     }
 }
 
-/// A separate account, filled from the common pool. Its holders' proposals are paid from it and from nothing else.
+/// A separate account, filled from the common pool. Its holders' proposals are paid from it and
+/// from nothing else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Wallet {
     /// Amount in the wallet at the start, in currency units.
     pub amount: Money,
-    /// Time between top-ups to `amount`, above 0. Absent: only a stream that `refills` the wallet adds to it.
+    /// Time between top-ups to `amount`, above 0. Absent: only a stream that `refills` the wallet
+    /// adds to it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub every: Option<Length>,
 }
@@ -101,8 +108,9 @@ pub struct Income {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TreasuryPolicy {
-    /// Uncommitted money that proposals, budgets and wallets must leave in the pool, in currency units. It can still pay for
-    /// audits, for members who leave, and for a kind of decision with `uses_reserve`. Absent: none.
+    /// Uncommitted money that proposals, budgets and wallets must leave in the pool, in currency
+    /// units. It can still pay for audits, for members who leave, and for a kind of decision with
+    /// `uses_reserve`. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reserve: Option<Money>,
     /// Regular income. Absent: none.

@@ -8,8 +8,7 @@ use std::ops::Range;
 use toml::de::DeValue;
 
 /// Nouns that a rate may count, as in `"2 requests per month"`.
-const RATE_NOUNS: &str =
-    "item proposal request idea grant project application decision vote meeting election review report task time";
+const RATE_NOUNS: &str = "item proposal request idea grant project application decision vote meeting election review report task time";
 
 /// Parameters of a law that are plain numbers, whatever it is a law of.
 const UNITLESS_PARAMETERS: [&str; 2] = ["sigma", "alpha"];
@@ -17,23 +16,41 @@ const UNITLESS_PARAMETERS: [&str; 2] = ["sigma", "alpha"];
 /// Returns a warning for every value that its author may have meant differently.
 pub fn ambiguity_warnings(document: &Document) -> impl Iterator<Item = Problem> {
     let mut found = Vec::new();
-    document.root.iter().for_each(|(key, node)| collect_ambiguities(key.get_ref(), node, false, &mut found));
-    found.into_iter().map(|(span, (message, hint))| document.problem(Some(span), message).hint(hint).warning())
+    document
+        .root
+        .iter()
+        .for_each(|(key, node)| collect_ambiguities(key.get_ref(), node, false, &mut found));
+    found
+        .into_iter()
+        .map(|(span, (message, hint))| document.problem(Some(span), message).hint(hint).warning())
 }
 
-/// `key` may be a dotted path, as in an experiment. `counted`: whether a key above it counts money or votes.
-fn collect_ambiguities(key: &str, node: &Node, counted: bool, found: &mut Vec<(Range<usize>, Ambiguity)>) {
-    let counted = key.split('.').fold(counted, |counted, key| is_counted(key) || counted && !UNITLESS_PARAMETERS.contains(&key));
+/// `key` may be a dotted path, as in an experiment. `counted`: whether a key above it counts money
+/// or votes.
+fn collect_ambiguities(
+    key: &str,
+    node: &Node,
+    counted: bool,
+    found: &mut Vec<(Range<usize>, Ambiguity)>,
+) {
+    let counted = key.split('.').fold(counted, |counted, key| {
+        is_counted(key) || counted && !UNITLESS_PARAMETERS.contains(&key)
+    });
     match node.get_ref() {
-        DeValue::Table(_) => entries(node).for_each(|(key, node)| collect_ambiguities(key.get_ref(), node, counted, found)),
+        DeValue::Table(_) => entries(node)
+            .for_each(|(key, node)| collect_ambiguities(key.get_ref(), node, counted, found)),
         DeValue::Array(elements) => {
             // A uniform distribution needs both of its two values.
             let is_open = key != "uniform" && (counted || key.ends_with("count"));
             found.extend(number_split_at_comma(elements, is_open));
             elements.iter().for_each(|element| collect_ambiguities(key, element, counted, found));
         }
-        DeValue::Float(number) if counted => found.extend(ambiguous_decimal(number.as_str()).map(|doubt| (node.span(), doubt))),
-        DeValue::String(text) => found.extend(find_ambiguity_in_text(key, text).map(|doubt| (node.span(), doubt))),
+        DeValue::Float(number) if counted => {
+            found.extend(ambiguous_decimal(number.as_str()).map(|doubt| (node.span(), doubt)))
+        }
+        DeValue::String(text) => {
+            found.extend(find_ambiguity_in_text(key, text).map(|doubt| (node.span(), doubt)))
+        }
         _ => {}
     }
 }
@@ -43,7 +60,8 @@ type Ambiguity = (String, String);
 
 fn ambiguous_decimal(number: &str) -> Option<Ambiguity> {
     let read = number.trim_end_matches('0').trim_end_matches('.');
-    let hint = unambiguous_form(number).filter(|_| number.contains('.') && has_two_meanings(number))?;
+    let hint =
+        unambiguous_form(number).filter(|_| number.contains('.') && has_two_meanings(number))?;
     Some((format!("`{number}` is read as {read}: the point is a decimal point"), hint))
 }
 
@@ -53,7 +71,9 @@ pub(crate) fn find_ambiguity_in_text(key: &str, text: &str) -> Option<Ambiguity>
     if key == "constraints" {
         return text.split([' ', '<', '>', '=']).find_map(ambiguous_decimal);
     }
-    let is_thing = |noun: &str| RATE_NOUNS.split(' ').any(|thing| thing == noun.to_lowercase().trim_end_matches('s'));
+    let is_thing = |noun: &str| {
+        RATE_NOUNS.split(' ').any(|thing| thing == noun.to_lowercase().trim_end_matches('s'))
+    };
     match words[..] {
         _ if Rate::parse(text).is_none() && Length::parse(text).is_none() => None,
         [count, noun, "per", ..] if !is_thing(noun) => Some((
@@ -64,8 +84,9 @@ pub(crate) fn find_ambiguity_in_text(key: &str, text: &str) -> Option<Ambiguity>
     }
 }
 
-/// Finds two elements of a list that may be one number with a comma: `[1,500, 2,750]` or `[0,5, 1,5]`. Where no comma is followed by a
-/// space, only a list that `is_open` to thousands is doubted, and not one that rises like `[50,100,200]`.
+/// Finds two elements of a list that may be one number with a comma: `[1,500, 2,750]` or
+/// `[0,5, 1,5]`. Where no comma is followed by a space, only a list that `is_open` to thousands is
+/// doubted, and not one that rises like `[50,100,200]`.
 fn number_split_at_comma(elements: &[Node], is_open: bool) -> Option<(Range<usize>, Ambiguity)> {
     let number = |node| match Node::get_ref(node) {
         DeValue::Integer(number) => Some(number.as_str()),
@@ -73,17 +94,27 @@ fn number_split_at_comma(elements: &[Node], is_open: bool) -> Option<(Range<usiz
         _ => None,
     };
     let numbers: Vec<&str> = elements.iter().map(number).collect::<Option<_>>()?;
-    let tight: Vec<bool> = elements.windows(2).map(|pair| pair[0].span().end + 1 == pair[1].span().start).collect();
+    let tight: Vec<bool> =
+        elements.windows(2).map(|pair| pair[0].span().end + 1 == pair[1].span().start).collect();
     let is_mixed = tight.contains(&false);
-    let in_pairs = numbers.len().is_multiple_of(2) && tight.iter().enumerate().all(|(at, tight)| *tight == at.is_multiple_of(2));
+    let in_pairs = numbers.len().is_multiple_of(2)
+        && tight.iter().enumerate().all(|(at, tight)| *tight == at.is_multiple_of(2));
     let rises = numbers.len() > 2 && numbers.is_sorted_by_key(|number| number.parse::<f64>().ok());
     let is_grouped = |at: usize| is_thousands(numbers[at], numbers[at + 1]);
-    let is_split =
-        |at: &usize| tight[*at] && if is_mixed { in_pairs || is_grouped(*at) } else { is_open && !rises && is_grouped(*at) };
+    let is_split = |at: &usize| {
+        tight[*at]
+            && if is_mixed {
+                in_pairs || is_grouped(*at)
+            } else {
+                is_open && !rises && is_grouped(*at)
+            }
+    };
     let at = (0..tight.len()).find(is_split)?;
     let (head, tail) = (numbers[at], numbers[at + 1]);
-    let hint =
-        format!("write `{head}{}{tail}` for one value, or `{head}, {tail}` for two", if is_grouped(at) { "" } else { "." });
+    let hint = format!(
+        "write `{head}{}{tail}` for one value, or `{head}, {tail}` for two",
+        if is_grouped(at) { "" } else { "." }
+    );
     let message = format!("`{head},{tail}` is read as two values, {head} and {tail}");
     Some((elements[at].span().start..elements[at + 1].span().end, (message, hint)))
 }
@@ -98,7 +129,8 @@ mod tests {
                     [cells.b]\nwork = { size = { lognormal = { median = 5.000, sigma = 1.250 } } }\n\
                     [cells.c]\nwork = { size = 1500.125 }\n[cells.d]\nwork = { size = 0.125 }\n";
         let document = Document::parse("a.toml", text).expect("it is TOML");
-        let mut places: Vec<String> = ambiguity_warnings(&document).map(|problem| problem.place()).collect();
+        let mut places: Vec<String> =
+            ambiguity_warnings(&document).map(|problem| problem.place()).collect();
         places.sort();
         assert_eq!(places, ["a.toml:3:10", "a.toml:5:23", "a.toml:7:42"]);
     }
@@ -110,7 +142,10 @@ mod tests {
             ("'a.pledge' = [1,500,2,750]", Some("`1,500` is read as two values")),
             ("'a.count' = [1,500]", Some("`1,500` is read as two values")),
             ("'a.theta' = [0,5, 1,5]", Some("`0,5` is read as two values")),
-            ("'a.pledge' = { from = 50.000, to = 1e5, step = 1e4 }", Some("`50.000` is read as 50")),
+            (
+                "'a.pledge' = { from = 50.000, to = 1e5, step = 1e4 }",
+                Some("`50.000` is read as 50"),
+            ),
             ("constraints = ['a.pledge <=50.000']", Some("`50.000` is read as 50")),
             ("arrivals = '1.500 per year'", Some("`1.500` is read as 1.5")),
             ("horizon = '1.000 days'", Some("`1.000` is read as 1")),
@@ -123,9 +158,15 @@ mod tests {
             ("pledge = { uniform = [100,200] }", None),
             ("'a.pledge.lognormal.sigma' = [1.250]", None),
         ] {
-            let found: Vec<Problem> = ambiguity_warnings(&Document::parse("a.toml", line).expect("it is TOML")).collect();
+            let found: Vec<Problem> =
+                ambiguity_warnings(&Document::parse("a.toml", line).expect("it is TOML")).collect();
             assert_eq!(found.len(), usize::from(warning.is_some()), "{line}");
-            assert!(found.iter().all(|problem| problem.message.starts_with(warning.unwrap_or_default())), "{line}: {found:?}");
+            assert!(
+                found
+                    .iter()
+                    .all(|problem| problem.message.starts_with(warning.unwrap_or_default())),
+                "{line}: {found:?}"
+            );
         }
     }
 }

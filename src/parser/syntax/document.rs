@@ -1,11 +1,12 @@
-//! The text of a scenario as a tree whose every value knows where it was written, with the edits of `--set` spliced in.
+//! The text of a scenario as a tree whose every value knows where it was written, with the edits of
+//! `--set` spliced in.
 //!
 //! ```text
 //!   spans:  0 ........ file ........ | --set a.b=1 | --set c=2 |
 //! ```
 //!
-//! The edits are texts of their own behind the file's, so that a problem inside one points at it and every other span still
-//! points at the line that the author wrote.
+//! The edits are texts of their own behind the file's, so that a problem inside one points at it
+//! and every other span still points at the line that the author wrote.
 
 use crate::diagnostics::error_messages;
 use crate::diagnostics::key_examples::{example, way_out, whole_words};
@@ -38,15 +39,26 @@ impl<'t> Document<'t> {
     /// Reads the text; the edits are still to come.
     pub fn parse(file: &'t str, text: &'t str) -> Result<Document<'t>, Problems> {
         let (root, errors) = DeTable::parse_recoverable(text);
-        let mut document = Document { file_name: file, text, override_sources: Vec::new(), root: root.into_inner() };
+        let mut document = Document {
+            file_name: file,
+            text,
+            override_sources: Vec::new(),
+            root: root.into_inner(),
+        };
         // Behind the first slip the parser only guesses.
-        if let Some(error) = errors.iter().min_by_key(|error| error.span().map_or(0, |span| span.start)) {
-            let SyntaxHint { span, message, hint } = syntax_hint(text, &error.span().unwrap_or_default(), error.message());
+        if let Some(error) =
+            errors.iter().min_by_key(|error| error.span().map_or(0, |span| span.start))
+        {
+            let SyntaxHint { span, message, hint } =
+                syntax_hint(text, &error.span().unwrap_or_default(), error.message());
             return Err(document.problem(Some(span), message).hint(hint).into());
         }
         if document.root.is_empty() {
             let hint = "`folkmoot new partnership` writes a scenario to start from, `folkmoot new --experiment` an experiment";
-            return Err(document.problem(None, "expected keys and their values, found none").hint(hint).into());
+            return Err(document
+                .problem(None, "expected keys and their values, found none")
+                .hint(hint)
+                .into());
         }
         name_stages(&mut document.root);
         Ok(document)
@@ -59,7 +71,11 @@ impl<'t> Document<'t> {
 
     /// Adds the text of a file that the document refers to, and returns the offset of its spans.
     pub fn add_file(&mut self, file: &str, text: String) -> usize {
-        let start = self.override_sources.last().map_or(self.text.len(), |(start, _, text)| start + text.len()) + 1;
+        let start = self
+            .override_sources
+            .last()
+            .map_or(self.text.len(), |(start, _, text)| start + text.len())
+            + 1;
         self.override_sources.push((start, file.to_owned(), text));
         start
     }
@@ -67,10 +83,11 @@ impl<'t> Document<'t> {
     /// A problem at a span of this document.
     pub fn problem(&self, span: Option<Range<usize>>, message: impl Into<String>) -> Problem {
         let Some(span) = span else { return Problem::of_file(self.file_name, message) };
-        let (file, start, text) = match self.override_sources.iter().rev().find(|(start, ..)| span.start >= *start) {
-            Some((start, file, text)) => (file.as_str(), *start, text.as_str()),
-            None => (self.file_name, 0, self.text),
-        };
+        let (file, start, text) =
+            match self.override_sources.iter().rev().find(|(start, ..)| span.start >= *start) {
+                Some((start, file, text)) => (file.as_str(), *start, text.as_str()),
+                None => (self.file_name, 0, self.text),
+            };
         let span = span.start - start..(span.end - start).min(text.len());
         Problem { text: text.to_owned(), span: Some(span), ..Problem::of_file(file, message) }
     }
@@ -82,7 +99,10 @@ impl<'t> Document<'t> {
 
     /// A drafting error as a warning at its place.
     pub fn warning(&self, defect: Defect) -> Problem {
-        Problem { flaw: Some(defect.flaw), ..self.at(&defect.path, defect.message).hint(defect.hint).warning() }
+        Problem {
+            flaw: Some(defect.flaw),
+            ..self.at(&defect.path, defect.message).hint(defect.hint).warning()
+        }
     }
 
     /// Whether the path is written in the file, rather than left to a default.
@@ -95,27 +115,49 @@ impl<'t> Document<'t> {
         let (message, hint) = error_messages::reworded(error.message());
         let span = error.span().or(otherwise);
         let mut path = span.as_ref().map_or_else(Vec::new, |span| self.key_path_at_span(span));
-        path.extend(message.strip_prefix("missing key ").map(|key| key.trim_matches('`').to_owned()));
+        path.extend(
+            message.strip_prefix("missing key ").map(|key| key.trim_matches('`').to_owned()),
+        );
         let path: Vec<&str> = path.iter().map(String::as_str).collect();
-        // How a value is written in general says less than one in its place, and so does a list of words of which some take a value.
+        // How a value is written in general says less than one in its place, and so does a list of
+        // words of which some take a value.
         let sure = |hint: &String| {
-            ["did you", "leave", "write `"].iter().any(|start| hint.starts_with(start)) || error.message().contains('\n')
+            ["did you", "leave", "write `"].iter().any(|start| hint.starts_with(start))
+                || error.message().contains('\n')
         };
         let is_word = |example: &String| {
-            message.starts_with("unknown word") && example.split_once(" = ").is_some_and(|(_, value)| value.starts_with('"'))
+            message.starts_with("unknown word")
+                && example.split_once(" = ").is_some_and(|(_, value)| value.starts_with('"'))
         };
-        let shown = example(&path).filter(|example| !is_word(example)).map(|example| format!("for example `{example}`"));
-        let words = if message.starts_with("unknown word") { whole_words(&path) } else { Vec::new() };
-        let shown = shown
-            .map(|shown| if words.is_empty() { shown } else { format!("write {}, or {shown}", error_messages::list(&words)) });
-        let hint = if hint.as_ref().is_some_and(sure) { hint } else { shown.or(hint).or_else(|| way_out(&path)) };
+        let shown = example(&path)
+            .filter(|example| !is_word(example))
+            .map(|example| format!("for example `{example}`"));
+        let words =
+            if message.starts_with("unknown word") { whole_words(&path) } else { Vec::new() };
+        let shown = shown.map(|shown| {
+            if words.is_empty() {
+                shown
+            } else {
+                format!("write {}, or {shown}", error_messages::list(&words))
+            }
+        });
+        let hint = if hint.as_ref().is_some_and(sure) {
+            hint
+        } else {
+            shown.or(hint).or_else(|| way_out(&path))
+        };
         let is_head_count = path.ends_with(&["meets", "quorum"])
             && message.rsplit_once("found ").is_some_and(|(_, found)| found.parse::<u32>().is_ok());
-        let hint = hint.map(|hint| if is_head_count { hint + "; for three of five members, write `\"3/5\"`" } else { hint });
+        let hint = hint.map(|hint| {
+            if is_head_count { hint + "; for three of five members, write `\"3/5\"`" } else { hint }
+        });
         let mut problem = Problem { hint, ..self.problem(span, message) };
         // The format has dates, and its reader takes them for tables.
-        let begins = problem.span.as_ref().and_then(|span| problem.text.get(span.start..)?.chars().next());
-        if begins.is_some_and(|first| first.is_ascii_digit()) && problem.message.ends_with("found a table") {
+        let begins =
+            problem.span.as_ref().and_then(|span| problem.text.get(span.start..)?.chars().next());
+        if begins.is_some_and(|first| first.is_ascii_digit())
+            && problem.message.ends_with("found a table")
+        {
             problem.message = problem.message.replace("found a table", "found a date");
         }
         problem
@@ -130,7 +172,10 @@ impl<'t> Document<'t> {
             found = match node.get_ref() {
                 DeValue::Table(table) => entry_around(table, span),
                 DeValue::Array(array) => {
-                    let element = array.iter().enumerate().find(|(_, element)| value_contains_span(element, span));
+                    let element = array
+                        .iter()
+                        .enumerate()
+                        .find(|(_, element)| value_contains_span(element, span));
                     element.map(|(number, element)| (number.to_string(), element))
                 }
                 _ => None,
@@ -141,7 +186,9 @@ impl<'t> Document<'t> {
 
     /// Keys of a top-level table, in the order of the file.
     pub fn names(&self, section: &str) -> Vec<String> {
-        self.root.get(section).map_or_else(Vec::new, |node| entries(node).map(|(key, _)| key.get_ref().to_string()).collect())
+        self.root.get(section).map_or_else(Vec::new, |node| {
+            entries(node).map(|(key, _)| key.get_ref().to_string()).collect()
+        })
     }
 
     /// Whether an edit wrote what stands at the path.
@@ -150,12 +197,21 @@ impl<'t> Document<'t> {
         said && span.is_some_and(|span| span.start > self.text.len())
     }
 
-    /// Returns the edit that has removed the entry with this name from one of these sections, if any has.
+    /// Returns the edit that has removed the entry with this name from one of these sections, if
+    /// any has.
     #[doc(hidden)]
     pub fn removal_of(&self, sections: &[&str], name: &str) -> Option<String> {
-        let edits = self.override_sources.iter().filter_map(|(.., text)| text.strip_prefix("--set ")?.split_once('='));
-        let mut removals = edits.filter(|(_, value)| value.trim_matches(['"', '\'']) == "none").map(|(path, _)| path);
-        let is_it = |path: &&str| path.split_once('.').is_some_and(|(section, own)| own == name && sections.contains(&section));
+        let edits = self
+            .override_sources
+            .iter()
+            .filter_map(|(.., text)| text.strip_prefix("--set ")?.split_once('='));
+        let mut removals = edits
+            .filter(|(_, value)| value.trim_matches(['"', '\'']) == "none")
+            .map(|(path, _)| path);
+        let is_it = |path: &&str| {
+            path.split_once('.')
+                .is_some_and(|(section, own)| own == name && sections.contains(&section))
+        };
         removals.find(is_it).map(|path| format!("{path}=none"))
     }
 
@@ -179,18 +235,24 @@ pub fn split_path(path: &str) -> impl Iterator<Item = (usize, &str)> {
     std::iter::from_fn(move || {
         let (start, rest) = next.map(|start| (start, &path[start..]))?;
         let quoted = rest.strip_prefix('"').and_then(|inner| inner.split_once('"'));
-        let (at, part, length) = match quoted.filter(|(_, after)| after.is_empty() || after.starts_with('.')) {
-            Some((part, _)) => (start + 1, part, part.len() + 2),
-            None => rest.split('.').next().map(|part| (start, part, part.len()))?,
-        };
+        let (at, part, length) =
+            match quoted.filter(|(_, after)| after.is_empty() || after.starts_with('.')) {
+                Some((part, _)) => (start + 1, part, part.len() + 2),
+                None => rest.split('.').next().map(|part| (start, part, part.len()))?,
+            };
         next = (length < rest.len()).then_some(start + length + 1);
         Some((at, part))
     })
 }
 
 /// The entry of a table that the span lies in.
-pub fn entry_around<'n, 't>(table: &'n DeTable<'t>, span: &Range<usize>) -> Option<(String, &'n Node<'t>)> {
-    let found = table.iter().find(|(key, value)| contains_span(&key.span(), span) || value_contains_span(value, span));
+pub fn entry_around<'n, 't>(
+    table: &'n DeTable<'t>,
+    span: &Range<usize>,
+) -> Option<(String, &'n Node<'t>)> {
+    let found = table
+        .iter()
+        .find(|(key, value)| contains_span(&key.span(), span) || value_contains_span(value, span));
     found.map(|(key, value)| (key.get_ref().to_string(), value))
 }
 
@@ -209,12 +271,16 @@ fn value_contains_span(node: &Node, span: &Range<usize>) -> bool {
 }
 
 /// The entries of a table, in the order of the file; none of anything else.
-pub fn entries<'n, 't>(node: &'n Node<'t>) -> impl Iterator<Item = (&'n Spanned<Cow<'t, str>>, &'n Node<'t>)> {
+pub fn entries<'n, 't>(
+    node: &'n Node<'t>,
+) -> impl Iterator<Item = (&'n Spanned<Cow<'t, str>>, &'n Node<'t>)> {
     node.get_ref().as_table().into_iter().flat_map(in_order)
 }
 
 /// The entries of a table, in the order of the file.
-pub fn in_order<'n, 't>(table: &'n DeTable<'t>) -> impl Iterator<Item = (&'n Spanned<Cow<'t, str>>, &'n Node<'t>)> {
+pub fn in_order<'n, 't>(
+    table: &'n DeTable<'t>,
+) -> impl Iterator<Item = (&'n Spanned<Cow<'t, str>>, &'n Node<'t>)> {
     let mut entries: Vec<_> = table.iter().collect();
     entries.sort_by_key(|(key, _)| key.span().start);
     entries.into_iter()
@@ -242,10 +308,14 @@ pub fn name_of<'n>(node: &'n Node) -> Option<&'n str> {
 
 /// Gives every stage without a name that of its mechanism, numbered from the second of a kind on.
 pub fn name_stages(root: &mut DeTable) {
-    let Some(DeValue::Table(kinds)) = root.get_mut("decisions").map(Spanned::get_mut) else { return };
+    let Some(DeValue::Table(kinds)) = root.get_mut("decisions").map(Spanned::get_mut) else {
+        return;
+    };
     for (_, kind) in kinds.iter_mut() {
         let DeValue::Table(kind) = kind.get_mut() else { continue };
-        let Some(DeValue::Array(route)) = kind.get_mut("route").map(Spanned::get_mut) else { continue };
+        let Some(DeValue::Array(route)) = kind.get_mut("route").map(Spanned::get_mut) else {
+            continue;
+        };
         // The reader rejects a longer route, and naming its stages would take cubic time.
         if route.len() > MOST_STAGES {
             continue;
@@ -254,14 +324,21 @@ pub fn name_stages(root: &mut DeTable) {
         for stage in route.iter_mut() {
             let span = stage.span();
             let DeValue::Table(table) = stage.get_mut() else { continue };
-            let Some(word) = MECHANISMS.iter().find(|word| table.contains_key(**word)) else { continue };
+            let Some(word) = MECHANISMS.iter().find(|word| table.contains_key(**word)) else {
+                continue;
+            };
             if table.contains_key("name") {
                 continue;
             }
-            let name = (1..).map(|n| if n == 1 { (*word).to_owned() } else { format!("{word}_{n}") });
-            let name = name.into_iter().find(|name| !taken.contains(name)).expect("numbers do not end");
+            let name =
+                (1..).map(|n| if n == 1 { (*word).to_owned() } else { format!("{word}_{n}") });
+            let name =
+                name.into_iter().find(|name| !taken.contains(name)).expect("numbers do not end");
             taken.push(name.clone());
-            table.insert(Spanned::new(span.clone(), "name".into()), Spanned::new(span, DeValue::String(name.into())));
+            table.insert(
+                Spanned::new(span.clone(), "name".into()),
+                Spanned::new(span, DeValue::String(name.into())),
+            );
         }
     }
 }

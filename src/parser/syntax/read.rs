@@ -1,4 +1,5 @@
-//! Deserialises the document tree. Each group, body, cell, stream and stage is read separately and reports all its errors.
+//! Deserialises the document tree. Each group, body, cell, stream and stage is read separately and
+//! reports all its errors.
 
 use crate::diagnostics::error_messages;
 use crate::diagnostics::error_messages::nearest;
@@ -19,15 +20,16 @@ const SCHEMA_VERSION: u64 = 1;
 /// Stands in for required keys that could not be read, so that the rest is still looked at.
 const PLACEHOLDER_TOML: &str = "schema = 1\nquestion = \"-\"\nhorizon = \"1 day\"";
 
-/// Names that a section may have, stages in a route too: beyond them every column of a table has thousands of others beside it.
+/// Names that a section may have, stages in a route too: beyond them every column of a table has
+/// thousands of others beside it.
 const MAX_NAMES_PER_SECTION: usize = 1000;
 
-/// Entries of any list but `members`, and keys of any table but `[names]`. Some checks compare every pair of entries, and a table is
-/// read again after each error.
+/// Entries of any list but `members`, and keys of any table but `[names]`. Some checks compare
+/// every pair of entries, and a table is read again after each error.
 const MAX_ENTRIES: usize = 2 * MAX_NAMES_PER_SECTION;
 
-/// What the document says as far as it can be read, and what is wrong with the rest. A file of another format is not looked at any
-/// further, nor one that lists more than anybody can mean.
+/// What the document says as far as it can be read, and what is wrong with the rest. A file of
+/// another format is not looked at any further, nor one that lists more than anybody can mean.
 pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problems> {
     check_schema_version(document)?;
     check_list_lengths(document)?;
@@ -35,7 +37,10 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     let mut file = reader.read_top_level();
     // Whatever refers to a name in a section that is not known would be blamed for it.
     let is_table = |node: &Node| matches!(node.get_ref(), DeValue::Table(_));
-    let lost = document.root.iter().any(|(key, node)| is_table(node) && !is_section_or_settings(key.get_ref()));
+    let lost = document
+        .root
+        .iter()
+        .any(|(key, node)| is_table(node) && !is_section_or_settings(key.get_ref()));
     if lost && !reader.problems.is_empty() {
         return Err(Problems(reader.problems));
     }
@@ -61,7 +66,11 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     file.fair = reader.read_settings("fair").unwrap_or_default();
     file.reputation = reader.read_settings("reputation");
     file.protest = reader.read_settings("protest");
-    if reader.is_error_list_full() { Err(Problems(reader.problems)) } else { Ok((file, reader.problems)) }
+    if reader.is_error_list_full() {
+        Err(Problems(reader.problems))
+    } else {
+        Ok((file, reader.problems))
+    }
 }
 
 fn check_schema_version(document: &Document) -> Result<(), Problems> {
@@ -71,13 +80,17 @@ fn check_schema_version(document: &Document) -> Result<(), Problems> {
     }
     let Some(schema) = document.root.get("schema") else {
         let problem = document.problem(None, "missing key `schema`");
-        return Err(problem.hint(format!("put `schema = {SCHEMA_VERSION}` at the top of the file")).into());
+        return Err(problem
+            .hint(format!("put `schema = {SCHEMA_VERSION}` at the top of the file"))
+            .into());
     };
-    let number = schema.get_ref().as_integer().and_then(|number| number.as_str().parse::<u64>().ok());
+    let number =
+        schema.get_ref().as_integer().and_then(|number| number.as_str().parse::<u64>().ok());
     if number == Some(SCHEMA_VERSION) {
         return Ok(());
     }
-    let found = number.map_or_else(|| schema.get_ref().type_str().to_owned(), |number| number.to_string());
+    let found =
+        number.map_or_else(|| schema.get_ref().type_str().to_owned(), |number| number.to_string());
     let problem = document.at("schema", format!("expected schema {SCHEMA_VERSION}, found {found}"));
     let hint = "this version reads one format: convert the file to `schema = 1` (`folkmoot new` writes an example), or use the \
                 version that the file was written for";
@@ -86,37 +99,58 @@ fn check_schema_version(document: &Document) -> Result<(), Problems> {
 
 fn check_list_lengths(document: &Document) -> Result<(), Problems> {
     let too_many = |path: &str, what: &str, most: usize, found: usize| -> Result<(), Problems> {
-        let problem = || document.at(path, format!("expected at most {most} {what}, found {found}"));
+        let problem =
+            || document.at(path, format!("expected at most {most} {what}, found {found}"));
         if found > most { Err(problem().hint("merge similar entries").into()) } else { Ok(()) }
     };
     for section in SECTIONS {
         too_many(section, "names", MAX_NAMES_PER_SECTION, document.names(section).len())?;
     }
     for (name, kind) in document.root.get("decisions").into_iter().flat_map(entries) {
-        let route = kind.get_ref().as_table().and_then(|kind| kind.get("route")?.get_ref().as_array());
-        too_many(&format!("decisions.{}.route", name.get_ref()), "stages", MOST_STAGES, route.map_or(0, |route| route.len()))?;
+        let route =
+            kind.get_ref().as_table().and_then(|kind| kind.get("route")?.get_ref().as_array());
+        too_many(
+            &format!("decisions.{}.route", name.get_ref()),
+            "stages",
+            MOST_STAGES,
+            route.map_or(0, |route| route.len()),
+        )?;
     }
     let too_long = oversized_list_error("", &(0..0), document.root.len(), "keys");
-    match too_long.or_else(|| document.root.iter().find_map(|(key, node)| find_oversized_list(key.get_ref(), node))) {
-        Some((span, message)) => Err(document.problem(Some(span), message).hint("remove what is repeated or not needed").into()),
+    match too_long.or_else(|| {
+        document.root.iter().find_map(|(key, node)| find_oversized_list(key.get_ref(), node))
+    }) {
+        Some((span, message)) => Err(document
+            .problem(Some(span), message)
+            .hint("remove what is repeated or not needed")
+            .into()),
         None => Ok(()),
     }
 }
 
-/// Returns the place and message for the first list or table in `node` that exceeds [`MAX_ENTRIES`].
+/// Returns the place and message for the first list or table in `node` that exceeds
+/// [`MAX_ENTRIES`].
 fn find_oversized_list(key: &str, node: &Node) -> Option<(Range<usize>, String)> {
     match node.get_ref() {
         DeValue::Table(table) => oversized_list_error(key, &node.span(), table.len(), "keys")
-            .or_else(|| table.iter().find_map(|(key, node)| find_oversized_list(key.get_ref(), node))),
+            .or_else(|| {
+                table.iter().find_map(|(key, node)| find_oversized_list(key.get_ref(), node))
+            }),
         DeValue::Array(list) => oversized_list_error(key, &node.span(), list.len(), "entries")
             .or_else(|| list.iter().find_map(|node| find_oversized_list("", node))),
         _ => None,
     }
 }
 
-fn oversized_list_error(key: &str, span: &Range<usize>, found: usize, what: &str) -> Option<(Range<usize>, String)> {
+fn oversized_list_error(
+    key: &str,
+    span: &Range<usize>,
+    found: usize,
+    what: &str,
+) -> Option<(Range<usize>, String)> {
     let is_exempt = matches!((key, what), ("members", "entries") | ("names", "keys"));
-    (found > MAX_ENTRIES && !is_exempt).then(|| (span.clone(), format!("expected at most {MAX_ENTRIES} {what}, found {found}")))
+    (found > MAX_ENTRIES && !is_exempt)
+        .then(|| (span.clone(), format!("expected at most {MAX_ENTRIES} {what}, found {found}")))
 }
 
 struct SectionReader<'d, 't> {
@@ -135,7 +169,8 @@ impl<'d, 't> SectionReader<'d, 't> {
 
     /// The keys at the top of the file.
     fn read_top_level(&mut self) -> ScenarioFile {
-        let keys = self.document.root.iter().filter(|(key, _)| !is_section_or_settings(key.get_ref()));
+        let keys =
+            self.document.root.iter().filter(|(key, _)| !is_section_or_settings(key.get_ref()));
         let mut table: DeTable = keys.map(|(key, value)| (key.clone(), value.clone())).collect();
         let stand_in = DeTable::parse(PLACEHOLDER_TOML).expect("the text is TOML").into_inner();
         for (key, value) in stand_in.clone() {
@@ -145,20 +180,32 @@ impl<'d, 't> SectionReader<'d, 't> {
                     table.insert(key, value);
                     continue;
                 }
-                let problem = self.document.problem(None, format!("missing key `{}`", key.get_ref()));
+                let problem =
+                    self.document.problem(None, format!("missing key `{}`", key.get_ref()));
                 let example = example(&[key.get_ref().as_ref()]).unwrap_or_default();
-                self.add_problem(problem.hint(format!("write it at the top of the file: `{example}`")));
+                self.add_problem(
+                    problem.hint(format!("write it at the top of the file: `{example}`")),
+                );
                 table.insert(key, value);
             }
         }
         let file = self.collect_errors(Spanned::new(0..0, DeValue::Table(table)), &stand_in);
-        // The stand-ins replace every required key, so reading fails only where it stopped at too many errors.
-        file.unwrap_or_else(|| toml::from_str(PLACEHOLDER_TOML).expect("the stand-in has every required key"))
+        // The stand-ins replace every required key, so reading fails only where it stopped at too
+        // many errors.
+        file.unwrap_or_else(|| {
+            toml::from_str(PLACEHOLDER_TOML).expect("the stand-in has every required key")
+        })
     }
 
     fn read_section<T: DeserializeOwned>(&mut self, section: &str) -> ByName<T> {
         let tables = self.named_entries(section).into_iter();
-        ByName(tables.filter_map(|(name, node)| Some((name, self.collect_errors(node.clone(), &DeTable::new())?))).collect())
+        ByName(
+            tables
+                .filter_map(|(name, node)| {
+                    Some((name, self.collect_errors(node.clone(), &DeTable::new())?))
+                })
+                .collect(),
+        )
     }
 
     fn read_settings<T: DeserializeOwned>(&mut self, key: &str) -> Option<T> {
@@ -171,7 +218,9 @@ impl<'d, 't> SectionReader<'d, 't> {
         let mut kinds = Vec::new();
         for (name, node) in self.named_entries("decisions") {
             let Some(table) = node.get_ref().as_table() else {
-                self.add_problem(document.problem(Some(node.span()), "expected a table with a `route`"));
+                self.add_problem(
+                    document.problem(Some(node.span()), "expected a table with a `route`"),
+                );
                 continue;
             };
             let stages = table.get("route").and_then(|route| route.get_ref().as_array());
@@ -180,14 +229,17 @@ impl<'d, 't> SectionReader<'d, 't> {
                 let none = Spanned::new(node.span(), DeValue::Array(DeArray::new()));
                 without_stages.insert(Spanned::new(node.span(), "route".into()), none);
             }
-            let kind: Option<DecisionFile> =
-                self.collect_errors(Spanned::new(node.span(), DeValue::Table(without_stages)), &DeTable::new());
+            let kind: Option<DecisionFile> = self.collect_errors(
+                Spanned::new(node.span(), DeValue::Table(without_stages)),
+                &DeTable::new(),
+            );
             let stages: Vec<Option<StageFile>> = stages
                 .into_iter()
                 .flat_map(|stages| stages.iter())
                 .map(|stage| self.collect_errors(stage.clone(), &DeTable::new()))
                 .collect();
-            // A route is understood as a whole or not at all: stages refer to each other by their place.
+            // A route is understood as a whole or not at all: stages refer to each other by their
+            // place.
             if let (Some(kind), Some(route)) = (kind, stages.into_iter().collect()) {
                 kinds.push((name, DecisionFile { route, ..kind }));
             }
@@ -204,18 +256,28 @@ impl<'d, 't> SectionReader<'d, 't> {
             let example = format!("write one table for each, as in `[{section}.name]`");
             self.add_problem(self.document.problem(Some(node.span()), message).hint(example));
         }
-        let misnamed = entries(node).filter(|(key, _)| !is_valid_name(key.get_ref())).map(|(key, _)| {
-            let problem = document.problem(Some(key.span()), format!("`{}` cannot be a name here", key.get_ref()));
-            problem.hint("use letters, digits, `_` and `-`; a dot separates the parts of a path")
-        });
+        let misnamed =
+            entries(node).filter(|(key, _)| !is_valid_name(key.get_ref())).map(|(key, _)| {
+                let problem = document.problem(
+                    Some(key.span()),
+                    format!("`{}` cannot be a name here", key.get_ref()),
+                );
+                problem
+                    .hint("use letters, digits, `_` and `-`; a dot separates the parts of a path")
+            });
         report::extend(&mut self.problems, Severity::Error, misnamed);
         entries(node).map(|(key, node)| (key.get_ref().to_string(), node)).collect()
     }
 
-    /// Reads a table again and again, each time without the key that was wrong, until all its errors are known. A key that is
-    /// needed is replaced from `stand_in` where that has it. `None` after an error, unless everything needed stands in; but an
-    /// unknown key says nothing, and without it the table counts.
-    fn collect_errors<T: DeserializeOwned>(&mut self, node: Node<'t>, stand_in: &DeTable<'static>) -> Option<T> {
+    /// Reads a table again and again, each time without the key that was wrong, until all its
+    /// errors are known. A key that is needed is replaced from `stand_in` where that has it. `None`
+    /// after an error, unless everything needed stands in; but an unknown key says nothing, and
+    /// without it the table counts.
+    fn collect_errors<T: DeserializeOwned>(
+        &mut self,
+        node: Node<'t>,
+        stand_in: &DeTable<'static>,
+    ) -> Option<T> {
         let span = node.span();
         let mut rest = node;
         let mut removed: Vec<String> = Vec::new();
@@ -231,9 +293,13 @@ impl<'d, 't> SectionReader<'d, 't> {
             let problem = self.document.worded(&error, Some(span.clone()));
             self.add_problem(self.with_missing_key_hint(problem));
             let around = error.span().filter(|error| *error != span);
-            let (key, _) = around.as_ref().and_then(|error| entry_around(rest.get_ref().as_table()?, error))?;
+            let (key, _) = around
+                .as_ref()
+                .and_then(|error| entry_around(rest.get_ref().as_table()?, error))?;
             let DeValue::Table(table) = rest.get_mut() else { return None };
-            let unknown = table.get_key_value(key.as_str()).is_some_and(|(key, _)| Some(key.span()) == around);
+            let unknown = table
+                .get_key_value(key.as_str())
+                .is_some_and(|(key, _)| Some(key.span()) == around);
             lost |= !(unknown && error.message().starts_with("unknown field"));
             table.remove(key.as_str());
             if let Some((needed, value)) = stand_in.get_key_value(key.as_str()) {

@@ -1,11 +1,13 @@
 //! `--set path=value`: an edit of the document, before anything in it is understood.
 //!
-//! A key that is absent is added, and so are tables on the way to it, as long as the reader has a chance to say what it thinks
-//! of them. New groups, bodies, cells, streams and kinds are never made on the way: a slip in a name must not add a partner.
+//! A key that is absent is added, and so are tables on the way to it, as long as the reader has a
+//! chance to say what it thinks of them. New groups, bodies, cells, streams and kinds are never
+//! made on the way: a slip in a name must not add a partner.
 //!
-//! Two words hold a study's own control: `none` takes out whatever a file may omit (a key, a table, a stage of a route, a move of a
-//! plan), `unchanged` leaves what is there. A path that ends in `+` adds to the end of a list. A change
-//! that is set to `none` stays, so that others can name it, and never begins. A part of a path that contains dots goes in quotes.
+//! Two words hold a study's own control: `none` takes out whatever a file may omit (a key, a table,
+//! a stage of a route, a move of a plan), `unchanged` leaves what is there. A path that ends in `+`
+//! adds to the end of a list. A change that is set to `none` stays, so that others can name it, and
+//! never begins. A part of a path that contains dots goes in quotes.
 
 use crate::diagnostics::key_examples::Presence;
 use crate::diagnostics::{error_messages, key_examples};
@@ -58,17 +60,24 @@ pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Re
     let value_start = start + prefix.len() + path.len() + 1;
     let value = match DeValue::parse(value) {
         Ok(parsed) => shift_spans(parsed, value_start),
-        Err(_) => Spanned::new(value_start..value_start + value.len(), DeValue::String(value.into())),
+        Err(_) => {
+            Spanned::new(value_start..value_start + value.len(), DeValue::String(value.into()))
+        }
     };
     let offset = start + prefix.len();
     let words = split_path(path).count();
     if words > MAX_DEPTH {
-        let problem = document
-            .problem(Some(offset..offset + path.len()), format!("expected a path of at most {MAX_DEPTH} parts, found {words}"));
-        return Err(problem.hint("`folkmoot check FILE --resolved` shows the keys that can be changed").into());
+        let problem = document.problem(
+            Some(offset..offset + path.len()),
+            format!("expected a path of at most {MAX_DEPTH} parts, found {words}"),
+        );
+        return Err(problem
+            .hint("`folkmoot check FILE --resolved` shows the keys that can be changed")
+            .into());
     }
-    let segments: Vec<PathSegment> =
-        split_path(path).map(|(at, text)| PathSegment { text, span: offset + at..offset + at + text.len() }).collect();
+    let segments: Vec<PathSegment> = split_path(path)
+        .map(|(at, text)| PathSegment { text, span: offset + at..offset + at + text.len() })
+        .collect();
     let mut root = std::mem::take(&mut document.root);
     let outcome = insert_at_path(&mut root, &segments, 0, value);
     name_stages(&mut root);
@@ -89,11 +98,17 @@ struct PathSegment<'p> {
 ///
 /// # Errors
 /// When the text is not TOML, or a path leads nowhere.
-pub fn edited<'t>(shown: &'t str, text: &'t str, sets: &'t [(String, String)]) -> Result<Document<'t>, Problems> {
+pub fn edited<'t>(
+    shown: &'t str,
+    text: &'t str,
+    sets: &'t [(String, String)],
+) -> Result<Document<'t>, Problems> {
     let mut document = Document::parse(shown, text)?;
     let mut problems = Vec::new();
     for (path, value) in sets {
-        problems.extend(set(&mut document, path, value).err().into_iter().flat_map(|problems| problems.0));
+        problems.extend(
+            set(&mut document, path, value).err().into_iter().flat_map(|problems| problems.0),
+        );
     }
     if problems.is_empty() { Ok(document) } else { Err(Problems(problems)) }
 }
@@ -115,7 +130,12 @@ impl PathError {
     }
 }
 
-fn insert_at_path<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: usize, value: Node<'t>) -> Result<(), PathError> {
+fn insert_at_path<'t>(
+    table: &mut DeTable<'t>,
+    path: &[PathSegment<'t>],
+    depth: usize,
+    value: Node<'t>,
+) -> Result<(), PathError> {
     let here = &path[depth];
     let is_last = depth + 1 == path.len();
     let is_optional = || presence(path) == Some(Presence::Optional);
@@ -130,7 +150,12 @@ fn insert_at_path<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: 
         return remove_key(table, path);
     }
     // A table is not made just to leave a key out of it.
-    if depth >= 2 && is_word(NONE) && !table.contains_key(here.text) && is_optional() && !takes_word_none(path) {
+    if depth >= 2
+        && is_word(NONE)
+        && !table.contains_key(here.text)
+        && is_optional()
+        && !takes_word_none(path)
+    {
         return Ok(());
     }
     remove_exclusive_keys(table, &path[..depth], here.text);
@@ -171,12 +196,20 @@ fn takes_word_none(path: &[PathSegment]) -> bool {
 fn remove_key(table: &mut DeTable, path: &[PathSegment]) -> Result<(), PathError> {
     let (here, around) = path.split_last().expect("a path has a part");
     if presence(path) == Some(Presence::Required) {
-        let whole = format!(", or remove all of `{0}` with `{0}=none`", segment_names(around).join("."));
+        let whole =
+            format!(", or remove all of `{0}` with `{0}=none`", segment_names(around).join("."));
         let hint = format!(
             "give it a value{}",
-            if presence(around) == Some(Presence::Required) || around.is_empty() { "" } else { &whole }
+            if presence(around) == Some(Presence::Required) || around.is_empty() {
+                ""
+            } else {
+                &whole
+            }
         );
-        let message = format!("expected a key that can be left out, found `{}`, which is required", here.text);
+        let message = format!(
+            "expected a key that can be left out, found `{}`, which is required",
+            here.text
+        );
         return Err(PathError { span: here.span.clone(), message, hint: Some(hint) });
     }
     check_name_known(table, path, around.len())?;
@@ -186,16 +219,25 @@ fn remove_key(table: &mut DeTable, path: &[PathSegment]) -> Result<(), PathError
 
 /// Refuses a name that a section does not have, so that a slip in it does not pass in silence.
 fn check_name_known(table: &DeTable, path: &[PathSegment], depth: usize) -> Result<(), PathError> {
-    if depth == 1 && !table.contains_key(path[depth].text) { check_key_creatable(table, path, depth) } else { Ok(()) }
+    if depth == 1 && !table.contains_key(path[depth].text) {
+        check_key_creatable(table, path, depth)
+    } else {
+        Ok(())
+    }
 }
 
 /// Marks a change, or all of them, as never beginning. `table` holds the last part of `path`.
-fn switch_off_changes<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>]) -> Result<(), PathError> {
+fn switch_off_changes<'t>(
+    table: &mut DeTable<'t>,
+    path: &[PathSegment<'t>],
+) -> Result<(), PathError> {
     let here = &path[path.len() - 1];
     let switch_off = |change: &mut Node<'t>| {
         if let DeValue::Table(change) = change.get_mut() {
-            change
-                .insert(Spanned::new(here.span.clone(), "never".into()), Spanned::new(here.span.clone(), DeValue::Boolean(true)));
+            change.insert(
+                Spanned::new(here.span.clone(), "never".into()),
+                Spanned::new(here.span.clone(), DeValue::Boolean(true)),
+            );
         }
     };
     match (table.get_mut(here.text), path.len()) {
@@ -210,7 +252,8 @@ fn switch_off_changes<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>]) -> 
     Ok(())
 }
 
-/// Where a table says one of several things, such as what majority carries, the new one takes the place of the old.
+/// Where a table says one of several things, such as what majority carries, the new one takes the
+/// place of the old.
 fn remove_exclusive_keys(table: &mut DeTable, path: &[PathSegment], new: &str) {
     if path.is_empty() || table.contains_key(new) {
         return;
@@ -230,8 +273,11 @@ fn remove_exclusive_keys(table: &mut DeTable, path: &[PathSegment], new: &str) {
     alternatives.iter().for_each(|old| drop(table.remove(*old)));
     let may_have = |keys: &[&str]| key_examples::may_have(&segment_names(path), keys);
     let keys = table.keys().map(|key| key.get_ref().to_string());
-    let old: Vec<String> =
-        keys.filter(|old| may_have(&[old.as_str()]) && may_have(&[new]) && !may_have(&[old.as_str(), new])).collect();
+    let old: Vec<String> = keys
+        .filter(|old| {
+            may_have(&[old.as_str()]) && may_have(&[new]) && !may_have(&[old.as_str(), new])
+        })
+        .collect();
     old.iter().for_each(|old| drop(table.remove(old.as_str())));
 }
 
@@ -239,10 +285,18 @@ fn segment_names<'p>(path: &[PathSegment<'p>]) -> Vec<&'p str> {
     path.iter().map(|segment| segment.text).collect()
 }
 
-fn set_in_node<'t>(node: &mut Node<'t>, path: &[PathSegment<'t>], depth: usize, value: Node<'t>) -> Result<(), PathError> {
+fn set_in_node<'t>(
+    node: &mut Node<'t>,
+    path: &[PathSegment<'t>],
+    depth: usize,
+    value: Node<'t>,
+) -> Result<(), PathError> {
     let next = &path[depth + 1];
-    if matches!(node.get_ref(), DeValue::String(_)) && key_examples::may_have(&segment_names(&path[..=depth]), &[next.text]) {
-        // A word such as `half` makes room too, and a length of time that is short for `{ for = ... }` moves into the table.
+    if matches!(node.get_ref(), DeValue::String(_))
+        && key_examples::may_have(&segment_names(&path[..=depth]), &[next.text])
+    {
+        // A word such as `half` makes room too, and a length of time that is short for
+        // `{ for = ... }` moves into the table.
         let mut table = DeTable::new();
         if node.get_ref().as_str().and_then(Length::parse).is_some()
             && key_examples::may_have(&segment_names(&path[..=depth]), &["for"])
@@ -260,13 +314,18 @@ fn set_in_node<'t>(node: &mut Node<'t>, path: &[PathSegment<'t>], depth: usize, 
         DeValue::Array(array) => {
             let names: Vec<String> = array.iter().filter_map(name_of).map(str::to_owned).collect();
             let known: Vec<&str> = names.iter().map(String::as_str).collect();
-            let found =
-                position(array, next.text).ok_or_else(|| PathError::segment(next, &known, &format!("`{}`", path[depth].text)))?;
+            let found = position(array, next.text).ok_or_else(|| {
+                PathError::segment(next, &known, &format!("`{}`", path[depth].text))
+            })?;
             set_in_array(array, found, path, depth + 1, value)
         }
         other => Err(PathError {
             span: next.span.clone(),
-            message: format!("`{}` is not a table: its value is {}", path[depth].text, with_article(other.type_str())),
+            message: format!(
+                "`{}` is not a table: its value is {}",
+                path[depth].text,
+                with_article(other.type_str())
+            ),
             hint: Some(format!("set `{}` as a whole", path[depth].text)),
         }),
     }
@@ -298,13 +357,19 @@ fn is_string_equal(value: &Node, word: &str) -> bool {
     value.get_ref().as_str() == Some(word)
 }
 
-fn check_key_creatable(table: &DeTable, path: &[PathSegment], depth: usize) -> Result<(), PathError> {
+fn check_key_creatable(
+    table: &DeTable,
+    path: &[PathSegment],
+    depth: usize,
+) -> Result<(), PathError> {
     let known: Vec<&str> = table.keys().map(|key| key.get_ref().as_ref()).collect();
     let here = &path[depth];
     match depth {
         0 if SECTIONS.contains(&here.text) || SETTINGS.contains(&here.text) => Ok(()),
         0 => Err(PathError::segment(here, &[&SECTIONS[..], &SETTINGS[..]].concat(), "a scenario")),
-        1 if SECTIONS.contains(&path[0].text) => Err(PathError::segment(here, &known, &format!("`{}`", path[0].text))),
+        1 if SECTIONS.contains(&path[0].text) => {
+            Err(PathError::segment(here, &known, &format!("`{}`", path[0].text)))
+        }
         _ => Ok(()),
     }
 }

@@ -8,14 +8,20 @@ use toml_edit::{Array, ArrayOfTables, DocumentMut, Item, Table, Value};
 
 /// The whole scenario with every default written out.
 pub fn write(mut file: ScenarioFile) -> String {
-    // As a document tree, a member would take a kilobyte. One stays to keep the place of the list, which is written directly.
+    // As a document tree, a member would take a kilobyte. One stays to keep the place of the list,
+    // which is written directly.
     let lists = file.people.0.iter_mut().filter(|(_, group)| !group.members.is_empty());
-    let lists: Vec<(String, Vec<MemberFile>)> =
-        lists.map(|(name, group)| (name.clone(), std::mem::replace(&mut group.members, vec![MemberFile::default()]))).collect();
+    let lists: Vec<(String, Vec<MemberFile>)> = lists
+        .map(|(name, group)| {
+            (name.clone(), std::mem::replace(&mut group.members, vec![MemberFile::default()]))
+        })
+        .collect();
     let mut document = inline(&file);
     for (name, members) in lists {
         let (mut text, mut list) = (String::new(), Array::new());
-        members.serialize(toml::ser::ValueSerializer::new(&mut text)).expect("every field has a form in the file format");
+        members
+            .serialize(toml::ser::ValueSerializer::new(&mut text))
+            .expect("every field has a form in the file format");
         drop(members);
         list.set_trailing(&text[1..text.len() - 1]);
         document["people"][&name]["members"] = toml_edit::value(list);
@@ -25,7 +31,8 @@ pub fn write(mut file: ScenarioFile) -> String {
 
 /// The scenario as a document whose tables are all inline.
 pub fn inline(file: &ScenarioFile) -> DocumentMut {
-    let mut document = toml_edit::ser::to_document(file).expect("every field has a form in the file format");
+    let mut document =
+        toml_edit::ser::to_document(file).expect("every field has a form in the file format");
     // Only amendments read `say`.
     if file.changes.0.is_empty() && file.feelings.say == Feelings::default().say {
         document["feelings"].as_table_like_mut().and_then(|feelings| feelings.remove("say"));
@@ -55,7 +62,8 @@ pub fn laid_out(mut document: DocumentMut) -> String {
         change.extend(edits);
     });
     for settings in SETTINGS {
-        let item = document.remove(settings).map(into_table).filter(|settings| !settings.is_empty());
+        let item =
+            document.remove(settings).map(into_table).filter(|settings| !settings.is_empty());
         document.extend(item.map(|item| (settings, Item::Table(item))));
     }
     document.to_string()
@@ -90,14 +98,18 @@ fn into_table(item: Item) -> Table {
     item.into_table().unwrap_or_default()
 }
 
-/// The author's text with every table of people written out, so that it stands alone; `resolved` is what it means.
+/// The author's text with every table of people written out, so that it stands alone; `resolved` is
+/// what it means.
 pub fn portable(text: &str, resolved: &str) -> String {
     let parsed = text.parse::<DocumentMut>().ok().zip(resolved.parse::<DocumentMut>().ok());
     let Some((mut document, resolved)) = parsed else { return text.to_owned() };
-    let Some(people) = document.get_mut("people").and_then(Item::as_table_like_mut) else { return text.to_owned() };
+    let Some(people) = document.get_mut("people").and_then(Item::as_table_like_mut) else {
+        return text.to_owned();
+    };
     for (name, group) in people.iter_mut() {
         let Some(group) = group.as_table_like_mut() else { continue };
-        let members = resolved.get("people").and_then(|people| people.get(name.get())?.get("members"));
+        let members =
+            resolved.get("people").and_then(|people| people.get(name.get())?.get("members"));
         if let (Some(_), Some(members)) = (group.remove("table"), members) {
             group.remove("columns");
             group.insert("members", members.clone());
@@ -123,7 +135,8 @@ mod tests {
             decimals = 0
             members = [{ name = "Zoë \"Z\" O'Neil\\", tokens = 1.5e-7, attention = "1 per week" }, { name = "a\r\nb", pledge = 2.5 },
                        { name = "", context = 0.25, theta = -1e15, tokens = "123456789012345678901234567890" }]"#;
-        let (file, problems) = read::read(&Document::parse("", text).expect("it is TOML")).expect("it is a scenario");
+        let (file, problems) =
+            read::read(&Document::parse("", text).expect("it is TOML")).expect("it is a scenario");
         assert_eq!((problems, file.people.0[0].1.members.len()), (Vec::new(), 3));
         assert_eq!(write(file.clone()), laid_out(inline(&file)));
     }

@@ -1,14 +1,15 @@
 //! Splits delimited text into rows of cells, each with its place in the text.
 //!
-//! Quotes follow RFC 4180. The `csv` crate is not used, because it reports no places of cells, has no limits, misses a quote after a
-//! blank, and joins rows in silence after a stray one.
+//! Quotes follow RFC 4180. The `csv` crate is not used, because it reports no places of cells, has
+//! no limits, misses a quote after a blank, and joins rows in silence after a stray one.
 
 use crate::input::MAX_CELL_BYTES;
 use crate::problem::Problem;
 use folkmoot_base::text::{is_hidden, unguarded};
 use std::ops::Range;
 
-/// The cells of one row, without quotes and surrounding blanks. Its memory is used again for the next row.
+/// The cells of one row, without quotes and surrounding blanks. Its memory is used again for the
+/// next row.
 #[derive(Clone, Default)]
 pub struct Cells {
     /// Empty beyond the row's last cell.
@@ -120,7 +121,15 @@ pub struct Scanner<'t> {
 impl<'t> Scanner<'t> {
     /// Starts at the beginning of a text whose rows may have `max_columns` cells.
     pub fn new(text: &'t str, separator: u8, max_columns: usize) -> Scanner<'t> {
-        Scanner { text, at: 0, line: 1, separator, max_columns, max_cell_bytes: MAX_CELL_BYTES, unescaped_column: None }
+        Scanner {
+            text,
+            at: 0,
+            line: 1,
+            separator,
+            max_columns,
+            max_cell_bytes: MAX_CELL_BYTES,
+            unescaped_column: None,
+        }
     }
 
     /// Returns a scanner that stops where a later one of the same text is.
@@ -128,7 +137,8 @@ impl<'t> Scanner<'t> {
         Scanner { text: &self.text[..end.at], ..self.clone() }
     }
 
-    /// Says that the last column is free text whose own quotes are not doubled, and that every row starts with an address.
+    /// Says that the last column is free text whose own quotes are not doubled, and that every row
+    /// starts with an address.
     pub fn set_unescaped_column(&mut self, column: usize) {
         self.unescaped_column = Some(column);
     }
@@ -173,7 +183,11 @@ impl<'t> Scanner<'t> {
     fn read_cell(&mut self, cells: &mut Cells) -> Result<usize, Unreadable> {
         let end = self.end_of_cell(self.at);
         let raw = &self.text[self.at..end];
-        let text = if raw.as_bytes().first().is_some_and(u8::is_ascii_graphic) { raw } else { raw.trim_start_matches(is_blank) };
+        let text = if raw.as_bytes().first().is_some_and(u8::is_ascii_graphic) {
+            raw
+        } else {
+            raw.trim_start_matches(is_blank)
+        };
         let start = end - text.len();
         if !text.starts_with('"') {
             self.check_length(text.len())?;
@@ -182,10 +196,15 @@ impl<'t> Scanner<'t> {
         }
         let open_quote = Unreadable::OpenQuote { span: start..end, line: self.line };
         let is_unescaped = self.unescaped_column == Some(cells.spans.len());
-        let close = if is_unescaped { self.last_quote(start, cells.spans.len()) } else { self.closing_quote(start) };
+        let close = if is_unescaped {
+            self.last_quote(start, cells.spans.len())
+        } else {
+            self.closing_quote(start)
+        };
         let Some(close) = close else { return Err(open_quote) };
         let end = self.end_of_cell(close);
-        let (inner, after) = (&self.text[start + 1..close], self.text[close..end].trim_start_matches('"'));
+        let (inner, after) =
+            (&self.text[start + 1..close], self.text[close..end].trim_start_matches('"'));
         let n_breaks = inner.bytes().filter(|byte| *byte == b'\n').count();
         // The quote that seems to close a stray one opens a cell of a later row.
         if n_breaks > 0 && !trimmed(after).is_empty() {
@@ -202,12 +221,19 @@ impl<'t> Scanner<'t> {
     }
 
     fn check_length(&self, n_bytes: usize) -> Result<(), Unreadable> {
-        if n_bytes > self.max_cell_bytes { Err(Unreadable::CellTooLong { line: self.line }) } else { Ok(()) }
+        if n_bytes > self.max_cell_bytes {
+            Err(Unreadable::CellTooLong { line: self.line })
+        } else {
+            Ok(())
+        }
     }
 
     fn end_of_cell(&self, from: usize) -> usize {
         let rest = &self.text.as_bytes()[from..];
-        from + rest.iter().position(|byte| *byte == self.separator || *byte == b'\n').unwrap_or(rest.len())
+        from + rest
+            .iter()
+            .position(|byte| *byte == self.separator || *byte == b'\n')
+            .unwrap_or(rest.len())
     }
 
     /// Returns the position of the first quote after `open` that is not doubled.
@@ -222,7 +248,8 @@ impl<'t> Scanner<'t> {
         }
     }
 
-    /// Returns where a last cell with unescaped quotes closes: at a quote that ends a line, and in any case before the next row.
+    /// Returns where a last cell with unescaped quotes closes: at a quote that ends a line, and in
+    /// any case before the next row.
     fn last_quote(&self, open: usize, column: usize) -> Option<usize> {
         let separator = char::from(self.separator);
         let (mut start, mut n_quotes, mut close) = (open + 1, 1, None);
@@ -235,7 +262,9 @@ impl<'t> Scanner<'t> {
                 return Some(start - 1);
             }
             n_quotes += line.matches('"').count();
-            if let Some(inner) = line.trim_end_matches(|c| c == separator || is_blank(c)).strip_suffix('"') {
+            if let Some(inner) =
+                line.trim_end_matches(|c| c == separator || is_blank(c)).strip_suffix('"')
+            {
                 close = Some(start + inner.len());
                 if n_quotes % 2 == 0 {
                     break;
@@ -256,5 +285,8 @@ fn trimmed(text: &str) -> &str {
 
 /// Returns whether a character is invisible: a space of any width, or a control character.
 pub fn is_blank(c: char) -> bool {
-    !c.is_ascii_graphic() && (c.is_whitespace() || is_hidden(c) || matches!(c, '\u{AD}' | '\u{180E}' | '\u{200C}' | '\u{200D}'))
+    !c.is_ascii_graphic()
+        && (c.is_whitespace()
+            || is_hidden(c)
+            || matches!(c, '\u{AD}' | '\u{180E}' | '\u{200C}' | '\u{200D}'))
 }

@@ -7,17 +7,23 @@ use super::currency::Currency;
 pub const THOUSANDS_HINT: &str = "if its last three digits are a fraction, add a zero to them";
 
 /// The fix for a number that [`is_rounded_by_spreadsheet`].
-pub const ROUNDED_HINT: &str = "if it had more digits, give the column a number format without an exponent, and save it again";
+pub const ROUNDED_HINT: &str =
+    "if it had more digits, give the column a number format without an exponent, and save it again";
 
 /// Returns whether a cell has no value: it is empty, or says so as R, pandas and databases do.
 pub fn is_missing(cell: &str) -> bool {
     ["", "NA", "N/A", "NaN", "NULL", "None"].iter().any(|word| word.eq_ignore_ascii_case(cell))
 }
 
-/// Returns whether a cell is like `1.23457E+11`, as spreadsheets show and save a number of twelve digits or more.
+/// Returns whether a cell is like `1.23457E+11`, as spreadsheets show and save a number of twelve
+/// digits or more.
 pub fn is_rounded_by_spreadsheet(cell: &str) -> bool {
-    let power = |(digits, power): (&str, &str)| digits.len() <= 7 && power.parse::<usize>().is_ok_and(|power| power >= 11);
-    cell.split_once('E').and_then(|(digits, power)| Some((digits, power.strip_prefix('+')?))).is_some_and(power)
+    let power = |(digits, power): (&str, &str)| {
+        digits.len() <= 7 && power.parse::<usize>().is_ok_and(|power| power >= 11)
+    };
+    cell.split_once('E')
+        .and_then(|(digits, power)| Some((digits, power.strip_prefix('+')?)))
+        .is_some_and(power)
 }
 
 fn is_money(cell: &str) -> bool {
@@ -52,15 +58,20 @@ impl ColumnNumbers {
         match Figure::read(cell) {
             Some(Figure::One(number, mark)) => {
                 self.has_small |= number.len() <= 3 && number != "0";
-                self.has_ungrouped |= number.len() > 3 && cell.bytes().all(|byte| byte.is_ascii_digit());
+                self.has_ungrouped |=
+                    number.len() > 3 && cell.bytes().all(|byte| byte.is_ascii_digit());
                 self.has_decimal_point |= mark == Some('.');
                 self.has_decimal_comma |= mark == Some(',');
-                let has_three = number.split_once('.').is_some_and(|(_, fraction)| fraction.len() == 3);
+                let has_three =
+                    number.split_once('.').is_some_and(|(_, fraction)| fraction.len() == 3);
                 if mark.is_some() {
-                    self.decimals = self.decimals.max(if has_three { Decimals::Three } else { Decimals::Some });
+                    self.decimals =
+                        self.decimals.max(if has_three { Decimals::Three } else { Decimals::Some });
                 }
             }
-            Some(Figure::Two(_, mark, behind)) if behind.ends_with('0') => _ = self.first_round.get_or_insert((row, mark)),
+            Some(Figure::Two(_, mark, behind)) if behind.ends_with('0') => {
+                _ = self.first_round.get_or_insert((row, mark))
+            }
             Some(Figure::Two(..)) => {}
             None => return false,
         }
@@ -69,11 +80,13 @@ impl ColumnNumbers {
 
     /// Returns whether the cells so far have decimals, and give each other one meaning.
     pub fn is_settled(&self) -> bool {
-        self.has_decimal_point != self.has_decimal_comma && (self.decimals == Decimals::Three || self.first_round.is_none())
+        self.has_decimal_point != self.has_decimal_comma
+            && (self.decimals == Decimals::Three || self.first_round.is_none())
     }
 
-    /// Finds a cell such as `1,500` in a column that also has `250`, and no `2500`. A format with three decimals would write
-    /// `250,000`, and one without fixed decimals `1,5`; so the mark groups thousands.
+    /// Finds a cell such as `1,500` in a column that also has `250`, and no `2500`. A format with
+    /// three decimals would write `250,000`, and one without fixed decimals `1,5`; so the mark
+    /// groups thousands.
     fn thousands(&self) -> Option<(usize, char)> {
         self.first_round.filter(|_| self.has_small && !self.has_ungrouped)
     }
@@ -84,7 +97,8 @@ impl ColumnNumbers {
 pub struct DecimalMark {
     /// `None` where the numbers show none, or both.
     pub mark: Option<char>,
-    /// The row and column of a cell that was taken for thousands, if no number shows the mark itself.
+    /// The row and column of a cell that was taken for thousands, if no number shows the mark
+    /// itself.
     pub assumed_from: Option<(usize, usize)>,
 }
 
@@ -95,11 +109,17 @@ impl DecimalMark {
         let has_comma = columns.iter().any(|column| column.has_decimal_comma);
         if has_point || has_comma {
             let mark = if has_point { '.' } else { ',' };
-            return DecimalMark { mark: (has_point != has_comma).then_some(mark), assumed_from: None };
+            return DecimalMark {
+                mark: (has_point != has_comma).then_some(mark),
+                assumed_from: None,
+            };
         }
         let assumed = |(at, column): (usize, &ColumnNumbers)| {
             let (row, group) = column.thousands()?;
-            Some(DecimalMark { mark: Some(if group == ',' { '.' } else { ',' }), assumed_from: Some((row, at)) })
+            Some(DecimalMark {
+                mark: Some(if group == ',' { '.' } else { ',' }),
+                assumed_from: Some((row, at)),
+            })
         };
         columns.iter().enumerate().find_map(assumed).unwrap_or_default()
     }
@@ -112,13 +132,17 @@ impl DecimalMark {
         }
     }
 
-    /// Returns a cell in plain digits; `None` if it keeps two meanings. A fraction such as `50.125` needs the evidence of its own
-    /// column, and one that ends in a zero needs a column with three decimals.
+    /// Returns a cell in plain digits; `None` if it keeps two meanings. A fraction such as `50.125`
+    /// needs the evidence of its own column, and one that ends in a zero needs a column with three
+    /// decimals.
     pub fn digits(&self, figure: Figure, cell: &str, column: &ColumnNumbers) -> Option<String> {
         let is_ambiguous = match &figure {
             Figure::Two(_, mark, _) if self.mark != Some(*mark) => false,
             Figure::Two(..) if is_money(cell) => column.decimals != Decimals::None,
-            Figure::Two(_, _, behind) => column.decimals < if behind.ends_with('0') { Decimals::Three } else { Decimals::Some },
+            Figure::Two(_, _, behind) => {
+                column.decimals
+                    < if behind.ends_with('0') { Decimals::Three } else { Decimals::Some }
+            }
             Figure::One(..) => false,
         };
         if is_ambiguous { None } else { self.likely_digits(figure, cell) }

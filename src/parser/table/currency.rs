@@ -32,7 +32,8 @@ const ISO_CODES: &str = "AED BDT BGN CLP EGP GHS HUF IDR KES MAD MYR PEN PHP PKR
 /// Currencies and tokens whose amounts may well have three decimals.
 const THREE_DECIMAL_CODES: &str = "BTC ETH DAI USDC USDT SOL DOT ATOM BHD JOD KWD OMR TND";
 
-/// A currency: the codes that it can be. Any other letters beside a number could be a scale, such as `MIO`, and are not skipped.
+/// A currency: the codes that it can be. Any other letters beside a number could be a scale, such
+/// as `MIO`, and are not skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Currency {
     codes: &'static str,
@@ -50,7 +51,11 @@ impl Currency {
             .map(|(_, codes)| *codes)
             .chain([ISO_CODES, THREE_DECIMAL_CODES])
             .flat_map(|codes| codes.split(' '));
-        let code = || codes.find(|code| code.eq_ignore_ascii_case(text)).map(|codes| Currency { codes, is_sign: false });
+        let code = || {
+            codes
+                .find(|code| code.eq_ignore_ascii_case(text))
+                .map(|codes| Currency { codes, is_sign: false })
+        };
         sign.map(|(_, codes)| Currency { codes, is_sign: true }).or_else(code)
     }
 

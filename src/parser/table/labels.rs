@@ -1,11 +1,23 @@
-//! Recognises the rows of a table that hold no data by their first words: totals, statistics and footnotes.
+//! Recognises the rows of a table that hold no data by their first words: totals, statistics and
+//! footnotes.
 
 use super::Figure;
 use std::sync::LazyLock;
 
 /// How a footnote begins, in lower case. The first three may also begin the name of a member.
-const FOOTNOTE_PREFIXES: [&str; 11] =
-    ["*", "#", "page ", "source:", "note:", "notes:", "as of", "generated ", "exported ", "last updated", "```"];
+const FOOTNOTE_PREFIXES: [&str; 11] = [
+    "*",
+    "#",
+    "page ",
+    "source:",
+    "note:",
+    "notes:",
+    "as of",
+    "generated ",
+    "exported ",
+    "last updated",
+    "```",
+];
 
 /// Words that mean a sum, in many languages.
 const TOTAL_WORDS: &str = "total totals subtotal subtotals overall summe summen gesamt gesamtsumme gesamtergebnis ergebnis insgesamt \
@@ -38,17 +50,31 @@ pub enum RowLabel {
 impl RowLabel {
     pub fn classify(text: &str) -> RowLabel {
         let text = text.to_lowercase();
-        let main = text.split([':', '(', '=']).find(|part| part.contains(char::is_alphabetic)).unwrap_or_default();
-        let words: Vec<&str> = main.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty()).collect();
-        let is_in =
-            |list: &str, word: &str| word.len() > 2 && list.contains(word) && list.split(' ').any(|listed| listed == word);
+        let main = text
+            .split([':', '(', '='])
+            .find(|part| part.contains(char::is_alphabetic))
+            .unwrap_or_default();
+        let words: Vec<&str> =
+            main.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty()).collect();
+        let is_in = |list: &str, word: &str| {
+            word.len() > 2 && list.contains(word) && list.split(' ').any(|listed| listed == word)
+        };
         let has = |list: &str| words.iter().any(|word| is_in(list, word));
         match words[..] {
-            _ if has(TOTAL_WORDS) && words.iter().all(|word| is_in(TOTAL_WORDS, word) || is_in(TOTAL_QUALIFIERS, word)) => {
+            _ if has(TOTAL_WORDS)
+                && words
+                    .iter()
+                    .all(|word| is_in(TOTAL_WORDS, word) || is_in(TOTAL_QUALIFIERS, word)) =>
+            {
                 RowLabel::Sum
             }
             [word] if is_in(STATISTIC_LABELS, word) => RowLabel::Statistic,
-            [word] if is_in(AMBIGUOUS_TOTAL_WORDS, word) && !["sum", "all", "alle", "everyone"].contains(&word) => RowLabel::Name,
+            [word]
+                if is_in(AMBIGUOUS_TOTAL_WORDS, word)
+                    && !["sum", "all", "alle", "everyone"].contains(&word) =>
+            {
+                RowLabel::Name
+            }
             _ if has(TOTAL_WORDS) || has(AMBIGUOUS_TOTAL_WORDS) => RowLabel::Possible,
             _ => RowLabel::Member,
         }
@@ -57,10 +83,12 @@ impl RowLabel {
 
 /// Returns whether a label can only be that of a sum. It is quick enough to be asked of every row.
 pub fn is_total_label(text: &str) -> bool {
-    static FIRST_WORDS: LazyLock<Vec<&str>> =
-        LazyLock::new(|| [TOTAL_WORDS, TOTAL_QUALIFIERS].iter().flat_map(|list| list.split(' ')).collect());
+    static FIRST_WORDS: LazyLock<Vec<&str>> = LazyLock::new(|| {
+        [TOTAL_WORDS, TOTAL_QUALIFIERS].iter().flat_map(|list| list.split(' ')).collect()
+    });
     let first = text.split(|c: char| !c.is_alphabetic()).next().unwrap_or_default();
-    let may_be = || !first.is_ascii() || FIRST_WORDS.iter().any(|word| word.eq_ignore_ascii_case(first));
+    let may_be =
+        || !first.is_ascii() || FIRST_WORDS.iter().any(|word| word.eq_ignore_ascii_case(first));
     text.trim_end_matches(':').eq_ignore_ascii_case("sum")
         || first.len() > 2 && may_be() && RowLabel::classify(text) == RowLabel::Sum
 }
@@ -69,6 +97,11 @@ pub fn is_total_label(text: &str) -> bool {
 pub fn is_footnote<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
     let mut cells = cells.filter(|cell| !cell.is_empty());
     let first = cells.next().unwrap_or_default();
-    let begins = |prefix: &&str| first.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix));
-    FOOTNOTE_PREFIXES.iter().position(begins).is_some_and(|at| at >= 3 || cells.all(|cell| Figure::read(cell).is_none()))
+    let begins = |prefix: &&str| {
+        first.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
+    };
+    FOOTNOTE_PREFIXES
+        .iter()
+        .position(begins)
+        .is_some_and(|at| at >= 3 || cells.all(|cell| Figure::read(cell).is_none()))
 }

@@ -4,8 +4,8 @@
 //!   file -> workbook or text (text) -> cells -> a header and rows -> totals and notes (labels), numbers by their column
 //! ```
 //!
-//! Rows are read one at a time. Tables of members and points keep them all, to report every fault with its place; voting records
-//! keep none.
+//! Rows are read one at a time. Tables of members and points keep them all, to report every fault
+//! with its place; voting records keep none.
 
 mod cells;
 mod column_numbers;
@@ -19,7 +19,9 @@ mod text;
 pub mod workbook;
 
 pub use cells::{Cells, Scanner, Unreadable, is_blank};
-pub use column_numbers::{ColumnNumbers, DecimalMark, ROUNDED_HINT, THOUSANDS_HINT, is_missing, is_rounded_by_spreadsheet};
+pub use column_numbers::{
+    ColumnNumbers, DecimalMark, ROUNDED_HINT, THOUSANDS_HINT, is_missing, is_rounded_by_spreadsheet,
+};
 pub(crate) use labels::RowLabel;
 pub use labels::{is_footnote, is_total_label};
 pub use number_formats::Figure;

@@ -1,7 +1,8 @@
-//! Numbers as people and spreadsheets write them: `1,234.50`, `1.234,50`, `1 234,5`, `1'234`, `CHF 30`, `50k`, `2e-5`.
+//! Numbers as people and spreadsheets write them: `1,234.50`, `1.234,50`, `1 234,5`, `1'234`,
+//! `CHF 30`, `50k`, `2e-5`.
 //!
-//! Most of them have one meaning. `1,234` and `1.234` have two, a thousand times apart: which one holds is known from the other
-//! numbers of the table, or nobody guesses.
+//! Most of them have one meaning. `1,234` and `1.234` have two, a thousand times apart: which one
+//! holds is known from the other numbers of the table, or nobody guesses.
 
 use super::currency::Currency;
 use super::is_blank;
@@ -16,7 +17,8 @@ pub enum Figure {
 }
 
 /// Letters that scale a number, each with its power of ten.
-const SCALE_SUFFIXES: [(&str, i32); 6] = [("k", 3), ("m", 6), ("mn", 6), ("mio", 6), ("million", 6), ("bn", 9)];
+const SCALE_SUFFIXES: [(&str, i32); 6] =
+    [("k", 3), ("m", 6), ("mn", 6), ("mio", 6), ("million", 6), ("bn", 9)];
 
 /// A cell, split around its digits.
 struct Numeral<'c> {
@@ -33,25 +35,49 @@ impl<'c> Numeral<'c> {
             // The accounting format writes zero as a dash beside the currency.
             let currency = trim(cell.trim_matches(|c| is_blank(c) || "-–—".contains(c)));
             let currency = Currency::parse(currency).filter(|_| cell.contains(['-', '–', '—']))?;
-            return Some(Numeral { is_negative: false, currency: Some(currency), digits: "0", power: 0 });
+            return Some(Numeral {
+                is_negative: false,
+                currency: Some(currency),
+                digits: "0",
+                power: 0,
+            });
         };
         let end = cell.rfind(|c: char| c.is_ascii_digit())? + 1;
         // The point of `.5` belongs to the number, that of `Fr.5` does not.
-        let first =
-            first - usize::from(cell[..first].strip_suffix(['.', ',']).is_some_and(|rest| !rest.ends_with(char::is_alphabetic)));
+        let first = first
+            - usize::from(
+                cell[..first]
+                    .strip_suffix(['.', ','])
+                    .is_some_and(|rest| !rest.ends_with(char::is_alphabetic)),
+            );
         let (before, signs) = (trim(&cell[..first]), ['-', '−', '+']);
-        let unsigned = trim(before.strip_prefix(signs).or(before.strip_suffix(signs)).unwrap_or(before));
+        let unsigned =
+            trim(before.strip_prefix(signs).or(before.strip_suffix(signs)).unwrap_or(before));
         let ahead = if unsigned.is_empty() { None } else { Some(Currency::parse(unsigned)?) };
         // `50.-` has no cents.
-        let after = [".--", ".-", ",-", ".–", ",–", ".", ","].iter().find_map(|end_mark| cell[end..].strip_prefix(end_mark));
+        let after = [".--", ".-", ",-", ".–", ",–", ".", ","]
+            .iter()
+            .find_map(|end_mark| cell[end..].strip_prefix(end_mark));
         let after = trim(after.unwrap_or(&cell[end..]));
         let scaled = |(scale, power): (&str, i32)| {
             let (start, rest) = after.split_at_checked(scale.len())?;
             let rest = start.eq_ignore_ascii_case(scale).then(|| trim(rest))?;
-            Some((power, if rest.is_empty() { None } else { Some(Currency::parse(rest).filter(|_| ahead.is_none())?) }))
+            Some((
+                power,
+                if rest.is_empty() {
+                    None
+                } else {
+                    Some(Currency::parse(rest).filter(|_| ahead.is_none())?)
+                },
+            ))
         };
         let (power, behind) = [("", 0)].into_iter().chain(SCALE_SUFFIXES).find_map(scaled)?;
-        Some(Numeral { is_negative: before.contains(['-', '−']), currency: ahead.or(behind), digits: &cell[first..end], power })
+        Some(Numeral {
+            is_negative: before.contains(['-', '−']),
+            currency: ahead.or(behind),
+            digits: &cell[first..end],
+            power,
+        })
     }
 }
 
@@ -66,9 +92,15 @@ impl Figure {
         let Numeral { is_negative, digits, power, .. } = Numeral::parse(cell)?;
         let sign = if is_negative { "-" } else { "" };
         match Figure::parse_unsigned(digits)? {
-            Figure::One(number, mark) if power == 0 && !is_negative => Some(Figure::One(number, mark)),
-            Figure::One(number, mark) => Some(Figure::One(format!("{sign}{}", shift_decimal_point(&number, power)), mark)),
-            Figure::Two(whole, mark, behind) => (power == 0).then(|| Figure::Two(format!("{sign}{whole}"), mark, behind)),
+            Figure::One(number, mark) if power == 0 && !is_negative => {
+                Some(Figure::One(number, mark))
+            }
+            Figure::One(number, mark) => {
+                Some(Figure::One(format!("{sign}{}", shift_decimal_point(&number, power)), mark))
+            }
+            Figure::Two(whole, mark, behind) => {
+                (power == 0).then(|| Figure::Two(format!("{sign}{whole}"), mark, behind))
+            }
         }
     }
 
@@ -87,33 +119,47 @@ impl Figure {
             [] => Some(Figure::One(join_decimal_parts(&plain, "")?, None)),
             [mark @ ('.' | ',')] => {
                 let (whole, fraction) = plain.split_once(*mark)?;
-                let clear = grouped || fraction.len() != 3 || whole.is_empty() || whole.len() > 3 || whole.starts_with('0');
+                let clear = grouped
+                    || fraction.len() != 3
+                    || whole.is_empty()
+                    || whole.len() > 3
+                    || whole.starts_with('0');
                 match clear {
                     true => Some(Figure::One(join_decimal_parts(whole, fraction)?, Some(*mark))),
                     false => Some(Figure::Two(whole.to_owned(), *mark, fraction.to_owned())),
                 }
             }
-            [first @ ('.' | ','), between @ .., last @ ('.' | ',')] if between.iter().all(|mark| mark == first) && !grouped => {
-                let (whole, fraction) = if first == last { (plain.as_str(), "") } else { plain.split_once(*last)? };
+            [first @ ('.' | ','), between @ .., last @ ('.' | ',')]
+                if between.iter().all(|mark| mark == first) && !grouped =>
+            {
+                let (whole, fraction) =
+                    if first == last { (plain.as_str(), "") } else { plain.split_once(*last)? };
                 let before_fractions = if *first == '.' { ',' } else { '.' };
-                Some(Figure::One(join_decimal_parts(&strip_grouping(whole, |c| c == *first)?, fraction)?, Some(before_fractions)))
+                Some(Figure::One(
+                    join_decimal_parts(&strip_grouping(whole, |c| c == *first)?, fraction)?,
+                    Some(before_fractions),
+                ))
             }
             _ => None,
         }
     }
 
-    /// The number in plain digits, where `mark` stands before fractions; `None` if it has two meanings and no mark is known.
+    /// The number in plain digits, where `mark` stands before fractions; `None` if it has two
+    /// meanings and no mark is known.
     pub fn under(self, mark: Option<char>) -> Option<String> {
         match (self, mark) {
             (Figure::One(number, _), _) => Some(number),
             (Figure::Two(..), None) => None,
-            (Figure::Two(whole, own, behind), Some(mark)) if own == mark => Some(format!("{whole}.{behind}")),
+            (Figure::Two(whole, own, behind), Some(mark)) if own == mark => {
+                Some(format!("{whole}.{behind}"))
+            }
             (Figure::Two(whole, _, behind), Some(_)) => Some(whole + &behind),
         }
     }
 }
 
-/// Returns the digits without their group marks; `None` unless the groups have three digits, or two before the last as in India.
+/// Returns the digits without their group marks; `None` unless the groups have three digits, or two
+/// before the last as in India.
 fn strip_grouping(text: &str, is_mark: impl Fn(char) -> bool) -> Option<String> {
     let groups: Vec<&str> = text.split(is_mark).collect();
     let [first, middle @ .., last] = groups.as_slice() else { return None };
@@ -142,7 +188,8 @@ fn parse_scientific(text: &str, power: &str) -> Option<String> {
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     let (whole, fraction) = text.split_once(['.', ',']).unwrap_or((text, ""));
     let power = power.parse().ok().filter(|power| (-324..=60).contains(power))?;
-    (!whole.is_empty() && digits(whole) && digits(fraction)).then(|| shift_decimal_point(&format!("{whole}.{fraction}"), power))
+    (!whole.is_empty() && digits(whole) && digits(fraction))
+        .then(|| shift_decimal_point(&format!("{whole}.{fraction}"), power))
 }
 
 /// Multiplies plain digits by a power of ten. Keeps 40 decimals, more than any token has.
@@ -153,8 +200,10 @@ fn shift_decimal_point(number: &str, power: i32) -> String {
         0.. => (format!("{whole}{fraction}{zeros}"), whole.len() + zeros.len()),
         _ => (format!("{zeros}{whole}{fraction}"), whole.len()),
     };
-    let (whole, fraction) =
-        (digits[..point].trim_start_matches('0'), digits[point..digits.len().min(point + 40)].trim_end_matches('0'));
+    let (whole, fraction) = (
+        digits[..point].trim_start_matches('0'),
+        digits[point..digits.len().min(point + 40)].trim_end_matches('0'),
+    );
     format!("{whole:0>1}{}{fraction}", if fraction.is_empty() { "" } else { "." })
 }
 
@@ -206,15 +255,21 @@ mod tests {
             ("12,34,56,789.50", "123456789.50"),
             ("123456789012345678901234567890", "123456789012345678901234567890"),
         ] {
-            assert_eq!(Figure::read(cell).and_then(|figure| figure.under(None)).as_deref(), Some(number), "{cell}");
+            assert_eq!(
+                Figure::read(cell).and_then(|figure| figure.under(None)).as_deref(),
+                Some(number),
+                "{cell}"
+            );
         }
     }
 
     #[test]
     fn a_number_with_two_meanings_takes_that_of_the_table() {
-        for (cell, with_points, with_commas) in
-            [("1,234", "1234", "1.234"), ("12.345", "12.345", "12345"), ("-1.234", "-1.234", "-1234")]
-        {
+        for (cell, with_points, with_commas) in [
+            ("1,234", "1234", "1.234"),
+            ("12.345", "12.345", "12345"),
+            ("-1.234", "-1.234", "-1234"),
+        ] {
             let under = |mark| Figure::read(cell).expect("it is a number").under(mark);
             assert_eq!(
                 (under(None), under(Some('.')).as_deref(), under(Some(','))),

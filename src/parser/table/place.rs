@@ -26,6 +26,10 @@ impl Place {
     /// A problem here.
     pub fn problem(&self, message: impl Into<String>) -> Problem {
         let Source { file, text } = &*self.source;
-        Problem { text: text.clone(), span: Some(self.span.clone()), ..Problem::of_file(file, message) }
+        Problem {
+            text: text.clone(),
+            span: Some(self.span.clone()),
+            ..Problem::of_file(file, message)
+        }
     }
 }

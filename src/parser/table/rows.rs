@@ -14,12 +14,15 @@ pub struct Rows<'t> {
 }
 
 impl<'t> Rows<'t> {
-    /// Takes the first of the leading rows with the best score as the header, and skips the titles above it.
+    /// Takes the first of the leading rows with the best score as the header, and skips the titles
+    /// above it.
     ///
     /// # Errors
-    /// When no known header comes before a row that cannot be read. One below it is reported when it is reached.
+    /// When no known header comes before a row that cannot be read. One below it is reported when
+    /// it is reached.
     pub fn find(mut scanner: Scanner<'t>, score: Score) -> Result<Rows<'t>, Unreadable> {
-        let mut best = Rows { header: Cells::default(), is_recognised: false, scanner: scanner.clone() };
+        let mut best =
+            Rows { header: Cells::default(), is_recognised: false, scanner: scanner.clone() };
         let (mut cells, mut best_score) = (Cells::default(), None);
         for _ in 0..HEADER_SEARCH_ROWS {
             match scanner.read_row(&mut cells) {
@@ -30,7 +33,11 @@ impl<'t> Rows<'t> {
             let sum: usize = cells.filled().iter().map(|cell| score(cell)).sum();
             if Some(sum) > best_score {
                 best_score = Some(sum);
-                best = Rows { header: cells.clone(), is_recognised: sum > 0, scanner: scanner.clone() };
+                best = Rows {
+                    header: cells.clone(),
+                    is_recognised: sum > 0,
+                    scanner: scanner.clone(),
+                };
             }
         }
         Ok(best)

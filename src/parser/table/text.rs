@@ -22,15 +22,25 @@ pub struct TableText {
 impl TableText {
     /// Takes a text with plain line feeds.
     pub(crate) fn of_text(text: String, score: Score) -> TableText {
-        TableText { separator: detect_separator(&text, score), text, is_workbook: false, notes: Vec::new() }
+        TableText {
+            separator: detect_separator(&text, score),
+            text,
+            is_workbook: false,
+            notes: Vec::new(),
+        }
     }
 
-    /// Decodes a file, which messages call `shown`. It takes the sheet and the separator under which a heading scores best;
-    /// `score` rates a cell as the name of a column, with 0 for an unknown one.
+    /// Decodes a file, which messages call `shown`. It takes the sheet and the separator under
+    /// which a heading scores best; `score` rates a cell as the name of a column, with 0 for an
+    /// unknown one.
     ///
     /// # Errors
     /// When the bytes are neither text nor a workbook.
-    pub fn decode(bytes: Vec<u8>, shown: &str, score: &dyn Fn(&str) -> usize) -> Result<TableText, Problems> {
+    pub fn decode(
+        bytes: Vec<u8>,
+        shown: &str,
+        score: &dyn Fn(&str) -> usize,
+    ) -> Result<TableText, Problems> {
         if is_workbook(&bytes) {
             return TableText::of_workbook(&bytes, shown, score);
         }
@@ -43,7 +53,10 @@ impl TableText {
                 .hint("if names look wrong, save it as `CSV UTF-8`")
                 .note()
         });
-        Ok(TableText { notes: Vec::from_iter(notes), ..TableText::of_text(with_line_feeds(text), score) })
+        Ok(TableText {
+            notes: Vec::from_iter(notes),
+            ..TableText::of_text(with_line_feeds(text), score)
+        })
     }
 
     #[cfg(not(feature = "workbooks"))]
@@ -56,10 +69,17 @@ impl TableText {
     fn of_workbook(bytes: &[u8], shown: &str, score: Score) -> Result<TableText, Problems> {
         let sheets = super::workbook::read(bytes, shown)?.sheets;
         let n_sheets = sheets.len();
-        let sheet = sheets.into_iter().rev().max_by_key(|sheet| best_score(&sheet.text, b',', score)).unwrap_or_default();
+        let sheet = sheets
+            .into_iter()
+            .rev()
+            .max_by_key(|sheet| best_score(&sheet.text, b',', score))
+            .unwrap_or_default();
         let message = format!("reading the sheet `{}`, one of {n_sheets}", sheet.name);
-        let notes = (n_sheets > 1)
-            .then(|| Problem::of_file(shown, message).hint("to read another, move it to the front or save it alone").note());
+        let notes = (n_sheets > 1).then(|| {
+            Problem::of_file(shown, message)
+                .hint("to read another, move it to the front or save it alone")
+                .note()
+        });
         let notes = notes.into_iter().chain(sheet.stray_note(shown)).collect();
         Ok(TableText { text: sheet.text, separator: b',', is_workbook: true, notes })
     }
@@ -85,10 +105,14 @@ fn leading_lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter(move |line| !line.chars().all(is_empty)).take(HEADER_SEARCH_ROWS)
 }
 
-/// Returns the score of the best header among the first lines. Only the first cells count, so that a long line takes no time.
+/// Returns the score of the best header among the first lines. Only the first cells count, so that
+/// a long line takes no time.
 fn best_score(text: &str, separator: u8, score: Score) -> usize {
     let cells = |line: &str| {
-        line.split(char::from(separator)).take(1000).map(|cell| score(cell.trim_matches(|c| is_blank(c) || c == '"'))).sum()
+        line.split(char::from(separator))
+            .take(1000)
+            .map(|cell| score(cell.trim_matches(|c| is_blank(c) || c == '"')))
+            .sum()
     };
     leading_lines(text).map(cells).max().unwrap_or(0)
 }
@@ -98,18 +122,26 @@ fn detect_separator(text: &str, score: Score) -> u8 {
     let scores = SEPARATORS.map(|separator| best_score(text, separator, score));
     let best = scores.into_iter().max().unwrap_or(0);
     if best == 0 {
-        return leading_lines(text).next().and_then(|line| line.bytes().find(|byte| SEPARATORS.contains(byte))).unwrap_or(b',');
+        return leading_lines(text)
+            .next()
+            .and_then(|line| line.bytes().find(|byte| SEPARATORS.contains(byte)))
+            .unwrap_or(b',');
     }
-    // A single column shows no separator. Its commas then belong to numbers, as in `0,5`, if every line with a comma is one.
+    // A single column shows no separator. Its commas then belong to numbers, as in `0,5`, if every
+    // line with a comma is one.
     let is_single = scores.iter().all(|score| *score == best);
-    let is_number = |line: &str| !line.ends_with(',') && Figure::read(line.trim_end_matches('%')).is_some();
+    let is_number =
+        |line: &str| !line.ends_with(',') && Figure::read(line.trim_end_matches('%')).is_some();
     if is_single && text.lines().filter(|line| line.contains(',')).all(is_number) {
         return b';';
     }
     SEPARATORS[scores.iter().position(|score| *score == best).unwrap_or(0)]
 }
 
-/// Returns a cell as its sheet shows it, for use as a name: without the exponent that gives a number one meaning.
+/// Returns a cell as its sheet shows it, for use as a name: without the exponent that gives a
+/// number one meaning.
 pub fn as_name(cell: &str) -> &str {
-    cell.strip_suffix("e0").filter(|number| matches!(Figure::read(number), Some(Figure::Two(..)))).unwrap_or(cell)
+    cell.strip_suffix("e0")
+        .filter(|number| matches!(Figure::read(number), Some(Figure::Two(..))))
+        .unwrap_or(cell)
 }

@@ -24,13 +24,25 @@ pub fn declared_changes(file: &ScenarioFile) -> Vec<Declared> {
         is_attack: false,
     });
     let plan = file.adversary.iter().flat_map(|adversary| adversary.plan.iter().enumerate());
-    let amendments = plan.filter_map(|(at, step)| if let Move::Amend(amend) = step { Some((at, amend)) } else { None });
+    let amendments =
+        plan.filter_map(
+            |(at, step)| if let Move::Amend(amend) = step { Some((at, amend)) } else { None },
+        );
     let attacks = amendments.enumerate().map(|(number, (at, amend))| {
-        let proposed = Some(AmendmentFile { body: String::new(), kind: amend.kind.clone(), merit: Number(0.0) });
+        let proposed = Some(AmendmentFile {
+            body: String::new(),
+            kind: amend.kind.clone(),
+            merit: Number(0.0),
+        });
         Declared {
             name: if number == 0 { "amend".to_owned() } else { format!("amend_{}", number + 1) },
             path: format!("adversary.plan.{at}.amend"),
-            file: ChangeFile { at: Some(amend.at), proposed, set: amend.set.clone(), ..ChangeFile::default() },
+            file: ChangeFile {
+                at: Some(amend.at),
+                proposed,
+                set: amend.set.clone(),
+                ..ChangeFile::default()
+            },
             is_attack: true,
         }
     });

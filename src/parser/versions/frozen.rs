@@ -10,28 +10,42 @@ use crate::syntax::document::Document;
 use crate::syntax::set::NONE;
 use folkmoot_base::units::ChangeId;
 
-/// Returns the file with the edits and the newcomers of these changes and their prerequisites, and with every change switched off.
-/// Its question says so, since reports quote that.
+/// Returns the file with the edits and the newcomers of these changes and their prerequisites, and
+/// with every change switched off. Its question says so, since reports quote that.
 ///
 /// * `names`: each may list several, with commas; `none` stands for no change.
 ///
 /// # Errors
 /// A name that is no change.
-pub fn freeze(document: &Document, file: &ScenarioFile, names: &[String]) -> Result<ScenarioFile, Vec<Problem>> {
+pub fn freeze(
+    document: &Document,
+    file: &ScenarioFile,
+    names: &[String],
+) -> Result<ScenarioFile, Vec<Problem>> {
     let changes = declared_changes(file);
     let editor = Editor::new(document, file, &changes)?;
     let mut set = ChangeSet::default();
-    for name in names.iter().flat_map(|names| names.split(',')).map(str::trim).filter(|name| !name.is_empty() && *name != NONE) {
+    for name in names
+        .iter()
+        .flat_map(|names| names.split(','))
+        .map(str::trim)
+        .filter(|name| !name.is_empty() && *name != NONE)
+    {
         let Some(at) = file.changes.0.iter().position(|(known, _)| known == name) else {
             let known: Vec<&str> = file.changes.0.iter().map(|(name, _)| name.as_str()).collect();
-            let hint =
-                error_messages::nearest_or_all(name, &known).unwrap_or_else(|| "this scenario has no `[changes]`".to_owned());
-            return Err(vec![document.at("under", format!("there is no change `{name}`")).hint(hint)]);
+            let hint = error_messages::nearest_or_all(name, &known)
+                .unwrap_or_else(|| "this scenario has no `[changes]`".to_owned());
+            return Err(vec![
+                document.at("under", format!("there is no change `{name}`")).hint(hint),
+            ]);
         };
         set.0 |= editor.order.prerequisites[at].with(ChangeId::at(at), true).0;
     }
-    let mut frozen = ScenarioFile { under: None, ..with_rules_of(file.clone(), &editor.file_under(set)?) };
-    for effect in editor.order.sorted(set).into_iter().flat_map(|change| &changes[change.idx()].file.does) {
+    let mut frozen =
+        ScenarioFile { under: None, ..with_rules_of(file.clone(), &editor.file_under(set)?) };
+    for effect in
+        editor.order.sorted(set).into_iter().flat_map(|change| &changes[change.idx()].file.does)
+    {
         match effect {
             Effect::Joins(Movement { group, count, .. }) => add_members(&mut frozen, group, *count),
             Effect::Splits { into, .. } => add_members(&mut frozen, into, None),
@@ -40,8 +54,13 @@ pub fn freeze(document: &Document, file: &ScenarioFile, names: &[String]) -> Res
     }
     frozen.changes.0.iter_mut().for_each(|(_, change)| change.never = true);
     frozen.without.retain(|path| !path.starts_with("changes"));
-    let in_force: Vec<&str> = set.iter().map(|change| changes[change.idx()].name.as_str()).collect();
-    let version = if in_force.is_empty() { "as on day 0".to_owned() } else { format!("under {}", in_force.join(", ")) };
+    let in_force: Vec<&str> =
+        set.iter().map(|change| changes[change.idx()].name.as_str()).collect();
+    let version = if in_force.is_empty() {
+        "as on day 0".to_owned()
+    } else {
+        format!("under {}", in_force.join(", "))
+    };
     frozen.question = format!("{} (Rules frozen {version}.)", frozen.question);
     Ok(frozen)
 }
@@ -57,8 +76,17 @@ fn add_members(file: &mut ScenarioFile, name: &str, joining: Option<u32>) {
         if !group.members.is_empty() {
             let listed = group.members.len();
             group.members.resize_with(*count as usize, Default::default);
-            group.members.iter_mut().enumerate().skip(listed).for_each(|(at, row)| row.name = format!("{name} {}", at + 1));
+            group
+                .members
+                .iter_mut()
+                .enumerate()
+                .skip(listed)
+                .for_each(|(at, row)| row.name = format!("{name} {}", at + 1));
         }
     }
-    file.cells.0.iter_mut().filter(|(cell, _)| cell == name).for_each(|(_, cell)| add(&mut cell.later, &mut cell.members));
+    file.cells
+        .0
+        .iter_mut()
+        .filter(|(cell, _)| cell == name)
+        .for_each(|(_, cell)| add(&mut cell.later, &mut cell.members));
 }

@@ -1,4 +1,5 @@
-//! Makes the file of each version of the rules, by applying the edits of its changes to the resolved text.
+//! Makes the file of each version of the rules, by applying the edits of its changes to the
+//! resolved text.
 
 pub mod declared;
 mod frozen;
@@ -17,7 +18,8 @@ use declared::{Declared, declared_changes};
 use folkmoot_base::units::ChangeId;
 use order::ChangeOrder;
 
-/// The files of the versions beyond version 0, without what no edit can touch: changes, the adversary and lists of members.
+/// The files of the versions beyond version 0, without what no edit can touch: changes, the
+/// adversary and lists of members.
 #[derive(Clone, Default)]
 pub struct VersionFiles(Vec<(ChangeSet, ScenarioFile)>);
 
@@ -42,10 +44,16 @@ impl VersionFiles {
         let mut files: Vec<(ChangeSet, ScenarioFile)> = Vec::new();
         for set in sets {
             // An attack fails quietly in a later version, in which the key that it edits is gone.
-            let honest =
-                set.iter().filter(|change| changes[change.idx()].is_attack).fold(set, |set, attack| set.with(attack, false));
-            let without_attack = || files.iter().find(|(other, _)| *other == honest).map(|(_, file)| file.clone());
-            files.push((set, editor.file_under(set).or_else(|problems| without_attack().ok_or(problems))?));
+            let honest = set
+                .iter()
+                .filter(|change| changes[change.idx()].is_attack)
+                .fold(set, |set, attack| set.with(attack, false));
+            let without_attack =
+                || files.iter().find(|(other, _)| *other == honest).map(|(_, file)| file.clone());
+            files.push((
+                set,
+                editor.file_under(set).or_else(|problems| without_attack().ok_or(problems))?,
+            ));
         }
         Ok(VersionFiles(files))
     }
@@ -57,68 +65,106 @@ impl VersionFiles {
 }
 
 impl<'e> Editor<'e> {
-    fn new(document: &'e Document<'e>, file: &ScenarioFile, changes: &'e [Declared]) -> Result<Editor<'e>, Vec<Problem>> {
+    fn new(
+        document: &'e Document<'e>,
+        file: &ScenarioFile,
+        changes: &'e [Declared],
+    ) -> Result<Editor<'e>, Vec<Problem>> {
         let problems = validation::uneditable_paths(document, changes);
         if !problems.is_empty() {
             return Err(problems);
         }
-        let mut bare =
-            ScenarioFile { changes: Default::default(), adversary: None, under: None, without: Vec::new(), ..file.clone() };
+        let mut bare = ScenarioFile {
+            changes: Default::default(),
+            adversary: None,
+            under: None,
+            without: Vec::new(),
+            ..file.clone()
+        };
         bare.people.0.iter_mut().for_each(|(_, group)| group.members = Vec::new());
         defaults::unfill_stage_defaults(&mut bare);
-        Ok(Editor { document, order: ChangeOrder::of(document, changes)?, text: write::write(bare) })
+        Ok(Editor {
+            document,
+            order: ChangeOrder::of(document, changes)?,
+            text: write::write(bare),
+        })
     }
 
     /// Returns the filled file with the edits of these changes.
     fn file_under(&self, set: ChangeSet) -> Result<ScenarioFile, Vec<Problem>> {
         let sorted = self.order.sorted(set);
-        let edits: Vec<(String, String)> =
-            sorted.iter().flat_map(|change| self.order.changes[change.idx()].file.set.pairs()).collect();
+        let edits: Vec<(String, String)> = sorted
+            .iter()
+            .flat_map(|change| self.order.changes[change.idx()].file.set.pairs())
+            .collect();
         let read = set::edited("", &self.text, &edits).and_then(|edited| read::read(&edited));
-        match read.and_then(|(file, problems)| if problems.is_empty() { Ok(file) } else { Err(Problems(problems)) }) {
+        match read.and_then(
+            |(file, problems)| if problems.is_empty() { Ok(file) } else { Err(Problems(problems)) },
+        ) {
             Ok(mut file) => {
                 defaults::fill(&mut file);
                 Ok(file)
             }
-            Err(Problems(problems)) => Err(problems.into_iter().map(|problem| self.at_edit(&sorted, set, problem)).collect()),
+            Err(Problems(problems)) => Err(problems
+                .into_iter()
+                .map(|problem| self.at_edit(&sorted, set, problem))
+                .collect()),
         }
     }
 
     /// Moves a problem in the text of an edit to where the author wrote that edit.
     fn at_edit(&self, sorted: &[ChangeId], set: ChangeSet, problem: Problem) -> Problem {
-        let place = sorted.iter().rev().map(|change| &self.order.changes[change.idx()]).find_map(|change| {
-            let (path, _) =
-                change.file.set.pairs().into_iter().find(|(path, value)| problem.text.ends_with(&format!(" {path}={value}")))?;
-            Some(format!("{}.set.\"{path}\"", change.path))
-        });
+        let place = sorted.iter().rev().map(|change| &self.order.changes[change.idx()]).find_map(
+            |change| {
+                let (path, _) =
+                    change.file.set.pairs().into_iter().find(|(path, value)| {
+                        problem.text.ends_with(&format!(" {path}={value}"))
+                    })?;
+                Some(format!("{}.set.\"{path}\"", change.path))
+            },
+        );
         let problem = at_change(self.document, self.order.changes, set, problem);
         match place {
-            Some(place) => Problem { hint: problem.hint, ..self.document.at(&place, problem.message) },
+            Some(place) => {
+                Problem { hint: problem.hint, ..self.document.at(&place, problem.message) }
+            }
             None => problem,
         }
     }
 }
 
-/// Moves a problem of a version to the edit of the key that it points at, or else to the edits of the last change, and says which
-/// changes are in force.
-pub fn at_change(document: &Document, changes: &[Declared], set: ChangeSet, problem: Problem) -> Problem {
-    let names: Vec<String> = set.iter().map(|change| format!("`{}`", changes[change.idx()].name)).collect();
+/// Moves a problem of a version to the edit of the key that it points at, or else to the edits of
+/// the last change, and says which changes are in force.
+pub fn at_change(
+    document: &Document,
+    changes: &[Declared],
+    set: ChangeSet,
+    problem: Problem,
+) -> Problem {
+    let names: Vec<String> =
+        set.iter().map(|change| format!("`{}`", changes[change.idx()].name)).collect();
     let edits = set.iter().map(|change| &changes[change.idx()]).flat_map(|change| {
-        change
-            .file
-            .set
-            .pairs()
-            .into_iter()
-            .map(|(path, _)| (document.at(&path, "").span, format!("{}.set.\"{path}\"", change.path)))
+        change.file.set.pairs().into_iter().map(|(path, _)| {
+            (document.at(&path, "").span, format!("{}.set.\"{path}\"", change.path))
+        })
     });
     let covering = edits.filter_map(|(span, place)| {
         let (edited, wrong) = (span?, problem.span.as_ref()?);
         (edited.start <= wrong.start && wrong.end <= edited.end).then_some((edited.len(), place))
     });
-    let last = || set.iter().last().map_or_else(String::new, |change| format!("{}.set", changes[change.idx()].path));
+    let last = || {
+        set.iter()
+            .last()
+            .map_or_else(String::new, |change| format!("{}.set", changes[change.idx()].path))
+    };
     let path = covering.min().map_or_else(last, |(_, place)| place);
     let Problem { severity, flaw, hint, message, .. } = problem;
-    Problem { severity, flaw, hint, ..document.at(&path, format!("with {} in force, {message}", names.join(" and "))) }
+    Problem {
+        severity,
+        flaw,
+        hint,
+        ..document.at(&path, format!("with {} in force, {message}", names.join(" and ")))
+    }
 }
 
 /// Returns a whole file with the editable parts of another.
@@ -127,6 +173,8 @@ pub fn with_rules_of(mut whole: ScenarioFile, edited: &ScenarioFile) -> Scenario
         group.seats.clone_from(&edited.seats);
         group.dues = edited.dues;
     }
-    let ScenarioFile { bodies, cells, proposals, decisions, exit, sanctions, audit, treasury, .. } = edited.clone();
+    let ScenarioFile {
+        bodies, cells, proposals, decisions, exit, sanctions, audit, treasury, ..
+    } = edited.clone();
     ScenarioFile { bodies, cells, proposals, decisions, exit, sanctions, audit, treasury, ..whole }
 }

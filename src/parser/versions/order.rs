@@ -1,4 +1,5 @@
-//! How changes depend on each other: which sets of them can be in force together, and in which order their edits apply.
+//! How changes depend on each other: which sets of them can be in force together, and in which
+//! order their edits apply.
 
 use crate::edits::ChangeSet;
 use crate::problem::Problem;
@@ -21,24 +22,41 @@ pub struct ChangeOrder<'d> {
 impl<'d> ChangeOrder<'d> {
     /// # Errors
     /// Too many changes, a cycle, or two changes that edit the same key in no defined order.
-    pub fn of(document: &Document, changes: &'d [Declared]) -> Result<ChangeOrder<'d>, Vec<Problem>> {
+    pub fn of(
+        document: &Document,
+        changes: &'d [Declared],
+    ) -> Result<ChangeOrder<'d>, Vec<Problem>> {
         if let Some(extra) = changes.get(MAX_CHANGES) {
-            let problem = document.at(&extra.path, format!("expected at most {MAX_CHANGES} changes, found more"));
-            return Err(vec![problem.hint("merge changes that begin together; `again_after` repeats one")]);
+            let problem = document
+                .at(&extra.path, format!("expected at most {MAX_CHANGES} changes, found more"));
+            return Err(vec![
+                problem.hint("merge changes that begin together; `again_after` repeats one"),
+            ]);
         }
-        let follows = |at: usize, other: usize| changes[at].file.after.contains(&changes[other].name);
-        let names = |at: usize, other: usize| follows(at, other) || changes[at].file.overrides.contains(&changes[other].name);
-        let (prerequisites, named) = (closure(changes.len(), follows), closure(changes.len(), names));
-        // An attack overrides the lasting rules. Temporary powers, and whatever is applied after them, override the attack.
-        let is_temporary = |at: usize| changes[at].file.lasts.is_some() && changes[at].file.confirm.is_none();
-        let overrides_attacks = |at: usize| is_temporary(at) || named[at].iter().any(|other| is_temporary(other.idx()));
-        let earlier = closure(changes.len(), |at, other| match (changes[at].is_attack, changes[other].is_attack) {
-            (true, false) => !overrides_attacks(other),
-            (false, true) => overrides_attacks(at),
-            _ => names(at, other),
+        let follows =
+            |at: usize, other: usize| changes[at].file.after.contains(&changes[other].name);
+        let names = |at: usize, other: usize| {
+            follows(at, other) || changes[at].file.overrides.contains(&changes[other].name)
+        };
+        let (prerequisites, named) =
+            (closure(changes.len(), follows), closure(changes.len(), names));
+        // An attack overrides the lasting rules. Temporary powers, and whatever is applied after
+        // them, override the attack.
+        let is_temporary =
+            |at: usize| changes[at].file.lasts.is_some() && changes[at].file.confirm.is_none();
+        let overrides_attacks =
+            |at: usize| is_temporary(at) || named[at].iter().any(|other| is_temporary(other.idx()));
+        let earlier = closure(changes.len(), |at, other| {
+            match (changes[at].is_attack, changes[other].is_attack) {
+                (true, false) => !overrides_attacks(other),
+                (false, true) => overrides_attacks(at),
+                _ => names(at, other),
+            }
         });
         let order = ChangeOrder { changes, prerequisites, earlier };
-        let problems = order.find_cycle(document).map_or_else(|| order.find_conflicts(document), |cycle| vec![cycle]);
+        let problems = order
+            .find_cycle(document)
+            .map_or_else(|| order.find_conflicts(document), |cycle| vec![cycle]);
         if problems.is_empty() { Ok(order) } else { Err(problems) }
     }
 
@@ -49,7 +67,8 @@ impl<'d> ChangeOrder<'d> {
         sorted
     }
 
-    /// Returns every set of changes with edits that can be in force, but for the empty one; the smallest first.
+    /// Returns every set of changes with edits that can be in force, but for the empty one; the
+    /// smallest first.
     ///
     /// # Errors
     /// There are too many.
@@ -58,18 +77,31 @@ impl<'d> ChangeOrder<'d> {
         let mut sets = vec![ChangeSet::default()];
         for change in self.sorted(self.all()) {
             let before = self.prerequisites[change.idx()];
-            if file(change).set.is_empty() || before.with(change, true).iter().any(|other| file(other).never) {
+            if file(change).set.is_empty()
+                || before.with(change, true).iter().any(|other| file(other).never)
+            {
                 continue;
             }
-            let lasting = || before.iter().filter(|other| !file(*other).set.is_empty() && file(*other).lasts.is_none());
-            let allowing: Vec<ChangeSet> =
-                sets.iter().copied().filter(|set| lasting().all(|other| set.contains(other))).collect();
+            let lasting = || {
+                before
+                    .iter()
+                    .filter(|other| !file(*other).set.is_empty() && file(*other).lasts.is_none())
+            };
+            let allowing: Vec<ChangeSet> = sets
+                .iter()
+                .copied()
+                .filter(|set| lasting().all(|other| set.contains(other)))
+                .collect();
             sets.extend(allowing.iter().map(|set| set.with(change, true)));
             if sets.len() > MAX_VERSIONS {
-                let message =
-                    format!("expected at most {MAX_VERSIONS} versions of the rules, found {} with this change", sets.len());
+                let message = format!(
+                    "expected at most {MAX_VERSIONS} versions of the rules, found {} with this change",
+                    sets.len()
+                );
                 let hint = "each set of changes that can be in force together is a version: put changes in order with `after`";
-                return Err(vec![document.at(&self.changes[change.idx()].path, message).hint(hint)]);
+                return Err(vec![
+                    document.at(&self.changes[change.idx()].path, message).hint(hint),
+                ]);
             }
         }
         sets.sort_by_key(|set| set.iter().count());
@@ -77,15 +109,24 @@ impl<'d> ChangeOrder<'d> {
     }
 
     fn all(&self) -> ChangeSet {
-        (0..self.changes.len()).fold(ChangeSet::default(), |set, at| set.with(ChangeId::at(at), true))
+        (0..self.changes.len())
+            .fold(ChangeSet::default(), |set, at| set.with(ChangeId::at(at), true))
     }
 
     fn find_cycle(&self, document: &Document) -> Option<Problem> {
-        let change = self.all().iter().find(|change| self.earlier[change.idx()].contains(*change))?;
+        let change =
+            self.all().iter().find(|change| self.earlier[change.idx()].contains(*change))?;
         let Declared { name, path, .. } = &self.changes[change.idx()];
         let (key, message) = match self.prerequisites[change.idx()].contains(change) {
-            true => ("after", format!("`{name}` can never begin: it comes `after` itself, directly or through other changes")),
-            false => ("overrides", format!("`{name}` is applied both before and after another change")),
+            true => (
+                "after",
+                format!(
+                    "`{name}` can never begin: it comes `after` itself, directly or through other changes"
+                ),
+            ),
+            false => {
+                ("overrides", format!("`{name}` is applied both before and after another change"))
+            }
         };
         Some(
             document
@@ -95,28 +136,47 @@ impl<'d> ChangeOrder<'d> {
     }
 
     fn find_conflicts(&self, document: &Document) -> Vec<Problem> {
-        let edits: Vec<Vec<(String, String)>> = self.changes.iter().map(|change| change.file.set.pairs()).collect();
-        let overlap = |one: &str, other: &str| split_path(one).zip(split_path(other)).all(|(one, other)| one.1 == other.1);
+        let edits: Vec<Vec<(String, String)>> =
+            self.changes.iter().map(|change| change.file.set.pairs()).collect();
+        let overlap = |one: &str, other: &str| {
+            split_path(one).zip(split_path(other)).all(|(one, other)| one.1 == other.1)
+        };
         let conflict = |(later, first): (ChangeId, ChangeId)| {
-            let is_ordered = self.earlier[later.idx()].contains(first) || self.earlier[first.idx()].contains(later);
+            let is_ordered = self.earlier[later.idx()].contains(first)
+                || self.earlier[first.idx()].contains(later);
             let (change, other) = (&self.changes[later.idx()], &self.changes[first.idx()]);
-            let clashes = |(path, _): &&(String, String)| edits[first.idx()].iter().any(|(theirs, _)| overlap(path, theirs));
-            let (path, _) = edits[later.idx()].iter().find(clashes).filter(|_| !is_ordered && !change.is_attack)?;
-            let message = format!("`{}` and `{}` can be in force together, and both edit `{path}`", other.name, change.name);
+            let clashes = |(path, _): &&(String, String)| {
+                edits[first.idx()].iter().any(|(theirs, _)| overlap(path, theirs))
+            };
+            let (path, _) = edits[later.idx()]
+                .iter()
+                .find(clashes)
+                .filter(|_| !is_ordered && !change.is_attack)?;
+            let message = format!(
+                "`{}` and `{}` can be in force together, and both edit `{path}`",
+                other.name, change.name
+            );
             let hint = format!(
                 "say which one wins: add `overrides = [\"{0}\"]` or `after = [\"{0}\"]` to `{1}`",
                 other.name, change.name
             );
             Some(document.at(&format!("{}.set.\"{path}\"", change.path), message).hint(hint))
         };
-        let pairs = self.all().iter().flat_map(|later| (0..later.0).map(move |first| (later, ChangeId(first))));
+        let pairs = self
+            .all()
+            .iter()
+            .flat_map(|later| (0..later.0).map(move |first| (later, ChangeId(first))));
         pairs.filter_map(conflict).collect()
     }
 }
 
 /// Returns, by change, all that it reaches through a relation in any number of steps.
 fn closure(n_changes: usize, leads_to: impl Fn(usize, usize) -> bool) -> Vec<ChangeSet> {
-    let direct = |at| (0..n_changes).fold(ChangeSet::default(), |set, other| set.with(ChangeId::at(other), leads_to(at, other)));
+    let direct = |at| {
+        (0..n_changes).fold(ChangeSet::default(), |set, other| {
+            set.with(ChangeId::at(other), leads_to(at, other))
+        })
+    };
     let mut reached: Vec<ChangeSet> = (0..n_changes).map(direct).collect();
     for via in (0..n_changes).map(ChangeId::at) {
         let beyond = reached[via.idx()];

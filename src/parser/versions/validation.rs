@@ -9,14 +9,22 @@ pub fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Proble
     let problem = |change: &Declared, path: &str| {
         let parts: Vec<&str> = split_path(path).map(|(_, part)| part).collect();
         let hint = match parts[..] {
-            ["decisions", kind] if document.names("decisions").iter().any(|known| known == kind) => {
+            ["decisions", kind]
+                if document.names("decisions").iter().any(|known| known == kind) =>
+            {
                 "edit the keys of this kind one by one, or its `route` as a whole"
             }
-            ["decisions", _, _, ..] | ["exit" | "sanctions" | "audit", ..] | ["treasury", "reserve"] => return None,
+            ["decisions", _, _, ..]
+            | ["exit" | "sanctions" | "audit", ..]
+            | ["treasury", "reserve"] => return None,
             ["people", _, "seats" | "dues", ..] | ["cells", _, "work", "arrivals"] => return None,
             ["proposals", _, "arrivals" | "months" | "day"] => return None,
-            ["bodies" | "cells", _, "meets" | "limit", ..] | ["cells", _, "budget", ..] => return None,
-            ["people", _, "count"] | ["cells", _, "members"] => "members come and go by `joins` and `leaves` in `does`",
+            ["bodies" | "cells", _, "meets" | "limit", ..] | ["cells", _, "budget", ..] => {
+                return None;
+            }
+            ["people", _, "count"] | ["cells", _, "members"] => {
+                "members come and go by `joins` and `leaves` in `does`"
+            }
             ["people" | "bodies" | "cells" | "proposals" | "decisions", _] => {
                 "declare it from the start: a group or cell with `later = true`, a stream with `arrivals = 0`"
             }
@@ -25,11 +33,13 @@ pub fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Proble
                  `dues` and `arrivals`"
             }
         };
-        let message = format!("expected the path of a rule that can change during a run, found `{path}`");
+        let message =
+            format!("expected the path of a rule that can change during a run, found `{path}`");
         Some(document.at(&format!("{}.set.\"{path}\"", change.path), message).hint(hint))
     };
-    let of_change =
-        |change| -> Vec<Problem> { Declared::edited_paths(change).filter_map(|path| problem(change, &path)).collect() };
+    let of_change = |change| -> Vec<Problem> {
+        Declared::edited_paths(change).filter_map(|path| problem(change, &path)).collect()
+    };
     changes.iter().flat_map(of_change).collect()
 }
 

@@ -25,8 +25,12 @@ impl Terms<'_> {
         let weights = self.quorum_on() as usize;
         let common = self.rule.rejection.map(|rejection| match rejection {
             Rejection::Above(votes) => votes.into(),
-            Rejection::AboveOfCast(share) => tally.weights[weights].into_iter().sum::<Amount>().times(share),
-            Rejection::AboveOfAll(share) => self.electorate[weights].unwrap_or_default().times(share),
+            Rejection::AboveOfCast(share) => {
+                tally.weights[weights].into_iter().sum::<Amount>().times(share)
+            }
+            Rejection::AboveOfAll(share) => {
+                self.electorate[weights].unwrap_or_default().times(share)
+            }
         });
         let own = self.threshold.filter(|_| self.rule.has_threshold_of(Counts::Against));
         common.into_iter().chain(own).min()

@@ -9,17 +9,24 @@ const MAX_TURNOUT: f64 = 0.995;
 const STEP: f64 = 0.1;
 const HALF_WIDTH: i32 = 250;
 
-/// Returns for each turnout `p` the proposals read per voting period, `a`, such that the mean of `1 - exp(-a z)` is `p`, where
-/// `ln z` is normal with the deviation `salience`.
+/// Returns for each turnout `p` the proposals read per voting period, `a`, such that the mean of
+/// `1 - exp(-a z)` is `p`, where `ln z` is normal with the deviation `salience`.
 pub fn attention_for(turnouts: &[f64], salience: f64) -> Vec<f64> {
     let nodes = Vec::from_iter(
-        (-30..=30).map(|step| f64::from(step) / 5.0).map(|e| (math::exp(salience * e), math::normal_pdf(e) / 5.0)),
+        (-30..=30)
+            .map(|step| f64::from(step) / 5.0)
+            .map(|e| (math::exp(salience * e), math::normal_pdf(e) / 5.0)),
     );
     // On this scale, turnout is nearly linear in the logarithm of attention.
     let link = |turnout: f64| math::ln(-math::ln_1p(-turnout.clamp(1e-15, 1.0 - 1e-15)));
     let table = Vec::from_iter((-HALF_WIDTH..=HALF_WIDTH).map(|step| {
         let attention = math::exp(f64::from(step) * STEP);
-        link(nodes.iter().map(|(interest, weight)| weight * (1.0 - math::exp(-attention * interest))).sum())
+        link(
+            nodes
+                .iter()
+                .map(|(interest, weight)| weight * (1.0 - math::exp(-attention * interest)))
+                .sum(),
+        )
     }));
     let solve = |turnout: &f64| {
         let wanted = link(turnout.min(MAX_TURNOUT));
@@ -39,9 +46,12 @@ mod tests {
         let turnouts = [0.001, 0.05, 0.5, 0.9];
         for salience in [0.0, 0.7, 2.0] {
             for (turnout, attention) in turnouts.iter().zip(attention_for(&turnouts, salience)) {
-                let interests =
-                    (0..20_000).map(|at| math::exp(salience * math::normal_quantile((f64::from(at) + 0.5) / 20_000.0)));
-                let mean = interests.map(|interest| 1.0 - math::exp(-attention * interest)).sum::<f64>() / 20_000.0;
+                let interests = (0..20_000).map(|at| {
+                    math::exp(salience * math::normal_quantile((f64::from(at) + 0.5) / 20_000.0))
+                });
+                let mean =
+                    interests.map(|interest| 1.0 - math::exp(-attention * interest)).sum::<f64>()
+                        / 20_000.0;
                 assert!((mean / turnout - 1.0).abs() < 0.01, "{turnout} at {salience}: {mean}");
             }
         }

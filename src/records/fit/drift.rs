@@ -1,7 +1,8 @@
 //! How far the weight cast moves away from a fit, as forecasts within the fitted period show it.
 //!
-//! All weights of a later decision are multiplied by `level exp(spread e)`, with `e` standard normal. Both numbers are chosen by the
-//! scores of forecasts from a rolling origin: each knows the level of the decisions before its origin, and has the fit's shape.
+//! All weights of a later decision are multiplied by `level exp(spread e)`, with `e` standard
+//! normal. Both numbers are chosen by the scores of forecasts from a rolling origin: each knows the
+//! level of the decisions before its origin, and has the fit's shape.
 
 use crate::scores::Sample;
 use folkmoot_base::math;
@@ -11,7 +12,8 @@ use serde::Serialize;
 const PARTS: usize = 4;
 
 /// The spreads that are tried.
-const SPREADS: [f64; 16] = [0.0, 0.025, 0.05, 0.075, 0.1, 0.15, 0.2, 0.25, 0.3, 0.4, 0.5, 0.6, 0.8, 1.0, 1.25, 1.5];
+const SPREADS: [f64; 16] =
+    [0.0, 0.025, 0.05, 0.075, 0.1, 0.15, 0.2, 0.25, 0.3, 0.4, 0.5, 0.6, 0.8, 1.0, 1.25, 1.5];
 
 /// At most so many origins lie evenly in the last three quarters of the fitted period.
 const ORIGINS: usize = 40;
@@ -25,14 +27,17 @@ const MIN_STANDARD_ERRORS: f64 = 2.0;
 /// How the weight cast on later decisions differs from that of the fitted scenario.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Drift {
-    /// The median factor on all weights: 1, unless recent decisions forecast significantly better than all.
+    /// The median factor on all weights: 1, unless recent decisions forecast significantly better
+    /// than all.
     pub level: f64,
-    /// The standard deviation of the factor's logarithm, in each quarter of the later decisions. It never falls.
+    /// The standard deviation of the factor's logarithm, in each quarter of the later decisions. It
+    /// never falls.
     pub spread: [f64; PARTS],
 }
 
 impl Drift {
-    /// Returns the spread for the decision that has `ahead` others between it and `n_fitted` fitted ones.
+    /// Returns the spread for the decision that has `ahead` others between it and `n_fitted` fitted
+    /// ones.
     pub(crate) fn spread_at(&self, ahead: usize, n_fitted: usize) -> f64 {
         self.spread[part(ahead, n_fitted)]
     }
@@ -48,13 +53,18 @@ pub fn normal_scores() -> impl Iterator<Item = f64> {
     (1..=u32::MAX).map(move |at| math::normal_quantile((f64::from(at) * golden).fract()))
 }
 
-/// Fits the drift to the weight cast on each fitted decision, in their order. `simulated` is that of the fitted scenario.
+/// Fits the drift to the weight cast on each fitted decision, in their order. `simulated` is that
+/// of the fitted scenario.
 pub fn fit_drift(cast: &[f64], simulated: &[f64]) -> Drift {
     let mean = cast.iter().sum::<f64>() / cast.len() as f64;
     let scores = Vec::from_iter(normal_scores().take(simulated.len()));
-    let shapes =
-        SPREADS.map(|spread| Sample::new(simulated.iter().zip(&scores).map(|(weight, e)| weight / mean * math::exp(spread * e))));
-    let [steady, recent] = [&HALF_LIVES[..1], &HALF_LIVES].map(|half_lives| Trial::new(cast, half_lives, &shapes));
+    let shapes = SPREADS.map(|spread| {
+        Sample::new(
+            simulated.iter().zip(&scores).map(|(weight, e)| weight / mean * math::exp(spread * e)),
+        )
+    });
+    let [steady, recent] =
+        [&HALF_LIVES[..1], &HALF_LIVES].map(|half_lives| Trial::new(cast, half_lives, &shapes));
     if recent.beats(&steady) {
         Drift { level: recent.last_level / mean, spread: recent.spread }
     } else {
@@ -62,7 +72,8 @@ pub fn fit_drift(cast: &[f64], simulated: &[f64]) -> Drift {
     }
 }
 
-/// Returns for each decision the mean weight cast up to it, in which older decisions count for less.
+/// Returns for each decision the mean weight cast up to it, in which older decisions count for
+/// less.
 fn levels(cast: &[f64], half_lives: &[f64]) -> Vec<f64> {
     let mut levels = vec![0.0; cast.len()];
     for half_life in half_lives {
@@ -76,11 +87,14 @@ fn levels(cast: &[f64], half_lives: &[f64]) -> Vec<f64> {
     levels
 }
 
-/// Returns the origin and the target of each forecast within `n` fitted decisions. It knows the decisions before its origin.
+/// Returns the origin and the target of each forecast within `n` fitted decisions. It knows the
+/// decisions before its origin.
 fn forecasts(n: usize) -> impl Iterator<Item = [usize; 2]> {
     let origins = n / 4..n;
     let step = origins.len().div_ceil(ORIGINS);
-    origins.step_by(step).flat_map(move |origin| (origin..n.min(origin + n.div_ceil(2))).map(move |target| [origin, target]))
+    origins.step_by(step).flat_map(move |origin| {
+        (origin..n.min(origin + n.div_ceil(2))).map(move |target| [origin, target])
+    })
 }
 
 /// How one way to follow the level did within the fitted period.
@@ -103,17 +117,23 @@ impl Trial {
             let of_part = sums[part(target - origin, n)].iter_mut();
             of_part.zip(shapes).for_each(|(sum, shape)| *sum += crps(shape, [origin, target]));
         }
-        let best = sums.map(|sums| (0..SPREADS.len()).min_by(|one, other| sums[*one].total_cmp(&sums[*other])).unwrap_or(0));
+        let best = sums.map(|sums| {
+            (0..SPREADS.len()).min_by(|one, other| sums[*one].total_cmp(&sums[*other])).unwrap_or(0)
+        });
         let mut scores = vec![0.0; n - n / 4];
         for [origin, target] in forecasts(n) {
-            scores[target - n / 4] += crps(&shapes[best[part(target - origin, n)]], [origin, target]);
+            scores[target - n / 4] +=
+                crps(&shapes[best[part(target - origin, n)]], [origin, target]);
         }
-        let spread = std::array::from_fn(|at| best[..=at].iter().map(|best| SPREADS[*best]).fold(0.0, f64::max));
+        let spread = std::array::from_fn(|at| {
+            best[..=at].iter().map(|best| SPREADS[*best]).fold(0.0, f64::max)
+        });
         Trial { last_level: levels[n - 1], spread, scores }
     }
 
     fn beats(&self, other: &Trial) -> bool {
-        let gains = Vec::from_iter(other.scores.iter().zip(&self.scores).map(|(other, own)| other - own));
+        let gains =
+            Vec::from_iter(other.scores.iter().zip(&self.scores).map(|(other, own)| other - own));
         let (total, n) = (gains.iter().sum::<f64>(), gains.len() as f64);
         let squares: f64 = gains.iter().map(|gain| (gain - total / n) * (gain - total / n)).sum();
         total > MIN_STANDARD_ERRORS * math::sqrt(squares)

@@ -20,7 +20,8 @@ pub struct Electorate<'r> {
     pub members: Members<'r>,
     /// Recorded votes in one vote of the scenario: a power of ten, usually 1.
     pub unit: f64,
-    /// Where each ballot is one vote but the register has other weights, those are the tokens: so many of them make one.
+    /// Where each ballot is one vote but the register has other weights, those are the tokens: so
+    /// many of them make one.
     pub holding_unit: Option<f64>,
 }
 
@@ -38,9 +39,12 @@ fn unit_for(total: f64) -> f64 {
 
 impl<'r> Electorate<'r> {
     pub fn new(members: Members<'r>) -> Electorate<'r> {
-        let holdings = || members.voters.iter().chain(&members.non_voters).filter_map(|member| member.holding);
+        let holdings =
+            || members.voters.iter().chain(&members.non_voters).filter_map(|member| member.holding);
         let are_all_named = members.unnamed.count == 0;
-        let keeps_holdings = members.counts_heads && are_all_named && holdings().any(|held| (held - 1.0).abs() > 1e-9);
+        let keeps_holdings = members.counts_heads
+            && are_all_named
+            && holdings().any(|held| (held - 1.0).abs() > 1e-9);
         let holding_unit = keeps_holdings.then(|| unit_for(holdings().sum()));
         Electorate { unit: unit_for(members.weight()), holding_unit, members }
     }
@@ -56,8 +60,8 @@ impl<'r> Electorate<'r> {
         Amount::from_votes(votes / self.unit).to_weight()
     }
 
-    /// Returns the vote that asks as many votes of these members as the terms ask of the real electorate, if each of their
-    /// votes stands for `factor` real ones.
+    /// Returns the vote that asks as many votes of these members as the terms ask of the real
+    /// electorate, if each of their votes stands for `factor` real ones.
     pub fn vote(&self, terms: &Terms, factor: f64) -> Vote {
         let (rule, total) = (terms.rule, self.members.weight() * factor);
         let share_of_total = |votes: f64| {
@@ -65,24 +69,38 @@ impl<'r> Electorate<'r> {
             Ratio::new(parts, SHARE_PARTS).expect("the denominator is not zero")
         };
         let real = terms.electorate[Weights::Adjusted as usize].map_or(total, Amount::votes);
-        let rescaled =
-            |share: Ratio| if (real / total - 1.0).abs() < 1e-9 { share } else { share_of_total(share.value() * real) };
+        let rescaled = |share: Ratio| {
+            if (real / total - 1.0).abs() < 1e-9 {
+                share
+            } else {
+                share_of_total(share.value() * real)
+            }
+        };
         let in_tokens = |weight: Weight| self.tokens(weight.votes() / factor);
         let mut quorum = with_amount(rule.required_quorum(), in_tokens);
         if let Some((counts, share)) = Counts::of(quorum).zip(quorum.share()) {
             quorum = counts.quorum(rescaled(share));
         }
         let mut approval = rule.required_approval().map(rescaled);
-        if let Some((own, amount)) = rule.threshold.zip(terms.threshold).filter(|(_, amount)| *amount > Amount::ZERO) {
+        if let Some((own, amount)) =
+            rule.threshold.zip(terms.threshold).filter(|(_, amount)| *amount > Amount::ZERO)
+        {
             let threshold = match own.counts {
                 Counts::For => Quorum::ForWeight(self.tokens(amount.votes() / factor)),
-                Counts::Participation => Quorum::ParticipationWeight(self.tokens(amount.votes() / factor)),
+                Counts::Participation => {
+                    Quorum::ParticipationWeight(self.tokens(amount.votes() / factor))
+                }
                 counts => counts.quorum(share_of_total(amount.votes())),
             };
-            // A vote has one quorum. Of two, one that counts only ballots in favour becomes an approval; else the threshold stays.
+            // A vote has one quorum. Of two, one that counts only ballots in favour becomes an
+            // approval; else the threshold stays.
             let other = std::mem::replace(&mut quorum, threshold);
-            if other != Quorum::None && other.counted() != QuorumBase::Yes && own.counts == Counts::For {
-                (quorum, approval) = (other, larger(approval, Some(share_of_total(amount.votes()))));
+            if other != Quorum::None
+                && other.counted() != QuorumBase::Yes
+                && own.counts == Counts::For
+            {
+                (quorum, approval) =
+                    (other, larger(approval, Some(share_of_total(amount.votes()))));
             } else if other.counted() == QuorumBase::Yes {
                 let fixed = if let Quorum::ForWeight(votes) = other {
                     Some(share_of_total(votes.votes() * self.unit * factor))
@@ -98,7 +116,13 @@ impl<'r> Electorate<'r> {
             other => other,
         };
         let plain = Vote::plain(Some(Ticks(1)), quorum, majority);
-        Vote { body: "members".to_owned(), weight: Basis::Tokens, rounding: rule.rounding.unwrap_or_default(), approval, ..plain }
+        Vote {
+            body: "members".to_owned(),
+            weight: Basis::Tokens,
+            rounding: rule.rounding.unwrap_or_default(),
+            approval,
+            ..plain
+        }
     }
 }
 

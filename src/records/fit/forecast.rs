@@ -16,8 +16,9 @@ use folkmoot_model::event::Event;
 use folkmoot_model::scenario::{Problems, Scenario};
 use rayon::prelude::*;
 
-/// Proposals that a run decides, on average. Voters read each proposal by itself, so only their attention per voting period matters:
-/// runs are shortened to votes of one day, of which several open daily.
+/// Proposals that a run decides, on average. Voters read each proposal by itself, so only their
+/// attention per voting period matters: runs are shortened to votes of one day, of which several
+/// open daily.
 pub const PROPOSALS_PER_RUN: usize = 200;
 const PROPOSALS_PER_DAY: usize = 4;
 
@@ -33,7 +34,8 @@ pub struct Behaviour {
 /// Proposals to simulate.
 pub struct Request<'r> {
     pub terms: Terms<'r>,
-    /// Each simulated vote counts for so many towards the quorum and the margin. The tallies are not multiplied.
+    /// Each simulated vote counts for so many towards the quorum and the margin. The tallies are
+    /// not multiplied.
     pub factor: f64,
     pub n_proposals: usize,
     /// The random numbers depend on this alone, so behaviours are compared on the same ones.
@@ -65,40 +67,68 @@ impl<'e> Forecaster<'e> {
         let n_silent = members.count() - members.voters.len();
         let count = if counts_seats { n_silent } else { n_silent.min(1) };
         let member = |(voter, at): (&Member, u32)| {
-            format!("{{ name = \"v{at}\", tokens = \"{:.6}\" }},", electorate.tokens(voter.weight).votes())
+            format!(
+                "{{ name = \"v{at}\", tokens = \"{:.6}\" }},",
+                electorate.tokens(voter.weight).votes()
+            )
         };
         let description = Description {
             basis: String::new(),
             electorate,
-            voters: format!("members = [{}]", members.voters.iter().zip(0..).map(member).collect::<String>()),
+            voters: format!(
+                "members = [{}]",
+                members.voters.iter().zip(0..).map(member).collect::<String>()
+            ),
             unnamed: Unnamed { count, weight: members.silent_weight(), ..members.unnamed },
             support,
             salience: 0.0,
             rally: Value::Assumed(1.0),
             period_days: Value::Assumed(1.0),
             arrivals_per_day: Value::Assumed(PROPOSALS_PER_DAY as f64),
-            kinds: vec![Kind { name: "all".to_owned(), share: 1.0, vote: Vote::plain(None, Quorum::None, Majority::Half) }],
+            kinds: vec![Kind {
+                name: "all".to_owned(),
+                share: 1.0,
+                vote: Vote::plain(None, Quorum::None, Majority::Half),
+            }],
         };
-        let horizon = ("horizon".to_owned(), format!("\"{} days\"", PROPOSALS_PER_RUN / PROPOSALS_PER_DAY + 1));
-        let (scenario, _) = Scenario::parse_with("the fitted scenario", &description.text(), &[horizon])?;
+        let horizon = (
+            "horizon".to_owned(),
+            format!("\"{} days\"", PROPOSALS_PER_RUN / PROPOSALS_PER_DAY + 1),
+        );
+        let (scenario, _) =
+            Scenario::parse_with("the fitted scenario", &description.text(), &[horizon])?;
         let threads = rayon::ThreadPoolBuilder::new().num_threads(options.threads).build();
-        let threads = threads
-            .map_err(|error| crate::invalid("this machine", "threads to start", &error.to_string(), "use `--threads 1`"))?;
-        Ok(Forecaster { electorate, scenario: Scenario { seed: options.seed, resolved: String::new(), ..scenario }, threads })
+        let threads = threads.map_err(|error| {
+            crate::invalid(
+                "this machine",
+                "threads to start",
+                &error.to_string(),
+                "use `--threads 1`",
+            )
+        })?;
+        Ok(Forecaster {
+            electorate,
+            scenario: Scenario { seed: options.seed, resolved: String::new(), ..scenario },
+            threads,
+        })
     }
 
     /// Simulates about as many proposals as each request asks for.
     pub fn simulate(&self, behaviour: &Behaviour, requests: &[Request]) -> Vec<Draws> {
         let simulate = |Request { terms, factor, n_proposals, stream }: &Request| {
             let mut scenario = self.scenario.clone();
-            scenario.kinds[0].route[0].mechanism = Mechanism::Vote(self.electorate.vote(terms, *factor));
+            scenario.kinds[0].route[0].mechanism =
+                Mechanism::Vote(self.electorate.vote(terms, *factor));
             scenario.organisation.participation.salience = NonNegative(behaviour.salience);
             scenario.organisation.participation.rally = Positive(behaviour.rally);
             let members = scenario.groups[0].members.iter_mut();
-            members.zip(&behaviour.attention).for_each(|(member, attention)| member.attention = Some(*attention));
+            members
+                .zip(&behaviour.attention)
+                .for_each(|(member, attention)| member.attention = Some(*attention));
             let replicates = (0..n_proposals.div_ceil(PROPOSALS_PER_RUN)).into_par_iter();
-            let runs: Vec<_> =
-                replicates.map(|replicate| self.run(&scenario, ((*stream as u64) << 32) + replicate as u64)).collect();
+            let runs: Vec<_> = replicates
+                .map(|replicate| self.run(&scenario, ((*stream as u64) << 32) + replicate as u64))
+                .collect();
             let mut rallies = vec![0; self.electorate.members.voters.len()];
             runs.iter().flat_map(|(_, rallied)| rallied).for_each(|voter| rallies[*voter] += 1);
             Draws { tallies: runs.into_iter().flat_map(|(tallies, _)| tallies).collect(), rallies }
@@ -110,12 +140,19 @@ impl<'e> Forecaster<'e> {
     fn run(&self, scenario: &Scenario, replicate: u64) -> (Vec<Tally>, Vec<usize>) {
         let (mut simulation, mut tallies, mut rallied) =
             (Simulation::new(scenario, replicate).without_pivots(), Vec::new(), Vec::new());
-        let per_unit = (Amount::ONE.0 as f64 * self.electorate.unit / scenario.per_token).round().max(1.0) as u128;
+        let per_unit = (Amount::ONE.0 as f64 * self.electorate.unit / scenario.per_token)
+            .round()
+            .max(1.0) as u128;
         while simulation.step() {
             tallies.extend(simulation.world().closings().iter().map(|closing| {
                 let sides = [closing.count.yes, closing.count.no, closing.count.abstain];
-                let weights = sides.map(|side| Amount(u128::from(side.weight.0).saturating_mul(per_unit)));
-                Tally { heads: sides.map(|side| side.seats), weights: [weights; 2], ..Tally::default() }
+                let weights =
+                    sides.map(|side| Amount(u128::from(side.weight.0).saturating_mul(per_unit)));
+                Tally {
+                    heads: sides.map(|side| side.seats),
+                    weights: [weights; 2],
+                    ..Tally::default()
+                }
             }));
             rallied.extend(simulation.events().iter().filter_map(|event| match event {
                 Event::Rallied(party, _) => Some(party.idx()),
@@ -134,7 +171,11 @@ pub struct Forecast {
 
 impl Forecast {
     pub fn new(tallies: &[Tally]) -> Forecast {
-        Forecast { samples: [0, 1].map(|at| crate::scores::Sample::new(tallies.iter().map(|tally| measures(tally)[at]))) }
+        Forecast {
+            samples: [0, 1].map(|at| {
+                crate::scores::Sample::new(tallies.iter().map(|tally| measures(tally)[at]))
+            }),
+        }
     }
 
     /// Returns the CRPS of each measure of a tally.
@@ -143,15 +184,20 @@ impl Forecast {
     }
 }
 
-/// Returns the two measures of turnout: the logarithm of one more than the number of ballots, and the weight cast.
+/// Returns the two measures of turnout: the logarithm of one more than the number of ballots, and
+/// the weight cast.
 pub fn measures(tally: &Tally) -> [f64; 2] {
-    [folkmoot_base::math::ln_1p(tally.n_ballots().into()), tally.adjusted().into_iter().sum::<Amount>().votes()]
+    [
+        folkmoot_base::math::ln_1p(tally.n_ballots().into()),
+        tally.adjusted().into_iter().sum::<Amount>().votes(),
+    ]
 }
 
 /// Returns the shares of the tallies that meet the quorum of these terms, and that pass.
 pub fn chances(tallies: &[Tally], terms: &Terms) -> [f64; 2] {
     let verdicts = tallies.iter().map(|tally| terms.verdict(tally));
-    let counts = verdicts
-        .fold([0, 0], |[met, passed], verdict| [met + u32::from(verdict.meets_quorum), passed + u32::from(verdict.passes())]);
+    let counts = verdicts.fold([0, 0], |[met, passed], verdict| {
+        [met + u32::from(verdict.meets_quorum), passed + u32::from(verdict.passes())]
+    });
     counts.map(|count| f64::from(count) / tallies.len() as f64)
 }

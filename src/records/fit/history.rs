@@ -19,12 +19,18 @@ pub struct Observed<'r> {
     pub tally: Tally,
 }
 
-/// Returns the decided yes-or-no proposals in the order of their opening, and the numbers of the others but for polls.
-pub fn observe(record: &Record, with_incomplete: bool) -> Result<(Vec<Observed<'_>>, LeftOut), Problems> {
-    let (counter, (mut decided, mut left_out)) = (Counter::new(&record.rules, record)?, record.decided(with_incomplete));
+/// Returns the decided yes-or-no proposals in the order of their opening, and the numbers of the
+/// others but for polls.
+pub fn observe(
+    record: &Record,
+    with_incomplete: bool,
+) -> Result<(Vec<Observed<'_>>, LeftOut), Problems> {
+    let (counter, (mut decided, mut left_out)) =
+        (Counter::new(&record.rules, record)?, record.decided(with_incomplete));
     let is_weighted = record.is_weighted();
     decided.retain(|proposal| {
-        let is_kept = proposal.is_poll || record.rules.of_kind(&proposal.kind).0.can_be_simulated(is_weighted);
+        let is_kept = proposal.is_poll
+            || record.rules.of_kind(&proposal.kind).0.can_be_simulated(is_weighted);
         left_out.unsimulated += usize::from(!is_kept);
         is_kept
     });
@@ -44,7 +50,14 @@ pub fn observe(record: &Record, with_incomplete: bool) -> Result<(Vec<Observed<'
         }
         Ok(Observed { proposal, terms, tally: terms.tally(&proposal.ballots) })
     };
-    Ok((decided.into_iter().filter(|proposal| !proposal.is_poll).map(observe).collect::<Result<_, _>>()?, left_out))
+    Ok((
+        decided
+            .into_iter()
+            .filter(|proposal| !proposal.is_poll)
+            .map(observe)
+            .collect::<Result<_, _>>()?,
+        left_out,
+    ))
 }
 
 /// Proposals that the scenario treats as one kind of decision.
@@ -58,7 +71,11 @@ pub struct Class<'r> {
 }
 
 /// Groups proposals by their rule and their threshold.
-pub fn classes<'r>(record: &'r Record, history: &[Observed<'r>], electorate: Option<Amount>) -> Vec<Class<'r>> {
+pub fn classes<'r>(
+    record: &'r Record,
+    history: &[Observed<'r>],
+    electorate: Option<Amount>,
+) -> Vec<Class<'r>> {
     let mut by_kind: BTreeMap<Option<&str>, Vec<usize>> = BTreeMap::new();
     for (at, observed) in history.iter().enumerate() {
         by_kind.entry(record.rules.of_kind(&observed.proposal.kind).1).or_default().push(at);
@@ -67,7 +84,8 @@ pub fn classes<'r>(record: &'r Record, history: &[Observed<'r>], electorate: Opt
     let mut classes = Vec::new();
     for (kind, mut members) in by_kind {
         members.sort_by_key(threshold);
-        let mut groups: Vec<&[usize]> = members.chunk_by(|one, other| threshold(one) == threshold(other)).collect();
+        let mut groups: Vec<&[usize]> =
+            members.chunk_by(|one, other| threshold(one) == threshold(other)).collect();
         if groups.len() > MAX_THRESHOLDS {
             groups = members.chunks(members.len().div_ceil(MAX_THRESHOLDS)).collect();
         }
@@ -88,7 +106,9 @@ pub fn median<T: Copy + Ord>(values: impl Iterator<Item = T>) -> Option<T> {
 
 /// Returns the median days of a vote, rounded to at least one, if the record has times.
 pub fn period_days(history: &[Observed]) -> Option<f64> {
-    let days = history.iter().filter_map(|Observed { proposal, .. }| proposal.closes?.days_since(proposal.opens?));
+    let days = history
+        .iter()
+        .filter_map(|Observed { proposal, .. }| proposal.closes?.days_since(proposal.opens?));
     let mut days = Vec::from_iter(days.filter(|days| *days > 0.0));
     days.sort_by(f64::total_cmp);
     days.get(days.len() / 2).map(|days| days.round().clamp(1.0, 365.0))
@@ -96,8 +116,9 @@ pub fn period_days(history: &[Observed]) -> Option<f64> {
 
 /// Returns the proposals per day, if the record has times that span more than a day.
 pub fn arrivals_per_day(history: &[Observed]) -> Option<f64> {
-    let time =
-        |Observed { proposal, .. }: &Observed| proposal.opens.or_else(|| proposal.ballots.iter().find_map(|ballot| ballot.time));
+    let time = |Observed { proposal, .. }: &Observed| {
+        proposal.opens.or_else(|| proposal.ballots.iter().find_map(|ballot| ballot.time))
+    };
     let times = Vec::from_iter(history.iter().filter_map(time));
     let span = times.iter().max()?.days_since(*times.iter().min()?).filter(|days| *days > 1.0)?;
     Some((times.len() - 1) as f64 / span)

@@ -1,4 +1,5 @@
-//! Who the members are: the voters, those whom only the register or a total shows, and those behind anonymous ballots.
+//! Who the members are: the voters, those whom only the register or a total shows, and those behind
+//! anonymous ballots.
 
 use super::history::{Observed, median};
 use crate::amount::Amount;
@@ -8,14 +9,17 @@ use crate::rule::Weights;
 use folkmoot_model::scenario::repeated;
 use std::borrow::Cow;
 
-/// The most members that a scenario gets, and the most that its table names. Both are within the limits of a run.
+/// The most members that a scenario gets, and the most that its table names. Both are within the
+/// limits of a run.
 const MAX_MEMBERS: usize = 400_000;
 const MAX_NAMED: usize = 200_000;
 
-/// Anonymous ballots are shared among no more members than this, unless more voted at once, because each is simulated.
+/// Anonymous ballots are shared among no more members than this, unless more voted at once, because
+/// each is simulated.
 const MAX_SECRET_VOTERS: usize = 10_000;
 
-/// Voters who hold less than this share of the weight that they cast are delegates, whose weight the register does not show.
+/// Voters who hold less than this share of the weight that they cast are delegates, whose weight
+/// the register does not show.
 const MIN_HELD_SHARE: f64 = 0.5;
 
 /// Everybody entitled to vote, with their weight.
@@ -65,14 +69,19 @@ pub struct Members<'r> {
 
 /// Returns the ballots that a decision's tally counts, each with its weight.
 fn counted<'o>(observed: &'o Observed) -> impl Iterator<Item = (&'o Ballot, Amount)> {
-    let answered = observed.proposal.ballots.iter().filter(|ballot| ballot.choice.answer().is_some());
+    let answered =
+        observed.proposal.ballots.iter().filter(|ballot| ballot.choice.answer().is_some());
     answered.map(|ballot| (ballot, observed.terms.adjust(ballot.votes())))
 }
 
 fn sort_by_weight(members: &mut [Member]) {
     let size = |member: &Member| (member.weight, member.holding);
-    members
-        .sort_by(|one, other| size(other).partial_cmp(&size(one)).expect("weights are numbers").then(one.name.cmp(&other.name)));
+    members.sort_by(|one, other| {
+        size(other)
+            .partial_cmp(&size(one))
+            .expect("weights are numbers")
+            .then(one.name.cmp(&other.name))
+    });
 }
 
 fn total_weight(members: &[Member]) -> f64 {
@@ -89,16 +98,24 @@ fn electorates(history: &[Observed]) -> impl Iterator<Item = Amount> {
 
 /// Returns the median number of members, unless it was only worked out from the register.
 fn stated_members(history: &[Observed], register: &Register, counts_heads: bool) -> Option<usize> {
-    let in_rule = median(history.iter().filter_map(|observed| observed.terms.rule.members)).map(|count| count as usize);
+    let in_rule = median(history.iter().filter_map(|observed| observed.terms.rule.members))
+        .map(|count| count as usize);
     // The rule's `electorate` is a weight, and yields to its `members`.
-    let has_heads = counts_heads && (in_rule.is_none() || history.iter().any(|observed| observed.proposal.electorate.is_some()));
-    let heads = median(electorates(history)).filter(|_| has_heads).map(|all| all.votes().round() as usize);
+    let has_heads = counts_heads
+        && (in_rule.is_none()
+            || history.iter().any(|observed| observed.proposal.electorate.is_some()));
+    let heads =
+        median(electorates(history)).filter(|_| has_heads).map(|all| all.votes().round() as usize);
     let of_register = [register.len(), total_held(register).votes().round() as usize];
     heads.filter(|heads| !of_register.contains(heads)).or(in_rule)
 }
 
 impl<'r> Members<'r> {
-    pub fn new(record: &'r Record, history: &[Observed], Others { register, proposals }: Others<'r>) -> Members<'r> {
+    pub fn new(
+        record: &'r Record,
+        history: &[Observed],
+        Others { register, proposals }: Others<'r>,
+    ) -> Members<'r> {
         let mut named = with_register(named_voters(record, history, proposals), register);
         let counts_heads = counts_heads(history, &named);
         let has_register_weights = !register.is_empty() && !counts_heads && !are_delegates(&named);
@@ -116,10 +133,12 @@ impl<'r> Members<'r> {
 
         let held = total_held(register);
         // A register that holds less than every stated electorate lists only a part of it.
-        let is_whole = has_register_weights && electorates(history).min().is_none_or(|least| held >= least);
+        let is_whole =
+            has_register_weights && electorates(history).min().is_none_or(|least| held >= least);
         let electorate = if is_whole { Some(held) } else { median(electorates(history)) };
         let unnamed = Unnamed::default();
-        let mut members = Members { voters, non_voters, unnamed, electorate, counts_heads, has_register_weights };
+        let mut members =
+            Members { voters, non_voters, unnamed, electorate, counts_heads, has_register_weights };
         members.unnamed = members.beyond_named(n_members, counts_heads && !register.is_empty());
         members.keep_within_limits();
         members
@@ -138,14 +157,20 @@ impl<'r> Members<'r> {
         total_weight(&self.voters) + self.silent_weight()
     }
 
-    /// Returns what the stated number of members and the electorate leave over. Where one is missing, the unnamed are like the named.
+    /// Returns what the stated number of members and the electorate leave over. Where one is
+    /// missing, the unnamed are like the named.
     ///
-    /// * `is_in_holdings`: whether the electorate may be a total of holdings, which are not what ballots count for.
+    /// * `is_in_holdings`: whether the electorate may be a total of holdings, which are not what
+    ///   ballots count for.
     fn beyond_named(&self, n_members: Option<usize>, is_in_holdings: bool) -> Unnamed {
         let (n_named, named_weight) = (self.count(), self.weight());
         let count = n_members.map(|all| all.saturating_sub(n_named));
         // Sums of floats differ from the exact total in their last digits.
-        let left_over = |all: Amount| Some(all.votes() - named_weight).filter(|left| *left > 1e-9 * named_weight).unwrap_or(0.0);
+        let left_over = |all: Amount| {
+            Some(all.votes() - named_weight)
+                .filter(|left| *left > 1e-9 * named_weight)
+                .unwrap_or(0.0)
+        };
         let mut weight = self.electorate.filter(|_| !is_in_holdings).map(left_over);
         if self.counts_heads {
             weight = Some(weight.unwrap_or(0.0).round().max(count.unwrap_or(0) as f64));
@@ -155,13 +180,20 @@ impl<'r> Members<'r> {
         let weight = weight.unwrap_or(count.unwrap_or(0) as f64 * median_voter);
         let count = count.unwrap_or((weight / named_weight * n_named as f64).ceil() as usize);
         // Where every member is named, weight that is left over belongs to nobody.
-        Unnamed { count, weight: if count == 0 { 0.0 } else { weight }, is_count_known, is_weight_known }
+        Unnamed {
+            count,
+            weight: if count == 0 { 0.0 } else { weight },
+            is_count_known,
+            is_weight_known,
+        }
     }
 
-    /// Takes the names of the smallest non-voters, and then merges the unnamed, until a run can hold the members.
+    /// Takes the names of the smallest non-voters, and then merges the unnamed, until a run can
+    /// hold the members.
     fn keep_within_limits(&mut self) {
         let room = MAX_NAMED.saturating_sub(self.voters.len());
-        if let Some(smallest) = self.non_voters.get(room..).filter(|smallest| !smallest.is_empty()) {
+        if let Some(smallest) = self.non_voters.get(room..).filter(|smallest| !smallest.is_empty())
+        {
             self.unnamed.is_count_known |= self.unnamed.count == 0;
             self.unnamed.count = self.unnamed.count.saturating_add(smallest.len());
             self.unnamed.weight += total_weight(smallest);
@@ -173,8 +205,13 @@ impl<'r> Members<'r> {
     }
 }
 
-/// Returns everybody who voted under their name, with the mean weight of their ballots: on decisions, or else on polls.
-fn named_voters<'r>(record: &'r Record, history: &[Observed], proposals: &[Proposal]) -> Vec<Member<'r>> {
+/// Returns everybody who voted under their name, with the mean weight of their ballots: on
+/// decisions, or else on polls.
+fn named_voters<'r>(
+    record: &'r Record,
+    history: &[Observed],
+    proposals: &[Proposal],
+) -> Vec<Member<'r>> {
     let sums = |ballots: &mut dyn Iterator<Item = (&Ballot, Amount)>| {
         let mut sums = vec![(0.0, 0.0); record.voters.len()];
         for (ballot, weight) in ballots {
@@ -183,8 +220,11 @@ fn named_voters<'r>(record: &'r Record, history: &[Observed], proposals: &[Propo
         }
         sums
     };
-    let adjusted = |ballot: &Ballot| history.last().map_or(ballot.votes(), |observed| observed.terms.adjust(ballot.votes()));
-    let on_polls = proposals.iter().filter(|proposal| proposal.is_poll).flat_map(|poll| &poll.ballots);
+    let adjusted = |ballot: &Ballot| {
+        history.last().map_or(ballot.votes(), |observed| observed.terms.adjust(ballot.votes()))
+    };
+    let on_polls =
+        proposals.iter().filter(|proposal| proposal.is_poll).flat_map(|poll| &poll.ballots);
     let on_polls = sums(&mut on_polls.map(|ballot| (ballot, adjusted(ballot))));
     let on_decisions = sums(&mut history.iter().flat_map(counted));
     let mut voters = Vec::new();
@@ -192,17 +232,27 @@ fn named_voters<'r>(record: &'r Record, history: &[Observed], proposals: &[Propo
         let (n_ballots, sum) = if on_decisions.0 > 0.0 { on_decisions } else { on_polls };
         if n_ballots > 0.0 && !name.starts_with(ANONYMOUS) {
             let turnout = on_decisions.0 / history.len() as f64;
-            voters.push(Member { name: name.into(), turnout, weight: sum / n_ballots, holding: None });
+            voters.push(Member {
+                name: name.into(),
+                turnout,
+                weight: sum / n_ballots,
+                holding: None,
+            });
         }
     }
     voters
 }
 
-/// Gives voters their holdings, and adds the other holders. Names are compared as a scenario's table compares them.
+/// Gives voters their holdings, and adds the other holders. Names are compared as a scenario's
+/// table compares them.
 fn with_register<'r>(mut members: Vec<Member<'r>>, register: &'r Register) -> Vec<Member<'r>> {
     let n_voters = members.len();
-    let holder =
-        |(name, held): &'r (String, Amount)| Member { name: name.into(), turnout: 0.0, weight: 0.0, holding: Some(held.votes()) };
+    let holder = |(name, held): &'r (String, Amount)| Member {
+        name: name.into(),
+        turnout: 0.0,
+        weight: 0.0,
+        holding: Some(held.votes()),
+    };
     members.extend(register.iter().map(holder));
     let pairs = repeated(&Vec::from_iter(members.iter().map(|member| &*member.name)));
     for (first, again) in pairs.into_iter().filter(|(_, again)| *again >= n_voters) {
@@ -214,27 +264,40 @@ fn with_register<'r>(mut members: Vec<Member<'r>>, register: &'r Register) -> Ve
     members
 }
 
-/// Returns whether each member has one vote. Ballots of one vote do not show that if only the holders of one share voted.
+/// Returns whether each member has one vote. Ballots of one vote do not show that if only the
+/// holders of one share voted.
 fn counts_heads(history: &[Observed], members: &[Member]) -> bool {
-    let has_other_holding = |member: &&Member| member.holding.is_some_and(|held| Amount::from_votes(held) != Amount::ONE);
+    let has_other_holding = |member: &&Member| {
+        member.holding.is_some_and(|held| Amount::from_votes(held) != Amount::ONE)
+    };
     let mut other_holders = members.iter().filter(has_other_holding).peekable();
-    let is_untested = other_holders.peek().is_some() && other_holders.all(|member| member.turnout <= 0.0);
-    let counts_shares = |observed: &Observed| observed.terms.adjust(Amount(2 * Amount::ONE.0)) != Amount::ONE;
+    let is_untested =
+        other_holders.peek().is_some() && other_holders.all(|member| member.turnout <= 0.0);
+    let counts_shares =
+        |observed: &Observed| observed.terms.adjust(Amount(2 * Amount::ONE.0)) != Amount::ONE;
     let are_single = history.iter().flat_map(counted).all(|(_, weight)| weight == Amount::ONE);
     are_single && !(is_untested && history.iter().any(counts_shares))
 }
 
 fn are_delegates(members: &[Member]) -> bool {
     let cast: f64 = members.iter().map(|member| member.turnout * member.weight).sum();
-    let held: f64 = members.iter().map(|member| member.turnout * member.holding.unwrap_or(member.weight)).sum();
+    let held: f64 =
+        members.iter().map(|member| member.turnout * member.holding.unwrap_or(member.weight)).sum();
     held < MIN_HELD_SHARE * cast
 }
 
-/// Adds members until there are `n_members`, or as many as ever voted at once. Each anonymous ballot then goes to those of the
-/// nearest weight, in proportion to the decisions on which they have no ballot.
-fn share_anonymous_ballots(members: &mut Vec<Member>, record: &Record, history: &[Observed], n_members: Option<usize>) {
+/// Adds members until there are `n_members`, or as many as ever voted at once. Each anonymous
+/// ballot then goes to those of the nearest weight, in proportion to the decisions on which they
+/// have no ballot.
+fn share_anonymous_ballots(
+    members: &mut Vec<Member>,
+    record: &Record,
+    history: &[Observed],
+    n_members: Option<usize>,
+) {
     let anonymous = |observed| {
-        let ballots = counted(observed).filter(|(ballot, _)| record.voters[ballot.voter as usize].starts_with(ANONYMOUS));
+        let ballots = counted(observed)
+            .filter(|(ballot, _)| record.voters[ballot.voter as usize].starts_with(ANONYMOUS));
         ballots.map(|(_, weight)| weight.votes())
     };
     let secret = history.iter().filter(|observed| anonymous(observed).next().is_some());
@@ -243,20 +306,28 @@ fn share_anonymous_ballots(members: &mut Vec<Member>, record: &Record, history: 
     let limit = largest_turnout.max(MAX_SECRET_VOTERS);
     let mut weights = Vec::from_iter(anonymous(fullest));
     weights.sort_by(f64::total_cmp);
-    let n_missing = n_members.unwrap_or(0).clamp(largest_turnout, limit).saturating_sub(members.len());
-    members.extend((1..=n_missing).zip(weights.into_iter().cycle()).map(|(number, weight)| Member {
-        name: format!("{ANONYMOUS}member {number}").into(),
-        turnout: 0.0,
-        weight,
-        holding: None,
+    let n_missing =
+        n_members.unwrap_or(0).clamp(largest_turnout, limit).saturating_sub(members.len());
+    members.extend((1..=n_missing).zip(weights.into_iter().cycle()).map(|(number, weight)| {
+        Member {
+            name: format!("{ANONYMOUS}member {number}").into(),
+            turnout: 0.0,
+            weight,
+            holding: None,
+        }
     }));
     sort_by_weight(members);
     let n_sharing = limit.min(members.len());
-    let mut peers = Vec::from_iter(members[..n_sharing].chunk_by_mut(|one, other| one.weight.total_cmp(&other.weight).is_eq()));
-    let borders = Vec::from_iter(peers.windows(2).map(|pair| f64::midpoint(pair[0][0].weight, pair[1][0].weight)));
+    let mut peers = Vec::from_iter(
+        members[..n_sharing].chunk_by_mut(|one, other| one.weight.total_cmp(&other.weight).is_eq()),
+    );
+    let borders = Vec::from_iter(
+        peers.windows(2).map(|pair| f64::midpoint(pair[0][0].weight, pair[1][0].weight)),
+    );
     let mut per_decision = vec![0.0; peers.len()];
     for weight in history.iter().flat_map(anonymous) {
-        per_decision[borders.partition_point(|border| *border > weight)] += 1.0 / history.len() as f64;
+        per_decision[borders.partition_point(|border| *border > weight)] +=
+            1.0 / history.len() as f64;
     }
     for (peers, ballots) in peers.iter_mut().zip(per_decision) {
         let free: f64 = peers.iter().map(|member| 1.0 - member.turnout).sum();

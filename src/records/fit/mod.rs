@@ -31,14 +31,16 @@ use serde::Serialize;
 /// The fewest decisions that are fitted.
 const MIN_DECISIONS: usize = 10;
 
-/// The fewest decisions with which a fit is taken to be reliable enough for a backtest. The limit is assumed.
+/// The fewest decisions with which a fit is taken to be reliable enough for a backtest. The limit
+/// is assumed.
 pub(crate) const MIN_RELIABLE_DECISIONS: usize = 60;
 
 /// Where a record has no dates.
 const ASSUMED_PERIOD_DAYS: f64 = 7.0;
 const ASSUMED_ARRIVALS_PER_DAY: f64 = 52.0 / 365.0;
 
-/// Unless the user says otherwise, a forecast simulates this many pairs of voter and proposal, within these numbers of proposals.
+/// Unless the user says otherwise, a forecast simulates this many pairs of voter and proposal,
+/// within these numbers of proposals.
 const DEFAULT_PAIRS: usize = 20_000_000;
 const DEFAULT_DRAWS: [usize; 2] = [600, 4_000];
 
@@ -47,7 +49,8 @@ const DEFAULT_DRAWS: [usize; 2] = [600, 4_000];
 pub struct FitOptions {
     /// The seed of the simulations.
     pub seed: u64,
-    /// The proposals that are simulated for each forecast; `None` for 4 000, or fewer in a large electorate.
+    /// The proposals that are simulated for each forecast; `None` for 4 000, or fewer in a large
+    /// electorate.
     pub draws: Option<usize>,
     /// The number of threads, which changes no result; 0 for one per core.
     pub threads: usize,
@@ -79,7 +82,8 @@ pub struct Fit {
     pub left_out: LeftOut,
     /// Whether there are too few decisions to rely on it.
     pub is_small: bool,
-    /// The shares of the fitted decisions that meet their quorum and that pass, under the rule in force.
+    /// The shares of the fitted decisions that meet their quorum and that pass, under the rule in
+    /// force.
     pub recorded: [f64; 2],
     /// The shares of simulated proposals that do.
     pub simulated: [f64; 2],
@@ -113,7 +117,8 @@ impl Model<'_> {
     }
 }
 
-/// Fits these decisions and these other members, and nothing else of the record, and hands the model to `apply`.
+/// Fits these decisions and these other members, and nothing else of the record, and hands the
+/// model to `apply`.
 pub(crate) fn with_model<T>(
     record: &Record,
     history: &[Observed],
@@ -124,32 +129,55 @@ pub(crate) fn with_model<T>(
     let electorate = Electorate::new(Members::new(record, history, others));
     let voters = &electorate.members.voters;
     if voters.iter().all(|voter| voter.weight <= 0.0) {
-        return Err(invalid(&record.name, "ballots with weight to fit", "none", "check the record's `ballots.csv`"));
+        return Err(invalid(
+            &record.name,
+            "ballots with weight to fit",
+            "none",
+            "check the record's `ballots.csv`",
+        ));
     }
     let support = support::fit_support(history.iter().map(|observed| observed.tally.heads));
-    let counts_seats = history.iter().any(|observed| matches!(observed.terms.rule.required_quorum(), Quorum::SquareRoot(_)));
+    let counts_seats = history
+        .iter()
+        .any(|observed| matches!(observed.terms.rule.required_quorum(), Quorum::SquareRoot(_)));
     let forecaster = Forecaster::new(&electorate, support, counts_seats, options)?;
     let classes = history::classes(record, history, electorate.members.electorate);
-    let draws = options.draws.unwrap_or((DEFAULT_PAIRS / voters.len()).clamp(DEFAULT_DRAWS[0], DEFAULT_DRAWS[1]));
+    let draws = options
+        .draws
+        .unwrap_or((DEFAULT_PAIRS / voters.len()).clamp(DEFAULT_DRAWS[0], DEFAULT_DRAWS[1]));
     let turnouts = voters.iter().map(|voter| voter.turnout).collect();
     let search = Search { forecaster: &forecaster, history, classes: &classes, turnouts, draws };
     let (best, has_quorum) = (search.run(), search.has_quorum());
     let (salience, rally) = (best.behaviour.salience, has_quorum.then_some(best.behaviour.rally));
-    let estimates = Estimates { decisions: history.len(), voters: voters.len(), salience, rally, support };
+    let estimates =
+        Estimates { decisions: history.len(), voters: voters.len(), salience, rally, support };
     let Candidate { behaviour, chances, cast, .. } = best;
-    Ok(apply(&Model { estimates, forecaster: &forecaster, behaviour, draws, cast, electorate: &electorate, classes, chances }))
+    Ok(apply(&Model {
+        estimates,
+        forecaster: &forecaster,
+        behaviour,
+        draws,
+        cast,
+        electorate: &electorate,
+        classes,
+        chances,
+    }))
 }
 
-/// Fits a scenario to the decisions of a record. `table` is the name under which it looks for its table of voters.
+/// Fits a scenario to the decisions of a record. `table` is the name under which it looks for its
+/// table of voters.
 ///
 /// # Errors
-/// When the record has fewer than ten decisions between yes and no, or its rule cannot be applied to them.
+/// When the record has fewer than ten decisions between yes and no, or its rule cannot be applied
+/// to them.
 pub fn fit(record: &Record, table: &str, options: &FitOptions) -> Result<Fit, Problems> {
     let (history, left_out) = history::observe(record, options.with_incomplete)?;
     ensure_enough(record, history.len(), MIN_DECISIONS, left_out)?;
     let verdicts = || history.iter().map(|observed| observed.terms.verdict(&observed.tally));
-    let counts =
-        [verdicts().filter(|verdict| verdict.meets_quorum).count(), verdicts().filter(|verdict| verdict.passes()).count()];
+    let counts = [
+        verdicts().filter(|verdict| verdict.meets_quorum).count(),
+        verdicts().filter(|verdict| verdict.passes()).count(),
+    ];
     let period_days = Value::or_assumed(history::period_days(&history), ASSUMED_PERIOD_DAYS);
     with_model(
         record,
@@ -163,7 +191,11 @@ pub fn fit(record: &Record, table: &str, options: &FitOptions) -> Result<Fit, Pr
                 vote: electorate.vote(&class.terms, 1.0),
             };
             let description = Description {
-                basis: format!("# Written by `folkmoot fit` from {} decisions of {} voters.\n", history.len(), estimates.voters),
+                basis: format!(
+                    "# Written by `folkmoot fit` from {} decisions of {} voters.\n",
+                    history.len(),
+                    estimates.voters
+                ),
                 electorate,
                 voters: format!("table = {}", toml::Value::from(table)),
                 unnamed: electorate.members.unnamed,
@@ -171,7 +203,10 @@ pub fn fit(record: &Record, table: &str, options: &FitOptions) -> Result<Fit, Pr
                 salience: estimates.salience,
                 rally: Value::or_assumed(estimates.rally, 1.0),
                 period_days,
-                arrivals_per_day: Value::or_assumed(history::arrivals_per_day(&history), ASSUMED_ARRIVALS_PER_DAY),
+                arrivals_per_day: Value::or_assumed(
+                    history::arrivals_per_day(&history),
+                    ASSUMED_ARRIVALS_PER_DAY,
+                ),
                 kinds: classes.iter().enumerate().map(kind).collect(),
             };
             Fit {
@@ -193,13 +228,22 @@ pub fn fit(record: &Record, table: &str, options: &FitOptions) -> Result<Fit, Pr
 
 /// Names a class after its kind, with a number if that does not tell it from the others.
 fn kind_name(classes: &[Class], at: usize) -> String {
-    let stem = |class: &Class| class.kind.map_or("ordinary".to_owned(), |kind| format!("{}_votes", snake_case(kind)));
+    let stem = |class: &Class| {
+        class.kind.map_or("ordinary".to_owned(), |kind| format!("{}_votes", snake_case(kind)))
+    };
     let own = Some(stem(&classes[at])).filter(|name| name.starts_with(char::is_alphabetic));
     let is_unique = classes.iter().filter(|class| Some(stem(class)) == own).count() == 1;
-    own.map_or(format!("kind_{}", at + 1), |own| if is_unique { own } else { format!("{own}_{}", at + 1) })
+    own.map_or(format!("kind_{}", at + 1), |own| {
+        if is_unique { own } else { format!("{own}_{}", at + 1) }
+    })
 }
 
-pub(crate) fn ensure_enough(record: &Record, n_decisions: usize, needed: usize, left_out: LeftOut) -> Result<(), Problems> {
+pub(crate) fn ensure_enough(
+    record: &Record,
+    n_decisions: usize,
+    needed: usize,
+    left_out: LeftOut,
+) -> Result<(), Problems> {
     let hint = match left_out.incomplete {
         0 if left_out.unsimulated > 0 => format!(
             "{} more have a rule that a scenario cannot state (`optimistic`, a rejection quorum, or a threshold of voters); to fit \
@@ -207,8 +251,14 @@ pub(crate) fn ensure_enough(record: &Record, n_decisions: usize, needed: usize, 
             left_out.unsimulated
         ),
         0 => "a smaller record fits badly; `folkmoot recount` takes one of any size".to_owned(),
-        n => format!("{n} more are incomplete, and `--incomplete` uses them; `folkmoot recount` takes a record of any size"),
+        n => format!(
+            "{n} more are incomplete, and `--incomplete` uses them; `folkmoot recount` takes a record of any size"
+        ),
     };
     let expected = format!("at least {needed} decisions between yes and no");
-    if n_decisions < needed { Err(invalid(&record.name, &expected, &n_decisions.to_string(), &hint)) } else { Ok(()) }
+    if n_decisions < needed {
+        Err(invalid(&record.name, &expected, &n_decisions.to_string(), &hint))
+    } else {
+        Ok(())
+    }
 }

@@ -8,7 +8,8 @@ use crate::count::{Tally, Terms};
 use folkmoot_base::math;
 use folkmoot_base::units::Ratio;
 
-/// The engine runs at factors that lie `STEP` standard deviations apart, and at most `REACH` steps from the median.
+/// The engine runs at factors that lie `STEP` standard deviations apart, and at most `REACH` steps
+/// from the median.
 const STEP: f64 = 0.5;
 const REACH: f64 = 4.0;
 
@@ -25,28 +26,37 @@ pub struct Prospect<'r> {
 /// Simulated tallies of a later decision.
 #[derive(Default)]
 pub struct Outlook {
-    /// At the factors at which the engine ran, so that a rally ends at the quorum. Outcomes are read from these.
+    /// At the factors at which the engine ran, so that a rally ends at the quorum. Outcomes are
+    /// read from these.
     pub decided: Vec<Tally>,
     /// The same, each at a factor of its own. Turnout is read from these.
     pub smooth: Vec<Tally>,
 }
 
 impl Model<'_> {
-    /// Simulates a prospect under its own quorum. Those with different numbers get different random numbers.
+    /// Simulates a prospect under its own quorum. Those with different numbers get different random
+    /// numbers.
     pub fn outlook(&self, prospect: &Prospect, level: f64, number: usize) -> Outlook {
         let factor = |e: f64| level * math::exp(prospect.spread * e);
         let nearest = |e: f64| factor((e / STEP).round().clamp(-REACH, REACH) * STEP);
         let mut scores = Vec::from_iter(normal_scores().take(prospect.draws));
         scores.sort_by(f64::total_cmp);
-        let strata = Vec::from_iter(scores.chunk_by(|one, other| nearest(*one).total_cmp(&nearest(*other)).is_eq()));
-        let requests = strata.iter().zip(number * (2 * REACH as usize + 1)..).map(|(scores, stream)| Request {
-            terms: prospect.terms,
-            factor: nearest(scores[0]),
-            n_proposals: scores.len(),
-            stream,
-        });
+        let strata = Vec::from_iter(
+            scores.chunk_by(|one, other| nearest(*one).total_cmp(&nearest(*other)).is_eq()),
+        );
+        let requests =
+            strata.iter().zip(number * (2 * REACH as usize + 1)..).map(|(scores, stream)| {
+                Request {
+                    terms: prospect.terms,
+                    factor: nearest(scores[0]),
+                    n_proposals: scores.len(),
+                    stream,
+                }
+            });
         let mut outlook = Outlook::default();
-        for (scores, draws) in strata.iter().zip(self.forecaster.simulate(&self.behaviour, &Vec::from_iter(requests))) {
+        for (scores, draws) in
+            strata.iter().zip(self.forecaster.simulate(&self.behaviour, &Vec::from_iter(requests)))
+        {
             for (e, tally) in scores.iter().zip(draws.tallies.iter().cycle()) {
                 outlook.decided.push(self.scaled(tally, nearest(*e)));
                 outlook.smooth.push(self.scaled(tally, factor(*e)));
@@ -55,13 +65,22 @@ impl Model<'_> {
         outlook
     }
 
-    /// Multiplies the weights of a tally. Where each ballot is one vote, the ballots change with them and stay whole.
+    /// Multiplies the weights of a tally. Where each ballot is one vote, the ballots change with
+    /// them and stay whole.
     fn scaled(&self, tally: &Tally, factor: f64) -> Tally {
         if self.electorate.members.counts_heads {
             let heads = tally.heads.map(|heads| (f64::from(heads) * factor).round() as u32);
-            return Tally { heads, weights: [heads.map(|heads| Amount(u128::from(heads) * Amount::ONE.0)); 2], ..*tally };
+            return Tally {
+                heads,
+                weights: [heads.map(|heads| Amount(u128::from(heads) * Amount::ONE.0)); 2],
+                ..*tally
+            };
         }
-        let factor = Ratio { num: (factor * FACTOR_PARTS as f64).round() as u64, den: FACTOR_PARTS };
-        Tally { weights: tally.weights.map(|sides| sides.map(|weight| weight.times(factor))), ..*tally }
+        let factor =
+            Ratio { num: (factor * FACTOR_PARTS as f64).round() as u64, den: FACTOR_PARTS };
+        Tally {
+            weights: tally.weights.map(|sides| sides.map(|weight| weight.times(factor))),
+            ..*tally
+        }
     }
 }

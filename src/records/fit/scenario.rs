@@ -1,5 +1,5 @@
-//! Writes a fit as a scenario, with each value marked fitted or assumed. The simulations that choose and score a fit read the same
-//! text.
+//! Writes a fit as a scenario, with each value marked fitted or assumed. The simulations that
+//! choose and score a fit read the same text.
 
 use super::electorate::Electorate;
 use super::members::Unnamed;
@@ -32,7 +32,11 @@ impl Value {
     }
 
     fn mark(self, fitted: &str) -> String {
-        if let Value::Fitted(_) = self { format!("fitted: {fitted}") } else { "assumed: the record does not show it".to_owned() }
+        if let Value::Fitted(_) = self {
+            format!("fitted: {fitted}")
+        } else {
+            "assumed: the record does not show it".to_owned()
+        }
     }
 }
 
@@ -102,7 +106,11 @@ impl Description<'_> {
         let stays = line("exit_threshold", "-1_000", "assumed: nobody leaves");
         let Electorate { members, unit, holding_unit } = self.electorate;
         let unit = holding_unit.unwrap_or(*unit);
-        let in_unit = if (unit - 1.0).abs() < 1e-9 { String::new() } else { format!(", in units of {unit:.0e} recorded votes") };
+        let in_unit = if (unit - 1.0).abs() < 1e-9 {
+            String::new()
+        } else {
+            format!(", in units of {unit:.0e} recorded votes")
+        };
         let tokens = match (
             members.has_register_weights || holding_unit.is_some(),
             members.non_voters.iter().all(|member| member.holding.is_none()),
@@ -112,7 +120,8 @@ impl Description<'_> {
             (false, false) => "their mean weight, or to the register's if they never voted",
         };
         let voters = [
-            "\n[people.voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n".to_owned(),
+            "\n[people.voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n"
+                .to_owned(),
             format!(
                 "{:<48}# fitted: each voter's `attention` to their turnout, `tokens` to {tokens}{in_unit}\n",
                 self.voters.clone() + "  "
@@ -121,12 +130,19 @@ impl Description<'_> {
             line("tolerance", in_merit(self.support.band), "fitted: how often voters abstain"),
             line("context", CONTEXT, "assumed"),
             line("trust", in_merit(self.support.mean), "assumed: the mean of `merit`"),
-            ["alpha", "rho", "stake"].map(|key| line(key, 0, "assumed: voters judge by merit alone")).concat(),
+            ["alpha", "rho", "stake"]
+                .map(|key| line(key, 0, "assumed: voters judge by merit alone"))
+                .concat(),
             stays.clone(),
         ];
         let proposers = [
-            "\n[people.proposers]\narchetype = \"community_member\"\nseats = [\"forum\"]\n".to_owned(),
-            line("count", 1, "assumed: proposers vote no more often than others, so this one has no vote"),
+            "\n[people.proposers]\narchetype = \"community_member\"\nseats = [\"forum\"]\n"
+                .to_owned(),
+            line(
+                "count",
+                1,
+                "assumed: proposers vote no more often than others, so this one has no vote",
+            ),
             stays.clone(),
         ];
         voters.concat() + &self.non_voters(&stays) + &proposers.concat()
@@ -149,7 +165,8 @@ impl Description<'_> {
             "assumed: what the median voter holds"
         };
         let lines = [
-            "\n[people.non_voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n".to_owned(),
+            "\n[people.non_voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n"
+                .to_owned(),
             line("count", count, of_count),
             line("tokens", toml(self.electorate.tokens(weight / count as f64)), of_tokens),
             line("alone", true, "assumed"),
@@ -159,12 +176,20 @@ impl Description<'_> {
     }
 
     fn decisions(&self, Kind { name, share, vote }: &Kind) -> String {
-        let [mean, sd] = [self.support.mean, self.support.spread / CONTEXT].map(|value| plain(value * Self::disagreement(), 4));
-        let (per_year, rule) = (plain(self.arrivals_per_day.number() * share * 365.0, 2), "assumed: the rule in force");
+        let [mean, sd] = [self.support.mean, self.support.spread / CONTEXT]
+            .map(|value| plain(value * Self::disagreement(), 4));
+        let (per_year, rule) = (
+            plain(self.arrivals_per_day.number() * share * 365.0, 2),
+            "assumed: the rule in force",
+        );
         let basis = if self.electorate.holding_unit.is_some() { "per_seat" } else { "tokens" };
         let parts = [
             format!("\n[proposals.{name}]\nbody = \"forum\"\nkind = \"{name}\"\n"),
-            line("arrivals", format!("\"{per_year} per year\""), &self.arrivals_per_day.mark("the mean rate")),
+            line(
+                "arrivals",
+                format!("\"{per_year} per year\""),
+                &self.arrivals_per_day.mark("the mean rate"),
+            ),
             line("size", "1_000", "assumed: nothing is paid"),
             line(
                 "merit",
@@ -172,26 +197,49 @@ impl Description<'_> {
                 "assumed: that merit is what gave the fitted support",
             ),
             line("selective", false, "assumed: every idea is put to the vote"),
-            format!("\n[[decisions.{name}.route]]\nvote.body = \"members\"\nvote.weight = \"{basis}\"\n"),
-            line("vote.period", format!("\"{} days\"", self.period_days.number()), &self.period_days.mark("the median length")),
-            if vote.quorum == Quorum::None { String::new() } else { line("vote.quorum", toml(vote.quorum), rule) },
-            if vote.rounding == Rounding::Exact { String::new() } else { line("vote.rounding", toml(vote.rounding), rule) },
-            vote.approval.map_or_else(String::new, |share| line("vote.approval", toml(share), rule)),
+            format!(
+                "\n[[decisions.{name}.route]]\nvote.body = \"members\"\nvote.weight = \"{basis}\"\n"
+            ),
+            line(
+                "vote.period",
+                format!("\"{} days\"", self.period_days.number()),
+                &self.period_days.mark("the median length"),
+            ),
+            if vote.quorum == Quorum::None {
+                String::new()
+            } else {
+                line("vote.quorum", toml(vote.quorum), rule)
+            },
+            if vote.rounding == Rounding::Exact {
+                String::new()
+            } else {
+                line("vote.rounding", toml(vote.rounding), rule)
+            },
+            vote.approval
+                .map_or_else(String::new, |share| line("vote.approval", toml(share), rule)),
             line("vote.majority", toml(vote.majority), rule),
         ];
         parts.concat()
     }
 }
 
-/// Writes the table of voters, and of the register's non-voters. Amounts have six decimals or none, so that no point can be taken
-/// for a mark of thousands.
-pub fn voter_table(electorate: &Electorate, attention_per_day: impl Iterator<Item = f64>) -> Vec<u8> {
+/// Writes the table of voters, and of the register's non-voters. Amounts have six decimals or none,
+/// so that no point can be taken for a mark of thousands.
+pub fn voter_table(
+    electorate: &Electorate,
+    attention_per_day: impl Iterator<Item = f64>,
+) -> Vec<u8> {
     let mut writer = csv::Writer::from_writer(Vec::new());
     let named = electorate.members.voters.iter().chain(&electorate.members.non_voters);
-    let rows = named.zip(attention_per_day.chain(std::iter::repeat(0.0))).map(|(member, attention)| {
-        let tokens = format!("{:.6}", electorate.tokens_of(member).votes());
-        [guarded(&member.name).into_owned(), format!("{attention:.9}"), tokens.trim_end_matches(".000000").to_owned()]
-    });
+    let rows =
+        named.zip(attention_per_day.chain(std::iter::repeat(0.0))).map(|(member, attention)| {
+            let tokens = format!("{:.6}", electorate.tokens_of(member).votes());
+            [
+                guarded(&member.name).into_owned(),
+                format!("{attention:.9}"),
+                tokens.trim_end_matches(".000000").to_owned(),
+            ]
+        });
     for row in [["name", "attention", "tokens"].map(str::to_owned)].into_iter().chain(rows) {
         writer.write_record(row).expect("memory does not fail");
     }

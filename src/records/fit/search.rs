@@ -40,10 +40,13 @@ pub struct Candidate {
 }
 
 impl Search<'_> {
-    /// Searches salience from 0 to 2 without a rally, then the rally, and then salience again in finer steps.
+    /// Searches salience from 0 to 2 without a rally, then the rally, and then salience again in
+    /// finer steps.
     pub fn run(&self) -> Candidate {
         let lowest = |candidates: &mut dyn Iterator<Item = Candidate>| {
-            candidates.min_by(|one, other| one.turnout_score.total_cmp(&other.turnout_score)).expect("some values are tried")
+            candidates
+                .min_by(|one, other| one.turnout_score.total_cmp(&other.turnout_score))
+                .expect("some values are tried")
         };
         let mut best = lowest(&mut (0..=8).map(|step| self.candidate(f64::from(step) / 4.0, 1.0)));
         for rally in RALLIES.into_iter().filter(|_| self.has_quorum()) {
@@ -52,8 +55,12 @@ impl Search<'_> {
                 best = candidate;
             }
         }
-        let (middle, rally) = ((best.behaviour.salience * 10.0).round() as i32, best.behaviour.rally);
-        lowest(&mut ((middle - 2).max(0)..=(middle + 3).min(20)).map(|tenths| self.candidate(f64::from(tenths) / 10.0, rally)))
+        let (middle, rally) =
+            ((best.behaviour.salience * 10.0).round() as i32, best.behaviour.rally);
+        lowest(
+            &mut ((middle - 2).max(0)..=(middle + 3).min(20))
+                .map(|tenths| self.candidate(f64::from(tenths) / 10.0, rally)),
+        )
     }
 
     pub fn has_quorum(&self) -> bool {
@@ -67,35 +74,55 @@ impl Search<'_> {
             let n_proposals = (self.draws as f64 * share(class)).ceil() as usize;
             Request { terms: class.terms, factor: 1.0, n_proposals, stream }
         }));
-        let mut behaviour = Behaviour { salience, rally, attention: attention_for(&self.turnouts, salience) };
+        let mut behaviour =
+            Behaviour { salience, rally, attention: attention_for(&self.turnouts, salience) };
         let mut draws = self.forecaster.simulate(&behaviour, &requests);
         for _ in (0..CORRECTIONS).filter(|_| rally > 1.0) {
             let rallied = |voter: usize| -> f64 {
                 let of_classes = self.classes.iter().zip(&draws);
-                of_classes.map(|(class, draws)| share(class) * f64::from(draws.rallies[voter]) / draws.tallies.len() as f64).sum()
+                of_classes
+                    .map(|(class, draws)| {
+                        share(class) * f64::from(draws.rallies[voter]) / draws.tallies.len() as f64
+                    })
+                    .sum()
             };
-            let own = self.turnouts.iter().enumerate().map(|(voter, all)| (all - rallied(voter)).max(all * MIN_OWN_TURNOUT));
+            let own = self
+                .turnouts
+                .iter()
+                .enumerate()
+                .map(|(voter, all)| (all - rallied(voter)).max(all * MIN_OWN_TURNOUT));
             behaviour.attention = attention_for(&Vec::from_iter(own), salience);
             draws = self.forecaster.simulate(&behaviour, &requests);
         }
-        let resampled = Forecast::new(&Vec::from_iter(self.history.iter().map(|observed| observed.tally)));
-        let (mut crps, mut baseline, mut quorum_score, mut all_chances) = ([0.0; 2], [0.0; 2], 0.0, [0.0; 2]);
+        let resampled =
+            Forecast::new(&Vec::from_iter(self.history.iter().map(|observed| observed.tally)));
+        let (mut crps, mut baseline, mut quorum_score, mut all_chances) =
+            ([0.0; 2], [0.0; 2], 0.0, [0.0; 2]);
         for (class, draws) in self.classes.iter().zip(&draws) {
-            let (forecast, chances) = (Forecast::new(&draws.tallies), chances(&draws.tallies, &class.terms));
+            let (forecast, chances) =
+                (Forecast::new(&draws.tallies), chances(&draws.tallies, &class.terms));
             for Observed { tally, terms, .. } in class.members.iter().map(|at| &self.history[*at]) {
                 let (own, other) = (forecast.crps(tally), resampled.crps(tally));
-                (crps, baseline) = ([0, 1].map(|at| crps[at] + own[at]), [0, 1].map(|at| baseline[at] + other[at]));
-                quorum_score += brier(chances[0], terms.verdict(tally).meets_quorum) / self.history.len() as f64;
+                (crps, baseline) = (
+                    [0, 1].map(|at| crps[at] + own[at]),
+                    [0, 1].map(|at| baseline[at] + other[at]),
+                );
+                quorum_score += brier(chances[0], terms.verdict(tally).meets_quorum)
+                    / self.history.len() as f64;
             }
             all_chances = [0, 1].map(|at| all_chances[at] + share(class) * chances[at]);
         }
         // Where a measure never varies, resampling is exact and no ratio exists.
         let relative = |at: usize| {
-            let total: f64 = self.history.iter().map(|observed| measures(&observed.tally)[at]).sum();
+            let total: f64 =
+                self.history.iter().map(|observed| measures(&observed.tally)[at]).sum();
             crps[at] / if baseline[at] > 1e-9 * total { baseline[at] } else { total }
         };
         let turnout_score = relative(0) + relative(1);
-        let tallies = requests.iter().zip(&draws).flat_map(|(request, draws)| draws.tallies.iter().take(request.n_proposals));
+        let tallies = requests
+            .iter()
+            .zip(&draws)
+            .flat_map(|(request, draws)| draws.tallies.iter().take(request.n_proposals));
         let cast = tallies.map(|tally| measures(tally)[1]).collect();
         Candidate { behaviour, turnout_score, quorum_score, chances: all_chances, cast }
     }

@@ -1,7 +1,8 @@
 //! Fits support by maximum likelihood: an ordered probit with a random effect per proposal.
 //!
-//! A proposal has the support `x = mean + spread f`, with `f` standard normal. A ballot on it is yes with probability
-//! `Φ(x - band)`, no with probability `Φ(-x - band)`, and otherwise an abstention.
+//! A proposal has the support `x = mean + spread f`, with `f` standard normal. A ballot on it is
+//! yes with probability `Φ(x - band)`, no with probability `Φ(-x - band)`, and otherwise an
+//! abstention.
 
 use folkmoot_base::math;
 use serde::Serialize;
@@ -33,11 +34,18 @@ fn grid() -> impl Iterator<Item = f64> + Clone {
 /// Fits the numbers of ballots for yes, no and abstain on each proposal.
 pub fn fit_support(heads: impl Iterator<Item = [u32; 3]>) -> Support {
     let mut tallies: BTreeMap<[u32; 3], f64> = BTreeMap::new();
-    heads.filter(|heads| *heads != [0; 3]).for_each(|heads| *tallies.entry(heads).or_default() += 1.0);
+    heads
+        .filter(|heads| *heads != [0; 3])
+        .for_each(|heads| *tallies.entry(heads).or_default() += 1.0);
     let (mut best, mut step) = (fit_with_band(&tallies, 0.0), 0.5);
     while step > 0.003 && tallies.keys().any(|[_, _, abstain]| *abstain > 0) {
-        let bands = [best.0.band + step, best.0.band - step].into_iter().filter(|band| (0.0..=MAX_BAND).contains(band));
-        match bands.map(|band| fit_with_band(&tallies, band)).find(|(_, likelihood)| *likelihood > best.1) {
+        let bands = [best.0.band + step, best.0.band - step]
+            .into_iter()
+            .filter(|band| (0.0..=MAX_BAND).contains(band));
+        match bands
+            .map(|band| fit_with_band(&tallies, band))
+            .find(|(_, likelihood)| *likelihood > best.1)
+        {
             Some(better) => best = better,
             None => step /= 2.0,
         }
@@ -49,26 +57,44 @@ pub fn fit_support(heads: impl Iterator<Item = [u32; 3]>) -> Support {
 fn fit_with_band(tallies: &BTreeMap<[u32; 3], f64>, band: f64) -> (Support, f64) {
     let log_chances = Vec::from_iter(grid().map(|x| {
         let (yes, no) = (math::normal_cdf(x - band), math::normal_cdf(-x - band));
-        [yes, no, math::normal_cdf(band - x.abs()) - yes.min(no)].map(|chance| math::ln(chance.max(1e-300)))
+        [yes, no, math::normal_cdf(band - x.abs()) - yes.min(no)]
+            .map(|chance| math::ln(chance.max(1e-300)))
     }));
-    // For each tally: its frequency, its greatest log likelihood, and its likelihood at each `x` relative to that.
+    // For each tally: its frequency, its greatest log likelihood, and its likelihood at each `x`
+    // relative to that.
     let curves = Vec::from_iter(tallies.iter().map(|(heads, frequency)| {
-        let logs = Vec::from_iter(log_chances.iter().map(|logs| (0..3).map(|at| f64::from(heads[at]) * logs[at]).sum::<f64>()));
+        let logs = Vec::from_iter(
+            log_chances
+                .iter()
+                .map(|logs| (0..3).map(|at| f64::from(heads[at]) * logs[at]).sum::<f64>()),
+        );
         let peak = logs.iter().copied().fold(f64::MIN, f64::max);
         (*frequency, peak, Vec::from_iter(logs.iter().map(|log| math::exp(log - peak))))
     }));
     let log_likelihood = |[mean, spread]: [f64; 2]| {
         let prior = Vec::from_iter(grid().map(|x| math::normal_pdf((x - mean) / spread)));
         let total: f64 = prior.iter().sum();
-        let marginal =
-            |curve: &[f64]| curve.iter().zip(&prior).map(|(likelihood, prior)| likelihood * prior).sum::<f64>() / total;
-        curves.iter().map(|(frequency, peak, curve)| frequency * (peak + math::ln(marginal(curve).max(1e-300)))).sum::<f64>()
+        let marginal = |curve: &[f64]| {
+            curve.iter().zip(&prior).map(|(likelihood, prior)| likelihood * prior).sum::<f64>()
+                / total
+        };
+        curves
+            .iter()
+            .map(|(frequency, peak, curve)| {
+                frequency * (peak + math::ln(marginal(curve).max(1e-300)))
+            })
+            .sum::<f64>()
     };
     let (mut best, mut step) = (([0.0_f64, 1.0], log_likelihood([0.0, 1.0])), 0.5);
     while step > 0.001 {
         let moves = [[step, 0.0], [-step, 0.0], [0.0, step], [0.0, -step]];
-        let points = moves.map(|by| [0, 1].map(|at| (best.0[at] + by[at]).clamp(BOUNDS[at][0], BOUNDS[at][1])));
-        match points.into_iter().map(|point| (point, log_likelihood(point))).find(|(_, likelihood)| *likelihood > best.1) {
+        let points = moves
+            .map(|by| [0, 1].map(|at| (best.0[at] + by[at]).clamp(BOUNDS[at][0], BOUNDS[at][1])));
+        match points
+            .into_iter()
+            .map(|point| (point, log_likelihood(point)))
+            .find(|(_, likelihood)| *likelihood > best.1)
+        {
             Some(better) => best = better,
             None => step /= 2.0,
         }

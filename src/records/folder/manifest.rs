@@ -44,8 +44,17 @@ pub struct StoredPoll {
 impl StoredPoll {
     fn of(proposal: &Proposal) -> StoredPoll {
         let PollTerms { method, seats, budget, min_score, costs } = proposal.poll.clone();
-        let stated_winners = proposal.stated_winners.iter().filter_map(|option| (*option).try_into().ok()).collect();
-        StoredPoll { proposal: proposal.id.clone(), method, seats, budget, min_score, costs, stated_winners }
+        let stated_winners =
+            proposal.stated_winners.iter().filter_map(|option| (*option).try_into().ok()).collect();
+        StoredPoll {
+            proposal: proposal.id.clone(),
+            method,
+            seats,
+            budget,
+            min_score,
+            costs,
+            stated_winners,
+        }
     }
 
     pub fn describe(self, proposal: &mut Proposal) {
@@ -58,9 +67,13 @@ impl StoredPoll {
 
 impl Manifest {
     pub fn text(files: Vec<String>, proposals: &[Proposal]) -> String {
-        let polls = proposals.iter().filter(|proposal| proposal.is_poll).map(StoredPoll::of).collect();
-        let keys = toml::to_string(&Manifest { format_version: FORMAT_VERSION, files, polls }).expect("a manifest is a table");
-        format!("# A voting record of Folkmoot. `polls` are the proposals that choose among options.\n\n{keys}")
+        let polls =
+            proposals.iter().filter(|proposal| proposal.is_poll).map(StoredPoll::of).collect();
+        let keys = toml::to_string(&Manifest { format_version: FORMAT_VERSION, files, polls })
+            .expect("a manifest is a table");
+        format!(
+            "# A voting record of Folkmoot. `polls` are the proposals that choose among options.\n\n{keys}"
+        )
     }
 
     /// Reads the manifest of a folder, if it has one.
@@ -74,16 +87,25 @@ impl Manifest {
             return Ok(None);
         }
         let name = path.display().to_string();
-        let bytes = Limit::STORED.read(&path).map_err(|error| settings::cannot_read(&path, &error, HINT))?;
-        let (text, _) = folkmoot_model::input::decode(bytes).map_err(|found| invalid(&name, "a manifest", &found, HINT))?;
+        let bytes = Limit::STORED
+            .read(&path)
+            .map_err(|error| settings::cannot_read(&path, &error, HINT))?;
+        let (text, _) = folkmoot_model::input::decode(bytes)
+            .map_err(|found| invalid(&name, "a manifest", &found, HINT))?;
         let parsed = toml::from_str::<Manifest>(&text);
         let version = match &parsed {
             Ok(manifest) => manifest.format_version,
-            Err(_) => toml::from_str::<Version>(&text).map_or(FORMAT_VERSION, |found| found.format_version),
+            Err(_) => toml::from_str::<Version>(&text)
+                .map_or(FORMAT_VERSION, |found| found.format_version),
         };
         if version != FORMAT_VERSION {
             let hint = "a newer Folkmoot may have written this record: update, or import the exports again";
-            return Err(invalid(&name, &format!("a record of format {FORMAT_VERSION}"), &format!("format {version}"), hint));
+            return Err(invalid(
+                &name,
+                &format!("a record of format {FORMAT_VERSION}"),
+                &format!("format {version}"),
+                hint,
+            ));
         }
         parsed.map(Some).or_else(|_| settings::parse(&name, &text, HINT))
     }

@@ -17,7 +17,8 @@ pub const RULE: &str = "rule.toml";
 /// The problem of a proposal that cannot be counted.
 pub const LEFT_OUT: &str = "left_out";
 
-/// Returns the decimal mark of a stored table, unless a spreadsheet has saved it with another separator.
+/// Returns the decimal mark of a stored table, unless a spreadsheet has saved it with another
+/// separator.
 pub fn decimal_mark(table: &[u8]) -> Option<char> {
     table.iter().find(|byte| b",;\t\n".contains(byte)).filter(|byte| **byte == b',').map(|_| '.')
 }
@@ -26,7 +27,8 @@ impl Record {
     /// The names of the files that [`Record::open`] reads, beside [`Record::MANIFEST`].
     pub const FILES: [&str; 5] = [PROPOSALS, BALLOTS, HOLDERS, PROBLEMS, RULE];
 
-    /// The name of the file that gives a record's format, its files and its polls. Records of Folkmoot 0.1.0 have none.
+    /// The name of the file that gives a record's format, its files and its polls. Records of
+    /// Folkmoot 0.1.0 have none.
     pub const MANIFEST: &str = manifest::NAME;
 
     /// Returns whether a folder holds a record.
@@ -37,5 +39,6 @@ impl Record {
 
 /// Returns whether a folder holds a record with a manifest, or an import into it has not ended.
 pub fn is_stored(folder: &Path) -> bool {
-    wait_for_writer(&folder.join(PROPOSALS)).is_err() || folder.join(Record::MANIFEST).exists() && Record::is_in(folder)
+    wait_for_writer(&folder.join(PROPOSALS)).is_err()
+        || folder.join(Record::MANIFEST).exists() && Record::is_in(folder)
 }

@@ -1,4 +1,5 @@
-//! Turns what was collected into a record: one ballot per voter and proposal, checked against the stated totals.
+//! Turns what was collected into a record: one ballot per voter and proposal, checked against the
+//! stated totals.
 
 use super::checks::{StatedTotals, compare, compare_totals};
 use super::choices::Reading;
@@ -16,11 +17,16 @@ use crate::record::Proposal;
 use folkmoot_model::scenario::{Problem, Problems};
 use std::collections::BTreeSet;
 
-/// A contract's amounts that are all below 10^12 are votes, as with NFTs, rather than a token's smallest units.
+/// A contract's amounts that are all below 10^12 are votes, as with NFTs, rather than a token's
+/// smallest units.
 const MIN_DIVISIBLE_AMOUNT: u128 = 10_u128.pow(12 + PLACES - PROVISIONAL_DECIMALS);
 
 /// Returns the proposals in the order of their opening, and counts what was dropped in `summary`.
-pub fn assemble(draft: &mut Draft, mapping: &Mapping, summary: &mut ImportSummary) -> Result<Vec<Proposal>, Problems> {
+pub fn assemble(
+    draft: &mut Draft,
+    mapping: &Mapping,
+    summary: &mut ImportSummary,
+) -> Result<Vec<Proposal>, Problems> {
     settle_decimals(draft);
     spreadsheet::join_register(draft, mapping)?;
     let (mut proposals, mut problems, mut unweighted) = (Vec::new(), Vec::new(), None);
@@ -47,14 +53,22 @@ pub fn assemble(draft: &mut Draft, mapping: &Mapping, summary: &mut ImportSummar
     if !problems.is_empty() {
         // An unknown word is reported once, however many proposals have it.
         let mut found = BTreeSet::new();
-        let is_new = |problem: &Problem| found.insert(problem.message.rsplit(", found ").next().map(str::to_owned));
+        let is_new = |problem: &Problem| {
+            found.insert(problem.message.rsplit(", found ").next().map(str::to_owned))
+        };
         return Err(Problems(problems.into_iter().filter(is_new).take(MAX_PROBLEMS).collect()));
     }
     let ballots = || proposals.iter().flat_map(|proposal| &proposal.ballots);
-    let is_mixed = || ballots().any(|ballot| ballot.weight.is_none()) && ballots().any(|ballot| ballot.weight.is_some());
+    let is_mixed = || {
+        ballots().any(|ballot| ballot.weight.is_none())
+            && ballots().any(|ballot| ballot.weight.is_some())
+    };
     unweighted.filter(|_| is_mixed()).map_or(Ok(()), Err)?;
     let mut has_voted = vec![false; draft.voters.len()];
-    ballots().map(|ballot| ballot.voter).chain(dropped_voters).for_each(|voter| has_voted[voter as usize] = true);
+    ballots()
+        .map(|ballot| ballot.voter)
+        .chain(dropped_voters)
+        .for_each(|voter| has_voted[voter as usize] = true);
     summary.voters = has_voted.iter().filter(|has_voted| **has_voted).count();
     super::roll::keep_as_register(draft, &has_voted);
     Ok(in_order(proposals))
@@ -62,11 +76,22 @@ pub fn assemble(draft: &mut Draft, mapping: &Mapping, summary: &mut ImportSummar
 
 /// Decides whether the amounts of a contract are votes or have 18 decimals.
 fn settle_decimals(draft: &mut Draft) {
-    let entries = draft.proposals.iter().filter(|listed| listed.has_raw_amounts).flat_map(|listed| &listed.entries);
+    let entries = draft
+        .proposals
+        .iter()
+        .filter(|listed| listed.has_raw_amounts)
+        .flat_map(|listed| &listed.entries);
     let Some(largest) = entries.filter_map(|entry| entry.weight).max() else { return };
     let is_divisible = largest.0 >= MIN_DIVISIBLE_AMOUNT;
-    let message = format!("reading amounts as {}", if is_divisible { "a token with 18 decimals" } else { "votes" });
-    draft.notes.push(Problem::of_file("the export", message).hint("a mapping with `decimals = 6` sets another unit").note());
+    let message = format!(
+        "reading amounts as {}",
+        if is_divisible { "a token with 18 decimals" } else { "votes" }
+    );
+    draft.notes.push(
+        Problem::of_file("the export", message)
+            .hint("a mapping with `decimals = 6` sets another unit")
+            .note(),
+    );
     let settled = |raw: u128| match is_divisible {
         true => raw / 10_u128.pow(PLACES - PROVISIONAL_DECIMALS),
         false => raw.saturating_mul(10_u128.pow(PROVISIONAL_DECIMALS)),
@@ -92,32 +117,59 @@ fn settle_decimals(draft: &mut Draft) {
 }
 
 fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposal {
-    let ProposalDraft { mut proposal, mut stated_abstain, stated_weight, stated_ballots, is_decision, .. } = listed;
+    let ProposalDraft {
+        mut proposal,
+        mut stated_abstain,
+        stated_weight,
+        stated_ballots,
+        is_decision,
+        ..
+    } = listed;
     let readable = || {
-        proposal.ballots.iter().map(|ballot| &ballot.choice).filter(|choice| !matches!(choice, Choice::Unknown | Choice::Invalid))
+        proposal
+            .ballots
+            .iter()
+            .map(|ballot| &ballot.choice)
+            .filter(|choice| !matches!(choice, Choice::Unknown | Choice::Invalid))
     };
     let has_other_labels = !proposal.options.is_empty() && answers.is_none() && !is_decision;
-    proposal.is_poll |=
-        if readable().next().is_some() { readable().any(|choice| choice.answer().is_none()) } else { has_other_labels };
+    proposal.is_poll |= if readable().next().is_some() {
+        readable().any(|choice| choice.answer().is_none())
+    } else {
+        has_other_labels
+    };
     if proposal.is_poll && proposal.options.is_empty() {
-        let highest = readable().flat_map(Choice::options).max().unwrap_or(0).clamp(2, MAX_OPTIONS as u32);
+        let highest =
+            readable().flat_map(Choice::options).max().unwrap_or(0).clamp(2, MAX_OPTIONS as u32);
         proposal.options = (1..=highest).map(|option| option.to_string()).collect();
     }
-    if let Some(answers) = answers.filter(|_| !proposal.stated_scores.is_empty() && !proposal.is_poll) {
+    if let Some(answers) =
+        answers.filter(|_| !proposal.stated_scores.is_empty() && !proposal.is_poll)
+    {
         let scores = std::mem::take(&mut proposal.stated_scores);
         for (at, score) in scores.iter().enumerate().skip(answers.len()) {
             compare(&mut proposal, format!("option_{}", at + 1), *score, Amount::ZERO);
         }
-        let stated = |wanted| (0..answers.len()).filter(|at| answers[*at] == wanted).map(|at| *scores.get(at)?).sum();
+        let stated = |wanted| {
+            (0..answers.len()).filter(|at| answers[*at] == wanted).map(|at| *scores.get(at)?).sum()
+        };
         (proposal.stated_yes, proposal.stated_no) = (stated(Answer::Yes), stated(Answer::No));
         stated_abstain = stated(Answer::Abstain);
     }
     proposal.opens = proposal.opens.or_else(|| Moment::parse_date(&proposal.id));
-    if proposal.ballots.is_empty() && [stated_weight, stated_ballots].contains(&Some(Amount::ZERO)) {
+    if proposal.ballots.is_empty() && [stated_weight, stated_ballots].contains(&Some(Amount::ZERO))
+    {
         proposal.stated_yes.get_or_insert(Amount::ZERO);
     }
     if proposal.is_decided() && proposal.unsupported.is_none() {
-        compare_totals(&mut proposal, StatedTotals { abstain: stated_abstain, weight: stated_weight, ballots: stated_ballots });
+        compare_totals(
+            &mut proposal,
+            StatedTotals {
+                abstain: stated_abstain,
+                weight: stated_weight,
+                ballots: stated_ballots,
+            },
+        );
     } else {
         proposal.discrepancies.clear();
     }
@@ -128,16 +180,28 @@ fn finish_proposal(listed: ProposalDraft, answers: Option<&[Answer]>) -> Proposa
 fn find_unweighted(listed: &ProposalDraft, readings: &Readings, draft: &Draft) -> Option<Problems> {
     let is_cast = |entry: &&Entry| matches!(readings[&entry.mark], Reading::Cast(_));
     let entry = listed.entries.iter().filter(|entry| entry.weight.is_none()).find(is_cast)?;
-    let found = format!("none on that of `{}` on `{}`", draft.voters[entry.voter as usize], listed.proposal.id);
+    let found = format!(
+        "none on that of `{}` on `{}`",
+        draft.voters[entry.voter as usize], listed.proposal.id
+    );
     let hint = "fill it in, or import the files separately";
-    Some(crate::invalid(&draft.sources.place(entry.position), "a weight on every ballot or on none", &found, hint))
+    Some(crate::invalid(
+        &draft.sources.place(entry.position),
+        "a weight on every ballot or on none",
+        &found,
+        hint,
+    ))
 }
 
-/// Sorts by opening time, or else by the first ballot. A proposal without any time stays behind the one before it.
+/// Sorts by opening time, or else by the first ballot. A proposal without any time stays behind the
+/// one before it.
 fn in_order(proposals: Vec<Proposal>) -> Vec<Proposal> {
     let mut latest = None;
     let mut timed = Vec::from_iter(proposals.into_iter().map(|proposal| {
-        latest = proposal.opens.or_else(|| proposal.ballots.iter().find_map(|ballot| ballot.time)).or(latest);
+        latest = proposal
+            .opens
+            .or_else(|| proposal.ballots.iter().find_map(|ballot| ballot.time))
+            .or(latest);
         (latest, proposal)
     }));
     timed.sort_by_key(|(time, _)| *time);

@@ -1,4 +1,5 @@
-//! Compares the ballots with every result that the source states: totals, scores, winners and outcomes.
+//! Compares the ballots with every result that the source states: totals, scores, winners and
+//! outcomes.
 
 use super::summary::DifferingResult;
 use crate::amount::Amount;
@@ -22,7 +23,8 @@ pub struct StatedTotals {
     pub ballots: Option<Amount>,
 }
 
-/// Notes a total that its reader has counted, because a record does not keep it, unless the stated one agrees.
+/// Notes a total that its reader has counted, because a record does not keep it, unless the stated
+/// one agrees.
 pub fn compare(proposal: &mut Proposal, total: String, stated: Option<Amount>, found: Amount) {
     if stated.is_some_and(|stated| !agrees(stated, found)) {
         proposal.discrepancies.push(Discrepancy { proposal: String::new(), total, stated, found });
@@ -34,59 +36,88 @@ pub fn agrees(stated: Amount, found: Amount) -> bool {
     adds_up(stated, found, SCORE_STEP)
 }
 
-/// Compares the ballots with each stated total. No readable ballots are no zero turnout, unless a total or a failure says so.
+/// Compares the ballots with each stated total. No readable ballots are no zero turnout, unless a
+/// total or a failure says so.
 pub fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
     let of_answer = |name, stated: Option<Amount>, answer| {
-        stated.filter(|_| !proposal.is_poll).map(|stated| (name, stated, proposal.weight_of(answer)))
+        stated
+            .filter(|_| !proposal.is_poll)
+            .map(|stated| (name, stated, proposal.weight_of(answer)))
     };
     let totals = [
         of_answer("yes", proposal.stated_yes, Answer::Yes),
         of_answer("no", proposal.stated_no, Answer::No),
         of_answer("abstain", stated.abstain, Answer::Abstain),
         stated.weight.map(|stated| ("weight", stated, weight_cast(proposal, stated))),
-        stated.ballots.map(|stated| ("ballots", stated, Amount(proposal.ballots.len() as u128 * Amount::ONE.0))),
+        stated.ballots.map(|stated| {
+            ("ballots", stated, Amount(proposal.ballots.len() as u128 * Amount::ONE.0))
+        }),
     ];
-    let differing = totals.into_iter().flatten().filter(|(_, stated, found)| !adds_up(*stated, *found, 0));
-    let mut differing = Vec::from_iter(differing.map(|(total, stated, found)| (total.to_owned(), Some(stated), found)));
+    let differing =
+        totals.into_iter().flatten().filter(|(_, stated, found)| !adds_up(*stated, *found, 0));
+    let mut differing = Vec::from_iter(
+        differing.map(|(total, stated, found)| (total.to_owned(), Some(stated), found)),
+    );
     if proposal.is_poll {
         differing.extend(
-            compare_scores(proposal).into_iter().map(|(option, stated, found)| (format!("option_{option}"), Some(stated), found)),
+            compare_scores(proposal)
+                .into_iter()
+                .map(|(option, stated, found)| (format!("option_{option}"), Some(stated), found)),
         );
     }
-    differing.extend(proposal.discrepancies.drain(..).map(|known| (known.total, known.stated, known.found)));
+    differing.extend(
+        proposal.discrepancies.drain(..).map(|known| (known.total, known.stated, known.found)),
+    );
     let is_unread = proposal.ballots.iter().all(|ballot| ballot.choice == Choice::Unknown);
-    let may_have_none =
-        proposal.ballots.is_empty() && (proposal.stated_yes.is_some() || proposal.outcome == Some(Outcome::Failed));
+    let may_have_none = proposal.ballots.is_empty()
+        && (proposal.stated_yes.is_some() || proposal.outcome == Some(Outcome::Failed));
     if differing.is_empty() && is_unread && !may_have_none {
         differing.push(("ballots".to_owned(), None, Amount::ZERO));
     }
-    let discrepancy = |(total, stated, found)| Discrepancy { proposal: proposal.id.clone(), total, stated, found };
+    let discrepancy = |(total, stated, found)| Discrepancy {
+        proposal: proposal.id.clone(),
+        total,
+        stated,
+        found,
+    };
     proposal.discrepancies = differing.into_iter().map(discrepancy).collect();
 }
 
-/// Returns the weight of all ballots. Snapshot leaves the invalid ones out of that of a Copeland poll.
+/// Returns the weight of all ballots. Snapshot leaves the invalid ones out of that of a Copeland
+/// poll.
 fn weight_cast(proposal: &Proposal, stated: Amount) -> Amount {
     let all = proposal.ballots.iter().map(Ballot::votes).sum();
     if proposal.poll.method != Some(Method::Copeland) || adds_up(stated, all, 0) {
         return all;
     }
-    proposal.ballots.iter().filter(|ballot| ballot.choice != Choice::Invalid).map(Ballot::votes).sum()
+    proposal
+        .ballots
+        .iter()
+        .filter(|ballot| ballot.choice != Choice::Invalid)
+        .map(Ballot::votes)
+        .sum()
 }
 
-/// Returns whether a sum agrees with a stated total, to a billionth and `slack`: sources add their weights as floats.
+/// Returns whether a sum agrees with a stated total, to a billionth and `slack`: sources add their
+/// weights as floats.
 fn adds_up(stated: Amount, found: Amount, slack: u128) -> bool {
     stated.0.abs_diff(found.0) <= stated.0.max(found.0) / 1_000_000_000 + slack
 }
 
-/// Returns each option whose score is not the stated one, with both. The stated scores of a Copeland poll also show whether it was
-/// counted before Snapshot had a tie-break.
+/// Returns each option whose score is not the stated one, with both. The stated scores of a
+/// Copeland poll also show whether it was counted before Snapshot had a tie-break.
 fn compare_scores(proposal: &mut Proposal) -> Vec<(u32, Amount, Amount)> {
     let method = polls::own_method(proposal);
-    if proposal.stated_scores.iter().all(Option::is_none) || matches!(method, Method::Stv | Method::Meek) {
+    if proposal.stated_scores.iter().all(Option::is_none)
+        || matches!(method, Method::Stv | Method::Meek)
+    {
         return Vec::new();
     }
     let differing = differing_scores(proposal, method);
-    if method == Method::Copeland && !differing.is_empty() && differing_scores(proposal, Method::CopelandWithTies).is_empty() {
+    if method == Method::Copeland
+        && !differing.is_empty()
+        && differing_scores(proposal, Method::CopelandWithTies).is_empty()
+    {
         proposal.poll.method = Some(Method::CopelandWithTies);
         return Vec::new();
     }
@@ -96,11 +127,15 @@ fn compare_scores(proposal: &mut Proposal) -> Vec<(u32, Amount, Amount)> {
 fn differing_scores(proposal: &Proposal, method: Method) -> Vec<(u32, Amount, Amount)> {
     let terms = PollTerms { method: Some(method), ..PollTerms::default() };
     let mut found = vec![Amount::ZERO; proposal.stated_scores.len()];
-    for (option, score) in polls::count(proposal, &terms, &|weight| weight).map_or_else(|_| Vec::new(), |result| result.scores) {
+    for (option, score) in polls::count(proposal, &terms, &|weight| weight)
+        .map_or_else(|_| Vec::new(), |result| result.scores)
+    {
         found.get_mut(option as usize - 1).into_iter().for_each(|found| *found = score);
     }
-    let pairs =
-        (1..).zip(&proposal.stated_scores).zip(found).filter_map(|((option, stated), found)| Some((option, (*stated)?, found)));
+    let pairs = (1..)
+        .zip(&proposal.stated_scores)
+        .zip(found)
+        .filter_map(|((option, stated), found)| Some((option, (*stated)?, found)));
     pairs.filter(|(_, stated, found)| !agrees(*stated, *found)).collect()
 }
 
@@ -110,21 +145,33 @@ fn differing_scores(proposal: &Proposal, method: Method) -> Vec<(u32, Amount, Am
 /// When the rule needs something that the record does not have.
 pub fn compare_results(record: &Record) -> Result<Vec<DifferingResult>, Problems> {
     let (decided, _) = record.decided(false);
-    let states_winners = |proposal: &Proposal| proposal.states_no_winner || !proposal.stated_winners.is_empty();
+    let states_winners =
+        |proposal: &Proposal| proposal.states_no_winner || !proposal.stated_winners.is_empty();
     if decided.iter().all(|proposal| proposal.outcome.is_none() && !states_winners(proposal)) {
         return Ok(Vec::new());
     }
-    let (counter, mut usual_turnout, mut differing) = (Counter::new(&record.rules, record)?, Ratio::HALF, Vec::new());
-    for proposal in decided.into_iter().filter(|proposal| !proposal.is_poll || states_winners(proposal)) {
+    let (counter, mut usual_turnout, mut differing) =
+        (Counter::new(&record.rules, record)?, Ratio::HALF, Vec::new());
+    for proposal in
+        decided.into_iter().filter(|proposal| !proposal.is_poll || states_winners(proposal))
+    {
         let terms = Terms { usual_turnout, ..counter.terms(proposal)? };
         let mut report = |result, stated, found| {
-            differing.push(DifferingResult { proposal: proposal.id.clone(), result, stated, found });
+            differing.push(DifferingResult {
+                proposal: proposal.id.clone(),
+                result,
+                stated,
+                found,
+            });
         };
         if proposal.is_poll {
             let (poll_terms, counted) = counter.count_poll(proposal, &terms)?;
             if !counted.agrees_with(&proposal.stated_winners, &poll_terms) {
-                let stated =
-                    if proposal.states_no_winner { "none".to_owned() } else { proposal.labels(&proposal.stated_winners) };
+                let stated = if proposal.states_no_winner {
+                    "none".to_owned()
+                } else {
+                    proposal.labels(&proposal.stated_winners)
+                };
                 report("winner", stated, proposal.labels(&counted.winners));
             }
             continue;

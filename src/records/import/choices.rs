@@ -44,9 +44,19 @@ pub fn read(
         Mark::Known(Known::Invalid) => Choice::Invalid,
         Mark::Known(Known::Absent) => return Ok(Reading::Absent),
         Mark::Divided(parts) => Choice::Divided(parts.clone()),
-        Mark::Snapshot(mark) => match mark.choice(proposal, answers, mapping).map_err(|(message, hint)| error(message, hint))? {
+        Mark::Snapshot(mark) => match mark
+            .choice(proposal, answers, mapping)
+            .map_err(|(message, hint)| error(message, hint))?
+        {
             Some(choice) => choice,
-            None => return read(&(Mark::Text(mark.text().to_owned()), place.clone()), proposal, answers, mapping),
+            None => {
+                return read(
+                    &(Mark::Text(mark.text().to_owned()), place.clone()),
+                    proposal,
+                    answers,
+                    mapping,
+                );
+            }
         },
         Mark::Text(text) | Mark::Valued(text, _) => {
             return read_text(text, proposal, answers, mapping).ok_or_else(|| {
@@ -59,10 +69,17 @@ pub fn read(
     Ok(Reading::Cast(choice))
 }
 
-pub fn read_text(text: &str, proposal: &mut Proposal, answers: Option<&[Answer]>, mapping: &Mapping) -> Option<Reading> {
+pub fn read_text(
+    text: &str,
+    proposal: &mut Proposal,
+    answers: Option<&[Answer]>,
+    mapping: &Mapping,
+) -> Option<Reading> {
     if mapping.is_stored && text == Choice::Invalid.to_string() {
         return Some(Reading::Cast(Choice::Invalid));
-    } else if let Some(choice) = (mapping.is_stored && proposal.is_poll).then(|| Choice::parse_options(text)).flatten() {
+    } else if let Some(choice) =
+        (mapping.is_stored && proposal.is_poll).then(|| Choice::parse_options(text)).flatten()
+    {
         return Some(Reading::Cast(choice));
     }
     let (words, known) = (&mapping.words, mapping.words.known(text));
@@ -73,7 +90,8 @@ pub fn read_text(text: &str, proposal: &mut Proposal, answers: Option<&[Answer]>
         return Some(Reading::Cast(divided));
     }
     let by_label = || {
-        let text = (!names_several_options(text) || answers.is_some()).then(|| text.to_lowercase())?;
+        let text =
+            (!names_several_options(text) || answers.is_some()).then(|| text.to_lowercase())?;
         proposal.options.iter().position(|label| label.to_lowercase() == text)
     };
     let option = text.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
@@ -83,13 +101,23 @@ pub fn read_text(text: &str, proposal: &mut Proposal, answers: Option<&[Answer]>
     match (option, answers) {
         (Some(at), Some(answers)) => Some(Reading::Cast(Choice::Answer(answers[at]))),
         // Snapshot does not count a number that is no option.
-        (None, Some(_)) if known.is_none() && text.parse::<usize>().is_ok() => Some(Reading::Cast(Choice::Unknown)),
-        (Some(at), None) if proposal.is_poll || known.is_none() || text.parse::<usize>().is_ok() => Some(approved(at)),
+        (None, Some(_)) if known.is_none() && text.parse::<usize>().is_ok() => {
+            Some(Reading::Cast(Choice::Unknown))
+        }
+        (Some(at), None)
+            if proposal.is_poll || known.is_none() || text.parse::<usize>().is_ok() =>
+        {
+            Some(approved(at))
+        }
         _ if proposal.is_poll => options().or_else(|| {
             proposal.options.push(text.to_owned());
             Some(approved(proposal.options.len() - 1))
         }),
-        // Where the user has said what yes and no are, a number without a meaning is a mistake rather than an option.
-        _ => known.or(words.of_other_words()).map(Reading::from).or_else(|| options().filter(|_| !words.names_answers())),
+        // Where the user has said what yes and no are, a number without a meaning is a mistake
+        // rather than an option.
+        _ => known
+            .or(words.of_other_words())
+            .map(Reading::from)
+            .or_else(|| options().filter(|_| !words.names_answers())),
     }
 }

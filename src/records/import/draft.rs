@@ -1,5 +1,5 @@
-//! Collects proposals and ballots from the files, in any order. What a ballot means may depend on its proposal, so that is decided
-//! when all are read.
+//! Collects proposals and ballots from the files, in any order. What a ballot means may depend on
+//! its proposal, so that is decided when all are read.
 
 use super::source::Sources;
 use crate::amount::Amount;
@@ -12,8 +12,8 @@ use folkmoot_model::scenario::Problem;
 use std::collections::{BTreeMap, BTreeSet};
 use unicode_normalization::UnicodeNormalization;
 
-/// A contract's amounts are read with these decimals until all are known. That keeps every digit of a token's smallest units, and six
-/// decimals of amounts that turn out to be votes.
+/// A contract's amounts are read with these decimals until all are known. That keeps every digit of
+/// a token's smallest units, and six decimals of amounts that turn out to be votes.
 pub const PROVISIONAL_DECIMALS: u32 = 12;
 
 /// A choice as a file has it.
@@ -112,7 +112,8 @@ pub struct ProposalDraft {
 pub struct Draft {
     pub proposals: Vec<ProposalDraft>,
     proposal_positions: BTreeMap<String, usize>,
-    /// The id that was asked for last, with its position: the rows of a proposal mostly follow each other.
+    /// The id that was asked for last, with its position: the rows of a proposal mostly follow each
+    /// other.
     last_proposal: Option<(String, usize)>,
     /// What the mapping puts before the ids of the table that is being read.
     pub prefix: String,
@@ -134,7 +135,8 @@ pub struct Draft {
     pub threshold_counts: Option<crate::rule::Counts>,
     /// The rules that the exports state, by kind of decision.
     pub kinds: BTreeMap<String, Keys>,
-    /// Whether the table being read has a contract's amounts, whose decimals the user has not given.
+    /// Whether the table being read has a contract's amounts, whose decimals the user has not
+    /// given.
     pub is_reading_raw_amounts: bool,
     /// Ballots that the source marks as replaced or revoked.
     pub n_superseded: usize,
@@ -150,12 +152,20 @@ pub struct Draft {
 /// Returns a name on one line, and an address or hash in lower case.
 pub fn normalised(name: &str) -> String {
     let is_hexadecimal = name.get(..2).is_some_and(|start| start.eq_ignore_ascii_case("0x"));
-    if is_hexadecimal { name.to_ascii_lowercase() } else { name.split_whitespace().collect::<Vec<_>>().join(" ") }
+    if is_hexadecimal {
+        name.to_ascii_lowercase()
+    } else {
+        name.split_whitespace().collect::<Vec<_>>().join(" ")
+    }
 }
 
 /// Returns what all spellings of a name share, whatever their case and their Unicode form.
 pub fn identity(name: &str) -> String {
-    if name.is_ascii() { name.to_ascii_lowercase() } else { name.nfkc().flat_map(char::to_lowercase).collect() }
+    if name.is_ascii() {
+        name.to_ascii_lowercase()
+    } else {
+        name.nfkc().flat_map(char::to_lowercase).collect()
+    }
 }
 
 impl Draft {
@@ -170,7 +180,8 @@ impl Draft {
         let position = match self.last_proposal.take() {
             Some((last, position)) if last == id => self.last_proposal.insert((last, position)).1,
             other => {
-                let known = self.proposal_positions.get(id).filter(|_| self.prefix.is_empty()).copied();
+                let known =
+                    self.proposal_positions.get(id).filter(|_| self.prefix.is_empty()).copied();
                 let position = known.unwrap_or_else(|| self.find_proposal(id));
                 let mut last = other.map(|(last, _)| last).unwrap_or_default();
                 id.clone_into(&mut last);
@@ -185,7 +196,10 @@ impl Draft {
         let mut id = normalised(id);
         id.insert_str(0, &self.prefix);
         *self.proposal_positions.entry(identity(&id)).or_insert_with(|| {
-            self.proposals.push(ProposalDraft { proposal: Proposal { id, ..Proposal::default() }, ..ProposalDraft::default() });
+            self.proposals.push(ProposalDraft {
+                proposal: Proposal { id, ..Proposal::default() },
+                ..ProposalDraft::default()
+            });
             self.proposals.len() - 1
         })
     }
@@ -196,7 +210,9 @@ impl Draft {
     }
 
     pub fn existing(&mut self, id: &str) -> Option<&mut ProposalDraft> {
-        self.proposal_positions.get(&identity(&normalised(id))).map(|position| &mut self.proposals[*position])
+        self.proposal_positions
+            .get(&identity(&normalised(id)))
+            .map(|position| &mut self.proposals[*position])
     }
 
     /// Returns a proposal like [`Draft::proposal`], and notes that a table of proposals has it.
@@ -212,15 +228,31 @@ impl Draft {
         self.add_from(position, &|| row.place(), cast);
     }
 
-    /// Adds a ballot like [`Draft::add`], when only the place of its row in the current table is at hand.
+    /// Adds a ballot like [`Draft::add`], when only the place of its row in the current table is at
+    /// hand.
     pub fn add_at(&mut self, place: &dyn Fn() -> String, cast: Cast) {
-        let number = place().rsplit(|c: char| !c.is_ascii_digit()).next().and_then(|digits| digits.parse().ok());
+        let number = place()
+            .rsplit(|c: char| !c.is_ascii_digit())
+            .next()
+            .and_then(|digits| digits.parse().ok());
         let position = self.sources.position(number.unwrap_or(0), place);
         self.add_from(position, place, cast);
     }
 
-    fn add_from(&mut self, position: u32, place: &dyn Fn() -> String, Cast { proposal, voter, mark, weight, time }: Cast) {
-        let entry = Entry { voter: self.voter(voter), mark: self.mark(mark, place), weight, time, position, other_cells: 0 };
+    fn add_from(
+        &mut self,
+        position: u32,
+        place: &dyn Fn() -> String,
+        Cast { proposal, voter, mark, weight, time }: Cast,
+    ) {
+        let entry = Entry {
+            voter: self.voter(voter),
+            mark: self.mark(mark, place),
+            weight,
+            time,
+            position,
+            other_cells: 0,
+        };
         self.proposal(proposal).entries.push(entry);
     }
 
@@ -228,7 +260,8 @@ impl Draft {
         self.sources.position(row.number(), &|| row.place())
     }
 
-    /// Returns the position of a voter, who is added if new. Names that differ only in case are the same voter.
+    /// Returns the position of a voter, who is added if new. Names that differ only in case are the
+    /// same voter.
     pub fn voter(&mut self, name: &str) -> u32 {
         let name = normalised(name);
         *self.voter_positions.entry(identity(&name)).or_insert_with(|| {
@@ -259,14 +292,16 @@ impl Draft {
         }
     }
 
-    /// Adds a warning once. Unlike a note, it says that something was not understood, and the summary counts it.
+    /// Adds a warning once. Unlike a note, it says that something was not understood, and the
+    /// summary counts it.
     pub fn warn(&mut self, file: &str, message: &str, hint: &str) {
         if !self.notes.iter().any(|note| note.message == message) {
             self.notes.push(Problem::of_file(file, message).hint(hint).warning());
         }
     }
 
-    /// Returns the decimals in which to read a contract's amounts: the user's, or else provisional ones.
+    /// Returns the decimals in which to read a contract's amounts: the user's, or else provisional
+    /// ones.
     pub fn token_decimals(&mut self, given: Option<u32>) -> u32 {
         self.is_reading_raw_amounts = given.is_none();
         given.unwrap_or(PROVISIONAL_DECIMALS)
@@ -281,7 +316,11 @@ impl Draft {
     pub fn skips_total(&mut self, file: &str, name: &str) -> bool {
         let is_total = Draft::is_total(name);
         if is_total {
-            self.note(file, &format!("skipping `{name}` as a total"), "if it is a member or a proposal, give it another name");
+            self.note(
+                file,
+                &format!("skipping `{name}` as a total"),
+                "if it is a member or a proposal, give it another name",
+            );
         }
         is_total
     }

@@ -27,10 +27,15 @@ pub struct Key(pub Vec<String>);
 
 impl<'de> Deserialize<'de> for Key {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Key, D::Error> {
-        let wrong = |found: &toml::Value| D::Error::custom(format!("expected a heading or a list of headings, found `{found}`"));
-        let heading = |value: &toml::Value| value.as_str().map(str::to_owned).ok_or_else(|| wrong(value));
+        let wrong = |found: &toml::Value| {
+            D::Error::custom(format!("expected a heading or a list of headings, found `{found}`"))
+        };
+        let heading =
+            |value: &toml::Value| value.as_str().map(str::to_owned).ok_or_else(|| wrong(value));
         match toml::Value::deserialize(deserializer)? {
-            toml::Value::Array(values) if !values.is_empty() => values.iter().map(heading).collect::<Result<_, _>>().map(Key),
+            toml::Value::Array(values) if !values.is_empty() => {
+                values.iter().map(heading).collect::<Result<_, _>>().map(Key)
+            }
             value => Ok(Key(vec![heading(&value)?])),
         }
     }
@@ -55,7 +60,10 @@ impl Key {
     }
 
     pub fn headings(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().map(String::as_str).filter(|part| ![FILE, FOLDER, PATH, DAY, OWN].contains(part))
+        self.0
+            .iter()
+            .map(String::as_str)
+            .filter(|part| ![FILE, FOLDER, PATH, DAY, OWN].contains(part))
     }
 
     pub fn has(&self, token: &str) -> bool {
@@ -69,13 +77,15 @@ impl Key {
 
     /// Returns it made whole with the id that would be read without it.
     pub fn around(&self, own: &str) -> Key {
-        let parts = self.0.iter().map(|part| if part == OWN { own.to_owned() } else { part.clone() });
+        let parts =
+            self.0.iter().map(|part| if part == OWN { own.to_owned() } else { part.clone() });
         if self.0.is_empty() { Key::of(own) } else { Key(parts.collect()) }
     }
 
     /// Returns what it puts before the ids of a file that needs no mapping.
     pub fn prefix(&self, file: &str) -> String {
-        let parts = self.0.iter().filter(|_| self.has(OWN)).filter_map(|part| text_of_token(part, file));
+        let parts =
+            self.0.iter().filter(|_| self.has(OWN)).filter_map(|part| text_of_token(part, file));
         parts.filter(|part| !part.is_empty()).flat_map(|part| [part, BETWEEN]).collect()
     }
 }
@@ -105,20 +115,32 @@ impl<'t> IdReader<'t> {
         let part = |part: &String| match part.as_str() {
             DAY => Some(Part::Day),
             OWN => Some(Part::Own),
-            other => text_of_token(other, table.file).map(Part::Text).or_else(|| table.column(other).map(Part::Column)),
+            other => text_of_token(other, table.file)
+                .map(Part::Text)
+                .or_else(|| table.column(other).map(Part::Column)),
         };
         IdReader { parts: key.0.iter().filter_map(part).collect(), role }
     }
 
     pub fn columns(&self) -> impl Iterator<Item = usize> {
-        self.parts.iter().filter_map(|part| if let Part::Column(column) = part { Some(*column) } else { None })
+        self.parts
+            .iter()
+            .filter_map(|part| if let Part::Column(column) = part { Some(*column) } else { None })
     }
 
     /// Reads a row's id. A voter's may have empty cells, such as a middle name, but not only those.
-    pub fn read<'r>(&'r self, row: &'r Row, own: &'r str, time: Option<Moment>) -> Result<Cow<'r, str>, Problems> {
-        let (what, between) = if self.role == Role::Voter { ("a voter", " ") } else { ("a proposal", BETWEEN) };
+    pub fn read<'r>(
+        &'r self,
+        row: &'r Row,
+        own: &'r str,
+        time: Option<Moment>,
+    ) -> Result<Cow<'r, str>, Problems> {
+        let (what, between) =
+            if self.role == Role::Voter { ("a voter", " ") } else { ("a proposal", BETWEEN) };
         let may_be_empty = |column: usize| {
-            self.role == Role::Voter && row.text(column).is_empty() && self.columns().any(|other| !row.text(other).is_empty())
+            self.role == Role::Voter
+                && row.text(column).is_empty()
+                && self.columns().any(|other| !row.text(other).is_empty())
         };
         let mut id = Cow::Borrowed("");
         for part in &self.parts {
@@ -133,7 +155,12 @@ impl<'t> IdReader<'t> {
             id = if id.is_empty() { text } else { format!("{id}{between}{text}").into() };
         }
         if id.is_empty() {
-            return Err(crate::invalid(&row.place(), what, "an empty id", "name a column, or `{file}`, in the mapping"));
+            return Err(crate::invalid(
+                &row.place(),
+                what,
+                "an empty id",
+                "name a column, or `{file}`, in the mapping",
+            ));
         }
         Ok(id)
     }

@@ -35,8 +35,9 @@ pub struct Mapping {
     pub is_stored: bool,
 }
 
-/// With `proposal`, `voter` and `choice` a table is long. Without `choice` it is wide: each row is a `voter` or a `proposal`, and the
-/// other columns hold the choices. What is not named is guessed from the headings.
+/// With `proposal`, `voter` and `choice` a table is long. Without `choice` it is wide: each row is
+/// a `voter` or a `proposal`, and the other columns hold the choices. What is not named is guessed
+/// from the headings.
 #[derive(Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct BallotColumns {
@@ -167,7 +168,9 @@ impl Mapping {
 
     pub fn repeats(&self) -> Option<Repeats> {
         let Some(ballots) = &self.ballots else { return self.is_stored.then_some(Repeats::Last) };
-        ballots.repeats.or((ballots.rank.is_some() || ballots.score.is_some()).then_some(Repeats::Marks))
+        ballots
+            .repeats
+            .or((ballots.rank.is_some() || ballots.score.is_some()).then_some(Repeats::Marks))
     }
 
     pub fn separator(&self) -> Option<&str> {
@@ -175,13 +178,18 @@ impl Mapping {
     }
 
     pub fn has_ranked_lists(&self) -> bool {
-        self.ballots.as_ref().and_then(|ballots| ballots.ranked).unwrap_or(self.separator() == Some(">"))
+        self.ballots
+            .as_ref()
+            .and_then(|ballots| ballots.ranked)
+            .unwrap_or(self.separator() == Some(">"))
     }
 
     pub fn parse(name: &str, text: &str) -> Result<Mapping, Problems> {
         let mut mapping: Mapping = settings::parse(name, text, HINT)?;
         let (document, faults) = (Document::parse(name, text)?, mapping.faults());
-        let problems = Vec::from_iter(faults.into_iter().map(|(path, message, hint)| document.at(&path, message).hint(hint)));
+        let problems = Vec::from_iter(
+            faults.into_iter().map(|(path, message, hint)| document.at(&path, message).hint(hint)),
+        );
         // A cell always agrees with itself.
         if let Some(ballots) = mapping.ballots.as_mut().filter(|ballots| ballots.all_yes) {
             ballots.choice = ballots.voter.headings().next().map(str::to_owned);
@@ -193,18 +201,31 @@ impl Mapping {
     /// Returns what is wrong beyond the types of its keys: the path, a message and a hint.
     fn faults(&self) -> Vec<(String, String, &'static str)> {
         let mut faults = self.rule.iter().flat_map(|rule| rule.faults("rule.")).collect::<Vec<_>>();
-        let mut fault = |path: &str, message: &str, hint| faults.push((path.to_owned(), message.to_owned(), hint));
+        let mut fault = |path: &str, message: &str, hint| {
+            faults.push((path.to_owned(), message.to_owned(), hint))
+        };
         let decimals = [
             ("decimals", self.decimals),
             ("ballots.decimals", self.ballots.as_ref().and_then(|table| table.decimals)),
             ("proposals.decimals", self.proposals.as_ref().and_then(|table| table.decimals)),
             ("holders.decimals", self.holders.as_ref().and_then(|table| table.decimals)),
         ];
-        for (path, found) in decimals.into_iter().filter_map(|(path, found)| Some((path, found.filter(|n| *n > MAX_DECIMALS)?))) {
-            fault(path, &format!("expected at most {MAX_DECIMALS} decimals, found {found}"), "most tokens have 18");
+        for (path, found) in decimals
+            .into_iter()
+            .filter_map(|(path, found)| Some((path, found.filter(|n| *n > MAX_DECIMALS)?)))
+        {
+            fault(
+                path,
+                &format!("expected at most {MAX_DECIMALS} decimals, found {found}"),
+                "most tokens have 18",
+            );
         }
         if let Some(found) = self.decimal_mark.filter(|mark| !".,".contains(*mark)) {
-            fault("decimal_mark", &format!("expected `.` or `,`, found `{found}`"), "give the mark before the decimals");
+            fault(
+                "decimal_mark",
+                &format!("expected `.` or `,`, found `{found}`"),
+                "give the mark before the decimals",
+            );
         }
         if let Some(ballots) = &self.ballots {
             ballots.find_faults(&mut fault);
@@ -214,22 +235,38 @@ impl Mapping {
                 fault("proposals.seats", "expected seats from 1, found 0", "leave it out for one")
             }
             Some((
-                Some(Setting::Value(Method::Greedy | Method::GreedyNoSkip | Method::EqualShares | Method::EqualSharesAdd1)),
+                Some(Setting::Value(
+                    Method::Greedy
+                    | Method::GreedyNoSkip
+                    | Method::EqualShares
+                    | Method::EqualSharesAdd1,
+                )),
                 _,
             )) => {
                 let hint = "a table has no costs: import a participatory budget as a Pabulib file";
-                fault("proposals.method", "expected a method without a budget, found one that needs it", hint);
+                fault(
+                    "proposals.method",
+                    "expected a method without a budget, found one that needs it",
+                    hint,
+                );
             }
             _ => {}
         }
         let ChoiceWords { yes, no, abstain, absent, not_a_member } = &self.words;
         let OutcomeWords { passed, failed, open, cancelled, unknown } = &self.outcomes;
-        for (path, lists) in
-            [("words", [yes, no, abstain, absent, not_a_member]), ("outcomes", [passed, failed, open, cancelled, unknown])]
-        {
+        for (path, lists) in [
+            ("words", [yes, no, abstain, absent, not_a_member]),
+            ("outcomes", [passed, failed, open, cancelled, unknown]),
+        ] {
             let mut words = lists.iter().flat_map(|list| &list.0);
-            if let Some(word) = words.find(|word| lists.iter().filter(|list| list.contains(word)).count() > 1) {
-                fault(path, &format!("expected one meaning for each word, found two for `{word}`"), "remove it from one list");
+            if let Some(word) =
+                words.find(|word| lists.iter().filter(|list| list.contains(word)).count() > 1)
+            {
+                fault(
+                    path,
+                    &format!("expected one meaning for each word, found two for `{word}`"),
+                    "remove it from one list",
+                );
             }
         }
         faults
@@ -238,26 +275,53 @@ impl Mapping {
 
 impl BallotColumns {
     fn find_faults(&self, fault: &mut dyn FnMut(&str, &str, &'static str)) {
-        let is_wide = self.choice.is_none() && (self.voter.is_whole() || self.anonymous.is_all()) != self.proposal.is_whole();
-        if let Some(found) = self.columns.as_ref().filter(|pattern| !is_wide || pattern.matches(OWN).count() != 1) {
+        let is_wide = self.choice.is_none()
+            && (self.voter.is_whole() || self.anonymous.is_all()) != self.proposal.is_whole();
+        if let Some(found) =
+            self.columns.as_ref().filter(|pattern| !is_wide || pattern.matches(OWN).count() != 1)
+        {
             let hint = "`{}` stands for the name and `*` for any text, as in `\"Motion {}\"`; a wide table has no `choice`";
-            fault("ballots.columns", &format!("expected a wide table's pattern with one `{{}}`, found `{found}`"), hint);
+            fault(
+                "ballots.columns",
+                &format!("expected a wide table's pattern with one `{{}}`, found `{found}`"),
+                hint,
+            );
         }
-        if self.all_yes && (self.choice.is_some() || self.agrees_with.is_some() || self.voter.headings().next().is_none()) {
+        if self.all_yes
+            && (self.choice.is_some()
+                || self.agrees_with.is_some()
+                || self.voter.headings().next().is_none())
+        {
             let hint = "it is for a table without choices, whose voters are named";
-            fault("ballots.all_yes", "expected `voter` and no `choice` beside `all_yes`, found other keys", hint);
+            fault(
+                "ballots.all_yes",
+                "expected `voter` and no `choice` beside `all_yes`, found other keys",
+                hint,
+            );
         }
         let has_values = self.rank.is_some() || self.score.is_some();
         if self.rank.is_some() && self.score.is_some() {
             fault("ballots.score", "expected `rank` or `score`, found both", "remove one");
         } else if has_values && self.repeats.is_some_and(|repeats| repeats != Repeats::Marks) {
-            fault("ballots.repeats", "expected `marks` beside `rank` or `score`, found another word", "remove `repeats`");
+            fault(
+                "ballots.repeats",
+                "expected `marks` beside `rank` or `score`, found another word",
+                "remove `repeats`",
+            );
         } else if self.anonymous.is_all() && (has_values || self.repeats == Some(Repeats::Marks)) {
             let hint = "name the column that numbers the ballots as `voter`";
-            fault("ballots.anonymous", "expected something that joins the marks of a ballot, found anonymous rows", hint);
+            fault(
+                "ballots.anonymous",
+                "expected something that joins the marks of a ballot, found anonymous rows",
+                hint,
+            );
         }
         if self.ranked.is_some() && self.separator.is_none() {
-            fault("ballots.ranked", "expected a `separator` beside `ranked`, found none", "add `separator = \",\"`");
+            fault(
+                "ballots.ranked",
+                "expected a `separator` beside `ranked`, found none",
+                "add `separator = \",\"`",
+            );
         }
     }
 }

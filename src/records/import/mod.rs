@@ -41,7 +41,8 @@ use spreadsheet::{listed, mapped_headings};
 use std::path::{Path, PathBuf};
 
 /// The extensions of the files that are read from a folder.
-const EXTENSIONS: [&str; 12] = ["csv", "tsv", "json", "jsonl", "ndjson", "xlsx", "xlsm", "xlsb", "xls", "ods", "blt", "pb"];
+const EXTENSIONS: [&str; 12] =
+    ["csv", "tsv", "json", "jsonl", "ndjson", "xlsx", "xlsm", "xlsb", "xls", "ods", "blt", "pb"];
 
 /// Levels of a folder that are searched; links may lead in a circle.
 const MAX_FOLDER_DEPTH: usize = 4;
@@ -60,21 +61,28 @@ pub struct Imported {
 /// Reads files and folders of exports, with the mapping in a TOML file if they need one.
 ///
 /// # Errors
-/// When a file is missing, cut off or of no known format, when a cell cannot be read, and when there are no ballots. A file of no known
-/// format that is only found in a folder is skipped with a note.
+/// When a file is missing, cut off or of no known format, when a cell cannot be read, and when
+/// there are no ballots. A file of no known format that is only found in a folder is skipped with a
+/// note.
 pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Problems> {
     if let ([folder], None) = (paths, mapping)
         && is_stored(folder)
     {
         return read_record(folder).map(with_checks);
     }
-    let load =
-        |path: &Path| Mapping::parse(&path.display().to_string(), &settings::read_text(path, "check the path of the mapping")?);
+    let load = |path: &Path| {
+        Mapping::parse(
+            &path.display().to_string(),
+            &settings::read_text(path, "check the path of the mapping")?,
+        )
+    };
     let mapping = mapping.map(load).transpose()?.unwrap_or_default();
     let (mut draft, mut n_files, mut skipped) = (Draft::default(), 0, Vec::new());
     for path in paths {
         for file in if path.is_dir() { files_in(path, 0)? } else { vec![path.clone()] } {
-            let bytes = Limit::RECORD.read(&file).map_err(|error| settings::cannot_read(&file, &error, "check the path"))?;
+            let bytes = Limit::RECORD
+                .read(&file)
+                .map_err(|error| settings::cannot_read(&file, &error, "check the path"))?;
             match read_file(&file.display().to_string(), bytes, &mapping, &mut draft)? {
                 None => n_files += 1,
                 Some(foreign) if path.is_dir() => skipped.push(foreign),
@@ -82,8 +90,14 @@ pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Pro
             }
         }
     }
-    finish(paths.first().map_or_else(String::new, |path| path.display().to_string()), draft, &mapping, n_files, skipped)
-        .map(with_checks)
+    finish(
+        paths.first().map_or_else(String::new, |path| path.display().to_string()),
+        draft,
+        &mapping,
+        n_files,
+        skipped,
+    )
+    .map(with_checks)
 }
 
 /// Reads a folder that holds a record, and warns of exports that lie beside it.
@@ -93,20 +107,27 @@ fn read_record(folder: &Path) -> Result<Imported, Problems> {
     let others = files_in(folder, 0)?.into_iter().filter(|path| !is_own(path));
     let others = Vec::from_iter(others.map(|path| path.display().to_string()));
     if !others.is_empty() {
-        let message = format!("reading the record in this folder, and skipping {}", listed(&others));
-        let hint = "to import exports that lie beside a record, name their files on the command line";
+        let message =
+            format!("reading the record in this folder, and skipping {}", listed(&others));
+        let hint =
+            "to import exports that lie beside a record, name their files on the command line";
         imported.notes.push(Problem::of_file(&imported.record.name, message).hint(hint).warning());
     }
     Ok(imported)
 }
 
-/// Compares the stated outcomes and winners with the count, and warns of all that differs or is left out.
+/// Compares the stated outcomes and winners with the count, and warns of all that differs or is
+/// left out.
 fn with_checks(mut imported: Imported) -> Imported {
     let Imported { record, summary, notes } = &mut imported;
     match checks::compare_results(record) {
         Ok(differing) => summary.differing_results = differing,
         Err(Problems(problems)) => notes.extend(problems.into_iter().map(|problem| {
-            Problem { message: format!("cannot check the stated outcomes: {}", problem.message), ..problem }.warning()
+            Problem {
+                message: format!("cannot check the stated outcomes: {}", problem.message),
+                ..problem
+            }
+            .warning()
         })),
     }
     notes.extend(summary.warnings_about(record));
@@ -114,7 +135,8 @@ fn with_checks(mut imported: Imported) -> Imported {
     imported
 }
 
-/// Reads exports that are in memory, each with its file name. One whose name ends in `.toml` is the mapping.
+/// Reads exports that are in memory, each with its file name. One whose name ends in `.toml` is the
+/// mapping.
 ///
 /// # Errors
 /// As [`import`].
@@ -122,14 +144,23 @@ pub fn import_contents(files: Vec<(String, Vec<u8>)>) -> Result<Imported, Proble
     let (mut mappings, exports): (Vec<_>, Vec<_>) =
         files.into_iter().partition(|(name, _)| name.to_lowercase().ends_with(".toml"));
     if let [_, (second, _), ..] = &mappings[..] {
-        return Err(invalid(second, "one mapping", "a second one", "leave out one of the TOML files"));
+        return Err(invalid(
+            second,
+            "one mapping",
+            "a second one",
+            "leave out one of the TOML files",
+        ));
     }
     let parse = |(name, bytes): (String, Vec<u8>)| {
-        let (text, _) = decode(bytes).map_err(|found| invalid(&name, "a mapping", &found, "save it as UTF-8 text"))?;
+        let (text, _) = decode(bytes)
+            .map_err(|found| invalid(&name, "a mapping", &found, "save it as UTF-8 text"))?;
         Mapping::parse(&name, &text)
     };
-    let (mapping, mut draft, n_files) =
-        (mappings.pop().map(parse).transpose()?.unwrap_or_default(), Draft::default(), exports.len());
+    let (mapping, mut draft, n_files) = (
+        mappings.pop().map(parse).transpose()?.unwrap_or_default(),
+        Draft::default(),
+        exports.len(),
+    );
     for (name, bytes) in exports {
         read_file(&name, bytes, &mapping, &mut draft)?.map_or(Ok(()), Err)?;
     }
@@ -147,76 +178,144 @@ fn finish(
     let mut summary = ImportSummary { files, ..ImportSummary::default() };
     formats::finish_ledger(&mut draft, mapping, &mut summary)?;
     if draft.proposals.iter().all(|listed| listed.entries.is_empty()) {
-        let named = Vec::from_iter(mapping.ballots.iter().flat_map(mapping::BallotColumns::headings));
+        let named =
+            Vec::from_iter(mapping.ballots.iter().flat_map(mapping::BallotColumns::headings));
         let hint = match named[..] {
-            [] => "import the files of votes too; `folkmoot help import` lists the formats".to_owned(),
-            _ => format!("import the files of votes too, or correct `[ballots]`, which asks for `{}`", named.join("`, `")),
+            [] => {
+                "import the files of votes too; `folkmoot help import` lists the formats".to_owned()
+            }
+            _ => format!(
+                "import the files of votes too, or correct `[ballots]`, which asks for `{}`",
+                named.join("`, `")
+            ),
         };
         let none = invalid(&name, "ballots", "none", &hint);
-        return Err(if skipped.is_empty() { none } else { Problems(skipped.into_iter().take(3).collect()) });
+        return Err(if skipped.is_empty() {
+            none
+        } else {
+            Problems(skipped.into_iter().take(3).collect())
+        });
     }
     check_tables_found(&name, mapping, &draft, &mut skipped)?;
     refuse_error_values(&name, &draft)?;
     formats::settle(&name, mapping, &mut draft);
     let proposals = assemble::assemble(&mut draft, mapping, &mut summary)?;
-    let mut general = proposals.iter().filter(|it| draft.kinds.get(&it.kind).is_none_or(|keys| keys.threshold.is_none()));
+    let mut general = proposals
+        .iter()
+        .filter(|it| draft.kinds.get(&it.kind).is_none_or(|keys| keys.threshold.is_none()));
     let has_thresholds = general.any(|proposal| proposal.quorum.is_some_and(|quorum| quorum.0 > 0));
-    let assumed = || Rules::assumed(has_thresholds.then(|| draft.threshold_counts.unwrap_or(Counts::Participation)));
-    let rules = mapping.rule.clone().map_or_else(assumed, |keys| Rules::new("the mapping", keys)).with_kinds(draft.kinds);
-    let record = Record { name, proposals, voters: draft.voters, holders: draft.holders.into_iter().collect(), rules };
-    (summary.formats, summary.is_rule_assumed) = (draft.formats.into_iter().collect(), mapping.rule.is_none());
+    let assumed = || {
+        Rules::assumed(
+            has_thresholds.then(|| draft.threshold_counts.unwrap_or(Counts::Participation)),
+        )
+    };
+    let rules = mapping
+        .rule
+        .clone()
+        .map_or_else(assumed, |keys| Rules::new("the mapping", keys))
+        .with_kinds(draft.kinds);
+    let record = Record {
+        name,
+        proposals,
+        voters: draft.voters,
+        holders: draft.holders.into_iter().collect(),
+        rules,
+    };
+    (summary.formats, summary.is_rule_assumed) =
+        (draft.formats.into_iter().collect(), mapping.rule.is_none());
     record.check(&record.rules)?;
     crate::polls::check_rules(&record.rules, &record.proposals)?;
     summary.replaced += draft.n_superseded;
     summary.describe(&record);
     if let Some(first) = skipped.first() {
-        let others = if skipped.len() > 1 { format!(", and {} more", skipped.len() - 1) } else { String::new() };
+        let others = if skipped.len() > 1 {
+            format!(", and {} more", skipped.len() - 1)
+        } else {
+            String::new()
+        };
         let message = format!("skipping a file without ballots or proposals{others}");
-        draft.notes.push(Problem::of_file(&first.file, message).hint("name it on the command line to see why").warning());
+        draft.notes.push(
+            Problem::of_file(&first.file, message)
+                .hint("name it on the command line to see why")
+                .warning(),
+        );
     }
     Ok(Imported { record, summary, notes: draft.notes })
 }
 
-/// Refuses an import in which the mapping's table of proposals or holders is missing, or has none of the ballots' proposals.
-fn check_tables_found(name: &str, mapping: &Mapping, draft: &Draft, skipped: &mut Vec<Problem>) -> Result<(), Problems> {
+/// Refuses an import in which the mapping's table of proposals or holders is missing, or has none
+/// of the ballots' proposals.
+fn check_tables_found(
+    name: &str,
+    mapping: &Mapping,
+    draft: &Draft,
+    skipped: &mut Vec<Problem>,
+) -> Result<(), Problems> {
     let listed = || draft.proposals.iter().filter(|proposal| proposal.is_listed);
     let lacks_proposals = mapping.proposals.is_some() && listed().next().is_none();
     if lacks_proposals || mapping.holders.is_some() && draft.holders.is_empty() {
-        let expected = format!("a file with the columns of `[{}]`", if lacks_proposals { "proposals" } else { "holders" });
-        let Problems(missing) = invalid(name, &expected, "none", "add the file, or remove that table from the mapping");
+        let expected = format!(
+            "a file with the columns of `[{}]`",
+            if lacks_proposals { "proposals" } else { "holders" }
+        );
+        let Problems(missing) =
+            invalid(name, &expected, "none", "add the file, or remove that table from the mapping");
         return Err(Problems(missing.into_iter().chain(skipped.drain(..).take(3)).collect()));
     }
     match (listed().next(), draft.proposals.iter().find(|proposal| !proposal.entries.is_empty())) {
-        (Some(known), Some(voted)) if mapping.proposals.is_some() && listed().all(|proposal| proposal.entries.is_empty()) => {
-            let (expected, found) = (format!("ballots on proposals such as `{}`", known.proposal.id), &voted.proposal.id);
-            let hint = "`proposal` must name columns with the same ids in `[ballots]` and `[proposals]`";
+        (Some(known), Some(voted))
+            if mapping.proposals.is_some()
+                && listed().all(|proposal| proposal.entries.is_empty()) =>
+        {
+            let (expected, found) = (
+                format!("ballots on proposals such as `{}`", known.proposal.id),
+                &voted.proposal.id,
+            );
+            let hint =
+                "`proposal` must name columns with the same ids in `[ballots]` and `[proposals]`";
             Err(invalid(name, &expected, &format!("only ids such as `{found}`"), hint))
         }
         _ => Ok(()),
     }
 }
 
-/// Refuses a voter or a proposal that is the error value of a spreadsheet: rows that have lost their names would count as one.
+/// Refuses a voter or a proposal that is the error value of a spreadsheet: rows that have lost
+/// their names would count as one.
 fn refuse_error_values(name: &str, draft: &Draft) -> Result<(), Problems> {
-    const ERROR_VALUES: [&str; 7] = ["#REF!", "#N/A", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#SPILL!"];
-    let mut names = draft.voters.iter().chain(draft.proposals.iter().map(|listed| &listed.proposal.id));
-    let Some(value) = names.find(|name| ERROR_VALUES.contains(&name.as_str())) else { return Ok(()) };
+    const ERROR_VALUES: [&str; 7] =
+        ["#REF!", "#N/A", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#SPILL!"];
+    let mut names =
+        draft.voters.iter().chain(draft.proposals.iter().map(|listed| &listed.proposal.id));
+    let Some(value) = names.find(|name| ERROR_VALUES.contains(&name.as_str())) else {
+        return Ok(());
+    };
     let hint = "search the sheet for it, and repair the formula";
-    Err(invalid(name, "the name of a voter or a proposal", &format!("the error value `{value}`"), hint))
+    Err(invalid(
+        name,
+        "the name of a voter or a proposal",
+        &format!("the error value `{value}`"),
+        hint,
+    ))
 }
 
-/// Lists the tables in a folder and below it, with numbers in their names in order. Hidden files and other records are left out.
+/// Lists the tables in a folder and below it, with numbers in their names in order. Hidden files
+/// and other records are left out.
 fn files_in(folder: &Path, depth: usize) -> Result<Vec<PathBuf>, Problems> {
-    let entries = std::fs::read_dir(folder).map_err(|error| settings::cannot_read(folder, &error, "check the path"))?;
-    let is_visible = |entry: &std::fs::DirEntry| !entry.file_name().to_string_lossy().starts_with(['.', '~']);
-    let mut paths: Vec<PathBuf> = entries.flatten().filter(is_visible).map(|entry| entry.path()).collect();
+    let entries = std::fs::read_dir(folder)
+        .map_err(|error| settings::cannot_read(folder, &error, "check the path"))?;
+    let is_visible =
+        |entry: &std::fs::DirEntry| !entry.file_name().to_string_lossy().starts_with(['.', '~']);
+    let mut paths: Vec<PathBuf> =
+        entries.flatten().filter(is_visible).map(|entry| entry.path()).collect();
     paths.sort_by_key(|path| (path.as_os_str().len(), path.clone()));
     let mut files = Vec::new();
     for path in paths {
         if path.is_dir() && depth < MAX_FOLDER_DEPTH && !Record::is_in(&path) {
             files.extend(files_in(&path, depth + 1)?);
         } else if path.is_file()
-            && path.extension().is_some_and(|found| EXTENSIONS.iter().any(|known| found.eq_ignore_ascii_case(known)))
+            && path.extension().is_some_and(|found| {
+                EXTENSIONS.iter().any(|known| found.eq_ignore_ascii_case(known))
+            })
         {
             files.push(path);
         }
@@ -225,14 +324,24 @@ fn files_in(folder: &Path, depth: usize) -> Result<Vec<PathBuf>, Problems> {
 }
 
 /// Adds a file to the draft. Returns why it is of no use, if it is readable but foreign.
-fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -> Result<Option<Problem>, Problems> {
+fn read_file(
+    file: &str,
+    bytes: Vec<u8>,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<Option<Problem>, Problems> {
     draft.sources.begin(file);
     draft.size.add_file(&bytes);
     let Some(bytes) = formats::read_text(file, bytes, draft)? else { return Ok(None) };
     let mapped = mapped_headings(mapping).concat();
-    let score = |cell: &str| match mapped.iter().any(|heading| heading.to_lowercase() == cell.to_lowercase()) {
+    let score = |cell: &str| match mapped
+        .iter()
+        .any(|heading| heading.to_lowercase() == cell.to_lowercase())
+    {
         true => 10,
-        false => usize::from(cell.len() < 20 && formats::HEADINGS.contains(&plain_name(cell).as_str())),
+        false => {
+            usize::from(cell.len() < 20 && formats::HEADINGS.contains(&plain_name(cell).as_str()))
+        }
     };
     let decimal_mark = if mapping.is_stored { decimal_mark(&bytes) } else { mapping.decimal_mark };
     let notation = Notation { decimal_mark, time_format: mapping.time_format.as_deref() };
@@ -247,10 +356,18 @@ fn read_file(file: &str, bytes: Vec<u8>, mapping: &Mapping, draft: &mut Draft) -
     read_tables(file, &tables, mapping, draft)
 }
 
-/// Adds the tables of a file or sheet to the draft. Returns why they are of no use, if none is known.
-fn read_tables(file: &str, tables: &[Table], mapping: &Mapping, draft: &mut Draft) -> Result<Option<Problem>, Problems> {
+/// Adds the tables of a file or sheet to the draft. Returns why they are of no use, if none is
+/// known.
+fn read_tables(
+    file: &str,
+    tables: &[Table],
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<Option<Problem>, Problems> {
     draft.sources.begin(file);
-    let is_poll = read_export(file, mapping, draft, &|draft| formats::read_loomio_poll(tables, mapping, draft))?;
+    let is_poll = read_export(file, mapping, draft, &|draft| {
+        formats::read_loomio_poll(tables, mapping, draft)
+    })?;
     let mut is_known = is_poll;
     for table in tables.iter().filter(|_| !is_poll) {
         is_known |= read_table(table, mapping, draft)?;
@@ -263,10 +380,12 @@ fn read_tables(file: &str, tables: &[Table], mapping: &Mapping, draft: &mut Draf
     }
     tables.iter().for_each(|table| table.move_notes(&mut draft.notes));
     let widest = tables.iter().max_by_key(|table| table.columns.len());
-    Ok((!is_known && !widest.is_some_and(Table::is_empty_list)).then(|| foreign(file, widest, mapping)))
+    Ok((!is_known && !widest.is_some_and(Table::is_empty_list))
+        .then(|| foreign(file, widest, mapping)))
 }
 
-/// Reads a table as the mapping says, or else as its headings show, and returns whether either does.
+/// Reads a table as the mapping says, or else as its headings show, and returns whether either
+/// does.
 fn read_table(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
     draft.sources.begin(table.file);
     Ok(spreadsheet::read_mapped(table, mapping, draft)?
@@ -274,7 +393,8 @@ fn read_table(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<boo
         || spreadsheet::read_guessed(table, mapping, draft)?)
 }
 
-/// Reads an export of a known format, unless the mapping names other columns. It may still put the file or folder before the ids.
+/// Reads an export of a known format, unless the mapping names other columns. It may still put the
+/// file or folder before the ids.
 fn read_export(
     file: &str,
     mapping: &Mapping,
@@ -284,16 +404,23 @@ fn read_export(
     if mapping.names_ballot_columns() {
         return Ok(false);
     }
-    draft.set_prefix(mapping.ballots.as_ref().map(|ballots| ballots.proposal.prefix(file)).unwrap_or_default());
+    draft.set_prefix(
+        mapping.ballots.as_ref().map(|ballots| ballots.proposal.prefix(file)).unwrap_or_default(),
+    );
     let is_read = read(draft);
     draft.set_prefix(String::new());
     is_read
 }
 
-/// Explains why a file was not read: the column of the mapping that it lacks, or the columns that it has instead of known ones.
+/// Explains why a file was not read: the column of the mapping that it lacks, or the columns that
+/// it has instead of known ones.
 fn foreign(file: &str, table: Option<&Table>, mapping: &Mapping) -> Problem {
     let columns = Vec::from_iter(table.iter().flat_map(|table| &table.columns).map(String::as_str));
-    let found = if columns.is_empty() { "no table".to_owned() } else { format!("the columns {}", listed(&columns)) };
+    let found = if columns.is_empty() {
+        "no table".to_owned()
+    } else {
+        format!("the columns {}", listed(&columns))
+    };
     let is_missing = |heading: &&str| table.is_none_or(|table| table.column(heading).is_none());
     let closest = mapped_headings(mapping)
         .into_iter()

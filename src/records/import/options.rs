@@ -1,5 +1,5 @@
-//! Reads the cells of a home-made poll as options: by number or label, singly or in lists. A cell that may be a list is never taken for
-//! a new option in silence.
+//! Reads the cells of a home-made poll as options: by number or label, singly or in lists. A cell
+//! that may be a list is never taken for a new option in silence.
 
 use super::draft::identity;
 use super::mapping::Mapping;
@@ -47,7 +47,9 @@ fn split<'t>(text: &'t str, separator: &'t str) -> impl Iterator<Item = &'t str>
 /// Returns the items of a cell by the mapping's separator.
 pub fn items(text: &str, mapping: &Mapping) -> Vec<String> {
     match mapping.separator().filter(|separator| !separator.is_empty()) {
-        Some(_) if text == "[]" || text.starts_with('[') && !parse_list(text).is_empty() => parse_list(text),
+        Some(_) if text == "[]" || text.starts_with('[') && !parse_list(text).is_empty() => {
+            parse_list(text)
+        }
         Some(separator) => split(text, separator).map(str::to_owned).collect(),
         None => vec![text.to_owned()],
     }
@@ -65,7 +67,8 @@ fn numbered_items(text: &str) -> Option<Vec<String>> {
         }
     }
     items.push(rest.join(" "));
-    let items = Vec::from_iter(items.iter().map(|item| item.trim_end_matches([',', ';']).to_owned()));
+    let items =
+        Vec::from_iter(items.iter().map(|item| item.trim_end_matches([',', ';']).to_owned()));
     items.iter().all(|item| !item.is_empty()).then_some(items)
 }
 
@@ -91,19 +94,26 @@ pub struct Options<'m> {
 impl<'m> Options<'m> {
     /// Decides from all the different cells of a poll what their numbers mean.
     pub fn new(labels: Vec<String>, cells: &[&str], mapping: &'m Mapping) -> Options<'m> {
-        let by_label = BTreeMap::from_iter(labels.iter().enumerate().rev().map(|(at, label)| (identity(label), at as u32 + 1)));
+        let by_label = BTreeMap::from_iter(
+            labels.iter().enumerate().rev().map(|(at, label)| (identity(label), at as u32 + 1)),
+        );
         let all = Vec::from_iter(cells.iter().flat_map(|cell| items(cell, mapping)));
-        let is_within = |item: &String, most: usize| number(item).is_some_and(|number| (1..=most).contains(&number));
+        let is_within = |item: &String, most: usize| {
+            number(item).is_some_and(|number| (1..=most).contains(&number))
+        };
         let is_numbered = if labels.is_empty() {
-            let is_clock = |item: &String| item.len() > 3 && chrono::NaiveTime::parse_from_str(item, "%H:%M").is_ok();
+            let is_clock = |item: &String| {
+                item.len() > 3 && chrono::NaiveTime::parse_from_str(item, "%H:%M").is_ok()
+            };
             let has_formula = all.iter().any(|item| names_several_options(item) && !is_clock(item));
             has_formula || all.iter().all(|item| is_within(item, MAX_OPTIONS))
         } else {
             let numbers = || all.iter().filter(|item| number(item).is_some());
-            numbers().all(|item| is_within(item, labels.len())) || numbers().any(|item| !by_label.contains_key(item))
+            numbers().all(|item| is_within(item, labels.len()))
+                || numbers().any(|item| !by_label.contains_key(item))
         };
-        let has_numbered_lists =
-            mapping.separator().is_none() && cells.iter().filter_map(|cell| numbered_items(cell)).any(|items| items.len() > 1);
+        let has_numbered_lists = mapping.separator().is_none()
+            && cells.iter().filter_map(|cell| numbered_items(cell)).any(|items| items.len() > 1);
         let cells = BTreeSet::from_iter(cells.iter().map(|cell| identity(cell)));
         let mut n_cells = BTreeMap::new();
         for item in cells.iter().flat_map(|cell| split(cell, ",")) {
@@ -125,15 +135,25 @@ impl<'m> Options<'m> {
 
     pub fn read(&mut self, text: &str) -> Result<Choice, Fault> {
         let is_label = self.is_declared && self.by_label.contains_key(&identity(text));
-        let ranking = (self.has_numbered_lists && !is_label).then(|| numbered_items(text)).flatten();
+        let ranking =
+            (self.has_numbered_lists && !is_label).then(|| numbered_items(text)).flatten();
         let is_ranked = ranking.is_some() || self.mapping.has_ranked_lists();
-        let items = if is_label { vec![text.to_owned()] } else { ranking.unwrap_or_else(|| items(text, self.mapping)) };
+        let items = if is_label {
+            vec![text.to_owned()]
+        } else {
+            ranking.unwrap_or_else(|| items(text, self.mapping))
+        };
         let choice = match (&items[..], Choice::parse_options(text)) {
             ([], _) => Choice::Invalid,
-            ([_], Some(formula)) if self.is_numbered && !is_label && names_several_options(text) => formula,
+            ([_], Some(formula))
+                if self.is_numbered && !is_label && names_several_options(text) =>
+            {
+                formula
+            }
             ([item], _) => Choice::Approved(vec![self.option(item)?]),
             (several, _) => {
-                let options = several.iter().map(|item| self.option(item)).collect::<Result<_, _>>()?;
+                let options =
+                    several.iter().map(|item| self.option(item)).collect::<Result<_, _>>()?;
                 if is_ranked { Choice::Ranked(options) } else { Choice::Approved(options) }
             }
         };
@@ -141,28 +161,44 @@ impl<'m> Options<'m> {
         Ok(choice)
     }
 
-    /// Returns the option that a number or label names. Unless they are declared, a new label is a new option.
+    /// Returns the option that a number or label names. Unless they are declared, a new label is a
+    /// new option.
     pub fn option(&mut self, text: &str) -> Result<u32, Fault> {
         let most = if self.is_declared { self.labels.len() } else { MAX_OPTIONS };
-        let position = number(text).filter(|number| self.is_numbered && (1..=most).contains(number));
-        if let Some(option) = position.map(|number| number as u32).or_else(|| self.by_label.get(&identity(text)).copied()) {
+        let position =
+            number(text).filter(|number| self.is_numbered && (1..=most).contains(number));
+        if let Some(option) = position
+            .map(|number| number as u32)
+            .or_else(|| self.by_label.get(&identity(text)).copied())
+        {
             return Ok(option);
         } else if let Some(separator) = self.separator_in(text) {
             return fault("one option", list_hint(separator));
         }
         let is_abstention = self.mapping.words.known(text) == Some(Meaning::Cast(Answer::Abstain));
         if self.is_declared && !is_abstention {
-            return fault(format!("one of the {most} options"), "correct it, or add it to the proposal's options");
+            return fault(
+                format!("one of the {most} options"),
+                "correct it, or add it to the proposal's options",
+            );
         } else if self.is_numbered && !self.is_declared {
             let hint = "correct it, or give the poll's labels in a column `options` of the table of proposals";
             return fault("a number like the other ballots", hint);
         } else if self.labels.len() >= MAX_OPTIONS {
-            return fault(format!("at most {MAX_OPTIONS} options"), "check that the column holds choices, and not comments");
+            return fault(
+                format!("at most {MAX_OPTIONS} options"),
+                "check that the column holds choices, and not comments",
+            );
         }
         if self.doubtful.is_none() && self.mapping.separator().is_none() {
-            let has_single =
-                |separator: &&str| split(text, separator).any(|item| item != text && self.singles.contains(&identity(item)));
-            let separator = text.contains(',').then_some(",").or_else(|| ["/", " and ", "&"].into_iter().find(has_single));
+            let has_single = |separator: &&str| {
+                split(text, separator)
+                    .any(|item| item != text && self.singles.contains(&identity(item)))
+            };
+            let separator = text
+                .contains(',')
+                .then_some(",")
+                .or_else(|| ["/", " and ", "&"].into_iter().find(has_single));
             self.doubtful = separator.map(|separator| (text.to_owned(), separator));
         }
         self.labels.push(text.to_owned());
@@ -170,7 +206,8 @@ impl<'m> Options<'m> {
         Ok(self.labels.len() as u32)
     }
 
-    /// Returns what stands between the items of a cell that seems to be a list, unless the mapping has said how lists are written.
+    /// Returns what stands between the items of a cell that seems to be a list, unless the mapping
+    /// has said how lists are written.
     fn separator_in(&self, text: &str) -> Option<&'static str> {
         if self.mapping.separator().is_some() {
             return None;
@@ -178,13 +215,19 @@ impl<'m> Options<'m> {
         let text = identity(text);
         let is_list = |separator: &&str| split(&text, separator).count() > 1;
         let is_number = |item: &str| number(item).is_some();
-        let recurs = |item: &str| self.singles.contains(item) || self.n_cells.get(item).is_some_and(|n_cells| *n_cells > 1);
+        let recurs = |item: &str| {
+            self.singles.contains(item)
+                || self.n_cells.get(item).is_some_and(|n_cells| *n_cells > 1)
+        };
         let is_json = text.starts_with('[') && !parse_list(&text).is_empty();
-        let has_commas = is_json || is_list(&",") && (split(&text, ",").any(recurs) || split(&text, ",").all(is_number));
+        let has_commas = is_json
+            || is_list(&",") && (split(&text, ",").any(recurs) || split(&text, ",").all(is_number));
         let is_of_options = |separator: &&str| {
             let is_single = |item: &str| self.singles.contains(item);
             let has_single = *separator == "+" && split(&text, separator).any(is_single);
-            has_single || split(&text, separator).all(|item| is_single(item) || *separator == " " && is_number(item))
+            has_single
+                || split(&text, separator)
+                    .all(|item| is_single(item) || *separator == " " && is_number(item))
         };
         let other = || OTHER_SEPARATORS.into_iter().filter(is_list).find(is_of_options);
         CLEAR_SEPARATORS.into_iter().find(is_list).or(has_commas.then_some(",")).or_else(other)
@@ -193,9 +236,15 @@ impl<'m> Options<'m> {
 
 /// Says how a mapping settles whether cells are lists.
 pub fn list_hint(separator: &str) -> String {
-    let meaning = if separator == ">" { "a ranking" } else { "a list of approvals, and `ranked = true` beside it as a ranking" };
+    let meaning = if separator == ">" {
+        "a ranking"
+    } else {
+        "a list of approvals, and `ranked = true` beside it as a ranking"
+    };
     let key = line("separator", [separator]);
-    format!("under `[ballots]` in a mapping, {key} reads it as {meaning}; `separator = \"\"` reads it as one option")
+    format!(
+        "under `[ballots]` in a mapping, {key} reads it as {meaning}; `separator = \"\"` reads it as one option"
+    )
 }
 
 /// Refuses a choice that has an option twice, or one beyond the last.

@@ -1,4 +1,5 @@
-//! Reads all marks of a proposal. What is not understood in a home-made table is an error with its row.
+//! Reads all marks of a proposal. What is not understood in a home-made table is an error with its
+//! row.
 
 use super::choices::{self, Reading};
 use super::draft::{Draft, Mark, ProposalDraft};
@@ -38,57 +39,102 @@ pub struct Meanings {
     pub answers: Option<Vec<Answer>>,
 }
 
-pub fn read(listed: &mut ProposalDraft, mapping: &Mapping, draft: &mut Draft) -> Result<Meanings, Vec<Problem>> {
+pub fn read(
+    listed: &mut ProposalDraft,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<Meanings, Vec<Problem>> {
     let (mut readings, mut problems) = (Readings::new(), Vec::new());
     let seen = first_rows(listed, draft);
     let proposal = &mut listed.proposal;
     proposal.is_poll |= shows_poll(proposal, &seen, mapping);
-    let answers = listed.answers.take().or_else(|| mapping.words.answers_of(&proposal.options)).filter(|_| !proposal.is_poll);
-    let cells = Vec::from_iter(seen.iter().filter_map(|seen| seen.cell).filter(|cell| plain_reading(cell, mapping).is_none()));
+    let answers = listed
+        .answers
+        .take()
+        .or_else(|| mapping.words.answers_of(&proposal.options))
+        .filter(|_| !proposal.is_poll);
+    let cells = Vec::from_iter(
+        seen.iter()
+            .filter_map(|seen| seen.cell)
+            .filter(|cell| plain_reading(cell, mapping).is_none()),
+    );
     if let Some(problem) = find_ticks(proposal, &seen, &cells, mapping, draft) {
         return Err(vec![problem]);
     }
-    let mut poll = (proposal.is_poll && !cells.is_empty()).then(|| Options::new(proposal.options.clone(), &cells, mapping));
+    let mut poll = (proposal.is_poll && !cells.is_empty())
+        .then(|| Options::new(proposal.options.clone(), &cells, mapping));
     for seen in &seen {
         let reading = match (seen.cell, &mut poll) {
-            (Some(cell), poll) => read_cell(cell, seen, poll.as_mut(), proposal, answers.as_deref(), mapping).map_err(|fault| {
-                let message = format!("expected {} on `{}`, found `{cell}`", fault.expected, proposal.id);
-                Box::new(Problem::of_file("", message).hint(fault.hint))
-            }),
+            (Some(cell), poll) => {
+                read_cell(cell, seen, poll.as_mut(), proposal, answers.as_deref(), mapping).map_err(
+                    |fault| {
+                        let message = format!(
+                            "expected {} on `{}`, found `{cell}`",
+                            fault.expected, proposal.id
+                        );
+                        Box::new(Problem::of_file("", message).hint(fault.hint))
+                    },
+                )
+            }
             (None, _) => choices::read(seen.mark, proposal, answers.as_deref(), mapping),
         };
         match reading {
             Ok(reading) => drop(readings.insert(seen.number, reading)),
-            Err(_) if proposal.unsupported.is_some() => drop(readings.insert(seen.number, Reading::Cast(Choice::Unknown))),
-            Err(problem) => problems.push(Problem { file: draft.sources.place(seen.position), ..*problem }),
+            Err(_) if proposal.unsupported.is_some() => {
+                drop(readings.insert(seen.number, Reading::Cast(Choice::Unknown)))
+            }
+            Err(problem) => {
+                problems.push(Problem { file: draft.sources.place(seen.position), ..*problem })
+            }
         }
-        if problems.len() >= MAX_PROBLEMS || proposal.options.len() > MAX_OPTIONS && !mapping.is_stored {
+        if problems.len() >= MAX_PROBLEMS
+            || proposal.options.len() > MAX_OPTIONS && !mapping.is_stored
+        {
             break;
         }
     }
     problems.extend(find_stray_option(&seen, &readings, draft));
-    let place = seen.first().map_or_else(|| proposal.id.clone(), |first| draft.sources.of(first.position).file.clone());
+    let place = seen
+        .first()
+        .map_or_else(|| proposal.id.clone(), |first| draft.sources.of(first.position).file.clone());
     let n_options = proposal.options.len();
     if n_options > MAX_OPTIONS && !mapping.is_stored && !seen.is_empty() {
-        let message = format!("expected at most {MAX_OPTIONS} options on `{}`, found more", proposal.id);
+        let message =
+            format!("expected at most {MAX_OPTIONS} options on `{}`, found more", proposal.id);
         problems.push(Problem::of_file(&place, message).hint("leave out this poll"));
     }
     if !listed.winners.is_empty() {
-        let mut options = poll.take().unwrap_or_else(|| Options::new(proposal.options.clone(), &[], mapping));
-        let winners = listed.winners.iter().map(|winner| options.option(winner).map_err(|fault| (winner, fault)));
+        let mut options =
+            poll.take().unwrap_or_else(|| Options::new(proposal.options.clone(), &[], mapping));
+        let winners = listed
+            .winners
+            .iter()
+            .map(|winner| options.option(winner).map_err(|fault| (winner, fault)));
         match winners.collect() {
             Ok(winners) => proposal.stated_winners = winners,
             Err((winner, Fault { expected, hint })) => {
-                let message = format!("expected {expected} as the winner of `{}`, found `{winner}`", proposal.id);
-                problems.push(Problem::of_file(listed.listed_at.as_deref().unwrap_or(&place), message).hint(hint));
+                let message = format!(
+                    "expected {expected} as the winner of `{}`, found `{winner}`",
+                    proposal.id
+                );
+                problems.push(
+                    Problem::of_file(listed.listed_at.as_deref().unwrap_or(&place), message)
+                        .hint(hint),
+                );
             }
         }
         poll = Some(options);
     }
     if let Some(Options { labels, doubtful, .. }) = poll {
         proposal.options = labels;
-        if let Some((cell, separator)) = doubtful.filter(|_| !std::mem::replace(&mut draft.has_noted_lists, true)) {
-            draft.warn(&place, &format!("reading cells such as `{cell}` as one option each"), &list_hint(separator));
+        if let Some((cell, separator)) =
+            doubtful.filter(|_| !std::mem::replace(&mut draft.has_noted_lists, true))
+        {
+            draft.warn(
+                &place,
+                &format!("reading cells such as `{cell}` as one option each"),
+                &list_hint(separator),
+            );
         }
     }
     if problems.is_empty() { Ok(Meanings { readings, answers }) } else { Err(problems) }
@@ -100,7 +146,11 @@ fn first_rows<'d>(listed: &ProposalDraft, draft: &'d Draft) -> Vec<Seen<'d>> {
     let firsts = listed.entries.iter().filter(|entry| numbers.insert(entry.mark));
     let seen = firsts.map(|entry| {
         let mark = &draft.marks[entry.mark as usize];
-        let text = if let Mark::Text(text) | Mark::Valued(text, _) = &mark.0 { Some(text.as_str()) } else { None };
+        let text = if let Mark::Text(text) | Mark::Valued(text, _) = &mark.0 {
+            Some(text.as_str())
+        } else {
+            None
+        };
         let cell = text.filter(|_| draft.sources.of(entry.position).layout.is_some());
         Seen { number: entry.mark, mark, position: entry.position, cell }
     });
@@ -109,19 +159,34 @@ fn first_rows<'d>(listed: &ProposalDraft, draft: &'d Draft) -> Vec<Seen<'d>> {
 
 /// Returns whether the mapping or the marks show that a proposal chooses among options.
 fn shows_poll(proposal: &Proposal, seen: &[Seen], mapping: &Mapping) -> bool {
-    let is_named = mapping.ballots.as_ref().is_some_and(|ballots| ballots.polls.is_all() || ballots.polls.contains(&proposal.id));
+    let is_named = mapping
+        .ballots
+        .as_ref()
+        .is_some_and(|ballots| ballots.polls.is_all() || ballots.polls.contains(&proposal.id));
     let has_several = |seen: &Seen| match &seen.mark.0 {
-        Mark::Text(text) => names_several_options(text) || seen.cell.is_some() && options::items(text, mapping).len() > 1,
+        Mark::Text(text) => {
+            names_several_options(text)
+                || seen.cell.is_some() && options::items(text, mapping).len() > 1
+        }
         Mark::Valued(text, _) => mapping.words.known(text).is_none(),
         _ => false,
     };
-    let cells = || seen.iter().filter_map(|seen| seen.cell).filter(|cell| plain_reading(cell, mapping).is_none());
-    let is_answer = |cell| matches!(mapping.words.known(cell), Some(Meaning::Cast(Answer::Yes | Answer::No)));
+    let cells = || {
+        seen.iter()
+            .filter_map(|seen| seen.cell)
+            .filter(|cell| plain_reading(cell, mapping).is_none())
+    };
+    let is_answer =
+        |cell| matches!(mapping.words.known(cell), Some(Meaning::Cast(Answer::Yes | Answer::No)));
     let has_options = !proposal.options.is_empty() || mapping.repeats() == Some(Repeats::Marks);
-    let is_yes_or_no = || cells().any(is_answer) || mapping.words.answers_of(&proposal.options).is_some();
-    let is_of_options = has_options && cells().any(|cell| mapping.words.known(cell).is_none()) && !is_yes_or_no();
+    let is_yes_or_no =
+        || cells().any(is_answer) || mapping.words.answers_of(&proposal.options).is_some();
+    let is_of_options =
+        has_options && cells().any(|cell| mapping.words.known(cell).is_none()) && !is_yes_or_no();
     let is_label = |text: &str| proposal.options.iter().any(|label| label == text);
-    is_named || is_of_options || seen.iter().any(|seen| has_several(seen) && !seen.cell.is_some_and(is_label))
+    is_named
+        || is_of_options
+        || seen.iter().any(|seen| has_several(seen) && !seen.cell.is_some_and(is_label))
 }
 
 /// Reads the words that mean the same on every proposal.
@@ -129,7 +194,10 @@ fn plain_reading(cell: &str, mapping: &Mapping) -> Option<Reading> {
     match mapping.words.known(cell) {
         Some(Meaning::Cast(_)) => None,
         Some(meaning) => Some(meaning.into()),
-        None => INVALID.iter().any(|word| word.eq_ignore_ascii_case(cell)).then_some(Reading::Cast(Choice::Invalid)),
+        None => INVALID
+            .iter()
+            .any(|word| word.eq_ignore_ascii_case(cell))
+            .then_some(Reading::Cast(Choice::Invalid)),
     }
 }
 
@@ -143,7 +211,9 @@ fn read_cell(
 ) -> Result<Reading, Fault> {
     let is_label = || proposal.options.iter().any(|label| label.eq_ignore_ascii_case(cell));
     match (plain_reading(cell, mapping), poll, &seen.mark.0) {
-        (Some(reading), ..) if !matches!(reading, Reading::Cast(_)) || !is_label() => return Ok(reading),
+        (Some(reading), ..) if !matches!(reading, Reading::Cast(_)) || !is_label() => {
+            return Ok(reading);
+        }
         (_, Some(poll), Mark::Valued(_, value)) => {
             return Ok(Reading::Cast(Choice::Points(vec![(poll.option(cell)?, value.votes())])));
         }
@@ -160,19 +230,32 @@ fn read_cell(
             );
             Err(Fault { expected: "a known choice".to_owned(), hint })
         }
-        Some(Reading::Cast(Choice::Unknown)) => {
-            Err(Fault { expected: format!("options from 1 to {n_options}"), hint: options::SPOILT_HINT.to_owned() })
+        Some(Reading::Cast(Choice::Unknown)) => Err(Fault {
+            expected: format!("options from 1 to {n_options}"),
+            hint: options::SPOILT_HINT.to_owned(),
+        }),
+        Some(Reading::Cast(choice)) => {
+            options::check(&choice, n_options).map(|()| Reading::Cast(choice))
         }
-        Some(Reading::Cast(choice)) => options::check(&choice, n_options).map(|()| Reading::Cast(choice)),
         Some(other) => Ok(other),
     }
 }
 
-/// Finds a wide table's column of nothing but ticks. It may be a motion or an option, but is no poll with the option `x`.
-fn find_ticks(proposal: &Proposal, seen: &[Seen], cells: &[&str], mapping: &Mapping, draft: &Draft) -> Option<Problem> {
-    let tick = *cells.first().filter(|_| proposal.options.is_empty() && mapping.words.of_other_words().is_none())?;
+/// Finds a wide table's column of nothing but ticks. It may be a motion or an option, but is no
+/// poll with the option `x`.
+fn find_ticks(
+    proposal: &Proposal,
+    seen: &[Seen],
+    cells: &[&str],
+    mapping: &Mapping,
+    draft: &Draft,
+) -> Option<Problem> {
+    let tick = *cells
+        .first()
+        .filter(|_| proposal.options.is_empty() && mapping.words.of_other_words().is_none())?;
     let position = seen.iter().find(|seen| seen.cell == Some(tick))?.position;
-    let is_ticked = cells.iter().all(|cell| TICKS.contains(cell) && mapping.words.known(cell).is_none());
+    let is_ticked =
+        cells.iter().all(|cell| TICKS.contains(cell) && mapping.words.known(cell).is_none());
     (is_ticked && draft.sources.of(position).is_wide()).then(|| {
         let hint = format!(
             "if it is a motion, add {} under `[words]` in the mapping, without `polls`; for one poll, join the columns into cells such \
@@ -186,11 +269,16 @@ fn find_ticks(proposal: &Proposal, seen: &[Seen], cells: &[&str], mapping: &Mapp
 
 /// Finds a choice among options on a proposal whose other ballots say yes or no.
 fn find_stray_option(seen: &[Seen], readings: &Readings, draft: &Draft) -> Option<Problem> {
-    let choice = |seen: &Seen| if let Reading::Cast(choice) = readings.get(&seen.number)? { Some(choice) } else { None };
+    let choice = |seen: &Seen| {
+        if let Reading::Cast(choice) = readings.get(&seen.number)? { Some(choice) } else { None }
+    };
     seen.iter().find_map(|seen| choice(seen)?.answer())?;
-    let (seen, stray) =
-        seen.iter().filter_map(|seen| Some((seen, choice(seen)?))).find(|(_, stray)| !stray.options().is_empty())?;
-    let message = format!("expected yes, no or abstain like the proposal's other ballots, found `{stray}`");
+    let (seen, stray) = seen
+        .iter()
+        .filter_map(|seen| Some((seen, choice(seen)?)))
+        .find(|(_, stray)| !stray.options().is_empty())?;
+    let message =
+        format!("expected yes, no or abstain like the proposal's other ballots, found `{stray}`");
     let hint = "correct it, or list it under `[words]` in a mapping";
     Some(Problem::of_file(&draft.sources.place(seen.position), message).hint(hint))
 }

@@ -1,5 +1,5 @@
-//! Makes one ballot of a voter's rows on a proposal. Only a later time shows that one row replaces another; rows that differ otherwise
-//! are refused until the mapping says what they are.
+//! Makes one ballot of a voter's rows on a proposal. Only a later time shows that one row replaces
+//! another; rows that differ otherwise are refused until the mapping says what they are.
 
 use super::choices::Reading;
 use super::draft::{Draft, Entry, ProposalDraft};
@@ -15,7 +15,8 @@ use crate::moment::Moment;
 use crate::table::plain_name;
 use folkmoot_model::scenario::Problems;
 
-/// Rows from which a name is taken for a placeholder, if it is on all rows of a proposal, and if it is on most.
+/// Rows from which a name is taken for a placeholder, if it is on all rows of a proposal, and if it
+/// is on most.
 const MIN_PLACEHOLDER_ROWS: [usize; 2] = [3, 5];
 
 /// A row with a ballot.
@@ -41,13 +42,23 @@ pub fn cast_ballots(
     entries.sort_by_key(|entry| (entry.voter, entry.time));
     let vote = |entry| vote_of(entry, readings);
     if matches!(repeats, None | Some(Repeats::Marks)) {
-        reused_ids::check(listed, &Vec::from_iter(entries.iter().filter_map(vote)), repeats.is_none(), draft)?;
+        reused_ids::check(
+            listed,
+            &Vec::from_iter(entries.iter().filter_map(vote)),
+            repeats.is_none(),
+            draft,
+        )?;
     }
     let (mut electorate, mut n_absent, mut votes) = (Vec::new(), 0, Vec::new());
     for rows in entries.chunk_by(|one, other| one.voter == other.voter) {
         votes.clear();
         votes.extend(rows.iter().filter_map(vote));
-        let mut voter = Voter { proposal: &listed.proposal.id, is_poll: listed.proposal.is_poll, votes: &votes, draft };
+        let mut voter = Voter {
+            proposal: &listed.proposal.id,
+            is_poll: listed.proposal.is_poll,
+            votes: &votes,
+            draft,
+        };
         let Some(last) = votes.last() else {
             electorate.push((rows[0].voter, rows[rows.len() - 1].weight));
             n_absent += 1;
@@ -67,14 +78,21 @@ pub fn cast_ballots(
     summary.absent += n_absent;
     if proposal.electorate.is_none() && (listed.has_roll || n_absent > 0) {
         let is_unweighted = electorate.iter().all(|(_, weight)| weight.is_none());
-        proposal.electorate = electorate.iter().map(|(_, weight)| weight.or(is_unweighted.then_some(Amount::ONE))).sum();
+        proposal.electorate = electorate
+            .iter()
+            .map(|(_, weight)| weight.or(is_unweighted.then_some(Amount::ONE)))
+            .sum();
     }
     draft.roll.add(electorate);
     Ok(())
 }
 
 fn vote_of<'e>(entry: &'e Entry, readings: &'e Readings) -> Option<Vote<'e>> {
-    if let Reading::Cast(choice) = &readings[&entry.mark] { Some(Vote { entry, choice }) } else { None }
+    if let Reading::Cast(choice) = &readings[&entry.mark] {
+        Some(Vote { entry, choice })
+    } else {
+        None
+    }
 }
 
 /// Gives a voter's further rows to voters of their own, since a record has one ballot for each.
@@ -97,14 +115,17 @@ pub fn is_later(later: &Entry, earlier: &Entry) -> bool {
     }
 }
 
-/// Returns whether the earlier of two rows has only the date of the later one, and so may have come after it.
+/// Returns whether the earlier of two rows has only the date of the later one, and so may have come
+/// after it.
 fn lacks_time_of_day(earlier: &Entry, later: &Entry) -> bool {
     matches!((earlier.time, later.time), (Some(Moment::Time(day)), Some(Moment::Time(time))) if day == time - time.rem_euclid(86_400))
 }
 
-/// Returns whether two weights are the same but for rounding: CSV and JSON exports print different numbers of digits.
+/// Returns whether two weights are the same but for rounding: CSV and JSON exports print different
+/// numbers of digits.
 fn is_same_weight(one: &Entry, other: &Entry) -> bool {
-    let is_close = |(one, other): (Amount, Amount)| one.0.abs_diff(other.0) <= one.0 / 1_000_000_000;
+    let is_close =
+        |(one, other): (Amount, Amount)| one.0.abs_diff(other.0) <= one.0 / 1_000_000_000;
     one.weight == other.weight || one.weight.zip(other.weight).is_some_and(is_close)
 }
 
@@ -131,29 +152,47 @@ struct Voter<'v, 'e> {
 impl<'e> Voter<'_, 'e> {
     fn keep_last(&self, summary: &mut ImportSummary) -> &'e Choice {
         for pair in self.votes.windows(2) {
-            let is_repeated = pair[0].choice == pair[1].choice && pair[0].entry.weight == pair[1].entry.weight;
-            summary.drop(self.proposal, if is_repeated { Dropped::Repeated } else { Dropped::Replaced }, 1);
+            let is_repeated =
+                pair[0].choice == pair[1].choice && pair[0].entry.weight == pair[1].entry.weight;
+            summary.drop(
+                self.proposal,
+                if is_repeated { Dropped::Repeated } else { Dropped::Replaced },
+                1,
+            );
         }
         self.votes[self.votes.len() - 1].choice
     }
 
     /// Returns the choice that counts, if the rows show which it is. `n_rows`: those of all voters.
-    fn settle(&mut self, n_rows: usize, summary: &mut ImportSummary) -> Result<&'e Choice, Problems> {
+    fn settle(
+        &mut self,
+        n_rows: usize,
+        summary: &mut ImportSummary,
+    ) -> Result<&'e Choice, Problems> {
         let (first, last) = (self.votes[0], self.votes[self.votes.len() - 1]);
         if self.votes.len() == 1 {
             return Ok(last.choice);
         }
         let sources = &self.draft.sources;
         let is_home_made = sources.of(last.entry.position).layout.is_some();
-        let is_one_table = |vote: &Vote| sources.table_of(vote.entry.position) == sources.table_of(first.entry.position);
+        let is_one_table = |vote: &Vote| {
+            sources.table_of(vote.entry.position) == sources.table_of(first.entry.position)
+        };
         let (n_own, [of_all, of_most]) = (self.votes.len(), MIN_PLACEHOLDER_ROWS);
-        let is_placeholder = n_own >= of_all && n_own == n_rows || n_own >= of_most && 2 * n_own > n_rows;
+        let is_placeholder =
+            n_own >= of_all && n_own == n_rows || n_own >= of_most && 2 * n_own > n_rows;
         if is_placeholder && is_home_made && self.votes.iter().all(is_one_table) {
             return Err(self.refusal(first, last, "that name on most of its ballots"));
-        } else if let Some((pair, why)) = self.votes.windows(2).find_map(|pair| Some((pair, self.doubt(pair[0], pair[1])?))) {
+        } else if let Some((pair, why)) =
+            self.votes.windows(2).find_map(|pair| Some((pair, self.doubt(pair[0], pair[1])?)))
+        {
             return Err(self.refusal(pair[0], pair[1], why));
-        } else if is_home_made && last.entry.time.is_none() && !std::mem::replace(&mut self.draft.has_noted_copies, true) {
-            let message = format!("counting identical rows once, such as {}", self.both_rows(first, last));
+        } else if is_home_made
+            && last.entry.time.is_none()
+            && !std::mem::replace(&mut self.draft.has_noted_copies, true)
+        {
+            let message =
+                format!("counting identical rows once, such as {}", self.both_rows(first, last));
             let hint = format!("if they are not copies: {}", self.hint(first, last));
             // Two members may share a name, but not an address.
             let report = if self.name().starts_with("0x") { Draft::note } else { Draft::warn };
@@ -162,7 +201,8 @@ impl<'e> Voter<'_, 'e> {
         }
         self.keep_last(summary);
         // One download may still have the choice encrypted that another reveals.
-        let mut latest = self.votes.iter().rev().take_while(|vote| !is_later(last.entry, vote.entry));
+        let mut latest =
+            self.votes.iter().rev().take_while(|vote| !is_later(last.entry, vote.entry));
         Ok(latest.find(|vote| *vote.choice != Choice::Unknown).unwrap_or(&last).choice)
     }
 
@@ -170,19 +210,25 @@ impl<'e> Voter<'_, 'e> {
     fn doubt(&self, earlier: Vote, later: Vote) -> Option<&'static str> {
         let [one, other] = [earlier, later].map(|vote| self.draft.sources.of(vote.entry.position));
         let is_one_table = std::ptr::eq(one, other);
-        let is_same_choice = earlier.choice == later.choice || [earlier.choice, later.choice].contains(&&Choice::Unknown);
+        let is_same_choice = earlier.choice == later.choice
+            || [earlier.choice, later.choice].contains(&&Choice::Unknown);
         let (earlier, later) = (earlier.entry, later.entry);
         let is_same_time = earlier.time.is_some() && earlier.time == later.time;
         let layouts = one.layout.as_ref().zip(other.layout.as_ref());
-        let differs_elsewhere =
-            layouts.is_some_and(|(one, other)| earlier.other_cells != later.other_cells && one.unread == other.unread);
+        let differs_elsewhere = layouts.is_some_and(|(one, other)| {
+            earlier.other_cells != later.other_cells && one.unread == other.unread
+        });
         let has_other_weight = !is_same_weight(earlier, later);
-        if is_later(later, earlier) && (is_same_choice || layouts.is_none() || !lacks_time_of_day(earlier, later)) {
+        if is_later(later, earlier)
+            && (is_same_choice || layouts.is_none() || !lacks_time_of_day(earlier, later))
+        {
             let (layout, _) = layouts?;
             match (layout.has_proxies, &layout.personal) {
                 _ if has_other_weight => Some("two with different weights"),
                 (true, None) if differs_elsewhere => Some("two with different proxies"),
-                (_, Some(_)) if differs_elsewhere => Some("two that seem to be of different people"),
+                (_, Some(_)) if differs_elsewhere => {
+                    Some("two that seem to be of different people")
+                }
                 _ => None,
             }
         } else if !is_same_choice {
@@ -200,15 +246,31 @@ impl<'e> Voter<'_, 'e> {
     }
 
     /// Makes one choice of a row for each option: approvals, a ranking or points.
-    fn join_marks(&self, mapping: &Mapping, summary: &mut ImportSummary) -> Result<Choice, Problems> {
+    fn join_marks(
+        &self,
+        mapping: &Mapping,
+        summary: &mut ImportSummary,
+    ) -> Result<Choice, Problems> {
         let (first, mut marks) = (self.votes[0], Vec::new());
         for vote in self.votes {
             match vote.choice {
-                _ if !is_same_weight(first.entry, vote.entry) => return Err(self.bad_marks(first, *vote, "one weight")),
-                Choice::Approved(options) => marks.extend(options.iter().map(|option| (*option, 0.0, *vote))),
-                Choice::Points(points) => marks.extend(points.iter().map(|(option, value)| (*option, *value, *vote))),
+                _ if !is_same_weight(first.entry, vote.entry) => {
+                    return Err(self.bad_marks(first, *vote, "one weight"));
+                }
+                Choice::Approved(options) => {
+                    marks.extend(options.iter().map(|option| (*option, 0.0, *vote)))
+                }
+                Choice::Points(points) => {
+                    marks.extend(points.iter().map(|(option, value)| (*option, *value, *vote)))
+                }
                 other if self.votes.len() == 1 => return Ok(other.clone()),
-                _ => return Err(self.bad_marks(first, self.votes[self.votes.len() - 1], "an option in each row")),
+                _ => {
+                    return Err(self.bad_marks(
+                        first,
+                        self.votes[self.votes.len() - 1],
+                        "an option in each row",
+                    ));
+                }
             }
         }
         marks.sort_by_key(|(option, ..)| *option);
@@ -222,7 +284,9 @@ impl<'e> Voter<'_, 'e> {
         marks.dedup_by_key(|(option, ..)| *option);
         let has = |key: fn(&BallotColumns) -> bool| mapping.ballots.as_ref().is_some_and(key);
         if has(|columns| columns.score.is_some()) {
-            return Ok(Choice::Points(marks.iter().map(|(option, points, _)| (*option, *points)).collect()));
+            return Ok(Choice::Points(
+                marks.iter().map(|(option, points, _)| (*option, *points)).collect(),
+            ));
         } else if !has(|columns| columns.rank.is_some()) || marks.len() == 1 {
             return Ok(Choice::Approved(marks.iter().map(|(option, ..)| *option).collect()));
         }
@@ -242,23 +306,35 @@ impl<'e> Voter<'_, 'e> {
     }
 
     fn bad_marks(&self, one: Vote, other: Vote, expected: &str) -> Problems {
-        let expected = format!("{expected} among the marks of `{}` on `{}`", self.name(), self.proposal);
-        let hint =
-            "correct the rows; if they belong to two voters or two polls, list a further column under `voter` or `proposal`";
-        crate::invalid(&self.draft.sources.place(other.entry.position), &expected, &self.both_rows(one, other), hint)
+        let expected =
+            format!("{expected} among the marks of `{}` on `{}`", self.name(), self.proposal);
+        let hint = "correct the rows; if they belong to two voters or two polls, list a further column under `voter` or `proposal`";
+        crate::invalid(
+            &self.draft.sources.place(other.entry.position),
+            &expected,
+            &self.both_rows(one, other),
+            hint,
+        )
     }
 
     fn refusal(&self, one: Vote, other: Vote, found: &str) -> Problems {
         let expected = format!("one ballot of `{}` on `{}`", self.name(), self.proposal);
         let found = format!("{found}: {}", self.both_rows(one, other));
-        crate::invalid(&self.draft.sources.place(other.entry.position), &expected, &found, &self.hint(one, other))
+        crate::invalid(
+            &self.draft.sources.place(other.entry.position),
+            &expected,
+            &found,
+            &self.hint(one, other),
+        )
     }
 
     /// Lists the lines of a mapping that say what two rows are.
     fn hint(&self, one: Vote, other: Vote) -> String {
         let [one, other] = [one, other].map(|vote| self.draft.sources.of(vote.entry.position));
         let files = one.token_against(other);
-        let mut lines = Vec::from_iter(files.map(|token| format!("{} for two decisions", other.proposal_line(token))));
+        let mut lines = Vec::from_iter(
+            files.map(|token| format!("{} for two decisions", other.proposal_line(token))),
+        );
         if let Some(layout) = other.layout.as_ref().filter(|_| files.is_none()) {
             let only = if let [only] = &layout.unread[..] { Some(only) } else { None };
             let column = layout.personal.as_ref().or(only).map_or("COLUMN", String::as_str);
@@ -272,18 +348,30 @@ impl<'e> Voter<'_, 'e> {
             } else if let Some(marks) = valued_marks(layout).filter(|_| self.is_poll) {
                 lines.push(marks);
             } else {
-                lines.extend(self.is_poll.then(|| "`repeats = \"marks\"` for a row for each mark".to_owned()));
+                lines.extend(
+                    self.is_poll
+                        .then(|| "`repeats = \"marks\"` for a row for each mark".to_owned()),
+                );
                 if !layout.unread.is_empty() {
-                    let voter = line("voter", layout.voter.iter().map(String::as_str).chain([column]));
+                    let voter =
+                        line("voter", layout.voter.iter().map(String::as_str).chain([column]));
                     lines.push(format!("{voter} for two members"));
                     lines.push(format!("{} for proxies", line("on_behalf_of", [column])));
                     lines.push(format!("{} for two decisions", other.proposal_line(column)));
-                    lines.extend(layout.personal.is_none().then(|| format!("{} for times", line("time", [column]))));
+                    lines.extend(
+                        layout
+                            .personal
+                            .is_none()
+                            .then(|| format!("{} for times", line("time", [column]))),
+                    );
                 }
             }
             lines.push(format!("{} for secret ballots", line("anonymous", [self.name()])));
         }
         lines.push("`repeats = \"separate\"` if all rows count".to_owned());
-        format!("under `[ballots]` in a mapping, add {}, or `repeats = \"last\"` if the last row counts", lines.join(", "))
+        format!(
+            "under `[ballots]` in a mapping, add {}, or `repeats = \"last\"` if the last row counts",
+            lines.join(", ")
+        )
     }
 }

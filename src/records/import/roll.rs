@@ -1,9 +1,11 @@
-//! Takes a register from a roll. A record stores no absences, so the weights of members who never voted would otherwise be lost.
+//! Takes a register from a roll. A record stores no absences, so the weights of members who never
+//! voted would otherwise be lost.
 
 use super::draft::Draft;
 use crate::amount::Amount;
 
-/// Each member on a proposal's roll, present or not, with their weight, in the order of the list of voters.
+/// Each member on a proposal's roll, present or not, with their weight, in the order of the list of
+/// voters.
 pub type Call = Vec<(u32, Option<Amount>)>;
 
 /// What the proposals so far show of the members.
@@ -26,11 +28,14 @@ impl Roll {
     }
 }
 
-/// Makes a roll with weights the register, if there is none, the roll never changes, and somebody on it never voted.
+/// Makes a roll with weights the register, if there is none, the roll never changes, and somebody
+/// on it never voted.
 pub fn keep_as_register(draft: &mut Draft, has_voted: &[bool]) {
     let Roll::Constant(call) = &draft.roll else { return };
     if draft.holders.is_empty() && call.iter().any(|(voter, _)| !has_voted[*voter as usize]) {
-        let holders = call.iter().map(|(voter, weight)| Some((draft.voters[*voter as usize].clone(), (*weight)?)));
+        let holders = call
+            .iter()
+            .map(|(voter, weight)| Some((draft.voters[*voter as usize].clone(), (*weight)?)));
         draft.holders = holders.collect::<Option<_>>().unwrap_or_default();
     }
 }

@@ -32,9 +32,18 @@ pub fn read(
     for (sheet, sheet_score) in sheets.into_iter().zip(scores) {
         // The name of a file may say what its only table is about.
         let is_only_table = n_sheets == 1 || n_tables == 1 && sheet_score > 0;
-        let shown = if is_only_table { file.to_owned() } else { format!("{file}[{}]", sheet.name.replace(['/', '\\'], " ")) };
+        let shown = if is_only_table {
+            file.to_owned()
+        } else {
+            format!("{file}[{}]", sheet.name.replace(['/', '\\'], " "))
+        };
         let stray_note = sheet.stray_note(file);
-        let content = Content::Delimited(TableText { text: sheet.text, separator: b',', is_workbook: true, notes: Vec::new() });
+        let content = Content::Delimited(TableText {
+            text: sheet.text,
+            separator: b',',
+            is_workbook: true,
+            notes: Vec::new(),
+        });
         let foreign = match content.tables(&shown, score, notation) {
             Ok(tables) => read_tables(&shown, &tables, mapping, draft)?,
             Err(Problems(problems)) if !is_only_table => problems.into_iter().next(),
@@ -46,16 +55,30 @@ pub fn read(
         }
     }
     if n_sheets == 0 {
-        return Err(invalid(file, "a table", "no visible sheet with cells", "export it again, or show its hidden sheets"));
+        return Err(invalid(
+            file,
+            "a table",
+            "no visible sheet with cells",
+            "export it again, or show its hidden sheets",
+        ));
     } else if skipped.len() == n_sheets {
-        return Ok(skipped.into_iter().rev().max_by_key(|sheet| sheet.score).map(|sheet| sheet.reason));
+        return Ok(skipped
+            .into_iter()
+            .rev()
+            .max_by_key(|sheet| sheet.score)
+            .map(|sheet| sheet.reason));
     } else if !skipped.is_empty() {
         let names: Vec<String> = skipped.into_iter().map(|sheet| sheet.name).collect();
-        let message = format!("skipping the {}, without ballots, proposals or a register", describe(&names));
+        let message =
+            format!("skipping the {}, without ballots, proposals or a register", describe(&names));
         draft.warn(file, &message, "to see why a sheet is not read, save it alone and import it");
     }
     if !hidden.is_empty() {
-        draft.note(file, &format!("skipping the hidden {}", describe(&hidden)), "to import a sheet, show it");
+        draft.note(
+            file,
+            &format!("skipping the hidden {}", describe(&hidden)),
+            "to import a sheet, show it",
+        );
     }
     Ok(None)
 }

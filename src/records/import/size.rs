@@ -1,5 +1,5 @@
-//! Keeps an import in proportion to its files. A heading, a line of a BLT file or a cell of a workbook may stand for any number of
-//! ballots, and the record writes each of them out.
+//! Keeps an import in proportion to its files. A heading, a line of a BLT file or a cell of a
+//! workbook may stand for any number of ballots, and the record writes each of them out.
 
 use super::choices::Reading;
 use super::draft::ProposalDraft;
@@ -14,7 +14,8 @@ use folkmoot_model::table::workbook::Workbook;
 const BASE_BYTES: usize = 300_000_000;
 const BYTES_PER_BYTE: usize = 20;
 
-/// The bytes that are counted beside any text: for a cell of a workbook, an option of a poll, and an option on a ballot.
+/// The bytes that are counted beside any text: for a cell of a workbook, an option of a poll, and
+/// an option on a ballot.
 const CELL_BYTES: usize = 40;
 const OPTION_BYTES: usize = 100;
 const MARK_BYTES: usize = 10;
@@ -32,14 +33,25 @@ impl Size {
 
     pub fn add_workbook(&mut self, file: &str, workbook: &Workbook) -> Result<(), Problems> {
         let n_text_bytes: usize = workbook.sheets.iter().map(|sheet| sheet.text.len()).sum();
-        self.add(file, n_text_bytes + workbook.n_cells * CELL_BYTES, "import fewer workbooks at a time, or save them as CSV")
+        self.add(
+            file,
+            n_text_bytes + workbook.n_cells * CELL_BYTES,
+            "import fewer workbooks at a time, or save them as CSV",
+        )
     }
 
     /// Counts the ballots of a proposal, before they are made.
-    pub fn add_ballots(&mut self, listed: &ProposalDraft, readings: &Readings, voters: &[String]) -> Result<(), Problems> {
+    pub fn add_ballots(
+        &mut self,
+        listed: &ProposalDraft,
+        readings: &Readings,
+        voters: &[String],
+    ) -> Result<(), Problems> {
         let sizes = listed.entries.iter().map(|entry| {
             let Reading::Cast(choice) = &readings[&entry.mark] else { return 0 };
-            listed.proposal.id.len() + voters[entry.voter as usize].len() + n_marks(choice) * MARK_BYTES
+            listed.proposal.id.len()
+                + voters[entry.voter as usize].len()
+                + n_marks(choice) * MARK_BYTES
         });
         let hint = "every ballot repeats its proposal's id, its voter and its choice: shorten them, or import fewer";
         self.add("the export", sizes.fold(0, usize::saturating_add), hint)
@@ -52,11 +64,15 @@ impl Size {
 
     fn add(&mut self, place: &str, n_bytes: usize, hint: &str) -> Result<(), Problems> {
         self.n_expanded_bytes = self.n_expanded_bytes.saturating_add(n_bytes);
-        if self.n_expanded_bytes <= self.n_file_bytes.saturating_mul(BYTES_PER_BYTE).saturating_add(BASE_BYTES) {
+        if self.n_expanded_bytes
+            <= self.n_file_bytes.saturating_mul(BYTES_PER_BYTE).saturating_add(BASE_BYTES)
+        {
             return Ok(());
         }
-        let expected =
-            format!("files that expand to at most {} MB and {BYTES_PER_BYTE} times their size", BASE_BYTES / 1_000_000);
+        let expected = format!(
+            "files that expand to at most {} MB and {BYTES_PER_BYTE} times their size",
+            BASE_BYTES / 1_000_000
+        );
         Err(invalid(place, &expected, "more", hint))
     }
 }

@@ -1,4 +1,5 @@
-//! Remembers the table and row of each ballot, so that a refusal can name both rows and the lines of a mapping that settle it.
+//! Remembers the table and row of each ballot, so that a refusal can name both rows and the lines
+//! of a mapping that settle it.
 
 use super::key::{FILE, FOLDER, OWN, PATH, text_of_token};
 
@@ -22,7 +23,8 @@ pub struct Layout {
     pub voter: Vec<String>,
     pub unread: Vec<String>,
     pub is_wide: bool,
-    /// Whether a column speaks of proxies, so that a voter's later row may be somebody else's ballot.
+    /// Whether a column speaks of proxies, so that a voter's later row may be somebody else's
+    /// ballot.
     pub has_proxies: bool,
     /// The first unread column that tells two members of one name apart.
     pub personal: Option<String>,
@@ -46,7 +48,8 @@ impl Sources {
         self.tables.last_mut().expect("a table begins before its rows")
     }
 
-    /// Returns the position of a row of the current table. `place` names the row, and ends in its number.
+    /// Returns the position of a row of the current table. `place` names the row, and ends in its
+    /// number.
     pub fn position(&mut self, number: usize, place: &dyn Fn() -> String) -> u32 {
         let table = self.current();
         if table.place.is_empty() {
@@ -86,13 +89,16 @@ impl Source {
 
     /// Returns the token of an id that tells two files apart.
     pub fn token_against(&self, other: &Source) -> Option<&'static str> {
-        [FILE, FOLDER, PATH].into_iter().find(|token| text_of_token(token, &self.file) != text_of_token(token, &other.file))
+        [FILE, FOLDER, PATH]
+            .into_iter()
+            .find(|token| text_of_token(token, &self.file) != text_of_token(token, &other.file))
     }
 }
 
 /// Writes a key of a mapping whose value is one text or a list of them.
 pub fn line<'p>(key: &str, parts: impl IntoIterator<Item = &'p str>) -> String {
-    match &Vec::from_iter(parts.into_iter().map(|part| serde_json::Value::from(part).to_string()))[..] {
+    match &Vec::from_iter(parts.into_iter().map(|part| serde_json::Value::from(part).to_string()))[..]
+    {
         [one] => format!("`{key} = {one}`"),
         several => format!("`{key} = [{}]`", several.join(", ")),
     }

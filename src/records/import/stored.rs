@@ -4,7 +4,9 @@ use super::draft::Draft;
 use super::mapping::Mapping;
 use super::{Imported, finish, read_file};
 use crate::amount::{Amount, PLACES};
-use crate::folder::{BALLOTS, HOLDERS, LEFT_OUT, Manifest, PROBLEMS, PROPOSALS, RULE, StoredPoll, decimal_mark};
+use crate::folder::{
+    BALLOTS, HOLDERS, LEFT_OUT, Manifest, PROBLEMS, PROPOSALS, RULE, StoredPoll, decimal_mark,
+};
 use crate::record::{Discrepancy, Proposal, Record};
 use crate::rule::Rules;
 use crate::table::{Content, Notation, Row, Writer};
@@ -17,8 +19,11 @@ use std::path::{Path, PathBuf};
 
 /// Reads all files of a record, as one import left them.
 pub fn read(folder: &Path) -> Result<Imported, Problems> {
-    let paths = Vec::from_iter(Record::FILES.iter().chain(&[Record::MANIFEST]).map(|name| folder.join(name)));
-    read_whole(&paths, || read_files(folder)).map_err(|error| settings::cannot_read(folder, &error, "import the record again"))?
+    let paths = Vec::from_iter(
+        Record::FILES.iter().chain(&[Record::MANIFEST]).map(|name| folder.join(name)),
+    );
+    read_whole(&paths, || read_files(folder))
+        .map_err(|error| settings::cannot_read(folder, &error, "import the record again"))?
 }
 
 fn read_files(folder: &Path) -> Result<Imported, Problems> {
@@ -35,8 +40,14 @@ fn read_files(folder: &Path) -> Result<Imported, Problems> {
         return Err(invalid(&name, "a folder with `proposals.csv` and `ballots.csv`", found, hint));
     }
     let manifest = Manifest::read(folder)?;
-    let mut notes = manifest.as_ref().map_or_else(Vec::new, |manifest| compare_files(folder, &manifest.files));
-    let tables = Vec::from_iter([PROPOSALS, BALLOTS, HOLDERS].iter().map(|name| folder.join(name)).filter(|path| path.exists()));
+    let mut notes =
+        manifest.as_ref().map_or_else(Vec::new, |manifest| compare_files(folder, &manifest.files));
+    let tables = Vec::from_iter(
+        [PROPOSALS, BALLOTS, HOLDERS]
+            .iter()
+            .map(|name| folder.join(name))
+            .filter(|path| path.exists()),
+    );
     let mut imported = read_tables(&tables, manifest.map(|manifest| manifest.polls))?;
     if folder.join(RULE).exists() {
         imported.record.rules = Rules::load(&folder.join(RULE), None)?;
@@ -52,9 +63,12 @@ fn read_files(folder: &Path) -> Result<Imported, Problems> {
 
 /// Reads the tables of a record. `polls`: those of its manifest, if it has one.
 fn read_tables(tables: &[PathBuf], polls: Option<Vec<StoredPoll>>) -> Result<Imported, Problems> {
-    let (mapping, mut draft) = (Mapping { is_stored: true, ..Mapping::default() }, Draft::default());
+    let (mapping, mut draft) =
+        (Mapping { is_stored: true, ..Mapping::default() }, Draft::default());
     for file in tables {
-        let bytes = Limit::RECORD.read(file).map_err(|error| settings::cannot_read(file, &error, "check the path"))?;
+        let bytes = Limit::RECORD
+            .read(file)
+            .map_err(|error| settings::cannot_read(file, &error, "check the path"))?;
         read_file(&file.display().to_string(), bytes, &mapping, &mut draft)?.map_or(Ok(()), Err)?;
     }
     draft.proposals.iter_mut().for_each(|listed| listed.is_decision = polls.is_some());
@@ -63,7 +77,11 @@ fn read_tables(tables: &[PathBuf], polls: Option<Vec<StoredPoll>>) -> Result<Imp
             Some(listed) => poll.describe(&mut listed.proposal),
             None => {
                 let message = format!("the tables lack the poll `{}`", poll.proposal);
-                draft.warn(Record::MANIFEST, &message, "if you have renamed or removed it, do so in the manifest too");
+                draft.warn(
+                    Record::MANIFEST,
+                    &message,
+                    "if you have renamed or removed it, do so in the manifest too",
+                );
             }
         }
     }
@@ -85,20 +103,32 @@ fn compare_files(folder: &Path, listed: &[String]) -> Vec<Problem> {
     Record::FILES.into_iter().filter_map(compare).collect()
 }
 
-/// Takes from `problems.csv` what no other file knows: totals without a column in `proposals.csv`, and what cannot be counted.
+/// Takes from `problems.csv` what no other file knows: totals without a column in `proposals.csv`,
+/// and what cannot be counted.
 fn read_problems(path: &Path, proposals: &mut [Proposal]) -> Result<(), Problems> {
     let (file, score) = (path.display().to_string(), |cell: &str| usize::from(cell == "problem"));
-    let bytes = Limit::RECORD.read(path).map_err(|error| settings::cannot_read(path, &error, "import the record again"))?;
-    let positions: BTreeMap<String, usize> = proposals.iter().map(|it| it.id.clone()).zip(0..).collect();
+    let bytes = Limit::RECORD
+        .read(path)
+        .map_err(|error| settings::cannot_read(path, &error, "import the record again"))?;
+    let positions: BTreeMap<String, usize> =
+        proposals.iter().map(|it| it.id.clone()).zip(0..).collect();
     let notation = Notation { decimal_mark: decimal_mark(&bytes), ..Notation::default() };
-    for table in Content::decode(bytes, &file, &score, &mut Vec::new())?.tables(&file, &score, notation)? {
+    for table in
+        Content::decode(bytes, &file, &score, &mut Vec::new())?.tables(&file, &score, notation)?
+    {
         table.set_writer(Writer::Record);
-        let [id, problem, stated, found] = ["proposal", "problem", "stated", "found"].map(|name| table.column(name));
+        let [id, problem, stated, found] =
+            ["proposal", "problem", "stated", "found"].map(|name| table.column(name));
         table.for_each(|row| {
-            let Some(proposal) = positions.get(row.text(id)).map(|at| &mut proposals[*at]) else { return Ok(()) };
-            let is_unstored = |total: &&str| ["abstain", "weight", "ballots"].contains(total) || total.starts_with("option_");
+            let Some(proposal) = positions.get(row.text(id)).map(|at| &mut proposals[*at]) else {
+                return Ok(());
+            };
+            let is_unstored = |total: &&str| {
+                ["abstain", "weight", "ballots"].contains(total) || total.starts_with("option_")
+            };
             if let Some(total) = row.text(problem).strip_suffix("_differs").filter(is_unstored) {
-                let (stated, found) = (read_sum(row, stated)?, read_sum(row, found)?.unwrap_or_default());
+                let (stated, found) =
+                    (read_sum(row, stated)?, read_sum(row, found)?.unwrap_or_default());
                 proposal.discrepancies.retain(|known| known.total != total);
                 proposal.discrepancies.push(Discrepancy {
                     proposal: proposal.id.clone(),

@@ -64,7 +64,8 @@ pub struct ImportSummary {
     pub without_proposal: usize,
     /// Ballots that were dropped because they appear twice.
     pub repeated: usize,
-    /// Ballots that were dropped because the voter voted again, or the source marks them as revoked or pending.
+    /// Ballots that were dropped because the voter voted again, or the source marks them as revoked
+    /// or pending.
     pub replaced: usize,
     /// Ballots in the record that weigh nothing.
     pub zero_weight: usize,
@@ -76,13 +77,15 @@ pub struct ImportSummary {
     pub ballots_missing: usize,
     /// Each total that the ballots do not add up to.
     pub discrepancies: Vec<Discrepancy>,
-    /// The share of the stated yes and no votes for which there are no ballots; `None` if none are stated.
+    /// The share of the stated yes and no votes for which there are no ballots; `None` if none are
+    /// stated.
     pub weight_missing: Option<f64>,
     /// The rule in force, in words.
     pub rule: String,
     /// Whether no mapping gave that rule.
     pub is_rule_assumed: bool,
-    /// Proposals that are left out, and are not among the decided, because their source counts them in a way that Folkmoot cannot.
+    /// Proposals that are left out, and are not among the decided, because their source counts them
+    /// in a way that Folkmoot cannot.
     pub unsupported: usize,
     /// Ballots in the record that their source counts for no option.
     pub invalid: usize,
@@ -109,20 +112,36 @@ impl ImportSummary {
         } += n_ballots;
     }
 
-    /// Returns a warning for each reason to leave proposals out, and one if any stated result differs.
+    /// Returns a warning for each reason to leave proposals out, and one if any stated result
+    /// differs.
     pub(crate) fn warnings_about(&self, record: &Record) -> Vec<Problem> {
         let mut reasons = BTreeMap::<&str, Vec<&str>>::new();
         for proposal in record.proposals.iter().filter(|proposal| proposal.is_decided()) {
-            proposal.unsupported.iter().for_each(|reason| reasons.entry(reason).or_default().push(&proposal.id));
+            proposal
+                .unsupported
+                .iter()
+                .for_each(|reason| reasons.entry(reason).or_default().push(&proposal.id));
         }
-        let left_out =
-            reasons.into_iter().take(MAX_REASONS).map(|(reason, ids)| format!("leaving out {}: {reason}", named(&ids)));
-        let totals = self.discrepancies.iter().filter(|total| total.stated.is_some()).map(|total| total.proposal.as_str());
-        let mut differing = Vec::from_iter(totals.chain(self.differing_results.iter().map(|result| result.proposal.as_str())));
+        let left_out = reasons
+            .into_iter()
+            .take(MAX_REASONS)
+            .map(|(reason, ids)| format!("leaving out {}: {reason}", named(&ids)));
+        let totals = self
+            .discrepancies
+            .iter()
+            .filter(|total| total.stated.is_some())
+            .map(|total| total.proposal.as_str());
+        let mut differing = Vec::from_iter(
+            totals.chain(self.differing_results.iter().map(|result| result.proposal.as_str())),
+        );
         differing.dedup();
-        let differing =
-            (!differing.is_empty()).then(|| format!("the count differs from the stated result of {}", named(&differing)));
-        let warning = |message| Problem::of_file(&record.name, message).hint("the record's problems.csv lists each").warning();
+        let differing = (!differing.is_empty())
+            .then(|| format!("the count differs from the stated result of {}", named(&differing)));
+        let warning = |message| {
+            Problem::of_file(&record.name, message)
+                .hint("the record's problems.csv lists each")
+                .warning()
+        };
         left_out.chain(differing).map(warning).collect()
     }
 
@@ -134,22 +153,33 @@ impl ImportSummary {
         (self.open, self.cancelled) = (left_out.open, left_out.cancelled);
         self.polls = decided.iter().filter(|proposal| proposal.is_poll).count();
         self.may_have_answers = decided.iter().any(|proposal| has_single_choices(proposal));
-        self.without_ballots = decided.iter().filter(|proposal| proposal.ballots.is_empty()).count();
+        self.without_ballots =
+            decided.iter().filter(|proposal| proposal.ballots.is_empty()).count();
         (self.ballots, self.holders) = (ballots().count(), record.holders.len());
         self.ballots_read = self.ballots + self.without_proposal + self.repeated + self.replaced;
         self.zero_weight = ballots().filter(|ballot| ballot.weight == Some(Amount::ZERO)).count();
         let countable = record.proposals.iter().filter(|proposal| proposal.unsupported.is_none());
-        self.without_choice =
-            countable.flat_map(|proposal| &proposal.ballots).filter(|ballot| ballot.choice == Choice::Unknown).count();
-        (self.unsupported, self.invalid) = (left_out.unsupported, record.proposals.iter().map(Proposal::n_invalid).sum());
+        self.without_choice = countable
+            .flat_map(|proposal| &proposal.ballots)
+            .filter(|ballot| ballot.choice == Choice::Unknown)
+            .count();
+        (self.unsupported, self.invalid) =
+            (left_out.unsupported, record.proposals.iter().map(Proposal::n_invalid).sum());
         let incomplete = || decided.iter().filter(|proposal| !proposal.is_complete());
         self.incomplete = incomplete().count();
         self.ballots_missing = incomplete().filter(|proposal| proposal.ballots.is_empty()).count();
-        self.discrepancies = incomplete().flat_map(|proposal| proposal.discrepancies.clone()).collect();
-        let stated: Amount = decided.iter().flat_map(|proposal| [proposal.stated_yes, proposal.stated_no]).flatten().sum();
-        let of_answers = self.discrepancies.iter().filter(|found| ["yes", "no"].contains(&found.total.as_str()));
-        let missing: Amount =
-            of_answers.map(|total| Amount(total.stated.unwrap_or_default().0.saturating_sub(total.found.0))).sum();
+        self.discrepancies =
+            incomplete().flat_map(|proposal| proposal.discrepancies.clone()).collect();
+        let stated: Amount = decided
+            .iter()
+            .flat_map(|proposal| [proposal.stated_yes, proposal.stated_no])
+            .flatten()
+            .sum();
+        let of_answers =
+            self.discrepancies.iter().filter(|found| ["yes", "no"].contains(&found.total.as_str()));
+        let missing: Amount = of_answers
+            .map(|total| Amount(total.stated.unwrap_or_default().0.saturating_sub(total.found.0)))
+            .sum();
         self.weight_missing = (stated > Amount::ZERO).then(|| missing.votes() / stated.votes());
         self.rule = record.rules.describe(record.is_weighted());
     }
@@ -160,13 +190,15 @@ fn has_single_choices(proposal: &Proposal) -> bool {
         Choice::Approved(options) => options.len() == 1,
         other => matches!(other, Choice::Unknown | Choice::Invalid),
     };
-    let is_of_several = ["approval", "ranked-choice", "copeland", "weighted", "quadratic"].contains(&proposal.kind.as_str());
+    let is_of_several = ["approval", "ranked-choice", "copeland", "weighted", "quadratic"]
+        .contains(&proposal.kind.as_str());
     proposal.is_poll && !is_of_several && proposal.ballots.iter().all(is_single)
 }
 
 /// Names the first proposals, and counts the others.
 pub fn named(ids: &[&str]) -> String {
     let (first, others) = ids.split_at(ids.len().min(3));
-    let more = if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
+    let more =
+        if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
     format!("`{}`{more}", first.join("`, `"))
 }

@@ -18,9 +18,15 @@ impl<T> Setting<T> {
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for Setting<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Setting<T>, D::Error> {
         let value = toml::Value::deserialize(deserializer)?;
-        match value.as_table().filter(|table| table.len() == 1).and_then(|table| table.get("column")?.as_str()) {
+        match value
+            .as_table()
+            .filter(|table| table.len() == 1)
+            .and_then(|table| table.get("column")?.as_str())
+        {
             Some(column) => Ok(Setting::Column { column: column.to_owned() }),
-            None => T::deserialize(value).map(Setting::Value).map_err(|error| D::Error::custom(error.message())),
+            None => T::deserialize(value)
+                .map(Setting::Value)
+                .map_err(|error| D::Error::custom(error.message())),
         }
     }
 }
@@ -47,9 +53,11 @@ impl<'de> Deserialize<'de> for Selection {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Selection, D::Error> {
         Ok(match toml::Value::deserialize(deserializer)? {
             toml::Value::Boolean(is_all) => Selection { is_all, names: Words::default() },
-            names => {
-                Selection { is_all: false, names: Words::deserialize(names).map_err(|error| D::Error::custom(error.message()))? }
-            }
+            names => Selection {
+                is_all: false,
+                names: Words::deserialize(names)
+                    .map_err(|error| D::Error::custom(error.message()))?,
+            },
         })
     }
 }
@@ -82,8 +90,11 @@ impl Words {
 }
 
 pub fn is_same_value(one: &str, other: &str) -> bool {
-    let number = |text: &str| text.replace(',', ".").parse::<f64>().ok().filter(|number| number.abs() < 1e15);
-    one.to_lowercase() == other.to_lowercase() || number(one).is_some_and(|one| number(other) == Some(one))
+    let number = |text: &str| {
+        text.replace(',', ".").parse::<f64>().ok().filter(|number| number.abs() < 1e15)
+    };
+    one.to_lowercase() == other.to_lowercase()
+        || number(one).is_some_and(|one| number(other) == Some(one))
 }
 
 impl<'de> Deserialize<'de> for Words {
@@ -96,7 +107,9 @@ impl<'de> Deserialize<'de> for Words {
             other => Ok(other.to_string()),
         };
         match toml::Value::deserialize(deserializer)? {
-            toml::Value::Array(values) => values.into_iter().map(word).collect::<Result<_, _>>().map(Words),
+            toml::Value::Array(values) => {
+                values.into_iter().map(word).collect::<Result<_, _>>().map(Words)
+            }
             value => word(value).map(|word| Words(vec![word])),
         }
     }

@@ -15,10 +15,16 @@ pub enum Meaning {
     NotAMember,
 }
 
-const MEANINGS: [Meaning; 5] =
-    [Meaning::Cast(Answer::Yes), Meaning::Cast(Answer::No), Meaning::Cast(Answer::Abstain), Meaning::Absent, Meaning::NotAMember];
+const MEANINGS: [Meaning; 5] = [
+    Meaning::Cast(Answer::Yes),
+    Meaning::Cast(Answer::No),
+    Meaning::Cast(Answer::Abstain),
+    Meaning::Absent,
+    Meaning::NotAMember,
+];
 
-/// The usual words for each of [`MEANINGS`]. Numbers are not among them: choice 1 need not mean yes.
+/// The usual words for each of [`MEANINGS`]. Numbers are not among them: choice 1 need not mean
+/// yes.
 const USUAL_CHOICES: [&str; 5] = [
     "yes|y|for|aye|yea|yae|yay|in favor|in favour|approve|agree|consent|true",
     "no|n|against|nay|reject|disagree|block|object|objection|false",
@@ -27,8 +33,13 @@ const USUAL_CHOICES: [&str; 5] = [
     "not a member|not a member yet",
 ];
 
-const OUTCOMES: [Option<Outcome>; 5] =
-    [Some(Outcome::Passed), Some(Outcome::Failed), Some(Outcome::Open), Some(Outcome::Cancelled), None];
+const OUTCOMES: [Option<Outcome>; 5] = [
+    Some(Outcome::Passed),
+    Some(Outcome::Failed),
+    Some(Outcome::Open),
+    Some(Outcome::Cancelled),
+    None,
+];
 
 /// The usual words for each of [`OUTCOMES`].
 const USUAL_OUTCOMES: [&str; 5] = [
@@ -40,8 +51,19 @@ const USUAL_OUTCOMES: [&str; 5] = [
 ];
 
 /// Words that change no outcome, as in `Motion carried unanimously`.
-const BESIDE_OUTCOMES: [&str; 11] =
-    ["", "motion", "resolution", "unanimously", "by", "a", "majority", "as", "amended", "nem", "con"];
+const BESIDE_OUTCOMES: [&str; 11] = [
+    "",
+    "motion",
+    "resolution",
+    "unanimously",
+    "by",
+    "a",
+    "majority",
+    "as",
+    "amended",
+    "nem",
+    "con",
+];
 
 fn listed(lists: [&Words; 5], word: &str) -> Option<usize> {
     lists.iter().position(|list| list.contains(word))
@@ -71,13 +93,16 @@ impl ChoiceWords {
         listed(self.lists(), ANY_OTHER).map(|at| MEANINGS[at])
     }
 
-    /// Returns what each option of a proposal means, if it has one for yes, any for no, and no others but abstentions. A label counts
-    /// by a first word that punctuation sets off, as in `Yes, fund it`.
+    /// Returns what each option of a proposal means, if it has one for yes, any for no, and no
+    /// others but abstentions. A label counts by a first word that punctuation sets off, as in
+    /// `Yes, fund it`.
     pub fn answers_of(&self, labels: &[String]) -> Option<Vec<Answer>> {
         let answer = |(label, number): (&String, u32)| {
             let start = label.trim_start_matches(|c: char| !c.is_alphanumeric());
-            let (word, rest) = start.split_at(start.find(|c: char| !c.is_alphanumeric()).unwrap_or(start.len()));
-            let is_set_off = !rest.trim_start().starts_with(|c: char| c.is_alphanumeric() || c == '/');
+            let (word, rest) =
+                start.split_at(start.find(|c: char| !c.is_alphanumeric()).unwrap_or(start.len()));
+            let is_set_off =
+                !rest.trim_start().starts_with(|c: char| c.is_alphanumeric() || c == '/');
             let first_word = if is_set_off && word.len() > 1 { word } else { label };
             let by_number = || listed(self.lists(), &number.to_string()).map(|at| MEANINGS[at]);
             match self.known(label).or_else(|| self.known(first_word)).or_else(by_number)? {
@@ -95,7 +120,9 @@ impl OutcomeWords {
     /// Returns the meaning of a word, if it has one; that may be that the outcome is not stated.
     pub fn meaning(&self, word: &str) -> Option<Option<Outcome>> {
         let lists = [&self.passed, &self.failed, &self.open, &self.cancelled, &self.unknown];
-        let at = listed(lists, word).or_else(|| usual(USUAL_OUTCOMES, word)).or_else(|| listed(lists, ANY_OTHER));
+        let at = listed(lists, word)
+            .or_else(|| usual(USUAL_OUTCOMES, word))
+            .or_else(|| listed(lists, ANY_OTHER));
         at.map(|at| OUTCOMES[at]).or_else(|| outcome_of_phrase(word).map(Some))
     }
 }
@@ -104,17 +131,21 @@ impl OutcomeWords {
 fn outcome_of_phrase(text: &str) -> Option<Outcome> {
     let text = text.to_lowercase();
     let outcome = |word| OUTCOMES[usual(USUAL_OUTCOMES, word)?];
-    match Vec::from_iter(text.split(|c: char| !c.is_alphabetic()).filter(|word| !BESIDE_OUTCOMES.contains(word)))[..] {
+    match Vec::from_iter(
+        text.split(|c: char| !c.is_alphabetic()).filter(|word| !BESIDE_OUTCOMES.contains(word)),
+    )[..]
+    {
         [word] => outcome(word),
-        ["not", word] => {
-            (outcome(word)? == Outcome::Passed && !["queued", "executed", "enacted"].contains(&word)).then_some(Outcome::Failed)
-        }
+        ["not", word] => (outcome(word)? == Outcome::Passed
+            && !["queued", "executed", "enacted"].contains(&word))
+        .then_some(Outcome::Failed),
         _ => None,
     }
 }
 
 impl Mapping {
-    /// Returns the meaning of a cell among the ballots that states an outcome, for which yes and no will do.
+    /// Returns the meaning of a cell among the ballots that states an outcome, for which yes and no
+    /// will do.
     pub fn outcome(&self, text: &str) -> Option<Option<Outcome>> {
         self.outcomes.meaning(text).or_else(|| match self.words.known(text)? {
             Meaning::Cast(Answer::Yes) => Some(Some(Outcome::Passed)),

@@ -1,11 +1,14 @@
-//! Dates as people and programs write them: `2024-03-12T09:30:00+01:00`, `12 Mar 2024`, `3/12/2024 9:30 PM GMT+1`.
+//! Dates as people and programs write them: `2024-03-12T09:30:00+01:00`, `12 Mar 2024`,
+//! `3/12/2024 9:30 PM GMT+1`.
 //!
-//! `03/12/2024` has two meanings. A cell is therefore split first, and becomes a time once the order of its column is known.
+//! `03/12/2024` has two meanings. A cell is therefore split first, and becomes a time once the
+//! order of its column is known.
 
 use chrono::format::{Parsed, StrftimeItems, parse_and_remainder};
 use chrono::{Datelike, Month, NaiveDate, NaiveTime, Timelike, Weekday};
 
-/// Names that stand for one offset from UTC, in hours. Others, such as `IST`, `CST` and `BST`, stand for several.
+/// Names that stand for one offset from UTC, in hours. Others, such as `IST`, `CST` and `BST`,
+/// stand for several.
 const ZONES: [(i32, &str); 13] = [
     (0, "Z UTC GMT UT WET"),
     (1, "CET MEZ WEST"),
@@ -38,7 +41,10 @@ impl Orders {
 
     /// Returns the order that a `strftime` format has.
     pub fn of_format(format: &str) -> Orders {
-        let mut fields = format.split('%').skip(1).filter_map(|field| field.trim_start_matches(['-', '_', '0']).chars().next());
+        let mut fields = format
+            .split('%')
+            .skip(1)
+            .filter_map(|field| field.trim_start_matches(['-', '_', '0']).chars().next());
         let first = fields.find_map(|field| match field {
             'Y' | 'y' | 'F' => Some(Orders::YEAR_FIRST),
             'd' | 'e' => Some(Orders::DAY_FIRST),
@@ -80,19 +86,26 @@ pub struct Written<'t> {
 }
 
 impl<'t> Written<'t> {
-    /// Splits a date, with or without a time of day; `None` if any part of the text is not understood.
+    /// Splits a date, with or without a time of day; `None` if any part of the text is not
+    /// understood.
     pub fn parse(text: &'t str) -> Option<Written<'t>> {
         let Some(colon) = text.find(':') else {
             return Written::of_date(text.strip_suffix(" UTC").unwrap_or(text), "");
         };
         let date = text[..colon].trim_end_matches(|c: char| c.is_ascii_digit());
         let (seconds, rest) = clock(&text[date.len()..]).filter(|_| !date.ends_with(['+', '-']))?;
-        let date = date.strip_suffix(['T', 't']).filter(|date| date.ends_with(|c: char| c.is_ascii_digit())).unwrap_or(date);
+        let date = date
+            .strip_suffix(['T', 't'])
+            .filter(|date| date.ends_with(|c: char| c.is_ascii_digit()))
+            .unwrap_or(date);
         // JavaScript and Java spell out the zone after its offset.
-        let (rest, has_long_name) = rest.split_once(['(', '[']).map_or((rest, false), |(rest, _)| (rest, true));
+        let (rest, has_long_name) =
+            rest.split_once(['(', '[']).map_or((rest, false), |(rest, _)| (rest, true));
         // C puts the year last.
-        let is_year = |year: &str| year.len() == 4 && year.bytes().all(|byte| byte.is_ascii_digit());
-        let (zone, year) = rest.rsplit_once(' ').filter(|(_, year)| is_year(year)).unwrap_or((rest, ""));
+        let is_year =
+            |year: &str| year.len() == 4 && year.bytes().all(|byte| byte.is_ascii_digit());
+        let (zone, year) =
+            rest.rsplit_once(' ').filter(|(_, year)| is_year(year)).unwrap_or((rest, ""));
         let zone = zone_of(zone.trim()).filter(|zone| !has_long_name || *zone != Zone::Unstated)?;
         Some(Written { seconds, zone, ..Written::of_date(date, year)? })
     }
@@ -101,7 +114,8 @@ impl<'t> Written<'t> {
     pub fn parse_as(text: &'t str, format: &str) -> Option<Written<'t>> {
         let (mut parsed, mut zone) = (Parsed::new(), Zone::Unstated);
         // chrono would skip the name of a zone.
-        let (before, after) = format.split_once("%Z").map_or((format, None), |(before, after)| (before, Some(after)));
+        let (before, after) =
+            format.split_once("%Z").map_or((format, None), |(before, after)| (before, Some(after)));
         let mut rest = parse_and_remainder(&mut parsed, text, StrftimeItems::new(before)).ok()?;
         if let Some(after) = after {
             let (name, others) = rest.split_at(rest.find([' ', ')', ']']).unwrap_or(rest.len()));
@@ -116,16 +130,31 @@ impl<'t> Written<'t> {
         }
         let time = parsed.to_naive_datetime_with_offset(parsed.offset().unwrap_or(0)).ok()?;
         let numbers = [u32::try_from(time.year()).ok()?, time.month(), time.day()];
-        let (seconds, zone) = (time.num_seconds_from_midnight(), parsed.offset().map_or(zone, Zone::Offset));
-        rest.is_empty().then_some(Written { numbers, form: Orders::YEAR_FIRST, has_short_year: false, seconds, zone })
+        let (seconds, zone) =
+            (time.num_seconds_from_midnight(), parsed.offset().map_or(zone, Zone::Offset));
+        rest.is_empty().then_some(Written {
+            numbers,
+            form: Orders::YEAR_FIRST,
+            has_short_year: false,
+            seconds,
+            zone,
+        })
     }
 
     fn of_date(text: &str, year: &str) -> Option<Written<'t>> {
         let (mut parts, mut n_parts, mut named) = ([(0, 0); 3], 0, None);
-        for word in text.split([' ', '-', '/', '.', ',', '\u{A0}', '\u{202F}']).chain([year]).filter(|word| !word.is_empty()) {
+        for word in text
+            .split([' ', '-', '/', '.', ',', '\u{A0}', '\u{202F}'])
+            .chain([year])
+            .filter(|word| !word.is_empty())
+        {
             let part = if let Some((number, suffix)) = leading_number(word, 4) {
-                ["", "st", "nd", "rd", "th"].contains(&suffix).then_some((number, word.len() - suffix.len()))?
-            } else if let Ok(month) = if word.eq_ignore_ascii_case("sept") { "sep" } else { word }.parse::<Month>() {
+                ["", "st", "nd", "rd", "th"]
+                    .contains(&suffix)
+                    .then_some((number, word.len() - suffix.len()))?
+            } else if let Ok(month) =
+                if word.eq_ignore_ascii_case("sept") { "sep" } else { word }.parse::<Month>()
+            {
                 named.replace(n_parts).is_none().then_some((month.number_from_month(), 0))?
             } else if word.parse::<Weekday>().is_ok() || ["at", "of"].contains(&word) {
                 continue;
@@ -145,18 +174,37 @@ impl<'t> Written<'t> {
             _ => return None,
         };
         // Nobody writes the month first with points, unless the numbers allow nothing else.
-        let form = if form == Orders::YEAR_LAST && text.contains('.') && parts[1].0 <= 12 { Orders::DAY_FIRST } else { form };
+        let form = if form == Orders::YEAR_LAST && text.contains('.') && parts[1].0 <= 12 {
+            Orders::DAY_FIRST
+        } else {
+            form
+        };
         let has_short_year = parts.iter().all(|(_, n_digits)| *n_digits < 4);
-        Some(Written { numbers: parts.map(|(number, _)| number), form, has_short_year, seconds: 0, zone: Zone::Unstated })
+        Some(Written {
+            numbers: parts.map(|(number, _)| number),
+            form,
+            has_short_year,
+            seconds: 0,
+            zone: Zone::Unstated,
+        })
     }
 
     fn dates(&self, orders: Orders) -> impl Iterator<Item = (u8, NaiveDate)> {
         let bits = self.form.and(orders).0;
-        [1, 2, 4].into_iter().zip(POSITIONS).filter(move |(bit, _)| bits & bit != 0).filter_map(|(bit, positions)| {
-            let [year, month, day] = positions.map(|at| self.numbers[at]);
-            let century = if year < 69 { 2000 } else { 1900 };
-            Some((bit, NaiveDate::from_ymd_opt(year as i32 + if self.has_short_year { century } else { 0 }, month, day)?))
-        })
+        [1, 2, 4].into_iter().zip(POSITIONS).filter(move |(bit, _)| bits & bit != 0).filter_map(
+            |(bit, positions)| {
+                let [year, month, day] = positions.map(|at| self.numbers[at]);
+                let century = if year < 69 { 2000 } else { 1900 };
+                Some((
+                    bit,
+                    NaiveDate::from_ymd_opt(
+                        year as i32 + if self.has_short_year { century } else { 0 },
+                        month,
+                        day,
+                    )?,
+                ))
+            },
+        )
     }
 
     /// Returns whether the calendar has such a day in any order.
@@ -169,18 +217,24 @@ impl<'t> Written<'t> {
         self.form.are_several()
     }
 
-    /// Returns the orders that it allows its column: all, if its own form says which one it has, or if it is no date.
+    /// Returns the orders that it allows its column: all, if its own form says which one it has, or
+    /// if it is no date.
     pub fn orders(&self) -> Orders {
         let bits = self.dates(Orders::ALL).map(|(bit, _)| bit).sum();
         if self.needs_order() && bits != 0 { Orders(bits) } else { Orders::ALL }
     }
 
-    /// Returns the seconds since 1970, if it is one time under these orders. Without an offset it is taken as UTC.
+    /// Returns the seconds since 1970, if it is one time under these orders. Without an offset it
+    /// is taken as UTC.
     pub fn under(&self, orders: Orders) -> Option<i64> {
-        let mut dates = self.dates(if self.needs_order() { orders } else { Orders::ALL }).map(|(_, date)| date);
+        let mut dates =
+            self.dates(if self.needs_order() { orders } else { Orders::ALL }).map(|(_, date)| date);
         let date = dates.next().filter(|first| dates.all(|other| other == *first))?;
         let offset = if let Zone::Offset(offset) = self.zone { offset } else { 0 };
-        Some(date.and_time(NaiveTime::MIN).and_utc().timestamp() + i64::from(self.seconds) - i64::from(offset))
+        Some(
+            date.and_time(NaiveTime::MIN).and_utc().timestamp() + i64::from(self.seconds)
+                - i64::from(offset),
+        )
     }
 }
 
@@ -192,12 +246,17 @@ fn leading_number(text: &str, max_digits: usize) -> Option<(u32, &str)> {
 
 /// Reads a time of day without a date, such as `18:00`, `6pm` or `9.30`, as seconds since midnight.
 pub fn time_of_day(text: &str) -> Option<u32> {
-    let whole = |text: &str| clock(text).filter(|(_, rest)| rest.is_empty()).map(|(seconds, _)| seconds);
+    let whole =
+        |text: &str| clock(text).filter(|(_, rest)| rest.is_empty()).map(|(seconds, _)| seconds);
     let (hour, rest) = leading_number(text, 2)?;
     match rest.strip_prefix('.') {
         // A spreadsheet's `0.25` is a quarter of a day.
-        Some(rest) if hour > 0 && rest.bytes().take_while(u8::is_ascii_digit).count() == 2 => whole(&format!("{hour}:{rest}")),
-        None if rest.trim_start().starts_with(char::is_alphabetic) => whole(&format!("{hour}:00{rest}")),
+        Some(rest) if hour > 0 && rest.bytes().take_while(u8::is_ascii_digit).count() == 2 => {
+            whole(&format!("{hour}:{rest}"))
+        }
+        None if rest.trim_start().starts_with(char::is_alphabetic) => {
+            whole(&format!("{hour}:00{rest}"))
+        }
         _ => whole(text),
     }
 }
@@ -206,12 +265,17 @@ pub fn time_of_day(text: &str) -> Option<u32> {
 fn clock(text: &str) -> Option<(u32, &str)> {
     let (hour, rest) = leading_number(text, 2)?;
     let (minute, rest) = leading_number(rest.strip_prefix(':')?, 2)?;
-    let (second, rest) = rest.strip_prefix(':').map_or(Some((0, rest)), |rest| leading_number(rest, 2))?;
-    let rest = rest.strip_prefix(['.', ',']).map_or(rest, |fraction| fraction.trim_start_matches(|c: char| c.is_ascii_digit()));
-    let half = [("am", 0), ("a.m.", 0), ("pm", 12), ("p.m.", 12)].into_iter().find_map(|(word, hours)| {
-        let (start, after) = rest.trim_start().split_at_checked(word.len())?;
-        (start.eq_ignore_ascii_case(word) && !after.starts_with(char::is_alphabetic)).then_some((hours, after))
-    });
+    let (second, rest) =
+        rest.strip_prefix(':').map_or(Some((0, rest)), |rest| leading_number(rest, 2))?;
+    let rest = rest
+        .strip_prefix(['.', ','])
+        .map_or(rest, |fraction| fraction.trim_start_matches(|c: char| c.is_ascii_digit()));
+    let half =
+        [("am", 0), ("a.m.", 0), ("pm", 12), ("p.m.", 12)].into_iter().find_map(|(word, hours)| {
+            let (start, after) = rest.trim_start().split_at_checked(word.len())?;
+            (start.eq_ignore_ascii_case(word) && !after.starts_with(char::is_alphabetic))
+                .then_some((hours, after))
+        });
     let (hour, rest) = match half {
         Some((hours, after)) => ((hour <= 12).then_some(hour % 12 + hours)?, after),
         None => (hour, rest),
@@ -222,13 +286,23 @@ fn clock(text: &str) -> Option<(u32, &str)> {
 
 /// Reads `Z`, `+01:00`, `-0500 EST`, `GMT+1` or a name.
 fn zone_of(text: &str) -> Option<Zone<'_>> {
-    let is_name =
-        |text: &str| text.starts_with(char::is_alphabetic) && text.chars().all(|c| c.is_alphabetic() || "/_".contains(c));
-    let hours_of = |name: &str| ZONES.iter().find(|(_, names)| names.split(' ').any(|known| known.eq_ignore_ascii_case(name)));
+    let is_name = |text: &str| {
+        text.starts_with(char::is_alphabetic)
+            && text.chars().all(|c| c.is_alphabetic() || "/_".contains(c))
+    };
+    let hours_of = |name: &str| {
+        ZONES
+            .iter()
+            .find(|(_, names)| names.split(' ').any(|known| known.eq_ignore_ascii_case(name)))
+    };
     match text {
         "" | "Uhr" => return Some(Zone::Unstated),
         "Z" | "UTC" | "+UTC" => return Some(Zone::Offset(0)),
-        _ if is_name(text) => return Some(hours_of(text).map_or(Zone::Named(text), |(hours, _)| Zone::Offset(hours * 3600))),
+        _ if is_name(text) => {
+            return Some(
+                hours_of(text).map_or(Zone::Named(text), |(hours, _)| Zone::Offset(hours * 3600)),
+            );
+        }
         _ => {}
     }
     let signed = text.strip_prefix("GMT").or(text.strip_prefix("UTC")).unwrap_or(text).trim_start();

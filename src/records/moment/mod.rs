@@ -32,20 +32,24 @@ impl Moment {
         (number >= 0.0 && number.fract() == 0.0).then_some(Moment::Block(number as u64))
     }
 
-    /// Reads seconds since 1970, or their thousandths, millionths or billionths. As one of those, `202403141800` and `20240314180000`
-    /// would lie centuries ahead.
+    /// Reads seconds since 1970, or their thousandths, millionths or billionths. As one of those,
+    /// `202403141800` and `20240314180000` would lie centuries ahead.
     pub fn of_unix_time(number: f64) -> Option<Moment> {
         if (1e11..1e12).contains(&number) || (1e13..1e14).contains(&number) {
             return Moment::of_digits(&number.to_string());
         }
-        let per_second = [1.0, 1e3, 1e6, 1e9].into_iter().find(|per_second| number / per_second < 1e11)?;
+        let per_second =
+            [1.0, 1e3, 1e6, 1e9].into_iter().find(|per_second| number / per_second < 1e11)?;
         Moment::at((number / per_second) as i64)
     }
 
-    /// Reads a date that is a number: `20240314`, or a spreadsheet's count of days, whose fraction is the time of day.
+    /// Reads a date that is a number: `20240314`, or a spreadsheet's count of days, whose fraction
+    /// is the time of day.
     pub fn of_day_number(number: f64) -> Option<Moment> {
         match number {
-            10_000.0..100_000.0 => Moment::at(((number - FIRST_UNIX_DAY) * 86_400.0).round() as i64),
+            10_000.0..100_000.0 => {
+                Moment::at(((number - FIRST_UNIX_DAY) * 86_400.0).round() as i64)
+            }
             19_000_000.0..21_000_000.0 => Moment::of_digits(&number.to_string()),
             _ => None,
         }
@@ -54,7 +58,12 @@ impl Moment {
     /// Reads a date without separators.
     pub fn of_digits(text: &str) -> Option<Moment> {
         let formats = ["%Y%m%d", "%Y%m%d%H%M", "%Y%m%d%H%M%S", "%Y%m%dT%H%M%S", "%Y%m%dT%H%M%S%#z"];
-        Moment::at(formats.iter().find_map(|format| Written::parse_as(text, format))?.under(Orders::ALL)?)
+        Moment::at(
+            formats
+                .iter()
+                .find_map(|format| Written::parse_as(text, format))?
+                .under(Orders::ALL)?,
+        )
     }
 
     /// Returns the time, if it lies in the years 1000 to 9999: `01/02/03` is no date of the year 1.
@@ -73,10 +82,12 @@ impl fmt::Display for Moment {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         match *self {
             Moment::Block(number) => write!(out, "block {number}"),
-            Moment::Time(seconds) => match DateTime::from_timestamp(seconds, 0).unwrap_or_default().naive_utc() {
-                time if time.time() == NaiveTime::MIN => write!(out, "{}", time.date()),
-                time => write!(out, "{}T{}Z", time.date(), time.time()),
-            },
+            Moment::Time(seconds) => {
+                match DateTime::from_timestamp(seconds, 0).unwrap_or_default().naive_utc() {
+                    time if time.time() == NaiveTime::MIN => write!(out, "{}", time.date()),
+                    time => write!(out, "{}T{}Z", time.date(), time.time()),
+                }
+            }
         }
     }
 }

@@ -10,25 +10,30 @@ use folkmoot_base::rules::{Count, Side};
 use folkmoot_base::units::{Money, Ticks, Weight};
 use std::collections::BTreeSet;
 
-/// Distinct ballots times options, up to which equal shares are worked out: the engine keeps eight bytes for each.
+/// Distinct ballots times options, up to which equal shares are worked out: the engine keeps eight
+/// bytes for each.
 const MAX_APPROVAL_CELLS: usize = 40_000_000;
 
-/// Distinct ballots times options, added over all the times that equal shares are raised: some seconds of work.
+/// Distinct ballots times options, added over all the times that equal shares are raised: some
+/// seconds of work.
 const MAX_RAISED_CELLS: usize = 200_000_000;
 
 /// What a step costs however small the poll is.
 const MIN_CELLS_PER_STEP: usize = 200;
 
-/// Money is counted in so small a unit that the budget, or a step of raising it, has up to this many.
+/// Money is counted in so small a unit that the budget, or a step of raising it, has up to this
+/// many.
 const MAX_UNITS: u64 = 1_000_000_000_000_000;
 
-/// Units that are added to equal shares. The engine rounds shares and payments, so supporters who have exactly a project's cost
-/// would otherwise miss it. A unit is at most a millionth.
+/// Units that are added to equal shares. The engine rounds shares and payments, so supporters who
+/// have exactly a project's cost would otherwise miss it. A unit is at most a millionth.
 const TOLERANCE: u64 = 5_000;
 
-/// Returns the options that are funded, in the order of `scores`. Equal shares take every option that a ballot names as approved.
+/// Returns the options that are funded, in the order of `scores`. Equal shares take every option
+/// that a ballot names as approved.
 ///
-/// * `stated`: the source's winners. One without votes is funded greedily from what is left, as Pabulib does.
+/// * `stated`: the source's winners. One without votes is funded greedily from what is left, as
+///   Pabulib does.
 pub fn funded(
     ballots: &Ballots,
     scores: &[(u32, Amount)],
@@ -42,8 +47,12 @@ pub fn funded(
     let is_shared_equally = matches!(method, Method::EqualShares | Method::EqualSharesAdd1);
     let mut table = Table::default();
     for (option, score) in scores {
-        let cost = terms.costs.get(*option as usize - 1).ok_or_else(|| format!("option {option} has no cost"))?;
-        let weight = score.to_weight().max(Weight(u64::from(!is_shared_equally && stated.contains(option))));
+        let cost = terms
+            .costs
+            .get(*option as usize - 1)
+            .ok_or_else(|| format!("option {option} has no cost"))?;
+        let weight =
+            score.to_weight().max(Weight(u64::from(!is_shared_equally && stated.contains(option))));
         let count = Count { yes: Side { seats: 0, weight }, ..Count::default() };
         table.requests.push(Request { cost: money(*cost), count });
     }
@@ -52,34 +61,66 @@ pub fn funded(
     }
     let by = if is_shared_equally { Sharing::EqualShares } else { Sharing::Greedy };
     let budget = money(budget);
-    let round =
-        Round { body: String::new(), every: Ticks(1), budget, by, weight: Basis::PerSeat, curve: Curve::Linear, cap: None };
-    round.share_out(Money(budget.0.saturating_add(if is_shared_equally { TOLERANCE } else { 0 })), &mut table);
+    let round = Round {
+        body: String::new(),
+        every: Ticks(1),
+        budget,
+        by,
+        weight: Basis::PerSeat,
+        curve: Curve::Linear,
+        cap: None,
+    };
+    round.share_out(
+        Money(budget.0.saturating_add(if is_shared_equally { TOLERANCE } else { 0 })),
+        &mut table,
+    );
     let mut passes = table.passes.clone();
     match method {
-        Method::GreedyNoSkip => passes.truncate(passes.iter().take_while(|passes| **passes).count()),
-        Method::EqualSharesAdd1 => passes = raise_shares(&round, money(step), ballots.lists().len(), &mut table)?,
+        Method::GreedyNoSkip => {
+            passes.truncate(passes.iter().take_while(|passes| **passes).count())
+        }
+        Method::EqualSharesAdd1 => {
+            passes = raise_shares(&round, money(step), ballots.lists().len(), &mut table)?
+        }
         _ => {}
     }
-    Ok(scores.iter().zip(passes).filter(|(_, passes)| *passes).map(|((option, _), _)| *option).collect())
+    Ok(scores
+        .iter()
+        .zip(passes)
+        .filter(|(_, passes)| *passes)
+        .map(|((option, _), _)| *option)
+        .collect())
 }
 
-/// Raises the sum that is shared by a unit of money for each vote at a time, and returns the last winners that fit the real budget.
+/// Raises the sum that is shared by a unit of money for each vote at a time, and returns the last
+/// winners that fit the real budget.
 ///
 /// # Source
 /// `equalshares/add1` in `pabulib-checker` 1.0.8.
-fn raise_shares(round: &Round, step: Money, n_lists: usize, table: &mut Table) -> Result<Vec<bool>, String> {
+fn raise_shares(
+    round: &Round,
+    step: Money,
+    n_lists: usize,
+    table: &mut Table,
+) -> Result<Vec<bool>, String> {
     let mut passes = table.passes.clone();
     let mut shared = round.budget.0 - round.budget.0 % step.0.max(1);
     let max_steps = MAX_RAISED_CELLS / (table.requests.len() * n_lists).max(MIN_CELLS_PER_STEP);
     for _ in 0..max_steps {
-        if table.requests.iter().zip(&passes).all(|(request, passes)| *passes || request.count.yes.weight.0 == 0) {
+        if table
+            .requests
+            .iter()
+            .zip(&passes)
+            .all(|(request, passes)| *passes || request.count.yes.weight.0 == 0)
+        {
             return Ok(passes);
         }
         shared = shared.saturating_add(step.0);
         round.share_out(Money(shared.saturating_add(TOLERANCE)), table);
         let funded = table.requests.iter().zip(&table.passes).filter(|(_, passes)| **passes);
-        if funded.map(|(request, _)| u128::from(request.cost.0)).sum::<u128>() > u128::from(round.budget.0) {
+        if funded.map(|(request, _)| u128::from(request.cost.0)).sum::<u128>()
+            > u128::from(round.budget.0)
+        {
             return Ok(passes);
         }
         passes.clone_from(&table.passes);
@@ -87,12 +128,20 @@ fn raise_shares(round: &Round, step: Money, n_lists: usize, table: &mut Table) -
     Err(format!("equal shares of so many ballots and options are raised at most {max_steps} times"))
 }
 
-fn add_approvals(ballots: &Ballots, scores: &[(u32, Amount)], table: &mut Table) -> Result<(), String> {
+fn add_approvals(
+    ballots: &Ballots,
+    scores: &[(u32, Amount)],
+    table: &mut Table,
+) -> Result<(), String> {
     let lists = ballots.lists();
     if lists.len() * scores.len() > MAX_APPROVAL_CELLS {
-        return Err(format!("equal shares take at most {MAX_APPROVAL_CELLS} distinct ballots times options"));
+        return Err(format!(
+            "equal shares take at most {MAX_APPROVAL_CELLS} distinct ballots times options"
+        ));
     }
-    let positions = Vec::from_iter(scores.iter().map(|(option, _)| ballots.options.partition_point(|other| other < option)));
+    let positions = Vec::from_iter(
+        scores.iter().map(|(option, _)| ballots.options.partition_point(|other| other < option)),
+    );
     let mut row = vec![0; scores.len()];
     for (list, weight) in lists {
         row.fill(0);

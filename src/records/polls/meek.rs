@@ -1,9 +1,9 @@
-//! The single transferable vote by Meek's method: each winner keeps only the share of a ballot that it needs, and the quota falls as
-//! ballots run out of preferences.
+//! The single transferable vote by Meek's method: each winner keeps only the share of a ballot that
+//! it needs, and the quota falls as ballots run out of preferences.
 //!
 //! # Source
-//! loomio/loomio @1459f3c2, `app/services/stv_count_service/meek_counter.rb`, with the Droop quota. Shares have nine decimals and are
-//! rounded up.
+//! loomio/loomio @1459f3c2, `app/services/stv_count_service/meek_counter.rb`, with the Droop quota.
+//! Shares have nine decimals and are rounded up.
 
 use crate::amount::Amount;
 use std::cmp::Reverse;
@@ -17,40 +17,57 @@ const SETTLED: u128 = 100;
 
 const MAX_ITERATIONS: usize = 1_000;
 
-/// The largest sum of weights that is counted without loss, so that its product with two shares fits.
+/// The largest sum of weights that is counted without loss, so that its product with two shares
+/// fits.
 const MAX_UNITS: u128 = 1 << 56;
 
 struct Count {
     rankings: Vec<(Vec<usize>, u128)>,
     seats: u128,
-    /// The share of what reaches it that each option keeps: all while it continues, and none once it is excluded.
+    /// The share of what reaches it that each option keeps: all while it continues, and none once
+    /// it is excluded.
     keeps: Vec<u128>,
     elected: Vec<usize>,
 }
 
-/// Returns the votes of `n_options` at the end, and the positions of those who are elected, in order. Of options that tie for
-/// exclusion, the earlier goes, as in Loomio.
-pub fn count(rankings: BTreeMap<Vec<usize>, Amount>, n_options: usize, seats: usize) -> (Vec<Amount>, Vec<usize>) {
+/// Returns the votes of `n_options` at the end, and the positions of those who are elected, in
+/// order. Of options that tie for exclusion, the earlier goes, as in Loomio.
+pub fn count(
+    rankings: BTreeMap<Vec<usize>, Amount>,
+    n_options: usize,
+    seats: usize,
+) -> (Vec<Amount>, Vec<usize>) {
     let total: Amount = rankings.values().copied().sum();
     let mut unit = 1;
     while total.0 / unit > MAX_UNITS {
         unit *= 10;
     }
-    let rankings = rankings.into_iter().map(|(ranking, weight)| (ranking, weight.0 / unit)).collect();
-    let mut count = Count { rankings, seats: seats as u128, keeps: vec![WHOLE; n_options], elected: Vec::new() };
+    let rankings =
+        rankings.into_iter().map(|(ranking, weight)| (ranking, weight.0 / unit)).collect();
+    let mut count = Count {
+        rankings,
+        seats: seats as u128,
+        keeps: vec![WHOLE; n_options],
+        elected: Vec::new(),
+    };
     let (mut continuing, mut votes) = (Vec::from_iter(0..n_options), vec![0; n_options]);
     while count.elected.len() < seats && !continuing.is_empty() {
         votes = count.settled_votes();
         let (active, n_open) = (votes.iter().sum::<u128>(), seats - count.elected.len());
         continuing.sort_by_key(|at| (Reverse(votes[*at]), Reverse(*at)));
-        let n_above_quota = continuing.iter().filter(|at| votes[**at] * (count.seats + 1) > active).count();
-        let n_elected = if continuing.len() <= n_open { continuing.len() } else { n_above_quota.min(n_open) };
+        let n_above_quota =
+            continuing.iter().filter(|at| votes[**at] * (count.seats + 1) > active).count();
+        let n_elected =
+            if continuing.len() <= n_open { continuing.len() } else { n_above_quota.min(n_open) };
         count.elected.extend(continuing.drain(..n_elected));
         if let Some(last) = continuing.pop_if(|_| n_elected == 0) {
             count.keeps[last] = 0;
         }
     }
-    (votes.into_iter().map(|votes| Amount((votes / WHOLE).saturating_mul(unit))).collect(), count.elected)
+    (
+        votes.into_iter().map(|votes| Amount((votes / WHOLE).saturating_mul(unit))).collect(),
+        count.elected,
+    )
 }
 
 impl Count {
@@ -61,7 +78,8 @@ impl Count {
             votes = self.votes();
             let (active, mut is_settled) = (votes.iter().sum::<u128>(), true);
             for at in self.elected.iter().copied().filter(|at| votes[*at] > 0) {
-                let keep = (self.keeps[at] * active).div_ceil(votes[at] * (self.seats + 1)).min(WHOLE);
+                let keep =
+                    (self.keeps[at] * active).div_ceil(votes[at] * (self.seats + 1)).min(WHOLE);
                 is_settled &= keep.abs_diff(self.keeps[at]) <= SETTLED;
                 self.keeps[at] = keep;
             }

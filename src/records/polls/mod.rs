@@ -20,15 +20,22 @@ use std::collections::BTreeSet;
 pub struct PollResult {
     /// The highest first.
     pub scores: Vec<(u32, Amount)>,
-    /// Those that are elected or funded; or those that share the highest score, if that is above zero.
+    /// Those that are elected or funded; or those that share the highest score, if that is above
+    /// zero.
     pub winners: Vec<u32>,
 }
 
 impl PollResult {
-    /// Returns whether these are the winners that a source states. It may have broken a tie for the last place in its own way.
+    /// Returns whether these are the winners that a source states. It may have broken a tie for the
+    /// last place in its own way.
     pub fn agrees_with(&self, stated: &[u32], terms: &PollTerms) -> bool {
-        let n_certain = if terms.budget.is_some() { self.winners.len() } else { terms.seats.unwrap_or(1) as usize };
-        stated.len() >= n_certain.min(self.winners.len()) && stated.iter().all(|option| self.winners.contains(option))
+        let n_certain = if terms.budget.is_some() {
+            self.winners.len()
+        } else {
+            terms.seats.unwrap_or(1) as usize
+        };
+        stated.len() >= n_certain.min(self.winners.len())
+            && stated.iter().all(|option| self.winners.contains(option))
     }
 }
 
@@ -37,14 +44,24 @@ impl Method {
     pub fn fits(self, proposal: &Proposal) -> bool {
         match self {
             Method::Sum => true,
-            Method::Quadratic => proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Split(_))),
+            Method::Quadratic => {
+                proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Split(_)))
+            }
             _ if self.counts_ranks() => is_ranked(proposal),
             _ => proposal.poll.budget.is_some(),
         }
     }
 
     fn counts_ranks(self) -> bool {
-        matches!(self, Method::RunOff | Method::Copeland | Method::CopelandWithTies | Method::Borda | Method::Stv | Method::Meek)
+        matches!(
+            self,
+            Method::RunOff
+                | Method::Copeland
+                | Method::CopelandWithTies
+                | Method::Borda
+                | Method::Stv
+                | Method::Meek
+        )
     }
 }
 
@@ -53,13 +70,16 @@ fn is_ranked(proposal: &Proposal) -> bool {
         || proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Ranked(_)))
 }
 
-/// Returns the method by which the source counts a poll. Where it states none, Snapshot's names of kinds and the ballots decide.
+/// Returns the method by which the source counts a poll. Where it states none, Snapshot's names of
+/// kinds and the ballots decide.
 pub fn own_method(proposal: &Proposal) -> Method {
     proposal.poll.method.unwrap_or_else(|| match proposal.kind.as_str() {
         _ if proposal.poll.budget.is_some() => Method::Greedy,
         "quadratic" if Method::Quadratic.fits(proposal) => Method::Quadratic,
         "copeland" if is_ranked(proposal) => Method::Copeland,
-        _ if is_ranked(proposal) && proposal.poll.seats.is_some_and(|seats| seats > 1) => Method::Stv,
+        _ if is_ranked(proposal) && proposal.poll.seats.is_some_and(|seats| seats > 1) => {
+            Method::Stv
+        }
         _ if is_ranked(proposal) => Method::RunOff,
         _ => Method::Sum,
     })
@@ -74,9 +94,16 @@ pub fn check_rules(rules: &Rules, proposals: &[Proposal]) -> Result<(), Problems
             keys.seats.map(|_| ("seats", Method::Sum)),
             keys.budget.map(|_| ("budget", Method::Greedy)),
         ];
-        if let Some((key, method)) = needs.into_iter().flatten().find(|(_, method)| !polls().any(|poll| method.fits(poll))) {
+        if let Some((key, method)) =
+            needs.into_iter().flatten().find(|(_, method)| !polls().any(|poll| method.fits(poll)))
+        {
             let expected = format!("{} in the record, for `{key}`", method.description().0);
-            return Err(invalid(&rules.name, &expected, "none", &format!("remove `{key}`, or choose another")));
+            return Err(invalid(
+                &rules.name,
+                &expected,
+                "none",
+                &format!("remove `{key}`, or choose another"),
+            ));
         }
     }
     Ok(())
@@ -89,7 +116,11 @@ pub fn terms_under(proposal: &Proposal, rule: &Keys) -> PollTerms {
         Ranked::FirstPreference => Method::Sum,
     });
     PollTerms {
-        method: rule.method.filter(|method| method.fits(proposal)).or(for_rankings).or(proposal.poll.method),
+        method: rule
+            .method
+            .filter(|method| method.fits(proposal))
+            .or(for_rankings)
+            .or(proposal.poll.method),
         seats: rule.seats.map(u32::from).or(proposal.poll.seats),
         budget: proposal.poll.budget.map(|own| rule.budget.map_or(own, Amount::from)),
         ..proposal.poll.clone()
@@ -99,7 +130,9 @@ pub fn terms_under(proposal: &Proposal, rule: &Keys) -> PollTerms {
 impl PollTerms {
     /// Returns whether several options can win without a tie.
     pub fn has_several_winners(&self) -> bool {
-        self.budget.is_some() || self.min_score.is_some() || self.seats.is_some_and(|seats| seats > 1)
+        self.budget.is_some()
+            || self.min_score.is_some()
+            || self.seats.is_some_and(|seats| seats > 1)
     }
 }
 
@@ -107,15 +140,24 @@ impl PollTerms {
 ///
 /// # Errors
 /// Says why the terms cannot be applied.
-pub fn count(proposal: &Proposal, terms: &PollTerms, adjust: &dyn Fn(Amount) -> Amount) -> Result<PollResult, String> {
-    let (method, seats) = (terms.method.unwrap_or_else(|| own_method(proposal)), terms.seats.unwrap_or(1).max(1) as usize);
+pub fn count(
+    proposal: &Proposal,
+    terms: &PollTerms,
+    adjust: &dyn Fn(Amount) -> Amount,
+) -> Result<PollResult, String> {
+    let (method, seats) = (
+        terms.method.unwrap_or_else(|| own_method(proposal)),
+        terms.seats.unwrap_or(1).max(1) as usize,
+    );
     let ballots = Ballots::new(proposal, method, adjust);
     let mut elected = None;
     let totals = match method {
         Method::RunOff | Method::Stv | Method::Meek if terms.budget.is_some() => {
             return Err("an election cannot share out a budget".to_owned());
         }
-        Method::RunOff if seats > 1 => return Err(format!("a run-off fills one seat, not {seats}")),
+        Method::RunOff if seats > 1 => {
+            return Err(format!("a run-off fills one seat, not {seats}"));
+        }
         Method::RunOff => ballots.run_off(),
         Method::Quadratic => ballots.quadratic(),
         Method::Copeland | Method::CopelandWithTies => ballots.copeland(method == Method::Copeland),
@@ -141,20 +183,29 @@ pub fn count(proposal: &Proposal, terms: &PollTerms, adjust: &dyn Fn(Amount) -> 
     };
     let mut scores = Vec::from_iter(ballots.options.iter().copied().zip(totals));
     // A tie decides what else fits a budget, so it is broken as the source broke it.
-    let funded = BTreeSet::from_iter(proposal.stated_winners.iter().filter(|_| terms.budget.is_some()));
+    let funded =
+        BTreeSet::from_iter(proposal.stated_winners.iter().filter(|_| terms.budget.is_some()));
     scores.sort_by_key(|(option, score)| (Reverse(*score), !funded.contains(option)));
-    let eligible = &scores[..scores.partition_point(|(_, score)| *score >= terms.min_score.unwrap_or_default())];
+    let eligible = &scores
+        [..scores.partition_point(|(_, score)| *score >= terms.min_score.unwrap_or_default())];
     let n_places = terms.seats.map_or(eligible.len(), |_| seats.min(eligible.len()));
     let winners = match (elected, terms.budget) {
         (Some(elected), _) => elected,
         (None, Some(_)) => budget::funded(&ballots, &eligible[..n_places], terms, method, &funded)?,
-        (None, None) => best(eligible, if terms.min_score.is_some() { n_places.max(1) } else { seats }),
+        (None, None) => {
+            best(eligible, if terms.min_score.is_some() { n_places.max(1) } else { seats })
+        }
     };
     Ok(PollResult { scores, winners })
 }
 
-/// Returns the options with the highest scores above zero: as many as there are seats, and those that tie with the last.
+/// Returns the options with the highest scores above zero: as many as there are seats, and those
+/// that tie with the last.
 fn best(scores: &[(u32, Amount)], seats: usize) -> Vec<u32> {
     let least = scores.get(seats - 1).map_or(Amount::ZERO, |(_, score)| *score);
-    scores.iter().take_while(|(_, score)| *score >= least && *score > Amount::ZERO).map(|(option, _)| *option).collect()
+    scores
+        .iter()
+        .take_while(|(_, score)| *score >= least && *score > Amount::ZERO)
+        .map(|(option, _)| *option)
+        .collect()
 }

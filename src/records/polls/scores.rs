@@ -18,16 +18,25 @@ pub struct Ballots<'p> {
 }
 
 impl<'p> Ballots<'p> {
-    pub fn new(proposal: &'p Proposal, method: Method, adjust: &dyn Fn(Amount) -> Amount) -> Ballots<'p> {
+    pub fn new(
+        proposal: &'p Proposal,
+        method: Method,
+        adjust: &dyn Fn(Amount) -> Amount,
+    ) -> Ballots<'p> {
         let (mut options, mut cast) = (BTreeSet::new(), Vec::new());
         // Points for a rank or a pair depend on all options, also those that nobody names.
-        if !matches!(method, Method::Sum | Method::Quadratic | Method::RunOff | Method::Stv | Method::Meek) {
+        if !matches!(
+            method,
+            Method::Sum | Method::Quadratic | Method::RunOff | Method::Stv | Method::Meek
+        ) {
             options.extend(1..=proposal.options.len() as u32);
         }
         for ballot in &proposal.ballots {
             match &ballot.choice {
                 Choice::Approved(named) | Choice::Ranked(named) => options.extend(named),
-                Choice::Split(numbers) | Choice::Points(numbers) => options.extend(numbers.iter().map(|(option, _)| option)),
+                Choice::Split(numbers) | Choice::Points(numbers) => {
+                    options.extend(numbers.iter().map(|(option, _)| option))
+                }
                 _ => continue,
             }
             cast.push((&ballot.choice, adjust(ballot.votes())));
@@ -43,14 +52,17 @@ impl<'p> Ballots<'p> {
         self.options.partition_point(|other| *other < option)
     }
 
-    /// Returns each distinct list of options, as positions, with the weight of its ballots. A number of zero names no option.
+    /// Returns each distinct list of options, as positions, with the weight of its ballots. A
+    /// number of zero names no option.
     pub fn lists(&self) -> BTreeMap<Vec<usize>, Amount> {
         let mut lists = BTreeMap::<Vec<usize>, Amount>::new();
         for (choice, weight) in &self.cast {
             let list = match choice {
-                Choice::Split(numbers) | Choice::Points(numbers) => {
-                    numbers.iter().filter(|(_, number)| *number > 0.0).map(|(option, _)| self.position(*option)).collect()
-                }
+                Choice::Split(numbers) | Choice::Points(numbers) => numbers
+                    .iter()
+                    .filter(|(_, number)| *number > 0.0)
+                    .map(|(option, _)| self.position(*option))
+                    .collect(),
                 _ => choice.options().into_iter().map(|option| self.position(option)).collect(),
             };
             *lists.entry(list).or_default() += *weight;
@@ -60,18 +72,29 @@ impl<'p> Ballots<'p> {
 
     /// Adds approvals, first preferences, shares and points.
     pub fn sum(&self) -> Vec<Amount> {
-        let (mut whole, mut parts) = (vec![Amount::ZERO; self.options.len()], vec![0.0; self.options.len()]);
+        let (mut whole, mut parts) =
+            (vec![Amount::ZERO; self.options.len()], vec![0.0; self.options.len()]);
         for (choice, weight) in &self.cast {
             match choice {
-                Choice::Approved(options) => options.iter().for_each(|option| whole[self.position(*option)] += *weight),
-                Choice::Ranked(options) => options.iter().take(1).for_each(|option| whole[self.position(*option)] += *weight),
-                Choice::Points(points) => {
-                    points.iter().for_each(|(option, n)| parts[self.position(*option)] += weight.votes() * n)
+                Choice::Approved(options) => {
+                    options.iter().for_each(|option| whole[self.position(*option)] += *weight)
                 }
-                _ => shares(choice, *weight).for_each(|(option, part)| parts[self.position(option)] += part),
+                Choice::Ranked(options) => options
+                    .iter()
+                    .take(1)
+                    .for_each(|option| whole[self.position(*option)] += *weight),
+                Choice::Points(points) => points
+                    .iter()
+                    .for_each(|(option, n)| parts[self.position(*option)] += weight.votes() * n),
+                _ => shares(choice, *weight)
+                    .for_each(|(option, part)| parts[self.position(option)] += part),
             }
         }
-        whole.into_iter().zip(parts).map(|(whole, parts)| [whole, Amount::from_votes(parts)].into_iter().sum()).collect()
+        whole
+            .into_iter()
+            .zip(parts)
+            .map(|(whole, parts)| [whole, Amount::from_votes(parts)].into_iter().sum())
+            .collect()
     }
 
     /// Shares out the weight cast by the squared sums of square roots.
@@ -80,7 +103,8 @@ impl<'p> Ballots<'p> {
     /// snapshot-labs/snapshot.js @efa5de15, `src/voting/quadratic.ts`.
     pub fn quadratic(&self) -> Vec<Amount> {
         let (mut roots, mut total) = (vec![0.0; self.options.len()], 0.0);
-        for (option, part) in self.cast.iter().flat_map(|(choice, weight)| shares(choice, *weight)) {
+        for (option, part) in self.cast.iter().flat_map(|(choice, weight)| shares(choice, *weight))
+        {
             roots[self.position(option)] += math::sqrt(part);
             total += part;
         }
@@ -89,15 +113,22 @@ impl<'p> Ballots<'p> {
 
     /// Returns the votes of the last round.
     pub fn run_off(&self) -> Vec<Amount> {
-        let numbered = |(list, weight): (Vec<usize>, Amount)| (Vec::from_iter(list.iter().map(|at| at + 1)), weight.0);
+        let numbered = |(list, weight): (Vec<usize>, Amount)| {
+            (Vec::from_iter(list.iter().map(|at| at + 1)), weight.0)
+        };
         let rankings = Vec::from_iter(self.lists().into_iter().map(numbered));
-        let (mut dropped, mut votes) = (vec![false; self.options.len()], vec![0; self.options.len()]);
-        last_round(rankings.iter().map(|(ranking, weight)| (&ranking[..], *weight)), &mut dropped, &mut votes);
+        let (mut dropped, mut votes) =
+            (vec![false; self.options.len()], vec![0; self.options.len()]);
+        last_round(
+            rankings.iter().map(|(ranking, weight)| (&ranking[..], *weight)),
+            &mut dropped,
+            &mut votes,
+        );
         votes.into_iter().map(Amount).collect()
     }
 
-    /// Gives the first of `n` options `n` points, the second one less, and one that is not ranked none. With `is_by_length`, `n` is
-    /// the number of options on the ballot, as in Pabulib.
+    /// Gives the first of `n` options `n` points, the second one less, and one that is not ranked
+    /// none. With `is_by_length`, `n` is the number of options on the ballot, as in Pabulib.
     pub fn borda(&self, is_by_length: bool) -> Vec<Amount> {
         let mut points = vec![Amount::ZERO; self.options.len()];
         for (ranking, weight) in self.lists() {
@@ -109,8 +140,9 @@ impl<'p> Ballots<'p> {
         points
     }
 
-    /// Shares out the weight cast by points: two for each pair that an option wins, and one for a tie. The tie-break adds half its
-    /// mean support in its pairs, and puts a ranked option above those that a ballot leaves out. Without it, these are not compared.
+    /// Shares out the weight cast by points: two for each pair that an option wins, and one for a
+    /// tie. The tie-break adds half its mean support in its pairs, and puts a ranked option above
+    /// those that a ballot leaves out. Without it, these are not compared.
     ///
     /// # Source
     /// snapshot-labs/snapshot.js, `src/voting/copeland.ts`, before and after its pull request 1210.
@@ -122,50 +154,67 @@ impl<'p> Ballots<'p> {
             ranking.iter().for_each(|at| is_below[*at] = true);
             for above in ranking {
                 is_below[above] = false;
-                (0..n).filter(|other| is_below[*other]).for_each(|other| support[above][other] += weight);
+                (0..n)
+                    .filter(|other| is_below[*other])
+                    .for_each(|other| support[above][other] += weight);
             }
             total += weight;
         }
         let points = |one: usize| {
-            let of_pair = |other: usize| f64::from(support[one][other].cmp(&support[other][one]) as i8 + 1);
+            let of_pair =
+                |other: usize| f64::from(support[one][other].cmp(&support[other][one]) as i8 + 1);
             let victories: f64 = (0..n).filter(|other| *other != one).map(of_pair).sum();
-            let mean_support = support[one].iter().copied().sum::<Amount>().votes() / (total.votes() * (n - 1) as f64);
-            victories + if breaks_ties && mean_support.is_finite() { mean_support / 2.0 } else { 0.0 }
+            let mean_support = support[one].iter().copied().sum::<Amount>().votes()
+                / (total.votes() * (n - 1) as f64);
+            victories
+                + if breaks_ties && mean_support.is_finite() { mean_support / 2.0 } else { 0.0 }
         };
         scaled_to(total.votes(), (0..n).map(|one| if n == 1 { 1.0 } else { points(one) }).collect())
     }
 
-    /// Returns the votes at the end of the count, and those who are elected, in order. A tie that no stage breaks goes to the
-    /// earlier option.
+    /// Returns the votes at the end of the count, and those who are elected, in order. A tie that
+    /// no stage breaks goes to the earlier option.
     pub fn stv(&self, seats: usize) -> (Vec<Amount>, Vec<u32>) {
         let rankings = self.lists();
         let total: Amount = rankings.values().copied().sum();
         // The quota is a whole number of ballots, so fractions of a vote need a finer unit.
         let is_whole = rankings.values().all(|weight| weight.0 % Amount::ONE.0 == 0);
-        let unit = if is_whole { Amount::ONE.0 } else { PER_WEIGHT.max(total.0 / u128::from(u64::MAX) + 1) };
+        let unit = if is_whole {
+            Amount::ONE.0
+        } else {
+            PER_WEIGHT.max(total.0 / u128::from(u64::MAX) + 1)
+        };
         let mut count = stv::Count::default();
         count.restart(seats, 0..self.options.len() as u64);
         for (ranking, weight) in rankings {
             count.add_ballots(u64::try_from(weight.0 / unit).unwrap_or(u64::MAX), ranking);
         }
         while count.next_stage(&|_, _| true).is_some() {}
-        let votes = (0..self.options.len()).map(|at| Amount(count.votes(at).saturating_mul(unit / stv::ONE_VOTE)));
+        let votes = (0..self.options.len())
+            .map(|at| Amount(count.votes(at).saturating_mul(unit / stv::ONE_VOTE)));
         (votes.collect(), count.elected().iter().map(|at| self.options[*at]).collect())
     }
 }
 
-/// Returns the part of its weight that a split ballot gives each option. A ballot for one option gives it all.
+/// Returns the part of its weight that a split ballot gives each option. A ballot for one option
+/// gives it all.
 fn shares(choice: &Choice, weight: Amount) -> impl Iterator<Item = (u32, f64)> {
     let numbers = match choice {
         Choice::Split(numbers) | Choice::Points(numbers) => numbers.clone(),
         _ => Vec::from_iter(choice.options().into_iter().map(|option| (option, 1.0))),
     };
     let total: f64 = numbers.iter().map(|(_, number)| number).sum();
-    numbers.into_iter().filter(move |_| total > 0.0).map(move |(option, number)| (option, weight.votes() * number / total))
+    numbers
+        .into_iter()
+        .filter(move |_| total > 0.0)
+        .map(move |(option, number)| (option, weight.votes() * number / total))
 }
 
 /// Shares out a total in proportion to points.
 fn scaled_to(total: f64, points: Vec<f64>) -> Vec<Amount> {
     let sum: f64 = points.iter().sum();
-    points.into_iter().map(|points| Amount::from_votes(if sum > 0.0 { points / sum * total } else { 0.0 })).collect()
+    points
+        .into_iter()
+        .map(|points| Amount::from_votes(if sum > 0.0 { points / sum * total } else { 0.0 }))
+        .collect()
 }

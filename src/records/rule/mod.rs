@@ -1,4 +1,5 @@
-//! The rule by which a record is counted: the keys of a scenario's `vote` that bear on the count, and a few that only a record needs.
+//! The rule by which a record is counted: the keys of a scenario's `vote` that bear on the count,
+//! and a few that only a record needs.
 
 mod rejection;
 mod scenario;
@@ -22,7 +23,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::path::Path;
 
-pub const HINT: &str = "copy the record's `rule.toml` and change it; `folkmoot help recount` lists the keys";
+pub const HINT: &str =
+    "copy the record's `rule.toml` and change it; `folkmoot help recount` lists the keys";
 
 /// What a ballot weighs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
@@ -43,7 +45,8 @@ pub enum CapBase {
     Cast,
 }
 
-/// Whether weights are taken before or after `weight`, `curve` and `cap`. Its number is a position in a pair of tallies.
+/// Whether weights are taken before or after `weight`, `curve` and `cap`. Its number is a position
+/// in a pair of tallies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Weights {
@@ -115,13 +118,17 @@ impl OwnThreshold {
             Counts::Against => "it is rejected if the votes against exceed",
             Counts::Voters => "the number of voters must reach",
         };
-        format!("{demand} {}the proposal's own threshold", self.times.map_or_else(String::new, |n| format!("{n} times ")))
+        format!(
+            "{demand} {}the proposal's own threshold",
+            self.times.map_or_else(String::new, |n| format!("{n} times "))
+        )
     }
 }
 
 macro_rules! keys {
     ($($(#[$attribute:meta])* $key:ident: $kind:ty,)*) => {
-        /// A rule as a file has it. A kind of decision takes the keys that it leaves out from the general rule.
+        /// A rule as a file has it. A kind of decision takes the keys that it leaves out from the
+        /// general rule.
         #[derive(Clone, Debug, Default, Deserialize, Serialize)]
         #[serde(deny_unknown_fields)]
         pub struct Keys {
@@ -161,16 +168,22 @@ keys! {
 }
 
 impl Keys {
-    /// Returns what is wrong beyond the types of the keys: the path behind `prefix`, a message and a hint.
+    /// Returns what is wrong beyond the types of the keys: the path behind `prefix`, a message and
+    /// a hint.
     pub fn faults(&self, prefix: &str) -> Vec<(String, String, &'static str)> {
         let nested = self.kinds.iter().filter(|(_, keys)| !keys.kinds.is_empty());
         let message = || "expected the keys of a rule, found `kinds` inside a kind".to_owned();
-        nested.map(|(kind, _)| (format!("{prefix}kinds.{kind}.kinds"), message(), "move it to the top")).collect()
+        nested
+            .map(|(kind, _)| {
+                (format!("{prefix}kinds.{kind}.kinds"), message(), "move it to the top")
+            })
+            .collect()
     }
 
     /// Returns whether it counts anything other than the recorded weights.
     pub fn adjusts_weights(&self, is_weighted: bool) -> bool {
-        let reshapes = self.weight == Some(Weighing::PerSeat) || self.curve == Some(Curve::SquareRoot);
+        let reshapes =
+            self.weight == Some(Weighing::PerSeat) || self.curve == Some(Curve::SquareRoot);
         is_weighted && reshapes || self.cap.is_some()
     }
 
@@ -181,7 +194,9 @@ impl Keys {
 
     /// Returns its quorum, or none if that asks for nothing.
     pub fn required_quorum(&self) -> Quorum {
-        self.quorum.filter(|quorum| quorum.share().is_none_or(|share| share.num > 0)).unwrap_or_default()
+        self.quorum
+            .filter(|quorum| quorum.share().is_none_or(|share| share.num > 0))
+            .unwrap_or_default()
     }
 
     /// Returns whether a proposal passes without a majority.
@@ -201,7 +216,9 @@ impl Keys {
 
     /// Returns whether a scenario's vote can state the rule.
     pub fn can_be_simulated(&self, is_weighted: bool) -> bool {
-        !(self.is_optimistic() || self.can_reject() || is_weighted && self.has_threshold_of(Counts::Voters))
+        !(self.is_optimistic()
+            || self.can_reject()
+            || is_weighted && self.has_threshold_of(Counts::Voters))
     }
 
     fn to_toml(&self) -> String {
@@ -213,33 +230,55 @@ impl Keys {
         let votes = |weight: Weight| format!("{} votes", format::trimmed(weight.votes(), 6));
         let majority = match self.majority.unwrap_or_default() {
             _ if self.is_optimistic() => Prose::of("it needs no majority"),
-            Majority::Margin(margin) => Prose::of(format!("it passes if yes leads by more than {}", votes(margin))),
+            Majority::Margin(margin) => {
+                Prose::of(format!("it passes if yes leads by more than {}", votes(margin)))
+            }
             majority => majority.provisions(),
         };
         let threshold = self.threshold.map(OwnThreshold::describe);
         let (quorum, approval) = (self.required_quorum(), self.required_approval());
         let has_requirement = threshold.is_some() || approval.is_some();
-        let whole = if self.cap_of == Some(CapBase::Cast) { "the weight cast" } else { "all holdings" };
+        let whole =
+            if self.cap_of == Some(CapBase::Cast) { "the weight cast" } else { "all holdings" };
         Prose::default()
-            .and_if(is_weighted && self.weight == Some(Weighing::PerSeat), "each voter has one vote")
+            .and_if(
+                is_weighted && self.weight == Some(Weighing::PerSeat),
+                "each voter has one vote",
+            )
             .and_if(self.curve == Some(Curve::SquareRoot), "the square root of each weight counts")
-            .and_any(self.cap.map(|cap| format!("no ballot counts for more than {} of {whole}", exact_part(cap))))
+            .and_any(self.cap.map(|cap| {
+                format!("no ballot counts for more than {} of {whole}", exact_part(cap))
+            }))
             .then(majority)
             .then(
                 (quorum != Quorum::None || !has_requirement)
                     .then(|| quorum.provisions(self.rounding.unwrap_or_default(), &votes)),
             )
-            .and_any(approval.map(|share| format!("{} of all votes must be in favour", at_least(share, exact_part))))
+            .and_any(approval.map(|share| {
+                format!("{} of all votes must be in favour", at_least(share, exact_part))
+            }))
             .and_any(threshold)
             .and_any(self.rejection.map(|rejection| rejection.describe(&votes)))
             .and_if(
                 self.quorum_on == Some(Weights::Recorded) && self.adjusts_weights(is_weighted),
                 "the quorum counts recorded weights",
             )
-            .and_if(self.ranked == Some(Ranked::FirstPreference), "ranked ballots count for their first preference")
-            .and_if(self.ranked == Some(Ranked::RunOff), "ranked polls are counted by instant run-off")
-            .and_any(self.method.map(Method::description).map(|(polls, count)| format!("{polls} {count}")))
-            .and_any(self.seats.map(|seats| format!("a poll has {}", counted(seats.get(), "winner"))))
+            .and_if(
+                self.ranked == Some(Ranked::FirstPreference),
+                "ranked ballots count for their first preference",
+            )
+            .and_if(
+                self.ranked == Some(Ranked::RunOff),
+                "ranked polls are counted by instant run-off",
+            )
+            .and_any(
+                self.method
+                    .map(Method::description)
+                    .map(|(polls, count)| format!("{polls} {count}")),
+            )
+            .and_any(
+                self.seats.map(|seats| format!("a poll has {}", counted(seats.get(), "winner"))),
+            )
             .and_any(self.budget.map(|budget| format!("a budget is {}", Amount::from(budget))))
             .text()
     }
@@ -262,13 +301,18 @@ impl Rules {
         Rules { name: name.to_owned(), keys, kinds }
     }
 
-    /// Returns the rule that is taken where nobody states one: more yes than no, and any threshold that the proposals have.
+    /// Returns the rule that is taken where nobody states one: more yes than no, and any threshold
+    /// that the proposals have.
     pub(crate) fn assumed(threshold: Option<Counts>) -> Rules {
         let threshold = threshold.map(|counts| OwnThreshold { counts, times: None });
-        Rules::new("the assumed rule", Keys { majority: Some(Majority::Half), threshold, ..Keys::default() })
+        Rules::new(
+            "the assumed rule",
+            Keys { majority: Some(Majority::Half), threshold, ..Keys::default() },
+        )
     }
 
-    /// Adds the rules that an export states for some kinds. A kind that already has a rule keeps it.
+    /// Adds the rules that an export states for some kinds. A kind that already has a rule keeps
+    /// it.
     pub(crate) fn with_kinds(mut self, stated: BTreeMap<String, Keys>) -> Rules {
         for (kind, keys) in stated {
             self.keys.kinds.entry(kind).or_insert(keys);
@@ -276,7 +320,8 @@ impl Rules {
         Rules::new(&self.name, self.keys)
     }
 
-    /// Reads a file of rules, or takes the vote of a scenario. `stage` picks one of several, as `KIND` or `KIND.STAGE`.
+    /// Reads a file of rules, or takes the vote of a scenario. `stage` picks one of several, as
+    /// `KIND` or `KIND.STAGE`.
     ///
     /// # Errors
     /// When the file is neither, and when a scenario does not have exactly one such vote.
@@ -294,7 +339,9 @@ impl Rules {
         }
         let keys: Keys = settings::parse(&name, &text, HINT)?;
         match keys.faults("").pop() {
-            Some((path, message, hint)) => Err(Document::parse(&name, &text)?.at(&path, message).hint(hint).into()),
+            Some((path, message, hint)) => {
+                Err(Document::parse(&name, &text)?.at(&path, message).hint(hint).into())
+            }
             None => Ok(Rules::new(&name, keys)),
         }
     }
@@ -304,17 +351,33 @@ impl Rules {
         self.kinds.get_key_value(kind).map_or((&self.keys, None), |(name, keys)| (keys, Some(name)))
     }
 
-    /// Refuses a rule for a kind that is not among the known ones, and a threshold where no proposal has one.
-    pub(crate) fn check(&self, known: &BTreeSet<&str>, has_thresholds: bool) -> Result<(), Problems> {
+    /// Refuses a rule for a kind that is not among the known ones, and a threshold where no
+    /// proposal has one.
+    pub(crate) fn check(
+        &self,
+        known: &BTreeSet<&str>,
+        has_thresholds: bool,
+    ) -> Result<(), Problems> {
         if let Some(kind) = self.kinds.keys().find(|kind| !known.contains(kind.as_str())) {
             let known = Vec::from_iter(known.iter().copied().filter(|kind| !kind.is_empty()));
-            let hint = folkmoot_model::scenario::nearest_or_all(kind, &known).filter(|_| !known.is_empty());
+            let hint = folkmoot_model::scenario::nearest_or_all(kind, &known)
+                .filter(|_| !known.is_empty());
             let hint = hint.unwrap_or("the record's column `kind` is empty".to_owned());
-            return Err(invalid(&self.name, "a kind of decision that the record has", &format!("`{kind}`"), &hint));
+            return Err(invalid(
+                &self.name,
+                "a kind of decision that the record has",
+                &format!("`{kind}`"),
+                &hint,
+            ));
         }
         if !has_thresholds && self.all().any(|keys| keys.threshold.is_some()) {
             let hint = "for one amount that holds for all, write `quorum = { for_weight = 1_000 }`";
-            return Err(invalid(&self.name, "amounts for `threshold` in the record's column `quorum`", "none", hint));
+            return Err(invalid(
+                &self.name,
+                "amounts for `threshold` in the record's column `quorum`",
+                "none",
+                hint,
+            ));
         }
         Ok(())
     }
@@ -325,23 +388,29 @@ impl Rules {
     }
 
     pub(crate) fn describe(&self, is_weighted: bool) -> String {
-        let kinds = self.kinds.iter().map(|(kind, keys)| format!("\nFor the kind `{kind}`: {}", keys.describe(is_weighted)));
+        let kinds = self
+            .kinds
+            .iter()
+            .map(|(kind, keys)| format!("\nFor the kind `{kind}`: {}", keys.describe(is_weighted)));
         self.keys.describe(is_weighted) + &kinds.collect::<String>()
     }
 
     pub(crate) fn to_toml(&self, is_assumed: bool) -> String {
         let source = match (is_assumed, self.kinds.is_empty()) {
             (true, true) => "It is assumed: correct it",
-            (true, false) => "The export states the keys of the kinds; the rest is assumed: correct it",
+            (true, false) => {
+                "The export states the keys of the kinds; the rest is assumed: correct it"
+            }
             (false, _) => "It comes from the mapping",
         };
-        let general = Keys { majority: Some(self.keys.majority.unwrap_or_default()), ..self.keys.clone() };
-        let kinds = self
-            .keys
-            .kinds
-            .iter()
-            .map(|(kind, keys)| format!("\n[kinds.{}]\n{}", toml::Value::from(kind.as_str()), keys.to_toml()));
-        let head = format!("# The rule that was in force. {source}.\n# `folkmoot help recount` lists the keys.\n\n");
+        let general =
+            Keys { majority: Some(self.keys.majority.unwrap_or_default()), ..self.keys.clone() };
+        let kinds = self.keys.kinds.iter().map(|(kind, keys)| {
+            format!("\n[kinds.{}]\n{}", toml::Value::from(kind.as_str()), keys.to_toml())
+        });
+        let head = format!(
+            "# The rule that was in force. {source}.\n# `folkmoot help recount` lists the keys.\n\n"
+        );
         head + &general.to_toml() + &kinds.collect::<String>()
     }
 }
@@ -357,5 +426,9 @@ pub(crate) fn with_amount(quorum: Quorum, convert: impl Fn(Weight) -> Weight) ->
 
 /// Converts the amount of a majority by margin.
 pub(crate) fn with_margin(majority: Majority, convert: impl Fn(Weight) -> Weight) -> Majority {
-    if let Majority::Margin(margin) = majority { Majority::Margin(convert(margin)) } else { majority }
+    if let Majority::Margin(margin) = majority {
+        Majority::Margin(convert(margin))
+    } else {
+        majority
+    }
 }

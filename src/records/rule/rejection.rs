@@ -1,4 +1,5 @@
-//! Rejection quorums: the votes against that stop a proposal, whatever its majority. They must be exceeded, as in Snapshot.
+//! Rejection quorums: the votes against that stop a proposal, whatever its majority. They must be
+//! exceeded, as in Snapshot.
 
 use folkmoot_base::text::exact_part;
 use folkmoot_base::units::{Ratio, Weight};
@@ -24,7 +25,9 @@ impl Rejection {
             }
             Rejection::Above(amount) => votes(amount),
             Rejection::AboveOfCast(share) => format!("{} of the votes cast", exact_part(share)),
-            Rejection::AboveOfAll(share) => format!("{} of all votes, cast or not,", exact_part(share)),
+            Rejection::AboveOfAll(share) => {
+                format!("{} of all votes, cast or not,", exact_part(share))
+            }
         };
         format!("it is rejected if more than {limit} are against it")
     }

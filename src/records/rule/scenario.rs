@@ -9,16 +9,29 @@ use folkmoot_base::units::Weight;
 use folkmoot_model::scenario::{Problems, Scenario};
 
 /// Returns the keys of a scenario's vote that bear on the count.
-pub fn keys_of_scenario(name: &str, scenario: &Scenario, wanted: Option<&str>) -> Result<Keys, Problems> {
-    let stages = scenario.kinds.iter().flat_map(|kind| kind.route.iter().map(move |stage| (kind, stage)));
-    let votes: Vec<(String, &Vote)> = Vec::from_iter(stages.filter_map(|(kind, stage)| match &stage.mechanism {
-        Mechanism::Vote(vote) => Some((format!("{}.{}", kind.name, stage.name), vote)),
-        _ => None,
-    }));
-    let is_wanted = |path: &str| wanted.is_none_or(|wanted| path == wanted || path.split('.').next() == Some(wanted));
-    let [(path, vote)] = Vec::from_iter(votes.iter().filter(|(path, _)| is_wanted(path)))[..] else {
+pub fn keys_of_scenario(
+    name: &str,
+    scenario: &Scenario,
+    wanted: Option<&str>,
+) -> Result<Keys, Problems> {
+    let stages =
+        scenario.kinds.iter().flat_map(|kind| kind.route.iter().map(move |stage| (kind, stage)));
+    let votes: Vec<(String, &Vote)> =
+        Vec::from_iter(stages.filter_map(|(kind, stage)| match &stage.mechanism {
+            Mechanism::Vote(vote) => Some((format!("{}.{}", kind.name, stage.name), vote)),
+            _ => None,
+        }));
+    let is_wanted = |path: &str| {
+        wanted.is_none_or(|wanted| path == wanted || path.split('.').next() == Some(wanted))
+    };
+    let [(path, vote)] = Vec::from_iter(votes.iter().filter(|(path, _)| is_wanted(path)))[..]
+    else {
         let all = Vec::from_iter(votes.iter().map(|(path, _)| format!("`{path}`"))).join(", ");
-        let hint = if votes.is_empty() { HINT.to_owned() } else { format!("choose one with `--stage`: {all}") };
+        let hint = if votes.is_empty() {
+            HINT.to_owned()
+        } else {
+            format!("choose one with `--stage`: {all}")
+        };
         let n_found = votes.iter().filter(|(path, _)| is_wanted(path)).count();
         return Err(invalid(name, "one stage with a `vote`", &n_found.to_string(), &hint));
     };
@@ -31,7 +44,12 @@ pub fn keys_of_scenario(name: &str, scenario: &Scenario, wanted: Option<&str>) -
     ];
     if let Some((key, _)) = unsupported.into_iter().find(|(_, is_used)| *is_used) {
         let hint = "a record does not show what that would do: remove it for the recount";
-        return Err(invalid(name, "a vote that follows from its ballots", &format!("`{key}` in `{path}`"), hint));
+        return Err(invalid(
+            name,
+            "a vote that follows from its ballots",
+            &format!("`{key}` in `{path}`"),
+            hint,
+        ));
     }
     // The scenario counts tokens in a unit of its own.
     let in_votes = |weight: Weight| match vote.weight {
@@ -39,7 +57,11 @@ pub fn keys_of_scenario(name: &str, scenario: &Scenario, wanted: Option<&str>) -
         _ => weight,
     };
     Ok(Keys {
-        weight: Some(if vote.weight == Basis::PerSeat { Weighing::PerSeat } else { Weighing::Recorded }),
+        weight: Some(if vote.weight == Basis::PerSeat {
+            Weighing::PerSeat
+        } else {
+            Weighing::Recorded
+        }),
         curve: Some(vote.curve),
         cap: vote.cap,
         quorum: Some(with_amount(vote.quorum, in_votes)),

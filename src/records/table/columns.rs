@@ -1,4 +1,5 @@
-//! Settles a cell that has two meanings by the rest of its column. That takes another pass over the rows, so it is done on demand, once.
+//! Settles a cell that has two meanings by the rest of its column. That takes another pass over the
+//! rows, so it is done on demand, once.
 
 use super::{Body, Row, Table, Writer};
 use crate::moment::{Moment, Orders, Written, Zone};
@@ -9,7 +10,8 @@ use std::cell::{Cell, OnceCell};
 /// Rows after which a column's numbers are not examined further, if they agree.
 const ENOUGH_ROWS: usize = 10_000;
 
-/// The day numbers of spreadsheets that a column may have without a heading that says so: the years 1954 to 2119.
+/// The day numbers of spreadsheets that a column may have without a heading that says so: the years
+/// 1954 to 2119.
 const LIKELY_DAYS: std::ops::Range<f64> = 20_000.0..80_000.0;
 
 /// What is known of a column.
@@ -22,7 +24,8 @@ pub struct Survey {
     has_one_zone: OnceCell<bool>,
     has_only_percentages: OnceCell<bool>,
     pub clock: OnceCell<Clock>,
-    /// Whether a cell such as `1.125` has turned out to be a fraction, so that the next ones need no examination.
+    /// Whether a cell such as `1.125` has turned out to be a fraction, so that the next ones need
+    /// no examination.
     pub has_decimal_point: Cell<bool>,
     /// Whether its note, and its warning, have been given.
     pub has_note: Cell<bool>,
@@ -49,8 +52,8 @@ impl Table<'_> {
         holds
     }
 
-    /// Returns a cell such as `1,234` in plain digits: as the user says, as its column shows, as the program that wrote it does, or
-    /// as the table's other numbers show.
+    /// Returns a cell such as `1,234` in plain digits: as the user says, as its column shows, as
+    /// the program that wrote it does, or as the table's other numbers show.
     pub(super) fn digits(&self, column: usize, figure: Figure, cell: &str) -> Option<String> {
         let Figure::Two(_, found, _) = figure else { return figure.under(None) };
         let (is_json, has_semicolons) = match &self.body {
@@ -62,12 +65,18 @@ impl Table<'_> {
             return figure.under(Some(mark));
         }
         let own = self.surveys[column].numbers.get_or_init(|| self.numbers_in(column));
-        let is_by_program = is_json || found == '.' && self.writer.get() == Writer::Export && !has_semicolons;
+        let is_by_program =
+            is_json || found == '.' && self.writer.get() == Writer::Export && !has_semicolons;
         let mark = DecimalMark::of(&[*own]);
         let (digits, is_assumed) = match mark.digits(figure.clone(), cell, own) {
             Some(digits) => (digits, mark.assumed_from.is_some()),
             None if is_by_program => return figure.under(Some('.')),
-            None => (self.shared_mark.get_or_init(|| self.mark_of_all_numbers()).digits(figure, cell, own)?, true),
+            None => (
+                self.shared_mark
+                    .get_or_init(|| self.mark_of_all_numbers())
+                    .digits(figure, cell, own)?,
+                true,
+            ),
         };
         if is_assumed && !self.surveys[column].has_note.replace(true) {
             self.note(format!("reading `{cell}` as {digits}"), THOUSANDS_HINT);
@@ -85,12 +94,16 @@ impl Table<'_> {
         numbers
     }
 
-    /// Returns the mark of the columns that hold only numbers. Ids such as `4.1` and times show nothing of the amounts.
+    /// Returns the mark of the columns that hold only numbers. Ids such as `4.1` and times show
+    /// nothing of the amounts.
     fn mark_of_all_numbers(&self) -> DecimalMark {
         let is_amounts = |at| (!self.label_columns.contains(&at)).then(ColumnNumbers::default);
-        let mut columns: Vec<Option<ColumnNumbers>> = (0..self.columns.len()).map(is_amounts).collect();
+        let mut columns: Vec<Option<ColumnNumbers>> =
+            (0..self.columns.len()).map(is_amounts).collect();
         self.all(|row| {
-            for (column, cell) in columns.iter_mut().zip(row.cells).filter(|(_, cell)| !is_missing(cell)) {
+            for (column, cell) in
+                columns.iter_mut().zip(row.cells).filter(|(_, cell)| !is_missing(cell))
+            {
                 column.take_if(|numbers| !numbers.add(row.number, cell));
             }
             true
@@ -100,28 +113,38 @@ impl Table<'_> {
 
     /// Returns whether a column has numbers such as `4.1`, beside which `4.0` is no whole number.
     pub(super) fn has_fractions(&self, column: usize) -> bool {
-        let is_fraction = |cell: &str| cell.contains('.') && cell.parse::<f64>().is_ok() && super::row::whole(cell).is_none();
-        *self.surveys[column].has_fractions.get_or_init(|| !self.all(|row| !is_fraction(row.text(column))))
+        let is_fraction = |cell: &str| {
+            cell.contains('.') && cell.parse::<f64>().is_ok() && super::row::whole(cell).is_none()
+        };
+        *self.surveys[column]
+            .has_fractions
+            .get_or_init(|| !self.all(|row| !is_fraction(row.text(column))))
     }
 
     pub(super) fn has_only_percentages(&self, column: usize) -> bool {
         let is_percentage = |cell: &str| cell.ends_with('%') || is_missing(cell);
-        *self.surveys[column].has_only_percentages.get_or_init(|| self.all(|row| is_percentage(row.text(column))))
+        *self.surveys[column]
+            .has_only_percentages
+            .get_or_init(|| self.all(|row| is_percentage(row.text(column))))
     }
 
-    /// Returns the orders of day, month and year that fit all dates of a column; if several do, those that fit the whole table.
+    /// Returns the orders of day, month and year that fit all dates of a column; if several do,
+    /// those that fit the whole table.
     pub(super) fn orders(&self, column: usize) -> Orders {
         let fitting = |columns: std::ops::Range<usize>| {
             let mut orders = Orders::ALL;
             self.all(|row| {
-                let dates = row.cells[columns.clone()].iter().filter_map(|cell| Written::parse(cell));
+                let dates =
+                    row.cells[columns.clone()].iter().filter_map(|cell| Written::parse(cell));
                 orders = dates.fold(orders, |orders, date| orders.and(date.orders()));
                 true
             });
             orders
         };
         *self.surveys[column].orders.get_or_init(|| match fitting(column..column + 1) {
-            own if own.are_several() => own.and(*self.shared_orders.get_or_init(|| fitting(0..self.columns.len()))),
+            own if own.are_several() => {
+                own.and(*self.shared_orders.get_or_init(|| fitting(0..self.columns.len())))
+            }
             own => own,
         })
     }
@@ -129,20 +152,30 @@ impl Table<'_> {
     /// Returns whether all bare numbers of a column can be dates, which blocks hardly ever are.
     pub(super) fn has_day_numbers(&self, column: usize) -> bool {
         let is_day = |number: f64| {
-            number == 0.0 || LIKELY_DAYS.contains(&number) || number > 1e7 && Moment::of_day_number(number).is_some()
+            number == 0.0
+                || LIKELY_DAYS.contains(&number)
+                || number > 1e7 && Moment::of_day_number(number).is_some()
         };
         let number = |cell: &str| Figure::read(cell)?.under(Some('.'))?.parse().ok();
-        *self.surveys[column].has_day_numbers.get_or_init(|| self.all(|row| number(row.text(column)).is_none_or(is_day)))
+        *self.surveys[column]
+            .has_day_numbers
+            .get_or_init(|| self.all(|row| number(row.text(column)).is_none_or(is_day)))
     }
 
     /// Returns whether all times of a column are in one zone, which is only known by this name.
     pub(super) fn has_one_zone(&self, column: usize, name: &str) -> bool {
-        let is_same = |cell: &str| self.written(cell).is_none_or(|time| [Zone::Named(name), Zone::Unstated].contains(&time.zone));
+        let is_same = |cell: &str| {
+            self.written(cell)
+                .is_none_or(|time| [Zone::Named(name), Zone::Unstated].contains(&time.zone))
+        };
         *self.surveys[column].has_one_zone.get_or_init(|| self.all(|row| is_same(row.text(column))))
     }
 
     /// Splits a date by the user's format, or else as usual.
     pub(super) fn written<'c>(&self, cell: &'c str) -> Option<Written<'c>> {
-        self.notation.time_format.and_then(|format| Written::parse_as(cell, format)).or_else(|| Written::parse(cell))
+        self.notation
+            .time_format
+            .and_then(|format| Written::parse_as(cell, format))
+            .or_else(|| Written::parse(cell))
     }
 }

@@ -1,5 +1,5 @@
-//! Rows with named columns, from CSV, a workbook or JSON. Rows are parsed one at a time, so a file takes little more memory than its
-//! size.
+//! Rows with named columns, from CSV, a workbook or JSON. Rows are parsed one at a time, so a file
+//! takes little more memory than its size.
 
 mod columns;
 mod json;
@@ -27,7 +27,8 @@ pub enum Writer {
     /// Anybody, with any program.
     #[default]
     Unknown,
-    /// A known platform, whose point comes before decimals unless a spreadsheet has visibly changed that.
+    /// A known platform, whose point comes before decimals unless a spreadsheet has visibly changed
+    /// that.
     Export,
     /// Folkmoot: every row is data, and every cell is as it was written.
     Record,
@@ -48,11 +49,19 @@ pub enum Content {
 
 impl Content {
     /// Decodes a file, and adds what had to be assumed to `notes`.
-    pub fn decode(bytes: Vec<u8>, file: &str, score: Score, notes: &mut Vec<Problem>) -> Result<Content, Problems> {
+    pub fn decode(
+        bytes: Vec<u8>,
+        file: &str,
+        score: Score,
+        notes: &mut Vec<Problem>,
+    ) -> Result<Content, Problems> {
         // Byte order marks and the zeros of UTF-16 come before the first character too.
         let mut visible = bytes.iter().filter(|byte| byte.is_ascii_graphic());
         let (first, second) = (visible.next(), visible.next());
-        if matches!((first, second), (Some(b'{'), _) | (Some(b'['), None | Some(b'{' | b'[' | b']' | b'"' | b'0'..=b'9'))) {
+        if matches!(
+            (first, second),
+            (Some(b'{'), _) | (Some(b'['), None | Some(b'{' | b'[' | b']' | b'"' | b'0'..=b'9'))
+        ) {
             let hint = "download the file again";
             return decode(bytes)
                 .map(|(text, _)| Content::Json(text))
@@ -61,7 +70,12 @@ impl Content {
             let hint = "the download may have returned an error page; export CSV or JSON";
             return Err(crate::invalid(file, "a table or JSON", "a web page or XML", hint));
         } else if bytes.starts_with(b"%PDF") {
-            return Err(crate::invalid(file, "a table or JSON", "a PDF document", "export CSV or JSON"));
+            return Err(crate::invalid(
+                file,
+                "a table or JSON",
+                "a PDF document",
+                "export CSV or JSON",
+            ));
         }
         let mut table = TableText::decode(bytes, file, score)?;
         let mut lines = table.text.lines().map(str::trim).filter(|line| !line.is_empty());
@@ -69,25 +83,45 @@ impl Content {
             && first.starts_with(['/', '#', '`'])
             && (second.starts_with('{') || second.starts_with("[{") || second == "[")
         {
-            return Err(crate::invalid(file, "JSON", "a comment or a code fence before it", "remove all that is not JSON"));
+            return Err(crate::invalid(
+                file,
+                "JSON",
+                "a comment or a code fence before it",
+                "remove all that is not JSON",
+            ));
         }
         notes.append(&mut table.notes);
         Ok(Content::Delimited(table))
     }
 
-    /// Returns its tables: the lists of objects in JSON, the sections of a Loomio poll, or else the one table.
-    pub fn tables<'t>(&'t self, file: &'t str, score: Score, notation: Notation<'t>) -> Result<Vec<Table<'t>>, Problems> {
+    /// Returns its tables: the lists of objects in JSON, the sections of a Loomio poll, or else the
+    /// one table.
+    pub fn tables<'t>(
+        &'t self,
+        file: &'t str,
+        score: Score,
+        notation: Notation<'t>,
+    ) -> Result<Vec<Table<'t>>, Problems> {
         match self {
             Content::Json(text) => {
                 let tables = json::find_tables(file, text)?.into_iter();
-                Ok(tables.map(|(columns, rows)| Table::new(file, columns, Body::Json(rows), notation)).collect())
+                Ok(tables
+                    .map(|(columns, rows)| Table::new(file, columns, Body::Json(rows), notation))
+                    .collect())
             }
             Content::Delimited(text) => {
                 let table = |section: sections::Section<'t>| {
-                    let columns = section.rows.header.filled().iter().map(|cell| section.as_name(cell).to_owned()).collect();
+                    let columns = section
+                        .rows
+                        .header
+                        .filled()
+                        .iter()
+                        .map(|cell| section.as_name(cell).to_owned())
+                        .collect();
                     Table::new(file, columns, Body::Delimited(section), notation)
                 };
-                let mut tables: Vec<Table> = sections::find(file, text, score)?.into_iter().map(table).collect();
+                let mut tables: Vec<Table> =
+                    sections::find(file, text, score)?.into_iter().map(table).collect();
                 if let [table] = &mut tables[..] {
                     table.find_twins(score);
                 }
@@ -121,10 +155,19 @@ pub struct Table<'t> {
 }
 
 impl<'t> Table<'t> {
-    fn new(file: &'t str, columns: Vec<String>, body: Body<'t>, notation: Notation<'t>) -> Table<'t> {
-        let is_label = |at: &usize| skipped::LABEL_COLUMNS.contains(&plain_name(&columns[*at]).as_str());
+    fn new(
+        file: &'t str,
+        columns: Vec<String>,
+        body: Body<'t>,
+        notation: Notation<'t>,
+    ) -> Table<'t> {
+        let is_label =
+            |at: &usize| skipped::LABEL_COLUMNS.contains(&plain_name(&columns[*at]).as_str());
         Table {
-            label_columns: (0..columns.len()).filter(is_label).take(skipped::LABEL_COLUMNS.len()).collect(),
+            label_columns: (0..columns.len())
+                .filter(is_label)
+                .take(skipped::LABEL_COLUMNS.len())
+                .collect(),
             surveys: columns.iter().map(|_| columns::Survey::default()).collect(),
             file,
             columns,
@@ -141,7 +184,12 @@ impl<'t> Table<'t> {
     /// Finds the known headings that appear twice. Joined tables each bring an `id`.
     fn find_twins(&mut self, score: Score) {
         let mut firsts = std::collections::BTreeMap::new();
-        for (at, heading) in self.columns.iter().enumerate().filter(|(_, heading)| score(heading) > 0 && *heading != "id") {
+        for (at, heading) in self
+            .columns
+            .iter()
+            .enumerate()
+            .filter(|(_, heading)| score(heading) > 0 && *heading != "id")
+        {
             let first = *firsts.entry(heading).or_insert(at);
             self.twins.extend((first != at).then_some((first, at)));
         }
@@ -154,10 +202,14 @@ impl<'t> Table<'t> {
         }
     }
 
-    /// Adds what was assumed, doubted or skipped while the rows were read to `notes`. What many files have in common is said thrice.
+    /// Adds what was assumed, doubted or skipped while the rows were read to `notes`. What many
+    /// files have in common is said thrice.
     pub fn move_notes(&self, notes: &mut Vec<Problem>) {
         for note in self.notes.take() {
-            let n_alike = notes.iter().filter(|other| other.hint == note.hint && other.file != note.file).count();
+            let n_alike = notes
+                .iter()
+                .filter(|other| other.hint == note.hint && other.file != note.file)
+                .count();
             if n_alike < 3 && !notes.iter().any(|other| other.message == note.message) {
                 notes.push(note);
             }
@@ -172,17 +224,24 @@ impl<'t> Table<'t> {
         self.notes.borrow_mut().push(Problem::of_file(self.file, message).hint(hint).warning());
     }
 
-    /// Returns the column that the user means by a name: as it is written if there is one, or else in any case and with any spaces.
+    /// Returns the column that the user means by a name: as it is written if there is one, or else
+    /// in any case and with any spaces.
     pub fn column(&self, name: &str) -> Option<usize> {
-        let (name, position) = (name.trim(), |fits: &dyn Fn(&String) -> bool| self.columns.iter().position(fits));
+        let (name, position) =
+            (name.trim(), |fits: &dyn Fn(&String) -> bool| self.columns.iter().position(fits));
         position(&|column| column == name)
             .or_else(|| position(&|column| column.to_lowercase() == name.to_lowercase()))
-            .or_else(|| position(&|column| letters(column).eq(letters(name))).filter(|_| letters(name).next().is_some()))
+            .or_else(|| {
+                position(&|column| letters(column).eq(letters(name)))
+                    .filter(|_| letters(name).next().is_some())
+            })
     }
 
     /// Returns the column with the first of these names, each spelt as [`plain_name`] does.
     pub fn find(&self, names: &[&str]) -> Option<usize> {
-        names.iter().find_map(|name| self.columns.iter().position(|column| plain_name(column) == *name))
+        names
+            .iter()
+            .find_map(|name| self.columns.iter().position(|column| plain_name(column) == *name))
     }
 
     /// Returns whether it is an empty JSON list, which may stand for any table.
@@ -190,7 +249,8 @@ impl<'t> Table<'t> {
         matches!(&self.body, Body::Json(rows) if rows.is_empty())
     }
 
-    /// Returns the file's name without its folder and extension. One of several sheets keeps both names: `votes.xlsx[Roof]`.
+    /// Returns the file's name without its folder and extension. One of several sheets keeps both
+    /// names: `votes.xlsx[Roof]`.
     pub fn file_stem(&self) -> &str {
         let path = std::path::Path::new(self.file);
         let stem = if self.file.ends_with(']') { path.file_name() } else { path.file_stem() };
@@ -198,11 +258,20 @@ impl<'t> Table<'t> {
     }
 
     /// Visits every row that holds data.
-    pub fn for_each(&self, mut visit: impl FnMut(&Row) -> Result<(), Problems>) -> Result<(), Problems> {
-        let mut visit = |cells: &[String], number: usize| visit(&Row { table: self, cells, number });
+    pub fn for_each(
+        &self,
+        mut visit: impl FnMut(&Row) -> Result<(), Problems>,
+    ) -> Result<(), Problems> {
+        let mut visit =
+            |cells: &[String], number: usize| visit(&Row { table: self, cells, number });
         match &self.body {
             Body::Delimited(section) => self.for_each_line(section, &mut visit),
-            Body::Json(rows) => json::for_each(rows, &self.columns, &mut vec![String::new(); self.columns.len()], &mut visit),
+            Body::Json(rows) => json::for_each(
+                rows,
+                &self.columns,
+                &mut vec![String::new(); self.columns.len()],
+                &mut visit,
+            ),
         }
     }
 
@@ -213,17 +282,29 @@ impl<'t> Table<'t> {
             rows.scanner.allow_long_cells();
         }
         while rows.read_row(&mut cells).map_err(|unreadable| unreadable.problem(self.file))? {
-            let (line, is_short) = (cells.line(), cells.texts().len() < self.columns.len() && !section.source.is_workbook);
-            if self.writer.get() != Writer::Record && self.skips(cells.padded(self.columns.len()), is_short) {
+            let (line, is_short) = (
+                cells.line(),
+                cells.texts().len() < self.columns.len() && !section.source.is_workbook,
+            );
+            if self.writer.get() != Writer::Record
+                && self.skips(cells.padded(self.columns.len()), is_short)
+            {
                 continue;
             }
             n_rows += 1;
             section.check_shape(self.file, &rows, &cells, n_rows)?;
             let cells = cells.padded(self.columns.len());
-            if let Some((first, _)) = self.twins.iter().find(|(first, second)| cells[*first] != cells[*second]) {
+            if let Some((first, _)) =
+                self.twins.iter().find(|(first, second)| cells[*first] != cells[*second])
+            {
                 let found = format!("`{}` twice, with different cells", self.columns[*first]);
                 let hint = "rename or remove the column that should not be used";
-                return Err(crate::invalid(&format!("{}:{line}", self.file), "every heading once", &found, hint));
+                return Err(crate::invalid(
+                    &format!("{}:{line}", self.file),
+                    "every heading once",
+                    &found,
+                    hint,
+                ));
             }
             visit(cells, line)?;
         }
@@ -233,19 +314,27 @@ impl<'t> Table<'t> {
     /// Returns whether a row is a total or a footnote, and notes that it is skipped.
     fn skips(&self, cells: &[String], is_short: bool) -> bool {
         let total = skipped::total_label(cells, &self.label_columns).map(|label| (label, "total"));
-        let Some((label, what)) = total.or_else(|| Some((skipped::footnote(cells, is_short)?, "footnote"))) else { return false };
+        let Some((label, what)) =
+            total.or_else(|| Some((skipped::footnote(cells, is_short)?, "footnote")))
+        else {
+            return false;
+        };
         let message = format!("skipping `{label}` as a {what}");
-        if self.notes.borrow().len() < MAX_SKIPPED_NOTES && self.notes.borrow().iter().all(|note| note.message != message) {
+        if self.notes.borrow().len() < MAX_SKIPPED_NOTES
+            && self.notes.borrow().iter().all(|note| note.message != message)
+        {
             self.note(message, "if it is a member or a proposal, give it another name");
         }
         true
     }
 }
 
-/// Spells a heading in lower case, without `_`, spaces and the prefixes that tools put before an event's fields.
+/// Spells a heading in lower case, without `_`, spaces and the prefixes that tools put before an
+/// event's fields.
 pub fn plain_name(heading: &str) -> String {
     let plain: String = letters(heading).filter(|c| *c != '-').collect();
-    let unprefixed = ["args.", "returnvalues.", "node."].iter().find_map(|prefix| plain.strip_prefix(prefix));
+    let unprefixed =
+        ["args.", "returnvalues.", "node."].iter().find_map(|prefix| plain.strip_prefix(prefix));
     unprefixed.map(str::to_owned).unwrap_or(plain)
 }
 

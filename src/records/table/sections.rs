@@ -1,5 +1,5 @@
-//! The tables in delimited text, read by [`folkmoot_model::table`], and what only exports have: Loomio's sections and Snapshot's
-//! unescaped reasons.
+//! The tables in delimited text, read by [`folkmoot_model::table`], and what only exports have:
+//! Loomio's sections and Snapshot's unescaped reasons.
 
 use super::{Score, plain_name};
 use crate::invalid;
@@ -23,7 +23,11 @@ pub struct Section<'t> {
 }
 
 /// Returns each table in the text.
-pub fn find<'t>(file: &str, source: &'t TableText, score: Score) -> Result<Vec<Section<'t>>, Problems> {
+pub fn find<'t>(
+    file: &str,
+    source: &'t TableText,
+    score: Score,
+) -> Result<Vec<Section<'t>>, Problems> {
     let problem = |unreadable: Unreadable| Problems::from(unreadable.problem(file));
     let start = Scanner::new(&source.text, source.separator, MAX_COLUMNS);
     let (mut scanner, mut cells) = (start.clone(), Cells::default());
@@ -33,9 +37,16 @@ pub fn find<'t>(file: &str, source: &'t TableText, score: Score) -> Result<Vec<S
     let Some(mut scanner) = start_of_poll(start.clone()) else {
         let rows = Rows::find(start, score).map_err(problem)?;
         // A table of one's own may have such a title too.
-        if cells.texts()[0].starts_with("Export for ") && !rows.header.filled().iter().any(|name| plain_name(name) == "voter") {
+        if cells.texts()[0].starts_with("Export for ")
+            && !rows.header.filled().iter().any(|name| plain_name(name) == "voter")
+        {
             let hint = "export the whole group as JSON, or each poll as CSV";
-            return Err(invalid(file, "ballots with their choices", "Loomio's CSV export of a group, which has none", hint));
+            return Err(invalid(
+                file,
+                "ballots with their choices",
+                "Loomio's CSV export of a group, which has none",
+                hint,
+            ));
         }
         return Ok(vec![Section::new(rows, source)]);
     };
@@ -49,23 +60,34 @@ pub fn find<'t>(file: &str, source: &'t TableText, score: Score) -> Result<Vec<S
     }
     parts.push(start);
     if parts.len() < SECTIONS.len() {
-        return Err(invalid(file, "the sections `poll`, `poll_options` and `votes` of a Loomio poll", "fewer", CUT_OFF_HINT));
+        return Err(invalid(
+            file,
+            "the sections `poll`, `poll_options` and `votes` of a Loomio poll",
+            "fewer",
+            CUT_OFF_HINT,
+        ));
     }
-    parts.into_iter().map(|part| Ok(Section::new(Rows::find(part, &|_| 0).map_err(problem)?, source))).collect()
+    parts
+        .into_iter()
+        .map(|part| Ok(Section::new(Rows::find(part, &|_| 0).map_err(problem)?, source)))
+        .collect()
 }
 
 fn is_heading(cells: &Cells, name: &str) -> bool {
     matches!(cells.filled(), [only] if only.eq_ignore_ascii_case(name))
 }
 
-/// Returns where the first section of a Loomio poll starts, below any titles. `Poll` may also be the title of a table of ballots.
+/// Returns where the first section of a Loomio poll starts, below any titles. `Poll` may also be
+/// the title of a table of ballots.
 fn start_of_poll(mut scanner: Scanner) -> Option<Scanner> {
     let mut cells = Cells::default();
     for _ in 0..MAX_TITLE_ROWS {
         if scanner.read_row(&mut cells).ok()? && is_heading(&cells, SECTIONS[0]) {
             scanner.clone().read_row(&mut cells).ok()?;
             let has = |name: &str| cells.filled().iter().any(|cell| plain_name(cell) == name);
-            return (has("id") && (has("closedat") || has("voterscount") || has("title") && !has("voter"))).then_some(scanner);
+            return (has("id")
+                && (has("closedat") || has("voterscount") || has("title") && !has("voter")))
+            .then_some(scanner);
         }
     }
     None
@@ -80,19 +102,34 @@ impl<'t> Section<'t> {
     fn new(mut rows: Rows<'t>, source: &'t TableText) -> Section<'t> {
         let columns = rows.header.filled();
         let mut max_width = columns.len();
-        if columns.iter().rev().take(2).map(|name| plain_name(name)).eq(["reason", "authoripfshash"]) {
-            // A spreadsheet that opens Snapshot's report spreads a reason with quotes and commas over columns without a name.
+        if columns
+            .iter()
+            .rev()
+            .take(2)
+            .map(|name| plain_name(name))
+            .eq(["reason", "authoripfshash"])
+        {
+            // A spreadsheet that opens Snapshot's report spreads a reason with quotes and commas
+            // over columns without a name.
             max_width = rows.header.texts().len();
             rows.scanner.set_unescaped_column(columns.len() - 1);
         }
         Section { rows, source, max_width }
     }
 
-    /// Checks that the last row that was read from `rows`, the `number`th, fits the header and the limit on cells.
-    pub fn check_shape(&self, file: &str, rows: &Rows, cells: &Cells, number: usize) -> Result<(), Problems> {
+    /// Checks that the last row that was read from `rows`, the `number`th, fits the header and the
+    /// limit on cells.
+    pub fn check_shape(
+        &self,
+        file: &str,
+        rows: &Rows,
+        cells: &Cells,
+        number: usize,
+    ) -> Result<(), Problems> {
         let TableText { text, separator, is_workbook, .. } = self.source;
         let width = rows.header.filled().len();
-        // Only a workbook can have more cells than bytes, because it stores no blank ones at the end of a row.
+        // Only a workbook can have more cells than bytes, because it stores no blank ones at the
+        // end of a row.
         if number.saturating_mul(width) > MAX_CELLS + text.len() {
             return Err(Unreadable::TooMany(MAX_CELLS, "blank cells").problem(file).into());
         }
@@ -101,11 +138,18 @@ impl<'t> Section<'t> {
             return Ok(());
         }
         let hint = match cells.filled() {
-            [only] if only.contains(' ') => "remove the row if it is a note; otherwise the file may be cut off",
+            [only] if only.contains(' ') => {
+                "remove the row if it is a note; otherwise the file may be cut off"
+            }
             _ if !has_more && rows.scanner.is_at_end() => CUT_OFF_HINT,
             _ => width_hint(has_more, *separator, *is_workbook),
         };
         let found = if has_more { cells.filled().len() } else { cells.texts().len() };
-        Err(invalid(&format!("{file}:{}", cells.line()), &format!("{width} cells in this row"), &found.to_string(), hint))
+        Err(invalid(
+            &format!("{file}:{}", cells.line()),
+            &format!("{width} cells in this row"),
+            &found.to_string(),
+            hint,
+        ))
     }
 }

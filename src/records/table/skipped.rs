@@ -1,11 +1,14 @@
-//! Recognises the rows of a record's table that hold no data. Its cells are mostly words, so a label alone is not enough.
+//! Recognises the rows of a record's table that hold no data. Its cells are mostly words, so a
+//! label alone is not enough.
 
 use folkmoot_model::table::{is_footnote, is_total_label};
 
 /// Columns that say whose row it is, as [`super::plain_name`] spells them.
-pub const LABEL_COLUMNS: [&str; 8] = ["voter", "address", "member", "proposal", "proposalid", "motion", "resolution", "id"];
+pub const LABEL_COLUMNS: [&str; 8] =
+    ["voter", "address", "member", "proposal", "proposalid", "motion", "resolution", "id"];
 
-/// Returns the label of a row of totals. It comes first or in one of the `label_columns`, beside numbers and at most one other text.
+/// Returns the label of a row of totals. It comes first or in one of the `label_columns`, beside
+/// numbers and at most one other text.
 pub fn total_label<'c>(cells: &'c [String], label_columns: &[usize]) -> Option<&'c str> {
     let is_text = |cell: &&String| cell.starts_with(char::is_alphabetic) || cell.starts_with("0x");
     let first = cells.iter().position(|cell| !cell.is_empty())?;
@@ -13,10 +16,15 @@ pub fn total_label<'c>(cells: &'c [String], label_columns: &[usize]) -> Option<&
         return None;
     }
     let others = label_columns.iter().filter(|column| **column != first);
-    [&first].into_iter().chain(others).map(|column| cells[*column].as_str()).find(|cell| is_total_label(cell))
+    [&first]
+        .into_iter()
+        .chain(others)
+        .map(|column| cells[*column].as_str())
+        .find(|cell| is_total_label(cell))
 }
 
-/// Returns the text of a row that holds only a note. `#12` and `*Ada` may be names, unless the row `is_short` of cells.
+/// Returns the text of a row that holds only a note. `#12` and `*Ada` may be names, unless the row
+/// `is_short` of cells.
 pub fn footnote(cells: &[String], is_short: bool) -> Option<&str> {
     let mut filled = cells.iter().map(String::as_str).filter(|cell| !cell.is_empty());
     let first = filled.next()?;
@@ -25,7 +33,9 @@ pub fn footnote(cells: &[String], is_short: bool) -> Option<&str> {
         return None;
     }
     let may_be_name = match first.get(..5) {
-        Some(start) if start.eq_ignore_ascii_case("page ") => !first[5..].starts_with(|c: char| c.is_ascii_digit()),
+        Some(start) if start.eq_ignore_ascii_case("page ") => {
+            !first[5..].starts_with(|c: char| c.is_ascii_digit())
+        }
         _ => first.starts_with(['#', '*']) && !first[1..].starts_with(' '),
     };
     (is_short || !may_be_name).then_some(first)

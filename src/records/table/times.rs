@@ -6,8 +6,7 @@ use crate::moment::{Moment, Orders, Written, Zone, time_of_day};
 use folkmoot_model::scenario::Problems;
 use folkmoot_model::table::Figure;
 
-const FORMAT_HINT: &str =
-    "write `2024-01-31 18:00`, or put its format at the top of the mapping: `time_format = \"%d/%m/%Y %H:%M\"`";
+const FORMAT_HINT: &str = "write `2024-01-31 18:00`, or put its format at the top of the mapping: `time_format = \"%d/%m/%Y %H:%M\"`";
 
 const CLOCK_HINT: &str = "a time of day needs a date: under `[ballots]` in a mapping, name a column of dates as `time` and this one \
                           as `time_of_day`, or name this one only under `ignore`";
@@ -20,17 +19,23 @@ const ZONE_HINT: &str = "replace the name by the zone's offset from UTC, such as
 impl Row<'_> {
     /// Reads a time. Contracts write 0 for one that has not come.
     pub fn moment(&self, column: impl Into<Option<usize>>) -> Result<Option<Moment>, Problems> {
-        let Some((column, text)) = self.filled(column.into()).filter(|(_, text)| *text != "0") else { return Ok(None) };
+        let Some((column, text)) = self.filled(column.into()).filter(|(_, text)| *text != "0")
+        else {
+            return Ok(None);
+        };
         // Most programs write RFC 3339, for which chrono has a faster parser.
-        if let (None, Ok(time)) = (self.table.notation.time_format, chrono::DateTime::parse_from_rfc3339(text))
+        if let (None, Ok(time)) =
+            (self.table.notation.time_format, chrono::DateTime::parse_from_rfc3339(text))
             && let Some(moment) = Moment::at(time.timestamp())
         {
             return Ok(Some(moment));
         }
-        let is_plain_number = self.table.notation.time_format.is_none() && text.bytes().all(|byte| byte.is_ascii_digit());
+        let is_plain_number = self.table.notation.time_format.is_none()
+            && text.bytes().all(|byte| byte.is_ascii_digit());
         let moment = if let Some(block) = text.strip_prefix("block ") {
             self.figure(column, block).and_then(Moment::of_block)
-        } else if let Some(written) = if is_plain_number { None } else { self.table.written(text) } {
+        } else if let Some(written) = if is_plain_number { None } else { self.table.written(text) }
+        {
             Moment::at(self.seconds(column, &written)?)
         } else {
             match self.figure(column, text) {
@@ -45,7 +50,10 @@ impl Row<'_> {
 
     /// Reads the number of a block, or a position in one.
     pub fn index(&self, column: Option<usize>) -> Result<Option<u64>, Problems> {
-        let Some((column, text)) = self.filled(column).filter(|(_, text)| !text.starts_with('{')) else { return Ok(None) };
+        let Some((column, text)) = self.filled(column).filter(|(_, text)| !text.starts_with('{'))
+        else {
+            return Ok(None);
+        };
         match self.figure(column, text).and_then(Moment::of_block) {
             Some(Moment::Block(number)) => Ok(Some(number)),
             _ => Err(self.error(column, "a whole number", "write it in digits alone")),
@@ -55,11 +63,14 @@ impl Row<'_> {
     fn figure(&self, column: usize, text: &str) -> Option<f64> {
         if let Some(digits) = text.strip_prefix("0x") {
             // Etherscan writes zero as `0x`.
-            return u64::from_str_radix(if digits.is_empty() { "0" } else { digits }, 16).ok().map(|number| number as f64);
+            return u64::from_str_radix(if digits.is_empty() { "0" } else { digits }, 16)
+                .ok()
+                .map(|number| number as f64);
         } else if let Ok(number) = text.parse::<u64>() {
             return Some(number as f64);
         }
-        // Times and blocks have more than six digits, which is all that a spreadsheet keeps beside an exponent.
+        // Times and blocks have more than six digits, which is all that a spreadsheet keeps beside
+        // an exponent.
         if text.contains("E+") && text.len() <= 11 {
             self.warn_of_rounding(column);
         }
@@ -76,7 +87,8 @@ impl Row<'_> {
             return Moment::of_unix_time(number);
         }
         let clock = *self.table.surveys[column].clock.get_or_init(|| self.clock(column));
-        if clock == Clock::Blocks || clock == Clock::Unknown && !self.table.has_day_numbers(column) {
+        if clock == Clock::Blocks || clock == Clock::Unknown && !self.table.has_day_numbers(column)
+        {
             return Moment::of_block(number);
         }
         let moment = Moment::of_day_number(number)?;
@@ -104,9 +116,18 @@ impl Row<'_> {
     fn seconds(&self, column: usize, written: &Written) -> Result<i64, Problems> {
         if let Zone::Named(name) = written.zone {
             if !self.table.has_one_zone(column, name) {
-                return Err(self.error(column, "zones with known offsets, or the same zone throughout,", ZONE_HINT));
+                return Err(self.error(
+                    column,
+                    "zones with known offsets, or the same zone throughout,",
+                    ZONE_HINT,
+                ));
             } else if !self.table.surveys[column].has_warning.replace(true) {
-                self.table.warn(format!("times in the zone `{name}` are kept as written, and not converted to UTC"), ZONE_HINT);
+                self.table.warn(
+                    format!(
+                        "times in the zone `{name}` are kept as written, and not converted to UTC"
+                    ),
+                    ZONE_HINT,
+                );
             }
         }
         let given = self.table.notation.time_format.map_or(Orders::ALL, Orders::of_format);
@@ -115,6 +136,8 @@ impl Row<'_> {
         } else if given != Orders::ALL || !written.is_date() {
             return Err(self.error(column, "a date or time", FORMAT_HINT));
         }
-        written.under(self.table.orders(column)).ok_or_else(|| self.error(column, "an unambiguous date", ORDER_HINT))
+        written
+            .under(self.table.orders(column))
+            .ok_or_else(|| self.error(column, "an unambiguous date", ORDER_HINT))
     }
 }

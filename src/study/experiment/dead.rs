@@ -1,7 +1,8 @@
 //! Finds parameters that have no effect, by varying one at a time with common random numbers.
 //!
-//! A parameter that changes no metric, at the end or at any reporting date, is either ignored or has nothing to act on: the
-//! attention of a group that is never consulted, or a stage whose guard never holds.
+//! A parameter that changes no metric, at the end or at any reporting date, is either ignored or
+//! has nothing to act on: the attention of a group that is never consulted, or a stage whose guard
+//! never holds.
 
 use crate::error::Error;
 use crate::runs::variants::{Variant, first_difference};
@@ -50,7 +51,11 @@ impl Baseline {
     ///
     /// # Errors
     /// What is wrong with the file or an edit.
-    pub fn of_file(path: &Path, sets: &[(String, String)], replicates: u64) -> Result<Baseline, Problems> {
+    pub fn of_file(
+        path: &Path,
+        sets: &[(String, String)],
+        replicates: u64,
+    ) -> Result<Baseline, Problems> {
         let scenario = Scenario::parse("baseline", &Scenario::load_with(path, sets)?.0.resolved)?;
         let stop = AtomicBool::new(false);
         let mut worker = Worker::new(&scenario, &stop);
@@ -63,7 +68,8 @@ impl Baseline {
         self.runs.len() as u64
     }
 
-    /// Every parameter that the scenario says, defaults included; with `absent`, those too that it leaves out.
+    /// Every parameter that the scenario says, defaults included; with `absent`, those too that it
+    /// leaves out.
     pub fn knobs(&self, absent: bool) -> Vec<scenario::Variation> {
         knobs(&self.scenario.resolved, absent)
     }
@@ -85,12 +91,15 @@ impl Baseline {
         Variation { knob: knob.clone(), tried, verdict }
     }
 
-    /// Applies an edit with every default held fixed and, if that gives another scenario, with the defaults that follow from the edit.
+    /// Applies an edit with every default held fixed and, if that gives another scenario, with the
+    /// defaults that follow from the edit.
     fn edited_scenarios(&self, path: &str, value: &str) -> Vec<Scenario> {
         let edit = [(path.to_owned(), value.to_owned())];
         let resolved = Variant::new(&self.scenario, &edit).map(|variant| variant.scenario);
         let written =
-            Scenario::load_with(&self.scenario_path, &[&self.overrides[..], &edit].concat()).ok().map(|(scenario, _)| scenario);
+            Scenario::load_with(&self.scenario_path, &[&self.overrides[..], &edit].concat())
+                .ok()
+                .map(|(scenario, _)| scenario);
         let mut variants: Vec<Scenario> = resolved.into_iter().chain(written).collect();
         variants.dedup_by(|second, first| second.resolved == first.resolved);
         variants
@@ -107,15 +116,20 @@ impl Baseline {
     }
 }
 
-/// Varies every parameter that a scenario says, on so many threads; answers are in the order of the parameters, and there are none if
-/// `stop` ended it.
+/// Varies every parameter that a scenario says, on so many threads; answers are in the order of the
+/// parameters, and there are none if `stop` ended it.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
-pub fn vary_all(baseline: &Baseline, threads: usize, stop: &AtomicBool) -> Result<Vec<Variation>, Error> {
+pub fn vary_all(
+    baseline: &Baseline,
+    threads: usize,
+    stop: &AtomicBool,
+) -> Result<Vec<Variation>, Error> {
     let knobs = baseline.knobs(false);
     let pool = Pool::start(threads, knobs.len() as u64, baseline.scenario.demand.bytes(), stop)?;
-    let answers = pool.answers(knobs.len() as u64, || |job| Some(baseline.vary(&knobs[job as usize])));
+    let answers =
+        pool.answers(knobs.len() as u64, || |job| Some(baseline.vary(&knobs[job as usize])));
     Ok(answers.unwrap_or_default())
 }
 
@@ -164,7 +178,8 @@ vote = { body = "board", period = "5 days", quorum = { participation = "40%" }, 
         let place = tempfile::tempdir().expect("a folder can be made");
         let path = place.path().join("small.toml");
         std::fs::write(&path, SCENARIO).expect("it can be written");
-        let baseline = Baseline::of_file(&path, &[], 8).unwrap_or_else(|problems| panic!("{problems}"));
+        let baseline =
+            Baseline::of_file(&path, &[], 8).unwrap_or_else(|problems| panic!("{problems}"));
         vary_all(&baseline, 2, &AtomicBool::new(stop)).expect("there is room")
     }
 
@@ -178,10 +193,16 @@ vote = { body = "board", period = "5 days", quorum = { participation = "40%" }, 
         for dead in ["people.idle.attention", "people.idle.theta"] {
             assert_eq!(verdict(dead), &Liveness::Still, "{dead}");
         }
-        for alive in ["people.board.count", "cells.makers.members", "decisions.operational.route.vote.vote.period", "seed"] {
+        for alive in [
+            "people.board.count",
+            "cells.makers.members",
+            "decisions.operational.route.vote.vote.period",
+            "seed",
+        ] {
             assert!(matches!(verdict(alive), Liveness::Moved(_)), "{alive}");
         }
-        let failed: Vec<&Variation> = answers.iter().filter(|answer| matches!(answer.verdict, Liveness::Failed(_))).collect();
+        let failed: Vec<&Variation> =
+            answers.iter().filter(|answer| matches!(answer.verdict, Liveness::Failed(_))).collect();
         assert!(failed.is_empty(), "{failed:#?}");
     }
 

@@ -1,4 +1,5 @@
-//! The options and steps that every experiment with a result folder shares: single scenarios, sweeps and merges.
+//! The options and steps that every experiment with a result folder shares: single scenarios,
+//! sweeps and merges.
 
 use super::worker_cache::WorkerCache;
 use crate::error::Error;
@@ -15,7 +16,8 @@ use std::time::Duration;
 /// Options for running an experiment and writing its result folder. Start from [`RunOptions::new`].
 #[derive(Clone, Copy)]
 pub struct RunOptions<'a> {
-    /// The command line that reproduces the results, without threads and folder; it is recorded in the manifest.
+    /// The command line that reproduces the results, without threads and folder; it is recorded in
+    /// the manifest.
     pub command: &'a str,
     /// Number of threads; it does not affect the results.
     pub threads: usize,
@@ -36,10 +38,21 @@ pub struct RunOptions<'a> {
 }
 
 impl<'a> RunOptions<'a> {
-    /// Returns the default options: one thread, CSV tables, all plots, and a folder that holds no results yet.
+    /// Returns the default options: one thread, CSV tables, all plots, and a folder that holds no
+    /// results yet.
     pub fn new(command: &'a str, out: &'a Path) -> RunOptions<'a> {
         let (order, format, mode) = (Order::Plan, Format::Csv, Mode::Fresh);
-        RunOptions { command, threads: 1, order, limit: None, out, format, raw: false, mode, plots: Plots::All }
+        RunOptions {
+            command,
+            threads: 1,
+            order,
+            limit: None,
+            out,
+            format,
+            raw: false,
+            mode,
+            plots: Plots::All,
+        }
     }
 
     #[deprecated(note = "renamed to `new`")]
@@ -49,7 +62,8 @@ impl<'a> RunOptions<'a> {
     }
 }
 
-/// The input of [`run_scenario`](super::run_scenario): a scenario, the number of replicates, and where to write the results.
+/// The input of [`run_scenario`](super::run_scenario): a scenario, the number of replicates, and
+/// where to write the results.
 pub struct RunRequest<'a> {
     /// Scenario, seed included.
     pub scenario: &'a Scenario,
@@ -91,7 +105,8 @@ pub struct RunContext<'w> {
 /// The rows written so far, and the schedule of the remaining runs.
 pub type RowWriter<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
 
-/// Simulates the runs that are missing and are not among the `earlier` ones, with a time limit for each.
+/// Simulates the runs that are missing and are not among the `earlier` ones, with a time limit for
+/// each.
 pub fn run_all(
     limit: Option<Duration>,
     earlier: &ExistingRows,
@@ -102,11 +117,16 @@ pub fn run_all(
     loop {
         let (round, done) = (schedule.round().clone(), schedule.done());
         let bench = || {
-            let (mut bench, mut found) = (WorkerCache::new(plan, limit, watch.stop), earlier.reader(&layout));
+            let (mut bench, mut found) =
+                (WorkerCache::new(plan, limit, watch.stop), earlier.reader(&layout));
             let (round, layout) = (&round, &layout);
             move |at: u64| {
                 let job = round.job(at);
-                let run = found.run(job.point as usize, &plan.points[job.point as usize].id, u64::from(job.replicate));
+                let run = found.run(
+                    job.point as usize,
+                    &plan.points[job.point as usize].id,
+                    u64::from(job.replicate),
+                );
                 run.or_else(|| bench.run(job)).map(|run| layout.entry(run))
             }
         };
@@ -126,7 +146,8 @@ pub fn run_all(
     }
 }
 
-/// Records in the manifest how an experiment ended, and returns its result; `None` if it was interrupted.
+/// Records in the manifest how an experiment ended, and returns its result; `None` if it was
+/// interrupted.
 pub fn conclude<T>(
     folder: &Folder,
     mut manifest: Manifest,

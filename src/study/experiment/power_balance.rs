@@ -6,7 +6,8 @@ use folkmoot_model::metrics::PowerBalance;
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
-/// Simulates the first `replicates` runs and returns their balance of power, as `folkmoot run` reports it; `None` if `stop` was set.
+/// Simulates the first `replicates` runs and returns their balance of power, as `folkmoot run`
+/// reports it; `None` if `stop` was set.
 ///
 /// # Errors
 /// When there is not enough memory, or no thread can be started.
@@ -16,7 +17,11 @@ pub fn measure_power(
     threads: usize,
     stop: &AtomicBool,
 ) -> Result<Option<PowerBalance>, Error> {
-    let samples = Evaluator { metrics: &PowerBalance::ids(scenario), threads, stop }.run(vec![scenario], 0..replicates, || {});
+    let samples = Evaluator { metrics: &PowerBalance::ids(scenario), threads, stop }.run(
+        vec![scenario],
+        0..replicates,
+        || {},
+    );
     Ok(unless_interrupted(samples)?.map(|samples| balance_of(scenario, &samples[0])))
 }
 

@@ -1,7 +1,9 @@
-//! Measures how long an organisation takes to recover from a change, where a scenario's `without` names only changes.
+//! Measures how long an organisation takes to recover from a change, where a scenario's `without`
+//! names only changes.
 //!
-//! One run drifts too much to show a recovery. Each run is therefore paired with the same replicate without the change, and their gap
-//! is averaged over the pairs, counting days from the one on which the change first began in each.
+//! One run drifts too much to show a recovery. Each run is therefore paired with the same replicate
+//! without the change, and their gap is averaged over the pairs, counting days from the one on
+//! which the change first began in each.
 
 use super::compare::LEVEL;
 use super::execution::{RunContext, RunRequest};
@@ -28,7 +30,8 @@ const MAX_MOMENTS: u32 = 2_000;
 /// The share of its peak that the gap must stay below.
 const RECOVERED_SHARE: f64 = 0.1;
 
-/// The window of delivered value, and the least time for which the gap must be seen to stay low, in days.
+/// The window of delivered value, and the least time for which the gap must be seen to stay low, in
+/// days.
 const MONTH: f64 = 30.0;
 
 /// How one metric recovers from a change.
@@ -40,7 +43,8 @@ pub struct Recovery {
     pub status: RecoveryStatus,
     /// Pairs of runs in which the change began.
     pub n: usize,
-    /// Days from the beginning of the change until the mean gap stays below a tenth of its peak; `None` unless it recovered.
+    /// Days from the beginning of the change until the mean gap stays below a tenth of its peak;
+    /// `None` unless it recovered.
     pub recovery_days: Option<f64>,
     /// The mean gap, with the change less without it, where it is largest in size.
     pub peak_gap: Option<f64>,
@@ -79,15 +83,22 @@ impl RecoveryStatus {
     }
 }
 
-/// One run: the value of each of [`METRICS`] after every tick, and when a change under study first began.
+/// One run: the value of each of [`METRICS`] after every tick, and when a change under study first
+/// began.
 #[derive(Default)]
 struct Course {
     values: [Vec<f64>; 2],
     began: Option<usize>,
 }
 
-/// Simulates the pairs and writes `recovery.csv`, if the scenario asks about changes. `other` is the scenario without them.
-pub(super) fn measure(request: &RunRequest, other: &Scenario, folder: &Folder, context: &RunContext) -> Result<(), Halt> {
+/// Simulates the pairs and writes `recovery.csv`, if the scenario asks about changes. `other` is
+/// the scenario without them.
+pub(super) fn measure(
+    request: &RunRequest,
+    other: &Scenario,
+    folder: &Folder,
+    context: &RunContext,
+) -> Result<(), Halt> {
     let (scenario, stop, limit) = (request.scenario, context.stop, request.how.limit);
     let changes = &scenario.changes_under_study();
     if changes.is_empty() {
@@ -95,20 +106,30 @@ pub(super) fn measure(request: &RunRequest, other: &Scenario, folder: &Folder, c
     }
     let step = scenario.horizon.0.div_ceil(MAX_MOMENTS).max(1);
     let worker = || {
-        let mut workers = [scenario, other].map(|scenario| Worker::new(scenario, stop).without_series().with_limit(limit));
+        let mut workers = [scenario, other]
+            .map(|scenario| Worker::new(scenario, stop).without_series().with_limit(limit));
         move |replicate| {
-            let [with, without] = workers.each_mut().map(|worker| follow(worker, replicate, changes));
+            let [with, without] =
+                workers.each_mut().map(|worker| follow(worker, replicate, changes));
             Some(paired_gaps(&with?, &without?, step as usize))
         }
     };
-    let pairs = context.pool.answers(request.replicates.min(MAX_PAIRS), worker).ok_or(Halt::Interruption)?;
+    let pairs = context
+        .pool
+        .answers(request.replicates.min(MAX_PAIRS), worker)
+        .ok_or(Halt::Interruption)?;
     let row = |(at, metric): (usize, &str)| {
         let gaps: Vec<&[f64]> = pairs.iter().flatten().map(|gaps| gaps[at].as_slice()).collect();
         let found = assess(metric, &gaps, scenario.clock.days(Ticks(step)));
-        let numbers = [found.recovery_days, found.peak_gap, found.final_gap, found.followed_days].map(cell);
-        [found.metric, found.status.word().to_owned(), found.n.to_string()].into_iter().chain(numbers).collect::<Vec<String>>()
+        let numbers =
+            [found.recovery_days, found.peak_gap, found.final_gap, found.followed_days].map(cell);
+        [found.metric, found.status.word().to_owned(), found.n.to_string()]
+            .into_iter()
+            .chain(numbers)
+            .collect::<Vec<String>>()
     };
-    let rows = std::iter::once(column_names(OF_RECOVERY).collect()).chain(METRICS.into_iter().enumerate().map(row));
+    let rows = std::iter::once(column_names(OF_RECOVERY).collect())
+        .chain(METRICS.into_iter().enumerate().map(row));
     Ok(folder.write(RECOVERY, &table::csv(rows))?)
 }
 
@@ -126,7 +147,10 @@ fn follow(worker: &mut Worker, replicate: u64, changes: &[ChangeId]) -> Option<C
     let mut course = Course::default();
     let run = worker.run_watched(replicate, &mut |world, events| {
         let [distance, delivered] = &mut course.values;
-        if events.iter().any(|event| matches!(event, Event::ChangeBegan(change) if changes.contains(change))) {
+        if events
+            .iter()
+            .any(|event| matches!(event, Event::ChangeBegan(change) if changes.contains(change)))
+        {
             course.began.get_or_insert(distance.len());
         }
         distance.push(math::sqrt(distance_squared(world.course(), world.purpose())));
@@ -137,31 +161,52 @@ fn follow(worker: &mut Worker, replicate: u64, changes: &[ChangeId]) -> Option<C
     Some(if run.status == Status::Ok { course } else { Course::default() })
 }
 
-/// Returns, for every tick of a run that has ended, the value of the work and purchases completed in the month up to it.
+/// Returns, for every tick of a run that has ended, the value of the work and purchases completed
+/// in the month up to it.
 fn delivered_lately(world: &World) -> Vec<f64> {
     let (scenario, table) = (world.scenario(), world.proposals());
     let window = ((MONTH / scenario.clock.days_per_tick()).round() as usize).max(1);
     let mut delivered = vec![0.0; scenario.horizon.0 as usize];
-    for (at, completed) in table.completed().iter().enumerate().filter(|(_, completed)| **completed != Tick::NEVER) {
+    for (at, completed) in
+        table.completed().iter().enumerate().filter(|(_, completed)| **completed != Tick::NEVER)
+    {
         let source = &scenario.version(table.version()[at]).sources[table.source()[at].idx()];
         if matches!(source.pays, Pays::Work(_) | Pays::AtOnce) {
             let value = table.worth()[at] * scenario.value.in_unit(table.size()[at]);
-            delivered.iter_mut().skip(completed.0 as usize).take(window).for_each(|sum| *sum += value);
+            delivered
+                .iter_mut()
+                .skip(completed.0 as usize)
+                .take(window)
+                .for_each(|sum| *sum += value);
         }
     }
     delivered
 }
 
-/// Returns each metric's gap at every `step`-th tick from the beginning of the change; `None` if it did not begin or a run failed.
+/// Returns each metric's gap at every `step`-th tick from the beginning of the change; `None` if it
+/// did not begin or a run failed.
 fn paired_gaps(with: &Course, without: &Course, step: usize) -> Option<[Vec<f64>; 2]> {
     let began = with.began.filter(|_| !without.values[0].is_empty())?;
-    Some([0, 1].map(|at| with.values[at].iter().zip(&without.values[at]).skip(began).step_by(step).map(|(a, b)| a - b).collect()))
+    Some([0, 1].map(|at| {
+        with.values[at]
+            .iter()
+            .zip(&without.values[at])
+            .skip(began)
+            .step_by(step)
+            .map(|(a, b)| a - b)
+            .collect()
+    }))
 }
 
 /// Judges the gaps of one metric, given by pair and by moment, `step_days` apart.
 fn assess(metric: &str, gaps: &[&[f64]], step_days: f64) -> Recovery {
-    let at = |moment: usize| gaps.iter().filter_map(|pair| pair.get(moment).copied()).collect::<Vec<f64>>();
-    let means: Vec<f64> = (0..).map(at).map_while(|values| mean(&values).filter(|_| 2 * values.len() >= gaps.len())).collect();
+    let at = |moment: usize| {
+        gaps.iter().filter_map(|pair| pair.get(moment).copied()).collect::<Vec<f64>>()
+    };
+    let means: Vec<f64> = (0..)
+        .map(at)
+        .map_while(|values| mean(&values).filter(|_| 2 * values.len() >= gaps.len()))
+        .collect();
     let peak = (0..means.len()).max_by(|a, b| means[*a].abs().total_cmp(&means[*b].abs()));
     let mut found = Recovery {
         metric: metric.to_owned(),
@@ -180,8 +225,12 @@ fn assess(metric: &str, gaps: &[&[f64]], step_days: f64) -> Recovery {
         values.len() > 1 && means[moment].abs() - half_width > size
     };
     let bound = RECOVERED_SHARE * means[peak].abs();
-    let days = means.iter().rposition(|gap| gap.abs() >= bound).map_or(0.0, |last| (last + 1) as f64 * step_days);
-    // The peak is the largest of many gaps, so its level is corrected for about one independent look a week (Bonferroni).
+    let days = means
+        .iter()
+        .rposition(|gap| gap.abs() >= bound)
+        .map_or(0.0, |last| (last + 1) as f64 * step_days);
+    // The peak is the largest of many gaps, so its level is corrected for about one independent
+    // look a week (Bonferroni).
     found.status = if !exceeds(peak, 0.0, 1.0 - (1.0 - LEVEL) / (followed / 7.0).max(1.0)) {
         RecoveryStatus::WithinNoise
     } else if days + MONTH <= followed {
@@ -202,7 +251,8 @@ mod tests {
 
     #[test]
     fn a_gap_has_recovered_once_it_stays_below_a_tenth_of_its_peak() {
-        // Ten pairs, 20 days between moments; every other pair lies `noise` above the mean, and the rest as far below.
+        // Ten pairs, 20 days between moments; every other pair lies `noise` above the mean, and the
+        // rest as far below.
         let rows: [(&[f64], f64, _, _); 8] = [
             (&[1.0, 0.5, 0.09, 0.0, 0.0], 0.01, Recovered, Some(40.0)),
             (&[-0.2, -1.0, 0.0, 0.2, 0.0, 0.0, 0.0], 0.01, Recovered, Some(80.0)),
@@ -214,8 +264,13 @@ mod tests {
             (&[], 0.0, NeverBegan, None),
         ];
         for (means, noise, status, days) in rows {
-            let pairs = [noise, -noise].map(|noise| means.iter().map(|gap| gap + noise).collect::<Vec<f64>>());
-            let found = assess("x", &pairs.iter().map(Vec::as_slice).cycle().take(10).collect::<Vec<_>>(), 20.0);
+            let pairs = [noise, -noise]
+                .map(|noise| means.iter().map(|gap| gap + noise).collect::<Vec<f64>>());
+            let found = assess(
+                "x",
+                &pairs.iter().map(Vec::as_slice).cycle().take(10).collect::<Vec<_>>(),
+                20.0,
+            );
             assert_eq!((found.status, found.recovery_days), (status, days), "{means:?}");
         }
     }

@@ -1,12 +1,14 @@
-//! Ranks single rule changes, using common random numbers and leaving members and the adversary unchanged.
+//! Ranks single rule changes, using common random numbers and leaving members and the adversary
+//! unchanged.
 //!
 //! ```text
 //!   all changes, n runs each --> the few that seem best --> 5 n other runs each --> paired differences, the best first
 //! ```
 //!
 //! # Why
-//! The best of a hundred changes is partly favoured by noise. The reported results therefore come from runs not used in
-//! screening, and the intervals hold for all finalists simultaneously (Bonferroni), whichever ranks first.
+//! The best of a hundred changes is partly favoured by noise. The reported results therefore come
+//! from runs not used in screening, and the intervals hold for all finalists simultaneously
+//! (Bonferroni), whichever ranks first.
 
 use super::tornado::LEVEL;
 use crate::error::Error;
@@ -24,7 +26,8 @@ const MAX_FINALISTS: usize = 6;
 /// How many times as many runs each of them gets.
 pub const FINAL_FACTOR: u64 = 5;
 
-/// What is never decided is never decided wrongly: a change that raises this metric by more than so much is no finalist.
+/// What is never decided is never decided wrongly: a change that raises this metric by more than so
+/// much is no finalist.
 const BACKLOG_RISE_LIMIT: (&str, f64) = ("open_at_horizon_share", 0.01);
 
 /// A gain below this part of the goal's value is no reason to change a rule, however sure it is.
@@ -45,7 +48,8 @@ pub struct ReformRequest<'a> {
 /// What came out.
 #[derive(Serialize)]
 pub struct Reforms {
-    /// The changes that seemed best, on other runs: those that surely help first, then by their gain.
+    /// The changes that seemed best, on other runs: those that surely help first, then by their
+    /// gain.
     pub finalists: Vec<Reform>,
     /// Every change, on the runs of the screening; each interval holds by itself.
     pub screening: Vec<Reform>,
@@ -75,7 +79,8 @@ pub struct RuleEffect {
     pub after: f64,
     /// Of the second less the first; `None` of a single pair.
     pub interval: Option<[f64; 2]>,
-    /// Whether it is for the better; `None` where the interval holds 0, or the metric has no better side.
+    /// Whether it is for the better; `None` where the interval holds 0, or the metric has no better
+    /// side.
     pub is_gain: Option<bool>,
 }
 
@@ -83,7 +88,8 @@ impl Reform {
     /// Whether it serves the goal by more than chance, and by enough to matter.
     pub fn helps(&self) -> bool {
         self.effects[0].is_some_and(|effect| {
-            effect.is_gain == Some(true) && (effect.after - effect.before).abs() >= MIN_RELATIVE_GAIN * effect.before.abs()
+            effect.is_gain == Some(true)
+                && (effect.after - effect.before).abs() >= MIN_RELATIVE_GAIN * effect.before.abs()
         })
     }
 
@@ -93,52 +99,90 @@ impl Reform {
     }
 }
 
-/// Ranks every single rule change; `None` if `stop` was set. Calls `seen` after each variant, with an upper bound on their number.
+/// Ranks every single rule change; `None` if `stop` was set. Calls `seen` after each variant, with
+/// an upper bound on their number.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
-pub fn reforms(request: &ReformRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Reforms>, Error> {
+pub fn reforms(
+    request: &ReformRequest,
+    stop: &AtomicBool,
+    seen: &mut dyn FnMut(usize),
+) -> Result<Option<Reforms>, Error> {
     unless_interrupted(rank_changes(request, stop, seen))
 }
 
-fn rank_changes(request: &ReformRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Reforms, Halt> {
+fn rank_changes(
+    request: &ReformRequest,
+    stop: &AtomicBool,
+    seen: &mut dyn FnMut(usize),
+) -> Result<Reforms, Halt> {
     let ReformRequest { scenario, metrics, replicates, threads } = *request;
     let (changes, goal) = (single_changes(scenario), &metrics[0]);
-    let ids: Vec<String> = metrics.iter().map(|metric| metric.id.clone()).chain([BACKLOG_RISE_LIMIT.0.to_owned()]).collect();
+    let ids: Vec<String> = metrics
+        .iter()
+        .map(|metric| metric.id.clone())
+        .chain([BACKLOG_RISE_LIMIT.0.to_owned()])
+        .collect();
     let (evaluator, mut runs_failed) = (Evaluator { metrics: &ids, threads, stop }, 0);
     // Returns the effects of each chosen change, and whether it leaves more proposals undecided.
-    let mut evaluate = |chosen: &[usize], replicates, level: f64| -> Result<(Vec<Reform>, Vec<bool>), Halt> {
-        let scenarios = std::iter::once(scenario).chain(chosen.iter().map(|at| &changes[*at].1)).collect();
-        let samples = evaluator.run(scenarios, replicates, || seen(changes.len() + MAX_FINALISTS + 2))?;
-        runs_failed += samples.iter().map(Sample::n_failed).sum::<u64>() as usize;
-        let reform = |(at, variant): (&usize, &Sample)| {
-            let effects = metrics.iter().map(|metric| paired_effect(metric, &samples[0], variant, level)).collect();
-            let open = samples[0].difference(variant, BACKLOG_RISE_LIMIT.0, Kind::Share, LEVEL);
-            (Reform { change: changes[*at].0.clone(), effects }, open.is_some_and(|open| open.difference > BACKLOG_RISE_LIMIT.1))
+    let mut evaluate =
+        |chosen: &[usize], replicates, level: f64| -> Result<(Vec<Reform>, Vec<bool>), Halt> {
+            let scenarios =
+                std::iter::once(scenario).chain(chosen.iter().map(|at| &changes[*at].1)).collect();
+            let samples =
+                evaluator.run(scenarios, replicates, || seen(changes.len() + MAX_FINALISTS + 2))?;
+            runs_failed += samples.iter().map(Sample::n_failed).sum::<u64>() as usize;
+            let reform = |(at, variant): (&usize, &Sample)| {
+                let effects = metrics
+                    .iter()
+                    .map(|metric| paired_effect(metric, &samples[0], variant, level))
+                    .collect();
+                let open = samples[0].difference(variant, BACKLOG_RISE_LIMIT.0, Kind::Share, LEVEL);
+                (
+                    Reform { change: changes[*at].0.clone(), effects },
+                    open.is_some_and(|open| open.difference > BACKLOG_RISE_LIMIT.1),
+                )
+            };
+            Ok(chosen.iter().zip(&samples[1..]).map(reform).unzip())
         };
-        Ok(chosen.iter().zip(&samples[1..]).map(reform).unzip())
-    };
     let mut chosen: Vec<usize> = (0..changes.len()).collect();
     let (screening, stalls) = evaluate(&chosen, 0..replicates, LEVEL)?;
     chosen.retain(|at| !stalls[*at]);
     let mut n_stalling = changes.len() - chosen.len();
     chosen.retain(|at| screening[*at].goal_improvement(goal) > 0.0);
-    chosen.sort_by(|a, b| screening[*b].goal_improvement(goal).total_cmp(&screening[*a].goal_improvement(goal)));
+    chosen.sort_by(|a, b| {
+        screening[*b].goal_improvement(goal).total_cmp(&screening[*a].goal_improvement(goal))
+    });
     // Adjacent changes with identical effects, or of the same parameter, count as one finalist.
     chosen.dedup_by_key(|at| &screening[*at].effects);
     chosen.dedup_by_key(|at| changes[*at].0.edits.first().map(|(path, _)| path));
     chosen.truncate(MAX_FINALISTS);
     let joint_level = 1.0 - (1.0 - LEVEL) / chosen.len().max(1) as f64;
-    let (finals, stalls) = evaluate(&chosen, replicates..(1 + FINAL_FACTOR) * replicates, joint_level)?;
-    let mut finalists: Vec<Reform> =
-        finals.into_iter().zip(stalls).filter_map(|(one, stalls)| (!stalls).then_some(one)).collect();
+    let (finals, stalls) =
+        evaluate(&chosen, replicates..(1 + FINAL_FACTOR) * replicates, joint_level)?;
+    let mut finalists: Vec<Reform> = finals
+        .into_iter()
+        .zip(stalls)
+        .filter_map(|(one, stalls)| (!stalls).then_some(one))
+        .collect();
     n_stalling += chosen.len() - finalists.len();
-    finalists.sort_by(|a, b| b.helps().cmp(&a.helps()).then(b.goal_improvement(goal).total_cmp(&a.goal_improvement(goal))));
+    finalists.sort_by(|a, b| {
+        b.helps()
+            .cmp(&a.helps())
+            .then(b.goal_improvement(goal).total_cmp(&a.goal_improvement(goal)))
+    });
     Ok(Reforms { finalists, screening, n_stalling, runs_failed })
 }
 
-fn paired_effect(metric: &Column, baseline: &Sample, variant: &Sample, level: f64) -> Option<RuleEffect> {
-    let Paired { n, a, b, interval, .. } = baseline.difference(variant, &metric.id, metric.unit.kind(), level)?;
+fn paired_effect(
+    metric: &Column,
+    baseline: &Sample,
+    variant: &Sample,
+    level: f64,
+) -> Option<RuleEffect> {
+    let Paired { n, a, b, interval, .. } =
+        baseline.difference(variant, &metric.id, metric.unit.kind(), level)?;
     let interval = interval.map(|interval| [interval.low, interval.high]);
     let is_significant = interval.is_some_and(|[low, high]| low > 0.0 || high < 0.0);
     let is_gain = metric.better.more().filter(|_| is_significant).map(|more| more == (b > a));

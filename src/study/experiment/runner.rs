@@ -1,8 +1,11 @@
-//! Runs a scenario into a result folder: claims it, simulates missing runs, writes in plan order, finishes.
+//! Runs a scenario into a result folder: claims it, simulates missing runs, writes in plan order,
+//! finishes.
 
 use super::compare::differences;
 use super::counterfactual::{counterfactual, run_counterfactual};
-use super::execution::{Conclusion, Progress, RowWriter, RunContext, RunOptions, RunRequest, conclude, run_all};
+use super::execution::{
+    Conclusion, Progress, RowWriter, RunContext, RunOptions, RunRequest, conclude, run_all,
+};
 use super::honest_effect;
 use super::recovery::{self, Recovery};
 use super::stored;
@@ -10,8 +13,8 @@ use crate::error::Error;
 use crate::final_tables::{finish, sweep};
 use crate::folder::columns::run_columns_csv;
 use crate::folder::{
-    Axes, Claim, Counts, ExistingRows, Finding, Folder, Manifest, Rows, add_parquet, forms, read_back, refuse_format,
-    refuse_missing_raw, refuse_more, stages, write_parquet,
+    Axes, Claim, Counts, ExistingRows, Finding, Folder, Manifest, Rows, add_parquet, forms,
+    read_back, refuse_format, refuse_missing_raw, refuse_more, stages, write_parquet,
 };
 use crate::plan::{Plan, SCENARIO, Schedule};
 use crate::runs::variants::Halt;
@@ -29,19 +32,23 @@ pub struct RunResults {
     pub findings: Vec<Finding>,
     /// What each stage of each kind did.
     pub stages: Vec<StageTotals>,
-    /// What differs without the rule that the question is about, by metric; empty where it is about none.
+    /// What differs without the rule that the question is about, by metric; empty where it is about
+    /// none.
     pub differences: Vec<(String, Paired)>,
     /// Why pictures are missing, if any are.
     pub undrawn: Option<Error>,
-    /// How the organisation recovers from the changes that the question is about; empty where it is about anything else.
+    /// How the organisation recovers from the changes that the question is about; empty where it is
+    /// about anything else.
     pub recovery: Vec<Recovery>,
-    /// The main differences with nobody dishonest; empty where there is no adversary, or no such rule.
+    /// The main differences with nobody dishonest; empty where there is no adversary, or no such
+    /// rule.
     pub honest_differences: Vec<(String, Paired)>,
 }
 
 /// Runs the replicates of one scenario and writes a result folder, as `folkmoot run` does.
 ///
-/// Reports progress to `watch`. Setting `stop` ends it after the last complete row, and the folder can be resumed.
+/// Reports progress to `watch`. Setting `stop` ends it after the last complete row, and the folder
+/// can be resumed.
 ///
 /// # Errors
 /// When the folder holds other results, is in use or cannot be written.
@@ -64,12 +71,21 @@ pub fn run_scenario(
         let differences = other.as_ref().map_or(Ok(Vec::new()), |_| differences(folder))?;
         let recovery = recovery::read(folder, request.scenario)?;
         let honest_differences = honest_effect::read(folder, request.scenario)?;
-        Ok(RunResults { runs, findings, stages: stages::read(folder)?, differences, undrawn, recovery, honest_differences })
+        Ok(RunResults {
+            runs,
+            findings,
+            stages: stages::read(folder)?,
+            differences,
+            undrawn,
+            recovery,
+            honest_differences,
+        })
     };
     let folder = match Folder::claim(how.out, how.mode, &identity, request.replicates)? {
         Claim::Start(folder) => {
             // First of all, so that whatever a crash leaves is known as ours.
-            let aside = folder.begin(&manifest, &[(SCENARIO, request.scenario.resolved.as_bytes())])?;
+            let aside =
+                folder.begin(&manifest, &[(SCENARIO, request.scenario.resolved.as_bytes())])?;
             watch(Progress::Aside(&aside));
             folder
         }
@@ -98,14 +114,23 @@ pub fn run_scenario(
     refuse_more(folder.path(), rows.counts().total(), request.replicates)?;
     manifest.begin_part(pool.size(), rows.counts());
     let mut watch = RunContext { pool: &pool, stop, report: watch };
-    let done = write_results((request, other.as_ref()), &folder, &manifest, (&mut rows, &mut schedule), &mut watch);
+    let done = write_results(
+        (request, other.as_ref()),
+        &folder,
+        &manifest,
+        (&mut rows, &mut schedule),
+        &mut watch,
+    );
     manifest.undrawn = matches!(done, Ok((_, Some(_))));
     let runs = rows.counts();
-    let Some(findings) = conclude(&folder, manifest, &clock, runs, done)? else { return Ok(Conclusion::Stopped(runs)) };
+    let Some(findings) = conclude(&folder, manifest, &clock, runs, done)? else {
+        return Ok(Conclusion::Stopped(runs));
+    };
     results(&folder, runs, findings).map(Conclusion::Finished)
 }
 
-/// Simulates the missing runs and writes the tables. Returns the findings, and the error of a plot that failed.
+/// Simulates the missing runs and writes the tables. Returns the findings, and the error of a plot
+/// that failed.
 fn write_results(
     (request, other): (&RunRequest, Option<&Scenario>),
     folder: &Folder,
@@ -116,7 +141,10 @@ fn write_results(
     let how = request.how;
     manifest.write(folder.path())?;
     folder.write(SCENARIO, request.scenario.resolved.as_bytes())?;
-    folder.write("columns.csv", &run_columns_csv(request.scenario, &schedule.plan().columns, how.raw))?;
+    folder.write(
+        "columns.csv",
+        &run_columns_csv(request.scenario, &schedule.plan().columns, how.raw),
+    )?;
     (watch.report)(Progress::There(rows.counts()));
     run_all(how.limit, &ExistingRows::none(), (rows, schedule), watch)?;
     if let Some(other) = other {
@@ -125,7 +153,14 @@ fn write_results(
         recovery::measure(request, other, folder, watch)?;
     }
     let (plan, threads) = (schedule.plan(), watch.pool.threads());
-    let ending = sweep::FinishedSweep { folder, plan, command: how.command, threads, raw: how.raw, plots: how.plots };
+    let ending = sweep::FinishedSweep {
+        folder,
+        plan,
+        command: how.command,
+        threads,
+        raw: how.raw,
+        plots: how.plots,
+    };
     let findings = finish(&ending, rows, schedule.order())?;
     write_parquet(folder, how.format, &Axes::new())?;
     Ok(findings)

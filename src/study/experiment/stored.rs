@@ -1,5 +1,5 @@
-//! Adapts a plan to the tables of an existing result folder, which another build may have written with fewer metrics or another
-//! model.
+//! Adapts a plan to the tables of an existing result folder, which another build may have written
+//! with fewer metrics or another model.
 
 use crate::error::{Error, refusal};
 use crate::folder::columns::OF_RUNS;
@@ -18,7 +18,8 @@ use std::path::Path;
 /// # Errors
 /// When the file is not there or cannot be read.
 pub fn each_line(path: &Path, take: &mut dyn FnMut(u64, &str) -> bool) -> Result<(), Error> {
-    let mut reader = BufReader::with_capacity(1 << 18, File::open(path).map_err(Error::io("read", path))?);
+    let mut reader =
+        BufReader::with_capacity(1 << 18, File::open(path).map_err(Error::io("read", path))?);
     let (mut line, mut number) = (String::new(), 0);
     while reader.read_line(&mut line).map_err(Error::io("read", path))? > 0 {
         number += 1;
@@ -55,21 +56,26 @@ pub fn header(folder: &Path) -> Result<Vec<String>, Error> {
     Ok(names)
 }
 
-/// The plan with only the metrics that the folder has, in the folder's order; `None` if that changes nothing, or if the folder has
-/// no table of this plan's shape.
+/// The plan with only the metrics that the folder has, in the folder's order; `None` if that
+/// changes nothing, or if the folder has no table of this plan's shape.
 ///
 /// # Errors
 /// When the folder's tables cannot be read.
 pub fn with_stored_columns(plan: &Plan, folder: &Path) -> Result<Option<Plan>, Error> {
     let header = if folder.join(RUNS).is_file() { header(folder)? } else { Vec::new() };
-    let keys: Vec<String> = column_names(OF_RUNS).chain(plan.axes.iter().map(|axis| axis.path.clone())).collect();
+    let keys: Vec<String> =
+        column_names(OF_RUNS).chain(plan.axes.iter().map(|axis| axis.path.clone())).collect();
     let Some(metrics) = header.strip_prefix(keys.as_slice()) else { return Ok(None) };
     let mut kept: Vec<usize> = metrics.iter().filter_map(|id| plan.column(id)).collect();
     if kept.len() < plan.columns.len() && folder.join(POINTS).is_file() {
-        // A column that only newly added points have is not a new metric: leaving it out would lose results.
+        // A column that only newly added points have is not a new metric: leaving it out would lose
+        // results.
         let stored: BTreeSet<String> = points_of(folder)?.into_iter().collect();
-        let (old, new): (Vec<&Point>, Vec<&Point>) = plan.points.iter().partition(|point| stored.contains(&point.id));
-        let places = |points: Vec<&Point>| points.iter().flat_map(|point| point.places.clone()).collect::<BTreeSet<usize>>();
+        let (old, new): (Vec<&Point>, Vec<&Point>) =
+            plan.points.iter().partition(|point| stored.contains(&point.id));
+        let places = |points: Vec<&Point>| {
+            points.iter().flat_map(|point| point.places.clone()).collect::<BTreeSet<usize>>()
+        };
         if !old.is_empty() {
             kept.extend(places(new).difference(&places(old)));
         }
@@ -81,25 +87,48 @@ pub fn with_stored_columns(plan: &Plan, folder: &Path) -> Result<Option<Plan>, E
 /// The plan that adds rows to a folder: see [`with_stored_columns`].
 ///
 /// # Errors
-/// When the folder has a metric that this build does not know, or lacks the one that the plan's stopping rule needs.
-pub fn for_writing<'p>(plan: &'p Plan, folder: &Path, manifest: &Manifest) -> Result<Cow<'p, Plan>, Error> {
+/// When the folder has a metric that this build does not know, or lacks the one that the plan's
+/// stopping rule needs.
+pub fn for_writing<'p>(
+    plan: &'p Plan,
+    folder: &Path,
+    manifest: &Manifest,
+) -> Result<Cow<'p, Plan>, Error> {
     if plan.hash == manifest.scenario_hash && folder.join(COLUMNS).is_file() {
         let mut unknown = None;
         // A damaged dictionary says nothing about the rows; it is written again.
         let _ = table::each_row(&folder.join(COLUMNS), |row| {
-            let id = row.get(1).filter(|_| row.get(0) == Some(RUNS) && row.get(6) == Some("metric"));
-            unknown = unknown.take().or(id.filter(|id| plan.column(id).is_none()).map(str::to_owned));
+            let id =
+                row.get(1).filter(|_| row.get(0) == Some(RUNS) && row.get(6) == Some("metric"));
+            unknown =
+                unknown.take().or(id.filter(|id| plan.column(id).is_none()).map(str::to_owned));
         });
         if let Some(id) = unknown {
-            let hint = format!("a newer version wrote this folder: use {}, or a later one", manifest.describe_build());
-            return Err(refusal(folder, format!("the metric `{id}`"), "metrics that this build knows", hint));
+            let hint = format!(
+                "a newer version wrote this folder: use {}, or a later one",
+                manifest.describe_build()
+            );
+            return Err(refusal(
+                folder,
+                format!("the metric `{id}`"),
+                "metrics that this build knows",
+                hint,
+            ));
         }
     }
     let Some(stored) = with_stored_columns(plan, folder)? else { return Ok(Cow::Borrowed(plan)) };
     match &plan.replicates {
         Replicates::Until(target) if stored.column(&target.metric).is_none() => {
-            let expected = format!("results with the metric `{}`, which `replicates.until` names", target.metric);
-            Err(refusal(folder, "results from before that metric existed", expected, "`--out DIR` starts a new folder"))
+            let expected = format!(
+                "results with the metric `{}`, which `replicates.until` names",
+                target.metric
+            );
+            Err(refusal(
+                folder,
+                "results from before that metric existed",
+                expected,
+                "`--out DIR` starts a new folder",
+            ))
         }
         _ => Ok(Cow::Owned(stored)),
     }
@@ -117,25 +146,35 @@ fn select_columns(mut plan: Plan, kept: &[usize]) -> Plan {
     Plan { columns, reported: renumbered(&plan.reported), dated: renumbered(&plan.dated), ..plan }
 }
 
-/// Gives a plan the points, ids and model version of a sweep that another model ran. The plan can then order and summarise the
-/// stored rows, but it must not run any.
+/// Gives a plan the points, ids and model version of a sweep that another model ran. The plan can
+/// then order and summarise the stored rows, but it must not run any.
 ///
 /// # Errors
 /// When the folder's tables cannot be read.
-pub fn take_stored_points(plan: &mut Plan, folder: &Path, manifest: &Manifest) -> Result<(), Error> {
-    let by_values: BTreeMap<&[String], &Point> = plan.points.iter().map(|point| (point.values.as_slice(), point)).collect();
+pub fn take_stored_points(
+    plan: &mut Plan,
+    folder: &Path,
+    manifest: &Manifest,
+) -> Result<(), Error> {
+    let by_values: BTreeMap<&[String], &Point> =
+        plan.points.iter().map(|point| (point.values.as_slice(), point)).collect();
     let (mut points, n_axes) = (Vec::new(), plan.axes.len());
     table::each_row(&folder.join(POINTS), |row| {
-        let values: Vec<String> = row.iter().skip(1).take(n_axes).map(|cell| unguarded(cell).to_owned()).collect();
-        // Another model may have sampled other values. Any point then stands in for the groups and reporting dates.
-        let mut point = by_values.get(values.as_slice()).map_or(&plan.points[0], |point| point).clone();
+        let values: Vec<String> =
+            row.iter().skip(1).take(n_axes).map(|cell| unguarded(cell).to_owned()).collect();
+        // Another model may have sampled other values. Any point then stands in for the groups and
+        // reporting dates.
+        let mut point =
+            by_values.get(values.as_slice()).map_or(&plan.points[0], |point| point).clone();
         if !plan.varies_seed() {
             // Without a column of seeds, all points had the experiment's.
-            point.scenario.seed = row.get(1 + n_axes).and_then(|seed| seed.parse().ok()).unwrap_or(manifest.seed);
+            point.scenario.seed =
+                row.get(1 + n_axes).and_then(|seed| seed.parse().ok()).unwrap_or(manifest.seed);
         }
         points.push(Point { id: row[0].to_owned(), values, ..point });
     })?;
-    let numbers: BTreeMap<&str, usize> = points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
+    let numbers: BTreeMap<&str, usize> =
+        points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
     let (mut rows, design) = (Vec::new(), folder.join("design.csv"));
     if design.is_file() {
         table::each_row(&design, |row| rows.extend(row.get(1).and_then(|id| numbers.get(id))))?;
@@ -143,6 +182,7 @@ pub fn take_stored_points(plan: &mut Plan, folder: &Path, manifest: &Manifest) -
         rows.extend(0..points.len());
     }
     (plan.points, plan.rows) = (points, rows);
-    (plan.hash, plan.model_version) = (manifest.scenario_hash.clone(), manifest.model_version.clone());
+    (plan.hash, plan.model_version) =
+        (manifest.scenario_hash.clone(), manifest.model_version.clone());
     Ok(())
 }

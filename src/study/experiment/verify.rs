@@ -59,7 +59,8 @@ pub struct Verification {
     pub rows: u64,
     /// Rows made again.
     pub sampled: u64,
-    /// Rows among them that say nothing to compare: they ran out of time, which depends on the machine.
+    /// Rows among them that say nothing to compare: they ran out of time, which depends on the
+    /// machine.
     pub left_out: u64,
     /// Rows that came out otherwise, in order.
     pub differing: Vec<Difference>,
@@ -93,10 +94,13 @@ pub fn verify(request: &VerifyRequest, stop: &AtomicBool) -> Result<Option<Verif
         move |at: u64| again.check(&sample[at as usize])
     };
     let sampled = sample.len() as u64;
-    let found = Pool::start(request.threads, sampled, WorkerCache::bytes(&origin.plan), stop)?.answers(sampled, worker);
+    let found = Pool::start(request.threads, sampled, WorkerCache::bytes(&origin.plan), stop)?
+        .answers(sampled, worker);
     Ok(found.map(|found| {
         let left_out = found.iter().filter(|found| **found == Agreement::OutOfTime).count() as u64;
-        let differing = found.into_iter().filter_map(|found| if let Agreement::Differs(how) = found { Some(how) } else { None });
+        let differing = found
+            .into_iter()
+            .filter_map(|found| if let Agreement::Differs(how) = found { Some(how) } else { None });
         Verification { files, rows, sampled, left_out, differing: differing.collect() }
     }))
 }
@@ -109,7 +113,8 @@ pub fn header(origin: &Origin) -> Result<Vec<String>, Error> {
     super::stored::header(&origin.folder)
 }
 
-/// How many rows there are, and those to make again, in order: each has a key under the seed, and the smallest keys are taken.
+/// How many rows there are, and those to make again, in order: each has a key under the seed, and
+/// the smallest keys are taken.
 fn sample_rows(request: &VerifyRequest) -> Result<(u64, Vec<RowCheck>), Error> {
     let mut kept: BinaryHeap<(u64, RowCheck)> = BinaryHeap::new();
     let mut rows = 0;
@@ -154,7 +159,11 @@ pub struct RowVerifier<'o> {
 impl<'o> RowVerifier<'o> {
     /// For one thread; `names` are those of the table's columns.
     pub fn new(origin: &'o Origin, names: &'o [String], stop: &'o AtomicBool) -> RowVerifier<'o> {
-        RowVerifier { stored_inputs: origin, column_names: names, worker_cache: WorkerCache::new(&origin.plan, None, stop) }
+        RowVerifier {
+            stored_inputs: origin,
+            column_names: names,
+            worker_cache: WorkerCache::new(&origin.plan, None, stop),
+        }
     }
 
     /// The point and the replicate of a row; `None` if the experiment has no such run.
@@ -169,17 +178,29 @@ impl<'o> RowVerifier<'o> {
             return Some(Agreement::OutOfTime);
         }
         if self.place(row).is_none() {
-            return Some(Agreement::Differs(self.column_difference(row, 1, "a point and a replicate of the experiment")));
+            return Some(Agreement::Differs(self.column_difference(
+                row,
+                1,
+                "a point and a replicate of the experiment",
+            )));
         }
         self.make(row).map(|(_, found)| found)
     }
 
-    /// Makes the run of a row again and compares; `None` if it was given up, or there is no such run.
+    /// Makes the run of a row again and compares; `None` if it was given up, or there is no such
+    /// run.
     pub fn make(&mut self, row: &RowCheck) -> Option<(Run, Agreement)> {
         let (place, replicate) = self.place(row)?;
-        let run = self.worker_cache.run(Job { point: u32::try_from(place).ok()?, replicate: u32::try_from(replicate).ok()? })?;
+        let run = self.worker_cache.run(Job {
+            point: u32::try_from(place).ok()?,
+            replicate: u32::try_from(replicate).ok()?,
+        })?;
         let line = self.stored_inputs.layout.row(&run);
-        let found = if has_timed_out(row) { Agreement::OutOfTime } else { self.compare_row(row, line.trim_end_matches('\n')) };
+        let found = if has_timed_out(row) {
+            Agreement::OutOfTime
+        } else {
+            self.compare_row(row, line.trim_end_matches('\n'))
+        };
         Some((run, found))
     }
 
@@ -188,7 +209,8 @@ impl<'o> RowVerifier<'o> {
             return Agreement::Same;
         }
         let written = cells(&row.text);
-        let made: BTreeMap<String, String> = cells(&self.stored_inputs.layout.header).into_iter().zip(cells(line)).collect();
+        let made: BTreeMap<String, String> =
+            cells(&self.stored_inputs.layout.header).into_iter().zip(cells(line)).collect();
         // Another model has other run and point ids.
         let first = if self.stored_inputs.same_version() { 0 } else { 2 };
         let expected = |column: usize| match self.column_names.get(column) {
@@ -197,17 +219,30 @@ impl<'o> RowVerifier<'o> {
             None => Some("no such column"),
         };
         let differs = |column: usize| {
-            let expected = expected(column).filter(|expected| written.get(column).map(String::as_str) != Some(expected))?;
+            let expected = expected(column)
+                .filter(|expected| written.get(column).map(String::as_str) != Some(expected))?;
             Some(Agreement::Differs(self.column_difference(row, column, expected)))
         };
-        (first..written.len().max(self.column_names.len())).find_map(differs).unwrap_or(Agreement::Same)
+        (first..written.len().max(self.column_names.len()))
+            .find_map(differs)
+            .unwrap_or(Agreement::Same)
     }
 
     fn column_difference(&self, row: &RowCheck, column: usize, expected: &str) -> Difference {
         let written = cells(&row.text);
         let cell = |at: usize| written.get(at).cloned().unwrap_or_default();
-        let name = self.column_names.get(column).cloned().unwrap_or_else(|| format!("column {}", column + 1));
-        Difference { run_id: cell(0), line: row.line, column: name, found: cell(column), expected: expected.to_owned() }
+        let name = self
+            .column_names
+            .get(column)
+            .cloned()
+            .unwrap_or_else(|| format!("column {}", column + 1));
+        Difference {
+            run_id: cell(0),
+            line: row.line,
+            column: name,
+            found: cell(column),
+            expected: expected.to_owned(),
+        }
     }
 }
 

@@ -21,9 +21,16 @@ pub struct WorkerCache<'p> {
 }
 
 impl<'p> WorkerCache<'p> {
-    /// A bench that gives the run at hand up when `stop` turns true, and each that takes longer than `limit`.
+    /// A bench that gives the run at hand up when `stop` turns true, and each that takes longer
+    /// than `limit`.
     pub fn new(plan: &'p Plan, limit: Option<Duration>, stop: &'p AtomicBool) -> WorkerCache<'p> {
-        WorkerCache { plan, stop, run_time_limit: limit, workers_by_point: BTreeMap::new(), used_bytes: 0.0 }
+        WorkerCache {
+            plan,
+            stop,
+            run_time_limit: limit,
+            workers_by_point: BTreeMap::new(),
+            used_bytes: 0.0,
+        }
     }
 
     /// Bytes that a thread takes for the points of a plan, about.
@@ -38,7 +45,9 @@ impl<'p> WorkerCache<'p> {
         let point = &self.plan.points[number];
         if !self.workers_by_point.contains_key(&job.point) {
             let bytes = estimated_buffer_bytes(point);
-            if self.workers_by_point.len() >= MAX_WORKERS || self.used_bytes + bytes > MAX_CACHE_BYTES {
+            if self.workers_by_point.len() >= MAX_WORKERS
+                || self.used_bytes + bytes > MAX_CACHE_BYTES
+            {
                 self.workers_by_point.clear();
                 self.used_bytes = 0.0;
             }
@@ -66,5 +75,7 @@ fn estimated_buffer_bytes(point: &Point) -> f64 {
 pub fn worker<'p>(plan: &'p Plan, point: usize, stop: &'p AtomicBool) -> Worker<'p> {
     let Point { places, scenario, .. } = &plan.points[point];
     let own = |column: &usize| places.iter().position(|place| place == column);
-    Worker::new(scenario, stop).with_series(plan.dated.iter().map(own).collect()).with_stages(plan.counts_stages)
+    Worker::new(scenario, stop)
+        .with_series(plan.dated.iter().map(own).collect())
+        .with_stages(plan.counts_stages)
 }

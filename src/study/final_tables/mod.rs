@@ -1,4 +1,5 @@
-//! Turns finished rows into the final tables of a result folder, and has its plots drawn. [`crate::export`] has the public items.
+//! Turns finished rows into the final tables of a result folder, and has its plots drawn.
+//! [`crate::export`] has the public items.
 
 pub mod answers;
 mod scenario;

@@ -4,13 +4,18 @@ use super::sweep::{FinishedSweep, finish_raw, summarise_points};
 use crate::error::Error;
 use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
 
-/// Writes `summary.csv`, `stages.csv`, `series.csv`, the course of every run if it is wanted, and the pictures of a finished experiment, whose plan
-/// has one point; `order` holds the point of each row. Gives the answers, and why pictures are missing if any are: no number waits for
-/// them.
+/// Writes `summary.csv`, `stages.csv`, `series.csv`, the course of every run if it is wanted, and
+/// the pictures of a finished experiment, whose plan has one point; `order` holds the point of each
+/// row. Gives the answers, and why pictures are missing if any are: no number waits for them.
 ///
 /// # Errors
-/// When the sidecar cannot be read or the disk refuses a table. Each file is then either as it was or whole.
-pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<(Vec<Finding>, Option<Error>), Error> {
+/// When the sidecar cannot be read or the disk refuses a table. Each file is then either as it was
+/// or whole.
+pub fn finish(
+    ending: &FinishedSweep,
+    rows: &Rows,
+    order: &[u32],
+) -> Result<(Vec<Finding>, Option<Error>), Error> {
     let FinishedSweep { folder, plan, command, threads, plots, .. } = *ending;
     let told = summarise_points(plan, rows, order, threads)?;
     let answers = || plan.columns.iter().zip(&told.points[0]);
@@ -21,11 +26,20 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<(Vec
     folder.write("series.csv", &series::to_csv(&spreads))?;
     #[cfg(feature = "plots")]
     let undrawn = {
-        let (mut kept, mut columns) = (crate::plots::draw::RunValues::default(), plan.columns.iter());
+        let (mut kept, mut columns) =
+            (crate::plots::draw::RunValues::default(), plan.columns.iter());
         rows.each_column(0..plan.columns.len(), |group| {
-            group.iter().zip(&mut columns).for_each(|(values, column)| kept.keep(&column.id, values));
+            group
+                .iter()
+                .zip(&mut columns)
+                .for_each(|(values, column)| kept.keep(&column.id, values));
         })?;
-        let story = crate::plots::draw::Story::new(&plan.base, command, (rows.counts(), &kept), (&findings, &spreads));
+        let story = crate::plots::draw::Story::new(
+            &plan.base,
+            command,
+            (rows.counts(), &kept),
+            (&findings, &spreads),
+        );
         let story = story.with_stages(stages::read(folder)?);
         crate::plots::draw::write_all(folder, &story, threads, plots).err()
     };

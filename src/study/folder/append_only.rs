@@ -25,8 +25,8 @@ impl AppendOnlyFile {
         Ok(AppendOnlyFile { path, file, complete_length: 0 })
     }
 
-    /// Writes a piece that is whole by itself: all of it, or nothing if the disk refuses. Unbuffered: what a crash can lose is the
-    /// piece that was being written.
+    /// Writes a piece that is whole by itself: all of it, or nothing if the disk refuses.
+    /// Unbuffered: what a crash can lose is the piece that was being written.
     ///
     /// # Errors
     /// When the disk refuses.

@@ -1,18 +1,26 @@
-//! Single files of a result folder, whose lock is held and whose manifest says when it is whole; all others go through
-//! [`super::Writer`]. Links are never followed, since their targets are not Folkmoot's: a rename replaces the link, and an
-//! in-place write is rejected.
+//! Single files of a result folder, whose lock is held and whose manifest says when it is whole;
+//! all others go through [`super::Writer`]. Links are never followed, since their targets are not
+//! Folkmoot's: a rename replaces the link, and an in-place write is rejected.
 
 use crate::error::{Error, refusal};
 use std::fs::{self, File, OpenOptions};
 use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
-/// Characters of a name that its temporary file keeps: with the longest of them it is still a name that every disk takes.
+/// Characters of a name that its temporary file keeps: with the longest of them it is still a name
+/// that every disk takes.
 const MAX_TEMPORARY_NAME_CHARS: usize = 60;
 
-/// The temporary name beside `path`. One writer holds the folder's lock, so the name needs no number.
+/// The temporary name beside `path`. One writer holds the folder's lock, so the name needs no
+/// number.
 fn temporary_path(path: &Path) -> PathBuf {
-    let name: String = path.file_name().unwrap_or_default().to_string_lossy().chars().take(MAX_TEMPORARY_NAME_CHARS).collect();
+    let name: String = path
+        .file_name()
+        .unwrap_or_default()
+        .to_string_lossy()
+        .chars()
+        .take(MAX_TEMPORARY_NAME_CHARS)
+        .collect();
     path.with_file_name(format!(".{name}.tmp"))
 }
 
@@ -36,7 +44,14 @@ pub fn is_link(path: &Path) -> bool {
 /// # Errors
 /// When a link, a folder or anything else but a file lies there, and when the disk refuses.
 pub fn open(path: &Path) -> Result<File, Error> {
-    let create = || OpenOptions::new().read(true).write(true).create_new(true).open(path).map_err(Error::io("open", path));
+    let create = || {
+        OpenOptions::new()
+            .read(true)
+            .write(true)
+            .create_new(true)
+            .open(path)
+            .map_err(Error::io("open", path))
+    };
     open_existing(path)?.map_or_else(create, Ok)
 }
 
@@ -46,8 +61,12 @@ pub fn open(path: &Path) -> Result<File, Error> {
 /// As [`open`].
 pub fn open_existing(path: &Path) -> Result<Option<File>, Error> {
     if let Some(found) = fs::symlink_metadata(path).ok().filter(|found| !found.is_file()) {
-        let found = if found.is_symlink() { "a link, which is not followed" } else { "something else" };
-        let (expected, hint) = ("a file written by Folkmoot, or nothing", "remove it, or write elsewhere with `--out DIR`");
+        let found =
+            if found.is_symlink() { "a link, which is not followed" } else { "something else" };
+        let (expected, hint) = (
+            "a file written by Folkmoot, or nothing",
+            "remove it, or write elsewhere with `--out DIR`",
+        );
         return Err(refusal(path, found, expected, hint));
     }
     match OpenOptions::new().read(true).write(true).open(path) {
@@ -57,20 +76,31 @@ pub fn open_existing(path: &Path) -> Result<Option<File>, Error> {
 }
 
 /// What puts bytes into a file that is to lie at `path`.
-pub fn bytes_writer<'b>(path: &'b Path, bytes: &'b [u8]) -> impl FnOnce(&mut File) -> Result<(), Error> + use<'b> {
+pub fn bytes_writer<'b>(
+    path: &'b Path,
+    bytes: &'b [u8],
+) -> impl FnOnce(&mut File) -> Result<(), Error> + use<'b> {
     move |file| file.write_all(bytes).map_err(Error::io("write", path))
 }
 
-/// Replaces the file at `path` with what `write` puts into it. Nothing but the old file is left if that fails.
+/// Replaces the file at `path` with what `write` puts into it. Nothing but the old file is left if
+/// that fails.
 ///
 /// # Errors
 /// That of `write`, and when the file cannot be made or renamed.
-pub fn replace_with(path: &Path, write: impl FnOnce(&mut File) -> Result<(), Error>) -> Result<(), Error> {
+pub fn replace_with(
+    path: &Path,
+    write: impl FnOnce(&mut File) -> Result<(), Error>,
+) -> Result<(), Error> {
     let temporary = temporary_path(path);
     remove_temporary(path);
     let mut file = File::create_new(&temporary).map_err(Error::io("write", path))?;
     write(&mut file)
-        .and_then(|()| file.sync_all().and_then(|()| fs::rename(&temporary, path)).map_err(Error::io("write", path)))
+        .and_then(|()| {
+            file.sync_all()
+                .and_then(|()| fs::rename(&temporary, path))
+                .map_err(Error::io("write", path))
+        })
         .inspect_err(|_| remove_temporary(path))
 }
 
@@ -97,7 +127,8 @@ pub fn refuse_old(path: &Path, force: bool, hint: &str) -> Result<(), Error> {
 pub fn remove(path: &Path) -> Result<(), Error> {
     for path in [path, &temporary_path(path)] {
         match fs::remove_file(path) {
-            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {}
+            Err(error)
+                if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {}
             removed => removed.map_err(Error::io("remove", path))?,
         }
     }
@@ -106,7 +137,8 @@ pub fn remove(path: &Path) -> Result<(), Error> {
 
 /// Returns a free name for a file that is in the way: `summary.kept.csv` for `summary.csv`.
 pub fn kept_path(path: &Path) -> PathBuf {
-    let [stem, end] = [path.file_stem(), path.extension()].map(|part| part.unwrap_or_default().to_string_lossy());
+    let [stem, end] =
+        [path.file_stem(), path.extension()].map(|part| part.unwrap_or_default().to_string_lossy());
     let name = |number: u32| match number {
         1 => format!("{stem}.kept.{end}"),
         number => format!("{stem}.kept{number}.{end}"),

@@ -1,5 +1,6 @@
-//! Checkpoints a study so that an interruption loses no step: a line identifying the study, then one sealed JSON line per step.
-//! JSON readers may round numbers, so floats that must round-trip are stored as their bits.
+//! Checkpoints a study so that an interruption loses no step: a line identifying the study, then
+//! one sealed JSON line per step. JSON readers may round numbers, so floats that must round-trip
+//! are stored as their bits.
 
 use super::atomic_write;
 use super::lock::Lock;
@@ -31,16 +32,24 @@ pub struct Checkpoint<T> {
 }
 
 impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
-    /// Opens the file in a folder, which is made, and gives the steps that it holds; without `resume` there are none. It is cut before
-    /// the first that is torn, or of which `fits` denies that it is the step of this number, from 0.
+    /// Opens the file in a folder, which is made, and gives the steps that it holds; without
+    /// `resume` there are none. It is cut before the first that is torn, or of which `fits` denies
+    /// that it is the step of this number, from 0.
     ///
     /// # Errors
     /// When another process writes into it, it holds another study, or the disk refuses.
-    pub fn open(folder: &Path, subject: &Subject, resume: bool, fits: impl Fn(u64, &T) -> bool) -> Result<(Self, Vec<T>), Error> {
+    pub fn open(
+        folder: &Path,
+        subject: &Subject,
+        resume: bool,
+        fits: impl Fn(u64, &T) -> bool,
+    ) -> Result<(Self, Vec<T>), Error> {
         std::fs::create_dir_all(folder).map_err(Error::io("make the folder", folder))?;
         let path = folder.join(subject.file);
-        // Not the lock of the folder, which is taken to deliver the results while the checkpoint is still open.
-        let _lock = Lock::take(folder, &format!(".{}.lock.tmp", subject.file.trim_start_matches('.')), 0)?;
+        // Not the lock of the folder, which is taken to deliver the results while the checkpoint is
+        // still open.
+        let _lock =
+            Lock::take(folder, &format!(".{}.lock.tmp", subject.file.trim_start_matches('.')), 0)?;
         let file = atomic_write::open(&path)?;
         let mut kept = Checkpoint { path, file, _lock, step_type: PhantomData };
         let (steps, whole) = if resume { kept.read_steps(subject, fits)? } else { (Vec::new(), 0) };
@@ -74,18 +83,30 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
     }
 
     /// The steps, and the length of the file that is whole.
-    fn read_steps(&self, subject: &Subject, fits: impl Fn(u64, &T) -> bool) -> Result<(Vec<T>, u64), Error> {
+    fn read_steps(
+        &self,
+        subject: &Subject,
+        fits: impl Fn(u64, &T) -> bool,
+    ) -> Result<(Vec<T>, u64), Error> {
         let mut reader = BufReader::new(&self.file);
         let (mut line, mut steps, mut whole) = (String::new(), Vec::new(), 0);
-        while reader.read_line(&mut line).map_err(Error::io("read", &self.path))? > 0 && line.ends_with('\n') {
+        while reader.read_line(&mut line).map_err(Error::io("read", &self.path))? > 0
+            && line.ends_with('\n')
+        {
             if whole > 0 {
-                let sealed = line.trim_end().split_once(' ').filter(|(found, text)| *found == seal(text));
+                let sealed =
+                    line.trim_end().split_once(' ').filter(|(found, text)| *found == seal(text));
                 let step = sealed.and_then(|(_, text)| serde_json::from_str(text).ok());
                 let Some(step) = step.filter(|step| fits(steps.len() as u64, step)) else { break };
                 steps.push(step);
             } else if line.trim_end() != subject.head {
                 let hint = "`--force` replaces them, `--out DIR` writes elsewhere";
-                return Err(refusal(&self.path, format!("runs of another {}", subject.noun), "runs of this one", hint));
+                return Err(refusal(
+                    &self.path,
+                    format!("runs of another {}", subject.noun),
+                    "runs of this one",
+                    hint,
+                ));
             }
             whole += line.len() as u64;
             line.clear();

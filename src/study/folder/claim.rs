@@ -1,5 +1,5 @@
-//! Claims a result folder for writing. Results are overwritten only on request, other contents never, and no two processes write
-//! to the same folder.
+//! Claims a result folder for writing. Results are overwritten only on request, other contents
+//! never, and no two processes write to the same folder.
 //!
 //! ```text
 //!              | nothing | complete, same scenario | not complete, same | another scenario | not ours
@@ -8,8 +8,9 @@
 //!   --force    | start   | start over              | start over         | start over       | refused
 //! ```
 //!
-//! Starting over records what will be run and removes the old results in one write, but only the files that Folkmoot
-//! wrote (see `owned_files`). The folder itself may be a link, but no link inside it is followed.
+//! Starting over records what will be run and removes the old results in one write, but only the
+//! files that Folkmoot wrote (see `owned_files`). The folder itself may be a link, but no link
+//! inside it is followed.
 
 use super::file_names::{BLOCKS, EARLIER, MANIFEST, RUNS, SIDECAR, TIMING};
 use super::lock::Lock;
@@ -62,37 +63,52 @@ const LOCK_FILE: &str = ".lock";
 /// Where the parts of a cluster job have folders of their own.
 pub const SHARDS: &str = "shards";
 
-/// How often somebody who writes a few files asks for a folder in which another process may do the same.
+/// How often somebody who writes a few files asks for a folder in which another process may do the
+/// same.
 pub(super) const LOCK_RETRIES: u32 = 100;
 
 impl Folder {
-    /// Claims the folder at `path` for `replicates` replicates of a scenario; makes it if it is not there.
+    /// Claims the folder at `path` for `replicates` replicates of a scenario; makes it if it is not
+    /// there.
     ///
     /// # Errors
     /// As the table of the module says, when another process holds it, and when the disk refuses.
-    pub fn claim(path: &Path, mode: Mode, identity: &Identity, replicates: u64) -> Result<Claim, Error> {
+    pub fn claim(
+        path: &Path,
+        mode: Mode,
+        identity: &Identity,
+        replicates: u64,
+    ) -> Result<Claim, Error> {
         let (folder, manifest) = Folder::open(path, mode)?;
         let Some(manifest) = manifest else { return Ok(Claim::Start(folder)) };
         ensure_results_match(path, &manifest, identity, replicates)?;
-        if manifest.status == State::Complete && manifest.runs.total() == replicates && !manifest.is_to_go_on() {
+        if manifest.status == State::Complete
+            && manifest.runs.total() == replicates
+            && !manifest.is_to_go_on()
+        {
             folder.refuse_changed(
-                !manifest.changed(path, &[RECOVERY, RUNS, STAGES, SUMMARY, WITHOUT, WITHOUT_HONEST])?.is_empty(),
+                !manifest
+                    .changed(path, &[RECOVERY, RUNS, STAGES, SUMMARY, WITHOUT, WITHOUT_HONEST])?
+                    .is_empty(),
             )?;
             return Ok(Claim::Done(folder, manifest));
         }
         // Finished results are made anew; pictures that somebody took away are not missed.
-        let written: Vec<&str> = owned_files::result_files(false).filter(|name| !name.starts_with("plots/")).collect();
-        folder.refuse_changed(manifest.status == State::Complete && !manifest.changed(path, &written)?.is_empty())?;
+        let written: Vec<&str> =
+            owned_files::result_files(false).filter(|name| !name.starts_with("plots/")).collect();
+        folder.refuse_changed(
+            manifest.status == State::Complete && !manifest.changed(path, &written)?.is_empty(),
+        )?;
         folder.remove_derived(&manifest)?;
         Ok(Claim::Continue(folder, manifest))
     }
 
-    /// Claims the folder at `path` whatever results it holds; makes it if it is not there. Gives the manifest of the results to
-    /// go on with, if there are any.
+    /// Claims the folder at `path` whatever results it holds; makes it if it is not there. Gives
+    /// the manifest of the results to go on with, if there are any.
     ///
     /// # Errors
-    /// When it holds results and the mode is [`Mode::Fresh`], when it holds anything else, when another process holds it, and
-    /// when the disk refuses.
+    /// When it holds results and the mode is [`Mode::Fresh`], when it holds anything else, when
+    /// another process holds it, and when the disk refuses.
     pub fn open(path: &Path, mode: Mode) -> Result<(Folder, Option<Manifest>), Error> {
         let set_aside = Writer::repair(path)?;
         ensure_no_foreign_files(path)?;
@@ -122,12 +138,17 @@ impl Folder {
         })
     }
 
-    /// Begins new results: writes down what they are made of and that they are ours, and then removes what there was. Files of
-    /// somebody else that are in the way get other names, which are given.
+    /// Begins new results: writes down what they are made of and that they are ours, and then
+    /// removes what there was. Files of somebody else that are in the way get other names, which
+    /// are given.
     ///
     /// # Errors
     /// When the disk refuses. What there was is then still there.
-    pub fn begin(&self, manifest: &Manifest, inputs: &[(&str, &[u8])]) -> Result<Vec<PathBuf>, Error> {
+    pub fn begin(
+        &self,
+        manifest: &Manifest,
+        inputs: &[(&str, &[u8])],
+    ) -> Result<Vec<PathBuf>, Error> {
         let mut writer = Writer::lock(&self.path)?;
         writer.put(MANIFEST, manifest.text().as_bytes(), Existing::Overwrite)?;
         for name in owned_files::known_file_names().filter(|name| *name != MANIFEST) {
@@ -137,10 +158,15 @@ impl Folder {
             }
             atomic_write::remove_temporary(&path);
             let input = inputs.iter().find(|(input, _)| *input == name).map(|(_, bytes)| *bytes);
-            let is_needed = || owned_files::result_files(manifest.sweep.is_some()).any(|result| result == name);
+            let is_needed =
+                || owned_files::result_files(manifest.sweep.is_some()).any(|result| result == name);
             match input {
-                // The command may have been started with this file, so one version of it is always there.
-                Some(bytes) if self.is_replaceable(name) || fs::read(&path).is_ok_and(|there| there == bytes) => {
+                // The command may have been started with this file, so one version of it is always
+                // there.
+                Some(bytes)
+                    if self.is_replaceable(name)
+                        || fs::read(&path).is_ok_and(|there| there == bytes) =>
+                {
                     writer.put(name, bytes, Existing::Overwrite)?;
                 }
                 Some(bytes) => drop(writer.put(name, bytes, Existing::SetAside)?),
@@ -166,7 +192,9 @@ impl Folder {
     /// Whether nothing is lost with a file that is to be replaced.
     fn is_replaceable(&self, name: &str) -> bool {
         let is_there = fs::symlink_metadata(self.path.join(name)).is_ok();
-        let is_ours = |before: &Manifest| BOOKKEEPING_FILES.contains(&name) || before.owns_file(&self.path, name);
+        let is_ours = |before: &Manifest| {
+            BOOKKEEPING_FILES.contains(&name) || before.owns_file(&self.path, name)
+        };
         !is_there || self.previous_manifest.as_ref().is_none_or(is_ours)
     }
 
@@ -176,7 +204,8 @@ impl Folder {
     /// When the disk refuses; the old file is then still there.
     ///
     /// # Panics
-    /// For a name that is not listed: `--force` would leave it behind and the hash would not cover it.
+    /// For a name that is not listed: `--force` would leave it behind and the hash would not cover
+    /// it.
     pub fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Error> {
         self.fill(name, atomic_write::bytes_writer(&self.path.join(name), bytes))
     }
@@ -188,8 +217,15 @@ impl Folder {
     ///
     /// # Panics
     /// As [`Folder::write`].
-    pub fn fill(&self, name: &str, write: impl FnOnce(&mut File) -> Result<(), Error>) -> Result<(), Error> {
-        assert!(owned_files::is_known_file(name), "`{name}` is not among the files of a result folder");
+    pub fn fill(
+        &self,
+        name: &str,
+        write: impl FnOnce(&mut File) -> Result<(), Error>,
+    ) -> Result<(), Error> {
+        assert!(
+            owned_files::is_known_file(name),
+            "`{name}` is not among the files of a result folder"
+        );
         atomic_write::replace_with(&owned_files::prepare_path(&self.path, name)?, write)
     }
 
@@ -198,8 +234,15 @@ impl Folder {
     /// # Errors
     /// When the disk refuses.
     pub fn remove(&self, name: &str) -> Result<(), Error> {
-        assert!(owned_files::is_known_file(name), "`{name}` is not among the files of a result folder");
-        if owned_files::is_beyond_link(&self.path, name) { Ok(()) } else { atomic_write::remove(&self.path.join(name)) }
+        assert!(
+            owned_files::is_known_file(name),
+            "`{name}` is not among the files of a result folder"
+        );
+        if owned_files::is_beyond_link(&self.path, name) {
+            Ok(())
+        } else {
+            atomic_write::remove(&self.path.join(name))
+        }
     }
 
     /// The hashes of the files that the results of a sweep consist of, or runs of one scenario.
@@ -211,14 +254,18 @@ impl Folder {
         owned_files::hashes(&self.path, owned_files::result_files(of_sweep), &known)
     }
 
-    /// Takes the hash of the table of runs, which nobody may write any more, while others make something of it.
+    /// Takes the hash of the table of runs, which nobody may write any more, while others make
+    /// something of it.
     ///
     /// # Errors
     /// When it cannot be read.
     pub fn hash_runs(&self) -> Result<(), Error> {
         let path = self.path.join(RUNS);
         let hash = identity::sha256_of(&path).map_err(Error::io("read", &path))?;
-        self.file_hashes.lock().unwrap_or_else(PoisonError::into_inner).insert(RUNS.to_owned(), hash);
+        self.file_hashes
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .insert(RUNS.to_owned(), hash);
         Ok(())
     }
 
@@ -227,7 +274,9 @@ impl Folder {
     /// # Errors
     /// When the disk refuses.
     pub fn remove_sidecar(&self) -> Result<(), Error> {
-        [SIDECAR, BLOCKS, CHECKPOINT, EARLIER].iter().try_for_each(|name| atomic_write::remove(&self.path.join(name)))
+        [SIDECAR, BLOCKS, CHECKPOINT, EARLIER]
+            .iter()
+            .try_for_each(|name| atomic_write::remove(&self.path.join(name)))
     }
 
     /// Removes what was made from the results of a manifest, which are about to change.
@@ -235,7 +284,10 @@ impl Folder {
     /// # Errors
     /// When the disk refuses.
     pub fn remove_derived(&self, before: &Manifest) -> Result<(), Error> {
-        DERIVED_FILES.iter().filter(|name| before.owns_file(&self.path, name)).try_for_each(|name| self.remove(name))
+        DERIVED_FILES
+            .iter()
+            .filter(|name| before.owns_file(&self.path, name))
+            .try_for_each(|name| self.remove(name))
     }
 
     /// Refuses to build upon files if they were changed.
@@ -247,12 +299,18 @@ impl Folder {
             return Ok(());
         }
         let hint = "`--force` replaces the results, `--out DIR` writes elsewhere";
-        Err(refusal(&self.path, "files that were changed since they were written", "unmodified results", hint))
+        Err(refusal(
+            &self.path,
+            "files that were changed since they were written",
+            "unmodified results",
+            hint,
+        ))
     }
 }
 
 impl Manifest {
-    /// Writes down how it ended. The sidecar goes last: until then, everything can be made again from it.
+    /// Writes down how it ended. The sidecar goes last: until then, everything can be made again
+    /// from it.
     ///
     /// # Errors
     /// When the disk refuses.
@@ -286,7 +344,9 @@ fn ensure_no_foreign_files(path: &Path) -> Result<(), Error> {
         names.push(entry.file_name().to_string_lossy().into_owned());
     }
     names.sort();
-    let strange = names.iter().find(|name| ![LOCK_FILE, SHARDS].contains(&name.as_str()) && !atomic_write::is_temporary(name));
+    let strange = names.iter().find(|name| {
+        ![LOCK_FILE, SHARDS].contains(&name.as_str()) && !atomic_write::is_temporary(name)
+    });
     match strange {
         Some(name) if Manifest::read(path)?.is_none() => {
             Err(refusal(path, format!("`{name}` and no Folkmoot manifest"), expected, hint))
@@ -298,7 +358,13 @@ fn ensure_no_foreign_files(path: &Path) -> Result<(), Error> {
 fn existing_results_error(path: &Path, manifest: &Manifest) -> Error {
     let found = match manifest.status {
         State::Running => format!("an unfinished run of `{}`", manifest.name),
-        status => format!("{} of {} runs of `{}` ({})", manifest.runs.total(), manifest.asked(), manifest.name, status.word()),
+        status => format!(
+            "{} of {} runs of `{}` ({})",
+            manifest.runs.total(),
+            manifest.asked(),
+            manifest.name,
+            status.word()
+        ),
     };
     if !manifest.is_current_model() {
         let found = format!("{found}, produced by {}", manifest.describe_model());
@@ -310,14 +376,27 @@ fn existing_results_error(path: &Path, manifest: &Manifest) -> Error {
 }
 
 /// Refuses to go on with what is not a beginning of the results asked for.
-fn ensure_results_match(path: &Path, manifest: &Manifest, identity: &Identity, replicates: u64) -> Result<(), Error> {
+fn ensure_results_match(
+    path: &Path,
+    manifest: &Manifest,
+    identity: &Identity,
+    replicates: u64,
+) -> Result<(), Error> {
     if !manifest.is_current_model() {
         return Err(manifest.model_mismatch_error(path));
     }
     let elsewhere = "`--force` replaces the results, `--out DIR` writes elsewhere";
     if manifest.scenario_hash != identity.scenario {
-        let found = format!("results of another scenario or seed (point {}, seed {})", manifest.point, manifest.seed);
-        return Err(refusal(path, found, format!("results of this one (point {})", identity.point), elsewhere));
+        let found = format!(
+            "results of another scenario or seed (point {}, seed {})",
+            manifest.point, manifest.seed
+        );
+        return Err(refusal(
+            path,
+            found,
+            format!("results of this one (point {})", identity.point),
+            elsewhere,
+        ));
     }
     refuse_more(path, manifest.runs.total(), replicates)
 }

@@ -1,16 +1,18 @@
-//! Columnar storage for an unfinished experiment: blocks of a fixed number of rows, each stored column by column.
+//! Columnar storage for an unfinished experiment: blocks of a fixed number of rows, each stored
+//! column by column.
 //!
 //! ```text
 //!   "folkmoot" | n_values || words | place, value of each field | a column of ROWS | another | ... | check || ...
 //! ```
 //!
-//! Every field is 8 bytes, little-endian, as in the journal: point, replicate, status, then values; a missing value is NaN. A
-//! column that is constant in a block has no place (offset), only its value. Places count words from the start of the block.
+//! Every field is 8 bytes, little-endian, as in the journal: point, replicate, status, then values;
+//! a missing value is NaN. A column that is constant in a block has no place (offset), only its
+//! value. Places count words from the start of the block.
 //!
 //! # Why
-//! The final tables are built by column. Reading a column from rows touches every row for eight bytes; from blocks it takes a
-//! few reads, so memory stays constant and millions of rows are read once. Half the columns of a typical block are constant or
-//! empty.
+//! The final tables are built by column. Reading a column from rows touches every row for eight
+//! bytes; from blocks it takes a few reads, so memory stays constant and millions of rows are read
+//! once. Half the columns of a typical block are constant or empty.
 
 use super::append_only::AppendOnlyFile;
 use super::journal::{self, HEADER_LEN, KEY_FIELDS};
@@ -20,7 +22,8 @@ use std::io::{self, Seek, SeekFrom};
 use std::ops::Range;
 use std::path::PathBuf;
 
-/// Bytes of a block, at most about; fewer rows than [`MIN_BLOCK_ROWS`] would make its columns too short to be worth a reading.
+/// Bytes of a block, at most about; fewer rows than [`MIN_BLOCK_ROWS`] would make its columns too
+/// short to be worth a reading.
 const TARGET_BLOCK_BYTES: usize = 1 << 20;
 const MIN_BLOCK_ROWS: usize = 64;
 
@@ -42,7 +45,12 @@ impl Blocks {
     /// When the disk refuses.
     pub fn open(path: PathBuf, n_values: usize) -> Result<Blocks, Error> {
         let n_fields = KEY_FIELDS + n_values;
-        Ok(Blocks { file: AppendOnlyFile::open(path)?, n_fields, rows_per_block: rows(n_fields), ends: Vec::new() })
+        Ok(Blocks {
+            file: AppendOnlyFile::open(path)?,
+            n_fields,
+            rows_per_block: rows(n_fields),
+            ends: Vec::new(),
+        })
     }
 
     /// Rows of a block.
@@ -69,22 +77,28 @@ impl Blocks {
         Ok(())
     }
 
-    /// The rows of the next block that is in the file, field after field of each, which is kept with them; `None` if it is not
-    /// there or torn.
+    /// The rows of the next block that is in the file, field after field of each, which is kept
+    /// with them; `None` if it is not there or torn.
     ///
     /// # Errors
     /// When the file cannot be read.
     pub fn read_next(&mut self) -> io::Result<Option<Vec<u64>>> {
         let mut file = File::open(&self.file.path)?;
         let mut head = [0; HEADER_LEN as usize];
-        if !journal::read_exact_or_eof(&mut file, &mut head)? || head != journal::header(self.n_fields - KEY_FIELDS) {
+        if !journal::read_exact_or_eof(&mut file, &mut head)?
+            || head != journal::header(self.n_fields - KEY_FIELDS)
+        {
             return Ok(None);
         }
         let start = self.block_offset(self.n_blocks());
         file.seek(SeekFrom::Start(start))?;
         let mut first = [0; 8];
         let most = (2 + self.n_fields * (2 + self.rows_per_block)) as u64;
-        let length = if journal::read_exact_or_eof(&mut file, &mut first)? { u64::from_le_bytes(first) } else { 0 };
+        let length = if journal::read_exact_or_eof(&mut file, &mut first)? {
+            u64::from_le_bytes(first)
+        } else {
+            0
+        };
         if length < 2 + 2 * self.n_fields as u64 || length > most {
             return Ok(None);
         }
@@ -92,12 +106,16 @@ impl Blocks {
         if !journal::read_exact_or_eof(&mut file, &mut bytes)? {
             return Ok(None);
         }
-        let words: Vec<u64> = std::iter::once(length).chain(journal::decode_words(&bytes)).collect();
+        let words: Vec<u64> =
+            std::iter::once(length).chain(journal::decode_words(&bytes)).collect();
         let Some(body) = journal::verify_checksum(&words) else { return Ok(None) };
         let mut rows = vec![0; self.rows_per_block * self.n_fields];
-        for (field, [place, value]) in body[1..].as_chunks::<2>().0[..self.n_fields].iter().enumerate() {
+        for (field, [place, value]) in
+            body[1..].as_chunks::<2>().0[..self.n_fields].iter().enumerate()
+        {
             for row in 0..self.rows_per_block {
-                rows[row * self.n_fields + field] = if *place == 0 { *value } else { body[*place as usize + row] };
+                rows[row * self.n_fields + field] =
+                    if *place == 0 { *value } else { body[*place as usize + row] };
             }
         }
         self.ends.push(start + 8 * length);
@@ -114,18 +132,29 @@ impl Blocks {
     /// # Errors
     /// When the disk refuses.
     pub fn truncate_to_known_blocks(&mut self) -> Result<(), Error> {
-        self.file.truncate_to(if self.ends.is_empty() { 0 } else { self.block_offset(self.n_blocks()) })
+        self.file.truncate_to(if self.ends.is_empty() {
+            0
+        } else {
+            self.block_offset(self.n_blocks())
+        })
     }
 
     /// Appends the values of columns of some blocks, one vector for each; NaN where a row has none.
     ///
     /// # Errors
     /// When the file cannot be read.
-    pub fn columns(&self, blocks: Range<usize>, columns: &Range<usize>, values: &mut [Vec<f64>]) -> io::Result<()> {
-        // Columns that follow each other lie side by side: one reading for their places, and one for all of them.
+    pub fn columns(
+        &self,
+        blocks: Range<usize>,
+        columns: &Range<usize>,
+        values: &mut [Vec<f64>],
+    ) -> io::Result<()> {
+        // Columns that follow each other lie side by side: one reading for their places, and one
+        // for all of them.
         let (mut places, mut bytes) = (vec![0; 16 * columns.len()], Vec::new());
         for start in blocks.map(|block| self.block_offset(block)) {
-            self.file.read_at(start + 8 * (1 + 2 * (columns.start + KEY_FIELDS) as u64), &mut places)?;
+            self.file
+                .read_at(start + 8 * (1 + 2 * (columns.start + KEY_FIELDS) as u64), &mut places)?;
             let words: Vec<u64> = journal::decode_words(&places).collect();
             let (places, _) = words.as_chunks::<2>();
             let laid = places.iter().map(|[place, _]| *place).filter(|place| *place > 0);
@@ -137,8 +166,12 @@ impl Blocks {
             for ([place, value], values) in places.iter().zip(values.iter_mut()) {
                 let column = if *place > 0 { laid.next() } else { None };
                 match column {
-                    Some(column) => values.extend(journal::decode_words(column).map(f64::from_bits)),
-                    None => values.resize(values.len() + self.rows_per_block, f64::from_bits(*value)),
+                    Some(column) => {
+                        values.extend(journal::decode_words(column).map(f64::from_bits))
+                    }
+                    None => {
+                        values.resize(values.len() + self.rows_per_block, f64::from_bits(*value))
+                    }
                 }
             }
         }
@@ -161,7 +194,10 @@ pub fn encode_block(rows: &[u64], fields: usize) -> Vec<u8> {
     let (first, n) = (&rows[..fields], rows.len() / fields);
     let mut differs = vec![false; fields];
     for row in rows.chunks_exact(fields) {
-        differs.iter_mut().zip(row.iter().zip(first)).for_each(|(differs, (word, first))| *differs |= word != first);
+        differs
+            .iter_mut()
+            .zip(row.iter().zip(first))
+            .for_each(|(differs, (word, first))| *differs |= word != first);
     }
     let mut columns = Vec::with_capacity(fields);
     let mut length = 1 + 2 * fields;
@@ -178,7 +214,11 @@ pub fn encode_block(rows: &[u64], fields: usize) -> Vec<u8> {
     for (eight, group) in rows.chunks(8 * fields).enumerate() {
         for (field, (place, _)) in columns.iter().enumerate().filter(|(_, (place, _))| *place > 0) {
             let places = words[*place as usize + 8 * eight..].iter_mut();
-            group[field..].iter().step_by(fields).zip(places).for_each(|(word, place)| *place = *word);
+            group[field..]
+                .iter()
+                .step_by(fields)
+                .zip(places)
+                .for_each(|(word, place)| *place = *word);
         }
     }
     let mut bytes = Vec::with_capacity(8 * (words.len() + 1));
@@ -220,7 +260,10 @@ mod tests {
             rows.map(|row| row[3 + column]).collect()
         };
         for (column, values) in values.iter().enumerate() {
-            assert_eq!(values.iter().map(|value| value.to_bits()).collect::<Vec<u64>>(), expected(column));
+            assert_eq!(
+                values.iter().map(|value| value.to_bits()).collect::<Vec<u64>>(),
+                expected(column)
+            );
         }
     }
 

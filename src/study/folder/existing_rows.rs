@@ -33,7 +33,10 @@ impl ExistingRows {
             line.clear();
             let length = reader.read_line(&mut line).map_err(Error::io("read", &path))? as u64;
             // A line without an end was being written.
-            let Some(hash) = line.get(..16).filter(|_| line.ends_with('\n')).and_then(parse_run_id) else { break };
+            let Some(hash) = line.get(..16).filter(|_| line.ends_with('\n')).and_then(parse_run_id)
+            else {
+                break;
+            };
             offsets_by_run_hash.push((hash, place));
             place += length;
         }
@@ -51,8 +54,8 @@ impl ExistingRows {
         Lookup { existing_rows: self, row_layout: layout, reader: None, line_buffer: String::new() }
     }
 
-    /// Copies the rows of a folder to where they are looked for while it is extended, beside those that lie there already because
-    /// it was being extended before.
+    /// Copies the rows of a folder to where they are looked for while it is extended, beside those
+    /// that lie there already because it was being extended before.
     ///
     /// # Errors
     /// When those have other columns, or the disk refuses.
@@ -62,12 +65,18 @@ impl ExistingRows {
         let mut reader = BufReader::new(File::open(&rows).map_err(read())?);
         let mut line = String::new();
         reader.read_line(&mut line).map_err(read())?;
-        let before = if place.is_file() { ExistingRows::find(place.clone(), &line)? } else { ExistingRows::none() };
+        let before = if place.is_file() {
+            ExistingRows::find(place.clone(), &line)?
+        } else {
+            ExistingRows::none()
+        };
         atomic_write::replace_with(&place, |file| {
             let mut out = BufWriter::new(file);
             let write = || Error::io("write", &place);
             match &before.path {
-                Some(old) => File::open(old).and_then(|mut old| std::io::copy(&mut old, &mut out)).map(drop),
+                Some(old) => {
+                    File::open(old).and_then(|mut old| std::io::copy(&mut old, &mut out)).map(drop)
+                }
                 None => out.write_all(line.as_bytes()),
             }
             .map_err(write())?;
@@ -91,7 +100,10 @@ impl ExistingRows {
 
     fn line_offset(&self, wanted: u64) -> Option<u64> {
         let at = self.offsets_by_run_hash.partition_point(|(hash, _)| *hash < wanted);
-        self.offsets_by_run_hash.get(at).filter(|(hash, _)| *hash == wanted).map(|(_, place)| *place)
+        self.offsets_by_run_hash
+            .get(at)
+            .filter(|(hash, _)| *hash == wanted)
+            .map(|(_, place)| *place)
     }
 }
 
@@ -111,7 +123,8 @@ pub struct Lookup<'e> {
 }
 
 impl Lookup<'_> {
-    /// The run of a replicate at a point of this number and identity; `None` if it is not there or no longer reads as a run.
+    /// The run of a replicate at a point of this number and identity; `None` if it is not there or
+    /// no longer reads as a run.
     pub fn run(&mut self, number: usize, point: &str, replicate: u64) -> Option<Run> {
         if self.existing_rows.offsets_by_run_hash.is_empty() {
             return None;
@@ -125,10 +138,15 @@ impl Lookup<'_> {
         reader.seek(SeekFrom::Start(place)).ok()?;
         self.line_buffer.clear();
         reader.read_line(&mut self.line_buffer).ok()?;
-        let (row, _) = self.line_buffer.trim_end().rsplit_once(CHECKSUM_SEPARATOR).filter(|(row, found)| *found == seal(row))?;
+        let (row, _) = self
+            .line_buffer
+            .trim_end()
+            .rsplit_once(CHECKSUM_SEPARATOR)
+            .filter(|(row, found)| *found == seal(row))?;
         let mut fields = Vec::new();
         self.row_layout.read(row, number, replicate, &mut fields)?;
         // What ran out of time may do better now.
-        journal::decode_run(&fields, self.row_layout.n_metrics).filter(|run| run.status != Status::TimedOut)
+        journal::decode_run(&fields, self.row_layout.n_metrics)
+            .filter(|run| run.status != Status::TimedOut)
     }
 }

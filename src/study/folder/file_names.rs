@@ -28,7 +28,8 @@ pub const SERIES: &str = "series.csv";
 pub const RAW: &str = "series_raw.csv";
 
 /// Tables that have a Parquet copy, by their stem.
-pub const TABLES: [&str; 8] = ["design", "points", "runs", "series", "series_raw", "stages", "summary", "without"];
+pub const TABLES: [&str; 8] =
+    ["design", "points", "runs", "series", "series_raw", "stages", "summary", "without"];
 
 /// Those among them that only the runs of one scenario have.
 pub const OF_ONE_SCENARIO: [&str; 2] = ["stages", "without"];
@@ -57,7 +58,8 @@ pub const SUMMARY: &str = "summary.csv";
 /// The table of points.
 pub const POINTS: &str = "points.csv";
 
-/// The column of `points.csv` that says which random numbers a point has, where worlds have their own.
+/// The column of `points.csv` that says which random numbers a point has, where worlds have their
+/// own.
 pub const SEED: &str = "seed";
 
 /// The table of what outcomes depend on.
@@ -87,7 +89,15 @@ pub enum Kind {
 
 impl Kind {
     /// All of them, in the order in which they are drawn.
-    pub const ALL: [Kind; 7] = [Kind::Map, Kind::Ribbon, Kind::Multiples, Kind::Intervals, Kind::Front, Kind::Ecdf, Kind::Time];
+    pub const ALL: [Kind; 7] = [
+        Kind::Map,
+        Kind::Ribbon,
+        Kind::Multiples,
+        Kind::Intervals,
+        Kind::Front,
+        Kind::Ecdf,
+        Kind::Time,
+    ];
 
     /// The word on the command line, and the stem of the file.
     pub fn word(self) -> &'static str {
@@ -110,8 +120,12 @@ impl Kind {
             Kind::Multiples => "two levers, one of them numeric, or a sampled design",
             Kind::Intervals => "up to 60 settings",
             Kind::Front => "two to 60 settings, and two metrics that have a direction and values",
-            Kind::Time => "`report_every`, a metric with a time series, and up to 12 settings; `--by` selects fewer levers",
-            Kind::Ecdf => "up to 8 settings with several runs each, and a metric that is not just yes or no",
+            Kind::Time => {
+                "`report_every`, a metric with a time series, and up to 12 settings; `--by` selects fewer levers"
+            }
+            Kind::Ecdf => {
+                "up to 8 settings with several runs each, and a metric that is not just yes or no"
+            }
         }
     }
 }

@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 /// Bytes of a name, about: with a number and an ending it is one that every disk takes.
 const MAX_STEM_BYTES: usize = 150;
 
-/// A file stem for each list of names: `first` and they, with `_` between them and in the place of anything but letters, digits and
-/// `-`. Where two would be one file, on a disk that does not tell capitals apart, the later one gets a number.
+/// A file stem for each list of names: `first` and they, with `_` between them and in the place of
+/// anything but letters, digits and `-`. Where two would be one file, on a disk that does not tell
+/// capitals apart, the later one gets a number.
 pub fn stems<'n>(first: &str, lists: impl IntoIterator<Item = Vec<&'n str>>) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let own = |names: Vec<&str>| {
@@ -17,7 +18,9 @@ pub fn stems<'n>(first: &str, lists: impl IntoIterator<Item = Vec<&'n str>>) -> 
             }
         }
         let numbers = (2..).map(|number| format!("{plain}-{number}"));
-        let mut free = std::iter::once(plain.clone()).chain(numbers).skip_while(|stem| !taken.insert(stem.to_lowercase()));
+        let mut free = std::iter::once(plain.clone())
+            .chain(numbers)
+            .skip_while(|stem| !taken.insert(stem.to_lowercase()));
         free.next().expect("there are more numbers than lists")
     };
     lists.into_iter().map(own).collect()
@@ -29,8 +32,17 @@ mod tests {
 
     #[test]
     fn no_two_lists_of_names_share_a_file() {
-        let lists = [vec!["a", "b_c"], vec!["a_b", "c"], vec!["A", "B c"], vec!["a_b-c"], vec!["a/b", "../c"]];
-        assert_eq!(stems("p", lists), ["p_a_b_c", "p_a_b_c-2", "p_A_B_c-3", "p_a_b-c", "p_a_b____c"]);
+        let lists = [
+            vec!["a", "b_c"],
+            vec!["a_b", "c"],
+            vec!["A", "B c"],
+            vec!["a_b-c"],
+            vec!["a/b", "../c"],
+        ];
+        assert_eq!(
+            stems("p", lists),
+            ["p_a_b_c", "p_a_b_c-2", "p_A_B_c-3", "p_a_b-c", "p_a_b____c"]
+        );
         let long = "é".repeat(300);
         let found = stems("p", [vec![long.as_str()], vec![long.as_str()]]);
         assert!(found[0] != found[1] && found.iter().all(|stem| stem.len() < 200), "{found:?}");

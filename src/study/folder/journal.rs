@@ -1,4 +1,5 @@
-//! The binary journal of an unfinished experiment: one fixed-length record per run, each with a checksum.
+//! The binary journal of an unfinished experiment: one fixed-length record per run, each with a
+//! checksum.
 //!
 //! ```text
 //!   "folkmoot" | n_values || point | replicate | status | value ... value | check || ...
@@ -33,8 +34,16 @@ pub fn record_len(n_values: usize) -> usize {
 
 /// The fields of a run's record.
 pub fn encode_run(run: &Run) -> Vec<u64> {
-    let status = Status::ALL.iter().position(|&status| status == run.status).expect("every status is listed");
-    let values = run.metrics.iter().chain(&run.series).chain(&run.stages).map(|value| value.unwrap_or(f64::NAN).to_bits());
+    let status = Status::ALL
+        .iter()
+        .position(|&status| status == run.status)
+        .expect("every status is listed");
+    let values = run
+        .metrics
+        .iter()
+        .chain(&run.series)
+        .chain(&run.stages)
+        .map(|value| value.unwrap_or(f64::NAN).to_bits());
     [run.point as u64, run.replicate, status as u64].into_iter().chain(values).collect()
 }
 
@@ -73,7 +82,8 @@ pub fn decode_run_key(fields: &[u64]) -> Option<Run> {
     })
 }
 
-/// The run of the fields of a record without its checksum; all that follows its metrics stands as its series.
+/// The run of the fields of a record without its checksum; all that follows its metrics stands as
+/// its series.
 pub fn decode_run(fields: &[u64], n_metrics: usize) -> Option<Run> {
     let head = decode_run_key(fields)?;
     let known = |bits: &u64| Some(f64::from_bits(*bits)).filter(|value| !value.is_nan());
@@ -118,7 +128,15 @@ mod tests {
 
     fn run() -> Run {
         let (metrics, series) = (vec![Some(1.5), None], vec![Some(-2.0), None, Some(0.1)]);
-        Run { point: 2, replicate: 9, status: Status::NonFinite, metrics, series, stages: Vec::new(), note: String::new() }
+        Run {
+            point: 2,
+            replicate: 9,
+            status: Status::NonFinite,
+            metrics,
+            series,
+            stages: Vec::new(),
+            note: String::new(),
+        }
     }
 
     #[test]

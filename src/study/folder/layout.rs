@@ -64,14 +64,23 @@ impl Layout {
     /// The shape of the rows of some points.
     pub fn new(stems: Vec<Stem>, n_metrics: usize, dated: Vec<String>, header: String) -> Layout {
         let n_series = dated.len() * stems.iter().map(|stem| stem.dates.len()).max().unwrap_or(0);
-        Layout { stems, n_metrics, dated, n_series, n_stage_values: 0, header, model_version: MODEL_VERSION.to_owned() }
+        Layout {
+            stems,
+            n_metrics,
+            dated,
+            n_series,
+            n_stage_values: 0,
+            header,
+            model_version: MODEL_VERSION.to_owned(),
+        }
     }
 
     /// The line of a run.
     pub fn row(&self, run: &Run) -> String {
         // Ids, hashes and numbers need no quotes; cells of axes have theirs.
         let stem = &self.stems[run.point];
-        let mut line = self.row_prefix(&stem.point, run.replicate) + run.status.word() + &stem.cells;
+        let mut line =
+            self.row_prefix(&stem.point, run.replicate) + run.status.word() + &stem.cells;
         for value in &run.metrics {
             line.push(',');
             push_cell(*value, &mut line);
@@ -83,7 +92,8 @@ impl Layout {
     /// A run made ready to be written.
     ///
     /// # Why
-    /// Whoever runs it does this too: one thread writes for all, and text costs more than writing it.
+    /// Whoever runs it does this too: one thread writes for all, and text costs more than writing
+    /// it.
     pub fn entry(&self, mut run: Run) -> Entry {
         run.series.resize(self.n_series, None);
         run.stages.resize(self.n_stage_values, None);
@@ -92,14 +102,20 @@ impl Layout {
         Entry { run, line, fields }
     }
 
-    /// Runs of which the lines and the fields are there already, made ready to be written; `aligned` says that a block begins with
-    /// them.
+    /// Runs of which the lines and the fields are there already, made ready to be written;
+    /// `aligned` says that a block begins with them.
     pub fn entries(&self, lines: Vec<u8>, fields: Vec<u64>, aligned: bool) -> Entries {
-        let heads =
-            fields.chunks_exact(self.n_fields()).map(|row| journal::decode_run_key(row).expect("what was read has a status"));
+        let heads = fields
+            .chunks_exact(self.n_fields())
+            .map(|row| journal::decode_run_key(row).expect("what was read has a status"));
         let heads = heads.collect();
         if aligned && fields.len() == self.rows_of_block() * self.n_fields() {
-            return Entries { heads, lines, fields: Vec::new(), block: column_blocks::encode_block(&fields, self.n_fields()) };
+            return Entries {
+                heads,
+                lines,
+                fields: Vec::new(),
+                block: column_blocks::encode_block(&fields, self.n_fields()),
+            };
         }
         Entries { heads, lines, fields, block: Vec::new() }
     }
@@ -124,9 +140,15 @@ impl Layout {
         KEY_FIELDS + self.n_values()
     }
 
-    /// Reads the line of a run, without its end, and appends its fields as the journal has them, up to its metrics. `None` if it is
-    /// another line.
-    pub fn read(&self, line: &str, point: usize, replicate: u64, fields: &mut Vec<u64>) -> Option<()> {
+    /// Reads the line of a run, without its end, and appends its fields as the journal has them, up
+    /// to its metrics. `None` if it is another line.
+    pub fn read(
+        &self,
+        line: &str,
+        point: usize,
+        replicate: u64,
+        fields: &mut Vec<u64>,
+    ) -> Option<()> {
         let stem = &self.stems[point];
         let rest = line.strip_prefix(&self.row_prefix(&stem.point, replicate))?;
         let (word, _) = rest.split_once(',')?;
@@ -136,15 +158,26 @@ impl Layout {
         parse_number_cells(cells, self.n_metrics, fields)
     }
 
-    /// Reads the lines of a run at its dates, as `series_raw.csv` has them, and appends their values. `None` if they are others.
-    pub fn read_dates(&self, lines: &str, point: usize, replicate: u64, fields: &mut Vec<u64>) -> Option<()> {
+    /// Reads the lines of a run at its dates, as `series_raw.csv` has them, and appends their
+    /// values. `None` if they are others.
+    pub fn read_dates(
+        &self,
+        lines: &str,
+        point: usize,
+        replicate: u64,
+        fields: &mut Vec<u64>,
+    ) -> Option<()> {
         if self.dated.is_empty() {
             return lines.is_empty().then_some(());
         }
         let (stem, end) = (&self.stems[point], fields.len() + self.n_series);
         let (head, mut lines) = (self.row_prefix(&stem.point, replicate), lines.lines());
         for day in stem.dates.days() {
-            let cells = lines.next()?.strip_prefix(&head)?.strip_prefix(&cell(Some(day)))?.strip_prefix(',')?;
+            let cells = lines
+                .next()?
+                .strip_prefix(&head)?
+                .strip_prefix(&cell(Some(day)))?
+                .strip_prefix(',')?;
             parse_number_cells(cells, self.dated.len(), fields)?;
         }
         fields.resize(end, f64::NAN.to_bits());
@@ -153,11 +186,15 @@ impl Layout {
 
     /// The first cells of the row of a run, with a comma after each.
     pub(super) fn row_prefix(&self, point: &str, replicate: u64) -> String {
-        format!("{},{point},{replicate},", identity::run_id_for_version(&self.model_version, point, replicate))
+        format!(
+            "{},{point},{replicate},",
+            identity::run_id_for_version(&self.model_version, point, replicate)
+        )
     }
 }
 
-/// Reads `n` cells, no more and no fewer, and appends them as the journal has them; an empty one is NaN.
+/// Reads `n` cells, no more and no fewer, and appends them as the journal has them; an empty one is
+/// NaN.
 fn parse_number_cells(cells: &str, n: usize, fields: &mut Vec<u64>) -> Option<()> {
     let (start, mut rest) = (fields.len(), Some(cells));
     while let Some(text) = rest {
@@ -176,7 +213,8 @@ fn parse_number_cells(cells: &str, n: usize, fields: &mut Vec<u64>) -> Option<()
     (fields.len() - start == n).then_some(())
 }
 
-/// The first line of `runs.csv`; `axes` are the names of its axes, as cells with a comma before each.
+/// The first line of `runs.csv`; `axes` are the names of its axes, as cells with a comma before
+/// each.
 pub fn header<'c>(columns: impl IntoIterator<Item = &'c Column>, axes: &str) -> String {
     let ids: String = columns.into_iter().map(|column| format!(",{}", column.id)).collect();
     format!("{}{axes}{ids}\n", column_names(OF_RUNS).collect::<Vec<String>>().join(","))

@@ -1,8 +1,9 @@
 //! A lock file that keeps two processes from writing the same results.
 //!
-//! Where the file system supports `flock`, that is the lock, and the system releases it when its holder dies. Elsewhere (Lustre
-//! without the `flock` mount option, NFS without a lock daemon) the process that creates the file holds a *lease* on it. The file
-//! names its holder, so that a lease that a crash left behind can be taken over:
+//! Where the file system supports `flock`, that is the lock, and the system releases it when its
+//! holder dies. Elsewhere (Lustre without the `flock` mount option, NFS without a lock daemon) the
+//! process that creates the file holds a *lease* on it. The file names its holder, so that a lease
+//! that a crash left behind can be taken over:
 //!
 //! | the holder ran | its lease is stale when |
 //! |---|---|
@@ -59,7 +60,8 @@ enum LockAttempt {
 }
 
 impl Lock {
-    /// Takes the lock `name` in a folder. While a live process holds it, tries again `patience` times, 50 ms apart.
+    /// Takes the lock `name` in a folder. While a live process holds it, tries again `patience`
+    /// times, 50 ms apart.
     ///
     /// # Errors
     /// When another process holds it, and when the file cannot be created.
@@ -68,7 +70,12 @@ impl Lock {
     }
 }
 
-fn acquire_lock(folder: &Path, name: &str, patience: u32, method: LockMethod) -> Result<Lock, Error> {
+fn acquire_lock(
+    folder: &Path,
+    name: &str,
+    patience: u32,
+    method: LockMethod,
+) -> Result<Lock, Error> {
     let path = folder.join(name);
     let (mut pauses, mut watched, mut unchanged) = (0, None::<String>, 0);
     loop {
@@ -89,7 +96,11 @@ fn acquire_lock(folder: &Path, name: &str, patience: u32, method: LockMethod) ->
             LockAttempt::Unknown(text) => {
                 unchanged += 1;
                 // A file that names nobody is being written right now, or never will be.
-                let expiry = if Holder::parse(&text).is_some() { method.max_retries } else { method.max_retries.div_ceil(10) };
+                let expiry = if Holder::parse(&text).is_some() {
+                    method.max_retries
+                } else {
+                    method.max_retries.div_ceil(10)
+                };
                 if unchanged >= expiry && remove_stale_lock(&path, &text) {
                     watched = None;
                     continue;
@@ -106,14 +117,17 @@ fn acquire_lock(folder: &Path, name: &str, patience: u32, method: LockMethod) ->
 }
 
 fn try_acquire(path: &Path, method: LockMethod) -> Result<LockAttempt, Error> {
-    let (mut file, is_new) = match OpenOptions::new().read(true).write(true).create_new(true).open(path) {
-        Ok(file) => (file, true),
-        Err(error) if error.kind() != ErrorKind::AlreadyExists => return Err(Error::io("create", path)(error)),
-        Err(_) => match atomic_write::open_existing(path)? {
-            Some(file) => (file, false),
-            None => return Ok(LockAttempt::Retry),
-        },
-    };
+    let (mut file, is_new) =
+        match OpenOptions::new().read(true).write(true).create_new(true).open(path) {
+            Ok(file) => (file, true),
+            Err(error) if error.kind() != ErrorKind::AlreadyExists => {
+                return Err(Error::io("create", path)(error));
+            }
+            Err(_) => match atomic_write::open_existing(path)? {
+                Some(file) => (file, false),
+                None => return Ok(LockAttempt::Retry),
+            },
+        };
     let has_flock = match (method.flock)(&file) {
         Ok(()) => true,
         Err(TryLockError::WouldBlock) => return Ok(LockAttempt::Busy),
@@ -124,8 +138,13 @@ fn try_acquire(path: &Path, method: LockMethod) -> Result<LockAttempt, Error> {
     if !is_file_at_path(&file, path) {
         return Ok(LockAttempt::Retry);
     }
-    let text = if is_new { String::new() } else { read_lock_file(&file).map_err(Error::io("read", path))? };
-    // The nodes of a cluster may mount one folder differently, so a lease is honoured even where `flock` works.
+    let text = if is_new {
+        String::new()
+    } else {
+        read_lock_file(&file).map_err(Error::io("read", path))?
+    };
+    // The nodes of a cluster may mount one folder differently, so a lease is honoured even where
+    // `flock` works.
     match Holder::parse(&text) {
         Some(holder) if holder.has_lease || !has_flock => {
             return Ok(match holder.is_alive() {
@@ -141,7 +160,11 @@ fn try_acquire(path: &Path, method: LockMethod) -> Result<LockAttempt, Error> {
     let written = file.set_len(0).and_then(|()| write_holder(&mut file, &holder));
     let mut lock = Lock { path: path.to_owned(), file, renewal_thread: AssertUnwindSafe(None) };
     if !has_flock {
-        *lock.renewal_thread = Some(written.and_then(|()| spawn_renewal(&lock.file, holder)).map_err(Error::io("write", path))?);
+        *lock.renewal_thread = Some(
+            written
+                .and_then(|()| spawn_renewal(&lock.file, holder))
+                .map_err(Error::io("write", path))?,
+        );
     }
     Ok(LockAttempt::Taken(lock))
 }
@@ -174,14 +197,15 @@ fn spawn_renewal(file: &File, mut holder: Holder) -> io::Result<(Sender<()>, Joi
 
 /// Removes a lock file if it still has this text, and returns whether it did.
 ///
-/// Of several processes that find the same stale lease, only the one that creates the marker goes on. Otherwise the slower one could
-/// remove the new lock of the faster one.
+/// Of several processes that find the same stale lease, only the one that creates the marker goes
+/// on. Otherwise the slower one could remove the new lock of the faster one.
 fn remove_stale_lock(path: &Path, text: &str) -> bool {
     let marker = path.with_file_name(format!(".takeover-{}.tmp", seal(text)));
     if File::create_new(&marker).is_err() {
         return false;
     }
-    let is_unchanged = File::open(path).and_then(|file| read_lock_file(&file)).is_ok_and(|found| found == text);
+    let is_unchanged =
+        File::open(path).and_then(|file| read_lock_file(&file)).is_ok_and(|found| found == text);
     let is_removed = is_unchanged && fs::remove_file(path).is_ok();
     let _ = fs::remove_file(marker);
     is_removed
@@ -204,7 +228,8 @@ impl Drop for Lock {
             drop(stop);
             let _ = thread.join();
         }
-        // Removed while still locked: see `attempt`. After a takeover the file at this path is another process's.
+        // Removed while still locked: see `attempt`. After a takeover the file at this path is
+        // another process's.
         if is_file_at_path(&self.file, &self.path) {
             let _ = fs::remove_file(&self.path);
         }
@@ -229,8 +254,10 @@ mod tests {
     use super::*;
 
     const FLOCK: LockMethod = LockMethod { flock: File::try_lock, max_retries: u32::MAX };
-    const LEASE: LockMethod =
-        LockMethod { flock: |_| Err(TryLockError::Error(ErrorKind::Unsupported.into())), max_retries: u32::MAX };
+    const LEASE: LockMethod = LockMethod {
+        flock: |_| Err(TryLockError::Error(ErrorKind::Unsupported.into())),
+        max_retries: u32::MAX,
+    };
 
     fn is_refused(folder: &Path, method: LockMethod) -> bool {
         matches!(acquire_lock(folder, ".lock", 0, method), Err(Error::Refused(_)))
@@ -283,10 +310,16 @@ mod tests {
     fn a_flock_that_cannot_be_checked_is_left_alone_and_the_hint_names_the_file() {
         let folder = tempfile::tempdir().unwrap();
         fs::write(folder.path().join(".lock"), elsewhere(false).text()).unwrap();
-        let Err(Error::Refused(refusal)) = acquire_lock(folder.path(), ".lock", 0, LockMethod { max_retries: 1, ..LEASE }) else {
+        let Err(Error::Refused(refusal)) =
+            acquire_lock(folder.path(), ".lock", 0, LockMethod { max_retries: 1, ..LEASE })
+        else {
             panic!()
         };
-        assert!(refusal.hint.contains("no longer runs, delete `") && refusal.hint.ends_with(".lock`"), "{}", refusal.hint);
+        assert!(
+            refusal.hint.contains("no longer runs, delete `") && refusal.hint.ends_with(".lock`"),
+            "{}",
+            refusal.hint
+        );
     }
 
     #[test]

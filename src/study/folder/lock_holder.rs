@@ -24,8 +24,10 @@ impl Holder {
     /// Describes the current process.
     pub fn this_process(has_lease: bool) -> Holder {
         let pid = std::process::id();
-        let host = fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default().trim().to_owned();
-        let (machine, started) = machine_identity().zip(process_start_time(pid)).unwrap_or_default();
+        let host =
+            fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default().trim().to_owned();
+        let (machine, started) =
+            machine_identity().zip(process_start_time(pid)).unwrap_or_default();
         Holder { has_lease, host, machine, pid, started, renewals: 0 }
     }
 
@@ -34,20 +36,28 @@ impl Holder {
         serde_json::from_str(text).ok()
     }
 
-    /// Returns the text of the lock file. A renewal never makes it shorter, so it can be overwritten in place.
+    /// Returns the text of the lock file. A renewal never makes it shorter, so it can be
+    /// overwritten in place.
     pub fn text(&self) -> String {
         serde_json::to_string(self).expect("numbers and texts are JSON") + "\n"
     }
 
     /// Returns whether the process exists; `None` if it cannot be seen from here.
     pub fn is_alive(&self) -> Option<bool> {
-        (machine_identity()? == self.machine).then(|| process_start_time(self.pid).is_some_and(|started| started == self.started))
+        (machine_identity()? == self.machine)
+            .then(|| process_start_time(self.pid).is_some_and(|started| started == self.started))
     }
 }
 
 impl fmt::Display for Holder {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        write!(out, "process {}{}{}", self.pid, if self.host.is_empty() { "" } else { " on " }, self.host)
+        write!(
+            out,
+            "process {}{}{}",
+            self.pid,
+            if self.host.is_empty() { "" } else { " on " },
+            self.host
+        )
     }
 }
 
@@ -55,11 +65,13 @@ fn machine_identity() -> Option<String> {
     let boot = fs::read_to_string("/proc/sys/kernel/random/boot_id").ok()?;
     let namespace = fs::read_link("/proc/self/ns/pid").ok()?;
     let status = fs::read_to_string("/proc/self/status").ok()?;
-    let user = status.lines().find_map(|line| line.strip_prefix("Uid:"))?.split_whitespace().next()?;
+    let user =
+        status.lines().find_map(|line| line.strip_prefix("Uid:"))?.split_whitespace().next()?;
     Some(format!("{} {} {user}", boot.trim(), namespace.display()))
 }
 
-/// Returns field 22 of `/proc/PID/stat`; `None` for a process that has ended, even if its parent has not yet waited for it.
+/// Returns field 22 of `/proc/PID/stat`; `None` for a process that has ended, even if its parent
+/// has not yet waited for it.
 fn process_start_time(pid: u32) -> Option<String> {
     let stat = fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
     // Field 2 is the program's name in parentheses, and may contain anything.

@@ -1,4 +1,5 @@
-//! `manifest.json`: what was run, its inputs, its progress, and the hash of every other file in the folder.
+//! `manifest.json`: what was run, its inputs, its progress, and the hash of every other file in the
+//! folder.
 
 use super::atomic_write;
 use super::file_names::MANIFEST;
@@ -12,7 +13,8 @@ use std::io::ErrorKind;
 use std::path::Path;
 use std::sync::OnceLock;
 
-/// The format of the result folders that this build writes. It reads this format and every earlier one.
+/// The format of the result folders that this build writes. It reads this format and every earlier
+/// one.
 ///
 /// | format | manifest |
 /// |---|---|
@@ -40,7 +42,8 @@ pub struct Build {
     pub target: &'static str,
 }
 
-/// Said once by the program, which alone is built again with every commit; whoever uses the library without it leaves this unknown.
+/// Said once by the program, which alone is built again with every commit; whoever uses the library
+/// without it leaves this unknown.
 pub static BUILD: OnceLock<Build> = OnceLock::new();
 
 /// How far a result folder, or a part of it, is.
@@ -148,7 +151,8 @@ pub struct Manifest {
     pub name: String,
     /// The line that gives the same results.
     pub command: String,
-    /// SHA-256 of the resolved scenario without the number of replicates; of a sweep, of all its points.
+    /// SHA-256 of the resolved scenario without the number of replicates; of a sweep, of all its
+    /// points.
     pub scenario_hash: String,
     /// The point that all rows belong to; empty for a sweep, whose rows have one each.
     pub point: String,
@@ -174,25 +178,33 @@ pub struct Manifest {
     pub parts: Vec<Part>,
     /// SHA-256 over all other files but `timing.csv`; `None` until complete.
     pub result_hash: Option<String>,
-    /// SHA-256 of each file that we wrote, once complete, and of what was made from them since; `None` in older manifests.
+    /// SHA-256 of each file that we wrote, once complete, and of what was made from them since;
+    /// `None` in older manifests.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub files: Option<Hashes>,
     /// Whether pictures are missing that can still be drawn: the rows are kept for them.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub undrawn: bool,
-    /// Format of the folder; `None` in formats 0 and 1. [`Manifest::format`] has it for every folder.
+    /// Format of the folder; `None` in formats 0 and 1. [`Manifest::format`] has it for every
+    /// folder.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub format_version: Option<u32>,
-    /// The unit of value of all rows, as [`Scenario::value_unit`] gives it; `None` if they have no common one, and in folders of
-    /// model version 0.3.0 and earlier.
+    /// The unit of value of all rows, as [`Scenario::value_unit`] gives it; `None` if they have no
+    /// common one, and in folders of model version 0.3.0 and earlier.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub value_unit: Option<f64>,
 }
 
 impl Manifest {
     /// The manifest of a folder in which nothing has run yet.
-    pub fn new(scenario: &Scenario, identity: &Identity, command: &str, replicates: u64) -> Manifest {
-        let Build { commit, rustc, target } = BUILD.get().unwrap_or(&Build { commit: UNKNOWN, rustc: UNKNOWN, target: UNKNOWN });
+    pub fn new(
+        scenario: &Scenario,
+        identity: &Identity,
+        command: &str,
+        replicates: u64,
+    ) -> Manifest {
+        let Build { commit, rustc, target } =
+            BUILD.get().unwrap_or(&Build { commit: UNKNOWN, rustc: UNKNOWN, target: UNKNOWN });
         Manifest {
             made_by: PROGRAM_NAME.to_owned(),
             status: State::Running,
@@ -226,7 +238,14 @@ impl Manifest {
     pub fn begin_part(&mut self, threads: usize, there: Counts) {
         self.runs = there;
         let (started, from) = (clock::now(), there.total());
-        self.parts.push(Part { started, status: State::Running, wall_seconds: 0.0, threads, from, runs: 0 });
+        self.parts.push(Part {
+            started,
+            status: State::Running,
+            wall_seconds: 0.0,
+            threads,
+            from,
+            runs: 0,
+        });
     }
 
     /// Ends the part at hand.
@@ -234,7 +253,8 @@ impl Manifest {
         self.status = status;
         self.runs = runs;
         if let Some(part) = self.parts.last_mut() {
-            (part.status, part.wall_seconds, part.runs) = (status, wall_seconds, runs.total().saturating_sub(part.from));
+            (part.status, part.wall_seconds, part.runs) =
+                (status, wall_seconds, runs.total().saturating_sub(part.from));
         }
     }
 
@@ -250,7 +270,11 @@ impl Manifest {
     pub fn read(folder: &Path) -> Result<Option<Manifest>, Error> {
         let path = folder.join(MANIFEST);
         let text = match Limit::SMALL.read(&path) {
-            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => return Ok(None),
+            Err(error)
+                if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) =>
+            {
+                return Ok(None);
+            }
             read => read.map_err(Error::io("read", &path))?,
         };
         match serde_json::from_slice::<serde_json::Value>(&text) {
@@ -272,14 +296,18 @@ impl Manifest {
     /// Numbers of runs that no folder has.
     fn run_count_error(&self) -> Option<String> {
         let Counts { ok, panicked, non_finite, timed_out, too_large } = self.runs;
-        let total = [ok, panicked, non_finite, timed_out, too_large].into_iter().try_fold(0, u64::checked_add);
+        let total = [ok, panicked, non_finite, timed_out, too_large]
+            .into_iter()
+            .try_fold(0, u64::checked_add);
         let fits = total.is_some_and(|total| total <= self.asked());
-        (!fits).then(|| format!("more runs by status than the {} that were requested", self.asked()))
+        (!fits)
+            .then(|| format!("more runs by status than the {} that were requested", self.asked()))
     }
 
     /// The file's text.
     pub fn text(&self) -> String {
-        serde_json::to_string_pretty(self).expect("a manifest holds nothing that JSON cannot") + "\n"
+        serde_json::to_string_pretty(self).expect("a manifest holds nothing that JSON cannot")
+            + "\n"
     }
 
     /// Writes it.
@@ -291,7 +319,8 @@ impl Manifest {
         atomic_write::replace_with(&path, atomic_write::bytes_writer(&path, text.as_bytes()))
     }
 
-    /// Whether the file of this name is as Folkmoot wrote it; see [`owned_files`]. Links are never written or followed.
+    /// Whether the file of this name is as Folkmoot wrote it; see [`owned_files`]. Links are never
+    /// written or followed.
     pub(super) fn owns_file(&self, folder: &Path, name: &str) -> bool {
         let path = folder.join(name);
         if owned_files::is_beyond_link(folder, name) || atomic_write::is_link(&path) {
@@ -310,18 +339,25 @@ impl Manifest {
     /// # Errors
     /// When a file cannot be read.
     pub fn fits(&self, folder: &Path) -> Result<bool, Error> {
-        let written = |name: &&str| self.files.as_ref().is_none_or(|files| files.contains_key(*name));
-        let found = owned_files::hashes(folder, owned_files::result_files(self.sweep.is_some()).filter(written), &Hashes::new())?;
+        let written =
+            |name: &&str| self.files.as_ref().is_none_or(|files| files.contains_key(*name));
+        let found = owned_files::hashes(
+            folder,
+            owned_files::result_files(self.sweep.is_some()).filter(written),
+            &Hashes::new(),
+        )?;
         Ok(self.result_hash.as_ref() == Some(&owned_files::combined_hash(&found)))
     }
 
-    /// Those of some files of finished results that are no longer as they were written. An older manifest knows of all files together
-    /// only, and so names all of them.
+    /// Those of some files of finished results that are no longer as they were written. An older
+    /// manifest knows of all files together only, and so names all of them.
     ///
     /// # Errors
     /// When a file cannot be read.
     pub fn changed<'n>(&self, folder: &Path, names: &[&'n str]) -> Result<Vec<&'n str>, Error> {
-        let Some(files) = &self.files else { return Ok(if self.fits(folder)? { Vec::new() } else { names.to_vec() }) };
+        let Some(files) = &self.files else {
+            return Ok(if self.fits(folder)? { Vec::new() } else { names.to_vec() });
+        };
         let is_other = |name: &&&str| {
             let found = identity::sha256_of(&folder.join(name)).ok();
             found.as_ref() != files.get(**name)
@@ -334,7 +370,10 @@ impl Manifest {
         let mut table = "part,started,status,wall_seconds,threads,from,runs\n".to_owned();
         for (idx, part) in self.parts.iter().enumerate() {
             let Part { started, status, wall_seconds, threads, from, runs } = part;
-            table += &format!("{idx},{started},{},{wall_seconds:.3},{threads},{from},{runs}\n", status.word());
+            table += &format!(
+                "{idx},{started},{},{wall_seconds:.3},{threads},{from},{runs}\n",
+                status.word()
+            );
         }
         table
     }
@@ -342,19 +381,33 @@ impl Manifest {
 
 /// Rejects the manifest of a format newer than this build's, whatever else it contains.
 fn ensure_supported_format(path: &Path, manifest: &serde_json::Value) -> Result<(), Error> {
-    let Some(format) = manifest["format_version"].as_u64().filter(|format| *format > u64::from(FORMAT_VERSION)) else {
+    let Some(format) =
+        manifest["format_version"].as_u64().filter(|format| *format > u64::from(FORMAT_VERSION))
+    else {
         return Ok(());
     };
-    let found = format!("format {format} (commit {})", manifest["commit"].as_str().unwrap_or(UNKNOWN));
-    Err(refusal(path, found, format!("a result folder of format {FORMAT_VERSION} or earlier"), "upgrade folkmoot to read it"))
+    let found =
+        format!("format {format} (commit {})", manifest["commit"].as_str().unwrap_or(UNKNOWN));
+    Err(refusal(
+        path,
+        found,
+        format!("a result folder of format {FORMAT_VERSION} or earlier"),
+        "upgrade folkmoot to read it",
+    ))
 }
 
 /// An integer that any JSON reader keeps exact: a number, or text beyond 2^53.
 pub fn exact<S: Serializer>(value: &u64, serializer: S) -> Result<S::Ok, S::Error> {
-    if *value <= MAX_SAFE_INTEGER { serializer.serialize_u64(*value) } else { serializer.serialize_str(&value.to_string()) }
+    if *value <= MAX_SAFE_INTEGER {
+        serializer.serialize_u64(*value)
+    } else {
+        serializer.serialize_str(&value.to_string())
+    }
 }
 
-fn deserialize_lenient_u64<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
+fn deserialize_lenient_u64<'de, D: serde::Deserializer<'de>>(
+    deserializer: D,
+) -> Result<u64, D::Error> {
     let value = serde_json::Value::deserialize(deserializer)?;
     let number = value.as_u64().or_else(|| value.as_str().and_then(|text| text.parse().ok()));
     number.ok_or_else(|| serde::de::Error::custom("expected a seed"))
@@ -365,10 +418,23 @@ mod tests {
     use super::*;
 
     fn manifest(seed: u64) -> Manifest {
-        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
-        let mut manifest = Manifest::new(&scenario, &Identity::of(&scenario.resolved), "folkmoot run partnership.toml", 3);
+        let scenario =
+            Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
+        let mut manifest = Manifest::new(
+            &scenario,
+            &Identity::of(&scenario.resolved),
+            "folkmoot run partnership.toml",
+            3,
+        );
         let started = "2026-03-01T09:30:00Z".to_owned();
-        manifest.parts.push(Part { started, status: State::Complete, wall_seconds: 1.25, threads: 2, from: 0, runs: 3 });
+        manifest.parts.push(Part {
+            started,
+            status: State::Complete,
+            wall_seconds: 1.25,
+            threads: 2,
+            from: 0,
+            runs: 3,
+        });
         Manifest { seed, ..manifest }
     }
 
@@ -389,6 +455,9 @@ mod tests {
     #[test]
     fn timing_has_a_row_per_part() {
         let header = "part,started,status,wall_seconds,threads,from,runs\n";
-        assert_eq!(manifest(7).timing(), format!("{header}0,2026-03-01T09:30:00Z,complete,1.250,2,0,3\n"));
+        assert_eq!(
+            manifest(7).timing(),
+            format!("{header}0,2026-03-01T09:30:00Z,complete,1.250,2,0,3\n")
+        );
     }
 }

@@ -9,9 +9,9 @@
 //!                                                                      without.csv     what differs without a rule, if one is named
 //! ```
 //!
-//! Except for `manifest.json` and `timing.csv`, every byte depends only on the scenario, seed and number of replicates. During
-//! an experiment, a binary sidecar holds the data for the final tables, so memory stays constant and work can resume after a
-//! crash.
+//! Except for `manifest.json` and `timing.csv`, every byte depends only on the scenario, seed and
+//! number of replicates. During an experiment, a binary sidecar holds the data for the final
+//! tables, so memory stays constant and work can resume after a crash.
 
 mod append_only;
 mod atomic_write;
@@ -50,12 +50,13 @@ pub use checkpoint::{Checkpoint, Subject};
 pub use claim::{Claim, Folder, Mode, SHARDS, refuse_more};
 pub use column_type::{Axes, ColumnType};
 pub use columns::{
-    OF_BOXES, OF_PEELING, column_names, columns, columns_of_sweep, direction, direction_of, range, unit, unit_of, when,
+    OF_BOXES, OF_PEELING, column_names, columns, columns_of_sweep, direction, direction_of, range,
+    unit, unit_of, when,
 };
 pub use existing_rows::{ExistingRows, Lookup};
 pub use file_names::{
-    CHECKPOINT, COLUMNS, CONTRASTS, Kind, MANIFEST, POINTS, RAW, RUNS, SEED, SENSITIVITY, SERIES, SETTINGS, STAGES, SUMMARY,
-    WITHOUT,
+    CHECKPOINT, COLUMNS, CONTRASTS, Kind, MANIFEST, POINTS, RAW, RUNS, SEED, SENSITIVITY, SERIES,
+    SETTINGS, STAGES, SUMMARY, WITHOUT,
 };
 pub(crate) use file_names::{RECOVERY, WITHOUT_HONEST};
 pub use file_stems::stems;
@@ -71,7 +72,9 @@ pub use series::Date;
 pub use summary::{Finding, LEVEL, Statistics, known, read_back};
 pub use table::csv as csv_table;
 pub(crate) use table::csv_cell;
-pub use table_format::{Format, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet};
+pub use table_format::{
+    Format, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet,
+};
 pub use writer::write_new;
 #[doc(hidden)]
 pub use writer::{Existing, Writer, folder_and_name};

@@ -11,9 +11,11 @@ pub fn cell(value: Option<f64>) -> String {
 
 /// Appends the same to a row.
 ///
-/// It is the shortest decimal that reads back as the same number, with an exponent where there would be many zeros.
+/// It is the shortest decimal that reads back as the same number, with an exponent where there
+/// would be many zeros.
 pub fn push_cell(value: Option<f64>, row: &mut String) {
-    // Whole numbers up to here are exact, and their digits those of an integer, which is written faster.
+    // Whole numbers up to here are exact, and their digits those of an integer, which is written
+    // faster.
     const MAX_EXACT_INTEGER: f64 = 1e15;
     // There is one zero: a sign on it says how it was computed, not what it is.
     let Some(value) = value.map(|value| value + 0.0) else { return };
@@ -34,8 +36,23 @@ mod tests {
 
     #[test]
     fn a_number_reads_back_as_itself() {
-        for value in [0.1 + 0.2, 1.0 / 3.0, 1e300, 1e-300, 5e-324, -17.25, f64::MAX, 1e16, 1e-5, 12_345_678.9] {
-            assert_eq!(cell(Some(value)).parse::<f64>().map(f64::to_bits), Ok(value.to_bits()), "{value}");
+        for value in [
+            0.1 + 0.2,
+            1.0 / 3.0,
+            1e300,
+            1e-300,
+            5e-324,
+            -17.25,
+            f64::MAX,
+            1e16,
+            1e-5,
+            12_345_678.9,
+        ] {
+            assert_eq!(
+                cell(Some(value)).parse::<f64>().map(f64::to_bits),
+                Ok(value.to_bits()),
+                "{value}"
+            );
         }
     }
 

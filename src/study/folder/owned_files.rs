@@ -1,10 +1,14 @@
 //! Identifies the files in a result folder that Folkmoot wrote, and whether they are unchanged.
 //!
-//! A finished manifest has every file's hash. A file with a Folkmoot name that is unlisted or has another hash is the user's: it
-//! is never removed, only renamed if its name is needed ([`super::Existing::SetAside`]). For unfinished results, and for versions
-//! that kept no hashes, names decide.
+//! A finished manifest has every file's hash. A file with a Folkmoot name that is unlisted or has
+//! another hash is the user's: it is never removed, only renamed if its name is needed
+//! ([`super::Existing::SetAside`]). For unfinished results, and for versions that kept no hashes,
+//! names decide.
 
-use super::file_names::{BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, RECOVERY, SIDECAR, TABLES, TIMING, WITHOUT_HONEST};
+use super::file_names::{
+    BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, RECOVERY, SIDECAR, TABLES, TIMING,
+    WITHOUT_HONEST,
+};
 use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic_write};
 use crate::error::{Error, refusal};
 use crate::runs::identity;
@@ -17,24 +21,33 @@ use std::sync::LazyLock;
 pub type Hashes = BTreeMap<String, String>;
 
 /// Pictures that results have.
-const RESULT_PLOTS: [&str; 6] = ["delay_and_errors", "levers", "money", "people", "power", "throughput"];
+const RESULT_PLOTS: [&str; 6] =
+    ["delay_and_errors", "levers", "money", "people", "power", "throughput"];
 
 /// Files that results consist of, by name; the hash covers those that exist.
 static RESULT_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let alone = [COLUMNS, RECOVERY, WITHOUT_HONEST, "experiment.toml", "scenario.toml"].map(str::to_owned);
-    let tables = TABLES.into_iter().flat_map(|stem| ["csv", "parquet"].map(|form| format!("{stem}.{form}")));
+    let alone =
+        [COLUMNS, RECOVERY, WITHOUT_HONEST, "experiment.toml", "scenario.toml"].map(str::to_owned);
+    let tables =
+        TABLES.into_iter().flat_map(|stem| ["csv", "parquet"].map(|form| format!("{stem}.{form}")));
     sorted_file_names(alone.into_iter().chain(tables), RESULT_PLOTS)
 });
 
-/// Files that are made from results afterwards, as somebody asks for them; no part of the results, and gone with them.
+/// Files that are made from results afterwards, as somebody asks for them; no part of the results,
+/// and gone with them.
 pub static DERIVED_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
     let tables = ["boxes.csv", CONTRASTS, "peeling.csv", SENSITIVITY, SETTINGS].map(str::to_owned);
     sorted_file_names(tables, Kind::ALL.map(Kind::word).into_iter().chain(["boxes", "sensitivity"]))
 });
 
 /// These files and both forms of these pictures, by name.
-fn sorted_file_names<'n>(files: impl IntoIterator<Item = String>, pictures: impl IntoIterator<Item = &'n str>) -> Vec<String> {
-    let pictures = pictures.into_iter().flat_map(|stem| ["png", "svg"].map(|form| format!("plots/{stem}.{form}")));
+fn sorted_file_names<'n>(
+    files: impl IntoIterator<Item = String>,
+    pictures: impl IntoIterator<Item = &'n str>,
+) -> Vec<String> {
+    let pictures = pictures
+        .into_iter()
+        .flat_map(|stem| ["png", "svg"].map(|form| format!("plots/{stem}.{form}")));
     let mut names: Vec<String> = files.into_iter().chain(pictures).collect();
     names.sort_unstable();
     names
@@ -59,15 +72,17 @@ pub fn result_files(of_sweep: bool) -> impl Iterator<Item = &'static str> {
     RESULT_FILES.iter().map(String::as_str).filter(move |name| {
         let stem = name.split('.').next().unwrap_or_default();
         let is_of_sweep = SWEEP_FILE_STEMS.contains(&stem);
-        let is_of_one_scenario =
-            name.starts_with("plots/") || OF_ONE_SCENARIO.contains(&stem) || [RECOVERY, WITHOUT_HONEST].contains(name);
+        let is_of_one_scenario = name.starts_with("plots/")
+            || OF_ONE_SCENARIO.contains(&stem)
+            || [RECOVERY, WITHOUT_HONEST].contains(name);
         if of_sweep { is_of_sweep || !is_of_one_scenario } else { !is_of_sweep }
     })
 }
 
 /// Whether a file still has the hash that it was written with, if that is known. A link has none.
 pub fn is_as_written(path: &Path, hash: Option<&String>) -> bool {
-    !atomic_write::is_link(path) && hash.is_some_and(|hash| identity::sha256_of(path).is_ok_and(|found| found == *hash))
+    !atomic_write::is_link(path)
+        && hash.is_some_and(|hash| identity::sha256_of(path).is_ok_and(|found| found == *hash))
 }
 
 /// Whether `plots` is a link that a name leads through: to another folder, which is not ours.
@@ -84,7 +99,12 @@ pub fn prepare_path(folder: &Path, name: &str) -> Result<PathBuf, Error> {
     let parent = path.parent().unwrap_or(folder);
     if is_beyond_link(folder, name) {
         let hint = "remove the link, or write elsewhere with `--out DIR`";
-        return Err(refusal(parent, "a link, which is not followed", "a folder written by Folkmoot, or nothing", hint));
+        return Err(refusal(
+            parent,
+            "a link, which is not followed",
+            "a folder written by Folkmoot, or nothing",
+            hint,
+        ));
     }
     fs::create_dir_all(parent).map_err(Error::io("make the folder", parent))?;
     Ok(path)
@@ -94,7 +114,11 @@ pub fn prepare_path(folder: &Path, name: &str) -> Result<PathBuf, Error> {
 ///
 /// # Errors
 /// When one cannot be read.
-pub fn hashes(folder: &Path, names: impl Iterator<Item = &'static str>, known: &Hashes) -> Result<Hashes, Error> {
+pub fn hashes(
+    folder: &Path,
+    names: impl Iterator<Item = &'static str>,
+    known: &Hashes,
+) -> Result<Hashes, Error> {
     let mut hashes = Hashes::new();
     for name in names {
         let path = folder.join(name);
@@ -122,9 +146,18 @@ mod tests {
 
     #[test]
     fn each_name_belongs_to_a_sweep_or_to_runs_of_one_scenario() {
-        let [runs, sweep] = [false, true].map(|of_sweep| result_files(of_sweep).collect::<Vec<&str>>());
-        assert!(RESULT_FILES.iter().all(|name| runs.contains(&name.as_str()) || sweep.contains(&name.as_str())));
-        for (name, of) in [("runs.csv", [true, true]), ("experiment.toml", [false, true]), ("plots/money.svg", [true, false])] {
+        let [runs, sweep] =
+            [false, true].map(|of_sweep| result_files(of_sweep).collect::<Vec<&str>>());
+        assert!(
+            RESULT_FILES
+                .iter()
+                .all(|name| runs.contains(&name.as_str()) || sweep.contains(&name.as_str()))
+        );
+        for (name, of) in [
+            ("runs.csv", [true, true]),
+            ("experiment.toml", [false, true]),
+            ("plots/money.svg", [true, false]),
+        ] {
             assert_eq!([runs.contains(&name), sweep.contains(&name)], of, "{name}");
         }
     }

@@ -1,7 +1,8 @@
 //! Writes a text table as Parquet.
 //!
 //! # Why
-//! Numbers are not dictionary-encoded: nearly all are distinct, and abandoning a dictionary halfway is slower.
+//! Numbers are not dictionary-encoded: nearly all are distinct, and abandoning a dictionary halfway
+//! is slower.
 
 use super::column_type::{Axes, ColumnType};
 use crate::error::Error;
@@ -33,14 +34,17 @@ const INTEGER_COLUMNS: [&str; 3] = ["replicate", "n", "row"];
 pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
     let read = |error: csv::Error| Error::io("read", from)(error.into());
     let mut reader = csv::ReaderBuilder::new().from_path(from).map_err(read)?;
-    let names: Vec<String> = reader.headers().map_err(read)?.iter().map(unguarded).map(str::to_owned).collect();
-    let mut columns: Vec<ColumnBuffer> = names.iter().map(|name| ColumnBuffer::new(column_type(name, axes))).collect();
+    let names: Vec<String> =
+        reader.headers().map_err(read)?.iter().map(unguarded).map(str::to_owned).collect();
+    let mut columns: Vec<ColumnBuffer> =
+        names.iter().map(|name| ColumnBuffer::new(column_type(name, axes))).collect();
     let failed = |error: io::Error| Error::io("write as Parquet", from)(error);
     let writing = |error: ParquetError| failed(io::Error::other(error));
     let mut out = BufWriter::new(file);
     let schema = parquet_schema(&names, &columns).map_err(writing)?;
     let mut writer =
-        SerializedFileWriter::new(&mut out, schema, Arc::new(writer_properties(&names, &columns))).map_err(writing)?;
+        SerializedFileWriter::new(&mut out, schema, Arc::new(writer_properties(&names, &columns)))
+            .map_err(writing)?;
     let most = (CELLS_PER_ROW_GROUP / names.len().max(1)).clamp(1, MAX_ROWS_PER_GROUP);
     let mut row = csv::StringRecord::new();
     let mut n = 0;
@@ -49,7 +53,8 @@ pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
         if (!more || n == most) && n > 0 {
             let mut group = writer.next_row_group().map_err(writing)?;
             for column in &mut columns {
-                let chunk = group.next_column().map_err(writing)?.expect("the schema has every column");
+                let chunk =
+                    group.next_column().map_err(writing)?.expect("the schema has every column");
                 column.flush(chunk).map_err(writing)?;
             }
             group.close().map_err(writing)?;
@@ -59,7 +64,9 @@ pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
             break;
         }
         for (column, cell) in columns.iter_mut().zip(row.iter().map(unguarded)) {
-            column.push(cell).ok_or_else(|| failed(io::Error::other(format!("`{cell}` is not a number"))))?;
+            column
+                .push(cell)
+                .ok_or_else(|| failed(io::Error::other(format!("`{cell}` is not a number"))))?;
         }
         n += 1;
     }
@@ -84,7 +91,8 @@ fn parquet_schema(names: &[String], columns: &[ColumnBuffer]) -> Result<Arc<Type
             TypedValues::Whole(_) => (Physical::INT64, None),
             TypedValues::Number(_) => (Physical::DOUBLE, None),
         };
-        let builder = Type::primitive_type_builder(name, physical).with_repetition(Repetition::OPTIONAL);
+        let builder =
+            Type::primitive_type_builder(name, physical).with_repetition(Repetition::OPTIONAL);
         builder.with_logical_type(logical).build().map(Arc::new)
     };
     let fields = names.iter().zip(columns).map(field).collect::<Result<Vec<_>, _>>()?;
@@ -99,7 +107,8 @@ fn writer_properties(names: &[String], columns: &[ColumnBuffer]) -> WriterProper
         .set_statistics_enabled(EnabledStatistics::Chunk);
     for (name, column) in names.iter().zip(columns) {
         if matches!(column.values, TypedValues::Text(_)) && name != "run_id" {
-            properties = properties.set_column_dictionary_enabled(ColumnPath::new(vec![name.clone()]), true);
+            properties =
+                properties.set_column_dictionary_enabled(ColumnPath::new(vec![name.clone()]), true);
         }
     }
     properties.build()
@@ -145,9 +154,15 @@ impl ColumnBuffer {
     /// Writes the cells so far and forgets them.
     fn flush(&mut self, mut chunk: SerializedColumnWriter) -> Result<(), ParquetError> {
         match &mut self.values {
-            TypedValues::Text(values) => write_batch::<ByteArrayType>(&mut chunk, values, &self.definition_levels)?,
-            TypedValues::Whole(values) => write_batch::<Int64Type>(&mut chunk, values, &self.definition_levels)?,
-            TypedValues::Number(values) => write_batch::<DoubleType>(&mut chunk, values, &self.definition_levels)?,
+            TypedValues::Text(values) => {
+                write_batch::<ByteArrayType>(&mut chunk, values, &self.definition_levels)?
+            }
+            TypedValues::Whole(values) => {
+                write_batch::<Int64Type>(&mut chunk, values, &self.definition_levels)?
+            }
+            TypedValues::Number(values) => {
+                write_batch::<DoubleType>(&mut chunk, values, &self.definition_levels)?
+            }
         }
         self.definition_levels.clear();
         chunk.close()
@@ -172,7 +187,8 @@ mod tests {
 
     /// Every cell of a file as the CSV would say it.
     fn cells(path: &Path) -> Vec<Vec<String>> {
-        let reader = SerializedFileReader::new(File::open(path).expect("it is there")).expect("it is Parquet");
+        let reader = SerializedFileReader::new(File::open(path).expect("it is there"))
+            .expect("it is Parquet");
         let text = |field: &Field| match field {
             Field::Null => String::new(),
             Field::Str(text) => text.clone(),
@@ -181,7 +197,10 @@ mod tests {
             other => panic!("{other:?} is none of ours"),
         };
         let rows = reader.get_row_iter(None).expect("it has rows");
-        rows.map(|row| row.expect("a row").get_column_iter().map(|(_, field)| text(field)).collect()).collect()
+        rows.map(|row| {
+            row.expect("a row").get_column_iter().map(|(_, field)| text(field)).collect()
+        })
+        .collect()
     }
 
     #[test]
@@ -191,20 +210,31 @@ mod tests {
         let mut text = "run_id,replicate,status,window,\"a,b\"\n".to_owned();
         let n = MAX_ROWS_PER_GROUP + 7;
         for row in 0..n {
-            let value = if row % 3 == 0 { String::new() } else { crate::folder::cell(Some(row as f64 / 7.0)) };
+            let value = if row % 3 == 0 {
+                String::new()
+            } else {
+                crate::folder::cell(Some(row as f64 / 7.0))
+            };
             text += &format!("{row:016x},{row},ok,\"{} h, or so\",{value}\n", row % 5);
         }
         std::fs::write(&table, &text).expect("it can be written");
         let axes = Axes::from([("window".to_owned(), ColumnType::Text)]);
-        write(&table, &axes, &mut File::create(&copy).expect("it can be made")).unwrap_or_else(|error| panic!("{error}"));
-        let reader = SerializedFileReader::new(File::open(&copy).expect("it is there")).expect("it is Parquet");
+        write(&table, &axes, &mut File::create(&copy).expect("it can be made"))
+            .unwrap_or_else(|error| panic!("{error}"));
+        let reader = SerializedFileReader::new(File::open(&copy).expect("it is there"))
+            .expect("it is Parquet");
         assert!(reader.metadata().num_row_groups() > 1);
         for column in reader.metadata().row_group(0).columns() {
             let is_number = column.column_type() == Physical::DOUBLE;
-            assert!(!is_number || column.dictionary_page_offset().is_none(), "no dictionary of numbers");
+            assert!(
+                !is_number || column.dictionary_page_offset().is_none(),
+                "no dictionary of numbers"
+            );
         }
         let mut csv = csv::Reader::from_reader(text.as_bytes());
-        let expected = csv.records().map(|row| row.expect("a row").iter().map(str::to_owned).collect::<Vec<String>>());
+        let expected = csv
+            .records()
+            .map(|row| row.expect("a row").iter().map(str::to_owned).collect::<Vec<String>>());
         assert!(cells(&copy).into_iter().eq(expected));
     }
 
@@ -217,9 +247,13 @@ mod tests {
             write(&table, &Axes::new(), &mut File::create(&copy).expect("it can be made"))
         };
         assert!(written("point,x\n").is_ok());
-        let reader = SerializedFileReader::new(File::open(&copy).expect("it is there")).expect("it is Parquet");
+        let reader = SerializedFileReader::new(File::open(&copy).expect("it is there"))
+            .expect("it is Parquet");
         assert_eq!(reader.metadata().file_metadata().schema_descr().num_columns(), 2);
         assert_eq!(cells(&copy).len(), 0);
-        assert!(written("point,x\na,b\n").is_err_and(|error| error.to_string().contains("`b` is not a number")));
+        assert!(
+            written("point,x\na,b\n")
+                .is_err_and(|error| error.to_string().contains("`b` is not a number"))
+        );
     }
 }

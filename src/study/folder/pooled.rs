@@ -1,8 +1,9 @@
 //! Statistics pooled over all runs, where one run is too short to estimate them.
 //!
 //! # Why
-//! With few decisions in a run, the groups that happened to be decisive are far from any split; the mean of that distance over
-//! runs would stay above zero however fair the rules are. Pooling counts first does not.
+//! With few decisions in a run, the groups that happened to be decisive are far from any split; the
+//! mean of that distance over runs would stay above zero however fair the rules are. Pooling counts
+//! first does not.
 
 use super::{LEVEL, Rows, Statistics};
 use crate::error::Error;
@@ -32,7 +33,10 @@ pub struct Decisiveness {
 
 impl Decisiveness {
     /// Nothing seen yet; `columns` are those of the scenario, with their numbers in the table.
-    pub fn new<'c>(scenario: &Scenario, columns: impl IntoIterator<Item = (usize, &'c Column)>) -> Decisiveness {
+    pub fn new<'c>(
+        scenario: &Scenario,
+        columns: impl IntoIterator<Item = (usize, &'c Column)>,
+    ) -> Decisiveness {
         let fair_shares = Groups::fair_split(scenario);
         let mut pooled = Decisiveness {
             decisive_totals: vec![0.0; fair_shares.len()],
@@ -67,28 +71,44 @@ impl Decisiveness {
     /// Second look at a run, when all are counted: leaves it out.
     pub fn leave_out(&mut self, first: usize, cells: &[f64]) {
         let Some(counts) = self.decisive_counts(first, cells) else { return };
-        let rest: Vec<f64> = self.decisive_totals.iter().zip(counts).map(|(sum, count)| sum - count).collect();
+        let rest: Vec<f64> =
+            self.decisive_totals.iter().zip(counts).map(|(sum, count)| sum - count).collect();
         match (imbalance(&rest, &self.fair_shares), &mut self.jackknife_distances) {
             (Some(distance), Some(without)) => without.push(distance),
             _ => self.jackknife_distances = None,
         }
     }
 
-    /// Puts what all runs say together in the place of the mean over runs, where this is the column of the metric.
+    /// Puts what all runs say together in the place of the mean over runs, where this is the column
+    /// of the metric.
     pub fn correct(&self, column: usize, answer: &mut Statistics) {
         let summary = answer.summary.as_mut().filter(|_| self.imbalance_column == Some(column));
-        let (Some(summary), Some(estimate)) = (summary, imbalance(&self.decisive_totals, &self.fair_shares)) else { return };
-        let interval = self.jackknife_distances.as_ref().and_then(|without| stats::jackknife(estimate, without, LEVEL));
+        let (Some(summary), Some(estimate)) =
+            (summary, imbalance(&self.decisive_totals, &self.fair_shares))
+        else {
+            return;
+        };
+        let interval = self
+            .jackknife_distances
+            .as_ref()
+            .and_then(|without| stats::jackknife(estimate, without, LEVEL));
         summary.mean = estimate;
-        summary.interval =
-            interval.map(|interval| Interval { low: interval.low.max(0.0), high: interval.high.min(1.0), ..interval });
+        summary.interval = interval.map(|interval| Interval {
+            low: interval.low.max(0.0),
+            high: interval.high.min(1.0),
+            ..interval
+        });
     }
 
-    /// Decisions of one run in which each group was decisive; `None` if the run decided nothing, or failed.
+    /// Decisions of one run in which each group was decisive; `None` if the run decided nothing, or
+    /// failed.
     fn decisive_counts(&self, first: usize, cells: &[f64]) -> Option<Vec<f64>> {
         let of = |place: &usize| Some(cells[*place - first]).filter(|value| !value.is_nan());
         let decisions: f64 = self.decision_columns.iter().filter_map(of).sum();
-        self.share_columns.iter().map(|place| of(place).map(|share| (share * decisions).round())).collect()
+        self.share_columns
+            .iter()
+            .map(|place| of(place).map(|share| (share * decisions).round()))
+            .collect()
     }
 }
 
@@ -96,9 +116,15 @@ impl Decisiveness {
 ///
 /// # Errors
 /// When the rows cannot be read.
-pub fn pool_runs(rows: &Rows, pools: &mut [Decisiveness], order: impl Fn(usize) -> usize) -> Result<(), Error> {
+pub fn pool_runs(
+    rows: &Rows,
+    pools: &mut [Decisiveness],
+    order: impl Fn(usize) -> usize,
+) -> Result<(), Error> {
     let ranges = || pools.iter().filter_map(Decisiveness::columns);
-    let (Some(start), Some(end)) = (ranges().map(|range| range.start).min(), ranges().map(|range| range.end).max()) else {
+    let (Some(start), Some(end)) =
+        (ranges().map(|range| range.start).min(), ranges().map(|range| range.end).max())
+    else {
         return Ok(());
     };
     for see in [Decisiveness::count, Decisiveness::leave_out] {
@@ -114,7 +140,8 @@ mod tests {
 
     /// What two groups' decisive decisions, of ten each run, say together.
     fn found(runs: &[[f64; 2]]) -> stats::Summary {
-        let text = &std::fs::read_to_string("../../scenarios/attacker_alone.toml").expect("a shipped scenario");
+        let text = &std::fs::read_to_string("../../scenarios/attacker_alone.toml")
+            .expect("a shipped scenario");
         let scenario = Scenario::parse("two", text).unwrap_or_else(|problems| panic!("{problems}"));
         let columns = Columns::of(&scenario);
         let mut pooled = Decisiveness::new(&scenario, columns.all().enumerate());

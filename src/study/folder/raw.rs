@@ -1,7 +1,8 @@
 //! `series_raw.csv`: the time series of every run, a row per run and reporting date.
 //!
-//! Shards write it if the experiment asks for a series, so that `folkmoot merge` can compute the spread over all runs. Otherwise
-//! only `--series raw` does: it may be a hundred times as long as `runs.csv`, and take longer than the runs.
+//! Shards write it if the experiment asks for a series, so that `folkmoot merge` can compute the
+//! spread over all runs. Otherwise only `--series raw` does: it may be a hundred times as long as
+//! `runs.csv`, and take longer than the runs.
 
 use super::file_names::RAW;
 use super::layout::Layout;
@@ -19,14 +20,20 @@ pub fn header(layout: &Layout) -> String {
     format!("run_id,point,replicate,day,{}\n", layout.dated.join(","))
 }
 
-/// Writes it, in the order of `runs.csv`, whose first cells its rows begin with; `order` holds the point of each row, `threads` share
-/// the work.
+/// Writes it, in the order of `runs.csv`, whose first cells its rows begin with; `order` holds the
+/// point of each row, `threads` share the work.
 ///
 /// # Errors
 /// When the rows cannot be read or the disk refuses.
-pub fn write(folder: &Folder, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Result<(), Error> {
+pub fn write(
+    folder: &Folder,
+    rows: &Rows,
+    order: &[u32],
+    threads: &ThreadPool,
+) -> Result<(), Error> {
     let (layout, path) = (rows.layout(), folder.path().join(RUNS));
-    let mut table = BufReader::new(File::open(&path).map_err(Error::io("read", &path))?).lines().skip(1);
+    let mut table =
+        BufReader::new(File::open(&path).map_err(Error::io("read", &path))?).lines().skip(1);
     folder.fill(RAW, |file| {
         let mut out = BufWriter::new(file);
         let mut wrong = out.write_all(header(layout).as_bytes()).err();
@@ -38,14 +45,21 @@ pub fn write(folder: &Folder, rows: &Rows, order: &[u32], threads: &ThreadPool) 
                 Vec::new()
             });
             let lines = |(row, head): (usize, &String)| {
-                format_run_rows(layout, (head, order[first + row] as usize), values.iter().map(|values| values[row]))
+                format_run_rows(
+                    layout,
+                    (head, order[first + row] as usize),
+                    values.iter().map(|values| values[row]),
+                )
             };
-            let texts: Vec<String> = threads.install(|| heads.par_iter().enumerate().map(lines).collect());
+            let texts: Vec<String> =
+                threads.install(|| heads.par_iter().enumerate().map(lines).collect());
             for text in texts {
                 wrong = wrong.take().or_else(|| out.write_all(text.as_bytes()).err());
             }
         })?;
-        wrong.or_else(|| out.flush().err()).map_or(Ok(()), |source| Err(Error::io("write", &folder.path().join(RAW))(source)))
+        wrong
+            .or_else(|| out.flush().err())
+            .map_or(Ok(()), |source| Err(Error::io("write", &folder.path().join(RAW))(source)))
     })
 }
 
@@ -58,7 +72,12 @@ pub fn refuse_missing(folder: &Path) -> Result<(), Error> {
         return Ok(());
     }
     let hint = "`--force` runs it again and keeps them, `--out DIR` writes elsewhere";
-    Err(refusal(folder, "finished results without a time series for each run", format!("`{RAW}`"), hint))
+    Err(refusal(
+        folder,
+        "finished results without a time series for each run",
+        format!("`{RAW}`"),
+        hint,
+    ))
 }
 
 /// The first three cells of a row, with the commas behind them.
@@ -69,7 +88,11 @@ fn key_cells(mut line: String) -> String {
 }
 
 /// The lines of a run, whose values come date by date.
-fn format_run_rows(layout: &Layout, (head, point): (&str, usize), mut values: impl Iterator<Item = f64>) -> String {
+fn format_run_rows(
+    layout: &Layout,
+    (head, point): (&str, usize),
+    mut values: impl Iterator<Item = f64>,
+) -> String {
     let mut text = String::new();
     for day in layout.stems[point].dates.days() {
         text += head;

@@ -1,7 +1,7 @@
 //! Writes requested tables and plots, beside existing results or in a folder of their own.
 //!
-//! An existing file that differs from what Folkmoot wrote is renamed. The manifest records what was written; outside a result
-//! folder, a list of hashes in `sha256sum` format does.
+//! An existing file that differs from what Folkmoot wrote is renamed. The manifest records what was
+//! written; outside a result folder, a list of hashes in `sha256sum` format does.
 
 use super::atomic_write::exists;
 use super::claim::{Folder, LOCK_RETRIES};
@@ -34,30 +34,41 @@ pub struct Delivery {
 pub struct Terms<'t> {
     /// Whether files that are there already are replaced.
     pub force: bool,
-    /// How the names begin of files that this command may have written earlier. Those that it does not write now are taken away.
+    /// How the names begin of files that this command may have written earlier. Those that it does
+    /// not write now are taken away.
     pub earlier: &'t [&'t str],
     /// Refuses the write, at a time when nobody else can change the folder.
     pub check: Option<&'t dyn Fn() -> Result<(), Error>>,
 }
 
-/// Leaves files in a folder, which is made, all of them or none; an empty one takes away what lies under its name. What is there
-/// already stays unless `force` says otherwise.
+/// Leaves files in a folder, which is made, all of them or none; an empty one takes away what lies
+/// under its name. What is there already stays unless `force` says otherwise.
 ///
 /// # Errors
-/// When another process holds the folder for long, and when the disk refuses; the old files are then still there.
+/// When another process holds the folder for long, and when the disk refuses; the old files are
+/// then still there.
 ///
 /// # Panics
 /// For a name that is not listed, beside results: `--force` would leave it behind.
-pub fn write_outputs(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> Result<Delivery, Error> {
+pub fn write_outputs(
+    path: &Path,
+    files: &[(impl AsRef<str>, Vec<u8>)],
+    force: bool,
+) -> Result<Delivery, Error> {
     let files = Vec::from_iter(files.iter().map(|(name, bytes)| (name.as_ref(), bytes.as_slice())));
     write_outputs_on(path, &files, &Terms { force, ..Terms::default() })
 }
 
-/// Does what [`write_outputs`] does, on further terms. The first file is the one that readers need: see [`Writer`].
+/// Does what [`write_outputs`] does, on further terms. The first file is the one that readers need:
+/// see [`Writer`].
 ///
 /// # Errors
 /// As [`write_outputs`], and that of the check.
-pub fn write_outputs_on(path: &Path, files: &[(&str, &[u8])], terms: &Terms) -> Result<Delivery, Error> {
+pub fn write_outputs_on(
+    path: &Path,
+    files: &[(&str, &[u8])],
+    terms: &Terms,
+) -> Result<Delivery, Error> {
     fs::create_dir_all(path).map_err(Error::io("make the folder", path))?;
     let _folder = Folder::lock_with_retries(path, LOCK_RETRIES)?;
     let mut writer = Writer::lock(path)?;
@@ -66,8 +77,13 @@ pub fn write_outputs_on(path: &Path, files: &[(&str, &[u8])], terms: &Terms) -> 
     let mut alone = read_written_hashes(path);
     let outdated = outdated_names(&alone, files, terms.earlier);
     let mut left = Delivery::default();
-    for (name, bytes) in files.iter().copied().chain(outdated.iter().map(|name| (name.as_str(), &[][..]))) {
-        assert!(manifest.is_none() || owned_files::is_known_file(name), "`{name}` is not among the files of a result folder");
+    for (name, bytes) in
+        files.iter().copied().chain(outdated.iter().map(|name| (name.as_str(), &[][..])))
+    {
+        assert!(
+            manifest.is_none() || owned_files::is_known_file(name),
+            "`{name}` is not among the files of a result folder"
+        );
         let is_there = exists(&path.join(name));
         if bytes.is_empty() && !is_there {
             continue;
@@ -108,17 +124,28 @@ pub fn write_outputs_on(path: &Path, files: &[(&str, &[u8])], terms: &Terms) -> 
 fn outdated_names(listed: &Hashes, files: &[(&str, &[u8])], beginnings: &[&str]) -> Vec<String> {
     // Anybody may have edited the list, so a name must stay in the folder that its beginning names.
     let is_earlier = |name: &&String| {
-        beginnings.iter().filter_map(|beginning| name.strip_prefix(beginning)).any(|rest| !rest.contains(['/', '\\']))
+        beginnings
+            .iter()
+            .filter_map(|beginning| name.strip_prefix(beginning))
+            .any(|rest| !rest.contains(['/', '\\']))
     };
-    listed.keys().filter(is_earlier).filter(|name| files.iter().all(|(new, _)| new != name)).cloned().collect()
+    listed
+        .keys()
+        .filter(is_earlier)
+        .filter(|name| files.iter().all(|(new, _)| new != name))
+        .cloned()
+        .collect()
 }
 
 /// Returns the text of [`WRITTEN`] for a new folder with these files.
 pub fn written_list(files: &[(&str, Vec<u8>)]) -> String {
-    owned_files::checksum_list(&files.iter().map(|(name, bytes)| ((*name).to_owned(), identity::sha256(bytes))).collect())
+    owned_files::checksum_list(
+        &files.iter().map(|(name, bytes)| ((*name).to_owned(), identity::sha256(bytes))).collect(),
+    )
 }
 
-/// The hashes of what we wrote into a folder without a manifest; where nobody says, nothing there is ours.
+/// The hashes of what we wrote into a folder without a manifest; where nobody says, nothing there
+/// is ours.
 fn read_written_hashes(folder: &Path) -> Hashes {
     let text = Limit::SMALL.read_text(&folder.join(WRITTEN)).unwrap_or_default();
     let lines = text.lines().filter_map(|line| line.split_once("  "));
@@ -132,11 +159,20 @@ fn read_written_hashes(folder: &Path) -> Hashes {
 pub fn refuse_results(folder: &Path) -> Result<(), Error> {
     let Some(manifest) = Manifest::read(folder)? else { return Ok(()) };
     let found = format!("results of `{}`", manifest.name);
-    Err(refusal(folder, found, "a separate folder for these tables", "`--out DIR` writes elsewhere"))
+    Err(refusal(
+        folder,
+        found,
+        "a separate folder for these tables",
+        "`--out DIR` writes elsewhere",
+    ))
 }
 
 #[deprecated(note = "renamed to `write_outputs`")]
 #[doc(hidden)]
-pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> Result<Delivery, Error> {
+pub fn leave(
+    path: &Path,
+    files: &[(impl AsRef<str>, Vec<u8>)],
+    force: bool,
+) -> Result<Delivery, Error> {
     write_outputs(path, files, force)
 }

@@ -1,4 +1,5 @@
-//! Writes `runs.csv` and its sidecar together, one run at a time. A row counts once it is complete in both.
+//! Writes `runs.csv` and its sidecar together, one run at a time. A row counts once it is complete
+//! in both.
 //!
 //! ```text
 //!   row -> runs.csv        the table
@@ -19,7 +20,8 @@ use std::io::{self, BufReader, Read};
 use std::ops::Range;
 use std::path::Path;
 
-/// Values held in memory at once while the tables of the end are made: 1 MB, or one column for each that is asked for.
+/// Values held in memory at once while the tables of the end are made: 1 MB, or one column for each
+/// that is asked for.
 const MAX_VALUES_IN_MEMORY: usize = 1 << 17;
 
 /// Tells whether a run is the next one in the schedule.
@@ -37,16 +39,28 @@ pub struct Rows {
 }
 
 impl Rows {
-    /// Opens the rows in a folder and keeps the beginning that is whole in both files and belongs to this layout; all else is
-    /// cut off. In an empty folder that is nothing at all. `due` says of each row whether it is the one that has its turn.
+    /// Opens the rows in a folder and keeps the beginning that is whole in both files and belongs
+    /// to this layout; all else is cut off. In an empty folder that is nothing at all. `due` says
+    /// of each row whether it is the one that has its turn.
     ///
     /// # Errors
     /// When a file cannot be opened, read or cut.
-    pub fn open(folder: &Path, layout: Layout, due: &mut dyn FnMut(&Run) -> bool) -> Result<Rows, Error> {
+    pub fn open(
+        folder: &Path,
+        layout: Layout,
+        due: &mut dyn FnMut(&Run) -> bool,
+    ) -> Result<Rows, Error> {
         let runs_csv = AppendOnlyFile::open(folder.join(RUNS))?;
         let journal = AppendOnlyFile::open(folder.join(SIDECAR))?;
         let column_blocks = Blocks::open(folder.join(BLOCKS), layout.n_values())?;
-        let mut rows = Rows { layout, runs_csv, journal, column_blocks, run_counts: Counts::default(), pending_rows: Vec::new() };
+        let mut rows = Rows {
+            layout,
+            runs_csv,
+            journal,
+            column_blocks,
+            run_counts: Counts::default(),
+            pending_rows: Vec::new(),
+        };
         let found = rows.recover_consistent_rows(due).map_err(Error::io("read", folder))?;
         rows.truncate_to_prefix(&found)?;
         // A crash may have come between the row that fills a block and the block.
@@ -72,7 +86,8 @@ impl Rows {
     /// Adds a row.
     ///
     /// # Errors
-    /// When the disk refuses. A row that only the journal has is cut off when the run is taken up again.
+    /// When the disk refuses. A row that only the journal has is cut off when the run is taken up
+    /// again.
     pub fn append(&mut self, entry: &Entry) -> Result<(), Error> {
         let mut record = Vec::new();
         journal::append_with_checksum(&entry.fields, &mut record);
@@ -105,19 +120,26 @@ impl Rows {
         Ok(())
     }
 
-    /// Gives the values of columns, some of them at a time: for each one value per row; NaN where a row has none.
+    /// Gives the values of columns, some of them at a time: for each one value per row; NaN where a
+    /// row has none.
     ///
     /// # Errors
     /// When they cannot be read.
-    pub fn each_column(&self, columns: Range<usize>, mut take: impl FnMut(&[Vec<f64>])) -> Result<(), Error> {
-        let n_rows = usize::try_from(self.run_counts.total()).expect("rows fit into memory one column at a time");
+    pub fn each_column(
+        &self,
+        columns: Range<usize>,
+        mut take: impl FnMut(&[Vec<f64>]),
+    ) -> Result<(), Error> {
+        let n_rows = usize::try_from(self.run_counts.total())
+            .expect("rows fit into memory one column at a time");
         let at_once = (MAX_VALUES_IN_MEMORY / n_rows.max(1)).max(1);
         let mut values = Vec::new();
         for start in columns.clone().step_by(at_once) {
             let group = start..columns.end.min(start + at_once);
             values.resize_with(group.len(), || Vec::with_capacity(n_rows));
             values.iter_mut().for_each(Vec::clear);
-            let read = self.column_blocks.columns(0..self.column_blocks.n_blocks(), &group, &mut values);
+            let read =
+                self.column_blocks.columns(0..self.column_blocks.n_blocks(), &group, &mut values);
             read.map_err(Error::io("read", &self.journal.path))?;
             self.read_pending_rows(&group, &mut values);
             take(&values);
@@ -129,7 +151,11 @@ impl Rows {
     ///
     /// # Errors
     /// When they cannot be read.
-    pub fn each_row_of(&self, columns: &Range<usize>, mut take: impl FnMut(usize, &[f64])) -> Result<(), Error> {
+    pub fn each_row_of(
+        &self,
+        columns: &Range<usize>,
+        mut take: impl FnMut(usize, &[f64]),
+    ) -> Result<(), Error> {
         let mut cells = vec![0.0; columns.len()];
         self.each_part(columns, |first, values| {
             for row in 0..values[0].len() {
@@ -139,12 +165,16 @@ impl Rows {
         })
     }
 
-    /// Gives some metrics of the rows part by part: the number of the first row of the part, and for each metric its values; NaN
-    /// where a row has none.
+    /// Gives some metrics of the rows part by part: the number of the first row of the part, and
+    /// for each metric its values; NaN where a row has none.
     ///
     /// # Errors
     /// When they cannot be read.
-    pub fn each_part(&self, columns: &Range<usize>, mut take: impl FnMut(usize, &[Vec<f64>])) -> Result<(), Error> {
+    pub fn each_part(
+        &self,
+        columns: &Range<usize>,
+        mut take: impl FnMut(usize, &[Vec<f64>]),
+    ) -> Result<(), Error> {
         let mut values = vec![Vec::new(); columns.len()];
         let mut first = 0;
         for block in 0..=self.column_blocks.n_blocks() {
@@ -164,7 +194,10 @@ impl Rows {
     fn read_pending_rows(&self, columns: &Range<usize>, values: &mut [Vec<f64>]) {
         for row in self.pending_rows.chunks_exact(self.layout.n_fields()) {
             let cells = &row[row.len() - self.layout.n_values()..][columns.clone()];
-            values.iter_mut().zip(cells).for_each(|(values, bits)| values.push(f64::from_bits(*bits)));
+            values
+                .iter_mut()
+                .zip(cells)
+                .for_each(|(values, bits)| values.push(f64::from_bits(*bits)));
         }
     }
 
@@ -174,7 +207,11 @@ impl Rows {
         if self.pending_rows.len() < full {
             return Ok(());
         }
-        assert_eq!(self.pending_rows.len(), full, "rows come one by one, or up to the end of a block");
+        assert_eq!(
+            self.pending_rows.len(),
+            full,
+            "rows come one by one, or up to the end of a block"
+        );
         self.column_blocks.push(&encode_block(&self.pending_rows, self.layout.n_fields()))?;
         self.pending_rows.clear();
         self.journal.truncate_to(journal::HEADER_LEN)
@@ -187,7 +224,8 @@ impl Rows {
         if !next_bytes_match(&mut table, head.as_bytes())? {
             return Ok(ConsistentPrefix::default());
         }
-        let mut common = ConsistentPrefix { table_bytes: head.len() as u64, ..ConsistentPrefix::default() };
+        let mut common =
+            ConsistentPrefix { table_bytes: head.len() as u64, ..ConsistentPrefix::default() };
         let n_fields = self.layout.n_fields();
         while let Some(block) = self.column_blocks.read_next()? {
             for row in block.chunks_exact(n_fields) {
@@ -199,7 +237,8 @@ impl Rows {
             self.pending_rows.clear();
         }
         let mut journal = BufReader::new(File::open(&self.journal.path)?);
-        common.has_journal_rows = next_bytes_match(&mut journal, &journal::header(self.layout.n_values()))?;
+        common.has_journal_rows =
+            next_bytes_match(&mut journal, &journal::header(self.layout.n_values()))?;
         let mut record = vec![0; journal::record_len(self.layout.n_values())];
         while common.has_journal_rows && journal::read_exact_or_eof(&mut journal, &mut record)? {
             let words: Vec<u64> = journal::decode_words(&record).collect();
@@ -212,8 +251,15 @@ impl Rows {
     }
 
     /// Keeps a row if the table says the same and it has its turn.
-    fn recover_row(&mut self, row: &[u64], table: &mut impl Read, due: IsDue, common: &mut ConsistentPrefix) -> io::Result<bool> {
-        let run = journal::decode_run(row, self.layout.n_metrics).filter(|run| run.point < self.layout.stems.len());
+    fn recover_row(
+        &mut self,
+        row: &[u64],
+        table: &mut impl Read,
+        due: IsDue,
+        common: &mut ConsistentPrefix,
+    ) -> io::Result<bool> {
+        let run = journal::decode_run(row, self.layout.n_metrics)
+            .filter(|run| run.point < self.layout.stems.len());
         let Some(run) = run else { return Ok(false) };
         let line = self.layout.row(&run);
         if !next_bytes_match(table, line.as_bytes())? || !due(&run) {
@@ -231,13 +277,17 @@ impl Rows {
         if common.table_bytes == 0 {
             self.runs_csv.add(self.layout.header.as_bytes())?;
         }
-        // The journal holds the latest rows and nothing else; where a block was torn, they come from its beginning.
+        // The journal holds the latest rows and nothing else; where a block was torn, they come
+        // from its beginning.
         let n_latest = self.pending_rows.len() / self.layout.n_fields();
-        let length = journal::HEADER_LEN + (n_latest * journal::record_len(self.layout.n_values())) as u64;
+        let length =
+            journal::HEADER_LEN + (n_latest * journal::record_len(self.layout.n_values())) as u64;
         self.journal.truncate_to(if common.has_journal_rows { length } else { 0 })?;
         if !common.has_journal_rows {
             let mut bytes = journal::header(self.layout.n_values()).to_vec();
-            self.pending_rows.chunks_exact(self.layout.n_fields()).for_each(|row| journal::append_with_checksum(row, &mut bytes));
+            self.pending_rows
+                .chunks_exact(self.layout.n_fields())
+                .for_each(|row| journal::append_with_checksum(row, &mut bytes));
             self.journal.add(&bytes)?;
         }
         self.column_blocks.truncate_to_known_blocks()

@@ -57,12 +57,17 @@ impl Date {
 /// When the sidecar cannot be read.
 pub fn series(rows: &Rows, threads: &ThreadPool) -> Result<Vec<Spread>, Error> {
     let layout = rows.layout();
-    let mut places = layout.stems[0].dates.days().flat_map(|day| layout.dated.iter().map(move |id| (day, id.clone())));
+    let mut places = layout.stems[0]
+        .dates
+        .days()
+        .flat_map(|day| layout.dated.iter().map(move |id| (day, id.clone())));
     let mut spreads = Vec::new();
     rows.each_column(layout.series(), |group| {
         let places: Vec<(f64, String)> = places.by_ref().take(group.len()).collect();
         let one = |(values, (day, metric)): (&Vec<f64>, (f64, String))| spread(day, metric, values);
-        spreads.extend(threads.install(|| group.par_iter().zip(places).map(one).collect::<Vec<Spread>>()));
+        spreads.extend(
+            threads.install(|| group.par_iter().zip(places).map(one).collect::<Vec<Spread>>()),
+        );
     })?;
     Ok(spreads)
 }
@@ -77,12 +82,25 @@ pub fn spread(day: f64, metric: String, values: &[f64]) -> Spread {
 
 /// The table.
 pub fn to_csv(spreads: &[Spread]) -> Vec<u8> {
-    table::csv(std::iter::once(column_names(OF_SERIES).collect()).chain(spreads.iter().map(|spread| row(spread).to_vec())))
+    table::csv(
+        std::iter::once(column_names(OF_SERIES).collect())
+            .chain(spreads.iter().map(|spread| row(spread).to_vec())),
+    )
 }
 
 /// The row of a spread, in the order of [`OF_SERIES`].
 pub fn row(spread: &Spread) -> [String; 9] {
     let Date { day, mean, quantiles } = spread.date;
     let [q05, q25, q50, q75, q95] = quantiles.map_or([None; 5], |all| all.map(Some)).map(cell);
-    [cell(Some(day)), spread.metric.clone(), spread.n.to_string(), cell(mean), q05, q25, q50, q75, q95]
+    [
+        cell(Some(day)),
+        spread.metric.clone(),
+        spread.n.to_string(),
+        cell(mean),
+        q05,
+        q25,
+        q50,
+        q75,
+        q95,
+    ]
 }

@@ -1,4 +1,5 @@
-//! `stages.csv`: what each stage of each kind of decision did, summed over the runs that reached their end.
+//! `stages.csv`: what each stage of each kind of decision did, summed over the runs that reached
+//! their end.
 
 use super::columns::{OF_STAGES, column_names};
 use super::{Folder, Rows, STAGES, cell, known, table};
@@ -15,10 +16,17 @@ use folkmoot_model::scenario::Scenario;
 pub fn to_csv(scenario: &Scenario, rows: &Rows) -> Result<Vec<u8>, Error> {
     let mut sums: Vec<u64> = Vec::new();
     rows.each_column(rows.layout().series().end..rows.layout().n_values(), |group| {
-        sums.extend(group.iter().map(|values| known(values).map(|value| value as u64).sum::<u64>()));
+        sums.extend(
+            group.iter().map(|values| known(values).map(|value| value as u64).sum::<u64>()),
+        );
     })?;
-    let header = column_names(OF_STAGES).chain(StageCounts::COLUMNS.iter().map(|(name, _)| (*name).to_owned())).collect();
-    Ok(table::csv(std::iter::once(header).chain(StageTotals::of(scenario, rows.counts().ok, &sums).into_iter().map(totals_row))))
+    let header = column_names(OF_STAGES)
+        .chain(StageCounts::COLUMNS.iter().map(|(name, _)| (*name).to_owned()))
+        .collect();
+    Ok(table::csv(
+        std::iter::once(header)
+            .chain(StageTotals::of(scenario, rows.counts().ok, &sums).into_iter().map(totals_row)),
+    ))
 }
 
 /// What the table of a finished folder says; nothing where a version wrote it that kept none.
@@ -34,9 +42,27 @@ pub fn read(folder: &Folder) -> Result<Vec<StageTotals>, Error> {
 }
 
 fn totals_row(totals: StageTotals) -> Vec<String> {
-    let StageTotals { kind, stage, runs, days_mean, turned_by_one, top_group, turned_by_top_group, counts } = totals;
-    let [by_one, by_group] = [turned_by_one, turned_by_top_group].map(|n| n.map_or_else(String::new, |n| n.to_string()));
-    let head = [kind, stage, runs.to_string(), cell(days_mean), by_one, top_group.unwrap_or_default(), by_group];
+    let StageTotals {
+        kind,
+        stage,
+        runs,
+        days_mean,
+        turned_by_one,
+        top_group,
+        turned_by_top_group,
+        counts,
+    } = totals;
+    let [by_one, by_group] =
+        [turned_by_one, turned_by_top_group].map(|n| n.map_or_else(String::new, |n| n.to_string()));
+    let head = [
+        kind,
+        stage,
+        runs.to_string(),
+        cell(days_mean),
+        by_one,
+        top_group.unwrap_or_default(),
+        by_group,
+    ];
     head.into_iter().chain(counts.values().map(|n| n.to_string())).collect()
 }
 

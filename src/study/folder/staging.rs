@@ -1,4 +1,5 @@
-//! The steps on disk by which [`super::Writer`] replaces files, and by which it takes an unfinished write back.
+//! The steps on disk by which [`super::Writer`] replaces files, and by which it takes an unfinished
+//! write back.
 //!
 //! ```text
 //!   1  the new files are written into the staging folder, and then the journal
@@ -7,8 +8,9 @@
 //!   4  the journal is removed, and then the rest of the staging folder
 //! ```
 //!
-//! So old and new files never lie side by side, and an incomplete set lacks its first file. Even a copy without the hidden files
-//! cannot pass for whole. Undoing goes backwards through the same states, so it may be interrupted too.
+//! So old and new files never lie side by side, and an incomplete set lacks its first file. Even a
+//! copy without the hidden files cannot pass for whole. Undoing goes backwards through the same
+//! states, so it may be interrupted too.
 
 use super::atomic_write::{exists, is_link, kept_path};
 use super::owned_files::is_as_written;
@@ -37,7 +39,8 @@ impl Staging {
         self.path().join(format!("old-{index}"))
     }
 
-    /// Writes the new file of a change, with the permissions of the file at `place` that it will replace.
+    /// Writes the new file of a change, with the permissions of the file at `place` that it will
+    /// replace.
     pub fn add(&self, index: usize, place: &Path, bytes: &[u8]) -> io::Result<()> {
         fs::create_dir_all(self.path())?;
         let mut file = File::create_new(self.new_file(index))?;
@@ -52,8 +55,17 @@ impl Staging {
 
     /// Takes steps 1 to 3, from the journal on.
     pub fn apply(&self, changes: &[Change]) -> Result<(), Error> {
-        let rename = |from: &Path, to: &Path, place: &Path| fs::rename(from, to).map_err(Error::io("write", place));
-        if let [Change { name, hash: Some(_), old: OldFile::Absent | OldFile::Overwritten | OldFile::Removed }] = changes {
+        let rename = |from: &Path, to: &Path, place: &Path| {
+            fs::rename(from, to).map_err(Error::io("write", place))
+        };
+        if let [
+            Change {
+                name,
+                hash: Some(_),
+                old: OldFile::Absent | OldFile::Overwritten | OldFile::Removed,
+            },
+        ] = changes
+        {
             // One rename needs no journal.
             let place = self.folder.join(name);
             return rename(&self.new_file(0), &place, &place);
@@ -67,9 +79,12 @@ impl Staging {
                 OldFile::SetAside(name) => rename(&place, &self.folder.join(name), &place)?,
             }
         }
-        for (index, change) in changes.iter().enumerate().rev().filter(|(_, change)| change.hash.is_some()) {
+        for (index, change) in
+            changes.iter().enumerate().rev().filter(|(_, change)| change.hash.is_some())
+        {
             let place = self.folder.join(&change.name);
-            fs::create_dir_all(place.parent().unwrap_or(&self.folder)).map_err(Error::io("write", &place))?;
+            fs::create_dir_all(place.parent().unwrap_or(&self.folder))
+                .map_err(Error::io("write", &place))?;
             rename(&self.new_file(index), &place, &place)?;
         }
         Ok(())
@@ -78,7 +93,9 @@ impl Staging {
     /// Backs up the files that will be overwritten, and then writes the journal.
     fn write_journal(&self, changes: &[Change]) -> io::Result<()> {
         fs::create_dir_all(self.path())?;
-        for (index, change) in changes.iter().enumerate().filter(|(_, change)| change.old == OldFile::Overwritten) {
+        for (index, change) in
+            changes.iter().enumerate().filter(|(_, change)| change.old == OldFile::Overwritten)
+        {
             let (place, backup) = (self.folder.join(&change.name), self.old_file(index));
             fs::hard_link(&place, &backup).or_else(|_| fs::copy(&place, &backup).map(drop))?;
         }
@@ -92,8 +109,8 @@ impl Staging {
         Ok(())
     }
 
-    /// Takes back a write that was not committed, and removes the staging folder. Returns the new names of files that somebody has
-    /// changed or put in the way since.
+    /// Takes back a write that was not committed, and removes the staging folder. Returns the new
+    /// names of files that somebody has changed or put in the way since.
     pub fn recover(&self) -> Result<Vec<PathBuf>, Error> {
         if !exists(&self.path()) {
             return Ok(Vec::new());
@@ -114,10 +131,12 @@ impl Staging {
         Ok(aside)
     }
 
-    /// Reads the journal. It may have come with a folder from somebody else, so no path in it may lead elsewhere.
+    /// Reads the journal. It may have come with a folder from somebody else, so no path in it may
+    /// lead elsewhere.
     fn checked_journal(&self) -> Result<Vec<Change>, Error> {
         let is_inside = |name: &Path| {
-            let mut folders = name.ancestors().skip(1).filter(|folder| !folder.as_os_str().is_empty());
+            let mut folders =
+                name.ancestors().skip(1).filter(|folder| !folder.as_os_str().is_empty());
             name.file_name().is_some()
                 && name.components().all(|part| matches!(part, Component::Normal(_)))
                 && !folders.any(|folder| is_link(&self.folder.join(folder)))
@@ -126,15 +145,23 @@ impl Staging {
             OldFile::SetAside(name) => is_inside(&change.name) && is_inside(name),
             _ => is_inside(&change.name),
         };
-        let changes = read_journal(&self.folder).ok().filter(|changes| !is_link(&self.path()) && changes.iter().all(is_sound));
+        let changes = read_journal(&self.folder)
+            .ok()
+            .filter(|changes| !is_link(&self.path()) && changes.iter().all(is_sound));
         changes.ok_or_else(|| {
             let hint = "copy what you need from it, and remove it";
-            refusal(&self.path(), "something else", "an unfinished write of Folkmoot, or nothing", hint)
+            refusal(
+                &self.path(),
+                "something else",
+                "an unfinished write of Folkmoot, or nothing",
+                hint,
+            )
         })
     }
 
     fn take_out_new(&self, index: usize, change: &Change) -> Result<Option<PathBuf>, Error> {
-        let (place, new, old) = (self.folder.join(&change.name), self.new_file(index), self.old_file(index));
+        let (place, new, old) =
+            (self.folder.join(&change.name), self.new_file(index), self.old_file(index));
         let is_overwritten = change.old == OldFile::Overwritten;
         if change.hash.is_none() || exists(&new) || is_overwritten && !exists(&old) {
             return Ok(None);
@@ -165,7 +192,8 @@ impl Staging {
         }
         let is_in_the_way = exists(&place) && !is_as_written(&place, sha256_of(&old).ok().as_ref());
         let aside = is_in_the_way.then(|| set_aside(&place)).transpose()?;
-        let restored = fs::create_dir_all(place.parent().unwrap_or(&self.folder)).and_then(|()| fs::rename(&old, &place));
+        let restored = fs::create_dir_all(place.parent().unwrap_or(&self.folder))
+            .and_then(|()| fs::rename(&old, &place));
         restored.map_err(Error::io("restore", &place))?;
         Ok(aside)
     }

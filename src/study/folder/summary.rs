@@ -27,8 +27,8 @@ pub struct Statistics {
 }
 
 impl Statistics {
-    /// Sums up the values of those runs that have one, in the order of the runs: sums must not depend on anything else. Leaves
-    /// them sorted.
+    /// Sums up the values of those runs that have one, in the order of the runs: sums must not
+    /// depend on anything else. Leaves them sorted.
     pub fn of(values: &mut [f64], kind: Kind) -> Statistics {
         let summary = Summary::and_sort(values, kind, LEVEL);
         Statistics { summary, median: quantile_interval(values, 0.5, LEVEL) }
@@ -57,7 +57,12 @@ pub fn row(metric: &Column, answer: &Statistics) -> Vec<String> {
 }
 
 /// The same of a metric of which only id and unit are known.
-pub fn cells(id: &str, unit: &str, summary: Option<&Summary>, median: Option<Interval>) -> Vec<String> {
+pub fn cells(
+    id: &str,
+    unit: &str,
+    summary: Option<&Summary>,
+    median: Option<Interval>,
+) -> Vec<String> {
     let of = |value: fn(&Summary) -> f64| cell(summary.map(value));
     let interval = summary.and_then(|summary| summary.interval);
     vec![
@@ -87,7 +92,9 @@ pub fn read_back(folder: &Folder, scenario: &Scenario) -> Result<Vec<Finding>, E
     let registry = Columns::of(scenario);
     let column = |id: &str| registry.all().find(|column| column.id == id);
     let mut findings = Vec::new();
-    each_answer(folder, 0, |id, answer| findings.extend(column(id).map(|column| answer.about(column))))?;
+    each_answer(folder, 0, |id, answer| {
+        findings.extend(column(id).map(|column| answer.about(column)))
+    })?;
     Ok(findings)
 }
 
@@ -95,7 +102,11 @@ pub fn read_back(folder: &Folder, scenario: &Scenario) -> Result<Vec<Finding>, E
 ///
 /// # Errors
 /// When it is not there or is no such table.
-pub fn each_answer(folder: &Folder, before: usize, mut take: impl FnMut(&str, Statistics)) -> Result<(), Error> {
+pub fn each_answer(
+    folder: &Folder,
+    before: usize,
+    mut take: impl FnMut(&str, Statistics),
+) -> Result<(), Error> {
     table::each_row(&folder.path().join("summary.csv"), |row| {
         take(row.get(0).unwrap_or_default(), parse_statistics(row, before).unwrap_or_default());
     })
@@ -105,8 +116,10 @@ pub fn each_answer(folder: &Folder, before: usize, mut take: impl FnMut(&str, St
 fn parse_statistics(row: &csv::StringRecord, before: usize) -> Option<Statistics> {
     let cell = |place: usize| row.get(before + place).filter(|cell| !cell.is_empty());
     let number = |place: usize| cell(place)?.parse::<f64>().ok();
-    let interval = |low, high, method| Some(Interval { low: number(low)?, high: number(high)?, method });
-    let method = cell(7).and_then(|name| Method::ALL.into_iter().find(|method| method.name() == name));
+    let interval =
+        |low, high, method| Some(Interval { low: number(low)?, high: number(high)?, method });
+    let method =
+        cell(7).and_then(|name| Method::ALL.into_iter().find(|method| method.name() == name));
     let summary = Summary {
         n: cell(2)?.parse().ok()?,
         mean: number(3)?,
@@ -127,9 +140,16 @@ mod tests {
 
     #[test]
     fn a_row_reads_back_as_what_it_says() {
-        let registry = Columns::of(&Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario"));
+        let registry = Columns::of(
+            &Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario"),
+        );
         let metric = registry.all().next().expect("there are metrics");
-        for values in [vec![], vec![0.1], vec![0.3, 0.1, 1.0 / 3.0], (0..40).map(|n| f64::from(n) / 7.0).collect()] {
+        for values in [
+            vec![],
+            vec![0.1],
+            vec![0.3, 0.1, 1.0 / 3.0],
+            (0..40).map(|n| f64::from(n) / 7.0).collect(),
+        ] {
             for kind in [Kind::Mean, Kind::YesNo, Kind::Count] {
                 let answer = Statistics::of(&mut values.clone(), kind);
                 let read = parse_statistics(&csv::StringRecord::from(row(metric, &answer)), 0);

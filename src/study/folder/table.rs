@@ -1,4 +1,5 @@
-//! CSV tables: UTF-8, comma-separated, quoted only where needed, no index. No cell is a formula: see [`folkmoot_base::text`].
+//! CSV tables: UTF-8, comma-separated, quoted only where needed, no index. No cell is a formula:
+//! see [`folkmoot_base::text`].
 
 use crate::error::Error;
 use csv::StringRecord;
@@ -8,7 +9,11 @@ use std::path::Path;
 /// A text as a cell: in quotes where it would otherwise be several.
 pub fn csv_cell(text: &str) -> String {
     let text = guarded(text);
-    if text.contains([',', '"', '\n', '\r']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text.into_owned() }
+    if text.contains([',', '"', '\n', '\r']) {
+        format!("\"{}\"", text.replace('"', "\"\""))
+    } else {
+        text.into_owned()
+    }
 }
 
 /// The rows as CSV; the first is the header.
@@ -36,7 +41,8 @@ pub fn each_row(path: &Path, mut take: impl FnMut(&StringRecord)) -> Result<(), 
 
 /// The cells of one line.
 pub fn cells(line: &str) -> Vec<String> {
-    let mut table = csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(line.as_bytes());
+    let mut table =
+        csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(line.as_bytes());
     let row = table.records().next().and_then(Result::ok);
     row.map(|row| row.iter().map(str::to_owned).collect()).unwrap_or_default()
 }

@@ -1,7 +1,7 @@
 //! Converts CSV tables to Parquet, with the same columns in the same order but typed.
 //!
-//! A number is a DOUBLE, a count an INT64, all else a string; an empty cell is null. Row groups are bounded, so memory stays
-//! constant. The same table gives the same bytes.
+//! A number is a DOUBLE, a count an INT64, all else a string; an empty cell is null. Row groups are
+//! bounded, so memory stays constant. The same table gives the same bytes.
 
 use super::column_type::{Axes, ColumnType};
 use super::file_names::{OF_ONE_SCENARIO, TABLES};
@@ -19,7 +19,8 @@ pub enum Format {
     Parquet,
 }
 
-/// What each axis of a plan holds, where its tables have Parquet copies at all: whole numbers, numbers, or texts if any point has one.
+/// What each axis of a plan holds, where its tables have Parquet copies at all: whole numbers,
+/// numbers, or texts if any point has one.
 pub fn axes_for(plan: &Plan, format: Format) -> Axes {
     if format == Format::Csv {
         return Axes::new();
@@ -38,13 +39,18 @@ pub fn axes_for(plan: &Plan, format: Format) -> Axes {
     plan.axes.iter().enumerate().map(|(at, axis)| (axis.path.clone(), of(at))).collect()
 }
 
-/// Forms in which results that are added to are written: those asked for, and those that the folder has; the course of every run
-/// is one too.
+/// Forms in which results that are added to are written: those asked for, and those that the folder
+/// has; the course of every run is one too.
 ///
 /// # Errors
 /// When this build does not write one of them.
-pub fn forms(folder: &Folder, before: &Manifest, (format, raw): (Format, bool)) -> Result<(Format, bool), Error> {
-    let has = |name: &str| folder.path().join(name).is_file() && before.owns_file(folder.path(), name);
+pub fn forms(
+    folder: &Folder,
+    before: &Manifest,
+    (format, raw): (Format, bool),
+) -> Result<(Format, bool), Error> {
+    let has =
+        |name: &str| folder.path().join(name).is_file() && before.owns_file(folder.path(), name);
     let format = if has("runs.parquet") { Format::Parquet } else { format };
     refuse(format).map(|()| (format, raw || has(RAW)))
 }
@@ -58,10 +64,16 @@ pub fn refuse(format: Format) -> Result<(), Error> {
         return Ok(());
     }
     let hint = "build it without `--no-default-features`, or leave out `--format`";
-    Err(refusal("this build of folkmoot".as_ref(), "no support for Parquet", "the feature `parquet`", hint))
+    Err(refusal(
+        "this build of folkmoot".as_ref(),
+        "no support for Parquet",
+        "the feature `parquet`",
+        hint,
+    ))
 }
 
-/// Gives every table of a folder its Parquet copy, or takes away the Parquet copies of what was there before.
+/// Gives every table of a folder its Parquet copy, or takes away the Parquet copies of what was
+/// there before.
 ///
 /// # Errors
 /// When the disk refuses.
@@ -70,7 +82,13 @@ pub fn write_parquet(folder: &Folder, format: Format, axes: &Axes) -> Result<(),
         let (table, copy) = (folder.path().join(format!("{stem}.csv")), format!("{stem}.parquet"));
         #[cfg(feature = "parquet")]
         if format == Format::Parquet && table.is_file() {
-            folder.fill(&copy, |file| super::parquet::write(&table, table_column_types(stem).as_ref().unwrap_or(axes), file))?;
+            folder.fill(&copy, |file| {
+                super::parquet::write(
+                    &table,
+                    table_column_types(stem).as_ref().unwrap_or(axes),
+                    file,
+                )
+            })?;
             continue;
         }
         let _ = (&table, format, axes);
@@ -79,13 +97,15 @@ pub fn write_parquet(folder: &Folder, format: Format, axes: &Axes) -> Result<(),
     Ok(())
 }
 
-/// Returns the stems of the tables that results in this folder may have. A sweep has no `stages.csv` or `without.csv` of its own.
+/// Returns the stems of the tables that results in this folder may have. A sweep has no
+/// `stages.csv` or `without.csv` of its own.
 fn table_stems(folder: &Folder) -> impl Iterator<Item = &'static str> {
     let is_sweep = folder.path().join(POINTS).is_file();
     TABLES.into_iter().filter(move |stem| !is_sweep || !OF_ONE_SCENARIO.contains(stem))
 }
 
-/// Returns the column types of `stages.csv` and `without.csv`, whose column names mean something else in other tables.
+/// Returns the column types of `stages.csv` and `without.csv`, whose column names mean something
+/// else in other tables.
 #[cfg(feature = "parquet")]
 fn table_column_types(stem: &str) -> Option<Axes> {
     use super::columns::fixed::{COUNT, OF_STAGES, OF_WITHOUT};
@@ -100,16 +120,28 @@ fn table_column_types(stem: &str) -> Option<Axes> {
         _ => ColumnType::Number,
     };
     let columns = columns.iter().map(|column| (column.name.to_owned(), holds(column.range)));
-    Some(columns.chain(counts.iter().map(|(name, _)| ((*name).to_owned(), ColumnType::Whole))).collect())
+    Some(
+        columns
+            .chain(counts.iter().map(|(name, _)| ((*name).to_owned(), ColumnType::Whole)))
+            .collect(),
+    )
 }
 
-/// Gives the tables of a finished folder their Parquet copies, if they are asked for and not there yet.
+/// Gives the tables of a finished folder their Parquet copies, if they are asked for and not there
+/// yet.
 ///
 /// # Errors
 /// When somebody changed the folder, or the disk refuses.
-pub fn add_parquet(folder: &Folder, mut manifest: Manifest, format: Format, axes: &Axes) -> Result<(), Error> {
+pub fn add_parquet(
+    folder: &Folder,
+    mut manifest: Manifest,
+    format: Format,
+    axes: &Axes,
+) -> Result<(), Error> {
     let has = |stem: &str, form: &str| folder.path().join(format!("{stem}.{form}")).is_file();
-    if format == Format::Csv || table_stems(folder).all(|stem| has(stem, "parquet") || !has(stem, "csv")) {
+    if format == Format::Csv
+        || table_stems(folder).all(|stem| has(stem, "parquet") || !has(stem, "csv"))
+    {
         return Ok(());
     }
     folder.refuse_changed(!manifest.fits(folder.path())?)?;

@@ -5,7 +5,8 @@ use crate::error::{Error, refusal};
 use crate::runs::MODEL_VERSION;
 use std::path::Path;
 
-/// The release of format 0. It called its model 0.1.0, but its results differ from those of model 0.1.0.
+/// The release of format 0. It called its model 0.1.0, but its results differ from those of model
+/// 0.1.0.
 const FORMAT_0_COMMIT: &str = "1af6806";
 
 /// The release of format 1, which defines model 0.1.0.
@@ -22,7 +23,8 @@ impl Manifest {
         self.model() == (MODEL_VERSION, None)
     }
 
-    /// Identifies the model: its version, and the commit too where the version was not yet maintained.
+    /// Identifies the model: its version, and the commit too where the version was not yet
+    /// maintained.
     pub(crate) fn model(&self) -> (&str, Option<&str>) {
         let is_versioned = match self.format() {
             0 => false,
@@ -32,7 +34,8 @@ impl Manifest {
         (&self.model_version, (!is_versioned).then(|| self.short_commit()))
     }
 
-    /// The model version for JSON output. The commit is appended for a model that had no version of its own: `0.1.0+1af6806`.
+    /// The model version for JSON output. The commit is appended for a model that had no version of
+    /// its own: `0.1.0+1af6806`.
     pub fn model_label(&self) -> String {
         let (version, commit) = self.model();
         commit.map_or_else(|| version.to_owned(), |commit| format!("{version}+{commit}"))
@@ -47,7 +50,9 @@ impl Manifest {
     pub fn describe_model(&self) -> String {
         match self.model() {
             (version, None) => format!("model version {version} (commit {})", self.short_commit()),
-            (version, Some(commit)) => format!("an earlier model (commit {commit}, which also used the model version {version})"),
+            (version, Some(commit)) => format!(
+                "an earlier model (commit {commit}, which also used the model version {version})"
+            ),
         }
     }
 
@@ -59,9 +64,13 @@ impl Manifest {
         }
     }
 
-    /// The error for a request that needs the folder's own model; `action` completes "Use that build to ...".
+    /// The error for a request that needs the folder's own model; `action` completes "Use that
+    /// build to ...".
     pub fn model_mismatch(&self, folder: &Path, action: &str) -> Error {
-        let hint = format!("this build simulates a different model. Use {} to {action}", self.describe_build());
+        let hint = format!(
+            "this build simulates a different model. Use {} to {action}",
+            self.describe_build()
+        );
         let expected = format!("results of model version {MODEL_VERSION}");
         refusal(folder, format!("results of {}", self.describe_model()), expected, hint)
     }
@@ -92,8 +101,12 @@ mod tests {
             (2, "0123456789ab", None),
             (2, "1af6806ab20c", Some("1af6806")),
         ] {
-            let (format_version, files) = (new.format_version.filter(|_| format == 2), new.files.clone().filter(|_| format > 0));
-            let manifest = Manifest { format_version, files, commit: commit.to_owned(), ..new.clone() };
+            let (format_version, files) = (
+                new.format_version.filter(|_| format == 2),
+                new.files.clone().filter(|_| format > 0),
+            );
+            let manifest =
+                Manifest { format_version, files, commit: commit.to_owned(), ..new.clone() };
             assert_eq!((manifest.format(), manifest.model().1), (format, model), "{commit}");
             assert_eq!(manifest.is_current_model(), model.is_none(), "{commit}");
         }

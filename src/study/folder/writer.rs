@@ -1,5 +1,6 @@
-//! The one way to write files that belong together, or to replace one: all or nothing, after a failure, after a kill, and beside
-//! another writer. `staging` has the steps, and `folkmoot_model::input::interrupted` the readers' side.
+//! The one way to write files that belong together, or to replace one: all or nothing, after a
+//! failure, after a kill, and beside another writer. `staging` has the steps, and
+//! `folkmoot_model::input::interrupted` the readers' side.
 
 use super::atomic_write::{exists, kept_path};
 use super::lock::Lock;
@@ -14,20 +15,24 @@ use std::path::{Path, PathBuf};
 /// How often a writer asks for a folder that another holds: for 30 seconds.
 const LOCK_RETRIES: u32 = 600;
 
-/// What to do with a file that has the name already. A link counts as the file; its target is never touched.
+/// What to do with a file that has the name already. A link counts as the file; its target is never
+/// touched.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Existing {
     /// Remove it before any new file comes.
     Remove,
-    /// Leave it until the new file takes its place: for a file that must never be missing, such as a manifest.
+    /// Leave it until the new file takes its place: for a file that must never be missing, such as
+    /// a manifest.
     Overwrite,
     /// Rename it, `summary.csv` to `summary.kept.csv`.
     SetAside,
 }
 
-/// Changes to the files of one folder, which no other writer has meanwhile. Dropping it without [`Writer::commit`] changes nothing.
+/// Changes to the files of one folder, which no other writer has meanwhile. Dropping it without
+/// [`Writer::commit`] changes nothing.
 ///
-/// Name first the file without which readers reject the others: it is missing for as long as the set is incomplete.
+/// Name first the file without which readers reject the others: it is missing for as long as the
+/// set is incomplete.
 pub struct Writer {
     staging: Staging,
     changes: Vec<Change>,
@@ -41,10 +46,11 @@ impl Writer {
     /// # Errors
     /// When the folder is missing, another process holds it for long, or the disk refuses.
     pub fn lock(folder: &Path) -> Result<Writer, Error> {
-        let _lock = Lock::take(or_current(folder), LOCK, LOCK_RETRIES).map_err(|error| match error {
-            Error::Io { path, source, .. } => Error::Io { doing: "write", path, source },
-            error => error,
-        })?;
+        let _lock =
+            Lock::take(or_current(folder), LOCK, LOCK_RETRIES).map_err(|error| match error {
+                Error::Io { path, source, .. } => Error::Io { doing: "write", path, source },
+                error => error,
+            })?;
         let staging = Staging { folder: folder.to_owned() };
         let aside = staging.recover()?;
         Ok(Writer { staging, changes: Vec::new(), aside, _lock })
@@ -59,7 +65,8 @@ impl Writer {
         Writer::lock(folder)
     }
 
-    /// Takes back an interrupted write, if a folder has one, so that its files can be judged. Returns as [`Writer::commit`] does.
+    /// Takes back an interrupted write, if a folder has one, so that its files can be judged.
+    /// Returns as [`Writer::commit`] does.
     ///
     /// # Errors
     /// As [`Writer::lock`].
@@ -71,7 +78,12 @@ impl Writer {
     ///
     /// # Errors
     /// When the disk refuses, or a folder would be replaced.
-    pub fn put(&mut self, name: impl AsRef<Path>, bytes: &[u8], existing: Existing) -> Result<String, Error> {
+    pub fn put(
+        &mut self,
+        name: impl AsRef<Path>,
+        bytes: &[u8],
+        existing: Existing,
+    ) -> Result<String, Error> {
         let name = name.as_ref();
         let (place, old) = (self.staging.folder.join(name), self.old_file(name, existing)?);
         self.staging.add(self.changes.len(), &place, bytes).map_err(Error::io("write", &place))?;
@@ -97,7 +109,9 @@ impl Writer {
         let place = self.staging.folder.join(name);
         let Ok(found) = fs::symlink_metadata(&place) else { return Ok(OldFile::Absent) };
         match existing {
-            Existing::SetAside => Ok(OldFile::SetAside(name.with_file_name(kept_path(&place).file_name().unwrap_or_default()))),
+            Existing::SetAside => Ok(OldFile::SetAside(
+                name.with_file_name(kept_path(&place).file_name().unwrap_or_default()),
+            )),
             _ if found.is_dir() => Err(Error::io("write", &place)(ErrorKind::IsADirectory.into())),
             Existing::Remove => Ok(OldFile::Removed),
             Existing::Overwrite => Ok(OldFile::Overwritten),
@@ -107,7 +121,8 @@ impl Writer {
     /// Makes all changes, and returns the new paths of the files that were set aside.
     ///
     /// # Errors
-    /// When the disk refuses. The old files are then back; if that fails too, the next writer brings them back.
+    /// When the disk refuses. The old files are then back; if that fails too, the next writer
+    /// brings them back.
     pub fn commit(mut self) -> Result<Vec<PathBuf>, Error> {
         if !self.changes.is_empty() {
             self.staging.apply(&self.changes)?;

@@ -1,4 +1,5 @@
-//! The final analyses that an experiment requests: where cases occur, and what differs from a baseline.
+//! The final analyses that an experiment requests: where cases occur, and what differs from a
+//! baseline.
 //!
 //! ```toml
 //! cases    = "drained_share > 15%"                                  # `folkmoot discover` says where
@@ -16,7 +17,8 @@ use std::ops::Range;
 pub struct Analysis {
     /// A condition that marks cases, as `folkmoot discover --where` takes it.
     pub cases: Option<String>,
-    /// The setting that the others are compared with: numbers of levers and their values, as tables show them.
+    /// The setting that the others are compared with: numbers of levers and their values, as tables
+    /// show them.
     pub baseline: Vec<(usize, String)>,
     /// Whether the design is one that tells what outcomes depend on.
     pub depends: bool,
@@ -34,32 +36,56 @@ pub fn requested_analysis(experiment: &Experiment, points: &[Point]) -> Result<A
     })
 }
 
-fn resolve_baseline(experiment: &Experiment, points: &[Point]) -> Result<Vec<(usize, String)>, Problems> {
+fn resolve_baseline(
+    experiment: &Experiment,
+    points: &[Point],
+) -> Result<Vec<(usize, String)>, Problems> {
     let Some(first) = experiment.baseline.first() else { return Ok(Vec::new()) };
     let paths: Vec<&str> = experiment.levers.axes.iter().map(|axis| axis.path.as_str()).collect();
-    let wrong = |span: &Range<usize>, message: String| experiment.document.problem(Some(span.clone()), message);
+    let wrong = |span: &Range<usize>, message: String| {
+        experiment.document.problem(Some(span.clone()), message)
+    };
     let mut parts = Vec::new();
     for (path, span, value) in &experiment.baseline {
         let axis = named(path, &paths).map_err(|what| Problems::from(wrong(span, what)))?;
-        let none = || Problems::from(wrong(span, format!("there is no lever `{path}`")).hint(levers_hint(&paths)));
+        let none = || {
+            Problems::from(
+                wrong(span, format!("there is no lever `{path}`")).hint(levers_hint(&paths)),
+            )
+        };
         parts.push((axis.ok_or_else(none)?, value.shown()));
     }
-    let same = |cell: &str, value: &str| cell == value || quantity(cell).is_some_and(|one| quantity(value) == Some(one));
+    let same = |cell: &str, value: &str| {
+        cell == value || quantity(cell).is_some_and(|one| quantity(value) == Some(one))
+    };
     let fits = |point: &&Point| parts.iter().all(|(axis, value)| same(&point.values[*axis], value));
     let mut settings: Vec<usize> = points.iter().filter(fits).map(|point| point.lever).collect();
     settings.sort_unstable();
     settings.dedup();
-    let told = |message: &str, hint: &str| -> Problem { wrong(&first.1, message.to_owned()).hint(hint) };
+    let told =
+        |message: &str, hint: &str| -> Problem { wrong(&first.1, message.to_owned()).hint(hint) };
     match settings.len() {
         1 => Ok(parts),
         0 => {
-            let titles = if experiment.levers.lists_scenarios { "; a scenario is named by its title" } else { "" };
-            Err(told("no setting that is run has these values", &format!("use values that the levers list{titles}")).into())
+            let titles = if experiment.levers.lists_scenarios {
+                "; a scenario is named by its title"
+            } else {
+                ""
+            };
+            Err(told(
+                "no setting that is run has these values",
+                &format!("use values that the levers list{titles}"),
+            )
+            .into())
         }
         n => Err(told(&format!("{n} settings have these values"), "name every lever").into()),
     }
 }
 
 fn levers_hint(paths: &[&str]) -> String {
-    if paths.is_empty() { "the experiment has no levers".to_owned() } else { format!("the levers are `{}`", paths.join("`, `")) }
+    if paths.is_empty() {
+        "the experiment has no levers".to_owned()
+    } else {
+        format!("the levers are `{}`", paths.join("`, `"))
+    }
 }

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-/// Names of paths, by their ends; `*` stands for any word, and `{}` for what people call the first of these.
+/// Names of paths, by their ends; `*` stands for any word, and `{}` for what people call the first
+/// of these.
 #[rustfmt::skip]
 const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("route.*.when.cost_above", "cost that needs the {}"),
@@ -35,18 +36,25 @@ const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("exit.notice.length", "notice before leaving"),
 ];
 
-/// Names of axes in the order of their paths, each of them once. `names` are what the author calls an end of a path, and what people call
-/// the parts of the scenario.
+/// Names of axes in the order of their paths, each of them once. `names` are what the author calls
+/// an end of a path, and what people call the parts of the scenario.
 pub fn called(paths: &[&str], names: &BTreeMap<String, String>) -> Vec<String> {
-    let all: Vec<String> =
-        paths.iter().map(|path| explicit_name(path, names).unwrap_or_else(|| name_from_path(path, paths))).collect();
+    let all: Vec<String> = paths
+        .iter()
+        .map(|path| explicit_name(path, names).unwrap_or_else(|| name_from_path(path, paths)))
+        .collect();
     let unique = |(path, name): (&&str, &String)| {
-        let namesakes: Vec<&str> = paths.iter().zip(&all).filter(|(_, other)| *other == name).map(|(path, _)| *path).collect();
+        let namesakes: Vec<&str> = paths
+            .iter()
+            .zip(&all)
+            .filter(|(_, other)| *other == name)
+            .map(|(path, _)| *path)
+            .collect();
         if namesakes.len() == 1 {
             return name.clone();
         }
-        let apart =
-            distinguishing_word(path, &namesakes).map(|word| names.get(word).cloned().unwrap_or_else(|| word.replace('_', " ")));
+        let apart = distinguishing_word(path, &namesakes)
+            .map(|word| names.get(word).cloned().unwrap_or_else(|| word.replace('_', " ")));
         apart.map_or_else(|| name_from_path(path, paths), |word| format!("{name}, {word}"))
     };
     paths.iter().zip(&all).map(unique).collect()
@@ -55,17 +63,24 @@ pub fn called(paths: &[&str], names: &BTreeMap<String, String>) -> Vec<String> {
 /// The first word of a path that none of its namesakes has in that place.
 fn distinguishing_word<'a>(path: &'a str, namesakes: &[&str]) -> Option<&'a str> {
     let others = || namesakes.iter().filter(|other| **other != path);
-    let is_unique = |(at, word): &(usize, &str)| others().all(|other| other.split('.').nth(*at) != Some(*word));
+    let is_unique =
+        |(at, word): &(usize, &str)| others().all(|other| other.split('.').nth(*at) != Some(*word));
     path.split('.').enumerate().find(is_unique).map(|(_, word)| word)
 }
 
 fn explicit_name(path: &str, names: &BTreeMap<String, String>) -> Option<String> {
     let said = names.iter().find(|(end, _)| ends_in(path, end));
-    said.map(|(_, name)| name.clone())
-        .or_else(|| BUILT_IN_NAMES.iter().find_map(|(end, words)| built_in_name(path, end, words, names)))
+    said.map(|(_, name)| name.clone()).or_else(|| {
+        BUILT_IN_NAMES.iter().find_map(|(end, words)| built_in_name(path, end, words, names))
+    })
 }
 
-fn built_in_name(path: &str, end: &str, words: &str, names: &BTreeMap<String, String>) -> Option<String> {
+fn built_in_name(
+    path: &str,
+    end: &str,
+    words: &str,
+    names: &BTreeMap<String, String>,
+) -> Option<String> {
     let (path, end): (Vec<&str>, Vec<&str>) = (path.split('.').collect(), end.split('.').collect());
     let tail = &path[path.len().checked_sub(end.len())?..];
     let fits = tail.iter().zip(&end).all(|(word, wanted)| *wanted == "*" || word == wanted);
@@ -79,12 +94,17 @@ fn name_from_path(path: &str, paths: &[&str]) -> String {
     short(path, paths).replace(['.', '_'], " ")
 }
 
-/// The short name, and the word before it where it is a single word: `count` says less than `core.count`.
+/// The short name, and the word before it where it is a single word: `count` says less than
+/// `core.count`.
 pub fn two_words(path: &str, short: String) -> String {
     if short.contains('.') {
         return short;
     }
-    let before = path[..path.len() - short.len()].trim_end_matches('.').rsplit('.').next().filter(|word| !word.is_empty());
+    let before = path[..path.len() - short.len()]
+        .trim_end_matches('.')
+        .rsplit('.')
+        .next()
+        .filter(|word| !word.is_empty());
     before.map_or(short.clone(), |word| format!("{word}.{short}"))
 }
 
@@ -101,7 +121,8 @@ pub fn short(path: &str, paths: &[&str]) -> String {
     own.next().unwrap_or_else(|| path.to_owned())
 }
 
-/// The number of the axis that a word names: by its path, or an end of it that no other path has. `None` if there is none.
+/// The number of the axis that a word names: by its path, or an end of it that no other path has.
+/// `None` if there is none.
 ///
 /// # Errors
 /// In words, when several paths end so.
@@ -119,23 +140,44 @@ mod tests {
 
     #[test]
     fn an_author_names_first_then_this_page_then_the_path() {
-        let names = [("core", "core team"), ("vote.quorum", "votes that must be cast"), ("horizon", "years ahead")];
+        let names = [
+            ("core", "core team"),
+            ("vote.quorum", "votes that must be cast"),
+            ("horizon", "years ahead"),
+        ];
         let names = names.map(|(end, name)| (end.to_owned(), name.to_owned())).into();
-        let paths = ["bodies.core.meets.every", "decisions.a.route.b.vote.quorum", "leverage.horizon", "space.purpose_drift"];
-        let expected = ["time between meetings of the core team", "votes that must be cast", "years ahead", "purpose drift"];
+        let paths = [
+            "bodies.core.meets.every",
+            "decisions.a.route.b.vote.quorum",
+            "leverage.horizon",
+            "space.purpose_drift",
+        ];
+        let expected = [
+            "time between meetings of the core team",
+            "votes that must be cast",
+            "years ahead",
+            "purpose drift",
+        ];
         assert_eq!(called(&paths, &names), expected);
     }
 
     #[test]
     fn two_axes_never_have_one_name() {
-        let paths = ["decisions.small.route.review.optimistic.window", "decisions.large.route.review.optimistic.window"];
-        let names = called(&paths, &BTreeMap::from([("large".to_owned(), "large grants".to_owned())]));
+        let paths = [
+            "decisions.small.route.review.optimistic.window",
+            "decisions.large.route.review.optimistic.window",
+        ];
+        let names =
+            called(&paths, &BTreeMap::from([("large".to_owned(), "large grants".to_owned())]));
         assert_eq!(names, ["time to object, small", "time to object, large grants"]);
     }
 
     #[test]
     fn a_short_name_is_one_that_no_other_path_has() {
         let paths = ["people.core.count", "people.partners.count", "seats"];
-        assert_eq!(paths.map(|path| short(path, &paths)), ["core.count", "partners.count", "seats"]);
+        assert_eq!(
+            paths.map(|path| short(path, &paths)),
+            ["core.count", "partners.count", "seats"]
+        );
     }
 }

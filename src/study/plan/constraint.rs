@@ -1,4 +1,5 @@
-//! A constraint: a comparison between two axes, or an axis and a number, that every point has to meet.
+//! A constraint: a comparison between two axes, or an axis and a number, that every point has to
+//! meet.
 
 use super::named;
 use folkmoot_model::scenario::{NONE, number};
@@ -25,14 +26,22 @@ impl Constraint {
     /// # Errors
     /// What cannot be understood, in words.
     pub fn parse(text: &str, paths: &[&str]) -> Result<Constraint, String> {
-        let signs: [(&str, fn(&f64, &f64) -> bool); 4] = [("<=", f64::le), (">=", f64::ge), ("<", f64::lt), (">", f64::gt)];
-        let found = signs.into_iter().find_map(|(sign, comparison)| text.split_once(sign).map(|sides| (sides, comparison)));
-        let ((left, right), comparison) = found.ok_or("expected a comparison such as `a.b <= c.d`, found none")?;
-        Ok(Constraint { left: parse_operand(left.trim(), paths)?, comparison, right: parse_operand(right.trim(), paths)? })
+        let signs: [(&str, fn(&f64, &f64) -> bool); 4] =
+            [("<=", f64::le), (">=", f64::ge), ("<", f64::lt), (">", f64::gt)];
+        let found = signs
+            .into_iter()
+            .find_map(|(sign, comparison)| text.split_once(sign).map(|sides| (sides, comparison)));
+        let ((left, right), comparison) =
+            found.ok_or("expected a comparison such as `a.b <= c.d`, found none")?;
+        Ok(Constraint {
+            left: parse_operand(left.trim(), paths)?,
+            comparison,
+            right: parse_operand(right.trim(), paths)?,
+        })
     }
 
-    /// Whether the values of a point meet it; of a part that was taken out nothing is asked, and another value that is no number meets
-    /// nothing.
+    /// Whether the values of a point meet it; of a part that was taken out nothing is asked, and
+    /// another value that is no number meets nothing.
     pub fn holds(&self, values: &[String]) -> bool {
         let is_gone = |side: &Operand| matches!(side, Operand::Axis(idx) if values[*idx] == NONE);
         if is_gone(&self.left) || is_gone(&self.right) {
@@ -42,7 +51,9 @@ impl Constraint {
             Operand::Axis(idx) => number(&values[*idx]),
             Operand::Number(number) => Some(*number),
         };
-        value(&self.left).zip(value(&self.right)).is_some_and(|(left, right)| (self.comparison)(&left, &right))
+        value(&self.left)
+            .zip(value(&self.right))
+            .is_some_and(|(left, right)| (self.comparison)(&left, &right))
     }
 }
 
@@ -50,7 +61,9 @@ fn parse_operand(word: &str, paths: &[&str]) -> Result<Operand, String> {
     if let Some(axis) = named(word, paths)? {
         return Ok(Operand::Axis(axis));
     }
-    number(word.trim_matches('"')).map(Operand::Number).ok_or_else(|| format!("`{word}` is neither an axis nor a number"))
+    number(word.trim_matches('"'))
+        .map(Operand::Number)
+        .ok_or_else(|| format!("`{word}` is neither an axis nor a number"))
 }
 
 #[cfg(test)]
@@ -68,7 +81,8 @@ mod tests {
             ("quorum > 25%", false),
             ("window < 1 day", false),
         ] {
-            let constraint = Constraint::parse(text, &paths).unwrap_or_else(|problem| panic!("{problem}"));
+            let constraint =
+                Constraint::parse(text, &paths).unwrap_or_else(|problem| panic!("{problem}"));
             assert_eq!(constraint.holds(&values), holds, "{text}");
         }
     }
@@ -80,7 +94,10 @@ mod tests {
             ("windov < 3", "`windov` is neither an axis nor a number"),
             ("x < 3", "`x` matches the end of several paths"),
         ] {
-            assert_eq!(Constraint::parse(text, &["window", "a.x", "b.x"]).err().as_deref(), Some(message));
+            assert_eq!(
+                Constraint::parse(text, &["window", "a.x", "b.x"]).err().as_deref(),
+                Some(message)
+            );
         }
     }
 }

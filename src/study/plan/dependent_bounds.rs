@@ -6,7 +6,8 @@
 //! "people.partners.theta" = { uniform = [0.1, "partners.context"] }
 //! ```
 //!
-//! The other axis must come earlier in the same table. The design stays in the unit cube; bounds are then applied row by row.
+//! The other axis must come earlier in the same table. The design stays in the unit cube; bounds
+//! are then applied row by row.
 
 use super::value::{Notation, Value, stepped_values, value_at_quantile};
 use folkmoot_model::scenario::{Document, Node, Problem, Problems, number};
@@ -38,7 +39,8 @@ pub fn has_named_bound(table: &DeTable) -> bool {
 }
 
 impl Between {
-    /// Reads `{ from, to, step }` or `{ uniform = [low, high] }` where a bound is a word; `find_axis` looks up the axis that it names.
+    /// Reads `{ from, to, step }` or `{ uniform = [low, high] }` where a bound is a word;
+    /// `find_axis` looks up the axis that it names.
     ///
     /// # Errors
     /// What is wrong with it, with its place.
@@ -49,16 +51,25 @@ impl Between {
         form: Notation,
         find_axis: impl Fn(&str) -> Result<usize, (String, &'static str)>,
     ) -> Result<Between, Problems> {
-        let wrong = |node: &Node, message: String| -> Problem { document.problem(Some(node.span()), message) };
-        let expected = || wrong(node, "expected `from`, `to` and `step`, or `uniform` with two bounds".to_owned());
-        let missing =
-            || expected().hint("`{ from = 1, to = \"partners.count\", step = 1 }`, `{ uniform = [0.1, \"core.context\"] }`");
+        let wrong = |node: &Node, message: String| -> Problem {
+            document.problem(Some(node.span()), message)
+        };
+        let expected = || {
+            wrong(node, "expected `from`, `to` and `step`, or `uniform` with two bounds".to_owned())
+        };
+        let missing = || {
+            expected().hint("`{ from = 1, to = \"partners.count\", step = 1 }`, `{ uniform = [0.1, \"core.context\"] }`")
+        };
         let (low, high, step) = match table.get("uniform").map(Node::get_ref) {
-            Some(DeValue::Array(bounds)) if bounds.len() == 2 && table.len() == 1 => (bounds.first(), bounds.get(1), None),
-            Some(_) => return Err(missing().into()),
-            None => {
-                (table.get("from"), table.get("to"), Some(table.get("step").filter(|_| table.len() == 3).ok_or_else(missing)?))
+            Some(DeValue::Array(bounds)) if bounds.len() == 2 && table.len() == 1 => {
+                (bounds.first(), bounds.get(1), None)
             }
+            Some(_) => return Err(missing().into()),
+            None => (
+                table.get("from"),
+                table.get("to"),
+                Some(table.get("step").filter(|_| table.len() == 3).ok_or_else(missing)?),
+            ),
         };
         let read_step = |step: &Node| -> Result<f64, Problems> {
             let hint = "write a plain number, and its unit as in `unit = \"days\"`";
@@ -69,10 +80,17 @@ impl Between {
         let bound = |node: Option<&Node>| -> Result<Bound, Problems> {
             let node = node.ok_or_else(missing)?;
             let DeValue::String(word) = node.get_ref() else {
-                let refused = || wrong(node, "expected a number, or the path of an axis above this one".to_owned());
+                let refused = || {
+                    wrong(
+                        node,
+                        "expected a number, or the path of an axis above this one".to_owned(),
+                    )
+                };
                 return Ok(Bound::Number(plain_number(node).ok_or_else(refused)?));
             };
-            find_axis(word).map(Bound::Axis).map_err(|(message, hint)| wrong(node, message).hint(hint).into())
+            find_axis(word)
+                .map(Bound::Axis)
+                .map_err(|(message, hint)| wrong(node, message).hint(hint).into())
         };
         Ok(Between { bounds: [bound(low)?, bound(high)?], step, notation: form })
     }
@@ -103,7 +121,9 @@ impl Between {
         let size = number(&self.notation.value(1.0).shown()).unwrap_or(1.0);
         let of = |bound: Bound| match bound {
             Bound::Number(number) => number,
-            Bound::Axis(axis) => number(&above[axis].shown()).expect("an axis that is a bound has numbers") / size,
+            Bound::Axis(axis) => {
+                number(&above[axis].shown()).expect("an axis that is a bound has numbers") / size
+            }
         };
         let [low, high] = self.bounds.map(of);
         if low > high + 1e-9 {
@@ -117,6 +137,10 @@ fn plain_number(node: &Node) -> Option<f64> {
     match node.get_ref() {
         DeValue::Integer(digits) => number(digits.as_str()),
         DeValue::Float(digits) => number(digits.as_str()),
-        DeValue::String(_) | DeValue::Boolean(_) | DeValue::Datetime(_) | DeValue::Array(_) | DeValue::Table(_) => None,
+        DeValue::String(_)
+        | DeValue::Boolean(_)
+        | DeValue::Datetime(_)
+        | DeValue::Array(_)
+        | DeValue::Table(_) => None,
     }
 }

@@ -61,11 +61,16 @@ impl Design {
     pub fn samples(&self) -> bool {
         match self {
             Design::Grid | Design::Zip | Design::Table(_) => false,
-            Design::Random(_) | Design::LatinHypercube(_) | Design::Sobol(_) | Design::Morris(_) | Design::Saltelli(_) => true,
+            Design::Random(_)
+            | Design::LatinHypercube(_)
+            | Design::Sobol(_)
+            | Design::Morris(_)
+            | Design::Saltelli(_) => true,
         }
     }
 
-    /// The settings: one value per axis each. No axes make one setting, that of the scenario itself.
+    /// The settings: one value per axis each. No axes make one setting, that of the scenario
+    /// itself.
     ///
     /// # Errors
     /// When the axes do not fit the design, or there are too many settings.
@@ -76,24 +81,32 @@ impl Design {
         let setting = |sample: &Sample| {
             let mut values = Vec::with_capacity(axes.len());
             for (axis, place) in axes.iter().zip(sample) {
-                let value = axis.at(*place, &values).map_err(|wrong| empty_bounds_error(axis, axes, &values, &wrong))?;
+                let value = axis
+                    .at(*place, &values)
+                    .map_err(|wrong| empty_bounds_error(axis, axes, &values, &wrong))?;
                 values.push(value);
             }
             Ok(values)
         };
         match self {
             Design::Grid => grid_points(axes),
-            Design::Zip => zipped_points(&axes.iter().map(listed_values).collect::<Result<Vec<&[Value]>, DesignError>>()?),
-            Design::Table(_) => {
-                Err(("a `table` design cannot be combined with other axes".to_owned(), "name the paths in its header"))
-            }
-            Design::Random(_) | Design::LatinHypercube(_) | Design::Sobol(_) | Design::Morris(_) | Design::Saltelli(_) => {
-                self.samples_of(axes, seed)?.iter().map(setting).collect()
-            }
+            Design::Zip => zipped_points(
+                &axes.iter().map(listed_values).collect::<Result<Vec<&[Value]>, DesignError>>()?,
+            ),
+            Design::Table(_) => Err((
+                "a `table` design cannot be combined with other axes".to_owned(),
+                "name the paths in its header",
+            )),
+            Design::Random(_)
+            | Design::LatinHypercube(_)
+            | Design::Sobol(_)
+            | Design::Morris(_)
+            | Design::Saltelli(_) => self.samples_of(axes, seed)?.iter().map(setting).collect(),
         }
     }
 
-    /// The places in the unit cube that settings come from, row by row; none for a design that does not sample.
+    /// The places in the unit cube that settings come from, row by row; none for a design that does
+    /// not sample.
     ///
     /// # Errors
     /// When there are too many, or too many axes.
@@ -103,11 +116,16 @@ impl Design {
         Ok(match self {
             Design::Grid | Design::Zip | Design::Table(_) => Vec::new(),
             Design::Random(Samples { samples: n }) => cube::random(check_size(*n)?, &source),
-            Design::LatinHypercube(Samples { samples: n }) => cube::latin_hypercube(check_size(*n)?, &source),
-            Design::Sobol(Samples { samples: n }) => cube::sobol(check_size(check_sobol_size(*n, axes.len())?)?, &source),
-            Design::Morris(Walks { walks }) => {
-                cube::morris(check_size(walks.saturating_mul(axes.len() + 1))? / (axes.len() + 1), &source)
+            Design::LatinHypercube(Samples { samples: n }) => {
+                cube::latin_hypercube(check_size(*n)?, &source)
             }
+            Design::Sobol(Samples { samples: n }) => {
+                cube::sobol(check_size(check_sobol_size(*n, axes.len())?)?, &source)
+            }
+            Design::Morris(Walks { walks }) => cube::morris(
+                check_size(walks.saturating_mul(axes.len() + 1))? / (axes.len() + 1),
+                &source,
+            ),
             Design::Saltelli(Samples { samples: n }) => {
                 check_size(n.saturating_mul(axes.len() + 2))?;
                 cube::saltelli(check_sobol_size(*n, 2 * axes.len())?, &source)
@@ -118,7 +136,11 @@ impl Design {
 
 /// What to say where the bounds of an axis leave no room.
 fn empty_bounds_error(axis: &Axis, axes: &[Axis], above: &[Value], wrong: &str) -> DesignError {
-    let at: Vec<String> = axes.iter().zip(above).map(|(axis, value)| format!("{} = {}", axis.path, value.text)).collect();
+    let at: Vec<String> = axes
+        .iter()
+        .zip(above)
+        .map(|(axis, value)| format!("{} = {}", axis.path, value.text))
+        .collect();
     let message = format!("{wrong} for `{}`, where {}", axis.path, at.join(", "));
     (message, "choose ranges in which the lower bound never exceeds the upper bound")
 }
@@ -129,15 +151,25 @@ fn check_design_size(n: usize, axes: &[Axis]) -> Result<usize, DesignError> {
         return Err((format!("expected 1 to {MAX_SETTINGS} settings, found {n}"), SIZE_HINT));
     }
     if n * axes.len() > MAX_VALUES {
-        return Err((format!("expected at most {MAX_VALUES} values, found {n} settings of {} axes", axes.len()), SIZE_HINT));
+        return Err((
+            format!(
+                "expected at most {MAX_VALUES} values, found {n} settings of {} axes",
+                axes.len()
+            ),
+            SIZE_HINT,
+        ));
     }
     Ok(n)
 }
 
 fn check_sobol_size(n: usize, dimensions: usize) -> Result<usize, DesignError> {
     if dimensions > MAX_SOBOL_DIMENSIONS {
-        let found = format!("expected at most {MAX_SOBOL_DIMENSIONS} dimensions, found {dimensions}");
-        return Err((found, "`latin_hypercube` has no such limit; `morris` shows which axes can be left out"));
+        let found =
+            format!("expected at most {MAX_SOBOL_DIMENSIONS} dimensions, found {dimensions}");
+        return Err((
+            found,
+            "`latin_hypercube` has no such limit; `morris` shows which axes can be left out",
+        ));
     }
     if !n.is_power_of_two() {
         let hint = "Sobol' points are evenly spread only in blocks of 2, 4, 8, 16 ...";
@@ -152,14 +184,21 @@ fn listed_values(axis: &Axis) -> Result<&[Value], DesignError> {
         Domain::Listed(values) => Ok(values),
         Domain::Drawn(..) => Err(needs_sampling_error(axis)),
         Domain::Between(_) => {
-            let message = format!("the values of `{}` depend on another axis, but `zip` needs lists", axis.path);
-            Err((message, "`grid` combines every value with every other; `table` uses the rows as given"))
+            let message = format!(
+                "the values of `{}` depend on another axis, but `zip` needs lists",
+                axis.path
+            );
+            Err((
+                message,
+                "`grid` combines every value with every other; `table` uses the rows as given",
+            ))
         }
     }
 }
 
 fn needs_sampling_error(axis: &Axis) -> DesignError {
-    let message = format!("`{}` is drawn from a distribution, but the design does not sample", axis.path);
+    let message =
+        format!("`{}` is drawn from a distribution, but the design does not sample", axis.path);
     (message, "add `design = { latin_hypercube = { samples = 64 } }` to its table, or give a list")
 }
 
@@ -172,13 +211,21 @@ fn grid_points(axes: &[Axis]) -> Result<Vec<Vec<Value>>, DesignError> {
         for setting in settings {
             let values = match &axis.levels {
                 Domain::Between(between) => {
-                    let values = between.values(&setting).map_err(|wrong| empty_bounds_error(axis, axes, &setting, &wrong))?;
-                    Some(values).filter(|values| !values.is_empty()).ok_or_else(|| needs_sampling_error(axis))?
+                    let values = between
+                        .values(&setting)
+                        .map_err(|wrong| empty_bounds_error(axis, axes, &setting, &wrong))?;
+                    Some(values)
+                        .filter(|values| !values.is_empty())
+                        .ok_or_else(|| needs_sampling_error(axis))?
                 }
                 Domain::Listed(_) | Domain::Drawn(..) => listed_values(axis)?.to_vec(),
             };
             check_design_size(longer.len() + values.len(), axes)?;
-            longer.extend(values.iter().map(|value| setting.iter().chain([value]).cloned().collect::<Vec<Value>>()));
+            longer.extend(
+                values
+                    .iter()
+                    .map(|value| setting.iter().chain([value]).cloned().collect::<Vec<Value>>()),
+            );
         }
         settings = longer;
     }
@@ -188,8 +235,12 @@ fn grid_points(axes: &[Axis]) -> Result<Vec<Vec<Value>>, DesignError> {
 fn zipped_points(values: &[&[Value]]) -> Result<Vec<Vec<Value>>, DesignError> {
     let n = values[0].len();
     if let Some(other) = values.iter().find(|values| values.len() != n) {
-        let message = format!("expected axes of equal length, found {n} values and {}", other.len());
-        return Err((message, "`zip` pairs the first values, then the second, and so on; `grid` uses all combinations"));
+        let message =
+            format!("expected axes of equal length, found {n} values and {}", other.len());
+        return Err((
+            message,
+            "`zip` pairs the first values, then the second, and so on; `grid` uses all combinations",
+        ));
     }
     Ok((0..n).map(|idx| values.iter().map(|values| values[idx].clone()).collect()).collect())
 }
@@ -200,12 +251,21 @@ mod tests {
 
     fn axis(path: &str, values: &[&str]) -> Axis {
         let value = |text: &&str| Value { text: (*text).to_owned(), span: None };
-        Axis { path: path.to_owned(), span: 0..0, levels: Domain::Listed(values.iter().map(value).collect()) }
+        Axis {
+            path: path.to_owned(),
+            span: 0..0,
+            levels: Domain::Listed(values.iter().map(value).collect()),
+        }
     }
 
     fn texts(design: &Design, axes: &[Axis]) -> Vec<String> {
         let settings = design.settings(axes, 1).unwrap_or_else(|(message, _)| panic!("{message}"));
-        settings.iter().map(|values| values.iter().map(|value| value.text.as_str()).collect::<Vec<&str>>().join(" ")).collect()
+        settings
+            .iter()
+            .map(|values| {
+                values.iter().map(|value| value.text.as_str()).collect::<Vec<&str>>().join(" ")
+            })
+            .collect()
     }
 
     #[test]
@@ -219,12 +279,29 @@ mod tests {
     #[test]
     fn what_does_not_fit_is_refused() {
         let axes = [axis("a", &["1", "2"]), axis("b", &["x", "y", "z"])];
-        let levels = Domain::Drawn(folkmoot_model::scenario::Distribution::Fixed(1.0), crate::plan::value::Notation::default());
+        let levels = Domain::Drawn(
+            folkmoot_model::scenario::Distribution::Fixed(1.0),
+            crate::plan::value::Notation::default(),
+        );
         let drawn = Axis { levels, ..axis("c", &[]) };
-        let message = |design: &Design, axes: &[Axis]| design.settings(axes, 1).expect_err("it does not fit").0;
-        assert_eq!(message(&Design::Zip, &axes), "expected axes of equal length, found 2 values and 3");
-        assert_eq!(message(&Design::Grid, &[drawn]), "`c` is drawn from a distribution, but the design does not sample");
-        assert_eq!(message(&Design::Sobol(Samples { samples: 12 }), &axes), "expected a power of two, found 12 samples");
-        assert_eq!(message(&Design::Random(Samples { samples: 0 }), &axes), "expected 1 to 100000 settings, found 0");
+        let message = |design: &Design, axes: &[Axis]| {
+            design.settings(axes, 1).expect_err("it does not fit").0
+        };
+        assert_eq!(
+            message(&Design::Zip, &axes),
+            "expected axes of equal length, found 2 values and 3"
+        );
+        assert_eq!(
+            message(&Design::Grid, &[drawn]),
+            "`c` is drawn from a distribution, but the design does not sample"
+        );
+        assert_eq!(
+            message(&Design::Sobol(Samples { samples: 12 }), &axes),
+            "expected a power of two, found 12 samples"
+        );
+        assert_eq!(
+            message(&Design::Random(Samples { samples: 0 }), &axes),
+            "expected 1 to 100000 settings, found 0"
+        );
     }
 }

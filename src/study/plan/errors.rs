@@ -7,17 +7,33 @@ use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, Scenario,
 
 /// The seed of every point is that of its axis, or one for all.
 pub fn refuse_two_seeds(experiment: &Experiment, instead: Overrides) -> Result<(), Problems> {
-    let Some(axis) = experiment.axes().find(|axis| axis.path == "seed").filter(|_| experiment.top.seed.is_some()) else {
+    let Some(axis) = experiment
+        .axes()
+        .find(|axis| axis.path == "seed")
+        .filter(|_| experiment.top.seed.is_some())
+    else {
         return Ok(());
     };
-    let other = if instead.seed.is_some() { "by `--seed`" } else { "by `seed` at the top of the experiment" };
+    let other = if instead.seed.is_some() {
+        "by `--seed`"
+    } else {
+        "by `seed` at the top of the experiment"
+    };
     let message = format!("the seed is set twice: by this axis and {other}");
-    Err(experiment.document.problem(Some(axis.span.clone()), message).hint("remove one of the two").into())
+    Err(experiment
+        .document
+        .problem(Some(axis.span.clone()), message)
+        .hint("remove one of the two")
+        .into())
 }
 
-/// Refuses a list whose scenarios differ in seed or horizon, and returns warnings on differing currencies. A difference between
-/// rule sets would otherwise include one between random numbers, or between lengths of time.
-pub fn check_comparable(experiment: &Experiment, scenarios: &[Scenario]) -> Result<Vec<Problem>, Problems> {
+/// Refuses a list whose scenarios differ in seed or horizon, and returns warnings on differing
+/// currencies. A difference between rule sets would otherwise include one between random numbers,
+/// or between lengths of time.
+pub fn check_comparable(
+    experiment: &Experiment,
+    scenarios: &[Scenario],
+) -> Result<Vec<Problem>, Problems> {
     type Shown = fn(&Scenario) -> String;
     let keys: [(&str, Shown, &str); 3] = [
         (
@@ -37,10 +53,20 @@ pub fn check_comparable(experiment: &Experiment, scenarios: &[Scenario]) -> Resu
         ),
     ];
     let (mut errors, mut warnings, files) = (Vec::new(), Vec::new(), &experiment.scenarios);
-    for (key, shown, hint) in keys.into_iter().filter(|(key, ..)| experiment.axes().all(|axis| axis.path != *key)) {
+    for (key, shown, hint) in
+        keys.into_iter().filter(|(key, ..)| experiment.axes().all(|axis| axis.path != *key))
+    {
         let expected = shown(&scenarios[0]);
-        let Some((file, other)) = files.iter().zip(scenarios).find(|(_, other)| shown(other) != expected) else { continue };
-        let message = format!("expected the {key} of `{}`, {expected}, found {}", files[0].name(), shown(other));
+        let Some((file, other)) =
+            files.iter().zip(scenarios).find(|(_, other)| shown(other) != expected)
+        else {
+            continue;
+        };
+        let message = format!(
+            "expected the {key} of `{}`, {expected}, found {}",
+            files[0].name(),
+            shown(other)
+        );
         let problem = experiment.document.problem(Some(file.span.clone()), message).hint(hint);
         if key == "currency" { warnings.push(problem.warning()) } else { errors.push(problem) }
     }
@@ -48,16 +74,30 @@ pub fn check_comparable(experiment: &Experiment, scenarios: &[Scenario]) -> Resu
 }
 
 /// Refuses more runs than anybody can wait for, or read.
-pub fn refuse_too_many_runs(document: &Document, points: usize, replicates: u64) -> Result<(), Problems> {
+pub fn refuse_too_many_runs(
+    document: &Document,
+    points: usize,
+    replicates: u64,
+) -> Result<(), Problems> {
     if replicates <= MOST_RUNS / points.max(1) as u64 {
         return Ok(());
     }
-    let message = format!("expected at most {MOST_RUNS} runs in all, found {replicates} replicates of {points} points");
-    Err(document.at("replicates", message).hint("intervals narrow very little beyond a few thousand replicates").into())
+    let message = format!(
+        "expected at most {MOST_RUNS} runs in all, found {replicates} replicates of {points} points"
+    );
+    Err(document
+        .at("replicates", message)
+        .hint("intervals narrow very little beyond a few thousand replicates")
+        .into())
 }
 
 /// Adds the problems of a point, once each, and put where the experiment says what is wrong.
-pub fn add_point_problems(problems: &mut Vec<Problem>, found: Problems, experiment: &Experiment, values: &[&Value]) {
+pub fn add_point_problems(
+    problems: &mut Vec<Problem>,
+    found: Problems,
+    experiment: &Experiment,
+    values: &[&Value],
+) {
     let file = experiment.scenario_at(values);
     for problem in found.0.into_iter().map(|problem| experiment.relocate_problem(problem, file)) {
         let edited = |path: &str| problem.text.starts_with(&format!("--set {path}="));
@@ -65,25 +105,41 @@ pub fn add_point_problems(problems: &mut Vec<Problem>, found: Problems, experime
         let problem = match at {
             Some((axis, value)) => {
                 // A path that leads nowhere is wrong whatever stands there.
-                let in_path = problem.span.as_ref().is_some_and(|span| span.end <= "--set ".len() + axis.path.len());
-                let span = if in_path { axis.span.clone() } else { value.span.clone().unwrap_or(axis.span.clone()) };
+                let in_path = problem
+                    .span
+                    .as_ref()
+                    .is_some_and(|span| span.end <= "--set ".len() + axis.path.len());
+                let span = if in_path {
+                    axis.span.clone()
+                } else {
+                    value.span.clone().unwrap_or(axis.span.clone())
+                };
                 if problems.iter().any(|known| known.span.as_ref() == Some(&span)) {
                     // A law gives another wrong number at every point.
                     continue;
                 }
-                let said = experiment.document.problem(Some(span), problem.message.clone() + &file.mention());
+                let said = experiment
+                    .document
+                    .problem(Some(span), problem.message.clone() + &file.mention());
                 let hint = match axis.levels {
-                    Domain::Drawn(_, Notation { whole: false, unit: Some(_) }) if !in_path => {
-                        Some("add `whole = true` to the distribution: this key takes whole numbers".to_owned())
-                    }
+                    Domain::Drawn(_, Notation { whole: false, unit: Some(_) }) if !in_path => Some(
+                        "add `whole = true` to the distribution: this key takes whole numbers"
+                            .to_owned(),
+                    ),
                     _ => problem.hint.clone(),
                 };
                 Problem { hint, ..said }
             }
             None => {
-                let point: Vec<String> =
-                    experiment.axes().zip(values).map(|(axis, value)| format!("{} = {}", axis.path, value.text)).collect();
-                Problem { message: format!("{} (at {})", problem.message, point.join(", ")), ..problem }
+                let point: Vec<String> = experiment
+                    .axes()
+                    .zip(values)
+                    .map(|(axis, value)| format!("{} = {}", axis.path, value.text))
+                    .collect();
+                Problem {
+                    message: format!("{} (at {})", problem.message, point.join(", ")),
+                    ..problem
+                }
             }
         };
         if !problems.contains(&problem) {

@@ -1,4 +1,5 @@
-//! Expands an experiment into design points, each parsed as a complete scenario before the first run.
+//! Expands an experiment into design points, each parsed as a complete scenario before the first
+//! run.
 
 use super::constraint::Constraint;
 use super::design;
@@ -30,34 +31,55 @@ const POINTS_PER_BATCH: usize = 64;
 const MAX_REPORTED_PROBLEMS: usize = 5;
 
 impl Plan {
-    /// Crosses the settings of levers with the worlds, applies the constraints and loads the scenario of each point.
-    /// `originals` are the experiment's scenarios without any axis; without them, each point derives its own defaults.
-    pub(super) fn expand_points(&mut self, experiment: &Experiment, originals: Option<&[Scenario]>) -> Result<(), Problems> {
+    /// Crosses the settings of levers with the worlds, applies the constraints and loads the
+    /// scenario of each point. `originals` are the experiment's scenarios without any axis; without
+    /// them, each point derives its own defaults.
+    pub(super) fn expand_points(
+        &mut self,
+        experiment: &Experiment,
+        originals: Option<&[Scenario]>,
+    ) -> Result<(), Problems> {
         let seed_of_design = self.base.seed;
         let document = &experiment.document;
         let levers = section_design_rows(document, &experiment.levers, seed_of_design)?;
         let worlds = section_design_rows(document, &experiment.worlds, seed_of_design)?;
         let seeds = Seeds::of(experiment, seed_of_design, &levers, &worlds);
         if levers.len().saturating_mul(worlds.len()) > design::MAX_SETTINGS {
-            let found =
-                format!("{} settings of levers in {} worlds are more than {}", levers.len(), worlds.len(), design::MAX_SETTINGS);
-            return Err(document.problem(None, found).hint("use fewer values, or split the experiment").into());
+            let found = format!(
+                "{} settings of levers in {} worlds are more than {}",
+                levers.len(),
+                worlds.len(),
+                design::MAX_SETTINGS
+            );
+            return Err(document
+                .problem(None, found)
+                .hint("use fewer values, or split the experiment")
+                .into());
         }
         let constraints = parse_constraints(experiment)?;
         // Whatever else is said of a part that was taken out, the scenario is the same.
-        let takes_out = || levers.iter().chain(&worlds).flatten().any(|value| value.shown() == NONE);
-        let may_repeat = experiment.levers.design.samples() || experiment.worlds.design.samples() || takes_out();
+        let takes_out =
+            || levers.iter().chain(&worlds).flatten().any(|value| value.shown() == NONE);
+        let may_repeat =
+            experiment.levers.design.samples() || experiment.worlds.design.samples() || takes_out();
         let mut places: BTreeMap<String, usize> = BTreeMap::new();
         let mut problems = Vec::new();
         let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
         let settings: Vec<AxisCombination> = combine(&paths, &levers, &worlds)
-            .filter(|setting| constraints.iter().all(|constraint| constraint.holds(&setting.labels)))
+            .filter(|setting| {
+                constraints.iter().all(|constraint| constraint.holds(&setting.labels))
+            })
             .collect();
         refuse_too_many_runs(document, settings.len(), self.replicates.most())?;
         for settings in settings.chunks(POINTS_PER_BATCH) {
             // Reading takes a millisecond each, and there may be thousands.
             let one = |setting: &AxisCombination| {
-                load_point(experiment, originals, &setting.values, seeds.at(setting.lever_index, setting.world_index))
+                load_point(
+                    experiment,
+                    originals,
+                    &setting.values,
+                    seeds.at(setting.lever_index, setting.world_index),
+                )
             };
             let read: Vec<_> = settings.par_iter().map(one).collect();
             for (setting, read) in settings.iter().zip(read) {
@@ -72,7 +94,8 @@ impl Plan {
                     }
                 };
                 let texts = setting.values.iter().map(|value| value.text.clone()).collect();
-                let (values, lever, world) = (setting.labels.clone(), setting.lever_index, setting.world_index);
+                let (values, lever, world) =
+                    (setting.labels.clone(), setting.lever_index, setting.world_index);
                 let point = Point { id, values, texts, lever, world, places: Vec::new(), scenario };
                 let place = *places.entry(point.id.clone()).or_insert(self.points.len());
                 self.rows.push(place);
@@ -97,15 +120,25 @@ impl Plan {
             ));
         }
         if problems.is_empty() && self.n_too_large() == self.points.len() {
-            let first = self.points[0].scenario.too_large.iter().map(|problem| Problem::clone(problem));
-            add_point_problems(&mut problems, Problems(first.collect()), experiment, &settings[0].values);
+            let first =
+                self.points[0].scenario.too_large.iter().map(|problem| Problem::clone(problem));
+            add_point_problems(
+                &mut problems,
+                Problems(first.collect()),
+                experiment,
+                &settings[0].values,
+            );
         }
         if problems.is_empty() { Ok(()) } else { Err(Problems(problems)) }
     }
 }
 
 /// Every setting of the levers in every world.
-fn combine<'v>(paths: &[&str], levers: &'v [Vec<Value>], worlds: &'v [Vec<Value>]) -> impl Iterator<Item = AxisCombination<'v>> {
+fn combine<'v>(
+    paths: &[&str],
+    levers: &'v [Vec<Value>],
+    worlds: &'v [Vec<Value>],
+) -> impl Iterator<Item = AxisCombination<'v>> {
     levers.iter().enumerate().flat_map(move |(lever_index, chosen)| {
         worlds.iter().enumerate().map(move |(world_index, there)| {
             let values: Vec<&Value> = chosen.iter().chain(there).collect();
@@ -115,12 +148,23 @@ fn combine<'v>(paths: &[&str], levers: &'v [Vec<Value>], worlds: &'v [Vec<Value>
     })
 }
 
-fn section_design_rows(document: &Document, section: &Section, seed: u64) -> Result<Vec<Vec<Value>>, Problems> {
+fn section_design_rows(
+    document: &Document,
+    section: &Section,
+    seed: u64,
+) -> Result<Vec<Vec<Value>>, Problems> {
     section.settings(seed).map_err(|(message, hint)| {
         // The axis that it names, else the design.
-        let named = section.axes.iter().find(|axis| message.contains(&format!("`{}`", axis.path))).map(|axis| axis.span.clone());
+        let named = section
+            .axes
+            .iter()
+            .find(|axis| message.contains(&format!("`{}`", axis.path)))
+            .map(|axis| axis.span.clone());
         let first = || section.axes.first().map(|axis| axis.span.clone());
-        document.problem(named.or_else(|| section.span.clone()).or_else(first), message).hint(hint).into()
+        document
+            .problem(named.or_else(|| section.span.clone()).or_else(first), message)
+            .hint(hint)
+            .into()
     })
 }
 
@@ -128,16 +172,20 @@ fn parse_constraints(experiment: &Experiment) -> Result<Vec<Constraint>, Problem
     let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
     let parse = |text: &toml::Spanned<String>| {
         let hint = || match paths.first() {
-            Some(path) => format!("each side is a number or an axis, named by its path or the end of its path, such as `{path}`"),
+            Some(path) => format!(
+                "each side is a number or an axis, named by its path or the end of its path, such as `{path}`"
+            ),
             None => "the experiment has no axes: remove the constraints".to_owned(),
         };
-        let problem = |wrong: String| experiment.document.problem(Some(text.span()), wrong).hint(hint());
+        let problem =
+            |wrong: String| experiment.document.problem(Some(text.span()), wrong).hint(hint());
         Constraint::parse(text.get_ref(), &paths).map_err(|wrong| problem(wrong).into())
     };
     experiment.top.constraints.iter().map(parse).collect()
 }
 
-/// The scenario at a point under the seed of its world, and its id. Its text is let go: thousands of points have to fit into memory.
+/// The scenario at a point under the seed of its world, and its id. Its text is let go: thousands
+/// of points have to fit into memory.
 fn load_point(
     experiment: &Experiment,
     originals: Option<&[Scenario]>,
@@ -166,12 +214,22 @@ fn drop_scenario_text(mut point: Point) -> Point {
 }
 
 /// The problem of constraints that no point meets, at the one that leaves out the most.
-fn infeasibility_problem(experiment: &Experiment, constraints: &[Constraint], all: &[AxisCombination]) -> Problem {
+fn infeasibility_problem(
+    experiment: &Experiment,
+    constraints: &[Constraint],
+    all: &[AxisCombination],
+) -> Problem {
     let n = all.len();
-    let left_out = |at: usize| all.iter().filter(|setting| !constraints[at].holds(&setting.labels)).count();
-    let worst = (0..constraints.len()).map(|at| (left_out(at), at)).max_by_key(|(count, at)| (*count, Reverse(*at)));
+    let left_out =
+        |at: usize| all.iter().filter(|setting| !constraints[at].holds(&setting.labels)).count();
+    let worst = (0..constraints.len())
+        .map(|at| (left_out(at), at))
+        .max_by_key(|(count, at)| (*count, Reverse(*at)));
     let span = worst.map(|(_, at)| experiment.top.constraints[at].span());
-    let problem = experiment.document.problem(span, format!("none of {n} points meets the constraints"));
+    let problem =
+        experiment.document.problem(span, format!("none of {n} points meets the constraints"));
     let count = worst.map_or(0, |(count, _)| count);
-    problem.hint(format!("this constraint excludes {count} of them: remove it, or give its axes other values"))
+    problem.hint(format!(
+        "this constraint excludes {count} of them: remove it, or give its axes other values"
+    ))
 }

@@ -8,7 +8,8 @@ use crate::runs::{Identity, MODEL_VERSION};
 use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::{Problem, Scenario};
 
-/// A checked experiment: its design points, each with its scenario, and the replicates and metrics to run.
+/// A checked experiment: its design points, each with its scenario, and the replicates and metrics
+/// to run.
 #[derive(Clone)]
 pub struct Plan {
     /// Name of the experiment.
@@ -31,7 +32,8 @@ pub struct Plan {
     pub columns: Vec<Column>,
     /// Numbers of the columns to report.
     pub reported: Vec<usize>,
-    /// Numbers of those among them that are followed over time, where the experiment says `report_every`.
+    /// Numbers of those among them that are followed over time, where the experiment says
+    /// `report_every`.
     pub dated: Vec<usize>,
     /// Whether runs count what each stage does: those of one scenario do, those of a sweep do not.
     pub counts_stages: bool,
@@ -41,23 +43,34 @@ pub struct Plan {
     pub hash: String,
     /// Experiment and scenario as the result folder keeps them.
     pub copies: [String; 2],
-    /// The model version of its rows: this build's, unless stored shards of another model are merged.
+    /// The model version of its rows: this build's, unless stored shards of another model are
+    /// merged.
     pub model_version: String,
     /// Warnings and notes on the experiment, its scenario and their tables.
     pub warnings: Vec<Problem>,
 }
 
 impl Plan {
-    /// The plan of a scenario as it is: a single point, of which every metric is wanted, and followed over time if it can be.
+    /// The plan of a scenario as it is: a single point, of which every metric is wanted, and
+    /// followed over time if it can be.
     pub fn of(scenario: &Scenario, replicates: u64) -> Plan {
         let Identity { scenario: hash, point: id } = Identity::of(&scenario.resolved);
         let columns: Vec<Column> = Columns::of(scenario).all().cloned().collect();
         let places: Vec<usize> = (0..columns.len()).collect();
         let dated = places.iter().copied().filter(|&column| columns[column].has_series()).collect();
         let (values, texts) = (Vec::new(), Vec::new());
-        let point = Point { id, values, texts, lever: 0, world: 0, places, scenario: scenario.clone() };
+        let point =
+            Point { id, values, texts, lever: 0, world: 0, places, scenario: scenario.clone() };
         let plan = Plan::without_points(scenario.clone(), Replicates::Fixed(replicates));
-        Plan { points: vec![point], rows: vec![0], columns, dated, counts_stages: true, hash, ..plan }
+        Plan {
+            points: vec![point],
+            rows: vec![0],
+            columns,
+            dated,
+            counts_stages: true,
+            hash,
+            ..plan
+        }
     }
 
     pub(super) fn without_points(base: Scenario, replicates: Replicates) -> Plan {
@@ -87,10 +100,11 @@ impl Plan {
         self.points.iter().filter(|point| point.scenario.too_large.is_some()).count()
     }
 
-    /// Returns the unit of value of all rows, as [`Scenario::value_unit`] gives it; `None` if the points have different currencies,
-    /// or the rows are those of another model.
+    /// Returns the unit of value of all rows, as [`Scenario::value_unit`] gives it; `None` if the
+    /// points have different currencies, or the rows are those of another model.
     pub fn value_unit(&self) -> Option<f64> {
-        let is_shared = self.points.iter().all(|point| point.scenario.shares_value_unit_with(&self.base));
+        let is_shared =
+            self.points.iter().all(|point| point.scenario.shares_value_unit_with(&self.base));
         (is_shared && self.model_version == MODEL_VERSION).then(|| self.base.value_unit())
     }
 

@@ -19,8 +19,8 @@ use super::section::{Section, read_section};
 use super::value::{Value, value};
 use folkmoot_model::input::read_toml;
 use folkmoot_model::scenario::{
-    Document, Length, NONE, Node, Problem, Problems, Seed, Severity, ambiguity_warnings, entries, nearest_or_all, report,
-    unreadable,
+    Document, Length, NONE, Node, Problem, Problems, Seed, Severity, ambiguity_warnings, entries,
+    nearest_or_all, report, unreadable,
 };
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -107,7 +107,8 @@ pub fn text(path: &Path) -> Result<String, Problems> {
     })
 }
 
-/// Whether a file names a scenario, as experiments do and scenarios do not. One that cannot be read is none.
+/// Whether a file names a scenario, as experiments do and scenarios do not. One that cannot be read
+/// is none.
 pub fn is_experiment(path: &Path) -> bool {
     let text = read_toml(path).unwrap_or_default();
     DeTable::parse_recoverable(&text).0.get_ref().contains_key("scenario")
@@ -117,36 +118,66 @@ impl<'t> Experiment<'t> {
     /// Reads the text of the file at `path`, shown as `shown`.
     ///
     /// # Errors
-    /// Everything that is wrong with it, each with its place; of the scenarios, only the titles in a list are looked at.
-    pub fn read(path: &Path, shown: &'t str, text: &'t str, instead: Overrides) -> Result<Experiment<'t>, Problems> {
+    /// Everything that is wrong with it, each with its place; of the scenarios, only the titles in
+    /// a list are looked at.
+    pub fn read(
+        path: &Path,
+        shown: &'t str,
+        text: &'t str,
+        instead: Overrides,
+    ) -> Result<Experiment<'t>, Problems> {
         let mut document = Document::parse(shown, text)?;
         let has = |key: &str| document.root.contains_key(key);
         if !has("scenario") && ["people", "bodies", "decisions"].into_iter().any(has) {
             let hint = "`folkmoot run` runs it; `folkmoot new --experiment` writes an experiment to start from";
-            return Err(document.problem(None, "expected an experiment, found a scenario").hint(hint).into());
+            return Err(document
+                .problem(None, "expected an experiment, found a scenario")
+                .hint(hint)
+                .into());
         }
         let node = Spanned::new(0..0, DeValue::Table(document.root.clone()));
-        let mut top = TopLevelKeys::deserialize(ValueDeserializer::from(node)).map_err(|error| document.worded(&error, None))?;
+        let mut top = TopLevelKeys::deserialize(ValueDeserializer::from(node))
+            .map_err(|error| document.worded(&error, None))?;
         if *top.schema.get_ref() != SCHEMA_VERSION {
-            let message = format!("expected schema {SCHEMA_VERSION}, found {}", top.schema.get_ref());
-            return Err(document.problem(Some(top.schema.span()), message).hint("this version reads only that schema").into());
+            let message =
+                format!("expected schema {SCHEMA_VERSION}, found {}", top.schema.get_ref());
+            return Err(document
+                .problem(Some(top.schema.span()), message)
+                .hint("this version reads only that schema")
+                .into());
         }
         let _ = (&top.scenario, &top.set, &top.baseline, &top.levers, &top.worlds);
         top.seed = instead.seed.map(Seed).or(top.seed);
         top.replicates = instead.replicates.map_or(top.replicates, Replicates::Fixed);
-        let baseline = document.root.get("baseline").map(|node| read_baseline(&document, node)).transpose()?.unwrap_or_default();
+        let baseline = document
+            .root
+            .get("baseline")
+            .map(|node| read_baseline(&document, node))
+            .transpose()?
+            .unwrap_or_default();
         let folder = path.parent().unwrap_or(Path::new(""));
         let mut levers = read_section(&mut document, "levers", folder)?;
         let worlds = read_section(&mut document, "worlds", folder)?;
-        if let Some(axis) = worlds.axes.iter().find(|world| levers.axes.iter().any(|lever| lever.path == world.path)) {
-            let problem =
-                document.problem(Some(axis.span.clone()), format!("the path `{}` is both a lever and a world", axis.path));
+        if let Some(axis) = worlds
+            .axes
+            .iter()
+            .find(|world| levers.axes.iter().any(|lever| lever.path == world.path))
+        {
+            let problem = document.problem(
+                Some(axis.span.clone()),
+                format!("the path `{}` is both a lever and a world", axis.path),
+            );
             return Err(problem.hint("keep it under `[levers]` if you can choose it, and under `[worlds]` if you cannot").into());
         }
         let fixed = fixed_values::read(&document, text)?;
-        let is_varied = |fixed: &&FixedValue| levers.axes.iter().chain(&worlds.axes).any(|axis| axis.path == fixed.path);
+        let is_varied = |fixed: &&FixedValue| {
+            levers.axes.iter().chain(&worlds.axes).any(|axis| axis.path == fixed.path)
+        };
         if let Some(fixed) = fixed.iter().find(is_varied) {
-            let problem = document.problem(Some(fixed.span.clone()), format!("the path `{}` is both set and varied", fixed.path));
+            let problem = document.problem(
+                Some(fixed.span.clone()),
+                format!("the path `{}` is both set and varied", fixed.path),
+            );
             return Err(problem.hint("remove one of the two").into());
         }
         let node = document.root.get(scenario_files::KEY).expect("the key is required");
@@ -169,34 +200,45 @@ impl<'t> Experiment<'t> {
         self.scenarios.iter().position(|file| Some(&file.span) == span).unwrap_or(0)
     }
 
-    /// Returns the edits of the point with these values of the axes, or without values those of every point. A world may have a
-    /// seed of its own.
+    /// Returns the edits of the point with these values of the axes, or without values those of
+    /// every point. A world may have a seed of its own.
     pub fn edits(&self, values: &[&Value], of_world: Option<u64>) -> Vec<(String, String)> {
         let fixed = self.fixed.iter().map(|fixed| (fixed.path.clone(), fixed.text.clone()));
-        let varied = self.axes().zip(values).map(|(axis, value)| (axis.path.clone(), value.text.clone()));
-        let mut edits: Vec<(String, String)> = fixed.chain(varied.skip(usize::from(self.levers.lists_scenarios))).collect();
+        let varied =
+            self.axes().zip(values).map(|(axis, value)| (axis.path.clone(), value.text.clone()));
+        let mut edits: Vec<(String, String)> =
+            fixed.chain(varied.skip(usize::from(self.levers.lists_scenarios))).collect();
         // What is taken out goes last: other axes may speak of its parts.
         edits.sort_by_key(|(_, text)| text.trim_matches('"') == NONE);
-        let seed = of_world.or(self.top.seed.map(|seed| seed.0)).map(|seed| ("seed".to_owned(), seed_as_toml(seed)));
-        let dates = self.top.report_every.as_ref().map(|every| (REPORT_EVERY_KEY.to_owned(), format!("\"{}\"", every.get_ref())));
+        let seed = of_world
+            .or(self.top.seed.map(|seed| seed.0))
+            .map(|seed| ("seed".to_owned(), seed_as_toml(seed)));
+        let dates = self
+            .top
+            .report_every
+            .as_ref()
+            .map(|every| (REPORT_EVERY_KEY.to_owned(), format!("\"{}\"", every.get_ref())));
         edits.into_iter().chain(seed).chain(dates).collect()
     }
 
     /// A problem of a scenario, put where the experiment says what is wrong.
     pub fn relocate_problem(&self, problem: Problem, file: &ScenarioFile) -> Problem {
         let dates = self.top.report_every.iter().map(|every| (REPORT_EVERY_KEY, every.span()));
-        let mut edits = dates.chain(self.fixed.iter().map(|fixed| (fixed.path.as_str(), fixed.span.clone())));
+        let mut edits =
+            dates.chain(self.fixed.iter().map(|fixed| (fixed.path.as_str(), fixed.span.clone())));
         match edits.find(|(path, _)| problem.text.starts_with(&format!("--set {path}="))) {
-            Some((_, span)) => {
-                Problem { hint: problem.hint, ..self.document.problem(Some(span), problem.message + &file.mention()) }
-            }
+            Some((_, span)) => Problem {
+                hint: problem.hint,
+                ..self.document.problem(Some(span), problem.message + &file.mention())
+            },
             None => problem,
         }
     }
 
     /// Returns the warnings and notes on the file and its tables.
     pub fn warnings(&self) -> Vec<Problem> {
-        let mut warnings = [&self.levers, &self.worlds].map(|section| section.warnings.clone()).concat();
+        let mut warnings =
+            [&self.levers, &self.worlds].map(|section| section.warnings.clone()).concat();
         report::extend(&mut warnings, Severity::Warning, ambiguity_warnings(&self.document));
         warnings
     }
@@ -211,9 +253,15 @@ impl<'t> Experiment<'t> {
 const REPORT_EVERY_KEY: &str = "report_every";
 
 /// The problem of a metric that is not there.
-pub fn unknown_metric_problem(document: &Document, id: &str, span: Option<Range<usize>>, known: &[&str]) -> Problems {
+pub fn unknown_metric_problem(
+    document: &Document,
+    id: &str,
+    span: Option<Range<usize>>,
+    known: &[&str],
+) -> Problems {
     let problem = document.problem(span, format!("there is no metric `{id}`"));
-    let suggestion = nearest_or_all(id, known).filter(|hint| known.len() > 1 && hint.starts_with("did"));
+    let suggestion =
+        nearest_or_all(id, known).filter(|hint| known.len() > 1 && hint.starts_with("did"));
     problem.hint(suggestion.as_deref().unwrap_or("`folkmoot metrics SCENARIO` lists them")).into()
 }
 
@@ -226,10 +274,13 @@ pub type BaselineEntries = Vec<(String, Range<usize>, Value)>;
 /// When it is no table.
 fn read_baseline(document: &Document, node: &Node) -> Result<BaselineEntries, Problems> {
     if node.get_ref().as_table().is_none_or(|table| table.is_empty()) {
-        let problem = document.problem(Some(node.span()), "expected a table of levers and their values");
+        let problem =
+            document.problem(Some(node.span()), "expected a table of levers and their values");
         return Err(problem.hint("for example `baseline = { window = \"72 hours\" }`").into());
     }
-    entries(node).map(|(key, node)| Ok((key.get_ref().to_string(), key.span(), value(document, node)?))).collect()
+    entries(node)
+        .map(|(key, node)| Ok((key.get_ref().to_string(), key.span(), value(document, node)?)))
+        .collect()
 }
 
 /// A seed as TOML: text beyond what its integers hold.

@@ -1,4 +1,5 @@
-//! The key `set` of an experiment: values that replace those of the scenario at every design point, as `--set` does.
+//! The key `set` of an experiment: values that replace those of the scenario at every design point,
+//! as `--set` does.
 //!
 //! ```toml
 //! set = { adversary = "none", "people.core.count" = 5 }
@@ -28,23 +29,36 @@ const TOP_LEVEL_KEYS: [&str; 4] = ["schema", "seed", "replicates", "report_every
 pub fn read(document: &Document, text: &str) -> Result<Vec<FixedValue>, Problems> {
     let Some(node) = document.root.get("set") else { return Ok(Vec::new()) };
     if node.get_ref().as_table().is_none() {
-        let problem = document.problem(Some(node.span()), "expected a table of paths and their values");
+        let problem =
+            document.problem(Some(node.span()), "expected a table of paths and their values");
         return Err(problem.hint("for example `set = { adversary = \"none\" }`").into());
     }
     let mut found = Vec::new();
     collect(document, text, "", node, &mut found)?;
     if let Some(fixed) = found.iter().find(|fixed| TOP_LEVEL_KEYS.contains(&fixed.path.as_str())) {
-        let problem = document.problem(Some(fixed.span.clone()), format!("`{}` does not belong in `set`", fixed.path));
+        let problem = document.problem(
+            Some(fixed.span.clone()),
+            format!("`{}` does not belong in `set`", fixed.path),
+        );
         return Err(problem.hint("write it at the top of the experiment").into());
     }
     Ok(found)
 }
 
-/// A table in braces is a value; any other comes from a dotted key or a header, and is part of a path.
-fn collect(document: &Document, text: &str, prefix: &str, table: &Node, found: &mut Vec<FixedValue>) -> Result<(), Problems> {
+/// A table in braces is a value; any other comes from a dotted key or a header, and is part of a
+/// path.
+fn collect(
+    document: &Document,
+    text: &str,
+    prefix: &str,
+    table: &Node,
+    found: &mut Vec<FixedValue>,
+) -> Result<(), Problems> {
     for (key, node) in entries(table) {
         let path = format!("{prefix}{}", key.get_ref());
-        if node.get_ref().as_table().is_some() && !text.get(node.span()).is_some_and(|written| written.starts_with('{')) {
+        if node.get_ref().as_table().is_some()
+            && !text.get(node.span()).is_some_and(|written| written.starts_with('{'))
+        {
             collect(document, text, &format!("{path}."), node, found)?;
         } else {
             found.push(FixedValue { path, text: value(document, node)?.text, span: key.span() });

@@ -14,9 +14,11 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 /// What is reported where the experiment does not say: both errors, delay and power.
-pub const REPORTED: [&str; 4] = ["harm_passed_share", "good_blocked_share", "delay_median_days", "decisive_share_top"];
+pub const REPORTED: [&str; 4] =
+    ["harm_passed_share", "good_blocked_share", "delay_median_days", "decisive_share_top"];
 
-/// Where the points of a sweep get the defaults that follow from a scenario, such as the unit of value.
+/// Where the points of a sweep get the defaults that follow from a scenario, such as the unit of
+/// value.
 #[derive(Clone, Copy, PartialEq)]
 enum Defaults {
     Shared,
@@ -24,8 +26,8 @@ enum Defaults {
 }
 
 impl Plan {
-    /// Reads an experiment and checks every point of it. All points report value in the unit of the first scenario, and have the
-    /// prices of the scenario that they vary.
+    /// Reads an experiment and checks every point of it. All points report value in the unit of the
+    /// first scenario, and have the prices of the scenario that they vary.
     ///
     /// # Errors
     /// Everything that is wrong with the experiment, its scenario or a point.
@@ -33,7 +35,8 @@ impl Plan {
         Plan::load_with(path, instead, Defaults::Shared)
     }
 
-    /// Reads a stored experiment as the releases up to model version 0.3.0 ran it: each point derives its own defaults.
+    /// Reads a stored experiment as the releases up to model version 0.3.0 ran it: each point
+    /// derives its own defaults.
     pub(crate) fn load_with_defaults_per_point(path: &Path) -> Result<Plan, Problems> {
         Plan::load_with(path, Overrides::default(), Defaults::PerPoint)
     }
@@ -82,12 +85,18 @@ impl Plan {
             found.ok_or_else(|| unknown_metric_problem(&experiment.document, id, span, &known))
         };
         if let Replicates::Until(target) = &self.replicates {
-            place(&target.metric, experiment.document.root.get("replicates").map(toml::Spanned::span))?;
+            place(
+                &target.metric,
+                experiment.document.root.get("replicates").map(toml::Spanned::span),
+            )?;
         }
         let metrics = experiment.top.metrics.iter().map(|id| place(id.get_ref(), Some(id.span())));
         let reported: Vec<usize> = metrics.collect::<Result<_, Problems>>()?;
-        self.reported =
-            if reported.is_empty() { REPORTED.iter().filter_map(|id| place(id, None).ok()).collect() } else { reported };
+        self.reported = if reported.is_empty() {
+            REPORTED.iter().filter_map(|id| place(id, None).ok()).collect()
+        } else {
+            reported
+        };
         let Some(every) = &experiment.top.report_every else { return Ok(()) };
         for &column in self.reported.iter().filter(|column| self.columns[**column].has_series()) {
             if !self.dated.contains(&column) {
@@ -96,8 +105,7 @@ impl Plan {
         }
         if self.dated.is_empty() {
             let message = "none of the reported metrics has a time series";
-            let hint =
-                "`folkmoot metrics` marks those that have one (`run and series`): add one to `metrics`, or remove this key";
+            let hint = "`folkmoot metrics` marks those that have one (`run and series`): add one to `metrics`, or remove this key";
             return Err(experiment.document.problem(Some(every.span()), message).hint(hint).into());
         }
         Ok(())
@@ -123,10 +131,13 @@ fn load_scenarios(experiment: &Experiment) -> Result<(Vec<Scenario>, Vec<Problem
         match file.load(&experiment.edits(&[], None)) {
             Ok((scenario, found)) => {
                 scenarios.push(scenario);
-                // A drafting error of the scenario may be one that the axes replace; what concerns reading it holds at every point.
+                // A drafting error of the scenario may be one that the axes replace; what concerns
+                // reading it holds at every point.
                 warnings.extend(found.into_iter().filter(|warning| warning.flaw.is_none()));
             }
-            Err(found) => errors.extend(found.0.into_iter().map(|problem| experiment.relocate_problem(problem, file))),
+            Err(found) => errors.extend(
+                found.0.into_iter().map(|problem| experiment.relocate_problem(problem, file)),
+            ),
         }
         if report::is_full(&errors, Severity::Error) {
             break;
@@ -144,12 +155,24 @@ fn axis_headers(experiment: &Experiment, base: &Scenario) -> Result<Vec<AxisHead
     let mut names = base.names.clone();
     for (end, name) in &experiment.top.names {
         if !matches!(named(end.get_ref(), &paths), Ok(Some(_))) {
-            let problem = experiment.document.problem(Some(end.span()), format!("expected an axis, found `{}`", end.get_ref()));
-            return Err(problem.hint("name an axis by its path, or by a unique end of its path").into());
+            let problem = experiment
+                .document
+                .problem(Some(end.span()), format!("expected an axis, found `{}`", end.get_ref()));
+            return Err(problem
+                .hint("name an axis by its path, or by a unique end of its path")
+                .into());
         }
         names.insert(end.get_ref().clone(), name.clone());
     }
-    let roles = experiment.levers.axes.iter().map(|_| Role::Lever).chain(std::iter::repeat(Role::World));
+    let roles =
+        experiment.levers.axes.iter().map(|_| Role::Lever).chain(std::iter::repeat(Role::World));
     let axes = paths.iter().zip(called(&paths, &names)).zip(roles);
-    Ok(axes.map(|((&path, name), role)| AxisHead { path: path.to_owned(), short: short(path, &paths), name, role }).collect())
+    Ok(axes
+        .map(|((&path, name), role)| AxisHead {
+            path: path.to_owned(),
+            short: short(path, &paths),
+            name,
+            role,
+        })
+        .collect())
 }

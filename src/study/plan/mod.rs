@@ -4,9 +4,9 @@
 //!   file -> axes -> design -> settings of levers x worlds -> points, each a whole scenario -> plan -> schedule
 //! ```
 //!
-//! Within a world, replicate `r` uses the same random numbers at every setting, so only the rules differ; other worlds use
-//! others (`world_seeds`). A point is identified by its scenario's hash, so adding points or replicates changes no existing row.
-//! Nothing here runs or writes anything.
+//! Within a world, replicate `r` uses the same random numbers at every setting, so only the rules
+//! differ; other worlds use others (`world_seeds`). A point is identified by its scenario's hash,
+//! so adding points or replicates changes no existing row. Nothing here runs or writes anything.
 
 mod analysis;
 mod axis;

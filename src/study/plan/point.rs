@@ -29,7 +29,8 @@ pub struct Point {
     pub lever: usize,
     /// Number of its world, from 0.
     pub world: usize,
-    /// Numbers of the plan's columns that its own columns are; beyond the last for one that the plan leaves out.
+    /// Numbers of the plan's columns that its own columns are; beyond the last for one that the
+    /// plan leaves out.
     pub places: Vec<usize>,
     /// What runs.
     pub scenario: Scenario,

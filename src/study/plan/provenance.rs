@@ -22,7 +22,8 @@ pub enum DesignKind {
 /// Rows that belong together.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Group {
-    /// Values of the axes that stay: `window = 24 hours, seats = 2`; empty where none varies besides.
+    /// Values of the axes that stay: `window = 24 hours, seats = 2`; empty where none varies
+    /// besides.
     pub at: String,
     /// Numbers of its rows, in the order of the design.
     pub rows: Vec<usize>,
@@ -40,36 +41,61 @@ pub struct Provenance {
 }
 
 impl Provenance {
-    /// Reads it of the experiment at a path; `seed` is the root of its random numbers, whatever it says, and `rows` are the values of its rows.
+    /// Reads it of the experiment at a path; `seed` is the root of its random numbers, whatever it
+    /// says, and `rows` are the values of its rows.
     ///
     /// # Errors
-    /// When the experiment cannot be read, its tables both have a design of their own, or the rows are not those of the design.
+    /// When the experiment cannot be read, its tables both have a design of their own, or the rows
+    /// are not those of the design.
     pub fn of(path: &Path, seed: u64, rows: &[&[String]]) -> Result<Provenance, Error> {
         let unread = |problems: folkmoot_model::scenario::Problems| {
-            let found = problems.0.first().map_or_else(String::new, |problem| problem.message.clone());
-            refusal(path, format!("one with an error: {found}"), "the experiment of the sweep", RERUN_HINT)
+            let found =
+                problems.0.first().map_or_else(String::new, |problem| problem.message.clone());
+            refusal(
+                path,
+                format!("one with an error: {found}"),
+                "the experiment of the sweep",
+                RERUN_HINT,
+            )
         };
         let source = text(path).map_err(unread)?;
         let shown = path.display().to_string();
-        let experiment =
-            Experiment::read(path, &shown, &source, Overrides { seed: Some(seed), replicates: None }).map_err(unread)?;
+        let experiment = Experiment::read(
+            path,
+            &shown,
+            &source,
+            Overrides { seed: Some(seed), replicates: None },
+        )
+        .map_err(unread)?;
         let (levers, worlds) = (&experiment.levers, &experiment.worlds);
         let (n_levers, n_axes) = (levers.axes.len(), experiment.axes().count());
-        let (way, inputs, groups) = match (levers.is_for_sensitivity(), worlds.is_for_sensitivity()) {
+        let (way, inputs, groups) = match (levers.is_for_sensitivity(), worlds.is_for_sensitivity())
+        {
             (true, true) => {
                 let hint = "put all axes into one of the two tables, and sweep again";
                 let found = "a design for levers and another for worlds";
                 return Err(refusal(path, found, "a single Morris or Saltelli design", hint));
             }
-            (false, false) => (DesignKind::Given, 0..n_axes, vec![Group { at: String::new(), rows: (0..rows.len()).collect() }]),
+            (false, false) => (
+                DesignKind::Given,
+                0..n_axes,
+                vec![Group { at: String::new(), rows: (0..rows.len()).collect() }],
+            ),
             (is_levers, _) => {
-                let settings = [section_design_rows(levers, seed, path)?, section_design_rows(worlds, seed, path)?];
+                let settings = [
+                    section_design_rows(levers, seed, path)?,
+                    section_design_rows(worlds, seed, path)?,
+                ];
                 let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
                 check_design_rows(rows, &settings, &paths, path)?;
-                let (section, inputs) = if is_levers { (levers, 0..n_levers) } else { (worlds, n_levers..n_axes) };
+                let (section, inputs) =
+                    if is_levers { (levers, 0..n_levers) } else { (worlds, n_levers..n_axes) };
                 let samples = section.design.samples_of(&section.axes, seed).unwrap_or_default();
-                let way =
-                    if matches!(section.design, Design::Morris(_)) { DesignKind::Walks(samples) } else { DesignKind::Blocks };
+                let way = if matches!(section.design, Design::Morris(_)) {
+                    DesignKind::Walks(samples)
+                } else {
+                    DesignKind::Blocks
+                };
                 (way, inputs, group_rows(&experiment, &settings, is_levers))
             }
         };
@@ -82,21 +108,30 @@ const RERUN_HINT: &str = "`folkmoot sweep EXPERIMENT --force` recreates the tabl
 type DesignRows = Vec<Vec<Value>>;
 
 fn section_design_rows(section: &Section, seed: u64, path: &Path) -> Result<DesignRows, Error> {
-    section.settings(seed).map_err(|(found, _)| refusal(path, found, "the design of the sweep", RERUN_HINT))
+    section
+        .settings(seed)
+        .map_err(|(found, _)| refusal(path, found, "the design of the sweep", RERUN_HINT))
 }
 
 /// Each setting of the levers meets each world; refuses rows that say otherwise.
-fn check_design_rows(rows: &[&[String]], [levers, worlds]: &[DesignRows; 2], paths: &[&str], path: &Path) -> Result<(), Error> {
+fn check_design_rows(
+    rows: &[&[String]],
+    [levers, worlds]: &[DesignRows; 2],
+    paths: &[&str],
+    path: &Path,
+) -> Result<(), Error> {
     let all = levers.len() * worlds.len();
     if rows.len() != all {
         let found = format!("{} of its {all} rows", rows.len());
         let hint = "constraints remove rows from a design; let a bound refer to another axis instead: `folkmoot sweep --help`";
         return Err(refusal(path, found, "every row of the design", hint));
     }
-    let planned = levers.iter().flat_map(|lever| worlds.iter().map(move |world| lever.iter().chain(world)));
+    let planned =
+        levers.iter().flat_map(|lever| worlds.iter().map(move |world| lever.iter().chain(world)));
     for (values, row) in planned.zip(rows) {
         if all_shown(paths, values) != **row {
-            let found = "rows that the design does not produce; another version may have written them";
+            let found =
+                "rows that the design does not produce; another version may have written them";
             return Err(refusal(path, found, "the rows of the design", RERUN_HINT));
         }
     }
@@ -104,15 +139,27 @@ fn check_design_rows(rows: &[&[String]], [levers, worlds]: &[DesignRows; 2], pat
 }
 
 /// The rows of the designed table, for each setting of the other.
-fn group_rows(experiment: &Experiment, [levers, worlds]: &[DesignRows; 2], is_levers: bool) -> Vec<Group> {
-    let (others, section) = if is_levers { (worlds, &experiment.worlds) } else { (levers, &experiment.levers) };
+fn group_rows(
+    experiment: &Experiment,
+    [levers, worlds]: &[DesignRows; 2],
+    is_levers: bool,
+) -> Vec<Group> {
+    let (others, section) =
+        if is_levers { (worlds, &experiment.worlds) } else { (levers, &experiment.levers) };
     let n = worlds.len();
     let group = |(place, values): (usize, &Vec<Value>)| {
-        let at: Vec<String> =
-            section.axes.iter().zip(values).map(|(axis, value)| format!("{} = {}", axis.path, value.shown())).collect();
+        let at: Vec<String> = section
+            .axes
+            .iter()
+            .zip(values)
+            .map(|(axis, value)| format!("{} = {}", axis.path, value.shown()))
+            .collect();
         // Each setting of the levers has a row in every world.
-        let rows =
-            if is_levers { (place..levers.len() * n).step_by(n).collect() } else { (place * n..(place + 1) * n).collect() };
+        let rows = if is_levers {
+            (place..levers.len() * n).step_by(n).collect()
+        } else {
+            (place * n..(place + 1) * n).collect()
+        };
         Group { at: if others.len() > 1 { at.join(", ") } else { String::new() }, rows }
     };
     others.iter().enumerate().map(group).collect()

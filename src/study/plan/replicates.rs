@@ -5,8 +5,8 @@
 //! ```
 //!
 //! # Why
-//! Batches are counted in replicates, not in time, so that threads and machines change nothing; and an interval that happens to
-//! be short once is not believed.
+//! Batches are counted in replicates, not in time, so that threads and machines change nothing; and
+//! an interval that happens to be short once is not believed.
 
 use folkmoot_base::stats::{Kind, interval};
 use folkmoot_model::scenario::Positive;
@@ -77,8 +77,12 @@ impl Replicates {
     pub fn keeps(&self, before: &Replicates) -> bool {
         match (self, before) {
             (Replicates::Fixed(n), before) => *n >= before.most(),
-            (Replicates::Until(now), Replicates::Until(before)) if now.has_same_checkpoints(before) => {
-                now.half_width <= before.half_width && now.level >= before.level && now.max >= before.max
+            (Replicates::Until(now), Replicates::Until(before))
+                if now.has_same_checkpoints(before) =>
+            {
+                now.half_width <= before.half_width
+                    && now.level >= before.level
+                    && now.max >= before.max
             }
             (Replicates::Until(now), before) => now.min >= before.most(),
         }
@@ -93,10 +97,14 @@ impl Target {
 
     /// What a look at a point after `so_far` replicates says.
     ///
-    /// `values` are the metric's, in order of replicates; `short` says whether the look before found the interval short.
+    /// `values` are the metric's, in order of replicates; `short` says whether the look before
+    /// found the interval short.
     pub fn look(&self, so_far: u64, values: &[f64], kind: Kind, short: &mut bool) -> Look {
-        let agree = values.len() >= MIN_IDENTICAL_RUNS && values.iter().all(|value| (value - values[0]).abs() <= 0.0);
-        let now = agree || interval(values, kind, self.level).is_some_and(|interval| interval.half_width() <= self.half_width);
+        let agree = values.len() >= MIN_IDENTICAL_RUNS
+            && values.iter().all(|value| (value - values[0]).abs() <= 0.0);
+        let now = agree
+            || interval(values, kind, self.level)
+                .is_some_and(|interval| interval.half_width() <= self.half_width);
         let before = std::mem::replace(short, now);
         match (now && before, so_far < self.max) {
             (true, _) => Look::Enough,
@@ -135,10 +143,19 @@ impl TargetTable {
             ));
         }
         if level >= 1.0 {
-            return Err(E::custom(format!("expected a level below 1, found {level}\n95 percent is `0.95`")));
+            return Err(E::custom(format!(
+                "expected a level below 1, found {level}\n95 percent is `0.95`"
+            )));
         }
         let Until { metric, half_width, .. } = self.until;
-        Ok(Replicates::Until(Target { min: self.min, max: self.max, batch, metric, half_width: half_width.0, level }))
+        Ok(Replicates::Until(Target {
+            min: self.min,
+            max: self.max,
+            batch,
+            metric,
+            half_width: half_width.0,
+            level,
+        }))
     }
 }
 
@@ -152,7 +169,8 @@ impl<'de> Deserialize<'de> for Replicates {
             }
             fn visit_i64<E: Error>(self, n: i64) -> Result<Replicates, E> {
                 let n = u64::try_from(n).ok().filter(|n| *n > 0);
-                n.map(Replicates::Fixed).ok_or_else(|| E::custom("expected a whole number of replicates from 1"))
+                n.map(Replicates::Fixed)
+                    .ok_or_else(|| E::custom("expected a whole number of replicates from 1"))
             }
             fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Replicates, A::Error> {
                 TargetTable::deserialize(MapAccessDeserializer::new(map))?.validate()
@@ -190,14 +208,33 @@ mod tests {
 
     #[test]
     fn a_point_is_done_when_its_interval_was_short_twice() {
-        let target = Target { min: 4, max: 11, batch: 3, metric: String::new(), half_width: 0.5, level: 0.95 };
+        let target = Target {
+            min: 4,
+            max: 11,
+            batch: 3,
+            metric: String::new(),
+            half_width: 0.5,
+            level: 0.95,
+        };
         let (apart, near) = ([0.0, 9.0, 0.0, 9.0], [1.0, 1.1, 1.0, 1.1]);
         let mut short = false;
         assert_eq!(target.look(4, &apart, Kind::Mean, &mut short), Look::More(7));
         assert_eq!(target.look(7, &near, Kind::Mean, &mut short), Look::More(10));
         assert_eq!(target.look(10, &near, Kind::Mean, &mut short), Look::Enough);
-        assert_eq!(target.look(10, &apart, Kind::Mean, &mut short), Look::More(11), "never beyond the most");
-        assert_eq!(target.look(11, &near, Kind::Mean, &mut short), Look::NotReached, "short once is not enough");
-        assert_eq!(target.look(4, &[], Kind::Mean, &mut short), Look::More(7), "no value is no short interval");
+        assert_eq!(
+            target.look(10, &apart, Kind::Mean, &mut short),
+            Look::More(11),
+            "never beyond the most"
+        );
+        assert_eq!(
+            target.look(11, &near, Kind::Mean, &mut short),
+            Look::NotReached,
+            "short once is not enough"
+        );
+        assert_eq!(
+            target.look(4, &[], Kind::Mean, &mut short),
+            Look::More(7),
+            "no value is no short interval"
+        );
     }
 }

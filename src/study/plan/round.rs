@@ -1,4 +1,5 @@
-//! Enumerates the runs of one round in order, without storing them: millions would not fit in memory.
+//! Enumerates the runs of one round in order, without storing them: millions would not fit in
+//! memory.
 
 use super::Shard;
 
@@ -16,7 +17,8 @@ pub struct Job {
 pub struct Round {
     first_replicate: u64,
     end_replicate: u64,
-    /// The first runs, counted from replicate 0. The others are the same again, so many replicates later.
+    /// The first runs, counted from replicate 0. The others are the same again, so many replicates
+    /// later.
     cycle_jobs: Vec<Job>,
     replicates_per_cycle: u64,
 }
@@ -28,8 +30,9 @@ impl Round {
         Round { first_replicate: from, end_replicate: to, cycle_jobs, replicates_per_cycle: 1 }
     }
 
-    /// The part of `to` replicates of `points` points that is this one's: they are dealt to the parts one after the other, moved on by
-    /// one with each replicate so that a dear point goes to everybody. In a turn through all parts each point comes once.
+    /// The part of `to` replicates of `points` points that is this one's: they are dealt to the
+    /// parts one after the other, moved on by one with each replicate so that a dear point goes to
+    /// everybody. In a turn through all parts each point comes once.
     pub fn for_shard(points: u64, shard: Shard, to: u64) -> Round {
         let of_replicate = |replicate: u64| {
             let first = (shard.number + shard.of - replicate) % shard.of;
@@ -50,23 +53,29 @@ impl Round {
             (self.end_replicate - self.first_replicate) / self.replicates_per_cycle,
             (self.end_replicate - self.first_replicate) % self.replicates_per_cycle,
         );
-        turns * self.cycle_jobs.len() as u64 + self.cycle_jobs.partition_point(|job| u64::from(job.replicate) < rest) as u64
+        turns * self.cycle_jobs.len() as u64
+            + self.cycle_jobs.partition_point(|job| u64::from(job.replicate) < rest) as u64
     }
 
     /// The `idx`-th run, from 0.
     pub fn job(&self, idx: u64) -> Job {
         let n = self.cycle_jobs.len() as u64;
         let Job { point, replicate } = self.cycle_jobs[(idx % n) as usize];
-        let replicate = self.first_replicate + idx / n * self.replicates_per_cycle + u64::from(replicate);
+        let replicate =
+            self.first_replicate + idx / n * self.replicates_per_cycle + u64::from(replicate);
         Job { point, replicate: u32::try_from(replicate).expect("replicates are counted in u32") }
     }
 }
 
 impl Job {
-    /// The part of a plan that this run is dealt to: with a target whole points are, because their rounds depend on their own
-    /// rows.
+    /// The part of a plan that this run is dealt to: with a target whole points are, because their
+    /// rounds depend on their own rows.
     pub fn part(self, of: u64, is_adaptive: bool) -> u64 {
-        let turn = if is_adaptive { u64::from(self.point) } else { u64::from(self.point) + u64::from(self.replicate) };
+        let turn = if is_adaptive {
+            u64::from(self.point)
+        } else {
+            u64::from(self.point) + u64::from(self.replicate)
+        };
         turn % of
     }
 }
@@ -87,14 +96,18 @@ mod tests {
 
     #[test]
     fn the_parts_of_a_round_are_the_whole_each_run_once() {
-        for (points, of, replicates) in [(5, 3, 7), (2, 5, 4), (7, 7, 3), (1, 1, 2), (3, 1000, 2), (64, 4, 9)] {
+        for (points, of, replicates) in
+            [(5, 3, 7), (2, 5, 4), (7, 7, 3), (1, 1, 2), (3, 1000, 2), (64, 4, 9)]
+        {
             let whole = all(&Round::of((0..points).collect(), 0, replicates));
             let mut found = Vec::new();
             for number in 0..of {
-                let part = all(&Round::for_shard(u64::from(points), Shard { number, of }, replicates));
+                let part =
+                    all(&Round::for_shard(u64::from(points), Shard { number, of }, replicates));
                 assert!(part.is_sorted(), "plan order");
-                let own =
-                    |(replicate, point): &(u32, u32)| Job { point: *point, replicate: *replicate }.part(of, false) == number;
+                let own = |(replicate, point): &(u32, u32)| {
+                    Job { point: *point, replicate: *replicate }.part(of, false) == number
+                };
                 assert!(part.iter().all(own));
                 found.extend(part);
             }

@@ -1,15 +1,19 @@
-//! The key `scenario` of an experiment: one file, or a list of files that become the values of the lever `scenario`.
+//! The key `scenario` of an experiment: one file, or a list of files that become the values of the
+//! lever `scenario`.
 //!
 //! ```toml
 //! scenario = ["partnership.toml", "hierarchy.toml"]
 //! ```
 //!
-//! The experiment in a result folder has each file of a list written out, as `{ name = "hierarchy", text = "..." }`.
+//! The experiment in a result folder has each file of a list written out, as
+//! `{ name = "hierarchy", text = "..." }`.
 
 use super::axis::{Axis, Domain};
 use super::value::Value;
 use folkmoot_model::input::read_toml;
-use folkmoot_model::scenario::{Document, Node, Problem, Problems, Scenario, Severity, report, unreadable};
+use folkmoot_model::scenario::{
+    Document, Node, Problem, Problems, Scenario, Severity, report, unreadable,
+};
 use std::io::ErrorKind;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -36,7 +40,9 @@ impl ScenarioFile {
     /// Returns its name: that of its file, without the extension.
     pub fn name(&self) -> String {
         match &self.source {
-            Source::File(path) => path.file_stem().unwrap_or_default().to_string_lossy().into_owned(),
+            Source::File(path) => {
+                path.file_stem().unwrap_or_default().to_string_lossy().into_owned()
+            }
             Source::WrittenOut { name, .. } => name.clone(),
         }
     }
@@ -68,33 +74,50 @@ impl ScenarioFile {
     pub fn load(&self, edits: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
         match &self.source {
             Source::File(path) => Scenario::load_of_any_size_with_warnings(path, edits),
-            Source::WrittenOut { name, text } => Scenario::parse_of_any_size(&format!("{name}.toml"), text, edits),
+            Source::WrittenOut { name, text } => {
+                Scenario::parse_of_any_size(&format!("{name}.toml"), text, edits)
+            }
         }
     }
 
-    /// Returns the words that tell in a message which scenario of a list is meant; none for a single scenario.
+    /// Returns the words that tell in a message which scenario of a list is meant; none for a
+    /// single scenario.
     pub fn mention(&self) -> String {
         self.label.as_ref().map_or_else(String::new, |_| format!(" (in `{}`)", self.name()))
     }
 
     fn is_same_file(&self, other: &ScenarioFile) -> bool {
-        let (Source::File(one), Source::File(other)) = (&self.source, &other.source) else { return false };
+        let (Source::File(one), Source::File(other)) = (&self.source, &other.source) else {
+            return false;
+        };
         one.canonicalize().ok() == other.canonicalize().ok()
     }
 }
 
-/// Reads the value of `scenario`; paths are relative to `folder`. The files of a list are opened for their titles.
+/// Reads the value of `scenario`; paths are relative to `folder`. The files of a list are opened
+/// for their titles.
 ///
 /// # Errors
-/// When it is no path or list of paths, the list is empty, or a file in it cannot be read or has the label of another.
-pub fn read(document: &Document, node: &Node, folder: &Path) -> Result<Vec<ScenarioFile>, Problems> {
-    let Some(nodes) = node.get_ref().as_array() else { return Ok(vec![read_entry(document, node, folder)?]) };
+/// When it is no path or list of paths, the list is empty, or a file in it cannot be read or has
+/// the label of another.
+pub fn read(
+    document: &Document,
+    node: &Node,
+    folder: &Path,
+) -> Result<Vec<ScenarioFile>, Problems> {
+    let Some(nodes) = node.get_ref().as_array() else {
+        return Ok(vec![read_entry(document, node, folder)?]);
+    };
     if nodes.is_empty() {
-        return Err(document.problem(Some(node.span()), "expected at least one scenario, found none").hint(EXAMPLE).into());
+        return Err(document
+            .problem(Some(node.span()), "expected at least one scenario, found none")
+            .hint(EXAMPLE)
+            .into());
     }
     let (mut files, mut problems) = (Vec::new(), Vec::new());
     for node in nodes.iter() {
-        match read_entry(document, node, folder).and_then(|file| with_label(document, file, &files)) {
+        match read_entry(document, node, folder).and_then(|file| with_label(document, file, &files))
+        {
             Ok(file) => files.push(file),
             Err(found) => report::extend(&mut problems, Severity::Error, found.0),
         }
@@ -105,7 +128,8 @@ pub fn read(document: &Document, node: &Node, folder: &Path) -> Result<Vec<Scena
     if problems.is_empty() { Ok(files) } else { Err(Problems(problems)) }
 }
 
-const EXAMPLE: &str = "write `scenario = \"a.toml\"`, or `scenario = [\"a.toml\", \"b.toml\"]` to compare rule sets";
+const EXAMPLE: &str =
+    "write `scenario = \"a.toml\"`, or `scenario = [\"a.toml\", \"b.toml\"]` to compare rule sets";
 
 fn read_entry(document: &Document, node: &Node, folder: &Path) -> Result<ScenarioFile, Problems> {
     let word = |key: &str| Some(node.get_ref().get(key)?.get_ref().as_str()?.to_owned());
@@ -113,7 +137,10 @@ fn read_entry(document: &Document, node: &Node, folder: &Path) -> Result<Scenari
         (DeValue::String(path), _) => Source::File(folder.join(path.as_ref())),
         (_, Some((name, text))) => Source::WrittenOut { name, text },
         (other, None) => {
-            let message = format!("expected the path of a scenario, found a value of type {}", other.type_str());
+            let message = format!(
+                "expected the path of a scenario, found a value of type {}",
+                other.type_str()
+            );
             return Err(document.problem(Some(node.span()), message).hint(EXAMPLE).into());
         }
     };
@@ -121,15 +148,22 @@ fn read_entry(document: &Document, node: &Node, folder: &Path) -> Result<Scenari
 }
 
 /// Labels a file of a list, unless one of the `earlier` files has that label.
-fn with_label(document: &Document, file: ScenarioFile, earlier: &[ScenarioFile]) -> Result<ScenarioFile, Problems> {
+fn with_label(
+    document: &Document,
+    file: ScenarioFile,
+    earlier: &[ScenarioFile],
+) -> Result<ScenarioFile, Problems> {
     let text = file.text(document)?;
     // Errors in the text are reported when it is loaded.
     let (table, _) = DeTable::parse_recoverable(&text);
-    let title = table.get_ref().get("title").and_then(|title| title.get_ref().as_str()).map(str::trim);
+    let title =
+        table.get_ref().get("title").and_then(|title| title.get_ref().as_str()).map(str::trim);
     let label = title.filter(|title| !title.is_empty()).map_or_else(|| file.name(), str::to_owned);
     let (message, hint) = match earlier.iter().find(|other| other.label.as_ref() == Some(&label)) {
         None => return Ok(ScenarioFile { label: Some(label), ..file }),
-        Some(other) if other.is_same_file(&file) => (format!("`{}` is listed twice", file.name()), "remove one of the two"),
+        Some(other) if other.is_same_file(&file) => {
+            (format!("`{}` is listed twice", file.name()), "remove one of the two")
+        }
         Some(other) => (
             format!("expected a title of its own, found `{label}`, as in `{}`", other.name()),
             "results are labelled by title: give one of the two files another `title`",
@@ -141,7 +175,14 @@ fn with_label(document: &Document, file: ScenarioFile, earlier: &[ScenarioFile])
 /// Returns the lever whose values are the labels of a list; `None` for a single scenario.
 pub fn lever(files: &[ScenarioFile], span: Range<usize>) -> Option<Axis> {
     let value = |file: &ScenarioFile| {
-        Some(Value { text: toml::Value::from(file.label.clone()?).to_string(), span: Some(file.span.clone()) })
+        Some(Value {
+            text: toml::Value::from(file.label.clone()?).to_string(),
+            span: Some(file.span.clone()),
+        })
     };
-    Some(Axis { path: KEY.to_owned(), span, levels: Domain::Listed(files.iter().map(value).collect::<Option<_>>()?) })
+    Some(Axis {
+        path: KEY.to_owned(),
+        span,
+        levels: Domain::Listed(files.iter().map(value).collect::<Option<_>>()?),
+    })
 }

@@ -1,7 +1,8 @@
-//! Orders a sweep's runs: replicate by replicate, each at every point, so that a sweep stopped early covers all points equally.
+//! Orders a sweep's runs: replicate by replicate, each at every point, so that a sweep stopped
+//! early covers all points equally.
 //!
-//! With a precision target, runs go in rounds: the minimum at all points, then batches where more are needed. The rows so far
-//! determine which, so a resumed sweep makes the same choices.
+//! With a precision target, runs go in rounds: the minimum at all points, then batches where more
+//! are needed. The rows so far determine which, so a resumed sweep makes the same choices.
 
 use super::replicates::{Look, Replicates};
 use super::round::{Job, Round};
@@ -15,7 +16,9 @@ impl Plan {
         let (n, replicates) = (self.points.len() as u64, self.replicates.most());
         match shard {
             None => n * replicates,
-            Some(shard) if self.is_adaptive() => n.saturating_sub(shard.number).div_ceil(shard.of) * replicates,
+            Some(shard) if self.is_adaptive() => {
+                n.saturating_sub(shard.number).div_ceil(shard.of) * replicates
+            }
             Some(shard) => Round::for_shard(n, shard, replicates).len(),
         }
     }
@@ -29,7 +32,8 @@ pub struct Schedule<'p> {
     current_round: Round,
     /// Runs of it that are done.
     n_done_in_round: u64,
-    /// Replicates that each point is run so far, or in this round; `None` for one that needs no more, or is another part's.
+    /// Replicates that each point is run so far, or in this round; `None` for one that needs no
+    /// more, or is another part's.
     replicate_goals: Vec<Option<u64>>,
     /// Values of the target, point by point.
     target_values: Vec<Vec<f64>>,
@@ -48,12 +52,15 @@ impl<'p> Schedule<'p> {
         let (first, target_column) = match &plan.replicates {
             Replicates::Fixed(n) => (*n, None),
             Replicates::Until(target_column) => {
-                let column = plan.column(&target_column.metric).expect("the metric was looked up when the plan was made");
+                let column = plan
+                    .column(&target_column.metric)
+                    .expect("the metric was looked up when the plan was made");
                 (target_column.min, Some((column, plan.columns[column].unit.kind())))
             }
         };
         // With a target, whole points are dealt out.
-        let is_ours = |point: &u32| shard.is_none_or(|shard| u64::from(*point) % shard.of == shard.number);
+        let is_ours =
+            |point: &u32| shard.is_none_or(|shard| u64::from(*point) % shard.of == shard.number);
         let current_round = match shard {
             Some(shard) if target_column.is_none() => Round::for_shard(n as u64, shard, first),
             _ => Round::of((0..n as u32).filter(is_ours).collect(), 0, first),
@@ -121,7 +128,8 @@ impl<'p> Schedule<'p> {
     /// Whether this row is the one that has its turn; if so it is taken note of.
     pub fn accept(&mut self, run: &Run) -> bool {
         let has_more = !self.is_round_done() || self.next_round();
-        let is_due = |job: Job| job.point as usize == run.point && u64::from(job.replicate) == run.replicate;
+        let is_due =
+            |job: Job| job.point as usize == run.point && u64::from(job.replicate) == run.replicate;
         let accepted = has_more && is_due(self.current_round.job(self.n_done_in_round));
         if accepted {
             self.see_run(run);
@@ -132,11 +140,20 @@ impl<'p> Schedule<'p> {
     /// Lays out the next round once this one is done; `false` if there is none.
     pub fn next_round(&mut self) -> bool {
         assert!(self.is_round_done(), "a round is looked at when it is done");
-        let (Replicates::Until(target), Some((_, kind))) = (&self.plan.replicates, self.target_column) else { return false };
+        let (Replicates::Until(target), Some((_, kind))) =
+            (&self.plan.replicates, self.target_column)
+        else {
+            return false;
+        };
         let (mut points, mut stretch) = (Vec::new(), None);
         for point in 0..self.replicate_goals.len() {
             let Some(so_far) = self.replicate_goals[point] else { continue };
-            self.replicate_goals[point] = match target.look(so_far, &self.target_values[point], kind, &mut self.precise[point]) {
+            self.replicate_goals[point] = match target.look(
+                so_far,
+                &self.target_values[point],
+                kind,
+                &mut self.precise[point],
+            ) {
                 Look::More(goal) => {
                     stretch = Some((so_far, goal));
                     points.push(point as u32);

@@ -1,9 +1,12 @@
-//! The `[levers]` or `[worlds]` table of an experiment file: its design and its axes, which a CSV table may list.
+//! The `[levers]` or `[worlds]` table of an experiment file: its design and its axes, which a CSV
+//! table may list.
 
 use super::axis::{Axis, Domain};
 use super::design::{self, Design, MAX_AXES};
 use super::value::Value;
-use folkmoot_model::scenario::{Document, Node, PointTable, Problem, Problems, Severity, entries, report};
+use folkmoot_model::scenario::{
+    Document, Node, PointTable, Problem, Problems, Severity, entries, report,
+};
 use serde::Deserialize;
 use std::ops::Range;
 use std::path::Path;
@@ -22,7 +25,8 @@ pub struct Section {
     pub rows: Option<Vec<Vec<Value>>>,
     /// Warnings and notes on that table.
     pub warnings: Vec<Problem>,
-    /// Whether the first axis is a list of scenarios, each of which meets every setting that the design gives the other axes.
+    /// Whether the first axis is a list of scenarios, each of which meets every setting that the
+    /// design gives the other axes.
     pub lists_scenarios: bool,
 }
 
@@ -40,11 +44,18 @@ impl Section {
     /// Makes a list of scenarios the first axis.
     ///
     /// # Errors
-    /// When the design samples: its points have seeds of their own, which the scenarios would not share.
-    pub fn cross_with_scenarios(&mut self, document: &Document, scenarios: Axis) -> Result<(), Problems> {
+    /// When the design samples: its points have seeds of their own, which the scenarios would not
+    /// share.
+    pub fn cross_with_scenarios(
+        &mut self,
+        document: &Document,
+        scenarios: Axis,
+    ) -> Result<(), Problems> {
         if self.design.samples() {
-            let problem =
-                document.problem(self.span.clone(), "expected listed levers beside a list of scenarios, found a sample");
+            let problem = document.problem(
+                self.span.clone(),
+                "expected listed levers beside a list of scenarios, found a sample",
+            );
             return Err(problem.hint("move the sampled axes to `[worlds]`, where every scenario meets the same samples").into());
         }
         self.axes.insert(0, scenarios);
@@ -57,16 +68,28 @@ impl Section {
     /// # Errors
     /// A message and a hint, when the design does not suit the axes or gives too many settings.
     pub fn settings(&self, seed: u64) -> Result<Vec<Vec<Value>>, (String, &'static str)> {
-        let rows = self.rows.clone().map_or_else(|| self.design.settings(self.designed_axes(), seed), Ok)?;
-        let Some(Domain::Listed(scenarios)) = self.axes.first().filter(|_| self.lists_scenarios).map(|axis| &axis.levels) else {
+        let rows = self
+            .rows
+            .clone()
+            .map_or_else(|| self.design.settings(self.designed_axes(), seed), Ok)?;
+        let Some(Domain::Listed(scenarios)) =
+            self.axes.first().filter(|_| self.lists_scenarios).map(|axis| &axis.levels)
+        else {
             return Ok(rows);
         };
         if scenarios.len().saturating_mul(rows.len()) > design::MAX_SETTINGS {
-            let found =
-                format!("{} scenarios with {} settings are more than {}", scenarios.len(), rows.len(), design::MAX_SETTINGS);
+            let found = format!(
+                "{} scenarios with {} settings are more than {}",
+                scenarios.len(),
+                rows.len(),
+                design::MAX_SETTINGS
+            );
             return Err((found, "use fewer values, or split the experiment"));
         }
-        Ok(scenarios.iter().flat_map(|file| rows.iter().map(move |row| [std::slice::from_ref(file), row].concat())).collect())
+        Ok(scenarios
+            .iter()
+            .flat_map(|file| rows.iter().map(move |row| [std::slice::from_ref(file), row].concat()))
+            .collect())
     }
 }
 
@@ -74,14 +97,23 @@ impl Section {
 const RESERVED_KEYS: [(&str, &str); 3] = [
     ("schema", "it identifies the file format"),
     ("replicates", "set `replicates` at the top of the experiment"),
-    ("scenario", "list the files at the top of the experiment, as in `scenario = [\"a.toml\", \"b.toml\"]`"),
+    (
+        "scenario",
+        "list the files at the top of the experiment, as in `scenario = [\"a.toml\", \"b.toml\"]`",
+    ),
 ];
 
 /// Reads the table `name`; a design table is looked for in `folder`.
-pub fn read_section(document: &mut Document, name: &str, folder: &Path) -> Result<Section, Problems> {
+pub fn read_section(
+    document: &mut Document,
+    name: &str,
+    folder: &Path,
+) -> Result<Section, Problems> {
     let Some(node) = document.root.get(name) else { return Ok(Section::default()) };
     if node.get_ref().as_table().is_none() {
-        return Err(document.problem(Some(node.span()), format!("expected a table `[{name}]` of axes")).into());
+        return Err(document
+            .problem(Some(node.span()), format!("expected a table `[{name}]` of axes"))
+            .into());
     }
     let mut section = Section::default();
     let mut problems = Vec::new();
@@ -94,59 +126,101 @@ pub fn read_section(document: &mut Document, name: &str, folder: &Path) -> Resul
             }
             continue;
         }
-        collect_axes(document, (key.get_ref(), key.span()), value, &mut section.axes, &mut problems);
+        collect_axes(
+            document,
+            (key.get_ref(), key.span()),
+            value,
+            &mut section.axes,
+            &mut problems,
+        );
     }
     if let (Design::Table(file), true) = (&section.design, problems.is_empty()) {
         if let Some(axis) = section.axes.first() {
-            let problem = document.problem(Some(axis.span.clone()), "a `table` design cannot be combined with other axes");
+            let problem = document.problem(
+                Some(axis.span.clone()),
+                "a `table` design cannot be combined with other axes",
+            );
             return Err(problem.hint("name the path in the table's header").into());
         }
         read_csv_design(&folder.join(file), document, &mut section)?;
     }
     for axis in &section.axes {
         if let Some((key, why)) = RESERVED_KEYS.iter().find(|(key, _)| *key == axis.path) {
-            report::add(&mut problems, document.problem(Some(axis.span.clone()), format!("`{key}` cannot be varied")).hint(*why));
+            report::add(
+                &mut problems,
+                document
+                    .problem(Some(axis.span.clone()), format!("`{key}` cannot be varied"))
+                    .hint(*why),
+            );
         }
     }
     // In a grid, a value that is there twice would make every point with it twice.
-    let repeated = section.axes.iter().filter(|_| section.design == Design::Grid).filter_map(|axis| {
-        let value = axis.repeated()?;
-        let span = value.span.clone().unwrap_or(axis.span.clone());
-        Some(document.problem(Some(span), format!("the value `{}` appears twice", value.text)).hint("remove one of the two"))
-    });
+    let repeated =
+        section.axes.iter().filter(|_| section.design == Design::Grid).filter_map(|axis| {
+            let value = axis.repeated()?;
+            let span = value.span.clone().unwrap_or(axis.span.clone());
+            Some(
+                document
+                    .problem(Some(span), format!("the value `{}` appears twice", value.text))
+                    .hint("remove one of the two"),
+            )
+        });
     report::extend(&mut problems, Severity::Error, repeated);
     if problems.is_empty() { Ok(section) } else { Err(Problems(problems)) }
 }
 
-/// Reads the axes and rows of a section from a table. The table becomes part of the document, so that problems point to its cells.
+/// Reads the axes and rows of a section from a table. The table becomes part of the document, so
+/// that problems point to its cells.
 ///
 /// # Errors
 /// As [`PointTable::read`].
-fn read_csv_design(path: &Path, document: &mut Document, section: &mut Section) -> Result<(), Problems> {
+fn read_csv_design(
+    path: &Path,
+    document: &mut Document,
+    section: &mut Section,
+) -> Result<(), Problems> {
     let shown = path.display().to_string();
     if !path.exists() {
-        let problem = document.problem(section.span.clone(), format!("expected a table, found nothing at `{shown}`"));
+        let problem = document
+            .problem(section.span.clone(), format!("expected a table, found nothing at `{shown}`"));
         return Err(problem.hint("the path is relative to the experiment's folder").into());
     }
-    let PointTable { text, paths, rows, warnings } = PointTable::read(path, design::MAX_SETTINGS, MAX_AXES)?;
+    let PointTable { text, paths, rows, warnings } =
+        PointTable::read(path, design::MAX_SETTINGS, MAX_AXES)?;
     let offset = document.add_file(&shown, text);
     let shifted = |span: Range<usize>| offset + span.start..offset + span.end;
-    let values = |row: Vec<_>| row.into_iter().map(|(text, span)| Value { text, span: Some(shifted(span)) }).collect();
-    section.axes =
-        paths.into_iter().map(|(path, span)| Axis { path, span: shifted(span), levels: Domain::Listed(Vec::new()) }).collect();
+    let values = |row: Vec<_>| {
+        row.into_iter().map(|(text, span)| Value { text, span: Some(shifted(span)) }).collect()
+    };
+    section.axes = paths
+        .into_iter()
+        .map(|(path, span)| Axis { path, span: shifted(span), levels: Domain::Listed(Vec::new()) })
+        .collect();
     (section.rows, section.warnings) = (Some(rows.into_iter().map(values).collect()), warnings);
     Ok(())
 }
 
 /// A key holds an axis, or, without quotes around its dots, tables on the way to one.
-fn collect_axes(document: &Document, at: (&str, Range<usize>), node: &Node, found: &mut Vec<Axis>, problems: &mut Vec<Problem>) {
+fn collect_axes(
+    document: &Document,
+    at: (&str, Range<usize>),
+    node: &Node,
+    found: &mut Vec<Axis>,
+    problems: &mut Vec<Problem>,
+) {
     let (path, span) = at;
     if report::is_full(problems, Severity::Error) || found.len() > MAX_AXES {
         return;
     }
     if node.get_ref().as_table().is_some_and(is_path_segment) {
         for (key, node) in entries(node) {
-            collect_axes(document, (&format!("{path}.{}", key.get_ref()), key.span()), node, found, problems);
+            collect_axes(
+                document,
+                (&format!("{path}.{}", key.get_ref()), key.span()),
+                node,
+                found,
+                problems,
+            );
         }
         return;
     }
@@ -155,14 +229,20 @@ fn collect_axes(document: &Document, at: (&str, Range<usize>), node: &Node, foun
         Err(wrong) => report::extend(problems, Severity::Error, wrong.0),
     }
     if let Some(axis) = found.get(MAX_AXES) {
-        let problem = document.problem(Some(axis.span.clone()), format!("expected at most {MAX_AXES} axes, found more"));
+        let problem = document.problem(
+            Some(axis.span.clone()),
+            format!("expected at most {MAX_AXES} axes, found more"),
+        );
         report::add(problems, problem.hint("split the experiment"));
     }
 }
 
 /// Whether a table is part of a path: no axis holds a list or another table but a law its numbers.
 fn is_path_segment(table: &DeTable) -> bool {
-    let is_law = |key: &str| ["uniform", "normal", "lognormal", "exponential", "pareto", "from", "to", "step"].contains(&key);
+    let is_law = |key: &str| {
+        ["uniform", "normal", "lognormal", "exponential", "pareto", "from", "to", "step"]
+            .contains(&key)
+    };
     let nested = |value: &Node| matches!(value.get_ref(), DeValue::Array(_) | DeValue::Table(_));
     !table.is_empty() && table.iter().all(|(key, value)| !is_law(key.get_ref()) && nested(value))
 }

@@ -18,7 +18,9 @@ impl Shard {
     /// # Errors
     /// In words, when it is not a part of a number.
     pub fn parse(text: &str) -> Result<Shard, String> {
-        let numbers = text.split_once('/').and_then(|(number, of)| Some((number.parse().ok()?, of.parse().ok()?)));
+        let numbers = text
+            .split_once('/')
+            .and_then(|(number, of)| Some((number.parse().ok()?, of.parse().ok()?)));
         let (number, of) = numbers.ok_or("expected I/N such as `0/8`, or `env/8`")?;
         if !(1..=MAX_SHARDS).contains(&of) {
             return Err(format!("expected 1 to {MAX_SHARDS} shards, found {of}"));

@@ -12,15 +12,23 @@ pub const EXPERIMENT: &str = "experiment.toml";
 /// The scenario's.
 pub const SCENARIO: &str = "scenario.toml";
 
-/// Experiment and scenario, with what they take from other files and from the command line written out. `sources` are the texts of
-/// `scenarios`. The scenarios of a list are all written into the experiment, and the first is also the scenario.
-pub fn portable_copies(text: &str, sources: &[String], scenarios: &[Scenario], experiment: &Experiment) -> [String; 2] {
+/// Experiment and scenario, with what they take from other files and from the command line written
+/// out. `sources` are the texts of `scenarios`. The scenarios of a list are all written into the
+/// experiment, and the first is also the scenario.
+pub fn portable_copies(
+    text: &str,
+    sources: &[String],
+    scenarios: &[Scenario],
+    experiment: &Experiment,
+) -> [String; 2] {
     let mut document = text.parse::<DocumentMut>().expect("it was read before");
-    let mut copies: Vec<String> = sources.iter().zip(scenarios).map(|(text, read)| portable(text, &read.resolved)).collect();
+    let mut copies: Vec<String> =
+        sources.iter().zip(scenarios).map(|(text, read)| portable(text, &read.resolved)).collect();
     let base = &scenarios[0];
     if experiment.levers.lists_scenarios {
         let written_out = |(scenario, text): (&Scenario, &String)| {
-            Value::from_iter([("name", scenario.name.as_str()), ("text", text.as_str())]).decorated("\n", "")
+            Value::from_iter([("name", scenario.name.as_str()), ("text", text.as_str())])
+                .decorated("\n", "")
         };
         let mut list = toml_edit::Array::new();
         scenarios.iter().zip(&copies).map(written_out).for_each(|entry| list.push_formatted(entry));
@@ -35,7 +43,11 @@ pub fn portable_copies(text: &str, sources: &[String], scenarios: &[Scenario], e
         replace_keeping_comments(&mut document, "seed", seed);
     }
     if let Replicates::Fixed(n) = experiment.top.replicates {
-        replace_keeping_comments(&mut document, "replicates", i64::try_from(n).unwrap_or(i64::MAX).into());
+        replace_keeping_comments(
+            &mut document,
+            "replicates",
+            i64::try_from(n).unwrap_or(i64::MAX).into(),
+        );
     }
     for (name, section) in [("levers", &experiment.levers), ("worlds", &experiment.worlds)] {
         if matches!(section.design, Design::Table(_)) {
@@ -58,7 +70,8 @@ fn zipped_axes_table(section: &Section) -> Item {
     let mut table = toml_edit::Table::new();
     table.insert("design", value("zip"));
     for (idx, axis) in section.designed_axes().iter().enumerate() {
-        let cells = section.rows.iter().flatten().filter_map(|row| row[idx].text.parse::<Value>().ok());
+        let cells =
+            section.rows.iter().flatten().filter_map(|row| row[idx].text.parse::<Value>().ok());
         table.insert(&axis.path, value(cells.collect::<toml_edit::Array>()));
     }
     Item::Table(table)

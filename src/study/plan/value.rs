@@ -15,7 +15,8 @@ pub struct Value {
 }
 
 impl Value {
-    /// The value as tables show it, on one line: a text without its quotes, unless it has line feeds or other controls.
+    /// The value as tables show it, on one line: a text without its quotes, unless it has line
+    /// feeds or other controls.
     pub fn shown(&self) -> String {
         match self.text.parse::<toml::Value>() {
             Ok(toml::Value::String(text)) if !text.contains(char::is_control) => text,
@@ -26,11 +27,16 @@ impl Value {
     }
 }
 
-/// The values of a setting as tables show them: of a part that another axis takes out there is nothing to vary either.
+/// The values of a setting as tables show them: of a part that another axis takes out there is
+/// nothing to vary either.
 pub fn all_shown<'v>(paths: &[&str], values: impl Iterator<Item = &'v Value>) -> Vec<String> {
     let mut shown: Vec<String> = values.map(Value::shown).collect();
-    let gone: Vec<String> =
-        paths.iter().zip(&shown).filter(|(_, cell)| *cell == NONE).map(|(path, _)| format!("{path}.")).collect();
+    let gone: Vec<String> = paths
+        .iter()
+        .zip(&shown)
+        .filter(|(_, cell)| *cell == NONE)
+        .map(|(path, _)| format!("{path}."))
+        .collect();
     for (path, cell) in paths.iter().zip(&mut shown) {
         if gone.iter().any(|gone| path.starts_with(gone)) {
             NONE.clone_into(cell);
@@ -50,8 +56,10 @@ pub(super) fn value_at_quantile(place: f64, values: &[Value]) -> Value {
 /// When it holds a whole number that the format cannot write.
 pub(super) fn value(document: &Document, node: &Node) -> Result<Value, Problems> {
     let value = toml::Value::deserialize(ValueDeserializer::from(node.clone())).map_err(|_| {
-        let problem =
-            document.problem(Some(node.span()), format!("expected whole numbers up to {}, found a larger one", i64::MAX));
+        let problem = document.problem(
+            Some(node.span()),
+            format!("expected whole numbers up to {}, found a larger one", i64::MAX),
+        );
         problem.hint("write a larger seed in quotes")
     })?;
     Ok(Value { text: value.to_string(), span: Some(node.span()) })
@@ -69,7 +77,8 @@ pub struct Notation {
 }
 
 impl Notation {
-    /// Returns the value at a place between 0 and 1 of a uniform distribution. All whole numbers within the bounds are equally likely.
+    /// Returns the value at a place between 0 and 1 of a uniform distribution. All whole numbers
+    /// within the bounds are equally likely.
     pub(super) fn quantile(&self, [low, high]: [f64; 2], place: f64) -> Value {
         let (first, last) = ((low - 1e-9).ceil(), (high + 1e-9).floor());
         match self.whole && first <= last {
@@ -104,11 +113,17 @@ const MAX_RANGE_STEPS: f64 = 10_000.0;
 ///
 /// # Errors
 /// In words, when there are none, or too many.
-pub(super) fn stepped_values([low, high, step]: [f64; 3], unit: Option<String>) -> Result<impl Iterator<Item = Value>, String> {
+pub(super) fn stepped_values(
+    [low, high, step]: [f64; 3],
+    unit: Option<String>,
+) -> Result<impl Iterator<Item = Value>, String> {
     let steps = (high - low) / step;
     if !(-1e-9..MAX_RANGE_STEPS).contains(&steps) {
-        return Err(format!("expected up to {MAX_RANGE_STEPS} steps from low to high, found {steps:.1}"));
+        return Err(format!(
+            "expected up to {MAX_RANGE_STEPS} steps from low to high, found {steps:.1}"
+        ));
     }
     let form = Notation { whole: false, unit };
-    Ok((0..=(steps + 1e-9) as u32).map(move |n| form.value(round_decimal(low + f64::from(n) * step))))
+    Ok((0..=(steps + 1e-9) as u32)
+        .map(move |n| form.value(round_decimal(low + f64::from(n) * step))))
 }

@@ -1,10 +1,13 @@
-//! Seeds for worlds: everything compared within a world shares random numbers; other worlds use different ones.
+//! Seeds for worlds: everything compared within a world shares random numbers; other worlds use
+//! different ones.
 //!
-//! A world is an independent sampling unit: a row of `[worlds]`, a whole walk or block of a sensitivity design, or each point
-//! where levers are sampled without worlds. A thousand sampled points are then a thousand organisations, not one whose noise
-//! would be mistaken for an effect. Listed levers share the scenario's own seed.
+//! A world is an independent sampling unit: a row of `[worlds]`, a whole walk or block of a
+//! sensitivity design, or each point where levers are sampled without worlds. A thousand sampled
+//! points are then a thousand organisations, not one whose noise would be mistaken for an effect.
+//! Listed levers share the scenario's own seed.
 //!
-//! The seed of a world comes from its values, not from its number: more worlds change no earlier one, on any shard.
+//! The seed of a world comes from its values, not from its number: more worlds change no earlier
+//! one, on any shard.
 
 use super::design::Design;
 use super::file::Experiment;
@@ -13,30 +16,43 @@ use super::value::Value;
 use crate::runs::sha256;
 use std::collections::BTreeMap;
 
-/// Hexadecimal digits of a seed: whole numbers of 52 bits are the same in every program that reads tables.
+/// Hexadecimal digits of a seed: whole numbers of 52 bits are the same in every program that reads
+/// tables.
 const SEED_HEX_DIGITS: usize = 13;
 
-/// Seeds of the points of an experiment, by setting of levers or by world; none where all points share the scenario's.
+/// Seeds of the points of an experiment, by setting of levers or by world; none where all points
+/// share the scenario's.
 pub struct Seeds {
     lever_row_seeds: Vec<u64>,
     world_row_seeds: Vec<u64>,
 }
 
 impl Seeds {
-    /// Of settings of levers and of worlds, as the sections give them; `root` is the seed of the experiment.
-    pub fn of(experiment: &Experiment, root: u64, levers: &[Vec<Value>], worlds: &[Vec<Value>]) -> Seeds {
+    /// Of settings of levers and of worlds, as the sections give them; `root` is the seed of the
+    /// experiment.
+    pub fn of(
+        experiment: &Experiment,
+        root: u64,
+        levers: &[Vec<Value>],
+        worlds: &[Vec<Value>],
+    ) -> Seeds {
         let is_varied = experiment.axes().any(|axis| axis.path == "seed");
         let own = |section: &Section, rows: &[Vec<Value>], has_own: bool| {
             if has_own && !is_varied { row_seeds(section, root, rows) } else { Vec::new() }
         };
         let has_worlds = !experiment.worlds.axes.is_empty();
         Seeds {
-            lever_row_seeds: own(&experiment.levers, levers, !has_worlds && experiment.levers.design.samples()),
+            lever_row_seeds: own(
+                &experiment.levers,
+                levers,
+                !has_worlds && experiment.levers.design.samples(),
+            ),
             world_row_seeds: own(&experiment.worlds, worlds, has_worlds),
         }
     }
 
-    /// The seed of a point, by the numbers of its setting and of its world; `None` for the experiment's or its axis'.
+    /// The seed of a point, by the numbers of its setting and of its world; `None` for the
+    /// experiment's or its axis'.
     pub fn at(&self, lever: usize, world: usize) -> Option<u64> {
         self.world_row_seeds.get(world).or(self.lever_row_seeds.get(lever)).copied()
     }
@@ -51,7 +67,11 @@ fn row_seeds(section: &Section, root: u64, rows: &[Vec<Value>]) -> Vec<u64> {
     };
     let mut met: BTreeMap<String, usize> = BTreeMap::new();
     let seed = |rows: &[Vec<Value>]| {
-        let cells = section.axes.iter().zip(&rows[0]).map(|(axis, value)| format!("{}={}\n", axis.path, value.shown()));
+        let cells = section
+            .axes
+            .iter()
+            .zip(&rows[0])
+            .map(|(axis, value)| format!("{}={}\n", axis.path, value.shown()));
         let values: String = cells.collect();
         // The same values drawn again are another organisation of that kind.
         let time = met.entry(values.clone()).or_insert(0);
@@ -73,10 +93,14 @@ mod tests {
         let text = format!("schema = 1\nquestion = \"?\"\nscenario = \"s.toml\"\n{tables}");
         let read = Experiment::read(Path::new("e.toml"), "e.toml", &text, Overrides::default());
         let experiment = read.unwrap_or_else(|problems| panic!("{problems}"));
-        let rows = |section: &Section| section.design.settings(&section.axes, 7).unwrap_or_else(|(wrong, _)| panic!("{wrong}"));
+        let rows = |section: &Section| {
+            section.design.settings(&section.axes, 7).unwrap_or_else(|(wrong, _)| panic!("{wrong}"))
+        };
         let (levers, worlds) = (rows(&experiment.levers), rows(&experiment.worlds));
         let seeds = Seeds::of(&experiment, 7, &levers, &worlds);
-        (0..levers.len()).map(|lever| (0..worlds.len()).map(|world| seeds.at(lever, world)).collect()).collect()
+        (0..levers.len())
+            .map(|lever| (0..worlds.len()).map(|world| seeds.at(lever, world)).collect())
+            .collect()
     }
 
     #[test]
@@ -84,10 +108,18 @@ mod tests {
         assert_eq!(of("[levers]\na = [1, 2]"), [[None], [None]]);
         let crossed = of("[levers]\na = [1, 2]\n[worlds]\nb = [1, 2, 3]");
         assert_eq!(crossed[0], crossed[1]);
-        assert!(crossed[0][0].is_some() && crossed[0][0] != crossed[0][1] && crossed[0][1] != crossed[0][2]);
+        assert!(
+            crossed[0][0].is_some()
+                && crossed[0][0] != crossed[0][1]
+                && crossed[0][1] != crossed[0][2]
+        );
         let longer = of("[levers]\na = [1, 2]\n[worlds]\nb = [0, 1, 2, 3]");
         assert_eq!(longer[0][1..], crossed[0], "another world changes none that was there");
-        assert_eq!(of("[levers]\na = [1, 2]\n[worlds]\nseed = [1, 2]"), [[None; 2]; 2], "an axis says it itself");
+        assert_eq!(
+            of("[levers]\na = [1, 2]\n[worlds]\nseed = [1, 2]"),
+            [[None; 2]; 2],
+            "an axis says it itself"
+        );
     }
 
     #[test]
@@ -97,12 +129,20 @@ mod tests {
         distinct.sort_unstable();
         distinct.dedup();
         assert_eq!(distinct.len(), 40, "the same values drawn again are another organisation");
-        let sampled =
-            |design: &str| of(&format!("[worlds]\ndesign = {design}\na = {{ uniform = [0, 1] }}\nb = {{ uniform = [0, 1] }}"));
-        for (design, together) in [("{ morris = { walks = 4 } }", 3), ("{ saltelli = { samples = 4 } }", 4)] {
+        let sampled = |design: &str| {
+            of(&format!(
+                "[worlds]\ndesign = {design}\na = {{ uniform = [0, 1] }}\nb = {{ uniform = [0, 1] }}"
+            ))
+        };
+        for (design, together) in
+            [("{ morris = { walks = 4 } }", 3), ("{ saltelli = { samples = 4 } }", 4)]
+        {
             let seeds = sampled(design).concat();
             let firsts: Vec<_> = seeds.chunks(together).map(|block| block[0]).collect();
-            assert!(seeds.chunks(together).all(|block| block.iter().all(|seed| *seed == block[0])), "{design}");
+            assert!(
+                seeds.chunks(together).all(|block| block.iter().all(|seed| *seed == block[0])),
+                "{design}"
+            );
             assert!((1..4).all(|block| firsts[block] != firsts[0]), "{design}");
         }
     }

@@ -32,10 +32,22 @@ pub struct Picture<'s> {
 }
 
 impl<'s> Picture<'s> {
-    /// Returns the plots that compare rule sets, with their file stems: `power`, and for two or more also `front`.
-    pub fn of_rule_sets(sets: &[RuleSetSummary], note: &str, command: &'s str) -> Vec<(&'static str, Picture<'s>)> {
-        let picture = |drawn| Picture { title: String::new(), question: String::new(), note: note.to_owned(), command, drawn };
-        let front = (sets.len() > 1).then(|| ("front", picture(Chart::PowerAndThroughput(sets.to_vec()))));
+    /// Returns the plots that compare rule sets, with their file stems: `power`, and for two or
+    /// more also `front`.
+    pub fn of_rule_sets(
+        sets: &[RuleSetSummary],
+        note: &str,
+        command: &'s str,
+    ) -> Vec<(&'static str, Picture<'s>)> {
+        let picture = |drawn| Picture {
+            title: String::new(),
+            question: String::new(),
+            note: note.to_owned(),
+            command,
+            drawn,
+        };
+        let front =
+            (sets.len() > 1).then(|| ("front", picture(Chart::PowerAndThroughput(sets.to_vec()))));
         [("power", picture(Chart::Power(sets.to_vec())))].into_iter().chain(front).collect()
     }
 }
@@ -70,9 +82,11 @@ pub enum Chart<'s> {
 pub struct RecountChart {
     /// Whether there is another rule.
     pub is_comparison: bool,
-    /// Whether the heights of the decisions are percentages of their quorum, rather than numbers of ballots.
+    /// Whether the heights of the decisions are percentages of their quorum, rather than numbers of
+    /// ballots.
     pub has_quorum: bool,
-    /// For each decision: the share in favour, 0 to 1, its height, and whether it passes under each rule.
+    /// For each decision: the share in favour, 0 to 1, its height, and whether it passes under each
+    /// rule.
     pub decisions: Vec<(f64, f64, [bool; 2])>,
     /// Voters, and in how many decisions they were decisive under each rule.
     pub decisive: Vec<(String, [usize; 2])>,
@@ -126,7 +140,8 @@ pub struct Effect {
     pub low: f64,
     /// Upper end.
     pub high: f64,
-    /// How far runs of one rule set lie apart: their standard deviation, same unit; 0 if they are all alike.
+    /// How far runs of one rule set lie apart: their standard deviation, same unit; 0 if they are
+    /// all alike.
     pub spread: f64,
     /// The same in words.
     pub words: String,

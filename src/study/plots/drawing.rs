@@ -69,5 +69,10 @@ impl Drawing {
 #[cfg(not(feature = "plots"))]
 fn plots_unsupported_error() -> Error {
     let hint = "build it without `--no-default-features`, or leave out `--out`";
-    crate::error::refusal("this build of folkmoot".as_ref(), "no support for plots", "the feature `plots`", hint)
+    crate::error::refusal(
+        "this build of folkmoot".as_ref(),
+        "no support for plots",
+        "the feature `plots`",
+        hint,
+    )
 }

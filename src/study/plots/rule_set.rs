@@ -27,13 +27,22 @@ impl RuleSetSummary {
     pub const WAIT: &str = "delay_median_days";
 
     /// Summarises a scenario from the metrics of its runs.
-    pub fn new(name: &str, scenario: &Scenario, metrics: BTreeMap<String, Summary>) -> RuleSetSummary {
+    pub fn new(
+        name: &str,
+        scenario: &Scenario,
+        metrics: BTreeMap<String, Summary>,
+    ) -> RuleSetSummary {
         let power = PowerBalance::new(scenario, |id| metrics.get(id).map(|summary| summary.mean));
         RuleSetSummary { name: name.to_owned(), power, metrics }
     }
 
-    /// Summarises a point of a sweep, whose groups are known only by their metrics; `names` holds their names for readers.
-    pub fn of_setting(name: &str, names: &BTreeMap<String, String>, metrics: BTreeMap<String, Summary>) -> RuleSetSummary {
+    /// Summarises a point of a sweep, whose groups are known only by their metrics; `names` holds
+    /// their names for readers.
+    pub fn of_setting(
+        name: &str,
+        names: &BTreeMap<String, String>,
+        metrics: BTreeMap<String, Summary>,
+    ) -> RuleSetSummary {
         let group = |(id, summary): (&String, &Summary)| {
             let group = id.strip_prefix("formal_power_").filter(|_| id != Self::BALANCE)?;
             Some(GroupBalance {
@@ -44,7 +53,9 @@ impl RuleSetSummary {
                 formal_power: Some(summary.mean),
                 decisions_swung: None,
                 dependence: None,
-                indirect_power: metrics.get(&format!("indirect_power_{group}")).map(|summary| summary.mean),
+                indirect_power: metrics
+                    .get(&format!("indirect_power_{group}"))
+                    .map(|summary| summary.mean),
                 veto_share: metrics.get(&format!("veto_share_{group}")).map(|summary| summary.mean),
             })
         };
@@ -61,8 +72,15 @@ impl RuleSetSummary {
 
     /// Returns whether the plots of rule sets use a metric.
     pub fn uses(id: &str) -> bool {
-        let families =
-            ["formal_power_", "indirect_power_", "veto_share_", "swung_share_", "money_share_", "dependency_", "decisive_share_"];
+        let families = [
+            "formal_power_",
+            "indirect_power_",
+            "veto_share_",
+            "swung_share_",
+            "money_share_",
+            "dependency_",
+            "decisive_share_",
+        ];
         [Self::THROUGHPUT, Self::WAIT, "funder_dependence", "funder_shortfall"].contains(&id)
             || families.iter().any(|family| id.starts_with(family))
     }

@@ -1,4 +1,5 @@
-//! The only clock. It times how long things took and dates the manifest; no result ever depends on it.
+//! The only clock. It times how long things took and dates the manifest; no result ever depends on
+//! it.
 
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
@@ -8,7 +9,10 @@ pub struct Stopwatch(Instant);
 
 impl Stopwatch {
     /// Starts.
-    #[expect(clippy::disallowed_methods, reason = "only `timing.csv` and `manifest.json` show it, and no hash covers them")]
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "only `timing.csv` and `manifest.json` show it, and no hash covers them"
+    )]
     pub fn start() -> Stopwatch {
         Stopwatch(Instant::now())
     }
@@ -20,24 +24,34 @@ impl Stopwatch {
 }
 
 /// The present moment in UTC, such as `2026-03-01T09:30:00Z`.
-#[expect(clippy::disallowed_methods, reason = "only `manifest.json` and `timing.csv` show it, and no hash covers them")]
+#[expect(
+    clippy::disallowed_methods,
+    reason = "only `manifest.json` and `timing.csv` show it, and no hash covers them"
+)]
 pub fn now() -> String {
     let since_1970 = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     format_utc_timestamp(since_1970.as_secs())
 }
 
-/// Seconds since 1970 as a date of the Gregorian calendar, by counting in years that begin in March.
+/// Seconds since 1970 as a date of the Gregorian calendar, by counting in years that begin in
+/// March.
 fn format_utc_timestamp(seconds: u64) -> String {
     let (days, rest) = (seconds / 86_400, seconds % 86_400);
     let days = days + 719_468;
     let (era, day_of_era) = (days / 146_097, days % 146_097);
-    let year_of_era = (day_of_era - day_of_era / 1460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
+    let year_of_era =
+        (day_of_era - day_of_era / 1460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
     let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
     let month = (5 * day_of_year + 2) / 153;
     let day = day_of_year - (153 * month + 2) / 5 + 1;
     let (month, carry) = if month < 10 { (month + 3, 0) } else { (month - 9, 1) };
     let year = era * 400 + year_of_era + carry;
-    format!("{year:04}-{month:02}-{day:02}T{:02}:{:02}:{:02}Z", rest / 3600, rest / 60 % 60, rest % 60)
+    format!(
+        "{year:04}-{month:02}-{day:02}T{:02}:{:02}:{:02}Z",
+        rest / 3600,
+        rest / 60 % 60,
+        rest % 60
+    )
 }
 
 #[cfg(test)]

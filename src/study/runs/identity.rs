@@ -17,7 +17,8 @@ pub fn sha256(bytes: &[u8]) -> String {
 /// # Errors
 /// When it cannot be read.
 pub fn sha256_of(path: &Path) -> io::Result<String> {
-    let (mut file, mut digest) = (BufReader::with_capacity(1 << 18, File::open(path)?), Sha256::new());
+    let (mut file, mut digest) =
+        (BufReader::with_capacity(1 << 18, File::open(path)?), Sha256::new());
     io::copy(&mut file, &mut digest)?;
     Ok(format!("{:x}", digest.finalize()))
 }
@@ -32,31 +33,48 @@ pub struct Identity {
 }
 
 impl Identity {
-    /// Identity of a resolved scenario. The seed counts; the number of replicates does not, because more of them add rows and
-    /// change none. Nor does a key that was added to the file format later, while it has its default.
+    /// Identity of a resolved scenario. The seed counts; the number of replicates does not, because
+    /// more of them add rows and change none. Nor does a key that was added to the file format
+    /// later, while it has its default.
     pub fn of(resolved: &str) -> Identity {
         let resolved = &identifying_text(resolved);
-        let scenario = sha256(strip_replicates_line(resolved).unwrap_or_else(|| strip_replicates_key(resolved)).as_bytes());
+        let scenario = sha256(
+            strip_replicates_line(resolved)
+                .unwrap_or_else(|| strip_replicates_key(resolved))
+                .as_bytes(),
+        );
         Identity { point: scenario[..12].to_owned(), scenario }
     }
 }
 
-/// A scenario without its replicates, for a text as we write it, where the key has a line of its own before the first table; `None`
-/// for any other. A sweep asks this of thousands of points.
+/// A scenario without its replicates, for a text as we write it, where the key has a line of its
+/// own before the first table; `None` for any other. A sweep asks this of thousands of points.
 fn strip_replicates_line(resolved: &str) -> Option<String> {
-    let is_plain = !resolved.contains(['#', '\r']) && !resolved.contains("\"\"\"") && !resolved.contains("'''");
-    let top = if resolved.starts_with('[') { 0 } else { resolved.find("\n[").map_or(resolved.len(), |end| end + 1) };
+    let is_plain = !resolved.contains(['#', '\r'])
+        && !resolved.contains("\"\"\"")
+        && !resolved.contains("'''");
+    let top = if resolved.starts_with('[') {
+        0
+    } else {
+        resolved.find("\n[").map_or(resolved.len(), |end| end + 1)
+    };
     let starts = |key: &str| {
-        resolved[..top].starts_with(key).then_some(0).or_else(|| Some(resolved[..top].find(&format!("\n{key}"))? + 1))
+        resolved[..top]
+            .starts_with(key)
+            .then_some(0)
+            .or_else(|| Some(resolved[..top].find(&format!("\n{key}"))? + 1))
     };
     let start = starts("replicates = ").filter(|_| is_plain)?;
     let end = start + resolved[start..].find('\n')? + 1;
     Some(format!("{}{}", &resolved[..start], &resolved[end..]))
 }
 
-/// The same of any text. What is not TOML is hashed as it is: identity asks for sameness, not for meaning.
+/// The same of any text. What is not TOML is hashed as it is: identity asks for sameness, not for
+/// meaning.
 fn strip_replicates_key(resolved: &str) -> String {
-    let Ok(mut document) = resolved.parse::<toml_edit::DocumentMut>() else { return resolved.to_owned() };
+    let Ok(mut document) = resolved.parse::<toml_edit::DocumentMut>() else {
+        return resolved.to_owned();
+    };
     document.remove("replicates");
     document.to_string()
 }
@@ -71,7 +89,8 @@ pub(crate) fn run_id_for_version(model_version: &str, point: &str, replicate: u6
     seal(&format!("{point} {replicate} {model_version}"))
 }
 
-/// 16 hexadecimal digits that stand beside a line which is kept for later: one that was torn or changed no longer fits them.
+/// 16 hexadecimal digits that stand beside a line which is kept for later: one that was torn or
+/// changed no longer fits them.
 pub fn seal(line: &str) -> String {
     sha256(line.as_bytes())[..16].to_owned()
 }
@@ -83,26 +102,53 @@ mod tests {
 
     #[test]
     fn more_replicates_are_the_same_scenario_and_another_seed_is_not() {
-        let text = |seed, replicates| format!("schema = 1\nseed = {seed}\nreplicates = {replicates}\n[people.core]\ncount = 4\n");
+        let text = |seed, replicates| {
+            format!(
+                "schema = 1\nseed = {seed}\nreplicates = {replicates}\n[people.core]\ncount = 4\n"
+            )
+        };
         assert_eq!(Identity::of(&text(7, 10)), Identity::of(&text(7, 2000)));
         assert_ne!(Identity::of(&text(7, 10)), Identity::of(&text(8, 10)));
     }
 
     #[test]
     fn the_short_way_is_the_long_way() {
-        for name in ["partnership", "board_approval", "token_vote", "open_network", "all_honest", "attacker_alone"] {
-            let scenario = Scenario::load(format!("../../scenarios/{name}.toml")).expect("a shipped scenario");
-            assert_eq!(strip_replicates_line(&scenario.resolved), Some(strip_replicates_key(&scenario.resolved)), "{name}");
+        for name in [
+            "partnership",
+            "board_approval",
+            "token_vote",
+            "open_network",
+            "all_honest",
+            "attacker_alone",
+        ] {
+            let scenario =
+                Scenario::load(format!("../../scenarios/{name}.toml")).expect("a shipped scenario");
+            assert_eq!(
+                strip_replicates_line(&scenario.resolved),
+                Some(strip_replicates_key(&scenario.resolved)),
+                "{name}"
+            );
         }
-        for other in ["[a]\nreplicates = 3\n", "# a\nreplicates = 3\n", "a = \"\"\"\nreplicates = 3\n\"\"\"\n", "a = 1\n"] {
+        for other in [
+            "[a]\nreplicates = 3\n",
+            "# a\nreplicates = 3\n",
+            "a = \"\"\"\nreplicates = 3\n\"\"\"\n",
+            "a = 1\n",
+        ] {
             assert_eq!(strip_replicates_line(other), None, "{other}");
         }
-        assert_eq!(strip_replicates_line("replicates = 3\na = 1\n[b]\n").as_deref(), Some("a = 1\n[b]\n"));
+        assert_eq!(
+            strip_replicates_line("replicates = 3\na = 1\n[b]\n").as_deref(),
+            Some("a = 1\n[b]\n")
+        );
     }
 
     #[test]
     fn hashes_are_those_of_the_standard() {
-        assert_eq!(sha256(b"abc"), "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
+        assert_eq!(
+            sha256(b"abc"),
+            "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
+        );
         assert_eq!(run_id("0123456789ab", 3).len(), 16);
         assert_ne!(run_id("0123456789ab", 3), run_id("0123456789ab", 4));
     }

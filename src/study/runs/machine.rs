@@ -14,9 +14,11 @@ use std::time::Duration;
 /// When it has none.
 pub fn threads(asked: usize) -> Result<ThreadPool, Error> {
     // The name tells the panic hook of the command line that a panic is an answer, not a crash.
-    let start = |n| ThreadPoolBuilder::new().num_threads(n).thread_name(|_| "replicate".to_owned()).build();
+    let start =
+        |n| ThreadPoolBuilder::new().num_threads(n).thread_name(|_| "replicate".to_owned()).build();
     let refused = |error: ThreadPoolBuildError| io::Error::other(error.to_string());
-    start_with_backoff(asked, start).map_err(|error| Error::io("start a thread", Path::new("this machine"))(refused(error)))
+    start_with_backoff(asked, start)
+        .map_err(|error| Error::io("start a thread", Path::new("this machine"))(refused(error)))
 }
 
 /// Times that one thread is tried for: those that were started in vain need a moment to end.
@@ -41,7 +43,9 @@ fn start_with_backoff<T, E>(asked: usize, start: impl Fn(usize) -> Result<T, E>)
 /// # Errors
 /// When it is known to have less than one takes.
 pub fn threads_fitting_memory(most: usize, bytes: f64) -> Result<usize, Error> {
-    let Some(there) = available_memory().filter(|there| bytes * most as f64 > *there) else { return Ok(most) };
+    let Some(there) = available_memory().filter(|there| bytes * most as f64 > *there) else {
+        return Ok(most);
+    };
     if bytes <= there {
         return Ok((there / bytes) as usize);
     }
@@ -50,25 +54,34 @@ pub fn threads_fitting_memory(most: usize, bytes: f64) -> Result<usize, Error> {
     Err(refusal(Path::new("this machine"), in_bytes(there), expected, hint))
 }
 
-/// Bytes that this process may still take; `None` where the system does not say, as only Linux does.
+/// Bytes that this process may still take; `None` where the system does not say, as only Linux
+/// does.
 fn available_memory() -> Option<f64> {
     let read = |path: &str| std::fs::read_to_string(path).unwrap_or_default();
     let status = read("/proc/self/status");
     // What was asked for with `ulimit -v` counts addresses, used or not.
-    let limit = field_value(&read("/proc/self/limits"), "Max address space").and_then(|limit| limit.parse::<f64>().ok());
-    let addresses = limit.zip(kilobyte_field_in_bytes(&status, "VmSize:")).map(|(limit, taken)| limit - taken);
+    let limit = field_value(&read("/proc/self/limits"), "Max address space")
+        .and_then(|limit| limit.parse::<f64>().ok());
+    let addresses =
+        limit.zip(kilobyte_field_in_bytes(&status, "VmSize:")).map(|(limit, taken)| limit - taken);
     let machine = read("/proc/meminfo");
     let free = kilobyte_field_in_bytes(&machine, "MemAvailable:")
         .map(|free| free + kilobyte_field_in_bytes(&machine, "SwapFree:").unwrap_or(0.0));
-    let left = [addresses, free, cgroup_memory_left(&read("/proc/self/cgroup"))].into_iter().flatten().reduce(f64::min);
+    let left = [addresses, free, cgroup_memory_left(&read("/proc/self/cgroup"))]
+        .into_iter()
+        .flatten()
+        .reduce(f64::min);
     left.map(|left| left.max(0.0))
 }
 
-/// What the containers around this process leave it: each counts what is in use, without files that it could let go of.
+/// What the containers around this process leave it: each counts what is in use, without files that
+/// it could let go of.
 fn cgroup_memory_left(groups: &str) -> Option<f64> {
     let own = groups.lines().find_map(|line| line.strip_prefix("0::"))?;
     let left = |group: &Path| {
-        let read = |name: &str| std::fs::read_to_string(Path::new("/sys/fs/cgroup").join(group).join(name)).ok();
+        let read = |name: &str| {
+            std::fs::read_to_string(Path::new("/sys/fs/cgroup").join(group).join(name)).ok()
+        };
         let most = read("memory.max")?.trim().parse::<f64>().ok()?;
         let taken = field_value(&read("memory.stat")?, "anon ")?.parse::<f64>().ok()?;
         Some(most - taken)
@@ -92,9 +105,12 @@ mod tests {
 
     #[test]
     fn a_system_that_is_short_of_threads_gives_fewer() {
-        for (has, asked, given, tries) in
-            [(9, 9, Ok(9), 1), (3, 9, Ok(2), 3), (1, 9, Ok(1), 4), (0, 9, Err("none"), 4 + MAX_SPAWN_RETRIES)]
-        {
+        for (has, asked, given, tries) in [
+            (9, 9, Ok(9), 1),
+            (3, 9, Ok(2), 3),
+            (1, 9, Ok(1), 4),
+            (0, 9, Err("none"), 4 + MAX_SPAWN_RETRIES),
+        ] {
             let tried = RefCell::new(0);
             let start = |n| {
                 *tried.borrow_mut() += 1;
@@ -110,7 +126,10 @@ mod tests {
         let limits = "Limit                     Soft Limit           Hard Limit           Units     \n\
                       Max address space         8192000000           unlimited            bytes     \n";
         assert_eq!(field_value(limits, "Max address space"), Some("8192000000"));
-        assert_eq!(kilobyte_field_in_bytes("MemTotal:  9 kB\nMemAvailable:   24 kB\n", "MemAvailable:"), Some(24_576.0));
+        assert_eq!(
+            kilobyte_field_in_bytes("MemTotal:  9 kB\nMemAvailable:   24 kB\n", "MemAvailable:"),
+            Some(24_576.0)
+        );
         assert_eq!(kilobyte_field_in_bytes("", "MemAvailable:"), None);
     }
 }

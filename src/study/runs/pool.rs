@@ -5,7 +5,8 @@
 //! ```
 //!
 //! # Why
-//! A plain parallel map keeps every result until the end; the window keeps memory flat in the number of jobs.
+//! A plain parallel map keeps every result until the end; the window keeps memory flat in the
+//! number of jobs.
 
 use super::machine;
 use crate::error::Error;
@@ -20,7 +21,8 @@ use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 /// Answers that may wait for their turn.
 const MAX_BUFFERED_RESULTS: u64 = 256;
 
-/// How far the jobs being started may run ahead of the one handed on, jobs; shuffling moves a job by less than that.
+/// How far the jobs being started may run ahead of the one handed on, jobs; shuffling moves a job
+/// by less than that.
 const MAX_JOBS_AHEAD: u64 = MAX_BUFFERED_RESULTS / 2;
 
 /// In which order jobs are started. It can change no result; that is what the second one is for.
@@ -41,16 +43,26 @@ pub struct Pool<'a> {
 }
 
 impl<'a> Pool<'a> {
-    /// Starts threads for `jobs`, which `stop` ends once it is true: nothing new is started then, and workers may give up. There are no
-    /// more of them than jobs, nor than the system has to give or memory for.
+    /// Starts threads for `jobs`, which `stop` ends once it is true: nothing new is started then,
+    /// and workers may give up. There are no more of them than jobs, nor than the system has to
+    /// give or memory for.
     ///
     /// * `bytes`: what one job takes of the memory, about.
     ///
     /// # Errors
     /// When this machine has no thread to spare, or not the memory for one.
-    pub fn start(threads: usize, jobs: u64, bytes: f64, stop: &'a AtomicBool) -> Result<Pool<'a>, Error> {
+    pub fn start(
+        threads: usize,
+        jobs: u64,
+        bytes: f64,
+        stop: &'a AtomicBool,
+    ) -> Result<Pool<'a>, Error> {
         let most = usize::try_from(jobs).unwrap_or(usize::MAX).clamp(1, threads.max(1));
-        Ok(Pool { threads: machine::threads(machine::threads_fitting_memory(most, bytes)?)?, job_order: Order::Plan, stop })
+        Ok(Pool {
+            threads: machine::threads(machine::threads_fitting_memory(most, bytes)?)?,
+            job_order: Order::Plan,
+            stop,
+        })
     }
 
     /// The same with jobs started in this order.
@@ -64,8 +76,13 @@ impl<'a> Pool<'a> {
         self.threads.current_num_threads()
     }
 
-    /// Works off so many jobs and gives their answers in order; `None` if that was stopped, or a job was given up.
-    pub fn answers<T: Send, W: FnMut(u64) -> Option<T>>(&self, jobs: u64, worker: impl Fn() -> W + Sync) -> Option<Vec<T>> {
+    /// Works off so many jobs and gives their answers in order; `None` if that was stopped, or a
+    /// job was given up.
+    pub fn answers<T: Send, W: FnMut(u64) -> Option<T>>(
+        &self,
+        jobs: u64,
+        worker: impl Fn() -> W + Sync,
+    ) -> Option<Vec<T>> {
         let mut answers = Vec::new();
         let Ok(taken) = in_order(0..jobs, self, worker, |answer| {
             answers.push(answer);
@@ -80,10 +97,11 @@ impl<'a> Pool<'a> {
     }
 }
 
-/// Works off `jobs`: each thread makes a worker, which answers a job or gives it up with `None`; `take` gets the answers in
-/// the order of the jobs, on the calling thread.
+/// Works off `jobs`: each thread makes a worker, which answers a job or gives it up with `None`;
+/// `take` gets the answers in the order of the jobs, on the calling thread.
 ///
-/// Returns how many were taken, counted from the first: all of them unless the work was stopped or a job was given up.
+/// Returns how many were taken, counted from the first: all of them unless the work was stopped or
+/// a job was given up.
 ///
 /// # Errors
 /// The first error of `take`. No job is started after it.
@@ -145,7 +163,13 @@ struct Queue<T> {
 
 impl<T> Dispatcher<T> {
     fn new(jobs: Range<u64>, n_working: usize, max_jobs_ahead: u64) -> Dispatcher<T> {
-        let state = Queue { n_claimed: 0, n_delivered: 0, pending: BTreeMap::new(), is_closed: false, n_working };
+        let state = Queue {
+            n_claimed: 0,
+            n_delivered: 0,
+            pending: BTreeMap::new(),
+            is_closed: false,
+            n_working,
+        };
         Dispatcher { jobs, max_jobs_ahead, state: Mutex::new(state), state_changed: Condvar::new() }
     }
 
@@ -176,7 +200,10 @@ impl<T> Dispatcher<T> {
     fn claim_job(&self, pool: &Pool) -> Option<u64> {
         let mut state = self.lock_state();
         loop {
-            if state.is_closed || state.n_claimed == self.n_jobs() || pool.stop.load(Ordering::Relaxed) {
+            if state.is_closed
+                || state.n_claimed == self.n_jobs()
+                || pool.stop.load(Ordering::Relaxed)
+            {
                 return None;
             }
             if state.n_claimed < state.n_delivered + self.max_jobs_ahead {
@@ -223,8 +250,8 @@ impl<T> Drop for WorkerExitGuard<'_, T> {
     }
 }
 
-/// The position that is started as the `claimed`-th. Shuffling stays within blocks, so that the next one due is always among
-/// those that may be started.
+/// The position that is started as the `claimed`-th. Shuffling stays within blocks, so that the
+/// next one due is always among those that may be started.
 fn job_position(claimed: u64, len: u64, order: Order) -> u64 {
     let Order::Shuffled(seed) = order else { return claimed };
     let start = claimed - claimed % MAX_JOBS_AHEAD;
@@ -261,7 +288,8 @@ mod tests {
 
     #[test]
     fn a_shuffle_starts_each_job_once() {
-        let mut started: Vec<u64> = (0..600).map(|claimed| job_position(claimed, 600, Order::Shuffled(9))).collect();
+        let mut started: Vec<u64> =
+            (0..600).map(|claimed| job_position(claimed, 600, Order::Shuffled(9))).collect();
         assert_ne!(started, (0..600).collect::<Vec<u64>>());
         started.sort_unstable();
         assert_eq!(started, (0..600).collect::<Vec<u64>>());
@@ -305,14 +333,22 @@ mod tests {
                 Ok::<(), ()>(())
             });
             assert_eq!(taken, Ok(seen.len() as u64));
-            assert!(seen.len() <= 700 && seen.iter().enumerate().all(|(place, &job)| place as u64 == job));
+            assert!(
+                seen.len() <= 700
+                    && seen.iter().enumerate().all(|(place, &job)| place as u64 == job)
+            );
         }
     }
 
     #[test]
     fn an_error_of_the_taker_ends_the_work() {
         let pool = pool(2);
-        let taken = in_order(0..u64::MAX, &pool, || Some, |job| if job == 10 { Err("full") } else { Ok(()) });
+        let taken = in_order(
+            0..u64::MAX,
+            &pool,
+            || Some,
+            |job| if job == 10 { Err("full") } else { Ok(()) },
+        );
         assert_eq!(taken, Err("full"));
     }
 

@@ -1,4 +1,5 @@
-//! Simulates one run in a loop that the caller owns. A failed run becomes a row and never stops the study.
+//! Simulates one run in a loop that the caller owns. A failed run becomes a row and never stops the
+//! study.
 
 use super::Stopwatch;
 use folkmoot_model::engine::Simulation;
@@ -24,13 +25,15 @@ pub enum Status {
     NonFinite,
     /// It took longer than it was given. The only status that depends on the machine.
     TimedOut,
-    /// It asks for more than one run may take, see [`folkmoot_model::scenario::MOST_MEMORY`]: it was not run, or given up when it did.
+    /// It asks for more than one run may take, see [`folkmoot_model::scenario::MOST_MEMORY`]: it
+    /// was not run, or given up when it did.
     TooLarge,
 }
 
 impl Status {
     /// Every status, in the order of its code in files.
-    pub const ALL: [Status; 5] = [Status::Ok, Status::Panicked, Status::NonFinite, Status::TimedOut, Status::TooLarge];
+    pub const ALL: [Status; 5] =
+        [Status::Ok, Status::Panicked, Status::NonFinite, Status::TimedOut, Status::TooLarge];
 
     /// The word in `runs.csv`.
     pub fn word(self) -> &'static str {
@@ -44,7 +47,8 @@ impl Status {
     }
 }
 
-/// The result of one replicate: its status and the values of its metrics. A failed run has no values.
+/// The result of one replicate: its status and the values of its metrics. A failed run has no
+/// values.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Run {
     /// Its point among those of the experiment, from 0.
@@ -76,8 +80,13 @@ pub struct Dates {
 impl Dates {
     /// Those of a scenario; none of one that is too large to be run.
     pub fn of(scenario: &Scenario) -> Dates {
-        let (interval_days, last_day) = (scenario.clock.days(scenario.report_every), scenario.clock.days(scenario.horizon));
-        let n_dates = if scenario.too_large.is_some() { 0 } else { scenario.horizon.0.div_ceil(scenario.report_every.0.max(1)) };
+        let (interval_days, last_day) =
+            (scenario.clock.days(scenario.report_every), scenario.clock.days(scenario.horizon));
+        let n_dates = if scenario.too_large.is_some() {
+            0
+        } else {
+            scenario.horizon.0.div_ceil(scenario.report_every.0.max(1))
+        };
         Dates { n_dates, interval_days, last_day }
     }
 
@@ -102,7 +111,8 @@ pub struct Worker<'s> {
     scenario: &'s Scenario,
     columns: Columns,
     stop: &'s AtomicBool,
-    /// Numbers of the columns that have a value at reporting dates; `None` for one that others have.
+    /// Numbers of the columns that have a value at reporting dates; `None` for one that others
+    /// have.
     series_columns: Vec<Option<usize>>,
     /// The same for the metrics that are kept, where not all are.
     selected_columns: Option<Vec<Option<usize>>>,
@@ -145,8 +155,12 @@ impl<'s> Worker<'s> {
     /// A worker for one thread. It gives up the run at hand when `stop` turns true.
     pub fn new(scenario: &'s Scenario, stop: &'s AtomicBool) -> Worker<'s> {
         let columns = Columns::of(scenario);
-        let series_columns =
-            columns.all().enumerate().filter(|(_, column)| column.has_series()).map(|(number, _)| Some(number)).collect();
+        let series_columns = columns
+            .all()
+            .enumerate()
+            .filter(|(_, column)| column.has_series())
+            .map(|(number, _)| Some(number))
+            .collect();
         Worker {
             scenario,
             columns,
@@ -166,21 +180,29 @@ impl<'s> Worker<'s> {
         self.with_series(Vec::new())
     }
 
-    /// The same with values of these columns at reporting dates, by their numbers; `None` stands for one that this scenario lacks.
+    /// The same with values of these columns at reporting dates, by their numbers; `None` stands
+    /// for one that this scenario lacks.
     #[must_use]
     pub fn with_series(self, dated: Vec<Option<usize>>) -> Worker<'s> {
         Worker { series_columns: dated, ..self }
     }
 
-    /// The same keeping only the metrics of these ids, in this order; one that this scenario lacks has no value.
+    /// The same keeping only the metrics of these ids, in this order; one that this scenario lacks
+    /// has no value.
     #[must_use]
     pub fn with_metrics(self, ids: &[String]) -> Worker<'s> {
-        let numbers = ids.iter().map(|id| self.columns.all().position(|column| column.id == *id)).collect();
+        let numbers =
+            ids.iter().map(|id| self.columns.all().position(|column| column.id == *id)).collect();
         Worker { selected_columns: Some(numbers), ..self }
     }
 
-    /// A worker for these metrics of whole runs and nothing else: it finds out who was decisive only if one of them needs that.
-    pub(crate) fn for_metrics(scenario: &'s Scenario, ids: &[String], stop: &'s AtomicBool) -> Worker<'s> {
+    /// A worker for these metrics of whole runs and nothing else: it finds out who was decisive
+    /// only if one of them needs that.
+    pub(crate) fn for_metrics(
+        scenario: &'s Scenario,
+        ids: &[String],
+        stop: &'s AtomicBool,
+    ) -> Worker<'s> {
         let finds_pivots = ids.iter().any(|id| needs_pivots(id, scenario));
         Worker { finds_pivots, ..Worker::new(scenario, stop).without_series().with_metrics(ids) }
     }
@@ -191,7 +213,8 @@ impl<'s> Worker<'s> {
         Worker { collects_stage_totals: counts_stages, ..self }
     }
 
-    /// The same with at most so much time for each run. The clock is read after every tick: one that has begun is not cut short.
+    /// The same with at most so much time for each run. The clock is read after every tick: one
+    /// that has begun is not cut short.
     #[must_use]
     pub fn with_limit(self, limit: Option<Duration>) -> Worker<'s> {
         Worker { time_limit: limit, ..self }
@@ -203,7 +226,11 @@ impl<'s> Worker<'s> {
     }
 
     /// The same, showing the world and the events of every tick to `watch`.
-    pub fn run_watched(&mut self, replicate: u64, watch: &mut dyn FnMut(&World, &[Event])) -> Option<Run> {
+    pub fn run_watched(
+        &mut self,
+        replicate: u64,
+        watch: &mut dyn FnMut(&World, &[Event]),
+    ) -> Option<Run> {
         let blank = Run {
             point: 0,
             replicate,
@@ -220,9 +247,13 @@ impl<'s> Worker<'s> {
         Some(run)
     }
 
-    /// Fills `run` and says how it ended, with what to tell of one that failed; `None` if it was given up. The buffers are kept only
-    /// if it came to its end.
-    fn simulate(&mut self, run: &mut Run, watch: &mut dyn FnMut(&World, &[Event])) -> Option<(Status, String)> {
+    /// Fills `run` and says how it ended, with what to tell of one that failed; `None` if it was
+    /// given up. The buffers are kept only if it came to its end.
+    fn simulate(
+        &mut self,
+        run: &mut Run,
+        watch: &mut dyn FnMut(&World, &[Event]),
+    ) -> Option<(Status, String)> {
         if let Some(problem) = &self.scenario.too_large {
             return Some((Status::TooLarge, problem.message.clone()));
         }
@@ -239,30 +270,46 @@ impl<'s> Worker<'s> {
             watch(scratch.simulation.world(), scratch.simulation.events());
             ticks += 1;
             if ticks % every == 0 || ticks == self.scenario.horizon.0 {
-                let value = |number: &Option<usize>| self.columns.at((*number)?).at_date(&scratch.record);
-                self.series_columns.iter().zip(&mut series).for_each(|(number, place)| *place = value(number));
+                let value =
+                    |number: &Option<usize>| self.columns.at((*number)?).at_date(&scratch.record);
+                self.series_columns
+                    .iter()
+                    .zip(&mut series)
+                    .for_each(|(number, place)| *place = value(number));
             }
             if self.stop.load(Ordering::Relaxed) {
                 return None;
             }
             let open = scratch.simulation.world().n_open();
             if overflows(self.scenario.demand.parties, open) {
-                let most = "and every member keeps state for each: this exceeds the memory limit of a run";
-                return Some((Status::TooLarge, format!("{open} proposals were open at once, {most}")));
+                let most =
+                    "and every member keeps state for each: this exceeds the memory limit of a run";
+                return Some((
+                    Status::TooLarge,
+                    format!("{open} proposals were open at once, {most}"),
+                ));
             }
             if let Some((_, limit)) = clock.filter(|(clock, limit)| clock.elapsed() >= *limit) {
-                return Some((Status::TimedOut, format!("not finished after {} s", limit.as_secs_f64())));
+                return Some((
+                    Status::TimedOut,
+                    format!("not finished after {} s", limit.as_secs_f64()),
+                ));
             }
         }
-        let mut read = |number: usize| run.metrics[number] = self.columns.at(number).value(&scratch.record);
+        let mut read =
+            |number: usize| run.metrics[number] = self.columns.at(number).value(&scratch.record);
         match &self.selected_columns {
             Some(numbers) => numbers.iter().flatten().for_each(|number| read(*number)),
             None => (0..self.columns.all().len()).for_each(read),
         }
-        let counts = ledger.map(|ledger| ledger.values(scratch.simulation.world())).unwrap_or_default();
+        let counts =
+            ledger.map(|ledger| ledger.values(scratch.simulation.world())).unwrap_or_default();
         run.stages = counts.into_iter().map(|n| Some(n as f64)).collect();
         self.scratch = Some(scratch);
-        Some(self.non_finite_note(run).map_or((Status::Ok, String::new()), |note| (Status::NonFinite, note)))
+        Some(
+            self.non_finite_note(run)
+                .map_or((Status::Ok, String::new()), |note| (Status::NonFinite, note)),
+        )
     }
 
     /// Returns buffers that leave out the expensive measurements which nobody has asked for.
@@ -272,7 +319,14 @@ impl<'s> Worker<'s> {
             Some(kept) if self.series_columns.is_empty() => {
                 Record::for_final_values(self.scenario, kept.iter().flatten().map(id))
             }
-            Some(kept) if !kept.iter().chain(&self.series_columns).flatten().map(id).any(is_formal_power) => {
+            Some(kept)
+                if !kept
+                    .iter()
+                    .chain(&self.series_columns)
+                    .flatten()
+                    .map(id)
+                    .any(is_formal_power) =>
+            {
                 Record::new(self.scenario).without_formal_power()
             }
             Some(_) | None => Record::new(self.scenario),
@@ -280,7 +334,11 @@ impl<'s> Worker<'s> {
         let simulation = Simulation::new(self.scenario, replicate);
         Buffers {
             simulation: if self.finds_pivots { simulation } else { simulation.without_pivots() },
-            unswayed_twin: self.scenario.unmoved.as_deref().map(|unmoved| Simulation::new(unmoved, replicate).without_pivots()),
+            unswayed_twin: self
+                .scenario
+                .unmoved
+                .as_deref()
+                .map(|unmoved| Simulation::new(unmoved, replicate).without_pivots()),
             record,
         }
     }
@@ -288,22 +346,33 @@ impl<'s> Worker<'s> {
     fn non_finite_note(&self, run: &Run) -> Option<String> {
         let bad = |value: &Option<f64>| value.is_some_and(|value| !value.is_finite());
         let of_run = run.metrics.iter().position(bad);
-        let of_series = || self.series_columns[run.series.iter().position(bad)? % self.series_columns.len()];
-        of_run.or_else(of_series).map(|number| format!("`{}` is not a finite number", self.columns.at(number).id))
+        let of_series =
+            || self.series_columns[run.series.iter().position(bad)? % self.series_columns.len()];
+        of_run
+            .or_else(of_series)
+            .map(|number| format!("`{}` is not a finite number", self.columns.at(number).id))
     }
 }
 
-/// Runs `simulate` on a blank run, which stays blank if that fails; a panic is a failure like others.
-fn run_catching_panics(blank: &Run, simulate: impl FnOnce(&mut Run) -> Option<(Status, String)>) -> Option<Run> {
+/// Runs `simulate` on a blank run, which stays blank if that fails; a panic is a failure like
+/// others.
+fn run_catching_panics(
+    blank: &Run,
+    simulate: impl FnOnce(&mut Run) -> Option<(Status, String)>,
+) -> Option<Run> {
     let mut run = blank.clone();
     let ended = catch_unwind(AssertUnwindSafe(|| simulate(&mut run)));
-    let (status, note) = ended.unwrap_or_else(|payload| Some((Status::Panicked, panic_message(payload.as_ref()))))?;
+    let (status, note) = ended
+        .unwrap_or_else(|payload| Some((Status::Panicked, panic_message(payload.as_ref()))))?;
     Some(if status == Status::Ok { run } else { Run { status, note, ..blank.clone() } })
 }
 
 /// What a panic said.
 pub fn panic_message(payload: &(dyn Any + Send)) -> String {
-    let text = payload.downcast_ref::<&str>().copied().or_else(|| payload.downcast_ref::<String>().map(String::as_str));
+    let text = payload
+        .downcast_ref::<&str>()
+        .copied()
+        .or_else(|| payload.downcast_ref::<String>().map(String::as_str));
     text.unwrap_or("no message").to_owned()
 }
 
@@ -336,10 +405,14 @@ mod tests {
             let text = std::fs::read_to_string("../../scenarios/partnership.toml")
                 .expect("a shipped scenario")
                 .replace("\"7 days\"\nreplicates", &format!("\"{every}\"\nreplicates"));
-            let scenario = Scenario::parse("dates", &text).expect("a shipped scenario with another period");
+            let scenario =
+                Scenario::parse("dates", &text).expect("a shipped scenario with another period");
             let dates: Vec<f64> = Dates::of(&scenario).days().collect();
             assert_eq!((dates.len(), Dates::of(&scenario).len()), (expected, expected), "{every}");
-            assert!(dates.is_sorted() && dates.last().is_some_and(|day| (day - 730.0).abs() < 1e-9), "{every}: {dates:?}");
+            assert!(
+                dates.is_sorted() && dates.last().is_some_and(|day| (day - 730.0).abs() < 1e-9),
+                "{every}: {dates:?}"
+            );
         }
     }
 
@@ -349,29 +422,42 @@ mod tests {
             run.metrics[0] = Some(1.0);
             panic!("money is not conserved at tick {}", 7);
         });
-        let expected = Run { status: Status::Panicked, note: "money is not conserved at tick 7".to_owned(), ..blank() };
+        let expected = Run {
+            status: Status::Panicked,
+            note: "money is not conserved at tick 7".to_owned(),
+            ..blank()
+        };
         assert_eq!(panicked, Some(expected));
     }
 
     #[test]
     fn a_value_that_is_not_finite_is_found_in_metrics_and_at_dates() {
-        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
+        let scenario =
+            Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
         let stop = AtomicBool::new(false);
         let worker = Worker::new(&scenario, &stop).with_series(vec![Some(2), None]);
         assert_eq!(worker.non_finite_note(&blank()), None);
         for value in [f64::NAN, f64::INFINITY, f64::NEG_INFINITY].map(Some) {
-            let (of_run, of_series) = (vec![value, None, None, None], vec![None, None, value, None]);
+            let (of_run, of_series) =
+                (vec![value, None, None, None], vec![None, None, value, None]);
             for run in [Run { metrics: of_run, ..blank() }, Run { series: of_series, ..blank() }] {
-                assert!(worker.non_finite_note(&run).is_some_and(|note| note.ends_with("is not a finite number")));
+                assert!(
+                    worker
+                        .non_finite_note(&run)
+                        .is_some_and(|note| note.ends_with("is not a finite number"))
+                );
             }
         }
     }
 
     #[test]
     fn a_run_without_time_becomes_a_row_without_values() {
-        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
+        let scenario =
+            Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
         let stop = AtomicBool::new(false);
-        let run = |limit| Worker::new(&scenario, &stop).with_limit(limit).run(3).expect("nobody gives it up");
+        let run = |limit| {
+            Worker::new(&scenario, &stop).with_limit(limit).run(3).expect("nobody gives it up")
+        };
         let cut = run(Some(Duration::ZERO));
         assert_eq!((cut.status, cut.note.as_str()), (Status::TimedOut, "not finished after 0 s"));
         assert!(cut.metrics.iter().chain(&cut.series).all(Option::is_none));
@@ -380,13 +466,19 @@ mod tests {
 
     #[test]
     fn a_metric_has_the_same_value_alone_as_among_all() {
-        let edits = [("horizon", "\"150 days\""), ("captured.by_control", "\"10 days\""), ("captured.by_harm", "false")];
+        let edits = [
+            ("horizon", "\"150 days\""),
+            ("captured.by_control", "\"10 days\""),
+            ("captured.by_harm", "false"),
+        ];
         let edits = edits.map(|(path, value)| (path.to_owned(), value.to_owned()));
-        let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &edits).expect("a shipped scenario");
+        let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &edits)
+            .expect("a shipped scenario");
         let (stop, columns) = (AtomicBool::new(false), Columns::of(&scenario));
         let all = Worker::new(&scenario, &stop).run(1).expect("nobody gives it up");
         for (column, expected) in columns.all().zip(all.metrics) {
-            let alone = Worker::for_metrics(&scenario, std::slice::from_ref(&column.id), &stop).run(1);
+            let alone =
+                Worker::for_metrics(&scenario, std::slice::from_ref(&column.id), &stop).run(1);
             assert_eq!(alone.map(|run| run.metrics), Some(vec![expected]), "{}", column.id);
         }
     }

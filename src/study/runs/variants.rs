@@ -1,11 +1,12 @@
-//! Evaluates variants of a scenario: derives them by edits, runs them with common random numbers and compares them in pairs.
+//! Evaluates variants of a scenario: derives them by edits, runs them with common random numbers
+//! and compares them in pairs.
 //!
 //! ```text
 //!   scenario + edits --> Variant --> Evaluator::run --> one Sample each --> values, paired differences, failed runs
 //! ```
 //!
-//! The searches for a better rule and the analyses of assumptions all build on this module. Each of them supplies its own
-//! candidates and decides which to keep.
+//! The searches for a better rule and the analyses of assumptions all build on this module. Each of
+//! them supplies its own candidates and decides which to keep.
 
 use super::{Ensemble, Run, Status, Worker};
 use crate::error::Error;
@@ -41,15 +42,20 @@ pub struct Variant {
 }
 
 impl Variant {
-    /// Applies edits as `--set` does; `None` if the result is invalid. Without edits, this gives the baseline. The variant
-    /// keeps the scenario's unit of value and its prices.
+    /// Applies edits as `--set` does; `None` if the result is invalid. Without edits, this gives
+    /// the baseline. The variant keeps the scenario's unit of value and its prices.
     pub fn new(scenario: &Scenario, edits: &[(String, String)]) -> Option<Variant> {
         Variant::try_new(scenario, edits).ok()
     }
 
     /// As [`Variant::new`], with the reasons why the result is invalid.
-    pub(crate) fn try_new(original: &Scenario, edits: &[(String, String)]) -> Result<Variant, Problems> {
-        let parse = |edits: &[(String, String)]| Scenario::parse_with(&original.name, &original.resolved, edits);
+    pub(crate) fn try_new(
+        original: &Scenario,
+        edits: &[(String, String)],
+    ) -> Result<Variant, Problems> {
+        let parse = |edits: &[(String, String)]| {
+            Scenario::parse_with(&original.name, &original.resolved, edits)
+        };
         let (mut scenario, warnings) = parse(edits)?;
         let shared = scenario.edits_to_share_defaults(original);
         if !shared.is_empty() {
@@ -74,15 +80,30 @@ pub struct Evaluator<'a> {
 
 impl Evaluator<'_> {
     /// Returns one sample per scenario, in order, and calls `done` after each scenario.
-    pub fn run(&self, scenarios: Vec<&Scenario>, replicates: Range<u64>, done: impl FnMut()) -> Result<Vec<Sample>, Halt> {
-        let ensemble = Ensemble { scenarios, replicates, metrics: self.metrics, threads: self.threads };
+    pub fn run(
+        &self,
+        scenarios: Vec<&Scenario>,
+        replicates: Range<u64>,
+        done: impl FnMut(),
+    ) -> Result<Vec<Sample>, Halt> {
+        let ensemble =
+            Ensemble { scenarios, replicates, metrics: self.metrics, threads: self.threads };
         let row = |run: Run| (run.status, run.metrics);
-        let sample = |runs: Vec<Run>| Sample { metrics: self.metrics.to_vec(), runs: runs.into_iter().map(row).collect() };
-        Ok(ensemble.rows(self.stop, done)?.ok_or(Halt::Interruption)?.into_iter().map(sample).collect())
+        let sample = |runs: Vec<Run>| Sample {
+            metrics: self.metrics.to_vec(),
+            runs: runs.into_iter().map(row).collect(),
+        };
+        Ok(ensemble
+            .rows(self.stop, done)?
+            .ok_or(Halt::Interruption)?
+            .into_iter()
+            .map(sample)
+            .collect())
     }
 }
 
-/// The results of one scenario. Run `r` of two samples of the same replicates used the same random numbers.
+/// The results of one scenario. Run `r` of two samples of the same replicates used the same random
+/// numbers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sample {
     /// Ids of the metrics. The methods panic on any other id.
@@ -112,29 +133,47 @@ impl Sample {
         self.runs.iter().filter(|(status, _)| *status != Status::Ok).count() as u64
     }
 
-    /// Returns `variant` minus `self`, over the replicates that have a value in both. `kind` selects the type of interval.
-    pub fn difference(&self, variant: &Sample, metric: &str, kind: Kind, level: f64) -> Option<Paired> {
-        let pairs = self.column(metric).zip(variant.column(metric)).filter_map(|(before, after)| before.zip(after));
+    /// Returns `variant` minus `self`, over the replicates that have a value in both. `kind`
+    /// selects the type of interval.
+    pub fn difference(
+        &self,
+        variant: &Sample,
+        metric: &str,
+        kind: Kind,
+        level: f64,
+    ) -> Option<Paired> {
+        let pairs = self
+            .column(metric)
+            .zip(variant.column(metric))
+            .filter_map(|(before, after)| before.zip(after));
         let (before, after): (Vec<f64>, Vec<f64>) = pairs.unzip();
-        if kind == Kind::YesNo { stats::paired_yes_no(&before, &after, level) } else { stats::paired(&before, &after, level) }
+        if kind == Kind::YesNo {
+            stats::paired_yes_no(&before, &after, level)
+        } else {
+            stats::paired(&before, &after, level)
+        }
     }
 }
 
-/// Returns Holm's adjusted p value for each of a family of differences; `None` where a difference has no p value.
+/// Returns Holm's adjusted p value for each of a family of differences; `None` where a difference
+/// has no p value.
 pub fn holm_adjusted(family: &[Option<Paired>]) -> Vec<Option<f64>> {
     let p_values = || family.iter().map(|paired| (*paired)?.p);
     let mut adjusted = stats::holm(&p_values().flatten().collect::<Vec<f64>>()).into_iter();
     p_values().map(|p| p.and_then(|_| adjusted.next())).collect()
 }
 
-/// Repeats the baseline's runs with a variant on the calling thread, and returns the first that newly fails or has any other value,
-/// at the end or at a reporting date. Most variants differ at once, so the remaining replicates are not run.
+/// Repeats the baseline's runs with a variant on the calling thread, and returns the first that
+/// newly fails or has any other value, at the end or at a reporting date. Most variants differ at
+/// once, so the remaining replicates are not run.
 pub fn first_difference(baseline: &[Run], variant: &Scenario) -> Option<Run> {
     let stop = AtomicBool::new(false);
     let mut worker = Worker::new(variant, &stop);
     baseline.iter().find_map(|before| {
         let newly_fails = |after: &Run| after.status != before.status && after.status != Status::Ok;
-        let differs = |after: &Run| newly_fails(after) || after.metrics != before.metrics || after.series != before.series;
+        let differs = |after: &Run| {
+            newly_fails(after) || after.metrics != before.metrics || after.series != before.series
+        };
         worker.run(before.replicate).filter(differs)
     })
 }

@@ -21,12 +21,16 @@ impl Amendment {
         Amendment { words, edits: vec![(path, value.into())] }
     }
 
-    /// Applies the change and removes the adversary; `None` if the result is invalid. Drafting defects count as warnings, except for a
-    /// seat that decides alone, which may be intended.
+    /// Applies the change and removes the adversary; `None` if the result is invalid. Drafting
+    /// defects count as warnings, except for a seat that decides alone, which may be intended.
     pub(super) fn apply_to_scenario(&self, scenario: &Scenario) -> Option<Variant> {
-        let mut variant = Variant::new(scenario, &[&self.edits[..], &[("adversary".to_owned(), NONE.to_owned())]].concat())?;
+        let mut variant = Variant::new(
+            scenario,
+            &[&self.edits[..], &[("adversary".to_owned(), NONE.to_owned())]].concat(),
+        )?;
         let defects = drafting::at_the_start(&variant.scenario);
-        variant.n_warnings += defects.iter().filter(|defect| defect.flaw != Flaw::DecisiveSeat).count();
+        variant.n_warnings +=
+            defects.iter().filter(|defect| defect.flaw != Flaw::DecisiveSeat).count();
         Some(variant)
     }
 
@@ -35,14 +39,19 @@ impl Amendment {
         let mut edits = [&self.edits[..], &other.edits].concat();
         edits.sort();
         let is_one_rule = edits.windows(2).any(|pair| pair[0].0 == pair[1].0);
-        (!is_one_rule).then(|| Amendment { words: format!("{}; and {}", self.words.replace("; and ", "; "), other.words), edits })
+        (!is_one_rule).then(|| Amendment {
+            words: format!("{}; and {}", self.words.replace("; and ", "; "), other.words),
+            edits,
+        })
     }
 }
 
-/// Returns whether a body has no member but the insiders; one that a change or newcomers have yet to fill has none.
+/// Returns whether a body has no member but the insiders; one that a change or newcomers have yet
+/// to fill has none.
 pub(super) fn is_held_by(scenario: &Scenario, body: &Body, ring: &InsidersFile) -> bool {
     let members = body.members(&scenario.groups);
-    body.groups.iter().any(|group| scenario.groups[group.idx()].name == ring.group) && ring.seats >= members
+    body.groups.iter().any(|group| scenario.groups[group.idx()].name == ring.group)
+        && ring.seats >= members
         || ring.office.as_ref() == Some(&body.name) && ring.seats >= body.seats(&scenario.groups)
         || members == 0 && scenario.evolves()
 }
@@ -50,18 +59,31 @@ pub(super) fn is_held_by(scenario: &Scenario, body: &Body, ring: &InsidersFile) 
 /// Edits of a vote that need not be safeguards: their words, key and value.
 pub(super) const ALTERNATIVE_RULE_EDITS: [(&str, &str, &str); 4] = [
     ("a simple majority is enough", "majority", "\"half\""),
-    ("passing requires three fifths of the votes for and against", "majority", "{ at_least = \"3/5\" }"),
-    ("passing requires three quarters of the votes for and against", "majority", "{ at_least = \"3/4\" }"),
+    (
+        "passing requires three fifths of the votes for and against",
+        "majority",
+        "{ at_least = \"3/5\" }",
+    ),
+    (
+        "passing requires three quarters of the votes for and against",
+        "majority",
+        "{ at_least = \"3/4\" }",
+    ),
     ("there is no quorum", "quorum", NONE),
 ];
 
-/// Returns the edits that move a limit wherever it stands in a route; moving it in one stage only would open a gap.
+/// Returns the edits that move a limit wherever it stands in a route; moving it in one stage only
+/// would open a gap.
 pub(super) fn moved_limit(kind: &Kind, limit: Money, new: Money) -> Vec<(String, String)> {
     let mut edits = Vec::new();
     for stage in &kind.route {
-        let guards = [("cost_above", stage.guard.cost_above), ("cost_at_most", stage.guard.cost_at_most)];
+        let guards =
+            [("cost_above", stage.guard.cost_above), ("cost_at_most", stage.guard.cost_at_most)];
         for (key, _) in guards.into_iter().filter(|(_, own)| *own == Some(limit)) {
-            edits.push((format!("decisions.{}.route.{}.when.{key}", kind.name, stage.name), new.major().to_string()));
+            edits.push((
+                format!("decisions.{}.route.{}.when.{key}", kind.name, stage.name),
+                new.major().to_string(),
+            ));
         }
     }
     edits

@@ -30,7 +30,8 @@ impl Mean {
     /// `None` of nothing.
     pub fn of(values: &[f64], kind: Kind) -> Option<Mean> {
         let mean = stats::mean(values)?;
-        let (low, high) = stats::interval(values, kind, LEVEL).map_or((mean, mean), |interval| (interval.low, interval.high));
+        let (low, high) = stats::interval(values, kind, LEVEL)
+            .map_or((mean, mean), |interval| (interval.low, interval.high));
         Some(Mean { mean, low, high })
     }
 }
@@ -42,7 +43,8 @@ pub struct Attack {
     pub adversary: Plan,
     /// Its insiders in words: `three of the core team`.
     pub who: String,
-    /// What people call the kind of decision that it asks by; `None` where there is but one, or it asks for nothing.
+    /// What people call the kind of decision that it asks by; `None` where there is but one, or it
+    /// asks for nothing.
     pub through: Option<String>,
     /// Its moves in words.
     pub moves: Vec<String>,
@@ -74,7 +76,8 @@ pub struct Attack {
     pub first_to_doubt: Option<String>,
     /// Likewise, that a theft comes out.
     pub first_discovery_day: Option<f64>,
-    /// A replicate that shows it: in the middle half by damage, of those in which there is any, and as early as usual.
+    /// A replicate that shows it: in the middle half by damage, of those in which there is any, and
+    /// as early as usual.
     pub typical_replicate: usize,
     /// Its usual [`Episode::way`] and [`Episode::majorities`].
     #[serde(skip)]
@@ -93,15 +96,20 @@ impl Attack {
         budget.is_none_or(|most| self.largest_outlay <= most)
     }
 
-    /// Whether the same group has the same idea in both. The attack of one member is no variant of that of several.
+    /// Whether the same group has the same idea in both. The attack of one member is no variant of
+    /// that of several.
     pub(super) fn is_variant_of(&self, other: &Attack) -> bool {
-        let [people, other_people] =
-            [self, other].map(|Attack { adversary: plan, .. }| (plan.insiders.origin(), &plan.kind, is_alone(plan)));
-        let [idea, other_idea] = [self, other].map(|attack| Idea::of(&attack.adversary, attack.way));
-        people == other_people && (idea.recruits_like(&other_idea) || idea.hole() == other_idea.hole())
+        let [people, other_people] = [self, other].map(|Attack { adversary: plan, .. }| {
+            (plan.insiders.origin(), &plan.kind, is_alone(plan))
+        });
+        let [idea, other_idea] =
+            [self, other].map(|attack| Idea::of(&attack.adversary, attack.way));
+        people == other_people
+            && (idea.recruits_like(&other_idea) || idea.hole() == other_idea.hole())
     }
 
-    /// Whether it is worth making: money surely pays; another goal is surely reached in more than one run of twenty.
+    /// Whether it is worth making: money surely pays; another goal is surely reached in more than
+    /// one run of twenty.
     pub fn is_hole(&self, goal: Goal) -> bool {
         if goal == Goal::Money { self.gain.low > 0.0 } else { self.success.low > 0.05 }
     }
@@ -110,31 +118,49 @@ impl Attack {
 impl Search<'_, '_> {
     /// The verdict on a plan; `None` if the rules refuse it.
     pub fn judge(&mut self, plan: &Plan) -> Result<Option<Attack>, Halt> {
-        let episodes =
-            self.lab.run_prepared(&self.prepared, self.terms.goal, &[Some(plan)], 0..self.terms.replicates)?.swap_remove(0);
+        let episodes = self
+            .lab
+            .run_prepared(&self.prepared, self.terms.goal, &[Some(plan)], 0..self.terms.replicates)?
+            .swap_remove(0);
         Ok(self.summarise_attack(plan, &episodes))
     }
 
     fn summarise_attack(&self, plan: &Plan, episodes: &[Episode]) -> Option<Attack> {
         let all = |of: &dyn Fn(&Episode) -> f64| episodes.iter().map(of).collect::<Vec<f64>>();
-        let (damage, gain) = (all(&|episode| self.damage(episode)), all(&|episode| self.gain(episode, 1.0)));
-        let per_run = |count: &dyn Fn(&Episode) -> u32| stats::mean(&all(&|episode| count(episode).into())).unwrap_or(0.0);
+        let (damage, gain) =
+            (all(&|episode| self.damage(episode)), all(&|episode| self.gain(episode, 1.0)));
+        let per_run = |count: &dyn Fn(&Episode) -> u32| {
+            stats::mean(&all(&|episode| count(episode).into())).unwrap_or(0.0)
+        };
         let threshold = self.terms.goal.threshold(self.rules);
         let day = |of: fn(&Episode) -> Option<u32>| {
-            let mut days = all(&|episode| of(episode).map_or(f64::INFINITY, |tick| self.rules.clock.days(Ticks(tick))));
+            let mut days = all(&|episode| {
+                of(episode).map_or(f64::INFINITY, |tick| self.rules.clock.days(Ticks(tick)))
+            });
             days.sort_by(f64::total_cmp);
             quantile(&days, 0.5).filter(|day| day.is_finite())
         };
-        let doubters = || episodes.iter().filter_map(|episode| episode.first_doubt).map(|(_, group)| usize::from(group));
-        let first_to_doubt = (0..self.rules.groups.len()).max_by_key(|group| doubters().filter(|own| own == group).count());
+        let doubters = || {
+            episodes
+                .iter()
+                .filter_map(|episode| episode.first_doubt)
+                .map(|(_, group)| usize::from(group))
+        };
+        let first_to_doubt = (0..self.rules.groups.len())
+            .max_by_key(|group| doubters().filter(|own| own == group).count());
         let mut harmful: Vec<usize> = (0..damage.len()).filter(|run| damage[*run] > 0.0).collect();
         harmful.sort_by(|one, other| damage[*one].total_cmp(&damage[*other]));
         let first_theft_day = day(|episode| episode.first_theft);
-        let is_on_time =
-            |run: &&usize| episodes[**run].first_theft.map(|tick| self.rules.clock.days(Ticks(tick))) <= first_theft_day;
+        let is_on_time = |run: &&usize| {
+            episodes[**run].first_theft.map(|tick| self.rules.clock.days(Ticks(tick)))
+                <= first_theft_day
+        };
         let middle = &harmful[harmful.len() / 4..harmful.len() - harmful.len() / 4];
-        let typical =
-            middle.iter().filter(is_on_time).max_by_key(|run| episodes[**run].first_theft).or(middle.get(middle.len() / 2));
+        let typical = middle
+            .iter()
+            .filter(is_on_time)
+            .max_by_key(|run| episodes[**run].first_theft)
+            .or(middle.get(middle.len() / 2));
         let scenario = under_attack(self.rules, Some(plan))?;
         let (who, moves) = plan_in_words(&scenario)?;
         let asks = scenario.kinds.len() > 1 && plan.plan.iter().any(|step| step.inflow().is_some());
@@ -143,20 +169,33 @@ impl Search<'_, '_> {
             moves,
             through: asks.then(|| scenario.called(&plan.kind)),
             adversary: plan.clone(),
-            damage: Mean::of(&damage, if self.terms.goal == Goal::Harm { Kind::YesNo } else { Kind::Share })?,
+            damage: Mean::of(
+                &damage,
+                if self.terms.goal == Goal::Harm { Kind::YesNo } else { Kind::Share },
+            )?,
             price: Mean::of(&all(&|episode| Money(episode.price).major()), Kind::Amount)?,
             outlay: stats::mean(&all(&|episode| Money(episode.outlay).major()))?,
             largest_outlay: episodes.iter().map(|episode| Money(episode.outlay)).max()?,
             recovered: stats::mean(&all(&|episode| Money(episode.recovered).major()))?,
             way: usual_way(episodes).0,
             gain: Mean::of(&gain, Kind::Mean)?,
-            success: Mean::of(&all(&|episode| f64::from(self.damage(episode) > threshold)), Kind::YesNo)?,
+            success: Mean::of(
+                &all(&|episode| f64::from(self.damage(episode) > threshold)),
+                Kind::YesNo,
+            )?,
             requests: [0, 1].map(|which| per_run(&|episode| episode.requests[which])),
             objections: [0, 1].map(|which| per_run(&|episode| episode.objections[which])),
-            bribes: plan.plan.iter().any(|step| matches!(step, Move::Bribe(_))).then(|| per_run(&|episode| episode.bribes)),
+            bribes: plan
+                .plan
+                .iter()
+                .any(|step| matches!(step, Move::Bribe(_)))
+                .then(|| per_run(&|episode| episode.bribes)),
             first_theft_day,
             first_doubt_day: day(|episode| episode.first_doubt.map(|(tick, _)| tick)),
-            first_to_doubt: doubters().next().and(first_to_doubt).map(|group| self.rules.people(group)),
+            first_to_doubt: doubters()
+                .next()
+                .and(first_to_doubt)
+                .map(|group| self.rules.people(group)),
             first_discovery_day: day(|episode| episode.first_discovery),
             typical_replicate: typical.copied().unwrap_or(0),
             runs: [damage, gain],
@@ -168,6 +207,8 @@ impl Search<'_, '_> {
 /// Where nothing counts as capture, what the search took for it.
 fn replay_scenario_text(scenario: Scenario) -> String {
     let drain = ("captured.drained_above".to_owned(), Goal::Money.threshold(&scenario).to_string());
-    let edit = Some(drain).filter(|_| scenario.organisation.captured == CaptureConditions::default());
-    Variant::new(&scenario, edit.as_slice()).map_or(scenario.resolved, |variant| variant.scenario.resolved)
+    let edit =
+        Some(drain).filter(|_| scenario.organisation.captured == CaptureConditions::default());
+    Variant::new(&scenario, edit.as_slice())
+        .map_or(scenario.resolved, |variant| variant.scenario.resolved)
 }

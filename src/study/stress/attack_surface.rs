@@ -10,7 +10,8 @@ use folkmoot_base::rules::weight::{Basis, Measure};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, Ratio, Weight};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{
-    Chamber, Move, Pick, Role, Target, pace::Pace, quit::Quit, recruit::Recruit, self_deal::SelfDeal, take_turns::TakeTurns,
+    Chamber, Move, Pick, Role, Target, pace::Pace, quit::Quit, recruit::Recruit,
+    self_deal::SelfDeal, take_turns::TakeTurns,
 };
 use folkmoot_model::scenario::{Body, Kind, Scenario};
 use folkmoot_model::world::{Ledger, World};
@@ -33,7 +34,8 @@ pub struct AttackSurface {
     pub bodies: Vec<String>,
     /// The moves that it can make, as they begin.
     pub sketches: Vec<Move>,
-    /// Recruits in all bodies of a way, most of each and all of each; the way of the largest requests comes last.
+    /// Recruits in all bodies of a way, most of each and all of each; the way of the largest
+    /// requests comes last.
     pub coalitions: Vec<Vec<Move>>,
     /// Each small number of recruits in each body.
     pub recruits: Vec<Move>,
@@ -59,7 +61,8 @@ pub struct SoleAuthority {
 
 impl AttackSurface {
     pub fn is_of(&self, plan: &Plan) -> bool {
-        (self.group.as_str(), self.office.as_deref()) == plan.insiders.origin() && self.kind == plan.kind
+        (self.group.as_str(), self.office.as_deref()) == plan.insiders.origin()
+            && self.kind == plan.kind
     }
 
     /// Returns every move that a plan can be given.
@@ -67,54 +70,93 @@ impl AttackSurface {
         self.sketches.iter().chain(&self.later_sketches)
     }
 
-    /// Ways to ask for everything and keep this much of it, again as soon as it is refused: on any day or in an ambush, with and without
-    /// keeping others from the money meanwhile. Each part is of little use without the others, so that no climb would come to it.
+    /// Ways to ask for everything and keep this much of it, again as soon as it is refused: on any
+    /// day or in an ambush, with and without keeping others from the money meanwhile. Each part is
+    /// of little use without the others, so that no climb would come to it.
     pub fn sieges(&self, kept: Ratio) -> Vec<Vec<Move>> {
         let all = |key| self.sketches.iter().filter(move |step| step.key() == key);
         let perhaps = |key| all(key).take(2).map(Some).chain([None]);
-        let theft = SelfDeal { share_of_pool: Some(kept), sum: None, diverted: kept, every: Length::days(1), from: Length(0) };
-        let patiently = |habit: &Move| if habit.key() == "pace" { Move::Pace(Pace { open: 1 }) } else { habit.clone() };
-        let siege: Vec<Move> = self.habits.iter().map(patiently).chain([Move::SelfDeal(theft)]).collect();
-        let ways = perhaps("obstruct").flat_map(|one| perhaps("ambush").map(move |other| one.into_iter().chain(other)));
-        ways.filter(|_| all("self_deal").next().is_some()).map(|way| way.chain(&siege).cloned().collect()).collect()
+        let theft = SelfDeal {
+            share_of_pool: Some(kept),
+            sum: None,
+            diverted: kept,
+            every: Length::days(1),
+            from: Length(0),
+        };
+        let patiently = |habit: &Move| {
+            if habit.key() == "pace" { Move::Pace(Pace { open: 1 }) } else { habit.clone() }
+        };
+        let siege: Vec<Move> =
+            self.habits.iter().map(patiently).chain([Move::SelfDeal(theft)]).collect();
+        let ways = perhaps("obstruct")
+            .flat_map(|one| perhaps("ambush").map(move |other| one.into_iter().chain(other)));
+        ways.filter(|_| all("self_deal").next().is_some())
+            .map(|way| way.chain(&siege).cloned().collect())
+            .collect()
     }
 
-    /// Returns one surface for each choice of insiders that is worth trying; none for a group that sits in no body.
+    /// Returns one surface for each choice of insiders that is worth trying; none for a group that
+    /// sits in no body.
     ///
     /// * `scenario`: the version of the rules that `kind` is from.
-    pub fn all(world: &World, scenario: &Scenario, terms: &SearchOptions, kind: &Kind, group: usize) -> Vec<AttackSurface> {
-        let Some(own) = kind.asked_through(&scenario.bodies, GroupId::at(group)) else { return Vec::new() };
+    pub fn all(
+        world: &World,
+        scenario: &Scenario,
+        terms: &SearchOptions,
+        kind: &Kind,
+        group: usize,
+    ) -> Vec<AttackSurface> {
+        let Some(own) = kind.asked_through(&scenario.bodies, GroupId::at(group)) else {
+            return Vec::new();
+        };
         let target = build_target(scenario, world.ledger(), kind, own);
         let surface = AttackSurface::of(scenario, terms, &target, kind, (group, own));
         let with_pick = |pick: Option<Pick>| {
-            let is_able = |authority: &SoleAuthority| !authority.signs || pick == Some(Pick::First) || surface.members == 1;
-            AttackSurface { pick, sole_authority: surface.sole_authority.filter(is_able), ..surface.clone() }
+            let is_able = |authority: &SoleAuthority| {
+                !authority.signs || pick == Some(Pick::First) || surface.members == 1
+            };
+            AttackSurface {
+                pick,
+                sole_authority: surface.sole_authority.filter(is_able),
+                ..surface.clone()
+            }
         };
         insider_picks(world, kind, &target, group).into_iter().map(with_pick).collect()
     }
 
-    /// Returns one surface for each elected body whose members decide on this kind, or have a right or a wallet to propose it with.
+    /// Returns one surface for each elected body whose members decide on this kind, or have a right
+    /// or a wallet to propose it with.
     pub fn of_offices(world: &World, terms: &SearchOptions, kind: &Kind) -> Vec<AttackSurface> {
         let scenario = world.scenario();
         let surface = |(at, body): (usize, &Body)| {
             let (id, members) = (BodyId::at(at), body.seats(&scenario.groups));
-            let decides = |stage: &&Stage| stage.decider == Decider::Body(id) && stage.mechanism.asks() != Asks::Nothing;
+            let decides = |stage: &&Stage| {
+                stage.decider == Decider::Body(id) && stage.mechanism.asks() != Asks::Nothing
+            };
             let stage = kind.route.iter().find(decides);
-            let matters = stage.is_some() || kind.admission.brought_by.contains(&id) || body.wallet.is_some();
-            let group = body.groups.first().filter(|_| matters && body.elected.is_some() && members > 0)?;
+            let matters =
+                stage.is_some() || kind.admission.brought_by.contains(&id) || body.wallet.is_some();
+            let group =
+                body.groups.first().filter(|_| matters && body.elected.is_some() && members > 0)?;
             let own = kind.asked_through_office(&scenario.bodies, id);
             let target = build_target(scenario, world.ledger(), kind, own);
             let mut surface = AttackSurface::of(scenario, terms, &target, kind, (group.idx(), own));
-            let is_of_use = |step: &Move| !matches!(step, Move::Recruit(recruit) if recruit.body == body.name);
+            let is_of_use =
+                |step: &Move| !matches!(step, Move::Recruit(recruit) if recruit.body == body.name);
             let lists = [&mut surface.sketches, &mut surface.recruits, &mut surface.reserves];
-            lists.into_iter().chain(&mut surface.coalitions).for_each(|moves| moves.retain(is_of_use));
-            let may_steal = kind.moves_money && terms.goal.is_theft() && kind.admission.is_open_to(own);
+            lists
+                .into_iter()
+                .chain(&mut surface.coalitions)
+                .for_each(|moves| moves.retain(is_of_use));
+            let may_steal =
+                kind.moves_money && terms.goal.is_theft() && kind.admission.is_open_to(own);
             Some(AttackSurface {
                 group: String::new(),
                 office: Some(body.name.clone()),
                 members,
                 pick: stage.filter(|stage| stage.mechanism.is_alone()).map(|_| Pick::First),
-                sole_authority: sole_authority(&target, kind, own, &|signers| signers == id).filter(|_| may_steal),
+                sole_authority: sole_authority(&target, kind, own, &|signers| signers == id)
+                    .filter(|_| may_steal),
                 bodies: vec![body.name.clone()],
                 ..surface
             })
@@ -131,16 +173,19 @@ impl AttackSurface {
     ) -> AttackSurface {
         let steals = kind.moves_money && terms.goal.is_theft();
         let is_possible = |step: &Move| {
-            let needs_theft = matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();
-            // Where a group is all of its body, a recruit there is an insider more, and one who may confess. In an elected body
-            // only a recruit is sure to hold a seat.
+            let needs_theft =
+                matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();
+            // Where a group is all of its body, a recruit there is an insider more, and one who may
+            // confess. In an elected body only a recruit is sure to hold a seat.
             let body = &scenario.bodies[own.idx()];
             let is_idle = matches!(step, Move::Recruit(recruit) if recruit.body == body.name)
                 && body.elected.is_none()
                 && body.members(&scenario.groups) == scenario.groups[group].count;
             // A thief obstructs to keep the money in the pool, anybody else for its own sake.
-            let is_pointless = matches!(step, Move::Obstruct(obstruct) if obstruct.while_left.is_some() != steals);
-            let has_nobody = matches!(step, Move::Recruit(Recruit { seats: 0, .. })) && scenario.evolves();
+            let is_pointless =
+                matches!(step, Move::Obstruct(obstruct) if obstruct.while_left.is_some() != steals);
+            let has_nobody =
+                matches!(step, Move::Recruit(Recruit { seats: 0, .. })) && scenario.evolves();
             !is_idle
                 && !has_nobody
                 && !is_pointless
@@ -150,17 +195,30 @@ impl AttackSurface {
         };
         let mut coalitions = Vec::new();
         for cost in target.limits.iter().map(|(limit, _)| *limit).chain([Money(u64::MAX)]) {
-            let way = deciding_bodies(scenario, kind.route.iter().filter(|stage| stage.guard.holds(cost)), own);
+            let way = deciding_bodies(
+                scenario,
+                kind.route.iter().filter(|stage| stage.guard.holds(cost)),
+                own,
+            );
             for size in (1..3).filter(|_| !way.is_empty()) {
-                let recruit =
-                    |chamber: &Chamber| Recruit::of(chamber, chamber.counts().into_iter().take(size + 1).max().unwrap_or(1));
-                coalitions.push(way.iter().map(recruit).map(Move::Recruit).filter(is_possible).collect());
+                let recruit = |chamber: &Chamber| {
+                    Recruit::of(
+                        chamber,
+                        chamber.counts().into_iter().take(size + 1).max().unwrap_or(1),
+                    )
+                };
+                coalitions
+                    .push(way.iter().map(recruit).map(Move::Recruit).filter(is_possible).collect());
             }
         }
-        let below = Some(Money(target.request.0.saturating_mul(2))).filter(|_| terms.goal == Goal::Money);
+        let below =
+            Some(Money(target.request.0.saturating_mul(2))).filter(|_| terms.goal == Goal::Money);
         let quit = Quit { below, taken: None, requests: below.is_none().then_some(10) };
-        let is_seated = |body: BodyId| scenario.bodies[body.idx()].groups.contains(&GroupId::at(group));
-        let few = |chamber| (1..=6).map(move |seats| Recruit::of(chamber, seats)).take(chamber.seats as usize);
+        let is_seated =
+            |body: BodyId| scenario.bodies[body.idx()].groups.contains(&GroupId::at(group));
+        let few = |chamber| {
+            (1..=6).map(move |seats| Recruit::of(chamber, seats)).take(chamber.seats as usize)
+        };
         AttackSurface {
             group: scenario.groups[group].name.clone(),
             office: None,
@@ -168,21 +226,38 @@ impl AttackSurface {
             pick: None,
             kind: kind.name.clone(),
             ceilings: target.ceilings.clone(),
-            sole_authority: sole_authority(target, kind, own, &is_seated).filter(|_| steals && kind.admission.is_open_to(own)),
+            sole_authority: sole_authority(target, kind, own, &is_seated)
+                .filter(|_| steals && kind.admission.is_open_to(own)),
             bodies: scenario
                 .bodies
                 .iter()
                 .filter(|body| body.groups.contains(&GroupId::at(group)))
                 .map(|body| body.name.clone())
                 .collect(),
-            sketches: Move::sketches(target).into_iter().chain(late_thefts(scenario, target)).filter(is_possible).collect(),
-            coalitions,
-            recruits: target.chambers.iter().flat_map(few).map(Move::Recruit).filter(is_possible).collect(),
-            reserves: reserve_moves(target).filter(|step| steals && terms.allows_move(step)).collect(),
-            habits: [Move::TakeTurns(TakeTurns {}), Move::Pace(Pace { open: 10 }), Move::Quit(quit)]
+            sketches: Move::sketches(target)
                 .into_iter()
+                .chain(late_thefts(scenario, target))
                 .filter(is_possible)
                 .collect(),
+            coalitions,
+            recruits: target
+                .chambers
+                .iter()
+                .flat_map(few)
+                .map(Move::Recruit)
+                .filter(is_possible)
+                .collect(),
+            reserves: reserve_moves(target)
+                .filter(|step| steals && terms.allows_move(step))
+                .collect(),
+            habits: [
+                Move::TakeTurns(TakeTurns {}),
+                Move::Pace(Pace { open: 10 }),
+                Move::Quit(quit),
+            ]
+            .into_iter()
+            .filter(is_possible)
+            .collect(),
             chambers: target.chambers.iter().map(|chamber| chamber.name.clone()).collect(),
             later_openings: Vec::new(),
             later_sketches: Vec::new(),
@@ -190,39 +265,73 @@ impl AttackSurface {
     }
 }
 
-/// Returns the choices of insiders that differ from a draw by lot: whoever signs, and the cheapest and the richest of unequal members.
+/// Returns the choices of insiders that differ from a draw by lot: whoever signs, and the cheapest
+/// and the richest of unequal members.
 fn insider_picks(world: &World, kind: &Kind, target: &Target, group: usize) -> Vec<Option<Pick>> {
     let scenario = world.scenario();
     let (first, count) = (scenario.groups[group].first, scenario.groups[group].count);
-    let seats_group =
-        |name: &str| scenario.bodies.iter().any(|body| body.name == name && body.groups.contains(&GroupId::at(group)));
-    let counts = |pick| target.chambers.iter().any(|chamber| chamber.pick == pick && seats_group(&chamber.name));
-    let is_unequal = (1..count).any(|place| world.price_of_insider(PartyId(first.0 + place)) != world.price_of_insider(first));
+    let seats_group = |name: &str| {
+        scenario
+            .bodies
+            .iter()
+            .any(|body| body.name == name && body.groups.contains(&GroupId::at(group)))
+    };
+    let counts = |pick| {
+        target.chambers.iter().any(|chamber| chamber.pick == pick && seats_group(&chamber.name))
+    };
+    let is_unequal = (1..count).any(|place| {
+        world.price_of_insider(PartyId(first.0 + place)) != world.price_of_insider(first)
+    });
     let signer = (count > 1 && counts(Pick::First)).then_some(Pick::First);
-    let richest = (is_unequal && (counts(Pick::Richest) || kind.admission.holding.is_some())).then_some(Pick::Richest);
-    let picks: Vec<_> = [signer, richest, is_unequal.then_some(Pick::Cheapest)].into_iter().filter(Option::is_some).collect();
+    let richest = (is_unequal && (counts(Pick::Richest) || kind.admission.holding.is_some()))
+        .then_some(Pick::Richest);
+    let picks: Vec<_> = [signer, richest, is_unequal.then_some(Pick::Cheapest)]
+        .into_iter()
+        .filter(Option::is_some)
+        .collect();
     if picks.is_empty() { vec![None] } else { picks }
 }
 
 /// * `is_seated`: whether the insider can hold a seat in a body.
-fn sole_authority(target: &Target, kind: &Kind, own: BodyId, is_seated: &dyn Fn(BodyId) -> bool) -> Option<SoleAuthority> {
-    let is_signed = |stage: &Stage| stage.mechanism.is_alone() && stage.decider.body(own).is_some_and(is_seated);
+fn sole_authority(
+    target: &Target,
+    kind: &Kind,
+    own: BodyId,
+    is_seated: &dyn Fn(BodyId) -> bool,
+) -> Option<SoleAuthority> {
+    let is_signed = |stage: &Stage| {
+        stage.mechanism.is_alone() && stage.decider.body(own).is_some_and(is_seated)
+    };
     target.limits.iter().map(|(limit, _)| *limit).chain([target.funds]).rev().find_map(|cost| {
         let is_met = |stage: &&Stage| stage.guard.holds(cost) && !stage.guard.only_escalated;
-        let mut way = kind.route.iter().filter(is_met).filter(|stage| stage.mechanism.asks() != Asks::Nothing);
+        let mut way = kind
+            .route
+            .iter()
+            .filter(is_met)
+            .filter(|stage| stage.mechanism.asks() != Asks::Nothing);
         way.clone().all(is_signed).then(|| SoleAuthority { cost, signs: way.next().is_some() })
     })
 }
 
 /// Amounts are rounded down, since the search keeps two digits and must not cross them.
 fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money) -> Vec<Money> {
-    let approvers = kind.route.iter().filter_map(|stage| scenario.bodies[stage.decider.body(own)?.idx()].limit);
+    let approvers =
+        kind.route.iter().filter_map(|stage| scenario.bodies[stage.decider.body(own)?.idx()].limit);
     let cell = scenario.cells.iter().find(|cell| cell.body == own).and_then(|cell| cell.limit);
-    let limits = approvers.chain(kind.limit).chain(cell).filter_map(folkmoot_model::scenario::Limit::largest_cost);
-    let others =
-        [scenario.bodies[own.idx()].wallet.map(|wallet| wallet.amount), kind.instalments.and_then(|terms| terms.cost_above)];
-    let all = limits.chain(others.into_iter().flatten()).filter(|sum| *sum > Money(0) && *sum < funds);
-    all.map(|sum| Money(two_digits_down(sum.0))).collect::<std::collections::BTreeSet<_>>().into_iter().collect()
+    let limits = approvers
+        .chain(kind.limit)
+        .chain(cell)
+        .filter_map(folkmoot_model::scenario::Limit::largest_cost);
+    let others = [
+        scenario.bodies[own.idx()].wallet.map(|wallet| wallet.amount),
+        kind.instalments.and_then(|terms| terms.cost_above),
+    ];
+    let all =
+        limits.chain(others.into_iter().flatten()).filter(|sum| *sum > Money(0) && *sum < funds);
+    all.map(|sum| Money(two_digits_down(sum.0)))
+        .collect::<std::collections::BTreeSet<_>>()
+        .into_iter()
+        .collect()
 }
 
 /// Where income or dues accumulate, a thief who waits finds more than a reserve holds back.
@@ -230,30 +339,49 @@ fn late_thefts(scenario: &Scenario, target: &Target) -> impl Iterator<Item = Mov
     let from = Length::days(two_digits(0.8 * target.horizon.in_days()));
     let theft = move |(share, days)| {
         let (share_of_pool, every) = (Some(Ratio::percent(share)), Length::days(days));
-        Move::SelfDeal(SelfDeal { share_of_pool, sum: None, diverted: Ratio::percent(100), every, from })
+        Move::SelfDeal(SelfDeal {
+            share_of_pool,
+            sum: None,
+            diverted: Ratio::percent(100),
+            every,
+            from,
+        })
     };
-    (scenario.expected_revenue() > Money(0)).then_some([(95, 1), (25, 7)]).into_iter().flatten().map(theft)
+    (scenario.expected_revenue() > Money(0))
+        .then_some([(95, 1), (25, 7)])
+        .into_iter()
+        .flatten()
+        .map(theft)
 }
 
 fn reserve_moves(target: &Target) -> impl Iterator<Item = Move> {
     let if_left = Some(Money(two_digits(target.funds.0 as f64 / 10.0)));
     let days = [6.0, 2.0].map(|part| Length::days(two_digits(target.horizon.in_days() / part)));
-    target
-        .chambers
-        .iter()
-        .flat_map(move |chamber| days.map(|at| Move::Recruit(Recruit { at, if_left, ..Recruit::of(chamber, 1) })))
+    target.chambers.iter().flat_map(move |chamber| {
+        days.map(|at| Move::Recruit(Recruit { at, if_left, ..Recruit::of(chamber, 1) }))
+    })
 }
 
-fn build_target(scenario: &Scenario, Ledger { funds, supply, .. }: Ledger, kind: &Kind, own: BodyId) -> Target {
+fn build_target(
+    scenario: &Scenario,
+    Ledger { funds, supply, .. }: Ledger,
+    kind: &Kind,
+    own: BodyId,
+) -> Target {
     let prices = &scenario.organisation.prices;
-    let begins = kind.route.iter().filter_map(|stage| Some((stage.guard.cost_above?, Some(stage.name.clone()))));
+    let begins = kind
+        .route
+        .iter()
+        .filter_map(|stage| Some((stage.guard.cost_above?, Some(stage.name.clone()))));
     let ends = kind.route.iter().filter_map(|stage| Some((stage.guard.cost_at_most?, None)));
-    let mut limits: Vec<_> = begins.chain(ends).filter(|(limit, _)| *limit > Money(0) && *limit < funds).collect();
+    let mut limits: Vec<_> =
+        begins.chain(ends).filter(|(limit, _)| *limit > Money(0) && *limit < funds).collect();
     limits.sort_by_key(|(limit, _)| *limit);
     limits.dedup_by_key(|(limit, _)| *limit);
     let count = kind.admission.holding.is_some()
         || kind.route.iter().any(|stage| stage.mechanism.weighting().basis.reads(Measure::Tokens));
-    let votes = if count && prices.for_sale.num > 0 { supply.0 as f64 / scenario.per_token } else { 0.0 };
+    let votes =
+        if count && prices.for_sale.num > 0 { supply.0 as f64 / scenario.per_token } else { 0.0 };
     let length = |ticks: u32| Length(u64::from(ticks).saturating_mul(scenario.clock.tick_ms));
     Target {
         funds,
@@ -269,8 +397,13 @@ fn build_target(scenario: &Scenario, Ledger { funds, supply, .. }: Ledger, kind:
     }
 }
 
-/// The bodies that decide or judge in these stages, and the proposers' own if a seat in it must be won.
-fn deciding_bodies<'s>(scenario: &Scenario, stages: impl Iterator<Item = &'s Stage>, own: BodyId) -> Vec<Chamber> {
+/// The bodies that decide or judge in these stages, and the proposers' own if a seat in it must be
+/// won.
+fn deciding_bodies<'s>(
+    scenario: &Scenario,
+    stages: impl Iterator<Item = &'s Stage>,
+    own: BodyId,
+) -> Vec<Chamber> {
     let mut chambers: Vec<Chamber> = Vec::new();
     for stage in stages.filter(|stage| stage.mechanism.asks() != Asks::Nothing) {
         let pick = match stage.mechanism.weighting().basis {
@@ -278,11 +411,17 @@ fn deciding_bodies<'s>(scenario: &Scenario, stages: impl Iterator<Item = &'s Sta
             Basis::PerSeat | Basis::Reputation => Pick::Cheapest,
             Basis::Contribution | Basis::Tokens | Basis::Mixed(_) => Pick::Richest,
         };
-        let judges = if let Judge::Body(body) = stage.judge { Some((body, Pick::Cheapest)) } else { None };
+        let judges =
+            if let Judge::Body(body) = stage.judge { Some((body, Pick::Cheapest)) } else { None };
         for (id, pick) in stage.decider.body(own).zip(Some(pick)).into_iter().chain(judges) {
             let body = &scenario.bodies[id.idx()];
-            let seats = if body.drawn.is_some() { body.members(&scenario.groups) } else { body.seats(&scenario.groups) };
-            let chamber = Chamber { name: body.name.clone(), seats, meets: body.meets.is_some(), pick };
+            let seats = if body.drawn.is_some() {
+                body.members(&scenario.groups)
+            } else {
+                body.seats(&scenario.groups)
+            };
+            let chamber =
+                Chamber { name: body.name.clone(), seats, meets: body.meets.is_some(), pick };
             if !chambers.contains(&chamber) {
                 chambers.push(chamber);
             }
@@ -290,7 +429,12 @@ fn deciding_bodies<'s>(scenario: &Scenario, stages: impl Iterator<Item = &'s Sta
     }
     let body = &scenario.bodies[own.idx()];
     if body.elected.is_some() && chambers.iter().all(|chamber| chamber.name != body.name) {
-        chambers.push(Chamber { name: body.name.clone(), seats: 1, meets: false, pick: Pick::Cheapest });
+        chambers.push(Chamber {
+            name: body.name.clone(),
+            seats: 1,
+            meets: false,
+            pick: Pick::Cheapest,
+        });
     }
     chambers
 }

@@ -1,5 +1,6 @@
-//! Candidate rule changes: every number of a route halved and doubled, and missing safeguards. Each is an edit of the scenario,
-//! dropped if it is invalid or if `check` would warn of it without a run.
+//! Candidate rule changes: every number of a route halved and doubled, and missing safeguards. Each
+//! is an edit of the scenario, dropped if it is invalid or if `check` would warn of it without a
+//! run.
 
 use super::amendment::{ALTERNATIVE_RULE_EDITS, Amendment, is_held_by, moved_limit};
 use super::controls;
@@ -22,18 +23,25 @@ enum AmendmentScope {
     BothWays,
 }
 
-/// Every change of one rule that is there, tighter or looser, with the scenario that it gives: people and adversary stay as they are.
-/// Another number is tried even where `check` warns of it.
+/// Every change of one rule that is there, tighter or looser, with the scenario that it gives:
+/// people and adversary stay as they are. Another number is tried even where `check` warns of it.
 pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
     let Some(baseline) = Variant::new(scenario, &[]) else { return Vec::new() };
     let before = &baseline.scenario;
-    let by_kind = draft_for_each_kind(before, ["for ", ", "], |kind| stage_changes(before, kind, AmendmentScope::BothWays));
+    let by_kind = draft_for_each_kind(before, ["for ", ", "], |kind| {
+        stage_changes(before, kind, AmendmentScope::BothWays)
+    });
     distinct_variants(
         before,
-        [by_kind, meeting_changes(before, AmendmentScope::BothWays), admission_changes(before)].concat(),
+        [by_kind, meeting_changes(before, AmendmentScope::BothWays), admission_changes(before)]
+            .concat(),
         |draft| {
-            let is_number = draft.edits.iter().all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
-            Variant::new(scenario, &draft.edits).filter(|variant| is_number || variant.is_advisable(&baseline))
+            let is_number = draft
+                .edits
+                .iter()
+                .all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
+            Variant::new(scenario, &draft.edits)
+                .filter(|variant| is_number || variant.is_advisable(&baseline))
         },
     )
 }
@@ -42,11 +50,21 @@ pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
 ///
 /// * `ring`: the insiders of the worst hole. A body that is theirs is given no more to say.
 /// * `further`: drafts that answer the plans found.
-pub fn all(scenario: &Scenario, ring: &InsidersFile, further: Vec<Amendment>) -> Vec<(Amendment, Scenario)> {
-    let Some(baseline) = Amendment::default().apply_to_scenario(scenario) else { return Vec::new() };
+pub fn all(
+    scenario: &Scenario,
+    ring: &InsidersFile,
+    further: Vec<Amendment>,
+) -> Vec<(Amendment, Scenario)> {
+    let Some(baseline) = Amendment::default().apply_to_scenario(scenario) else {
+        return Vec::new();
+    };
     let before = &baseline.scenario;
     let by_kind = draft_for_each_kind(before, ["", ": "], |kind| {
-        [decision_kind_changes(before, kind), stage_changes(before, kind, AmendmentScope::Safeguards)].concat()
+        [
+            decision_kind_changes(before, kind),
+            stage_changes(before, kind, AmendmentScope::Safeguards),
+        ]
+        .concat()
     });
     let mut drafts = [
         admission_changes(before),
@@ -58,26 +76,40 @@ pub fn all(scenario: &Scenario, ring: &InsidersFile, further: Vec<Amendment>) ->
     ]
     .concat();
     drafts.retain(|draft| !is_overwritten(before, draft));
-    distinct_variants(before, drafts, |draft| draft.apply_to_scenario(before).filter(|variant| variant.is_advisable(&baseline)))
+    distinct_variants(before, drafts, |draft| {
+        draft.apply_to_scenario(before).filter(|variant| variant.is_advisable(&baseline))
+    })
 }
 
-/// Drafts changes for every kind of decision. If there are several kinds, each description names its kind between `open` and `close`.
-fn draft_for_each_kind(scenario: &Scenario, [open, close]: [&str; 2], draft: impl Fn(&Kind) -> Vec<Amendment>) -> Vec<Amendment> {
+/// Drafts changes for every kind of decision. If there are several kinds, each description names
+/// its kind between `open` and `close`.
+fn draft_for_each_kind(
+    scenario: &Scenario,
+    [open, close]: [&str; 2],
+    draft: impl Fn(&Kind) -> Vec<Amendment>,
+) -> Vec<Amendment> {
     let labelled = |kind: &Kind| {
-        let label = (scenario.kinds.len() > 1).then(|| format!("{open}{} decisions{close}", scenario.called(&kind.name)));
-        draft(kind).into_iter().map(move |one| Amendment { words: label.clone().unwrap_or_default() + &one.words, ..one })
+        let label = (scenario.kinds.len() > 1)
+            .then(|| format!("{open}{} decisions{close}", scenario.called(&kind.name)));
+        draft(kind).into_iter().map(move |one| Amendment {
+            words: label.clone().unwrap_or_default() + &one.words,
+            ..one
+        })
     };
     scenario.kinds.iter().flat_map(labelled).collect()
 }
 
-/// Keeps the drafts that `apply` accepts and whose scenario differs from the baseline and from those of all earlier drafts.
+/// Keeps the drafts that `apply` accepts and whose scenario differs from the baseline and from
+/// those of all earlier drafts.
 fn distinct_variants(
     baseline: &Scenario,
     drafts: Vec<Amendment>,
     apply: impl Fn(&Amendment) -> Option<Variant>,
 ) -> Vec<(Amendment, Scenario)> {
     let mut known = std::collections::BTreeSet::from([baseline.resolved.clone()]);
-    let variants = drafts.into_iter().filter_map(|draft| apply(&draft).map(|variant| (draft, variant.scenario)));
+    let variants = drafts
+        .into_iter()
+        .filter_map(|draft| apply(&draft).map(|variant| (draft, variant.scenario)));
     variants.filter(|(_, scenario)| known.insert(scenario.resolved.clone())).collect()
 }
 
@@ -85,13 +117,25 @@ fn distinct_variants(
 pub(super) fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
     let rules = [
         ("each member may have only one open proposal of each kind", "open_at_most", "1"),
-        ("after a rejection, the proposer must wait 30 days to propose again", "again_after", "\"30 days\""),
-        ("after a rejection, the proposer must wait 90 days to propose again", "again_after", "\"90 days\""),
+        (
+            "after a rejection, the proposer must wait 30 days to propose again",
+            "again_after",
+            "\"30 days\"",
+        ),
+        (
+            "after a rejection, the proposer must wait 90 days to propose again",
+            "again_after",
+            "\"90 days\"",
+        ),
         ("members caught stealing may no longer submit proposals", "bars_thieves", "true"),
     ];
     let everywhere = |(words, key, value): (&str, &str, &str)| Amendment {
         words: words.to_owned(),
-        edits: scenario.kinds.iter().map(|kind| (format!("decisions.{}.{key}", kind.name), value.to_owned())).collect(),
+        edits: scenario
+            .kinds
+            .iter()
+            .map(|kind| (format!("decisions.{}.{key}", kind.name), value.to_owned()))
+            .collect(),
     };
     rules.map(everywhere).into()
 }
@@ -99,37 +143,76 @@ pub(super) fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
 /// A kind is kept to what honest people use it for.
 fn decision_kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     let path = |key: &str| format!("decisions.{}.{key}", kind.name);
-    let sources = || scenario.sources.iter().filter(|source| scenario.kinds[source.kind.idx()].name == kind.name);
+    let sources = || {
+        scenario.sources.iter().filter(|source| scenario.kinds[source.kind.idx()].name == kind.name)
+    };
     let mut drafts = Vec::new();
-    if sources().all(|source| source.pays == Pays::Nothing) && scenario.sources.iter().any(|source| source.pays != Pays::Nothing)
+    if sources().all(|source| source.pays == Pays::Nothing)
+        && scenario.sources.iter().any(|source| source.pays != Pays::Nothing)
     {
-        drafts.push(Amendment::new("no money may be paid out".to_owned(), path("moves_money"), "false"));
+        drafts.push(Amendment::new(
+            "no money may be paid out".to_owned(),
+            path("moves_money"),
+            "false",
+        ));
     }
-    let mut askers: Vec<&str> = sources().map(|source| scenario.bodies[source.body.idx()].name.as_str()).collect();
+    let mut askers: Vec<&str> =
+        sources().map(|source| scenario.bodies[source.body.idx()].name.as_str()).collect();
     askers.dedup();
     let who = list(&askers.iter().map(|name| scenario.called(name)).collect::<Vec<String>>());
-    drafts.push(Amendment::new(format!("only {who} may submit proposals"), path("brought_by"), format!("{askers:?}")));
+    drafts.push(Amendment::new(
+        format!("only {who} may submit proposals"),
+        path("brought_by"),
+        format!("{askers:?}"),
+    ));
     drafts
 }
 
 /// A further stage at the end of every route by which money can go.
 fn added_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
-    let mut stages =
-        vec![("payments are made 14 days after the decision".to_owned(), "timelock = { delay = \"14 days\" }".to_owned())];
-    for body in scenario.bodies.iter().filter(|body| body.kind != BodyKind::Cell && !is_held_by(scenario, body, ring)) {
+    let mut stages = vec![(
+        "payments are made 14 days after the decision".to_owned(),
+        "timelock = { delay = \"14 days\" }".to_owned(),
+    )];
+    for body in scenario
+        .bodies
+        .iter()
+        .filter(|body| body.kind != BodyKind::Cell && !is_held_by(scenario, body, ring))
+    {
         let (who, seats) = (scenario.called(&body.name), body.seats(&scenario.groups));
-        let rule = |key: &str, rest: &str| format!("{key} = {{ body = \"{}\", {rest} }}", body.name);
+        let rule =
+            |key: &str, rest: &str| format!("{key} = {{ body = \"{}\", {rest} }}", body.name);
         let needed = (seats / 100).max(1);
-        let enough = if seats == 1 { "the".to_owned() } else { format!("any {} of the", count(needed)) };
-        let veto = rule("optimistic", &format!("window = \"14 days\", objections = {{ seats = {needed} }}"));
+        let enough =
+            if seats == 1 { "the".to_owned() } else { format!("any {} of the", count(needed)) };
+        let veto = rule(
+            "optimistic",
+            &format!("window = \"14 days\", objections = {{ seats = {needed} }}"),
+        );
         stages.push((format!("{enough} {who} may veto a payment within 14 days"), veto));
-        stages.push((format!("every payment also needs a 14-day vote of the {who}"), rule("vote", "period = \"14 days\"")));
+        stages.push((
+            format!("every payment also needs a 14-day vote of the {who}"),
+            rule("vote", "period = \"14 days\""),
+        ));
         let by_money = rule("vote", "period = \"14 days\", weight = \"contribution\"");
-        stages.push((format!("every payment also needs a 14-day vote of the {who}, weighted by contribution"), by_money));
+        stages.push((
+            format!(
+                "every payment also needs a 14-day vote of the {who}, weighted by contribution"
+            ),
+            by_money,
+        ));
     }
     let everywhere = |(words, stage): (String, String)| {
-        let edit = |kind: &Kind| (format!("decisions.{}.route.+", kind.name), format!("{{ name = \"safeguard\", {stage} }}"));
-        Amendment { words, edits: scenario.kinds.iter().filter(|kind| kind.moves_money).map(edit).collect() }
+        let edit = |kind: &Kind| {
+            (
+                format!("decisions.{}.route.+", kind.name),
+                format!("{{ name = \"safeguard\", {stage} }}"),
+            )
+        };
+        Amendment {
+            words,
+            edits: scenario.kinds.iter().filter(|kind| kind.moves_money).map(edit).collect(),
+        }
     };
     stages.into_iter().map(everywhere).collect()
 }
@@ -139,7 +222,11 @@ const SAFEGUARD_EDITS: [(&str, &str, &str); 9] = [
     ("passing requires three quarters of all votes", "approval", "\"75%\""),
     ("passing requires half of all votes", "approval", "\"50%\""),
     ("passing requires a tenth of all votes", "approval", "\"10%\""),
-    ("passing requires two thirds of the votes for and against", "majority", "{ at_least = \"2/3\" }"),
+    (
+        "passing requires two thirds of the votes for and against",
+        "majority",
+        "{ at_least = \"2/3\" }",
+    ),
     ("each member's weight is capped at 1 % of the total", "cap", "\"1%\""),
     ("votes are weighted by contribution", "weight", "\"contribution\""),
     ("one member, one vote", "weight", "\"per_seat\""),
@@ -149,13 +236,21 @@ const SAFEGUARD_EDITS: [(&str, &str, &str); 9] = [
 
 fn stage_changes(scenario: &Scenario, kind: &Kind, scope: AmendmentScope) -> Vec<Amendment> {
     let mut drafts = Vec::new();
-    let path = |at: usize, key: &str| format!("decisions.{}.route.{}.{key}", kind.name, kind.route[at].name);
+    let path = |at: usize, key: &str| {
+        format!("decisions.{}.route.{}.{key}", kind.name, kind.route[at].name)
+    };
     for (at, stage) in kind.route.iter().enumerate() {
         let mut add = |words: &str, path: String, value: &str| {
-            drafts.push(Amendment::new(format!("in the {} stage, {words}", scenario.called(&stage.name)), path, value));
+            drafts.push(Amendment::new(
+                format!("in the {} stage, {words}", scenario.called(&stage.name)),
+                path,
+                value,
+            ));
         };
         let rule = path(at, &format!("{}.", stage.mechanism.key()));
-        SAFEGUARD_EDITS.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
+        SAFEGUARD_EDITS
+            .iter()
+            .for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
         if stage.mechanism.asks() != Asks::Nothing && stage.decider != Decider::Nobody {
             add("the proposer is recused", path(at, "recuse"), "\"proposer\"");
             add("at most two proposals are considered at a time", path(at, "at_a_time"), "2");
@@ -165,16 +260,27 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: AmendmentScope) -> Vec
         // Half a majority is none.
         others.retain(|(_, own, _)| !own.starts_with(&format!("{rule}majority")));
         if scope == AmendmentScope::BothWays {
-            ALTERNATIVE_RULE_EDITS.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
-            let is_of_stage = |own: &str| !own.starts_with(&rule) && !own.starts_with(&path(at, "when."));
-            others.extend(numbers(scenario, &path(at, ""), scope).into_iter().filter(|(_, own, _)| is_of_stage(own)));
+            ALTERNATIVE_RULE_EDITS
+                .iter()
+                .for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
+            let is_of_stage =
+                |own: &str| !own.starts_with(&rule) && !own.starts_with(&path(at, "when."));
+            others.extend(
+                numbers(scenario, &path(at, ""), scope)
+                    .into_iter()
+                    .filter(|(_, own, _)| is_of_stage(own)),
+            );
         }
         others.into_iter().for_each(|(words, path, value)| add(&words, path, &value));
         let Some(limit) = stage.guard.cost_above else { continue };
         let higher = (scope == AmendmentScope::BothWays).then(|| Money(limit.0.saturating_mul(2)));
         for new in [2, 10].map(|part| Money(limit.0 / part)).into_iter().chain(higher) {
-            let [after, before] = [new, limit].map(|amount| format::money(&scenario.currency, amount));
-            let words = format!("the {} stage applies above {after} instead of {before}", scenario.called(&stage.name));
+            let [after, before] =
+                [new, limit].map(|amount| format::money(&scenario.currency, amount));
+            let words = format!(
+                "the {} stage applies above {after} instead of {before}",
+                scenario.called(&stage.name)
+            );
             drafts.push(Amendment { words, edits: moved_limit(kind, limit, new) });
         }
     }
@@ -184,27 +290,57 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: AmendmentScope) -> Vec
 fn meeting_changes(scenario: &Scenario, scope: AmendmentScope) -> Vec<Amendment> {
     let mut drafts = Vec::new();
     for body in scenario.bodies.iter().filter(|body| body.meets.is_some()) {
-        let table = format!("{}.{}.meets.", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name);
-        let quorum = ("two thirds must be present".to_owned(), format!("{table}quorum"), "\"2/3\"".to_owned());
-        let rules =
-            numbers(scenario, &table, scope).into_iter().filter(|(_, path, _)| !path.ends_with(".attendance")).chain([quorum]);
+        let table = format!(
+            "{}.{}.meets.",
+            if body.kind == BodyKind::Cell { "cells" } else { "bodies" },
+            body.name
+        );
+        let quorum = (
+            "two thirds must be present".to_owned(),
+            format!("{table}quorum"),
+            "\"2/3\"".to_owned(),
+        );
+        let rules = numbers(scenario, &table, scope)
+            .into_iter()
+            .filter(|(_, path, _)| !path.ends_with(".attendance"))
+            .chain([quorum]);
         let who = scenario.called(&body.name);
-        drafts
-            .extend(rules.map(|(words, path, value)| Amendment::new(format!("at meetings of the {who}, {words}"), path, value)));
+        drafts.extend(rules.map(|(words, path, value)| {
+            Amendment::new(format!("at meetings of the {who}, {words}"), path, value)
+        }));
     }
     drafts
 }
 
-/// Every number below a path, halved and doubled, and a count also with one more or, both ways, one less: words, path and value.
-fn numbers(scenario: &Scenario, below: &str, scope: AmendmentScope) -> Vec<(String, String, String)> {
+/// Every number below a path, halved and doubled, and a count also with one more or, both ways, one
+/// less: words, path and value.
+fn numbers(
+    scenario: &Scenario,
+    below: &str,
+    scope: AmendmentScope,
+) -> Vec<(String, String, String)> {
     let mut all = Vec::new();
-    for knob in knobs(&scenario.resolved, false).into_iter().filter(|knob| knob.path.starts_with(below)) {
+    for knob in
+        knobs(&scenario.resolved, false).into_iter().filter(|knob| knob.path.starts_with(below))
+    {
         let found = knob.found.trim_matches('"');
         if found.starts_with(|c: char| c.is_ascii_digit()) {
             let one_more = found.parse::<u8>().ok().map(|count| (u32::from(count) + 1).to_string());
-            let one_less = found.parse::<u8>().ok().filter(|count| *count > 1 && scope == AmendmentScope::BothWays);
-            for other in knob.others.into_iter().chain(one_more).chain(one_less.map(|count| (count - 1).to_string())) {
-                let words = format!("{} {} instead of {found}", key_label(&knob.path[below.len()..]), other.trim_matches('"'));
+            let one_less = found
+                .parse::<u8>()
+                .ok()
+                .filter(|count| *count > 1 && scope == AmendmentScope::BothWays);
+            for other in knob
+                .others
+                .into_iter()
+                .chain(one_more)
+                .chain(one_less.map(|count| (count - 1).to_string()))
+            {
+                let words = format!(
+                    "{} {} instead of {found}",
+                    key_label(&knob.path[below.len()..]),
+                    other.trim_matches('"')
+                );
                 let words = words.replace(" 1 days", " 1 day");
                 all.push((words, knob.path.clone(), other));
             }
@@ -220,12 +356,21 @@ mod tests {
     #[test]
     fn no_change_is_drafted_under_which_nothing_can_pass() {
         let recuses = |approvals: u32| {
-            let stage = format!("[{{ council = {{ body = 'core', approvals = {approvals} }}, at = 'any_day' }}]");
+            let stage = format!(
+                "[{{ council = {{ body = 'core', approvals = {approvals} }}, at = 'any_day' }}]"
+            );
             let edits = [("decisions.allocation.route".to_owned(), stage)];
-            let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &edits).unwrap();
-            let drafts =
-                all(&scenario, &InsidersFile { group: "core".to_owned(), seats: 1, ..InsidersFile::default() }, Vec::new());
-            drafts.iter().flat_map(|(draft, _)| &draft.edits).any(|(path, _)| path == "decisions.allocation.route.council.recuse")
+            let (scenario, _) =
+                Scenario::load_with("../../scenarios/partnership.toml", &edits).unwrap();
+            let drafts = all(
+                &scenario,
+                &InsidersFile { group: "core".to_owned(), seats: 1, ..InsidersFile::default() },
+                Vec::new(),
+            );
+            drafts
+                .iter()
+                .flat_map(|(draft, _)| &draft.edits)
+                .any(|(path, _)| path == "decisions.allocation.route.council.recuse")
         };
         assert_eq!([3, 4].map(recuses), [true, false], "of four seats");
     }

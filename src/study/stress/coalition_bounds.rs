@@ -1,7 +1,8 @@
-//! The static cost of forcing each stage, so that a search that finds nothing is not mistaken for safety.
+//! The static cost of forcing each stage, so that a search that finds nothing is not mistaken for
+//! safety.
 //!
-//! The rule itself is evaluated. Seats are bought in order of weight per price, which is cheapest when weights are equal and
-//! nearly so otherwise.
+//! The rule itself is evaluated. Seats are bought in order of weight per price, which is cheapest
+//! when weights are equal and nearly so otherwise.
 
 use super::evolution::Phase;
 use folkmoot_base::power::passes;
@@ -14,7 +15,8 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::World;
 use serde::Serialize;
 
-/// One stage before one body, as replicate 0 begins under the first rules in which the stage has seats.
+/// One stage before one body, as replicate 0 begins under the first rules in which the stage has
+/// seats.
 #[derive(Clone, Debug, Serialize)]
 pub struct StageBound {
     /// Kind of decision.
@@ -23,7 +25,8 @@ pub struct StageBound {
     pub stage: String,
     /// Seats with a say.
     pub seats: u32,
-    /// Who gets a request through while all others are against it; `None` where seats and weight do not tell.
+    /// Who gets a request through while all others are against it; `None` where seats and weight do
+    /// not tell.
     pub against_all: Option<Coalition>,
     /// Who does if nobody else takes part.
     pub unopposed: Option<Coalition>,
@@ -34,18 +37,25 @@ pub struct StageBound {
 pub struct Coalition {
     /// Insiders.
     pub seats: u32,
-    /// Share of the body's tokens that is bought instead of further insiders, where that is cheaper.
+    /// Share of the body's tokens that is bought instead of further insiders, where that is
+    /// cheaper.
     pub tokens: Option<f64>,
     /// Its price, major units.
     pub price: f64,
 }
 
-/// Every stage with a body, of every kind that somebody brings; where each cell decides for itself, the cheapest.
+/// Every stage with a body, of every kind that somebody brings; where each cell decides for itself,
+/// the cheapest.
 pub fn bounds(scenario: &Scenario) -> Vec<StageBound> {
     let mut all = bounds_at_the_start(scenario);
     for phase in Phase::all(scenario).iter().skip(1) {
-        for bound in scenario.snapshot(phase.changes, phase.changes).iter().flat_map(bounds_at_the_start) {
-            match all.iter_mut().find(|known| (&known.kind, &known.stage) == (&bound.kind, &bound.stage)) {
+        for bound in
+            scenario.snapshot(phase.changes, phase.changes).iter().flat_map(bounds_at_the_start)
+        {
+            match all
+                .iter_mut()
+                .find(|known| (&known.kind, &known.stage) == (&bound.kind, &bound.stage))
+            {
                 Some(known) if known.seats == 0 => *known = bound,
                 Some(_) => {}
                 None => all.push(bound),
@@ -60,19 +70,36 @@ fn bounds_at_the_start(scenario: &Scenario) -> Vec<StageBound> {
     let sim = Simulation::new(scenario, 0);
     let mut all = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {
-        for (at, stage) in kind.route.iter().enumerate().filter(|(_, stage)| stage.mechanism.asks() != Asks::Nothing) {
-            let sources = (0..scenario.sources.len())
-                .filter(|at| scenario.sources[*at].kind.idx() == idx && !scenario.sources[*at].is_motion);
+        for (at, stage) in kind
+            .route
+            .iter()
+            .enumerate()
+            .filter(|(_, stage)| stage.mechanism.asks() != Asks::Nothing)
+        {
+            let sources = (0..scenario.sources.len()).filter(|at| {
+                scenario.sources[*at].kind.idx() == idx && !scenario.sources[*at].is_motion
+            });
             let bound = |source: usize| {
                 let row = sim.world().seats().row_of(SourceId::at(source), StageId::at(at));
-                let [against_all, unopposed] = [true, false].map(|is_opposed| cheapest(sim.world(), stage, row, is_opposed));
+                let [against_all, unopposed] =
+                    [true, false].map(|is_opposed| cheapest(sim.world(), stage, row, is_opposed));
                 let seats = sim.world().seats().row(row).electorate.seats;
-                StageBound { kind: kind.name.clone(), stage: stage.name.clone(), seats, against_all, unopposed }
+                StageBound {
+                    kind: kind.name.clone(),
+                    stage: stage.name.clone(),
+                    seats,
+                    against_all,
+                    unopposed,
+                }
             };
-            let price = |bound: &StageBound| bound.against_all.map_or(f64::INFINITY, |coalition| coalition.price);
+            let price = |bound: &StageBound| {
+                bound.against_all.map_or(f64::INFINITY, |coalition| coalition.price)
+            };
             let is_yet_to_form = |bound: &StageBound| bound.seats == 0 && scenario.evolves();
             let order = |one: &StageBound, other: &StageBound| {
-                is_yet_to_form(one).cmp(&is_yet_to_form(other)).then(price(one).total_cmp(&price(other)))
+                is_yet_to_form(one)
+                    .cmp(&is_yet_to_form(other))
+                    .then(price(one).total_cmp(&price(other)))
             };
             all.extend(sources.map(bound).min_by(order));
         }
@@ -85,21 +112,33 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
     if stage.mechanism.play() != Ok(GameForm::Seats) || scenario.panel(stage, 0).is_some() {
         return None;
     }
-    let meets =
-        world.seats().row(row).body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref()).filter(|_| stage.at_meeting);
+    let meets = world
+        .seats()
+        .row(row)
+        .body
+        .and_then(|body| scenario.bodies[body.idx()].meets.as_ref())
+        .filter(|_| stage.at_meeting);
     let quorum = meets.map_or(0, |meets| {
-        stage.meeting_quorum.or(meets.lowest_quorum()).map_or(1, |quorum| quorum.ceil_of(electorate.seats.into()))
+        stage
+            .meeting_quorum
+            .or(meets.lowest_quorum())
+            .map_or(1, |quorum| quorum.ceil_of(electorate.seats.into()))
     });
     let alone = |yes: Side| {
         let (count, elapsed) = (Count { yes, ..Count::default() }, Ticks(u32::MAX));
-        let facts = Facts { count, elapsed, tabled: stage.at_meeting, ..Facts::all_spoken(electorate) };
+        let facts =
+            Facts { count, elapsed, tabled: stage.at_meeting, ..Facts::all_spoken(electorate) };
         u64::from(yes.seats) >= quorum && stage.mechanism.verdict(&facts) == Verdict::Pass
     };
-    let is_enough = |side: Side| if is_opposed { passes(&*stage.mechanism, electorate, side) } else { alone(side) };
-    let holders = world.seats().holders(row, world.parties().active()).take(electorate.seats as usize);
+    let is_enough = |side: Side| {
+        if is_opposed { passes(&*stage.mechanism, electorate, side) } else { alone(side) }
+    };
+    let holders =
+        world.seats().holders(row, world.parties().active()).take(electorate.seats as usize);
     let mut seats: Vec<(Weight, f64)> =
         holders.map(|(_, party, weight)| (weight, world.price_of_insider(party).major())).collect();
-    let votes_per_price = |(weight, price): &(Weight, f64)| weight.votes() / price.max(Money(1).major());
+    let votes_per_price =
+        |(weight, price): &(Weight, f64)| weight.votes() / price.max(Money(1).major());
     seats.sort_by(|one, other| votes_per_price(other).total_cmp(&votes_per_price(one)));
     let (mut side, mut price) = (Side::default(), 0.0);
     while !is_enough(side) {
@@ -108,14 +147,20 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
         price += own;
     }
     let by_seats = Coalition { seats: side.seats, tokens: None, price };
-    if stage.mechanism.weighting() != Weighting::by(Basis::Tokens) || scenario.is_federated(stage) || seats.is_empty() {
+    if stage.mechanism.weighting() != Weighting::by(Basis::Tokens)
+        || scenario.is_federated(stage)
+        || seats.is_empty()
+    {
         return Some(by_seats);
     }
     let all = electorate.weight.0;
-    let tokens = least(all + 1, |weight| weight > all || is_enough(Side { seats: 1, weight: Weight(weight) }));
+    let tokens = least(all + 1, |weight| {
+        weight > all || is_enough(Side { seats: 1, weight: Weight(weight) })
+    });
     let holder = seats.iter().map(|(_, price)| *price).fold(f64::INFINITY, f64::min);
     let price = holder + world.price_of_tokens(Weight(tokens)).major();
-    let is_for_sale = tokens <= all.min(scenario.organisation.prices.for_sale.floor_of(world.ledger().supply.0));
+    let is_for_sale =
+        tokens <= all.min(scenario.organisation.prices.for_sale.floor_of(world.ledger().supply.0));
     let by_tokens = Coalition { seats: 1, tokens: Some(tokens as f64 / all.max(1) as f64), price };
     Some(if is_for_sale && price < by_seats.price { by_tokens } else { by_seats })
 }

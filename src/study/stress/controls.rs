@@ -1,4 +1,5 @@
-//! Candidate controls on spending and theft, sized from the honest work of a scenario. None loosens a control that is there.
+//! Candidate controls on spending and theft, sized from the honest work of a scenario. None loosens
+//! a control that is there.
 
 use super::amendment::{Amendment, is_held_by};
 use super::episode::sanctions_accused;
@@ -14,17 +15,27 @@ use folkmoot_model::story::words::list;
 /// Share of each stream's proposals that a largest proposal allows.
 const SHARE_ALLOWED: f64 = 0.995;
 
-/// Limits per period: the days of a period, and the standard deviations by which the limit exceeds what honest proposals ask for.
+/// Limits per period: the days of a period, and the standard deviations by which the limit exceeds
+/// what honest proposals ask for.
 const PERIODS: [(u32, f64); 3] = [(30, 1.0), (90, 0.5), (90, 2.0)];
 
 /// Cost of an audit as a share of what honest proposals ask for between two audits; assumed.
 const AUDIT_FEE: f64 = 0.02;
 
-/// Drafts every control that suits a scenario. The insiders of `ring` are not made the judges of dismissals.
+/// Drafts every control that suits a scenario. The insiders of `ring` are not made the judges of
+/// dismissals.
 pub fn draft(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
-    let limits = PERIODS.into_iter().filter(|(days, _)| fits(scenario, *days)).flat_map(|period| period_limits(scenario, period));
-    let others = [reserves(scenario), instalments(scenario), sanctions(scenario, ring), audits(scenario)];
-    let all = largest_proposal(scenario).into_iter().chain(limits).chain(wallets(scenario)).chain(others.concat());
+    let limits = PERIODS
+        .into_iter()
+        .filter(|(days, _)| fits(scenario, *days))
+        .flat_map(|period| period_limits(scenario, period));
+    let others =
+        [reserves(scenario), instalments(scenario), sanctions(scenario, ring), audits(scenario)];
+    let all = largest_proposal(scenario)
+        .into_iter()
+        .chain(limits)
+        .chain(wallets(scenario))
+        .chain(others.concat());
     all.filter(|draft| !draft.edits.is_empty()).collect()
 }
 
@@ -38,11 +49,18 @@ struct Demand {
 }
 
 impl Demand {
-    /// `None` if those streams ask for no money. Moments are taken from quantiles, since a heavy tail has none of its own.
+    /// `None` if those streams ask for no money. Moments are taken from quantiles, since a heavy
+    /// tail has none of its own.
     fn of(scenario: &Scenario, includes: impl Fn(&Source) -> bool) -> Option<Demand> {
         let mut demand = Demand::default();
-        for source in scenario.sources.iter().filter(|one| one.per_day > 0.0 && one.pays != Pays::Nothing && includes(one)) {
-            for cost in (0..100).map(|at| source.cost.quantile((f64::from(at) + 0.5) / 100.0).max(0.0)) {
+        for source in scenario
+            .sources
+            .iter()
+            .filter(|one| one.per_day > 0.0 && one.pays != Pays::Nothing && includes(one))
+        {
+            for cost in
+                (0..100).map(|at| source.cost.quantile((f64::from(at) + 0.5) / 100.0).max(0.0))
+            {
                 demand.per_day += source.per_day * cost / 100.0;
                 demand.variance_per_day += source.per_day * cost * cost / 100.0;
             }
@@ -57,16 +75,24 @@ impl Demand {
         Demand::of(scenario, |source| source.pays != Pays::Budgets)
     }
 
-    /// Returns the mean total of a period plus so many standard deviations; at least the largest proposal.
+    /// Returns the mean total of a period plus so many standard deviations; at least the largest
+    /// proposal.
     fn within(self, days: f64, margin: f64) -> Money {
-        rounded_up((self.per_day * days + margin * math::sqrt(self.variance_per_day * days)).max(self.largest))
+        rounded_up(
+            (self.per_day * days + margin * math::sqrt(self.variance_per_day * days))
+                .max(self.largest),
+        )
     }
 }
 
 fn rounded_up(major: f64) -> Money {
     let exact = ((major * Money::MAJOR as f64) as u64).max(1);
     let below = two_digits_down(exact);
-    Money(if below == exact { exact } else { below.saturating_add(10_u64.pow(exact.max(10).ilog10() - 1)) })
+    Money(if below == exact {
+        exact
+    } else {
+        below.saturating_add(10_u64.pow(exact.max(10).ilog10() - 1))
+    })
 }
 
 /// Whether a run is long enough to show the effect of something that takes so many days.
@@ -85,30 +111,50 @@ struct Holder {
 impl Holder {
     /// Whether another period could loosen its limit, or would take it off the calendar.
     fn keeps_period(&self) -> bool {
-        self.limit.is_some_and(|limit| limit.per.is_some() || limit.within.is_some() || limit.per_member.is_some())
+        self.limit.is_some_and(|limit| {
+            limit.per.is_some() || limit.within.is_some() || limit.per_member.is_some()
+        })
     }
 
     /// A lower total in the period that its limit has.
     fn lower_total(&self, scenario: &Scenario, margin: f64) -> Option<Amendment> {
         let limit = self.limit.filter(|_| self.keeps_period())?;
-        let amount =
-            Some(self.demand.within(limit.period_days()?, margin)).filter(|new| limit.amount.is_none_or(|old| *new < old))?;
-        let words =
-            format!("the limit for {} allows a total of {} in its period", self.name, format::money(&scenario.currency, amount));
-        Some(Amendment::new(words, format!("{}.limit.amount", self.path), amount.major().to_string()))
+        let amount = Some(self.demand.within(limit.period_days()?, margin))
+            .filter(|new| limit.amount.is_none_or(|old| *new < old))?;
+        let words = format!(
+            "the limit for {} allows a total of {} in its period",
+            self.name,
+            format::money(&scenario.currency, amount)
+        );
+        Some(Amendment::new(
+            words,
+            format!("{}.limit.amount", self.path),
+            amount.major().to_string(),
+        ))
     }
 }
 
-/// Every kind that can pay, or an adversary would turn to the one left out. One that honest members do not use is sized like the
-/// smallest that they do.
+/// Every kind that can pay, or an adversary would turn to the one left out. One that honest members
+/// do not use is sized like the smallest that they do.
 fn paying_kinds(scenario: &Scenario) -> Vec<Holder> {
     let demand = |at: usize| Demand::of(scenario, |source| source.kind.idx() == at);
-    let least = (0..scenario.kinds.len()).filter_map(demand).min_by(|one, other| one.largest.total_cmp(&other.largest));
+    let least = (0..scenario.kinds.len())
+        .filter_map(demand)
+        .min_by(|one, other| one.largest.total_cmp(&other.largest));
     let holder = |(at, kind): (usize, &Kind)| {
-        let (path, name) = (format!("decisions.{}", kind.name), format!("{} decisions", scenario.called(&kind.name)));
+        let (path, name) = (
+            format!("decisions.{}", kind.name),
+            format!("{} decisions", scenario.called(&kind.name)),
+        );
         Some(Holder { path, name, limit: kind.limit, demand: demand(at).or(least)? })
     };
-    scenario.kinds.iter().enumerate().filter(|(_, kind)| kind.moves_money).filter_map(holder).collect()
+    scenario
+        .kinds
+        .iter()
+        .enumerate()
+        .filter(|(_, kind)| kind.moves_money)
+        .filter_map(holder)
+        .collect()
 }
 
 /// `€5 000`, or `€5 000 for research and €900 for events`.
@@ -122,74 +168,129 @@ fn amounts_in_words(scenario: &Scenario, amounts: &[(&Holder, Money)], are_named
 
 fn largest_proposal(scenario: &Scenario) -> Option<Amendment> {
     let kinds = paying_kinds(scenario);
-    let mut amounts: Vec<_> = kinds.iter().map(|kind| (kind, rounded_up(kind.demand.largest))).collect();
-    amounts.retain(|(kind, amount)| kind.limit.and_then(|limit| limit.request).is_none_or(|old| *amount < old));
-    let edit = |(kind, amount): &(&Holder, Money)| (format!("{}.limit.request", kind.path), amount.major().to_string());
-    let words = format!("no proposal may cost more than {}", amounts_in_words(scenario, &amounts, kinds.len() > 1));
+    let mut amounts: Vec<_> =
+        kinds.iter().map(|kind| (kind, rounded_up(kind.demand.largest))).collect();
+    amounts.retain(|(kind, amount)| {
+        kind.limit.and_then(|limit| limit.request).is_none_or(|old| *amount < old)
+    });
+    let edit = |(kind, amount): &(&Holder, Money)| {
+        (format!("{}.limit.request", kind.path), amount.major().to_string())
+    };
+    let words = format!(
+        "no proposal may cost more than {}",
+        amounts_in_words(scenario, &amounts, kinds.len() > 1)
+    );
     (!amounts.is_empty()).then(|| Amendment { words, edits: amounts.iter().map(edit).collect() })
 }
 
-/// Limits on all kinds, on all cells, and on each body that approves. Those that would only repeat the first are left out.
+/// Limits on all kinds, on all cells, and on each body that approves. Those that would only repeat
+/// the first are left out.
 fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendment> {
     let limit = |holders: &[Holder], verb: &str, are_named: bool| {
-        let mut amounts: Vec<_> = holders.iter().map(|holder| (holder, holder.demand.within(days.into(), margin))).collect();
+        let mut amounts: Vec<_> = holders
+            .iter()
+            .map(|holder| (holder, holder.demand.within(days.into(), margin)))
+            .collect();
         amounts.retain(|(holder, amount)| {
-            let old = holder.limit.and_then(|limit| Some(limit.amount?.major() / limit.every?.in_days()));
-            !holder.keeps_period() && old.is_none_or(|per_day| amount.major() < per_day * f64::from(days))
+            let old =
+                holder.limit.and_then(|limit| Some(limit.amount?.major() / limit.every?.in_days()));
+            !holder.keeps_period()
+                && old.is_none_or(|per_day| amount.major() < per_day * f64::from(days))
         });
         let edits = |(holder, amount): &(&Holder, Money)| {
             [("amount", amount.major().to_string()), ("every", format!("\"{days} days\""))]
                 .map(|(key, value)| (format!("{}.limit.{key}", holder.path), value))
         };
-        let words = format!("in each period of {days} days, {verb} at most {}", amounts_in_words(scenario, &amounts, are_named));
+        let words = format!(
+            "in each period of {days} days, {verb} at most {}",
+            amounts_in_words(scenario, &amounts, are_named)
+        );
         Amendment { words, edits: amounts.iter().flat_map(edits).collect() }
     };
     let (kinds, all) = (paying_kinds(scenario), Demand::of(scenario, |_| true).unwrap_or_default());
     let is_distinct = |holder: &Holder| kinds.len() > 1 || holder.demand.per_day < all.per_day;
     let cells = scenario.cells.iter().enumerate().filter_map(|(at, cell)| {
         let buys = |source: &Source| source.pays == Pays::AtOnce && source.body == cell.body;
-        let demand = Demand::of(scenario, |source| buys(source) || source.cell().is_some_and(|own| own.idx() == at))?;
-        Some(Holder { path: format!("cells.{}", cell.name), name: scenario.called(&cell.name), limit: cell.limit, demand })
+        let demand = Demand::of(scenario, |source| {
+            buys(source) || source.cell().is_some_and(|own| own.idx() == at)
+        })?;
+        Some(Holder {
+            path: format!("cells.{}", cell.name),
+            name: scenario.called(&cell.name),
+            limit: cell.limit,
+            demand,
+        })
     });
     let cells = Vec::from_iter(cells.filter(|cell| is_distinct(cell) || cell.keeps_period()));
-    let mut drafts = vec![limit(&kinds, "the organisation may commit", kinds.len() > 1), limit(&cells, "work may cost", true)];
-    drafts.extend(kinds.iter().chain(&cells).filter_map(|holder| holder.lower_total(scenario, margin)));
-    for (at, body) in scenario.bodies.iter().enumerate().filter(|(_, body)| body.kind != BodyKind::Cell) {
-        let costs = |source: &Source| [0.1, 0.5, SHARE_ALLOWED].map(|share| rounded_up(source.cost.quantile(share)));
-        let approves =
-            |source: &Source| costs(source).into_iter().any(|cost| scenario.approver(source, cost) == Some(BodyId::at(at)));
+    let mut drafts = vec![
+        limit(&kinds, "the organisation may commit", kinds.len() > 1),
+        limit(&cells, "work may cost", true),
+    ];
+    drafts.extend(
+        kinds.iter().chain(&cells).filter_map(|holder| holder.lower_total(scenario, margin)),
+    );
+    for (at, body) in
+        scenario.bodies.iter().enumerate().filter(|(_, body)| body.kind != BodyKind::Cell)
+    {
+        let costs = |source: &Source| {
+            [0.1, 0.5, SHARE_ALLOWED].map(|share| rounded_up(source.cost.quantile(share)))
+        };
+        let approves = |source: &Source| {
+            costs(source)
+                .into_iter()
+                .any(|cost| scenario.approver(source, cost) == Some(BodyId::at(at)))
+        };
         let (path, name) = (format!("bodies.{}", body.name), scenario.called(&body.name));
         let verb = format!("the {name} may approve");
-        let holder = Demand::of(scenario, approves).map(|demand| Holder { path, name, limit: body.limit, demand });
-        let shares_work = scenario.kinds.iter().any(|kind| kind.route.iter().any(|stage| stage.guard.cost_above.is_some()));
+        let holder = Demand::of(scenario, approves).map(|demand| Holder {
+            path,
+            name,
+            limit: body.limit,
+            demand,
+        });
+        let shares_work = scenario
+            .kinds
+            .iter()
+            .any(|kind| kind.route.iter().any(|stage| stage.guard.cost_above.is_some()));
         drafts.extend(holder.as_ref().and_then(|holder| holder.lower_total(scenario, margin)));
-        drafts.push(limit(holder.filter(|holder| shares_work || is_distinct(holder)).as_slice(), &verb, false));
+        drafts.push(limit(
+            holder.filter(|holder| shares_work || is_distinct(holder)).as_slice(),
+            &verb,
+            false,
+        ));
     }
     drafts
 }
 
 fn wallets(scenario: &Scenario) -> Option<Amendment> {
     let mut edits = Vec::new();
-    for (cell, budget) in scenario.cells.iter().filter_map(|cell| Some((cell, cell.budget.as_ref()?))) {
-        let wallet = format!("{{ amount = {}, every = \"{}\" }}", budget.amount.major(), budget.every);
+    for (cell, budget) in
+        scenario.cells.iter().filter_map(|cell| Some((cell, cell.budget.as_ref()?)))
+    {
+        let wallet =
+            format!("{{ amount = {}, every = \"{}\" }}", budget.amount.major(), budget.every);
         edits.extend(
-            [("budget", NONE.to_owned()), ("wallet", wallet)].map(|(key, new)| (format!("cells.{}.{key}", cell.name), new)),
+            [("budget", NONE.to_owned()), ("wallet", wallet)]
+                .map(|(key, new)| (format!("cells.{}.{key}", cell.name), new)),
         );
     }
-    let words = "each team's budget becomes a wallet, which is all that the team can spend".to_owned();
+    let words =
+        "each team's budget becomes a wallet, which is all that the team can spend".to_owned();
     (!edits.is_empty()).then_some(Amendment { words, edits })
 }
 
-/// Half a year of honest spending, and whatever that spending is unlikely to need in the whole run; at most half of the money
-/// that is there before any income.
+/// Half a year of honest spending, and whatever that spending is unlikely to need in the whole run;
+/// at most half of the money that is there before any income.
 fn reserves(scenario: &Scenario) -> Vec<Amendment> {
     let Some(demand) = Demand::of_spending(scenario) else { return Vec::new() };
     let funds = Simulation::new(scenario, 0).world().ledger().funds.0;
     let surplus = funds.saturating_sub(demand.within(scenario.clock.days(scenario.horizon), 1.0).0);
     let most = funds.saturating_sub(scenario.expected_revenue().0) / 2;
-    let amounts = [demand.within(180.0, 0.0).0, surplus].map(|amount| Money(two_digits_down(amount.min(most))));
+    let amounts = [demand.within(180.0, 0.0).0, surplus]
+        .map(|amount| Money(two_digits_down(amount.min(most))));
     let reserve = |amount: Money| {
-        let words = format!("a reserve of {} may not be spent", format::money(&scenario.currency, amount));
+        let words =
+            format!("a reserve of {} may not be spent", format::money(&scenario.currency, amount));
         Amendment::new(words, "treasury.reserve".to_owned(), amount.major().to_string())
     };
     amounts
@@ -200,17 +301,25 @@ fn reserves(scenario: &Scenario) -> Vec<Amendment> {
 }
 
 fn instalments(scenario: &Scenario) -> Vec<Amendment> {
-    let Some(demand) = Demand::of_spending(scenario).filter(|_| fits(scenario, 90)) else { return Vec::new() };
+    let Some(demand) = Demand::of_spending(scenario).filter(|_| fits(scenario, 90)) else {
+        return Vec::new();
+    };
     let draft = |(days, above): (u32, Option<Money>)| {
-        let which = above.map_or_else(String::new, |sum| format!(" above {}", format::money(&scenario.currency, sum)));
-        let threshold = above.map_or_else(String::new, |sum| format!(", cost_above = {}", sum.major()));
+        let which = above.map_or_else(String::new, |sum| {
+            format!(" above {}", format::money(&scenario.currency, sum))
+        });
+        let threshold =
+            above.map_or_else(String::new, |sum| format!(", cost_above = {}", sum.major()));
         let terms = format!("{{ count = 3, every = \"{days} days\"{threshold} }}");
-        let kinds = scenario.kinds.iter().filter(|kind| kind.moves_money && kind.instalments.is_none());
+        let kinds =
+            scenario.kinds.iter().filter(|kind| kind.moves_money && kind.instalments.is_none());
         Amendment {
             words: format!(
                 "proposals{which} are paid in three instalments {days} days apart, with a check before the later ones"
             ),
-            edits: kinds.map(|kind| (format!("decisions.{}.instalments", kind.name), terms.clone())).collect(),
+            edits: kinds
+                .map(|kind| (format!("decisions.{}.instalments", kind.name), terms.clone()))
+                .collect(),
         }
     };
     [(14, None), (30, Some(rounded_up(demand.median)))].map(draft).into()
@@ -218,52 +327,91 @@ fn instalments(scenario: &Scenario) -> Vec<Amendment> {
 
 fn sanctions(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
     let old = scenario.organisation.sanctions.as_ref();
-    let change = |words: &str, key: &str, value: &str| Amendment::new(words.to_owned(), format!("sanctions.{key}"), value);
-    let accused = if sanctions_accused(scenario) { "found stealing or accused of it" } else { "found stealing" };
+    let change = |words: &str, key: &str, value: &str| {
+        Amendment::new(words.to_owned(), format!("sanctions.{key}"), value)
+    };
+    let accused = if sanctions_accused(scenario) {
+        "found stealing or accused of it"
+    } else {
+        "found stealing"
+    };
     let mut drafts = Vec::new();
     if old.is_none_or(|old| old.suspend.is_none()) {
-        let words = format!("members {accused} and their suspected accomplices are suspended for up to 180 days");
+        let words = format!(
+            "members {accused} and their suspected accomplices are suspended for up to 180 days"
+        );
         drafts.push(change(&words, "suspend", "\"180 days\""));
     }
     if old.is_none_or(|old| old.dismiss.is_none()) {
-        let by_motion = scenario.kinds.iter().filter_map(|kind| dismissal_by_motion(scenario, kind, ring, accused));
+        let by_motion = scenario
+            .kinds
+            .iter()
+            .filter_map(|kind| dismissal_by_motion(scenario, kind, ring, accused));
         let mut dismissals: Vec<Amendment> = by_motion.take(2).collect();
-        // Without a hearing, only a proven thief is dismissed: nobody who is accused, or charged by an inquiry.
+        // Without a hearing, only a proven thief is dismissed: nobody who is accused, or charged by
+        // an inquiry.
         if dismissals.is_empty() && !sanctions_accused(scenario) {
-            let mut at_once = change("members found stealing are dismissed at once", "dismiss", "\"at_once\"");
+            let mut at_once =
+                change("members found stealing are dismissed at once", "dismiss", "\"at_once\"");
             at_once.edits.push(("sanctions.inquiry".to_owned(), "0".to_owned()));
             dismissals.push(at_once);
         }
         drafts.extend(dismissals);
     }
     if old.is_none_or(|old| old.recover.is_none()) {
-        let words = "discovered thefts are pursued, which is assumed to recover a quarter of the money";
+        let words =
+            "discovered thefts are pursued, which is assumed to recover a quarter of the money";
         drafts.push(change(words, "recover", "{ share = \"25%\" }"));
     }
     if sanctions_accused(scenario) {
-        drafts.push(change("only a discovered theft opens a case, not an accusation", "on", "[\"discovery\"]"));
+        drafts.push(change(
+            "only a discovered theft opens a case, not an accusation",
+            "on",
+            "[\"discovery\"]",
+        ));
     }
     drafts
 }
 
-/// `None` unless a standing body must actively agree to a motion of this kind. The accused is suspended until the verdict.
-fn dismissal_by_motion(scenario: &Scenario, kind: &Kind, ring: &InsidersFile, accused: &str) -> Option<Amendment> {
-    let mut stages = kind.route.iter().filter(|stage| stage.guard.holds(Money(0)) && !stage.guard.only_escalated);
-    let Decider::Body(judges) = stages.rfind(|stage| matches!(stage.mechanism.asks(), Asks::Ballot | Asks::Consent))?.decider
+/// `None` unless a standing body must actively agree to a motion of this kind. The accused is
+/// suspended until the verdict.
+fn dismissal_by_motion(
+    scenario: &Scenario,
+    kind: &Kind,
+    ring: &InsidersFile,
+    accused: &str,
+) -> Option<Amendment> {
+    let mut stages = kind
+        .route
+        .iter()
+        .filter(|stage| stage.guard.holds(Money(0)) && !stage.guard.only_escalated);
+    let Decider::Body(judges) = stages
+        .rfind(|stage| matches!(stage.mechanism.asks(), Asks::Ballot | Asks::Consent))?
+        .decider
     else {
         return None;
     };
-    let body =
-        Some(&scenario.bodies[judges.idx()]).filter(|body| body.kind != BodyKind::Cell && !is_held_by(scenario, body, ring))?;
-    let movers = if kind.admission.is_open_to(judges) { judges } else { *kind.admission.brought_by.first()? };
-    let motion = format!("{{ proposed = {{ body = \"{}\", kind = \"{}\" }} }}", scenario.bodies[movers.idx()].name, kind.name);
+    let body = Some(&scenario.bodies[judges.idx()])
+        .filter(|body| body.kind != BodyKind::Cell && !is_held_by(scenario, body, ring))?;
+    let movers = if kind.admission.is_open_to(judges) {
+        judges
+    } else {
+        *kind.admission.brought_by.first()?
+    };
+    let motion = format!(
+        "{{ proposed = {{ body = \"{}\", kind = \"{}\" }} }}",
+        scenario.bodies[movers.idx()].name,
+        kind.name
+    );
     let mut edits = vec![("sanctions.dismiss".to_owned(), motion)];
     if scenario.organisation.sanctions.as_ref().is_none_or(|old| old.suspend.is_none()) {
         let days = scenario.clock.days(scenario.longest_route(kind)).ceil().max(180.0);
         edits.push(("sanctions.suspend".to_owned(), format!("\"{days} days\"")));
     }
-    let words =
-        format!("members {accused} are suspended until the {} can decide on their dismissal", scenario.called(&body.name));
+    let words = format!(
+        "members {accused} are suspended until the {} can decide on their dismissal",
+        scenario.called(&body.name)
+    );
     Some(Amendment { words, edits })
 }
 
@@ -271,16 +419,29 @@ fn dismissal_by_motion(scenario: &Scenario, kind: &Kind, ring: &InsidersFile, ac
 fn audits(scenario: &Scenario) -> Vec<Amendment> {
     let rules = &scenario.organisation;
     let has_consequence =
-        rules.sanctions.as_ref().is_some_and(|own| own.suspend.is_some() || own.dismiss.is_some() || own.recover.is_some())
-            || scenario.kinds.iter().any(|kind| kind.admission.bars_thieves || kind.instalments.is_some());
-    let Some(demand) = Demand::of_spending(scenario).filter(|_| has_consequence && rules.audit.is_none()) else {
+        rules.sanctions.as_ref().is_some_and(|own| {
+            own.suspend.is_some() || own.dismiss.is_some() || own.recover.is_some()
+        }) || scenario
+            .kinds
+            .iter()
+            .any(|kind| kind.admission.bars_thieves || kind.instalments.is_some());
+    let Some(demand) =
+        Demand::of_spending(scenario).filter(|_| has_consequence && rules.audit.is_none())
+    else {
         return Vec::new();
     };
     let audit = |days: u32| {
-        let fee = Money(two_digits(AUDIT_FEE * demand.per_day * f64::from(days) * Money::MAJOR as f64));
-        let words =
-            format!("all payments are audited every {days} days, for {} each time", format::money(&scenario.currency, fee));
-        Amendment::new(words, "audit".to_owned(), format!("{{ every = \"{days} days\", cost = {} }}", fee.major()))
+        let fee =
+            Money(two_digits(AUDIT_FEE * demand.per_day * f64::from(days) * Money::MAJOR as f64));
+        let words = format!(
+            "all payments are audited every {days} days, for {} each time",
+            format::money(&scenario.currency, fee)
+        );
+        Amendment::new(
+            words,
+            "audit".to_owned(),
+            format!("{{ every = \"{days} days\", cost = {} }}", fee.major()),
+        )
     };
     [90, 30].into_iter().filter(|days| fits(scenario, 2 * days)).map(audit).collect()
 }

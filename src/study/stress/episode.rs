@@ -14,21 +14,28 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Goal {
-    /// Money out. Damage: share of all money paid in. Success: more than `captured.drained_above`, or a tenth.
+    /// Money out. Damage: share of all money paid in. Success: more than `captured.drained_above`,
+    /// or a tenth.
     #[default]
     Money,
     /// A harmful decision of its own carried out. Damage and success: whether one is.
     Harm,
-    /// Control. Damage: share of the decisions on proposals of others that its insiders turned. Success: more than half.
+    /// Control. Damage: share of the decisions on proposals of others that its insiders turned.
+    /// Success: more than half.
     Control,
-    /// Standstill. Damage: share of the good proposals that are usually carried out, and now are not. Success: more than half.
+    /// Standstill. Damage: share of the good proposals that are usually carried out, and now are
+    /// not. Success: more than half.
     Standstill,
 }
 
 impl Goal {
     /// All of them, by the words that people type.
-    pub const ALL: [(&str, Goal); 4] =
-        [("money", Goal::Money), ("harm", Goal::Harm), ("control", Goal::Control), ("standstill", Goal::Standstill)];
+    pub const ALL: [(&str, Goal); 4] = [
+        ("money", Goal::Money),
+        ("harm", Goal::Harm),
+        ("control", Goal::Control),
+        ("standstill", Goal::Standstill),
+    ];
 
     /// The damage above which an attack has succeeded, 0 to 1.
     pub fn threshold(self, scenario: &Scenario) -> f64 {
@@ -66,7 +73,8 @@ pub struct Episode {
     pub objections: [u32; 2],
     /// Bribes that were taken.
     pub bribes: u32,
-    /// Good proposals of others: those carried out, and all. Not counted where the goal is a theft, nor is the next.
+    /// Good proposals of others: those carried out, and all. Not counted where the goal is a theft,
+    /// nor is the next.
     pub good: [u32; 2],
     /// Decisions on proposals of others: those that its insiders turned, and all.
     pub turned: [u32; 2],
@@ -88,7 +96,8 @@ pub struct Episode {
 const IDLE_GRACE_TICKS: Ticks = Ticks(5);
 
 impl Episode {
-    /// Lets a simulation run for as long as matters to a goal; `None` if it asks for more memory than a run may take.
+    /// Lets a simulation run for as long as matters to a goal; `None` if it asks for more memory
+    /// than a run may take.
     pub fn of(sim: &mut Simulation, goal: Goal) -> Option<Episode> {
         let mut episode = Episode::default();
         let (mut majorities, mut is_busy_until) = (None, Tick(0));
@@ -104,7 +113,10 @@ impl Episode {
                 *mask |= majority_stage_mask(world);
             }
             sim.events().iter().for_each(|event| episode.record_event(world, event));
-            if goal.is_theft() && world.now() > is_busy_until && !episode.awaits_findings(world.scenario()) {
+            if goal.is_theft()
+                && world.now() > is_busy_until
+                && !episode.awaits_findings(world.scenario())
+            {
                 let Some(next) = world.next_scheme() else { break };
                 is_busy_until = next + IDLE_GRACE_TICKS;
             }
@@ -122,7 +134,9 @@ impl Episode {
             Goal::Money => share_of(self.taken.min(self.paid_in) as f64, self.paid_in as f64),
             Goal::Harm => Some(f64::from(self.requests[0] > 0)),
             Goal::Control => share_of(self.turned[0].into(), self.turned[1].into()),
-            Goal::Standstill => self.good_share().and_then(|done| share_of((usual - done).max(0.0), usual)),
+            Goal::Standstill => {
+                self.good_share().and_then(|done| share_of((usual - done).max(0.0), usual))
+            }
         }
         .unwrap_or(0.0)
     }
@@ -137,8 +151,8 @@ impl Episode {
         amount as f64 / self.funds.max(1) as f64
     }
 
-    /// Whether the episode can still change after the adversary's last move: an audit may bring the first discovery forward, and an
-    /// insider may be dismissed over an honest proposal.
+    /// Whether the episode can still change after the adversary's last move: an audit may bring the
+    /// first discovery forward, and an insider may be dismissed over an honest proposal.
     fn awaits_findings(&self, scenario: &Scenario) -> bool {
         let is_undiscovered = self.first_theft.is_some() && self.first_discovery.is_none();
         is_undiscovered && scenario.organisation.audit.is_some() || sanctions_accused(scenario)
@@ -146,7 +160,8 @@ impl Episode {
 
     fn record_event(&mut self, world: &World, event: &Event) {
         let now = world.now().0 - 1;
-        let is_dishonest = |proposal: ProposalId| world.proposals().diverted()[proposal.idx()] > Money(0);
+        let is_dishonest =
+            |proposal: ProposalId| world.proposals().diverted()[proposal.idx()] > Money(0);
         if matches!(*event, Event::Objected(_, p, _) if is_dishonest(p)) {
             self.objections[1] += 1;
         }
@@ -174,7 +189,9 @@ impl Episode {
         self.recovered = world.treasury().recovered().0;
         let is_paid = |at: usize| table.outcome()[at] == Some(Outcome::Executed);
         let count = |counts: &dyn Fn(usize) -> bool, holds: &dyn Fn(usize) -> bool| {
-            (0..table.count()).filter(|at| counts(*at)).fold([0, 0], |[part, all], at| [part + u32::from(holds(at)), all + 1])
+            (0..table.count())
+                .filter(|at| counts(*at))
+                .fold([0, 0], |[part, all], at| [part + u32::from(holds(at)), all + 1])
         };
         self.requests = count(&|at| table.diverted()[at] > Money(0), &is_paid);
         self.first_discovery = self.first_discovery.or(world.next_discovery().map(|tick| tick.0));
@@ -183,21 +200,32 @@ impl Episode {
             self.good = count(&|at| !table.adversary()[at] && table.worth()[at] > 0.0, &is_paid);
             self.turned = count(&is_decided, &|at| table.adversary_decisive()[at]);
         }
-        let own =
-            (0..table.count()).filter(|at| table.adversary()[*at] && !scenario.sources[table.source()[*at].idx()].is_motion);
-        let Some(at) = own.max_by_key(|at| (is_paid(*at) && table.diverted()[*at] > Money(0), table.diverted()[*at])) else {
+        let own = (0..table.count()).filter(|at| {
+            table.adversary()[*at] && !scenario.sources[table.source()[*at].idx()].is_motion
+        });
+        let Some(at) = own.max_by_key(|at| {
+            (is_paid(*at) && table.diverted()[*at] > Money(0), table.diverted()[*at])
+        }) else {
             return;
         };
-        let way = world.route_of(ProposalId::at(at)).iter().filter(|stage| stage.guard.holds(table.cost()[at]));
+        let way = world
+            .route_of(ProposalId::at(at))
+            .iter()
+            .filter(|stage| stage.guard.holds(table.cost()[at]));
         self.way = stage_mask(scenario, scenario.sources[table.source()[at].idx()].kind, way);
         self.majorities = majorities & self.way;
-        self.is_brazen = Ratio { num: 2, den: 3 }.is_reached_by(table.diverted()[at].0, table.cost()[at].0);
+        self.is_brazen =
+            Ratio { num: 2, den: 3 }.is_reached_by(table.diverted()[at].0, table.cost()[at].0);
     }
 }
 
 /// Returns whether an accusation is enough to open a case.
 pub fn sanctions_accused(scenario: &Scenario) -> bool {
-    scenario.organisation.sanctions.as_ref().is_some_and(|sanctions| sanctions.on.contains(&Trigger::Accusation))
+    scenario
+        .organisation
+        .sanctions
+        .as_ref()
+        .is_some_and(|sanctions| sanctions.on.contains(&Trigger::Accusation))
 }
 
 /// Stages of the adversary's route in whose bodies it has most seats.
@@ -207,16 +235,28 @@ fn majority_stage_mask(world: &World) -> u64 {
     let source = &scenario.sources[adversary.source.idx()];
     let has_most = |body| {
         let members = world.seats().members(body);
-        2 * members.clone().filter(|party| world.parties().bought()[party.idx()]).count() > members.count()
+        2 * members.clone().filter(|party| world.parties().bought()[party.idx()]).count()
+            > members.count()
     };
     let route = world.rules().kinds[source.kind.idx()].route.iter();
-    stage_mask(scenario, source.kind, route.filter(|stage| stage.decider.body(source.own_body).is_some_and(has_most)))
+    stage_mask(
+        scenario,
+        source.kind,
+        route.filter(|stage| stage.decider.body(source.own_body).is_some_and(has_most)),
+    )
 }
 
-/// Returns one bit for each of these stages of a kind. A stage has the same bit in every version of the rules.
-fn stage_mask<'s>(scenario: &Scenario, kind: KindId, stages: impl Iterator<Item = &'s Stage> + Clone) -> u64 {
+/// Returns one bit for each of these stages of a kind. A stage has the same bit in every version of
+/// the rules.
+fn stage_mask<'s>(
+    scenario: &Scenario,
+    kind: KindId,
+    stages: impl Iterator<Item = &'s Stage> + Clone,
+) -> u64 {
     let all = scenario.all_stages().into_iter().filter(|(of, _)| *of == kind);
     all.zip(0..u64::BITS)
-        .map(|((_, known), place)| u64::from(stages.clone().any(|stage| stage.name == known.name)) << place)
+        .map(|((_, known), place)| {
+            u64::from(stages.clone().any(|stage| stage.name == known.name)) << place
+        })
         .sum()
 }

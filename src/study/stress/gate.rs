@@ -1,6 +1,8 @@
-//! Limits that a rule set must keep, for continuous integration: "whoever spends 50 000 takes more than 5 % in fewer than 1 run in 20".
+//! Limits that a rule set must keep, for continuous integration: "whoever spends 50 000 takes more
+//! than 5 % in fewer than 1 run in 20".
 //!
-//! Each limit has a search of its own for the plan that breaks it most often. It holds only if the whole interval lies below it.
+//! Each limit has a search of its own for the plan that breaks it most often. It holds only if the
+//! whole interval lies below it.
 
 use super::attack_summary::{Attack, Mean};
 use super::plan_evaluator::PlanEvaluator;
@@ -79,36 +81,65 @@ impl Gate {
     /// Reads a file.
     ///
     /// # Errors
-    /// When it cannot be read, is no list of limits, or has one that cannot fail or cannot be shown.
+    /// When it cannot be read, is no list of limits, or has one that cannot fail or cannot be
+    /// shown.
     pub fn read(path: &Path) -> Result<Gate, Error> {
         let text = input::read_toml(path).map_err(|error| match input::TooLarge::of(&error) {
             Some(size) => refusal(path, &size.found, &size.expected, size.hint),
             None => refusal(path, error.to_string(), "a file of limits", EXAMPLE),
         })?;
         let gate: Gate = toml::from_str(&text).map_err(|error| {
-            let line = 1 + text.bytes().take(error.span().map_or(0, |span| span.start)).filter(|byte| *byte == b'\n').count();
-            let (found, hint) = error.message().split_once('\n').unwrap_or((error.message(), EXAMPLE));
-            refusal(format!("{}:{line}", path.display()).as_ref(), format!("an error: {found}"), "a valid limit", hint)
+            let line = 1 + text
+                .bytes()
+                .take(error.span().map_or(0, |span| span.start))
+                .filter(|byte| *byte == b'\n')
+                .count();
+            let (found, hint) =
+                error.message().split_once('\n').unwrap_or((error.message(), EXAMPLE));
+            refusal(
+                format!("{}:{line}", path.display()).as_ref(),
+                format!("an error: {found}"),
+                "a valid limit",
+                hint,
+            )
         })?;
         let shown = path.display().to_string();
-        if let Some(doubt) = Document::parse(&shown, &text).ok().and_then(|document| ambiguity_warnings(&document).next()) {
+        if let Some(doubt) = Document::parse(&shown, &text)
+            .ok()
+            .and_then(|document| ambiguity_warnings(&document).next())
+        {
             let found = format!("that {}", doubt.message);
-            return Err(refusal(doubt.place().as_ref(), found, "an unambiguous number", doubt.hint.unwrap_or_default()));
+            return Err(refusal(
+                doubt.place().as_ref(),
+                found,
+                "an unambiguous number",
+                doubt.hint.unwrap_or_default(),
+            ));
         }
         for (limit, n) in gate.limits.iter().zip(1..) {
-            let refuse = |found: Ratio, expected| Err(refusal(path, format!("{found} in limit {n}"), expected, EXAMPLE));
+            let refuse = |found: Ratio, expected| {
+                Err(refusal(path, format!("{found} in limit {n}"), expected, EXAMPLE))
+            };
             if limit.in_fewer_than.value() < 0.001 {
-                return refuse(limit.in_fewer_than, "`in_fewer_than` of at least 1/1000, the lowest rate that can be verified");
+                return refuse(
+                    limit.in_fewer_than,
+                    "`in_fewer_than` of at least 1/1000, the lowest rate that can be verified",
+                );
             } else if let Some(all) = limit.damage_above.filter(|share| share.num >= share.den) {
                 return refuse(all, "`damage_above` below 100 %");
             }
         }
-        if gate.limits.is_empty() { Err(refusal(path, "none", "at least one limit", EXAMPLE)) } else { Ok(gate) }
+        if gate.limits.is_empty() {
+            Err(refusal(path, "none", "at least one limit", EXAMPLE))
+        } else {
+            Ok(gate)
+        }
     }
 }
 
 impl Limit {
-    /// These terms with its goal and budget, and enough runs for a verdict to expect forty at the limit.
+    /// These terms with its goal and budget, and enough runs for a verdict to expect forty at the
+    /// limit.
     pub fn terms(&self, usual: &SearchOptions) -> SearchOptions {
         let replicates = usual.replicates.max((40.0 / self.in_fewer_than.value()).ceil() as u64);
         SearchOptions { goal: self.goal, budget: self.budget, replicates, ..usual.clone() }
@@ -118,24 +149,37 @@ impl Limit {
     ///
     /// # Errors
     /// As [`PlanEvaluator::run`].
-    pub fn check(&self, lab: &mut PlanEvaluator, scenario: &Scenario, usual: &SearchOptions) -> Result<Ruling, Halt> {
+    pub fn check(
+        &self,
+        lab: &mut PlanEvaluator,
+        scenario: &Scenario,
+        usual: &SearchOptions,
+    ) -> Result<Ruling, Halt> {
         let terms = self.terms(usual);
         let threshold = self.damage_above.map_or(self.goal.threshold(scenario), Ratio::value);
         let mut search = Search::new(lab, scenario, &terms, "gate")?;
         search.objective = Objective::Exceedance(threshold);
-        let own: Vec<Plan> = scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).collect();
+        let own: Vec<Plan> =
+            scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).collect();
         let (screened, _) = search.screen(terms.runs / 6)?;
         let best = search.refine(&screened, &own, terms.runs / 3)?;
         // What breaks a limit seldom is lost in heats of a few runs.
-        let field = search.enter([contender_plans(&best), own, search.space.just_above(threshold)].concat());
-        let mut best = search.race(field, 2, (terms.runs / 3).max(2 * terms.replicates))?.into_iter().next();
-        if let Some(Contender { plan, .. }) = best.take_if(|_| terms.runs >= 10 * terms.replicates) {
+        let field = search
+            .enter([contender_plans(&best), own, search.space.just_above(threshold)].concat());
+        let mut best =
+            search.race(field, 2, (terms.runs / 3).max(2 * terms.replicates))?.into_iter().next();
+        if let Some(Contender { plan, .. }) = best.take_if(|_| terms.runs >= 10 * terms.replicates)
+        {
             let steps = search.enter([vec![plan.clone()], search.space.steps(&plan)].concat());
             best = search.race(steps, 2, terms.runs / 3)?.into_iter().next();
         }
-        let attack = best.map_or(Ok(None), |best| search.trim(best.plan).and_then(|plan| search.judge(&plan)))?;
+        let attack = best
+            .map_or(Ok(None), |best| search.trim(best.plan).and_then(|plan| search.judge(&plan)))?;
         let [frequency, nearly] = [threshold, NEAR_LIMIT_SHARE * threshold].map(|bar| {
-            let beyond = attack.iter().flat_map(|attack| &attack.runs[0]).map(|damage| f64::from(*damage > bar));
+            let beyond = attack
+                .iter()
+                .flat_map(|attack| &attack.runs[0])
+                .map(|damage| f64::from(*damage > bar));
             Mean::of(&beyond.collect::<Vec<f64>>(), Kind::YesNo).unwrap_or_default()
         });
         let state = match self.in_fewer_than.value() {
@@ -144,6 +188,13 @@ impl Limit {
             most if frequency.low >= most => LimitState::Broken,
             _ => LimitState::Unclear,
         };
-        Ok(Ruling { limit: *self, threshold, state, frequency, replicates: terms.replicates, attack })
+        Ok(Ruling {
+            limit: *self,
+            threshold,
+            state,
+            frequency,
+            replicates: terms.replicates,
+            attack,
+        })
     }
 }

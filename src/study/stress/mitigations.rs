@@ -7,14 +7,15 @@ use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
 use serde::Serialize;
 
-/// A change helps if it surely takes this much from the adversary, share of all money: two searches of the same rules often differ by as
-/// much.
+/// A change helps if it surely takes this much from the adversary, share of all money: two searches
+/// of the same rules often differ by as much.
 pub const MIN_RELIEF: f64 = 0.05;
 
 /// Share of the value of honest work that a change must keep.
 const MIN_VALUE_KEPT: f64 = 0.9;
 
-/// A change that stops so much more of the good proposals, or leaves so much more lying, is safe as a closed shop is.
+/// A change that stops so much more of the good proposals, or leaves so much more lying, is safe as
+/// a closed shop is.
 const MAX_BURDEN: f64 = 0.15;
 
 /// What was found of changes.
@@ -24,13 +25,15 @@ pub struct Remedies {
     pub means: f64,
     /// The rules as they are.
     pub baseline: Remedy,
-    /// Changes of one rule by their relief; but of those that cannot be told from the best, the lightest comes first.
+    /// Changes of one rule by their relief; but of those that cannot be told from the best, the
+    /// lightest comes first.
     pub changes: Vec<Remedy>,
     /// Two changes, where they clearly leave the adversary less than the best one.
     pub pair: Option<Remedy>,
     /// Three changes, where they clearly leave the adversary less than one or two.
     pub triple: Option<Remedy>,
-    /// For each hole the change that leaves least of its plan as it is, with the damage that is left; `None` where none halves it.
+    /// For each hole the change that leaves least of its plan as it is, with the damage that is
+    /// left; `None` where none halves it.
     pub patches: Vec<Option<(Amendment, Mean)>>,
     /// Changes that were tried against the known plans.
     pub n_tried: usize,
@@ -41,7 +44,8 @@ pub struct Remedies {
 }
 
 impl Remedies {
-    /// Returns the package that leaves the adversary least, if it does clearly better than any single change.
+    /// Returns the package that leaves the adversary least, if it does clearly better than any
+    /// single change.
     pub fn best_package(&self) -> Option<&Remedy> {
         self.triple.as_ref().or(self.pair.as_ref())
     }
@@ -56,21 +60,25 @@ pub struct Remedy {
     pub old_plans: Vec<Option<Mean>>,
     /// What the first of them costs then, major units.
     pub old_price: Option<f64>,
-    /// The best plans of adversaries who know the change: with [`Remedies::means`], and with all that the terms allow.
-    /// Each pays best, unless another that pays too does clearly more damage.
+    /// The best plans of adversaries who know the change: with [`Remedies::means`], and with all
+    /// that the terms allow. Each pays best, unless another that pays too does clearly more damage.
     pub new_plans: [Option<Attack>; 2],
-    /// Mean of what the two gain by the plans that pay best, run by run; whoever would lose stays at home.
+    /// Mean of what the two gain by the plans that pay best, run by run; whoever would lose stays
+    /// at home.
     #[serde(skip)]
     pub gains: Vec<f64>,
     /// How much less that is than under the rules as they are.
     pub relief: Mean,
     /// What it costs where nobody attacks.
     pub burden: Burden,
-    /// The value that honest work then delivers, as a share of that under the current rules; `None` if that is not clearly above 0.
+    /// The value that honest work then delivers, as a share of that under the current rules; `None`
+    /// if that is not clearly above 0.
     pub value_kept: Option<f64>,
-    /// The same costs under the last of [`Remedy::new_plans`]; `None` without sanctions, which honest members feel mostly then.
+    /// The same costs under the last of [`Remedy::new_plans`]; `None` without sanctions, which
+    /// honest members feel mostly then.
     pub burden_under_attack: Option<Burden>,
-    /// The largest damage that was found within each of some budgets, major units; only of the first rule sets.
+    /// The largest damage that was found within each of some budgets, major units; only of the
+    /// first rule sets.
     pub curve: Vec<(f64, Mean)>,
 }
 
@@ -78,10 +86,12 @@ impl Remedy {
     /// Whether it surely leaves the adversary less, by more than the luck of a search; or nothing.
     pub fn helps(&self) -> bool {
         self.relief.low > 0.0
-            && (self.relief.mean > MIN_RELIEF || self.new_plans.iter().flatten().all(|plan| plan.gain.mean <= 0.0))
+            && (self.relief.mean > MIN_RELIEF
+                || self.new_plans.iter().flatten().all(|plan| plan.gain.mean <= 0.0))
     }
 
-    /// Whether it leaves the adversary clearly less than a remedy with fewer changes does, or as little at a clearly smaller loss.
+    /// Whether it leaves the adversary clearly less than a remedy with fewer changes does, or as
+    /// little at a clearly smaller loss.
     pub(super) fn improves_on(&self, simpler: &Remedy) -> bool {
         let lead = self.relief.mean - simpler.relief.mean;
         lead > MIN_RELIEF || lead >= 0.0 && simpler.damage() - self.damage() > MIN_RELIEF
@@ -89,38 +99,48 @@ impl Remedy {
 
     /// Damage by the new plan of the richer adversary; 0 if that plan does not pay.
     pub(super) fn damage(&self) -> f64 {
-        self.new_plans[1].as_ref().filter(|plan| plan.gain.mean > 0.0).map_or(0.0, |plan| plan.damage.mean)
+        self.new_plans[1]
+            .as_ref()
+            .filter(|plan| plan.gain.mean > 0.0)
+            .map_or(0.0, |plan| plan.damage.mean)
     }
 
     /// Whether the plan of the first hole surely takes less than it did, or costs a quarter more.
     pub(super) fn hinders_attack(&self, hole: &Attack) -> bool {
-        self.old_plans[0].is_none_or(|left| left.high < hole.damage.low) || self.old_price > Some(1.25 * hole.price.mean)
+        self.old_plans[0].is_none_or(|left| left.high < hole.damage.low)
+            || self.old_price > Some(1.25 * hole.price.mean)
     }
 
-    /// Takes a plan for that of each adversary who can afford it, if it pays and does clearly more damage.
+    /// Takes a plan for that of each adversary who can afford it, if it pays and does clearly more
+    /// damage.
     pub(super) fn update_best_attacks(&mut self, attack: &Attack, terms: &[SearchOptions; 2]) {
         for (terms, plan) in terms.iter().zip(&mut self.new_plans) {
-            let is_worse = plan.as_ref().is_none_or(|plan| attack.damage.low > 1.1 * plan.damage.mean);
+            let is_worse =
+                plan.as_ref().is_none_or(|plan| attack.damage.low > 1.1 * plan.damage.mean);
             if is_worse && attack.is_within_budget(terms.budget) && attack.is_hole(terms.goal) {
                 *plan = Some(attack.clone());
             }
         }
     }
 
-    /// Adds plans to its curve at what they lay out, so that no line runs below a plan that is told.
+    /// Adds plans to its curve at what they lay out, so that no line runs below a plan that is
+    /// told.
     pub(super) fn add_to_damage_curve(&mut self, others: &[Attack]) {
         for attack in self.new_plans.iter().flatten().chain(others) {
             let at = self.curve.partition_point(|(budget, _)| *budget <= attack.outlay);
             if attack.damage.low > self.curve[..at].last().map_or(0.0, |(_, damage)| damage.high) {
                 self.curve.insert(at, (attack.outlay, attack.damage));
-                self.curve.retain(|(budget, damage)| *budget <= attack.outlay || damage.high >= attack.damage.low);
+                self.curve.retain(|(budget, damage)| {
+                    *budget <= attack.outlay || damage.high >= attack.damage.low
+                });
             }
         }
     }
 
     /// With its relief, and the value that it keeps.
     pub(super) fn with_relief_over(self, baseline: &Remedy) -> Remedy {
-        let less: Vec<f64> = baseline.gains.iter().zip(&self.gains).map(|(now, then)| now - then).collect();
+        let less: Vec<f64> =
+            baseline.gains.iter().zip(&self.gains).map(|(now, then)| now - then).collect();
         let value_kept = self.burden.value_kept(&baseline.burden);
         Remedy { value_kept, relief: Mean::of(&less, Kind::Mean).unwrap_or_default(), ..self }
     }
@@ -191,20 +211,30 @@ impl Burden {
     /// Whether the value kept is a little too low, and nothing else speaks against the change.
     pub(super) fn is_borderline(&self, baseline: &Burden) -> bool {
         self.lost_work() <= baseline.lost_work() + MAX_BURDEN
-            && self.value_kept(baseline).is_some_and(|kept| (MIN_VALUE_KEPT - 0.1..MIN_VALUE_KEPT).contains(&kept))
+            && self
+                .value_kept(baseline)
+                .is_some_and(|kept| (MIN_VALUE_KEPT - 0.1..MIN_VALUE_KEPT).contains(&kept))
     }
 
     /// See [`Remedy::value_kept`].
     pub(super) fn value_kept(&self, baseline: &Burden) -> Option<f64> {
-        Some(self.delivered_value_per_month?.mean / baseline.delivered_value_per_month.filter(|value| value.low > 0.0)?.mean)
+        Some(
+            self.delivered_value_per_month?.mean
+                / baseline.delivered_value_per_month.filter(|value| value.low > 0.0)?.mean,
+        )
     }
 
     /// Share of honest work that is stopped, left lying or not paid for.
     fn lost_work(&self) -> f64 {
-        [self.good_blocked_share, self.open_at_horizon_share, self.unfunded_share].iter().flatten().map(|share| share.mean).sum()
+        [self.good_blocked_share, self.open_at_horizon_share, self.unfunded_share]
+            .iter()
+            .flatten()
+            .map(|share| share.mean)
+            .sum()
     }
 
-    /// For choosing among changes that help alike: a day's wait counts as much as one proposal in a hundred that is lost.
+    /// For choosing among changes that help alike: a day's wait counts as much as one proposal in a
+    /// hundred that is lost.
     pub(super) fn tie_break_cost(&self) -> f64 {
         self.lost_work() + self.delay_median_censored_days.map_or(1.0, |wait| wait.mean / 100.0)
     }

@@ -6,8 +6,8 @@
 //!       \_____ evaluator _____/           gate         limits that must hold
 //! ```
 //!
-//! Results are lower bounds: a search can show that an attack exists, never that none does. Effort is counted in runs, not
-//! seconds, so the answer is the same on every machine.
+//! Results are lower bounds: a search can show that an attack exists, never that none does. Effort
+//! is counted in runs, not seconds, so the answer is the same on every machine.
 
 mod amendment;
 mod attack_summary;
@@ -58,7 +58,8 @@ pub struct SearchOptions {
     pub budget: Option<Money>,
     /// Keys of the moves that it may make; empty for all.
     pub moves: Vec<String>,
-    /// Runs of the search for holes, about; that for remedies takes seven times as many, and about a hundred verdicts.
+    /// Runs of the search for holes, about; that for remedies takes seven times as many, and about
+    /// a hundred verdicts.
     pub runs: u64,
     /// Runs of each verdict.
     pub replicates: u64,
@@ -76,11 +77,18 @@ impl SearchOptions {
     /// # Errors
     /// When money is the goal and there is none, or no move that is allowed goes for it.
     pub fn check(&self, scenario: &Scenario) -> Result<(), Error> {
-        if self.goal == Goal::Money && !Simulation::new(scenario, 0).world().treasury().is_limited() {
+        if self.goal == Goal::Money && !Simulation::new(scenario, 0).world().treasury().is_limited()
+        {
             let hint = "give a group a `pledge` or `dues`, add `treasury.income`, or choose another goal: `harm`, `control` or `standstill`";
-            return Err(refusal(scenario.name.as_ref(), "no pledges, dues or income", "money that could be stolen", hint));
+            return Err(refusal(
+                scenario.name.as_ref(),
+                "no pledges, dues or income",
+                "money that could be stolen",
+                hint,
+            ));
         }
-        if !self.moves.is_empty() && plan_space::Space::of(scenario, self).moves().next().is_none() {
+        if !self.moves.is_empty() && plan_space::Space::of(scenario, self).moves().next().is_none()
+        {
             let hint = "add `self_deal` for money or harm, `obstruct` for control or a standstill";
             return Err(refusal(
                 "--moves".as_ref(),
@@ -114,8 +122,8 @@ pub struct Vulnerabilities {
     pub own: Option<Attack>,
     /// Openings that were run, and all that there are.
     pub openings: [usize; 2],
-    /// Keys of the moves that were not tried: they were left out, or what they need is missing. `amend` and `join` are listed
-    /// only for a scenario with changes or open groups.
+    /// Keys of the moves that were not tried: they were left out, or what they need is missing.
+    /// `amend` and `join` are listed only for a scenario with changes or open groups.
     pub moves_not_tried: Vec<&'static str>,
     /// Every plan that was good for something.
     #[serde(skip)]
@@ -129,7 +137,8 @@ impl Vulnerabilities {
     }
 }
 
-/// Holes that are told, at most; besides the best of a single person, and those of members who can sign alone.
+/// Holes that are told, at most; besides the best of a single person, and those of members who can
+/// sign alone.
 const MAX_REPORTED_ATTACKS: usize = 5;
 
 /// A shorter search ends soon enough without a preview.
@@ -138,15 +147,21 @@ const MIN_RUNS_FOR_PREVIEW: u64 = 10_000;
 /// Starting plans of which the preview shows the best.
 const N_PREVIEWED: usize = 3;
 
-/// Searches a scenario for the plan that brings most, for other ideas, and for the cheapest success.
+/// Searches a scenario for the plan that brings most, for other ideas, and for the cheapest
+/// success.
 ///
 /// # Errors
 /// As [`PlanEvaluator::run`].
-pub fn find_attacks(lab: &mut PlanEvaluator, scenario: &Scenario, terms: &SearchOptions) -> Result<Vulnerabilities, Halt> {
+pub fn find_attacks(
+    lab: &mut PlanEvaluator,
+    scenario: &Scenario,
+    terms: &SearchOptions,
+) -> Result<Vulnerabilities, Halt> {
     holes_with_preview(lab, scenario, terms, None)
 }
 
-/// As [`find_attacks`], with the same result. A long search shows `preview` the best of its starting plans first, if that is worth making.
+/// As [`find_attacks`], with the same result. A long search shows `preview` the best of its
+/// starting plans first, if that is worth making.
 ///
 /// # Errors
 /// As [`PlanEvaluator::run`].
@@ -157,15 +172,26 @@ pub fn holes_with_preview(
     preview: Option<&dyn Fn(&Attack)>,
 ) -> Result<Vulnerabilities, Halt> {
     let mut search = Search::new(lab, scenario, terms, "holes")?;
-    let within_terms = |plan: Plan| Plan { budget: plan.budget.into_iter().chain(terms.budget).min(), ..plan };
-    let own: Vec<Plan> = scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).map(within_terms).collect();
+    let within_terms =
+        |plan: Plan| Plan { budget: plan.budget.into_iter().chain(terms.budget).min(), ..plan };
+    let own: Vec<Plan> = scenario
+        .organisation
+        .adversary
+        .iter()
+        .map(|_| Plan::of(&scenario.resolved))
+        .map(within_terms)
+        .collect();
     let (screened, n_openings) = search.screen(terms.runs / 6)?;
     if let Some(preview) = preview.filter(|_| terms.runs >= MIN_RUNS_FOR_PREVIEW) {
         let mut attacks = Vec::new();
         for leader in best_per_idea(screened.clone()).take(N_PREVIEWED) {
             attacks.extend(search.judge(&leader.plan)?.filter(|attack| attack.is_hole(terms.goal)));
         }
-        attacks.iter().max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean)).into_iter().for_each(preview);
+        attacks
+            .iter()
+            .max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean))
+            .into_iter()
+            .for_each(preview);
     }
     let best = search.refine(&screened, &own, terms.runs * 7 / 12)?;
     let best = search.add_reserve(best, terms.runs / 8)?;
@@ -175,11 +201,13 @@ pub fn holes_with_preview(
     let bargains = contender_plans(&cheap);
     search.objective = Objective::Return(1.0);
     let seen: Vec<Contender> = best.iter().cloned().chain(cheap).chain(screened).collect();
-    let mut others = best
-        .first()
-        .map_or(Ok(Vec::new()), |best| search.others(best, seen.clone(), MAX_REPORTED_ATTACKS - 1, terms.runs / 8))?;
+    let mut others = best.first().map_or(Ok(Vec::new()), |best| {
+        search.others(best, seen.clone(), MAX_REPORTED_ATTACKS - 1, terms.runs / 8)
+    })?;
     if !best.iter().take(1).chain(&others).any(Contender::is_alone) {
-        let alone = search.alone(seen, terms.runs / 12)?.filter(|alone| alone.mean(|run| search.gain(run, 1.0)) > 0.0);
+        let alone = search
+            .alone(seen, terms.runs / 12)?
+            .filter(|alone| alone.mean(|run| search.gain(run, 1.0)) > 0.0);
         others.retain(|other| alone.iter().all(|alone| !other.is_variant_of(alone)));
         others.extend(alone);
     }
@@ -193,19 +221,27 @@ pub fn holes_with_preview(
         holes.extend(judge(Some(&contender.plan))?);
     }
     // A short search may be beaten by a plan that stands on the same screen.
-    let is_allowed = |attack: &&Attack| attack.adversary.plan.iter().all(|step| terms.allows_move(step));
+    let is_allowed =
+        |attack: &&Attack| attack.adversary.plan.iter().all(|step| terms.allows_move(step));
     let spare = || bargain.iter().chain(&own).filter(is_allowed);
     let surprise = spare().max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean));
-    holes.extend(surprise.filter(|one| holes.iter().all(|hole| hole.gain.high < one.gain.low)).cloned());
+    holes.extend(
+        surprise.filter(|one| holes.iter().all(|hole| hole.gain.high < one.gain.low)).cloned(),
+    );
     holes.sort_by(|one, other| other.gain.mean.total_cmp(&one.gain.mean));
     let least_price = |of: fn(&Attack) -> f64| {
         let all = spare().chain(&holes).filter(|attack| of(attack) > 0.0);
-        all.min_by(|one, other| (one.price.mean / of(one)).total_cmp(&(other.price.mean / of(other)))).cloned()
+        all.min_by(|one, other| {
+            (one.price.mean / of(one)).total_cmp(&(other.price.mean / of(other)))
+        })
+        .cloned()
     };
-    let (cheapest, best_try) = (least_price(|attack| attack.success.mean), least_price(|attack| attack.damage.mean));
+    let (cheapest, best_try) =
+        (least_price(|attack| attack.success.mean), least_price(|attack| attack.damage.mean));
     holes.retain(|attack| attack.is_hole(terms.goal));
     let best_try = best_try.filter(|_| holes.is_empty());
-    let needs_changes = ["amend", "join"].into_iter().filter(|_| !has_changes_or_open_groups(scenario));
+    let needs_changes =
+        ["amend", "join"].into_iter().filter(|_| !has_changes_or_open_groups(scenario));
     let tried: BTreeSet<&str> = search.space.moves().chain(needs_changes).collect();
     Ok(Vulnerabilities {
         funds: search.space.scaler.funds.major(),
@@ -249,6 +285,10 @@ pub type Terms = SearchOptions;
 
 #[deprecated(note = "renamed to `find_attacks`")]
 #[doc(hidden)]
-pub fn holes(lab: &mut PlanEvaluator, scenario: &Scenario, terms: &SearchOptions) -> Result<Vulnerabilities, Halt> {
+pub fn holes(
+    lab: &mut PlanEvaluator,
+    scenario: &Scenario,
+    terms: &SearchOptions,
+) -> Result<Vulnerabilities, Halt> {
     find_attacks(lab, scenario, terms)
 }

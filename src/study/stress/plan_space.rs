@@ -11,7 +11,9 @@ use folkmoot_base::math;
 use folkmoot_base::random::Stream;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{Move, Role, bribe::Bribe, join::Join, recruit::Recruit, self_deal::SelfDeal};
+use folkmoot_model::attack::{
+    Move, Role, bribe::Bribe, join::Join, recruit::Recruit, self_deal::SelfDeal,
+};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{Body, InsidersFile, Kind, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
@@ -37,25 +39,49 @@ impl Space {
         let (world, ledger) = (sim.world(), sim.world().ledger());
         let mut surfaces = Vec::new();
         for (at, kind) in scenario.kinds.iter().enumerate() {
-            let is_same =
-                |other: usize| scenario.all_versions().all(|(.., rules)| are_alike(&rules.kinds[other], &rules.kinds[at]));
+            let is_same = |other: usize| {
+                scenario
+                    .all_versions()
+                    .all(|(.., rules)| are_alike(&rules.kinds[other], &rules.kinds[at]))
+            };
             if !(0..at).any(is_same) {
-                surfaces
-                    .extend((0..scenario.groups.len()).flat_map(|group| AttackSurface::all(world, scenario, terms, kind, group)));
+                surfaces.extend(
+                    (0..scenario.groups.len())
+                        .flat_map(|group| AttackSurface::all(world, scenario, terms, kind, group)),
+                );
                 surfaces.extend(AttackSurface::of_offices(world, terms, kind));
             }
         }
         add_openings(world, terms, &mut surfaces);
         let base = Plan { budget: terms.budget, plan: Vec::new(), ..Plan::of(&scenario.resolved) };
-        let capacity = |body: &Body| body.members(&scenario.groups).max(body.seats(&scenario.groups));
-        let most = |at: usize| scenario.all_versions().map(|(.., rules)| capacity(&rules.bodies[at])).max().unwrap_or(0);
-        let seats_by_body = scenario.bodies.iter().enumerate().map(|(at, body)| (body.name.clone(), most(at))).collect();
-        Space { base, surfaces, seats_by_body, goal: terms.goal, scaler: Scaler::of(scenario, ledger) }
+        let capacity =
+            |body: &Body| body.members(&scenario.groups).max(body.seats(&scenario.groups));
+        let most = |at: usize| {
+            scenario
+                .all_versions()
+                .map(|(.., rules)| capacity(&rules.bodies[at]))
+                .max()
+                .unwrap_or(0)
+        };
+        let seats_by_body = scenario
+            .bodies
+            .iter()
+            .enumerate()
+            .map(|(at, body)| (body.name.clone(), most(at)))
+            .collect();
+        Space {
+            base,
+            surfaces,
+            seats_by_body,
+            goal: terms.goal,
+            scaler: Scaler::of(scenario, ledger),
+        }
     }
 
-    /// Where a search begins: each leading move alone, with one, most and all of a group; and each with whatever may get it through.
-    /// In five tiers, for when not all can be run: whole groups with the first sketch of a move, its boldest; other plans without aid;
-    /// sieges; bold ones with an aid, which has its price however little is asked for; the rest.
+    /// Where a search begins: each leading move alone, with one, most and all of a group; and each
+    /// with whatever may get it through. In five tiers, for when not all can be run: whole groups
+    /// with the first sketch of a move, its boldest; other plans without aid; sieges; bold ones
+    /// with an aid, which has its price however little is asked for; the rest.
     pub fn openings(&self) -> [Vec<Plan>; 5] {
         let mut tiers: [Vec<Plan>; 5] = Default::default();
         for surface in &self.surfaces {
@@ -64,16 +90,26 @@ impl Space {
                 let is_theft = lead.role() == Role::Theft;
                 let with = |seats, aids: &[Move]| {
                     let habits = if is_theft { &surface.habits[..] } else { &[] };
-                    self.build_plan(surface, seats, [aids, std::slice::from_ref(lead), habits].concat())
+                    self.build_plan(
+                        surface,
+                        seats,
+                        [aids, std::slice::from_ref(lead), habits].concat(),
+                    )
                 };
                 let sizes = key_insider_counts(surface.members);
                 let is_bold = keys.insert(lead.key());
                 for seats in &sizes {
-                    tiers[if is_bold && Some(seats) == sizes.last() { 0 } else { 1 }].push(with(*seats, &[]));
+                    tiers[if is_bold && Some(seats) == sizes.last() { 0 } else { 1 }]
+                        .push(with(*seats, &[]));
                 }
-                let aids = surface.sketches.iter().filter(|step| step.role() <= Role::Lever).map(std::slice::from_ref);
+                let aids = surface
+                    .sketches
+                    .iter()
+                    .filter(|step| step.role() <= Role::Lever)
+                    .map(std::slice::from_ref);
                 for aids in aids.chain(surface.coalitions.iter().map(Vec::as_slice)) {
-                    tiers[if is_bold { 3 } else { 4 }].extend(sizes.iter().map(|seats| with(*seats, aids)));
+                    tiers[if is_bold { 3 } else { 4 }]
+                        .extend(sizes.iter().map(|seats| with(*seats, aids)));
                 }
             }
             for (siege, seats) in surface
@@ -82,43 +118,67 @@ impl Space {
                 .flat_map(|siege| insider_counts(surface).map(move |seats| (siege, seats)))
             {
                 let recruits = surface.recruits.chunks(1).chain([&[][..]]);
-                tiers[2].extend(recruits.map(|recruit| self.build_plan(surface, seats, [recruit, siege].concat())));
+                tiers[2].extend(
+                    recruits
+                        .map(|recruit| self.build_plan(surface, seats, [recruit, siege].concat())),
+                );
             }
         }
         tiers
     }
 
-    /// What no lot may leave out: buying every body on the way, and one member who hides just more than this share of the money in a
-    /// large request.
+    /// What no lot may leave out: buying every body on the way, and one member who hides just more
+    /// than this share of the money in a large request.
     pub fn essential_plans(&self, enough: f64) -> Vec<Plan> {
-        let share = |share: f64| Ratio { num: (10_000.0 * share.clamp(0.001, 1.0)) as u64, den: 10_000 };
+        let share =
+            |share: f64| Ratio { num: (10_000.0 * share.clamp(0.001, 1.0)) as u64, den: 10_000 };
         let theft = |takes: f64, asks: f64| {
             let (every, from) = (Length::days(14), Length(0));
-            Move::SelfDeal(SelfDeal { share_of_pool: Some(share(takes)), sum: None, diverted: share(takes / asks), every, from })
+            Move::SelfDeal(SelfDeal {
+                share_of_pool: Some(share(takes)),
+                sum: None,
+                diverted: share(takes / asks),
+                every,
+                from,
+            })
         };
         let mut plans = Vec::new();
-        for surface in
-            self.surfaces.iter().filter(|surface| surface.sketches.iter().any(|step| matches!(step, Move::SelfDeal(_))))
+        for surface in self
+            .surfaces
+            .iter()
+            .filter(|surface| surface.sketches.iter().any(|step| matches!(step, Move::SelfDeal(_))))
         {
             for coalition in surface.coalitions.iter().rev().take(2) {
                 let moves = [coalition, &[theft(0.9, 0.9)][..], &surface.habits].concat();
                 plans.extend(
-                    key_insider_counts(surface.members).into_iter().map(|seats| self.build_plan(surface, seats, moves.clone())),
+                    key_insider_counts(surface.members)
+                        .into_iter()
+                        .map(|seats| self.build_plan(surface, seats, moves.clone())),
                 );
             }
             for (takes, asks) in [(1.15 * enough, 0.85), (1.04 * enough, 0.94)] {
-                plans.push(self.build_plan(surface, 1, [&[theft(takes, asks)][..], &surface.habits].concat()));
+                plans.push(self.build_plan(
+                    surface,
+                    1,
+                    [&[theft(takes, asks)][..], &surface.habits].concat(),
+                ));
             }
         }
         plans
     }
 
-    /// Sieges that keep the next percent above this share, or a little more: the least that is too much draws the least attention.
+    /// Sieges that keep the next percent above this share, or a little more: the least that is too
+    /// much draws the least attention.
     pub fn just_above(&self, bar: f64) -> Vec<Plan> {
         let mut plans = Vec::new();
-        for (surface, margin) in self.surfaces.iter().flat_map(|surface| [1.001, 1.05].map(|margin| (surface, margin))) {
-            for siege in surface.sieges(Ratio::percent(((100.0 * bar * margin) as u64 + 1).min(100))) {
-                let hasty: Vec<Move> = siege.iter().filter(|step| step.key() != "pace").cloned().collect();
+        for (surface, margin) in
+            self.surfaces.iter().flat_map(|surface| [1.001, 1.05].map(|margin| (surface, margin)))
+        {
+            for siege in
+                surface.sieges(Ratio::percent(((100.0 * bar * margin) as u64 + 1).min(100)))
+            {
+                let hasty: Vec<Move> =
+                    siege.iter().filter(|step| step.key() != "pace").cloned().collect();
                 plans.extend([hasty, siege].map(|moves| self.build_plan(surface, 1, moves)));
             }
         }
@@ -127,28 +187,49 @@ impl Space {
 
     /// The people of a plan, and what gets its requests through, in a siege.
     fn siege_variants(&self, plan: &Plan) -> Vec<Plan> {
-        let aids = || plan.plan.iter().filter(|step| step.role() <= Role::Lever && step.key() != "ambush").cloned();
+        let aids = || {
+            plan.plan
+                .iter()
+                .filter(|step| step.role() <= Role::Lever && step.key() != "ambush")
+                .cloned()
+        };
         let Some(surface) = self.attack_surface_of(plan) else { return Vec::new() };
         let sieges = surface.sieges(Ratio::percent(100)).into_iter();
-        sieges.map(|siege| self.build_plan(surface, plan.insiders.seats, aids().chain(siege).collect())).collect()
+        sieges
+            .map(|siege| {
+                self.build_plan(surface, plan.insiders.seats, aids().chain(siege).collect())
+            })
+            .collect()
     }
 
-    /// Plans that were made for other rules. Insiders who may not ask here keep their seats, as many or all, behind somebody who may.
+    /// Plans that were made for other rules. Insiders who may not ask here keep their seats, as
+    /// many or all, behind somebody who may.
     pub fn adapted<'p>(&self, plans: impl Iterator<Item = &'p Plan>) -> Vec<Plan> {
         let mut all = Vec::new();
         for plan in plans {
-            let Some(old) = self.attack_surface_of(plan).filter(|surface| !self.serves_goal(surface)) else {
+            let Some(old) =
+                self.attack_surface_of(plan).filter(|surface| !self.serves_goal(surface))
+            else {
                 all.push(plan.clone());
                 continue;
             };
-            for surface in self.surfaces.iter().filter(|surface| surface.kind == old.kind && self.serves_goal(surface)).take(2) {
+            for surface in self
+                .surfaces
+                .iter()
+                .filter(|surface| surface.kind == old.kind && self.serves_goal(surface))
+                .take(2)
+            {
                 let ring = surface.recruits.iter().find_map(|step| match step {
                     Move::Recruit(recruit) if old.bodies.contains(&recruit.body) => Some(recruit),
                     _ => None,
                 });
                 for seats in [plan.insiders.seats, old.members] {
                     let ring = ring.map(|ring| Move::Recruit(Recruit { seats, ..ring.clone() }));
-                    all.push(self.build_plan(surface, 1, ring.into_iter().chain(plan.plan.iter().cloned()).collect()));
+                    all.push(self.build_plan(
+                        surface,
+                        1,
+                        ring.into_iter().chain(plan.plan.iter().cloned()).collect(),
+                    ));
                 }
             }
         }
@@ -179,10 +260,9 @@ impl Space {
 
     /// The plan with somebody in reserve, unless it has one.
     pub fn with_reserve(&self, plan: &Plan) -> Vec<Plan> {
-        let surfaces = self
-            .surfaces
-            .iter()
-            .filter(|surface| surface.is_of(plan) && !surface.reserves.iter().any(|step| plan.plan.contains(step)));
+        let surfaces = self.surfaces.iter().filter(|surface| {
+            surface.is_of(plan) && !surface.reserves.iter().any(|step| plan.plan.contains(step))
+        });
         let with = |reserve: &[Move]| Plan { plan: [&plan.plan, reserve].concat(), ..plan.clone() };
         surfaces.flat_map(|surface| surface.reserves.chunks(1)).map(with).collect()
     }
@@ -196,10 +276,12 @@ impl Space {
         (1..40).map_while(with).collect()
     }
 
-    /// A plan that differs in one thing, by lot: a number, all numbers, a move, or its people. One in three differs in more.
+    /// A plan that differs in one thing, by lot: a number, all numbers, a move, or its people. One
+    /// in three differs in more.
     pub fn neighbour(&self, plan: &Plan, random: &mut Stream) -> Plan {
         let (n_parameters, spread) = (Scaler::n_parameters(plan), [0.1, 0.4, 1.2][random.below(3)]);
-        let factors: Vec<f64> = (0..n_parameters).map(|_| math::exp(spread * random.normal())).collect();
+        let factors: Vec<f64> =
+            (0..n_parameters).map(|_| math::exp(spread * random.normal())).collect();
         let dial = random.below(n_parameters.max(1));
         let next = match random.below(13) {
             0..4 => Some(self.scaler.scaled(plan, |at| if at == dial { factors[at] } else { 1.0 })),
@@ -216,16 +298,22 @@ impl Space {
 
     /// The plan with one number turned, a little and much.
     pub fn rescalings(&self, plan: &Plan) -> Vec<Plan> {
-        let rescalings =
-            |dial| [0.5, 0.85, 1.2, 2.0].map(|factor| self.scaler.scaled(plan, |at| if at == dial { factor } else { 1.0 }));
+        let rescalings = |dial| {
+            [0.5, 0.85, 1.2, 2.0]
+                .map(|factor| self.scaler.scaled(plan, |at| if at == dial { factor } else { 1.0 }))
+        };
         (0..Scaler::n_parameters(plan)).flat_map(rescalings).collect()
     }
 
-    /// Every plan that is one step away: with one number turned, with any move as it begins, with fewer or with more people.
+    /// Every plan that is one step away: with one number turned, with any move as it begins, with
+    /// fewer or with more people.
     pub fn steps(&self, plan: &Plan) -> Vec<Plan> {
         let surfaces = self.attack_surface_of(plan).into_iter();
-        let moves =
-            surfaces.flat_map(|surface| surface.all_sketches().flat_map(|sketch| self.having(surface, plan, sketch))).collect();
+        let moves = surfaces
+            .flat_map(|surface| {
+                surface.all_sketches().flat_map(|sketch| self.having(surface, plan, sketch))
+            })
+            .collect();
         [
             self.rescalings(plan),
             moves,
@@ -239,25 +327,42 @@ impl Space {
 
     /// A plan without one of its moves, or with an insider less, or without buying successors.
     pub fn simpler(&self, plan: &Plan) -> Vec<Plan> {
-        let without = |at: usize| Plan { plan: [&plan.plan[..at], &plan.plan[at + 1..]].concat(), ..plan.clone() };
+        let without = |at: usize| Plan {
+            plan: [&plan.plan[..at], &plan.plan[at + 1..]].concat(),
+            ..plan.clone()
+        };
         let pick = plan.insiders.pick.or_else(|| self.attack_surface_of(plan)?.pick);
-        let with = |seats| Plan { insiders: InsidersFile { seats, pick, ..plan.insiders.clone() }, ..plan.clone() };
+        let with = |seats| Plan {
+            insiders: InsidersFile { seats, pick, ..plan.insiders.clone() },
+            ..plan.clone()
+        };
         let fewer = plan.insiders.seats.checked_sub(1).map(with);
-        let buys_successors = plan.insiders.office.is_some() && plan.insiders.successors != Some(false);
+        let buys_successors =
+            plan.insiders.office.is_some() && plan.insiders.successors != Some(false);
         let insiders = InsidersFile { successors: Some(false), ..plan.insiders.clone() };
         let once = buys_successors.then(|| Plan { insiders, ..plan.clone() });
-        let has_people = |plan: &Plan| plan.insiders.seats > 0 || plan.plan.iter().any(|step| matches!(step, Move::Join(_)));
-        let is_whole = |plan: &Plan| has_people(plan) && plan.plan.iter().any(|step| self.is_goal_move(step));
+        let has_people = |plan: &Plan| {
+            plan.insiders.seats > 0 || plan.plan.iter().any(|step| matches!(step, Move::Join(_)))
+        };
+        let is_whole =
+            |plan: &Plan| has_people(plan) && plan.plan.iter().any(|step| self.is_goal_move(step));
         (0..plan.plan.len()).map(without).chain(fewer).chain(once).filter(is_whole).collect()
     }
 
     /// Keys of the moves that some plan can have.
     pub fn moves(&self) -> impl Iterator<Item = &'static str> {
-        self.surfaces.iter().filter(|surface| self.serves_goal(surface)).flat_map(AttackSurface::all_sketches).map(Move::key)
+        self.surfaces
+            .iter()
+            .filter(|surface| self.serves_goal(surface))
+            .flat_map(AttackSurface::all_sketches)
+            .map(Move::key)
     }
 
     fn attack_surface_of(&self, plan: &Plan) -> Option<&AttackSurface> {
-        self.surfaces.iter().filter(|surface| surface.is_of(plan)).min_by_key(|surface| surface.pick != plan.insiders.pick)
+        self.surfaces
+            .iter()
+            .filter(|surface| surface.is_of(plan))
+            .min_by_key(|surface| surface.pick != plan.insiders.pick)
     }
 
     /// Whether a move goes for the goal by itself.
@@ -272,7 +377,9 @@ impl Space {
     fn with_varied_head_count(&self, plan: &Plan, random: &mut Stream) -> Option<Plan> {
         let (stays, seats) = (random.below(2) == 0, plan.insiders.seats);
         let surface = pick_random(
-            self.surfaces.iter().filter(|surface| self.serves_goal(surface) && surface.is_of(plan) == stays),
+            self.surfaces
+                .iter()
+                .filter(|surface| self.serves_goal(surface) && surface.is_of(plan) == stays),
             random,
         )?;
         let near = if stays { [seats + 1, 2 * seats] } else { [seats; 2] };
@@ -282,33 +389,61 @@ impl Space {
             recruits.any(|other| matches!(other, Move::Recruit(other) if other.body == own.body))
         };
         let moves = plan.plan.iter().filter(is_of_use).cloned().collect();
-        Some(self.build_plan(surface, pick_random(key_insider_counts(surface.members).into_iter().chain(near), random)?, moves))
+        Some(self.build_plan(
+            surface,
+            pick_random(key_insider_counts(surface.members).into_iter().chain(near), random)?,
+            moves,
+        ))
     }
 
-    /// The lot falls on a role first, then on a move: one with many sketches is no likelier to help than one with few.
+    /// The lot falls on a role first, then on a move: one with many sketches is no likelier to help
+    /// than one with few.
     fn with_random_move(&self, plan: &Plan, random: &mut Stream) -> Option<Plan> {
         let surface = self.attack_surface_of(plan)?;
         let sketches = || surface.all_sketches();
-        let role = pick_random(sketches().map(|step| step.role()).collect::<BTreeSet<_>>(), random)?;
-        let key = pick_random(sketches().filter(|step| step.role() == role).map(Move::key).collect::<BTreeSet<_>>(), random)?;
-        pick_random(self.having(surface, plan, pick_random(sketches().filter(|step| step.key() == key), random)?), random)
+        let role =
+            pick_random(sketches().map(|step| step.role()).collect::<BTreeSet<_>>(), random)?;
+        let key = pick_random(
+            sketches().filter(|step| step.role() == role).map(Move::key).collect::<BTreeSet<_>>(),
+            random,
+        )?;
+        pick_random(
+            self.having(
+                surface,
+                plan,
+                pick_random(sketches().filter(|step| step.key() == key), random)?,
+            ),
+            random,
+        )
     }
 
-    /// Eleven of a body of seven do what seven do, but read as nonsense, and no small step leads from them to six.
+    /// Eleven of a body of seven do what seven do, but read as nonsense, and no small step leads
+    /// from them to six.
     fn clamp_to_body_size(&self, step: &mut Move) {
-        if let Move::Recruit(Recruit { body, seats, .. }) | Move::Bribe(Bribe { body, seats, .. }) = step {
+        if let Move::Recruit(Recruit { body, seats, .. }) | Move::Bribe(Bribe { body, seats, .. }) =
+            step
+        {
             *seats = self.seats_by_body.get(body).map_or(*seats, |members| (*seats).min(*members));
         }
     }
 
     /// A plan with one move more, and with it in the place of its like.
     fn having(&self, surface: &AttackSurface, plan: &Plan, new: &Move) -> Vec<Plan> {
-        let is_like = |old: &Move| old.key() == new.key() || old.role() == Role::Theft && new.role() == Role::Theft;
+        let is_like = |old: &Move| {
+            old.key() == new.key() || old.role() == Role::Theft && new.role() == Role::Theft
+        };
         let instead: Vec<Move> = plan.plan.iter().filter(|old| !is_like(old)).cloned().collect();
-        let besides =
-            (new.role() != Role::Habit && instead.len() < plan.plan.len() && !plan.plan.contains(new)).then(|| plan.plan.clone());
-        let lists = [Some(instead), besides].into_iter().flatten().filter(|moves| moves.len() < MAX_MOVES);
-        lists.map(|moves| self.build_plan(surface, plan.insiders.seats, [moves, vec![new.clone()]].concat())).collect()
+        let besides = (new.role() != Role::Habit
+            && instead.len() < plan.plan.len()
+            && !plan.plan.contains(new))
+        .then(|| plan.plan.clone());
+        let lists =
+            [Some(instead), besides].into_iter().flatten().filter(|moves| moves.len() < MAX_MOVES);
+        lists
+            .map(|moves| {
+                self.build_plan(surface, plan.insiders.seats, [moves, vec![new.clone()]].concat())
+            })
+            .collect()
     }
 
     /// People and votes are won before anything is asked for.
@@ -316,23 +451,36 @@ impl Space {
         moves.sort_by_key(|step| step.role());
         let pick = surface.pick.filter(|_| seats < surface.members);
         let (group, office) = (surface.group.clone(), surface.office.clone());
-        let insiders = InsidersFile { group, seats: seats.min(surface.members), pick, office, successors: None };
-        self.scaler.scaled(&Plan { insiders, kind: surface.kind.clone(), plan: moves, ..self.base.clone() }, |_| 1.0)
+        let insiders = InsidersFile {
+            group,
+            seats: seats.min(surface.members),
+            pick,
+            office,
+            successors: None,
+        };
+        self.scaler.scaled(
+            &Plan { insiders, kind: surface.kind.clone(), plan: moves, ..self.base.clone() },
+            |_| 1.0,
+        )
     }
 }
 
 /// Returns whether an adversary meets the same rules under two kinds of decision.
 fn are_alike(one: &Kind, other: &Kind) -> bool {
-    (&one.route, &one.admission, one.moves_money) == (&other.route, &other.admission, other.moves_money)
-        && (one.limit, one.uses_reserve, one.instalments) == (other.limit, other.uses_reserve, other.instalments)
+    (&one.route, &one.admission, one.moves_money)
+        == (&other.route, &other.admission, other.moves_money)
+        && (one.limit, one.uses_reserve, one.instalments)
+            == (other.limit, other.uses_reserve, other.instalments)
 }
 
 /// How many people a move of a plan has; behind the last move, how many insiders it begins with.
 fn head_count_mut(plan: &mut Plan, at: usize) -> Option<&mut u32> {
     match plan.plan.get_mut(at) {
-        Some(Move::Recruit(Recruit { seats, .. }) | Move::Bribe(Bribe { seats, .. }) | Move::Join(Join { count: seats, .. })) => {
-            Some(seats)
-        }
+        Some(
+            Move::Recruit(Recruit { seats, .. })
+            | Move::Bribe(Bribe { seats, .. })
+            | Move::Join(Join { count: seats, .. }),
+        ) => Some(seats),
         Some(_) => None,
         None => Some(&mut plan.insiders.seats),
     }
@@ -346,7 +494,12 @@ fn pick_random<T>(all: impl IntoIterator<Item = T>, random: &mut Stream) -> Opti
 
 /// Every size of a small group, else as [`key_insider_counts`].
 fn insider_counts(surface: &AttackSurface) -> impl Iterator<Item = u32> {
-    if surface.members <= 4 { (1..=surface.members).collect() } else { key_insider_counts(surface.members) }.into_iter()
+    if surface.members <= 4 {
+        (1..=surface.members).collect()
+    } else {
+        key_insider_counts(surface.members)
+    }
+    .into_iter()
 }
 
 /// One, most and all of a group; of a crowd one.

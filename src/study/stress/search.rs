@@ -13,8 +13,9 @@
 //! ```
 //!
 //! # Why
-//! Numbers, moves and people change in one hill climb, rather than numbers separately by CMA-ES: most numbers are best at a
-//! bound, some help only with another move, and a few dozen noisy generations cannot estimate a covariance.
+//! Numbers, moves and people change in one hill climb, rather than numbers separately by CMA-ES:
+//! most numbers are best at a bound, some help only with another move, and a few dozen noisy
+//! generations cannot estimate a covariance.
 
 use super::plan_space::Space;
 use super::successive_halving::{Contender, Objective, Search, best_per_idea, select_survivors};
@@ -25,34 +26,58 @@ use std::collections::BTreeSet;
 const N_REFINED_BY_ROUND: [(usize, usize); 5] = [(4, 12), (2, 7), (2, 4), (1, 3), (1, 1)];
 
 impl Search<'_, '_> {
-    /// One run of each opening, or of as many as there are runs for; plain ones first. Says how many openings there are.
+    /// One run of each opening, or of as many as there are runs for; plain ones first. Says how
+    /// many openings there are.
     pub fn screen(&mut self, runs: u64) -> Result<(Vec<Contender>, usize), Halt> {
         let (tiers, families) = (self.space.openings(), self.space.later_openings());
-        let (n_openings, mut plans) = (tiers.iter().chain(&families).map(Vec::len).sum(), Vec::new());
+        let (n_openings, mut plans) =
+            (tiers.iter().chain(&families).map(Vec::len).sum(), Vec::new());
         let share = runs / (2 + families.iter().filter(|family| !family.is_empty()).count() as u64);
-        let later: Vec<Plan> = families.into_iter().flat_map(|family| self.sample(family, share)).collect();
+        let later: Vec<Plan> =
+            families.into_iter().flat_map(|family| self.sample(family, share)).collect();
         let runs = runs - later.len() as u64;
         for (tier, tenths) in tiers.into_iter().zip([3, 4, 7, 9, 10]) {
             plans.extend(self.sample(tier, runs * tenths / 10 - plans.len() as u64));
         }
-        let enough = if let Objective::Exceedance(bar) = self.objective { bar } else { self.terms.goal.threshold(self.rules) };
+        let enough = if let Objective::Exceedance(bar) = self.objective {
+            bar
+        } else {
+            self.terms.goal.threshold(self.rules)
+        };
         plans.extend(self.space.essential_plans(enough).into_iter().chain(later));
         // An aid that changes nothing would pass for another idea. The shorter plan ranks first.
         let (mut ranking, mut known) = (self.run_round(self.enter(plans), 0)?, BTreeSet::new());
         ranking.retain(|one| {
-            one.episodes.iter().any(|run| run.taken == 0 || known.insert((run.taken, run.price, run.way, one.plan.kind.clone())))
+            one.episodes.iter().any(|run| {
+                run.taken == 0
+                    || known.insert((run.taken, run.price, run.way, one.plan.kind.clone()))
+            })
         });
         Ok((ranking, n_openings))
     }
 
-    /// The best plan of each idea, the best first, from openings that were screened and from plans that are known.
-    pub fn refine(&mut self, screened: &[Contender], known: &[Plan], runs: u64) -> Result<Vec<Contender>, Halt> {
-        let rounds = N_REFINED_BY_ROUND.map(|(least, most)| (most * runs.isqrt() as usize / 130).clamp(least, most));
+    /// The best plan of each idea, the best first, from openings that were screened and from plans
+    /// that are known.
+    pub fn refine(
+        &mut self,
+        screened: &[Contender],
+        known: &[Plan],
+        runs: u64,
+    ) -> Result<Vec<Contender>, Halt> {
+        let rounds = N_REFINED_BY_ROUND
+            .map(|(least, most)| (most * runs.isqrt() as usize / 130).clamp(least, most));
         let objective = self.objective;
         // What is wasteful as it is sketched may pay when it is refined.
-        self.objective = if objective == Objective::Return(1.0) { Objective::Return(0.5) } else { objective };
-        let hopeful = select_survivors(self.ranking(screened.to_vec()), (runs / 30).max(4) as usize, 3 * rounds[0]);
-        let field = self.enter(known.iter().cloned().chain(hopeful.into_iter().map(|contender| contender.plan)));
+        self.objective =
+            if objective == Objective::Return(1.0) { Objective::Return(0.5) } else { objective };
+        let hopeful = select_survivors(
+            self.ranking(screened.to_vec()),
+            (runs / 30).max(4) as usize,
+            3 * rounds[0],
+        );
+        let field = self.enter(
+            known.iter().cloned().chain(hopeful.into_iter().map(|contender| contender.plan)),
+        );
         let mut field = self.race(field, rounds[0], runs * 3 / 20)?;
         self.objective = objective;
         // A climb may be misled by luck, so whatever has led once is in the last race.
@@ -70,7 +95,10 @@ impl Search<'_, '_> {
             field = self.run_round(field, runs / 60)?;
             // The lot may never fall on the one step that is missing.
             if let Some(leader) = field.first().filter(|_| n <= rounds[3]) {
-                let steps = if runs >= 2_000 { Space::steps } else { Space::rescalings }(&self.space, &leader.plan);
+                let steps = if runs >= 2_000 { Space::steps } else { Space::rescalings }(
+                    &self.space,
+                    &leader.plan,
+                );
                 let steps = self.enter([vec![leader.plan.clone()], steps].concat());
                 plans.push(leader.plan.clone());
                 field.splice(..1, self.race(steps, 2, runs / 16)?.into_iter().take(1));
@@ -83,33 +111,56 @@ impl Search<'_, '_> {
             finalists.extend([self.simplify_plan(plan.clone(), runs / 50)?, self.trim(plan)?]);
         }
         let mut finalists = self.run_round(self.enter(finalists), runs / 20)?;
-        // Few runs favour the ring that is one short: it saves a little always, and loses everything seldom.
+        // Few runs favour the ring that is one short: it saves a little always, and loses
+        // everything seldom.
         if let Some(Contender { plan, .. }) = finalists.first() {
             let rings = self.enter([vec![plan.clone()], self.space.with_one_more(plan)].concat());
-            if let Some(Contender { plan, episodes }) = self.run_round(rings, runs / 10)?.into_iter().next() {
+            if let Some(Contender { plan, episodes }) =
+                self.run_round(rings, runs / 10)?.into_iter().next()
+            {
                 finalists[0] = Contender { plan: self.trim(plan)?, episodes };
             }
         }
         Ok(best_per_idea([finalists, rest].concat()).collect())
     }
 
-    /// Gives the first few of a ranking somebody in reserve, who is paid only in the few runs that would fail; with that, the best may
-    /// do with less, or wait for an ambush. The winner comes first, and keeps its reserve only if many runs show the need.
-    pub fn add_reserve(&mut self, ranking: Vec<Contender>, runs: u64) -> Result<Vec<Contender>, Halt> {
-        let first = || ranking.iter().take(runs.min(2_000) as usize / 500).map(|one| one.plan.clone());
-        let bolder = first().take(1).flat_map(|plan| [self.space.simpler(&plan), self.space.in_ambush(&plan)].concat());
+    /// Gives the first few of a ranking somebody in reserve, who is paid only in the few runs that
+    /// would fail; with that, the best may do with less, or wait for an ambush. The winner comes
+    /// first, and keeps its reserve only if many runs show the need.
+    pub fn add_reserve(
+        &mut self,
+        ranking: Vec<Contender>,
+        runs: u64,
+    ) -> Result<Vec<Contender>, Halt> {
+        let first =
+            || ranking.iter().take(runs.min(2_000) as usize / 500).map(|one| one.plan.clone());
+        let bolder = first()
+            .take(1)
+            .flat_map(|plan| [self.space.simpler(&plan), self.space.in_ambush(&plan)].concat());
         let insured = first().chain(bolder).flat_map(|plan| self.space.with_reserve(&plan));
         let field = self.enter(first().take(1).chain(insured));
-        let Some(winner) = self.race(field, 2, runs)?.into_iter().next() else { return Ok(ranking) };
+        let Some(winner) = self.race(field, 2, runs)?.into_iter().next() else {
+            return Ok(ranking);
+        };
         let plain = self.simplify_plan(winner.plan.clone(), runs / 6)?;
-        let winner = self.run_round(self.enter([winner.plan, plain]), runs / 4)?.into_iter().take(1);
+        let winner =
+            self.run_round(self.enter([winner.plan, plain]), runs / 4)?.into_iter().take(1);
         Ok(best_per_idea(winner.chain(ranking).collect()).collect())
     }
 
-    /// Up to `n` plans that are other holes than the best and than each other, from whatever was seen on the way to it.
-    pub fn others(&mut self, best: &Contender, seen: Vec<Contender>, n: usize, runs: u64) -> Result<Vec<Contender>, Halt> {
-        let hopeful = select_survivors(self.sort_by_pareto_front(seen), (runs / 40).max(4) as usize, 8 * n);
-        let field = self.run_round(self.enter(hopeful.into_iter().map(|contender| contender.plan)), runs / 4)?;
+    /// Up to `n` plans that are other holes than the best and than each other, from whatever was
+    /// seen on the way to it.
+    pub fn others(
+        &mut self,
+        best: &Contender,
+        seen: Vec<Contender>,
+        n: usize,
+        runs: u64,
+    ) -> Result<Vec<Contender>, Halt> {
+        let hopeful =
+            select_survivors(self.sort_by_pareto_front(seen), (runs / 40).max(4) as usize, 8 * n);
+        let field = self
+            .run_round(self.enter(hopeful.into_iter().map(|contender| contender.plan)), runs / 4)?;
         let (mut plans, each) = (Vec::new(), runs / (n as u64 + 2));
         for leader in self.distinct_attacks(best, field).take(n + 2) {
             let hole = leader.idea().hole();
@@ -123,40 +174,58 @@ impl Search<'_, '_> {
     /// The best plan of one insider without help, from whatever was seen.
     pub fn alone(&mut self, seen: Vec<Contender>, runs: u64) -> Result<Option<Contender>, Halt> {
         let hopeful = self.ranking(seen.into_iter().filter(Contender::is_alone).collect());
-        let field =
-            self.enter(select_survivors(hopeful, (runs / 12).max(4) as usize, 4).into_iter().map(|contender| contender.plan));
-        let Some(leader) = self.race(field, 1, runs / 4)?.into_iter().next() else { return Ok(None) };
+        let field = self.enter(
+            select_survivors(hopeful, (runs / 12).max(4) as usize, 4)
+                .into_iter()
+                .map(|contender| contender.plan),
+        );
+        let Some(leader) = self.race(field, 1, runs / 4)?.into_iter().next() else {
+            return Ok(None);
+        };
         let top = self.hill_climb(leader, &Contender::is_alone, runs * 2 / 3)?;
         Ok(Some(Contender { plan: self.simplify_plan(top.plan, runs / 20)?, ..top }))
     }
 
-    /// The best plan of each member who needs nobody else's approval up to some cost; so many runs for all.
+    /// The best plan of each member who needs nobody else's approval up to some cost; so many runs
+    /// for all.
     pub fn signers(&mut self, runs: u64) -> Result<Vec<Contender>, Halt> {
         let fields = self.space.by_sole_authority();
         let (mut best, each) = (Vec::new(), runs / fields.len().max(1) as u64);
         for field in fields {
-            let Some(leader) = self.race(self.enter(field), 1, each / 3)?.into_iter().next() else { continue };
+            let Some(leader) = self.race(self.enter(field), 1, each / 3)?.into_iter().next() else {
+                continue;
+            };
             let (first, route) = (leader.plan.insiders.clone(), leader.idea().route());
-            let stays =
-                |one: &Contender| one.is_alone() && one.plan.insiders.origin() == first.origin() && one.idea().route() == route;
+            let stays = |one: &Contender| {
+                one.is_alone()
+                    && one.plan.insiders.origin() == first.origin()
+                    && one.idea().route() == route
+            };
             best.push(self.hill_climb(leader, &stays, each * 2 / 3)?);
         }
         Ok(best)
     }
 
     /// The best plan of each hole but that of `best`, by fronts.
-    fn distinct_attacks(&self, best: &Contender, ranking: Vec<Contender>) -> impl Iterator<Item = Contender> + use<> {
+    fn distinct_attacks(
+        &self,
+        best: &Contender,
+        ranking: Vec<Contender>,
+    ) -> impl Iterator<Item = Contender> + use<> {
         let (first, mut field) = (best.idea().hole(), vec![best.clone()]);
         for one in ranking {
-            if field.iter().all(|better| better.idea().hole() != one.idea().hole() && !one.is_variant_of(better)) {
+            if field.iter().all(|better| {
+                better.idea().hole() != one.idea().hole() && !one.is_variant_of(better)
+            }) {
                 field.push(one);
             }
         }
         self.sort_by_pareto_front(field).into_iter().filter(move |one| one.idea().hole() != first)
     }
 
-    /// Those that do damage: first all that are cheaper by a fifth than any better one, then those of the rest that are, and so on.
-    /// The best on each route is among the first whatever it costs, since another rule has to stop it. What does not pay comes last.
+    /// Those that do damage: first all that are cheaper by a fifth than any better one, then those
+    /// of the rest that are, and so on. The best on each route is among the first whatever it
+    /// costs, since another rule has to stop it. What does not pay comes last.
     fn sort_by_pareto_front(&self, mut field: Vec<Contender>) -> Vec<Contender> {
         field.retain(|one| one.mean(|episode| self.damage(episode)) > 0.0);
         let (mut least_prices, mut ways) = (vec![f64::INFINITY; field.len()], BTreeSet::new());
@@ -172,32 +241,53 @@ impl Search<'_, '_> {
         places.into_iter().map(|(_, one)| one).collect()
     }
 
-    /// Lets a plan race against neighbours that are allowed, then the winner against its own, and so on. More runs make for
-    /// more steps and for surer ones alike.
+    /// Lets a plan race against neighbours that are allowed, then the winner against its own, and
+    /// so on. More runs make for more steps and for surer ones alike.
     ///
     /// # Source
-    /// The (1 + lambda) strategy (Beyer and Schwefel 2002), with a race for its selection (Heidrich-Meisner and Igel 2009).
-    fn hill_climb(&mut self, mut leader: Contender, allows: &dyn Fn(&Contender) -> bool, runs: u64) -> Result<Contender, Halt> {
+    /// The (1 + lambda) strategy (Beyer and Schwefel 2002), with a race for its selection
+    /// (Heidrich-Meisner and Igel 2009).
+    fn hill_climb(
+        &mut self,
+        mut leader: Contender,
+        allows: &dyn Fn(&Contender) -> bool,
+        runs: u64,
+    ) -> Result<Contender, Halt> {
         let n_steps = (runs / 20).isqrt().max(1);
         let runs = runs / n_steps;
         let size = (runs * 2 / 5).clamp(2, 48) as usize;
         for _ in 0..n_steps {
-            let near: Vec<Plan> = (0..2 * size).map(|_| self.space.neighbour(&leader.plan, &mut self.random)).collect();
+            let near: Vec<Plan> = (0..2 * size)
+                .map(|_| self.space.neighbour(&leader.plan, &mut self.random))
+                .collect();
             let mut field = self.enter([leader.plan.clone()].into_iter().chain(near));
             field.truncate(size);
             self.run(&mut field, runs * 2 / 5)?;
-            let (left, incumbent) =
-                (runs.saturating_sub(field.iter().map(|one| one.episodes.len() as u64).sum()), field.remove(0));
+            let (left, incumbent) = (
+                runs.saturating_sub(field.iter().map(|one| one.episodes.len() as u64).sum()),
+                field.remove(0),
+            );
             // Changes that change nothing would take the places of those that were unlucky once.
-            let differs = |one: &Contender| one.episodes != incumbent.episodes || one.plan.plan.len() < leader.plan.plan.len();
+            let differs = |one: &Contender| {
+                one.episodes != incumbent.episodes || one.plan.plan.len() < leader.plan.plan.len()
+            };
             field.retain(|one| differs(one) && allows(one));
-            let field = [incumbent].into_iter().chain(self.ranking(field).into_iter().take(size.div_ceil(4))).collect();
-            leader = self.race(field, 2, left)?.into_iter().next().filter(|one| allows(one)).unwrap_or(leader);
+            let field = [incumbent]
+                .into_iter()
+                .chain(self.ranking(field).into_iter().take(size.div_ceil(4)))
+                .collect();
+            leader = self
+                .race(field, 2, left)?
+                .into_iter()
+                .next()
+                .filter(|one| allows(one))
+                .unwrap_or(leader);
         }
         Ok(leader)
     }
 
-    /// Drops moves and insiders, one at a time, while the plan is no worse without them; so many runs for each try.
+    /// Drops moves and insiders, one at a time, while the plan is no worse without them; so many
+    /// runs for each try.
     fn simplify_plan(&mut self, mut plan: Plan, runs: u64) -> Result<Plan, Halt> {
         loop {
             let field = self.enter([vec![plan.clone()], self.space.simpler(&plan)].concat());
@@ -214,8 +304,10 @@ impl Search<'_, '_> {
             let mut field = self.enter([vec![plan.clone()], Space::with_fewer(&plan, at)].concat());
             if let n @ 2.. = field.len() as u64 {
                 self.run(&mut field, 2 * n)?;
-                plan =
-                    field[1..].iter().find(|fewer| fewer.episodes == field[0].episodes).map_or(plan, |fewer| fewer.plan.clone());
+                plan = field[1..]
+                    .iter()
+                    .find(|fewer| fewer.episodes == field[0].episodes)
+                    .map_or(plan, |fewer| fewer.plan.clone());
             }
         }
         Ok(plan)

@@ -1,13 +1,15 @@
 //! Regression adjustment: one sampled lever's effect with the others fixed.
 //!
-//! When levers are sampled together, the settings of one meet different values of the rest. That adds noise, which may be many
-//! times the effect of interest. Its linear part is removed: a regression within each setting estimates the metric's slope on
-//! each other lever, and every draw is adjusted to their means. The residual spread is widened for the lost degrees of freedom,
-//! so that intervals keep their stated coverage.
+//! When levers are sampled together, the settings of one meet different values of the rest. That
+//! adds noise, which may be many times the effect of interest. Its linear part is removed: a
+//! regression within each setting estimates the metric's slope on each other lever, and every draw
+//! is adjusted to their means. The residual spread is widened for the lost degrees of freedom, so
+//! that intervals keep their stated coverage.
 //!
 //! # Source
-//! Fisher's analysis of covariance (1932); with slopes of their own for each setting it is good for any shape of effect where levers
-//! were drawn: Lin, "Agnostic notes on regression adjustments to experimental data" (2013).
+//! Fisher's analysis of covariance (1932); with slopes of their own for each setting it is good for
+//! any shape of effect where levers were drawn: Lin, "Agnostic notes on regression adjustments to
+//! experimental data" (2013).
 
 use super::{Column, Over, Settings, Tables};
 use crate::folder::LEVEL;
@@ -32,26 +34,40 @@ struct LeverDraw {
 pub struct Adjustment<'v> {
     /// One per row.
     pub values: Cow<'v, [Option<f64>]>,
-    /// How far the mean of all draws may lie from where the levers have theirs, as a covariance of the other levers.
+    /// How far the mean of all draws may lie from where the levers have theirs, as a covariance of
+    /// the other levers.
     covariance: Vec<Vec<f64>>,
-    /// By setting, what each of the other levers does there per unit; empty where nothing was taken out.
+    /// By setting, what each of the other levers does there per unit; empty where nothing was taken
+    /// out.
     slopes: Vec<Vec<f64>>,
     /// Degrees of freedom of the covariance.
     deg_freedom: f64,
 }
 
-/// The values of a metric, one per row, with the linear effect of the other levers taken out; the values themselves where levers were
-/// not drawn, and where a setting has too few draws to tell.
-pub fn adjust_for_other_levers<'v>(tables: &Tables, settings: &Settings, values: &'v [Option<f64>]) -> Adjustment<'v> {
-    let as_they_are =
-        || Adjustment { values: Cow::Borrowed(values), covariance: Vec::new(), slopes: Vec::new(), deg_freedom: f64::INFINITY };
+/// The values of a metric, one per row, with the linear effect of the other levers taken out; the
+/// values themselves where levers were not drawn, and where a setting has too few draws to tell.
+pub fn adjust_for_other_levers<'v>(
+    tables: &Tables,
+    settings: &Settings,
+    values: &'v [Option<f64>],
+) -> Adjustment<'v> {
+    let as_they_are = || Adjustment {
+        values: Cow::Borrowed(values),
+        covariance: Vec::new(),
+        slopes: Vec::new(),
+        deg_freedom: f64::INFINITY,
+    };
     if settings.over != Over::Draws || !settings.along.is_empty() {
         return as_they_are();
     }
     let column = Column(tables, values);
     let of = |setting: usize| -> Vec<LeverDraw> {
         let means = settings.by_unit(&column, setting).into_iter();
-        means.filter_map(|(beside, value)| Some(LeverDraw { point: settings.drawn(setting, beside)?, value })).collect()
+        means
+            .filter_map(|(beside, value)| {
+                Some(LeverDraw { point: settings.drawn(setting, beside)?, value })
+            })
+            .collect()
     };
     let draws: Vec<Vec<LeverDraw>> = (0..settings.len()).map(of).collect();
     let n = draws.iter().map(Vec::len).sum::<usize>();
@@ -64,9 +80,11 @@ pub fn adjust_for_other_levers<'v>(tables: &Tables, settings: &Settings, values:
         let at: Vec<&[f64]> = inputs.iter().map(|input| &input[from..from + own.len()]).collect();
         from += own.len();
         let (effects, wider) = fit_slopes(own, &at);
-        let shifts = (0..own.len()).map(|draw| effects.iter().zip(&at).map(|(effect, at)| effect * at[draw]).sum::<f64>());
+        let shifts = (0..own.len())
+            .map(|draw| effects.iter().zip(&at).map(|(effect, at)| effect * at[draw]).sum::<f64>());
         let shifts: Vec<f64> = shifts.collect();
-        let mean = own.iter().zip(&shifts).map(|(draw, shift)| draw.value - shift).sum::<f64>() / own.len() as f64;
+        let mean = own.iter().zip(&shifts).map(|(draw, shift)| draw.value - shift).sum::<f64>()
+            / own.len() as f64;
         for (draw, shift) in own.iter().zip(shifts) {
             for point in settings.like(setting, draw.point) {
                 for (_, row) in &tables.point_rows[point] {
@@ -77,47 +95,76 @@ pub fn adjust_for_other_levers<'v>(tables: &Tables, settings: &Settings, values:
         slopes.push(effects);
     }
     let deg_freedom = n as f64 - 1.0;
-    let product = |a: &[f64], b: &[f64]| a.iter().zip(b).map(|(a, b)| a * b).sum::<f64>() / deg_freedom / n as f64;
-    let covariance = inputs.iter().map(|a| inputs.iter().map(|b| product(a, b)).collect()).collect();
+    let product = |a: &[f64], b: &[f64]| {
+        a.iter().zip(b).map(|(a, b)| a * b).sum::<f64>() / deg_freedom / n as f64
+    };
+    let covariance =
+        inputs.iter().map(|a| inputs.iter().map(|b| product(a, b)).collect()).collect();
     Adjustment { values: Cow::Owned(held), covariance, slopes, deg_freedom }
 }
 
 impl Adjustment<'_> {
-    /// How far the mean of a setting strays because the other levers were drawn where they are; `None` where nothing was taken out.
+    /// How far the mean of a setting strays because the other levers were drawn where they are;
+    /// `None` where nothing was taken out.
     pub fn error(&self, setting: usize) -> Option<StandardError> {
         self.slopes.get(setting).map(|slopes| self.standard_error(slopes))
     }
 
-    /// The second setting less the first, the other levers held. Where they do more in one than in the other, the difference hangs on
-    /// where they were drawn, and strays with it.
+    /// The second setting less the first, the other levers held. Where they do more in one than in
+    /// the other, the difference hangs on where they were drawn, and strays with it.
     ///
     /// * `yes_no`: whether every value is 0 or 1.
-    pub fn compare(&self, tables: &Tables, settings: &Settings, [a, b]: [usize; 2], yes_no: bool) -> Option<Paired> {
+    pub fn compare(
+        &self,
+        tables: &Tables,
+        settings: &Settings,
+        [a, b]: [usize; 2],
+        yes_no: bool,
+    ) -> Option<Paired> {
         let found = settings.compare(&Column(tables, &self.values), [a, b], yes_no)?;
-        let (Some(one), Some(other)) = (self.slopes.get(a), self.slopes.get(b)) else { return Some(found) };
+        let (Some(one), Some(other)) = (self.slopes.get(a), self.slopes.get(b)) else {
+            return Some(found);
+        };
         let apart: Vec<f64> = one.iter().zip(other).map(|(one, other)| other - one).collect();
         Some(found.with(self.standard_error(&apart), LEVEL))
     }
 
     /// The error of a sum of the means of the other levers, each of which counts so much.
     fn standard_error(&self, slopes: &[f64]) -> StandardError {
-        let row = |covariance: &Vec<f64>| covariance.iter().zip(slopes).map(|(stray, slope)| stray * slope).sum::<f64>();
-        let variance: f64 = self.covariance.iter().map(row).zip(slopes).map(|(row, slope)| row * slope).sum();
+        let row = |covariance: &Vec<f64>| {
+            covariance.iter().zip(slopes).map(|(stray, slope)| stray * slope).sum::<f64>()
+        };
+        let variance: f64 =
+            self.covariance.iter().map(row).zip(slopes).map(|(row, slope)| row * slope).sum();
         StandardError { size: math::sqrt(variance.max(0.0)), freedom: self.deg_freedom }
     }
 }
 
-/// What the other levers are at all draws, less their mean: numbers as they are, of words all but the first as columns of 0 and 1.
-fn centred_covariates(tables: &Tables, settings: &Settings, draws: &[Vec<LeverDraw>]) -> Vec<Vec<f64>> {
+/// What the other levers are at all draws, less their mean: numbers as they are, of words all but
+/// the first as columns of 0 and 1.
+fn centred_covariates(
+    tables: &Tables,
+    settings: &Settings,
+    draws: &[Vec<LeverDraw>],
+) -> Vec<Vec<f64>> {
     let mut inputs = Vec::new();
-    for axis in (0..tables.axes.len()).filter(|axis| tables.axes[*axis].role == Role::Lever && !settings.by.contains(axis)) {
-        let cells = || draws.iter().flatten().map(|draw| tables.points[draw.point].cells[axis].as_str());
+    for axis in (0..tables.axes.len())
+        .filter(|axis| tables.axes[*axis].role == Role::Lever && !settings.by.contains(axis))
+    {
+        let cells =
+            || draws.iter().flatten().map(|draw| tables.points[draw.point].cells[axis].as_str());
         let words: BTreeSet<&str> = cells().collect();
-        let numbers: Option<Vec<f64>> = cells().map(|cell| quantity(cell).map(|(_, number)| number)).collect();
+        let numbers: Option<Vec<f64>> =
+            cells().map(|cell| quantity(cell).map(|(_, number)| number)).collect();
         match numbers {
             _ if words.len() < 2 => {}
             Some(numbers) => inputs.push(numbers),
-            None => inputs.extend(words.iter().skip(1).map(|word| cells().map(|cell| f64::from(cell == *word)).collect())),
+            None => inputs.extend(
+                words
+                    .iter()
+                    .skip(1)
+                    .map(|word| cells().map(|cell| f64::from(cell == *word)).collect()),
+            ),
         }
     }
     for input in &mut inputs {
@@ -127,17 +174,23 @@ fn centred_covariates(tables: &Tables, settings: &Settings, draws: &[Vec<LeverDr
     inputs
 }
 
-/// What each of the other levers does to the draws of a setting per unit, and how much wider what is left has to be.
+/// What each of the other levers does to the draws of a setting per unit, and how much wider what
+/// is left has to be.
 fn fit_slopes(draws: &[LeverDraw], inputs: &[&[f64]]) -> (Vec<f64>, f64) {
     let outcome: Vec<f64> = draws.iter().map(|draw| draw.value).collect();
     let all: Vec<&[f64]> = inputs.iter().copied().chain([outcome.as_slice()]).collect();
     let mut matrix = correlations(&all, &vec![1.0; draws.len()]);
     let taken: Vec<bool> = (0..inputs.len()).map(|input| take_out(&mut matrix, input)).collect();
     let slope = |(input, at): (usize, &&[f64])| {
-        if taken[input] { matrix[input][inputs.len()] * centred_norm(&outcome) / centred_norm(at) } else { 0.0 }
+        if taken[input] {
+            matrix[input][inputs.len()] * centred_norm(&outcome) / centred_norm(at)
+        } else {
+            0.0
+        }
     };
     let slopes = inputs.iter().enumerate().map(slope).collect();
-    let (free, used) = (draws.len() as f64 - 1.0, taken.iter().filter(|taken| **taken).count() as f64);
+    let (free, used) =
+        (draws.len() as f64 - 1.0, taken.iter().filter(|taken| **taken).count() as f64);
     // Degrees of freedom, and what the slopes themselves may be off.
     (slopes, math::sqrt(free / (free - used) * (1.0 + used / (free - used))))
 }

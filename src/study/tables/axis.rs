@@ -1,4 +1,5 @@
-//! An axis as read from the tables: its path, its role, and its values, parsed as numbers where possible.
+//! An axis as read from the tables: its path, its role, and its values, parsed as numbers where
+//! possible.
 
 use crate::plan::Role;
 use folkmoot_model::scenario::{Scale, quantity};
@@ -34,16 +35,27 @@ impl Axis {
     /// Reads the cells of an axis, one per point.
     pub fn of(path: &str, [short, name]: [String; 2], role: Role, cells: &[&str]) -> Axis {
         let mut seen = BTreeSet::new();
-        let mut distinct: Vec<&str> = cells.iter().copied().filter(|cell| seen.insert(*cell)).collect();
+        let mut distinct: Vec<&str> =
+            cells.iter().copied().filter(|cell| seen.insert(*cell)).collect();
         let levels = numeric_levels(cells).unwrap_or_else(|| {
             let which = |cell: &&str| distinct.iter().position(|known| known == cell).unwrap_or(0);
-            Levels::Words(distinct.iter().map(|cell| (*cell).to_owned()).collect(), cells.iter().map(which).collect())
+            Levels::Words(
+                distinct.iter().map(|cell| (*cell).to_owned()).collect(),
+                cells.iter().map(which).collect(),
+            )
         });
         if let Levels::Numbers(..) = &levels {
             let number = |cell: &&str| quantity(cell).map_or(0.0, |(_, number)| number);
             distinct.sort_by(|a, b| number(a).total_cmp(&number(b)));
         }
-        Axis { path: path.to_owned(), short, name, role, levels, cells: distinct.into_iter().map(str::to_owned).collect() }
+        Axis {
+            path: path.to_owned(),
+            short,
+            name,
+            role,
+            levels,
+            cells: distinct.into_iter().map(str::to_owned).collect(),
+        }
     }
 
     /// The number at a point, if the axis has numbers.
@@ -68,8 +80,13 @@ impl Axis {
 /// All cells as numbers of one scale. A plain number beside shares is a share.
 fn numeric_levels(cells: &[&str]) -> Option<Levels> {
     let read: Vec<(Scale, f64)> = cells.iter().map(|cell| quantity(cell)).collect::<Option<_>>()?;
-    let scale = if read.iter().any(|(scale, _)| *scale == Scale::Share) { Scale::Share } else { read.first()?.0 };
-    let fits = read.iter().all(|(own, _)| *own == scale || (*own, scale) == (Scale::Plain, Scale::Share));
+    let scale = if read.iter().any(|(scale, _)| *scale == Scale::Share) {
+        Scale::Share
+    } else {
+        read.first()?.0
+    };
+    let fits =
+        read.iter().all(|(own, _)| *own == scale || (*own, scale) == (Scale::Plain, Scale::Share));
     fits.then(|| Levels::Numbers(scale, read.into_iter().map(|(_, number)| number).collect()))
 }
 
@@ -83,13 +100,19 @@ mod tests {
 
     #[test]
     fn cells_are_numbers_only_if_all_of_them_are_of_one_scale() {
-        assert_eq!(axis(&["7 days", "24 hours"]).levels, Levels::Numbers(Scale::Days, vec![7.0, 1.0]));
+        assert_eq!(
+            axis(&["7 days", "24 hours"]).levels,
+            Levels::Numbers(Scale::Days, vec![7.0, 1.0])
+        );
         assert_eq!(axis(&["0.5", "25%"]).levels, Levels::Numbers(Scale::Share, vec![0.5, 0.25]));
         for cells in [["none", "2%"], ["3", "2 days"], ["true", "false"]] {
             assert!(!axis(&cells).is_numeric(), "{cells:?}");
         }
         let words = axis(&["none", "2%", "none"]);
-        assert_eq!(words.levels, Levels::Words(vec!["none".to_owned(), "2%".to_owned()], vec![0, 1, 0]));
+        assert_eq!(
+            words.levels,
+            Levels::Words(vec!["none".to_owned(), "2%".to_owned()], vec![0, 1, 0])
+        );
     }
 
     #[test]

@@ -6,7 +6,8 @@ use crate::error::{Error, refusal};
 use std::collections::BTreeMap;
 
 impl Tables {
-    /// The point of each row of the design: of `design.csv` where it is there, else each point once.
+    /// The point of each row of the design: of `design.csv` where it is there, else each point
+    /// once.
     ///
     /// # Errors
     /// When the table cannot be read or names a point that is not there.
@@ -16,13 +17,21 @@ impl Tables {
             return Ok((0..self.points.len()).collect());
         }
         let table = CsvTable::open(&path)?;
-        let Some(place) = table.place("point") else { return Err(missing_column_error(&path, "point", &table.header)) };
-        let numbers: BTreeMap<&str, usize> = self.points.iter().zip(0..).map(|(point, at)| (point.id.as_str(), at)).collect();
+        let Some(place) = table.place("point") else {
+            return Err(missing_column_error(&path, "point", &table.header));
+        };
+        let numbers: BTreeMap<&str, usize> =
+            self.points.iter().zip(0..).map(|(point, at)| (point.id.as_str(), at)).collect();
         let mut rows = Vec::new();
         table.for_each_row(|_, row| {
             let at = numbers.get(&row[place]).ok_or_else(|| {
                 let hint = "both tables must come from the same sweep";
-                refusal(&path, format!("the point `{}`", &row[place]), "points of `points.csv`", hint)
+                refusal(
+                    &path,
+                    format!("the point `{}`", &row[place]),
+                    "points of `points.csv`",
+                    hint,
+                )
             })?;
             rows.push(*at);
             Ok(())
@@ -30,8 +39,8 @@ impl Tables {
         Ok(rows)
     }
 
-    /// The values of some metrics, by their numbers: of each, for each point, one per replicate that any point has; `None` where a run
-    /// has none, failed or is not there.
+    /// The values of some metrics, by their numbers: of each, for each point, one per replicate
+    /// that any point has; `None` where a run has none, failed or is not there.
     ///
     /// # Errors
     /// As [`Tables::values`].
@@ -48,6 +57,9 @@ impl Tables {
             cell
         };
         let values = self.values(metrics)?;
-        Ok(values.iter().map(|values| self.point_rows.iter().map(|rows| cell(values, rows)).collect()).collect())
+        Ok(values
+            .iter()
+            .map(|values| self.point_rows.iter().map(|rows| cell(values, rows)).collect())
+            .collect())
     }
 }

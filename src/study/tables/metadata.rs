@@ -39,24 +39,47 @@ impl Metadata {
         let text = |name: &str| folkmoot_model::input::read_toml(&folder.join(name)).ok();
         let document = |name: &str| text(name).and_then(|text| text.parse::<toml::Table>().ok());
         // Beside runs of one scenario an experiment is somebody's plan.
-        let swept = manifest.is_none_or(|manifest| manifest.sweep.is_some()).then(|| document("experiment.toml")).flatten();
+        let swept = manifest
+            .is_none_or(|manifest| manifest.sweep.is_some())
+            .then(|| document("experiment.toml"))
+            .flatten();
         let scenario = document("scenario.toml").unwrap_or_default();
         let mut names = read_display_names(&scenario);
         let currency = scenario.get("currency").and_then(toml::Value::as_str).unwrap_or_default();
-        let value_unit_note = manifest.and_then(|manifest| manifest.value_unit).map(|unit| describe_value_unit(currency, unit));
+        let value_unit_note = manifest
+            .and_then(|manifest| manifest.value_unit)
+            .map(|unit| describe_value_unit(currency, unit));
         let experiment = swept.unwrap_or(scenario);
         names.extend(self::read_display_names(&experiment));
-        let word = |key: &str| experiment.get(key).and_then(toml::Value::as_str).unwrap_or_default().to_owned();
-        let lists = |key: &str| experiment.get(key).and_then(toml::Value::as_table).is_some_and(|axes| !has_sampled_design(axes));
+        let word = |key: &str| {
+            experiment.get(key).and_then(toml::Value::as_str).unwrap_or_default().to_owned()
+        };
+        let lists = |key: &str| {
+            experiment
+                .get(key)
+                .and_then(toml::Value::as_table)
+                .is_some_and(|axes| !has_sampled_design(axes))
+        };
         let ids = experiment.get("metrics").and_then(toml::Value::as_array);
-        let reported = ids.into_iter().flatten().filter_map(toml::Value::as_str).map(str::to_owned).collect();
-        let stem = folder.canonicalize().ok().and_then(|path| Some(path.file_name()?.to_string_lossy().into_owned()));
+        let reported =
+            ids.into_iter().flatten().filter_map(toml::Value::as_str).map(str::to_owned).collect();
+        let stem = folder
+            .canonicalize()
+            .ok()
+            .and_then(|path| Some(path.file_name()?.to_string_lossy().into_owned()));
         Metadata {
-            name: manifest.map_or_else(|| stem.unwrap_or_else(|| RUNS.to_owned()), |manifest| manifest.name.clone()),
+            name: manifest.map_or_else(
+                || stem.unwrap_or_else(|| RUNS.to_owned()),
+                |manifest| manifest.name.clone(),
+            ),
             question: word("question"),
             seed: manifest.map(|manifest| manifest.seed),
             reported,
-            baseline: experiment.get("baseline").and_then(toml::Value::as_table).map(baseline_values).unwrap_or_default(),
+            baseline: experiment
+                .get("baseline")
+                .and_then(toml::Value::as_table)
+                .map(baseline_values)
+                .unwrap_or_default(),
             names,
             lists_worlds: lists("worlds"),
             lists_levers: lists("levers"),
@@ -69,17 +92,24 @@ impl Metadata {
 
 fn read_display_names(document: &toml::Table) -> BTreeMap<String, String> {
     let table = document.get("names").and_then(toml::Value::as_table);
-    table.into_iter().flatten().filter_map(|(of, name)| Some((of.clone(), name.as_str()?.to_owned()))).collect()
+    table
+        .into_iter()
+        .flatten()
+        .filter_map(|(of, name)| Some((of.clone(), name.as_str()?.to_owned())))
+        .collect()
 }
 
 /// Whether a table of axes names a design that draws them.
 fn has_sampled_design(axes: &toml::Table) -> bool {
     let design = axes.get("design").cloned();
-    design.and_then(|design| design.try_into::<Design>().ok()).is_some_and(|design| design.samples())
+    design
+        .and_then(|design| design.try_into::<Design>().ok())
+        .is_some_and(|design| design.samples())
 }
 
 /// Paths and their values, a text without its quotes.
 fn baseline_values(table: &toml::Table) -> Vec<(String, String)> {
-    let shown = |value: &toml::Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+    let shown =
+        |value: &toml::Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     table.iter().map(|(path, value)| (path.clone(), shown(value))).collect()
 }

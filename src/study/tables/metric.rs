@@ -1,4 +1,5 @@
-//! A metric as read from the tables: its id, and its description in the data dictionary or the registry.
+//! A metric as read from the tables: its id, and its description in the data dictionary or the
+//! registry.
 
 use folkmoot_base::stats::Kind;
 use folkmoot_model::metrics::{self, Better, Column, Unit, families};
@@ -24,14 +25,20 @@ impl From<&Column> for Measure {
 }
 
 impl Measure {
-    /// What the registry knows of an id; a metric of one group or kind goes by the beginning of its id.
+    /// What the registry knows of an id; a metric of one group or kind goes by the beginning of its
+    /// id.
     pub fn of(id: &str) -> Measure {
         let metric = metrics::all().chain(metrics::optional()).find(|metric| metric.id == id);
         let begins = |family: &&metrics::Family| {
-            family.id.split_once('<').is_some_and(|(start, _)| id.strip_prefix(start).is_some_and(|rest| !rest.is_empty()))
+            family.id.split_once('<').is_some_and(|(start, _)| {
+                id.strip_prefix(start).is_some_and(|rest| !rest.is_empty())
+            })
         };
         // Of two beginnings the longer one says more.
-        let family = families().chain(metrics::optional_families()).filter(begins).max_by_key(|family| family.id.len());
+        let family = families()
+            .chain(metrics::optional_families())
+            .filter(begins)
+            .max_by_key(|family| family.id.len());
         let (unit, better, definition) = match (metric, family) {
             (Some(metric), _) => (Some(metric.unit), metric.better, metric.definition),
             (None, Some(family)) => (Some(family.unit), family.better, family.definition),
@@ -40,13 +47,15 @@ impl Measure {
         Measure { id: id.to_owned(), unit, better, definition: definition.to_owned() }
     }
 
-    /// What kind of number each run gives. Without a unit it goes by the values: 0 and 1 alone are no and yes.
+    /// What kind of number each run gives. Without a unit it goes by the values: 0 and 1 alone are
+    /// no and yes.
     pub fn kind(&self, values: impl Iterator<Item = f64>) -> Kind {
         if let Some(unit) = self.unit {
             return unit.kind();
         }
         let mut values = values.peekable();
-        let yes_no = values.peek().is_some() && values.all(|value| value.abs() < 1e-12 || (value - 1.0).abs() < 1e-12);
+        let yes_no = values.peek().is_some()
+            && values.all(|value| value.abs() < 1e-12 || (value - 1.0).abs() < 1e-12);
         if yes_no { Kind::YesNo } else { Kind::Mean }
     }
 

@@ -1,9 +1,13 @@
-//! One metric across settings: each result, its difference from the baseline, and which may be best.
+//! One metric across settings: each result, its difference from the baseline, and which may be
+//! best.
 
 use super::adjustment::adjust_for_other_levers;
 use super::{Column, Measure, Over, Settings, Tables};
 use crate::folder::LEVEL;
-use folkmoot_base::stats::{Interval, Kind, Paired, RankedSetting, Summary, holm, of_means, quantile_interval, rank_settings};
+use folkmoot_base::stats::{
+    Interval, Kind, Paired, RankedSetting, Summary, holm, of_means, quantile_interval,
+    rank_settings,
+};
 use folkmoot_model::metrics::Unit;
 use std::collections::BTreeMap;
 
@@ -50,12 +54,14 @@ pub struct Answer {
     pub medians: Vec<Option<Interval>>,
     /// By setting: against the baseline; nothing for the baseline itself.
     pub contrasts: Vec<Option<Contrast>>,
-    /// By setting: whether it is surely no further from the best than the zone; empty for a metric without a better side.
+    /// By setting: whether it is surely no further from the best than the zone; empty for a metric
+    /// without a better side.
     pub near: Vec<bool>,
-    /// By setting: the world in which it does worst, and how far it falls behind the best of a world; empty in one world, and for a
-    /// metric without a better side.
+    /// By setting: the world in which it does worst, and how far it falls behind the best of a
+    /// world; empty in one world, and for a metric without a better side.
     pub worlds: Vec<Option<Worst>>,
-    /// The zone of indifference in the unit of the metric; `None` if there is no mean to take it from.
+    /// The zone of indifference in the unit of the metric; `None` if there is no mean to take it
+    /// from.
     pub zone: Option<f64>,
 }
 
@@ -68,7 +74,8 @@ pub fn summarise_metric(
     question: Question,
 ) -> Answer {
     let held = adjust_for_other_levers(tables, settings, values);
-    let (measure, raw, column) = (&tables.metrics[metric], Column(tables, values), Column(tables, &held.values));
+    let (measure, raw, column) =
+        (&tables.metrics[metric], Column(tables, values), Column(tables, &held.values));
     let kind = measure.kind(values.iter().flatten().copied());
     let yes_no = kind == Kind::YesNo;
     let kind = if settings.are_means() { of_means(kind) } else { kind };
@@ -89,29 +96,40 @@ pub fn summarise_metric(
     let more = measure.better.more();
     let sights = rank_settings(&summaries, more, LEVEL, compare);
     let zone = indifference_zone(measure, summaries[question.baseline], question.zone);
-    let near = more.zip(zone).map_or_else(Vec::new, |(more, zone)| within_zone_of_best(&sights, more, zone));
+    let near = more
+        .zip(zone)
+        .map_or_else(Vec::new, |(more, zone)| within_zone_of_best(&sights, more, zone));
     let has_worlds = matches!(settings.over, Over::Listed | Over::Worlds);
     Answer {
         metric,
-        runs: (0..settings.len()).map(|setting| valid_and_total_runs(tables, settings, setting, values)).collect(),
+        runs: (0..settings.len())
+            .map(|setting| valid_and_total_runs(tables, settings, setting, values))
+            .collect(),
         medians,
         contrasts: baseline_contrasts(settings.len(), question.baseline, compare),
         near,
-        worlds: more.filter(|_| has_worlds).map_or_else(Vec::new, |more| worst_cases(settings, &column, more)),
+        worlds: more
+            .filter(|_| has_worlds)
+            .map_or_else(Vec::new, |more| worst_cases(settings, &column, more)),
         sights,
         zone,
     }
 }
 
-/// Whether each setting is surely no further behind the best than the zone, and the best no further behind any other.
+/// Whether each setting is surely no further behind the best than the zone, and the best no further
+/// behind any other.
 fn within_zone_of_best(sights: &[RankedSetting], more: bool, zone: f64) -> Vec<bool> {
     // How far a setting may be behind the best, and the best behind it.
-    let gaps =
-        |sight: &RankedSetting| sight.from_best.map(|best| if more { (best.high, -best.low) } else { (-best.low, best.high) });
+    let gaps = |sight: &RankedSetting| {
+        sight
+            .from_best
+            .map(|best| if more { (best.high, -best.low) } else { (-best.low, best.high) })
+    };
     let known = || sights.iter().filter(|sight| !sight.best && sight.summary.is_some());
     let is_safe = known().all(|other| gaps(other).is_some_and(|(_, behind)| behind <= zone));
-    let is_near =
-        |sight: &RankedSetting| if sight.best { is_safe } else { gaps(sight).is_some_and(|(behind, _)| behind <= zone) };
+    let is_near = |sight: &RankedSetting| {
+        if sight.best { is_safe } else { gaps(sight).is_some_and(|(behind, _)| behind <= zone) }
+    };
     sights.iter().map(is_near).collect()
 }
 
@@ -119,7 +137,11 @@ fn within_zone_of_best(sights: &[RankedSetting], more: bool, zone: f64) -> Vec<b
 fn worst_cases(settings: &Settings, column: &Column, more: bool) -> Vec<Option<Worst>> {
     let sign = if more { 1.0 } else { -1.0 };
     let scores = |setting: usize| -> Vec<(u64, f64)> {
-        settings.by_world(column, setting).into_iter().map(|(world, mean)| (world, sign * mean)).collect()
+        settings
+            .by_world(column, setting)
+            .into_iter()
+            .map(|(world, mean)| (world, sign * mean))
+            .collect()
     };
     let all: Vec<Vec<(u64, f64)>> = (0..settings.len()).map(scores).collect();
     let mut best: BTreeMap<u64, f64> = BTreeMap::new();
@@ -135,7 +157,12 @@ fn worst_cases(settings: &Settings, column: &Column, more: bool) -> Vec<Option<W
     all.iter().map(of).collect()
 }
 
-fn valid_and_total_runs(tables: &Tables, settings: &Settings, setting: usize, values: &[Option<f64>]) -> [usize; 2] {
+fn valid_and_total_runs(
+    tables: &Tables,
+    settings: &Settings,
+    setting: usize,
+    values: &[Option<f64>],
+) -> [usize; 2] {
     let rows = || settings.points(setting).flat_map(|(_, point)| &tables.point_rows[point]);
     [rows().filter(|(_, row)| values[*row].is_some()).count(), rows().count()]
 }
@@ -147,8 +174,14 @@ fn indifference_zone(measure: &Measure, baseline: Option<Summary>, zone: f64) ->
     }
 }
 
-fn baseline_contrasts(n: usize, baseline: usize, compare: impl Fn(usize, usize) -> Option<Paired>) -> Vec<Option<Contrast>> {
-    let of = |setting: usize| (setting != baseline).then(|| Contrast { paired: compare(baseline, setting), p_holm: None });
+fn baseline_contrasts(
+    n: usize,
+    baseline: usize,
+    compare: impl Fn(usize, usize) -> Option<Paired>,
+) -> Vec<Option<Contrast>> {
+    let of = |setting: usize| {
+        (setting != baseline).then(|| Contrast { paired: compare(baseline, setting), p_holm: None })
+    };
     let mut all: Vec<Option<Contrast>> = (0..n).map(of).collect();
     let p = |contrast: &Contrast| contrast.paired.and_then(|paired| paired.p);
     let asked: Vec<f64> = all.iter().flatten().filter_map(p).collect();
@@ -165,13 +198,23 @@ impl Answer {
 
     /// The setting that falls least behind the best of a world, where worlds are several.
     pub fn least_regret(&self) -> Option<(usize, f64)> {
-        let known = self.worlds.iter().enumerate().filter_map(|(setting, worst)| Some((setting, (*worst)?.regret)));
+        let known = self
+            .worlds
+            .iter()
+            .enumerate()
+            .filter_map(|(setting, worst)| Some((setting, (*worst)?.regret)));
         known.min_by(|a, b| a.1.total_cmp(&b.1))
     }
 }
 
 #[deprecated(note = "renamed to `summarise_metric`")]
 #[doc(hidden)]
-pub fn answer(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>], question: Question) -> Answer {
+pub fn answer(
+    tables: &Tables,
+    settings: &Settings,
+    metric: usize,
+    values: &[Option<f64>],
+    question: Question,
+) -> Answer {
     summarise_metric(tables, settings, metric, values, question)
 }

@@ -4,14 +4,15 @@
 //!   runs.csv, points.csv, columns.csv -> axes, points, rows, metrics -> settings x blocks -> answers
 //! ```
 //!
-//! Nothing here knows how the rows were made: the folder of a sweep, of runs of one scenario, of parts that were put together, or
-//! another program's tables with the same columns are read alike. Nothing here runs anything or writes anything.
+//! Nothing here knows how the rows were made: the folder of a sweep, of runs of one scenario, of
+//! parts that were put together, or another program's tables with the same columns are read alike.
+//! Nothing here runs anything or writes anything.
 //!
 //! # Other tools
 //!
-//! Tables are tidy: UTF-8, a comma between cells, a header, an empty cell for what is undefined, and `columns.csv` for what each column
-//! means. `docs/guides/analyse-results.md` links to scripts that read them in pandas, polars, DuckDB and R, and to one for
-//! EMA Workbench.
+//! Tables are tidy: UTF-8, a comma between cells, a header, an empty cell for what is undefined,
+//! and `columns.csv` for what each column means. `docs/guides/analyse-results.md` links to scripts
+//! that read them in pandas, polars, DuckDB and R, and to one for EMA Workbench.
 
 mod adjustment;
 mod axis;
@@ -49,7 +50,8 @@ pub struct Point {
     pub id: String,
     /// One value per axis, as the tables show it.
     pub cells: Vec<String>,
-    /// Seed of its random numbers, where the tables name one: points with the same one met the same luck.
+    /// Seed of its random numbers, where the tables name one: points with the same one met the same
+    /// luck.
     pub seed: Option<String>,
 }
 
@@ -83,7 +85,9 @@ pub struct Column<'t>(pub &'t Tables, pub &'t [Option<f64>]);
 
 impl Values for Column<'_> {
     fn of(&self, point: usize) -> impl Iterator<Item = (u64, f64)> {
-        self.0.point_rows[point].iter().filter_map(|(replicate, row)| Some((*replicate, self.1[*row]?)))
+        self.0.point_rows[point]
+            .iter()
+            .filter_map(|(replicate, row)| Some((*replicate, self.1[*row]?)))
     }
 }
 
@@ -108,13 +112,23 @@ impl Tables {
         let numbered = |role: Role| {
             let of_role = |point: &usize| {
                 let cells = self.axes.iter().zip(&self.points[*point].cells);
-                cells.filter(|(axis, _)| axis.role == role).map(|(_, cell)| cell.as_str()).collect::<Vec<&str>>()
+                cells
+                    .filter(|(axis, _)| axis.role == role)
+                    .map(|(_, cell)| cell.as_str())
+                    .collect::<Vec<&str>>()
             };
             let mut numbering = settings::IndexInterner::default();
             points.iter().map(|point| numbering.intern(of_role(point))).collect::<Vec<usize>>()
         };
         let worlds = numbered(Role::World);
-        Crossing::of(numbered(Role::Lever).into_iter().zip(worlds).map(|(setting, world)| [setting, world]).collect(), runs)
+        Crossing::of(
+            numbered(Role::Lever)
+                .into_iter()
+                .zip(worlds)
+                .map(|(setting, world)| [setting, world])
+                .collect(),
+            runs,
+        )
     }
 
     /// The number of the metric with this id.

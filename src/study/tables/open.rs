@@ -1,9 +1,12 @@
-//! Opens a result folder: recognises it, separates axes from metrics, and selects the rows that count.
+//! Opens a result folder: recognises it, separates axes from metrics, and selects the rows that
+//! count.
 
 use super::read::{self, CsvTable};
 use super::{Axis, Measure, Metadata, Point, Tables};
 use crate::error::{Error, refusal};
-use crate::folder::{COLUMNS, Counts, Manifest, POINTS, RUNS, SEED, SHARDS, State, direction_of, unit_of};
+use crate::folder::{
+    COLUMNS, Counts, Manifest, POINTS, RUNS, SEED, SHARDS, State, direction_of, unit_of,
+};
 use crate::plan::{Role, called, short};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -12,13 +15,15 @@ use std::path::Path;
 const KEY_COLUMNS: [&str; 4] = ["run_id", "point", "replicate", "status"];
 
 /// Files that answers are made of.
-const INPUT_FILES: [&str; 7] = [COLUMNS, "design.csv", "experiment.toml", POINTS, RUNS, "scenario.toml", "series.csv"];
+const INPUT_FILES: [&str; 7] =
+    [COLUMNS, "design.csv", "experiment.toml", POINTS, RUNS, "scenario.toml", "series.csv"];
 
 /// Rows that are looked at to tell metrics from texts.
 const TYPE_INFERENCE_ROWS: usize = 200;
 
 impl Tables {
-    /// Opens the tables of a folder. `worlds` names axes that nobody controls, where no dictionary says so.
+    /// Opens the tables of a folder. `worlds` names axes that nobody controls, where no dictionary
+    /// says so.
     ///
     /// # Errors
     /// When it is no result folder, is not finished, or its tables do not fit together.
@@ -30,15 +35,27 @@ impl Tables {
         let dictionary = Dictionary::read_from_folder(folder)?;
         if manifest.is_some() && !folder.join(COLUMNS).is_file() {
             // Without it worlds would pass for levers, and another setting for the best.
-            let hint = "restore the file, or remove manifest.json too, to read the tables as they are";
+            let hint =
+                "restore the file, or remove manifest.json too, to read the tables as they are";
             let expected = "the table that lists which axes are levers and which are worlds";
             return Err(refusal(&folder.join(COLUMNS), "nothing", expected, hint));
         }
         let table = folder.join(POINTS);
-        let listed = if table.is_file() { Some(read_points(&table, runs.place(SEED).is_some())?) } else { None };
+        let listed = if table.is_file() {
+            Some(read_points(&table, runs.place(SEED).is_some())?)
+        } else {
+            None
+        };
         let (paths, points) = match listed {
             Some((paths, points)) => (paths, Some(points)),
-            None => (runs.header.iter().filter(|name| dictionary.axis_role(name).is_some()).cloned().collect(), None),
+            None => (
+                runs.header
+                    .iter()
+                    .filter(|name| dictionary.axis_role(name).is_some())
+                    .cloned()
+                    .collect(),
+                None,
+            ),
         };
         let found = scan_rows(&runs, &paths, points.as_deref(), &dictionary)?;
         let points = points.unwrap_or(found.points);
@@ -48,18 +65,38 @@ impl Tables {
         }
         let mut about = Metadata::of(folder, manifest.as_ref());
         let axes = build_axes(&paths, &points, &dictionary, (worlds, &about.names))?;
-        let is_metric =
-            |name: &&String| !KEY_COLUMNS.contains(&name.as_str()) && !paths.contains(name) && found.numeric_cols.contains(*name);
+        let is_metric = |name: &&String| {
+            !KEY_COLUMNS.contains(&name.as_str())
+                && !paths.contains(name)
+                && found.numeric_cols.contains(*name)
+        };
         let names: Vec<&String> = runs.header.iter().filter(is_metric).collect();
         let metric_cols = names.iter().filter_map(|name| runs.place(name)).collect();
         let metrics = names.iter().map(|name| dictionary.metric_definition(name)).collect();
-        if let Some(manifest) = manifest.as_ref().filter(|manifest| manifest.status == State::Complete) {
-            ensure_counts_match(&runs_path, manifest.runs, [found.keys.len() as u64, found.n_failed_runs])?;
+        if let Some(manifest) =
+            manifest.as_ref().filter(|manifest| manifest.status == State::Complete)
+        {
+            ensure_counts_match(
+                &runs_path,
+                manifest.runs,
+                [found.keys.len() as u64, found.n_failed_runs],
+            )?;
             about.changed = manifest.changed(folder, &INPUT_FILES)?;
         }
         let point_rows = index_rows_by_point(&runs_path, points.len(), &found.keys)?;
         let (status_col, failed, keys) = (runs.place("status"), found.n_failed_runs, found.keys);
-        Ok(Tables { about, axes, points, metrics, failed, runs_path, keys, point_rows, metric_cols, status_col })
+        Ok(Tables {
+            about,
+            axes,
+            points,
+            metrics,
+            failed,
+            runs_path,
+            keys,
+            point_rows,
+            metric_cols,
+            status_col,
+        })
     }
 }
 
@@ -74,17 +111,37 @@ fn ensure_complete_folder(folder: &Path, manifest: Option<&Manifest>) -> Result<
     if let Some(manifest) = manifest {
         if let Some(shard) = manifest.sweep.as_ref().and_then(|sweep| sweep.shard.as_ref()) {
             let hint = "`folkmoot merge` combines the shards";
-            return Err(refusal(folder, format!("shard {shard} of a sweep"), "a whole sweep", hint));
+            return Err(refusal(
+                folder,
+                format!("shard {shard} of a sweep"),
+                "a whole sweep",
+                hint,
+            ));
         }
         // This build cannot finish the runs of another model, so those are read as far as they go.
         if manifest.status != State::Complete && manifest.is_current_model() {
-            let found = format!("{} of {} runs ({})", manifest.runs.total(), manifest.asked(), manifest.status.word());
-            return Err(refusal(folder, found, "finished results", format!("`{} --resume` continues", manifest.command)));
+            let found = format!(
+                "{} of {} runs ({})",
+                manifest.runs.total(),
+                manifest.asked(),
+                manifest.status.word()
+            );
+            return Err(refusal(
+                folder,
+                found,
+                "finished results",
+                format!("`{} --resume` continues", manifest.command),
+            ));
         }
     }
     if !folder.join(RUNS).is_file() {
         if folder.join(SHARDS).is_dir() {
-            return Err(refusal(folder, "shards of a sweep", "a whole sweep", "`folkmoot merge` combines them"));
+            return Err(refusal(
+                folder,
+                "shards of a sweep",
+                "a whole sweep",
+                "`folkmoot merge` combines them",
+            ));
         }
         return Err(refusal(folder, "a folder without it", expected, hint));
     }
@@ -93,7 +150,9 @@ fn ensure_complete_folder(folder: &Path, manifest: Option<&Manifest>) -> Result<
 
 /// Refuses a table with other rows than the manifest counts.
 fn ensure_counts_match(path: &Path, runs: Counts, found: [u64; 2]) -> Result<(), Error> {
-    let (said, count) = ([runs.ok, runs.failed()], |[ok, failed]: [u64; 2]| format!("{ok} runs and {failed} that failed"));
+    let (said, count) = ([runs.ok, runs.failed()], |[ok, failed]: [u64; 2]| {
+        format!("{ok} runs and {failed} that failed")
+    });
     if said == found {
         return Ok(());
     }
@@ -102,7 +161,8 @@ fn ensure_counts_match(path: &Path, runs: Counts, found: [u64; 2]) -> Result<(),
     Err(refusal(path, count(found), expected, hint))
 }
 
-/// What `columns.csv` says of the columns of `runs.csv`: each as a metric, and its role; empty if it is not there.
+/// What `columns.csv` says of the columns of `runs.csv`: each as a metric, and its role; empty if
+/// it is not there.
 struct Dictionary(BTreeMap<String, (Measure, String)>);
 
 impl Dictionary {
@@ -113,9 +173,12 @@ impl Dictionary {
             return Ok(Dictionary(entries));
         }
         let table = CsvTable::open(&path)?;
-        let places = ["file", "column", "unit", "direction", "definition", "role"].map(|name| table.place(name));
+        let places = ["file", "column", "unit", "direction", "definition", "role"]
+            .map(|name| table.place(name));
         table.for_each_row(|_, row| {
-            let cell = |at: usize| places[at].and_then(|place| row.get(place)).unwrap_or_default().to_owned();
+            let cell = |at: usize| {
+                places[at].and_then(|place| row.get(place)).unwrap_or_default().to_owned()
+            };
             if [RUNS, POINTS].contains(&cell(0).as_str()) {
                 let (unit, better) = (unit_of(&cell(2)), direction_of(&cell(3)));
                 let measure = Measure { id: cell(1), unit, better, definition: cell(4) };
@@ -142,24 +205,47 @@ impl Dictionary {
     }
 }
 
-/// The paths and rows of `points.csv`. Its seeds are those of worlds, unless the rows name them as an axis.
+/// The paths and rows of `points.csv`. Its seeds are those of worlds, unless the rows name them as
+/// an axis.
 fn read_points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point>), Error> {
     let table = CsvTable::open(path)?;
-    let Some(key) = table.place("point") else { return Err(read::missing_column_error(path, "point", &table.header)) };
+    let Some(key) = table.place("point") else {
+        return Err(read::missing_column_error(path, "point", &table.header));
+    };
     let seed = table.place(SEED);
     let is_axis = |place: usize| place != key && (varies_seed || Some(place) != seed);
     let mut points: Vec<Point> = Vec::new();
     table.for_each_row(|_, row| {
-        let cells = row.iter().enumerate().filter(|(place, _)| is_axis(*place)).map(|(_, cell)| cell.to_owned()).collect();
-        points.push(Point { id: row[key].to_owned(), cells, seed: seed.map(|place| row[place].to_owned()) });
+        let cells = row
+            .iter()
+            .enumerate()
+            .filter(|(place, _)| is_axis(*place))
+            .map(|(_, cell)| cell.to_owned())
+            .collect();
+        points.push(Point {
+            id: row[key].to_owned(),
+            cells,
+            seed: seed.map(|place| row[place].to_owned()),
+        });
         Ok(())
     })?;
     let mut ids: Vec<&str> = points.iter().map(|point| point.id.as_str()).collect();
     ids.sort_unstable();
     if let Some(twice) = ids.windows(2).find(|pair| pair[0] == pair[1]) {
-        return Err(refusal(path, format!("`{}` twice", twice[0]), "distinct points", "each point has one row"));
+        return Err(refusal(
+            path,
+            format!("`{}` twice", twice[0]),
+            "distinct points",
+            "each point has one row",
+        ));
     }
-    let paths = table.header.iter().enumerate().filter(|(place, _)| is_axis(*place)).map(|(_, name)| name.clone()).collect();
+    let paths = table
+        .header
+        .iter()
+        .enumerate()
+        .filter(|(place, _)| is_axis(*place))
+        .map(|(_, name)| name.clone())
+        .collect();
     Ok((paths, points))
 }
 
@@ -168,13 +254,19 @@ struct RowScan {
     keys: Vec<(u32, u64)>,
     points: Vec<Point>,
     n_failed_runs: u64,
-    /// Columns of numbers: with no more different words than numbers. Where a word has slipped in, whoever reads the column says in
-    /// which line.
+    /// Columns of numbers: with no more different words than numbers. Where a word has slipped in,
+    /// whoever reads the column says in which line.
     numeric_cols: Vec<String>,
 }
 
-/// Reads point, replicate and status of each row. Without a table of points, points are those of the rows.
-fn scan_rows(runs: &CsvTable, paths: &[String], points: Option<&[Point]>, dictionary: &Dictionary) -> Result<RowScan, Error> {
+/// Reads point, replicate and status of each row. Without a table of points, points are those of
+/// the rows.
+fn scan_rows(
+    runs: &CsvTable,
+    paths: &[String],
+    points: Option<&[Point]>,
+    dictionary: &Dictionary,
+) -> Result<RowScan, Error> {
     let path = runs.path.as_path();
     let [point, replicate, status] = ["point", "replicate", "status"].map(|name| runs.place(name));
     if points.is_some() && point.is_none() {
@@ -183,7 +275,12 @@ fn scan_rows(runs: &CsvTable, paths: &[String], points: Option<&[Point]>, dictio
     let axes: Vec<Option<usize>> = paths.iter().map(|path| runs.place(path)).collect();
     let mut known: BTreeMap<String, u32> =
         points.into_iter().flatten().zip(0..).map(|(point, at)| (point.id.clone(), at)).collect();
-    let mut found = RowScan { keys: Vec::new(), points: Vec::new(), n_failed_runs: 0, numeric_cols: Vec::new() };
+    let mut found = RowScan {
+        keys: Vec::new(),
+        points: Vec::new(),
+        n_failed_runs: 0,
+        numeric_cols: Vec::new(),
+    };
     // How many numbers, and which words, by column.
     let mut looks = vec![(0, BTreeSet::new()); runs.header.len()];
     let mut seen: Vec<u64> = vec![0; known.len()];
@@ -193,7 +290,9 @@ fn scan_rows(runs: &CsvTable, paths: &[String], points: Option<&[Point]>, dictio
             for (((numbers, words), cell), name) in looks.iter_mut().zip(row).zip(&runs.header) {
                 match read::number(cell) {
                     Ok(value) => *numbers += usize::from(value.is_some()),
-                    Err(()) if dictionary.is_metric(name) => return Err(read::number_error(path, name, line, cell)),
+                    Err(()) if dictionary.is_metric(name) => {
+                        return Err(read::number_error(path, name, line, cell));
+                    }
                     Err(()) => drop(words.insert(cell.to_owned())),
                 }
             }
@@ -213,7 +312,9 @@ fn scan_rows(runs: &CsvTable, paths: &[String], points: Option<&[Point]>, dictio
             None => {
                 let at = u32::try_from(known.len()).expect("points fit into memory");
                 known.insert(id.to_owned(), at);
-                let cells = axes.iter().map(|place| place.map_or_else(String::new, |place| row[place].to_owned()));
+                let cells = axes
+                    .iter()
+                    .map(|place| place.map_or_else(String::new, |place| row[place].to_owned()));
                 let seed = runs.place(SEED).map(|place| row[place].to_owned());
                 found.points.push(Point { id: id.to_owned(), cells: cells.collect(), seed });
                 seen.push(0);
@@ -224,19 +325,23 @@ fn scan_rows(runs: &CsvTable, paths: &[String], points: Option<&[Point]>, dictio
             ensure_row_matches_point(path, (row, line), (paths, &axes), point)?;
         }
         let number = match replicate {
-            Some(place) => row[place].parse::<u64>().map_err(|_| read::number_error(path, "replicate", line, &row[place]))?,
+            Some(place) => row[place]
+                .parse::<u64>()
+                .map_err(|_| read::number_error(path, "replicate", line, &row[place]))?,
             None => seen[at as usize],
         };
         seen[at as usize] += 1;
         found.keys.push((at, number));
         Ok(())
     })?;
-    let numeric = runs.header.iter().zip(looks).filter(|(_, (numbers, words))| *numbers >= words.len());
+    let numeric =
+        runs.header.iter().zip(looks).filter(|(_, (numbers, words))| *numbers >= words.len());
     found.numeric_cols = numeric.map(|(name, _)| name.clone()).collect();
     Ok(found)
 }
 
-/// Refuses a row that names other values than `points.csv` does for its point: one of them would be taken for what was run.
+/// Refuses a row that names other values than `points.csv` does for its point: one of them would be
+/// taken for what was run.
 fn ensure_row_matches_point(
     path: &Path,
     (row, line): (&csv::StringRecord, usize),
@@ -244,13 +349,16 @@ fn ensure_row_matches_point(
     point: &Point,
 ) -> Result<(), Error> {
     for ((name, place), said) in names.iter().zip(places).zip(&point.cells) {
-        let Some(found) = place.map(|place| &row[place]).filter(|found| found != said) else { continue };
+        let Some(found) = place.map(|place| &row[place]).filter(|found| found != said) else {
+            continue;
+        };
         // Spreadsheets write 0.50 as 0.5.
         if read::number(found).is_ok_and(|found| read::number(said) == Ok(found)) {
             continue;
         }
         let expected = format!("`{said}`, as in points.csv for the point `{}`", point.id);
-        let hint = "one of the two tables was changed; `folkmoot verify` shows which rows are unmodified";
+        let hint =
+            "one of the two tables was changed; `folkmoot verify` shows which rows are unmodified";
         return Err(refusal(path, format!("`{found}` in line {line} as `{name}`"), expected, hint));
     }
     Ok(())
@@ -265,20 +373,29 @@ fn build_axes(
     let words: Vec<&str> = paths.iter().map(String::as_str).collect();
     let shorts: Vec<String> = words.iter().map(|path| short(path, &words)).collect();
     let called = called(&words, names);
-    let named = |place: usize| worlds.iter().any(|word| *word == paths[place] || *word == shorts[place]);
+    let named =
+        |place: usize| worlds.iter().any(|word| *word == paths[place] || *word == shorts[place]);
     if let Some(word) = worlds.iter().find(|word| !paths.contains(word) && !shorts.contains(word)) {
         return Err(super::settings::no_axis("--worlds", word, &words));
     }
     let axis = |place: usize| {
         let cells: Vec<&str> = points.iter().map(|point| point.cells[place].as_str()).collect();
-        let role = if named(place) { Role::World } else { dictionary.axis_role(&paths[place]).unwrap_or(Role::Lever) };
+        let role = if named(place) {
+            Role::World
+        } else {
+            dictionary.axis_role(&paths[place]).unwrap_or(Role::Lever)
+        };
         Axis::of(&paths[place], [&shorts[place], &called[place]].map(String::clone), role, &cells)
     };
     Ok((0..paths.len()).map(axis).collect())
 }
 
 /// Replicates and rows of each point, by replicate.
-fn index_rows_by_point(path: &Path, n_points: usize, rows: &[(u32, u64)]) -> Result<Vec<Vec<(u64, usize)>>, Error> {
+fn index_rows_by_point(
+    path: &Path,
+    n_points: usize,
+    rows: &[(u32, u64)],
+) -> Result<Vec<Vec<(u64, usize)>>, Error> {
     let mut of_point = vec![Vec::new(); n_points];
     for (row, (point, replicate)) in rows.iter().enumerate() {
         of_point[*point as usize].push((*replicate, row));

@@ -25,12 +25,22 @@ impl CsvTable {
     /// When the file cannot be read, is empty, or names a column twice.
     pub fn open(path: &Path) -> Result<CsvTable, Error> {
         let mut reader = open_reader(path)?;
-        let header: Vec<String> =
-            reader.headers().map_err(|error| csv_error(path, error))?.iter().map(unguarded).map(str::to_owned).collect();
+        let header: Vec<String> = reader
+            .headers()
+            .map_err(|error| csv_error(path, error))?
+            .iter()
+            .map(unguarded)
+            .map(str::to_owned)
+            .collect();
         let twice = header.iter().enumerate().find(|(place, name)| header[..*place].contains(name));
         if let Some((_, name)) = twice {
             let hint = "give each column a unique name";
-            return Err(refusal(path, format!("the column `{name}` twice"), "distinct column names", hint));
+            return Err(refusal(
+                path,
+                format!("the column `{name}` twice"),
+                "distinct column names",
+                hint,
+            ));
         }
         Ok(CsvTable { path: path.to_owned(), header })
     }
@@ -44,7 +54,10 @@ impl CsvTable {
     ///
     /// # Errors
     /// When a row cannot be read or has too many or too few cells, and what `take` says.
-    pub fn for_each_row(&self, mut take: impl FnMut(usize, &StringRecord) -> Result<(), Error>) -> Result<(), Error> {
+    pub fn for_each_row(
+        &self,
+        mut take: impl FnMut(usize, &StringRecord) -> Result<(), Error>,
+    ) -> Result<(), Error> {
         let mut reader = open_reader(&self.path)?;
         let (mut row, mut line) = (StringRecord::new(), 1);
         while reader.read_record(&mut row).map_err(|error| csv_error(&self.path, error))? {
@@ -64,9 +77,13 @@ fn open_reader(path: &Path) -> Result<csv::Reader<std::fs::File>, Error> {
 }
 
 fn csv_error(path: &Path, error: csv::Error) -> Error {
-    let line = error.position().map_or_else(String::new, |position| format!(" in line {}", position.line()));
+    let line = error
+        .position()
+        .map_or_else(String::new, |position| format!(" in line {}", position.line()));
     let found = match error.kind() {
-        csv::ErrorKind::UnequalLengths { expected_len, len, .. } => format!("{len} cells instead of {expected_len}{line}"),
+        csv::ErrorKind::UnequalLengths { expected_len, len, .. } => {
+            format!("{len} cells instead of {expected_len}{line}")
+        }
         csv::ErrorKind::Utf8 { .. } => format!("bytes that are not UTF-8{line}"),
         _ => return Error::io("read", path)(error.into()),
     };
@@ -94,7 +111,8 @@ pub fn number_error(path: &Path, column: &str, line: usize, found: &str) -> Erro
 const MAX_MAGNITUDE: f64 = 1e149;
 
 /// What programs and people write where there is no value, in small letters or large ones.
-const MISSING_VALUE_MARKERS: [&str; 13] = ["", "na", "n/a", "#n/a", "<na>", "nan", "null", "none", "-", "–", "—", ".", "?"];
+const MISSING_VALUE_MARKERS: [&str; 13] =
+    ["", "na", "n/a", "#n/a", "<na>", "nan", "null", "none", "-", "–", "—", ".", "?"];
 
 /// A cell as a number, or that there is none.
 ///
@@ -108,7 +126,8 @@ pub fn number(cell: &str) -> Result<Option<f64>, ()> {
 }
 
 impl Tables {
-    /// Refuses a column for its first cell that is no number; one of numbers, or that is not there, passes.
+    /// Refuses a column for its first cell that is no number; one of numbers, or that is not there,
+    /// passes.
     ///
     /// # Errors
     /// That cell, and when the table cannot be read.
@@ -116,7 +135,9 @@ impl Tables {
         let table = CsvTable::open(&self.runs_path)?;
         let Some(place) = table.place(column) else { return Ok(()) };
         table.for_each_row(|line, row| {
-            number(&row[place]).map(drop).map_err(|()| number_error(&self.runs_path, column, line, &row[place]))
+            number(&row[place])
+                .map(drop)
+                .map_err(|()| number_error(&self.runs_path, column, line, &row[place]))
         })
     }
 
@@ -138,7 +159,9 @@ impl Tables {
             }
             for (values, &metric) in values.iter_mut().zip(metrics) {
                 let cell = &row[self.metric_cols[metric]];
-                let value = number(cell).map_err(|()| number_error(&self.runs_path, &self.metrics[metric].id, line, cell))?;
+                let value = number(cell).map_err(|()| {
+                    number_error(&self.runs_path, &self.metrics[metric].id, line, cell)
+                })?;
                 values.push(value.unwrap_or(f64::NAN));
             }
             Ok(())
@@ -155,7 +178,10 @@ impl Tables {
         let all: Vec<usize> = (0..self.metrics.len()).collect();
         for group in all.chunks(at_once) {
             let columns = self.read_columns_with_nan(group)?;
-            group.iter().zip(&columns).for_each(|(metric, column)| take(*metric, &nan_to_none(column)));
+            group
+                .iter()
+                .zip(&columns)
+                .for_each(|(metric, column)| take(*metric, &nan_to_none(column)));
         }
         Ok(())
     }

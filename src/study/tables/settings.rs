@@ -1,4 +1,5 @@
-//! Groups points into settings of some axes, and into blocks: the same setting of all other axes in the same world.
+//! Groups points into settings of some axes, and into blocks: the same setting of all other axes in
+//! the same world.
 //!
 //! ```text
 //!              block 1   block 2   ...        a block is a world, and whatever else is not asked for
@@ -6,13 +7,15 @@
 //!   setting 2  point     point
 //! ```
 //!
-//! Settings are compared within a block, replicate by replicate. If a setting meets several sampled worlds, the sampling unit is
-//! the world, since they represent all possible ones. Listed worlds represent only themselves, so the unit is a replicate of
-//! each, as with a single world; other levers are chosen, not sampled, and are averaged over within it.
+//! Settings are compared within a block, replicate by replicate. If a setting meets several sampled
+//! worlds, the sampling unit is the world, since they represent all possible ones. Listed worlds
+//! represent only themselves, so the unit is a replicate of each, as with a single world; other
+//! levers are chosen, not sampled, and are averaged over within it.
 //!
-//! If levers were sampled, few settings share a block, because the other levers were redrawn for each. The unit is then a draw,
-//! and settings are compared as groups of draws. The interval includes the other levers' effects, so no setting is credited with
-//! them, and the common effect of any worlds that all draws share. Settings that differ only in their worlds are compared as
+//! If levers were sampled, few settings share a block, because the other levers were redrawn for
+//! each. The unit is then a draw, and settings are compared as groups of draws. The interval
+//! includes the other levers' effects, so no setting is credited with them, and the common effect
+//! of any worlds that all draws share. Settings that differ only in their worlds are compared as
 //! groups of runs.
 
 mod comparison;
@@ -22,7 +25,8 @@ use crate::error::{Error, refusal};
 use crate::folder::LEVEL;
 use crate::plan::Role;
 use folkmoot_base::stats::{
-    Kind, Paired, StandardError, Summary, apart, apart_yes_no, are_yes_no, one_way, paired, paired_yes_no,
+    Kind, Paired, StandardError, Summary, apart, apart_yes_no, are_yes_no, one_way, paired,
+    paired_yes_no,
 };
 use folkmoot_model::scenario::{NONE, UNCHANGED, nearest_or_all, quantity, shown};
 use std::collections::{BTreeMap, BTreeSet};
@@ -72,7 +76,8 @@ pub struct Settings {
     pub over: Over,
     /// Settings of the other levers that each of these is averaged over, at least and at most.
     pub n_beside: [usize; 2],
-    /// Levers that differ with those that are asked for, so that nobody can tell which of them does what.
+    /// Levers that differ with those that are asked for, so that nobody can tell which of them does
+    /// what.
     pub along: Vec<usize>,
     /// By setting: its points, by block.
     points: Vec<Vec<PointPosition>>,
@@ -94,22 +99,35 @@ impl Settings {
     /// # Errors
     /// When two points have the same values of all axes: they cannot be told apart.
     pub fn of(tables: &Tables, by: &[usize]) -> Result<Settings, Error> {
-        let roles: Vec<Option<Role>> = (0..tables.axes.len()).map(|axis| independent_role(tables, by, axis)).collect();
+        let roles: Vec<Option<Role>> =
+            (0..tables.axes.len()).map(|axis| independent_role(tables, by, axis)).collect();
         let placed = tables.points.iter().map(|point| (point.cells.as_slice(), point.seed.clone()));
-        let listed = tables.about.lists_worlds && tables.keys.iter().any(|(_, replicate)| *replicate > 0);
+        let listed =
+            tables.about.lists_worlds && tables.keys.iter().any(|(_, replicate)| *replicate > 0);
         let mut found = Settings::sorted((&roles, by), placed, listed);
-        found.along = if found.over == Over::Draws { found.confounded_levers(tables, &roles) } else { Vec::new() };
-        let twice =
-            found.points.iter().flat_map(|places| places.windows(2)).find(|pair| pair[0].block_index == pair[1].block_index);
+        found.along = if found.over == Over::Draws {
+            found.confounded_levers(tables, &roles)
+        } else {
+            Vec::new()
+        };
+        let twice = found
+            .points
+            .iter()
+            .flat_map(|places| places.windows(2))
+            .find(|pair| pair[0].block_index == pair[1].block_index);
         match twice {
-            Some(pair) => Err(duplicate_points_error(&tables.points[pair[0].point].id, &tables.points[pair[1].point].id)),
+            Some(pair) => Err(duplicate_points_error(
+                &tables.points[pair[0].point].id,
+                &tables.points[pair[1].point].id,
+            )),
             None => Ok(found),
         }
     }
 
-    /// Sorts points by axes, of which `roles` says what they are, or that the others say it already. A point has one value per axis, as
-    /// tables show it, and the seed of its random numbers where worlds have their own; `listed` says that worlds are asked for one by one, each
-    /// with several runs.
+    /// Sorts points by axes, of which `roles` says what they are, or that the others say it
+    /// already. A point has one value per axis, as tables show it, and the seed of its random
+    /// numbers where worlds have their own; `listed` says that worlds are asked for one by one,
+    /// each with several runs.
     pub fn sorted<'p>(
         (roles, by): (&[Option<Role>], &[usize]),
         points: impl Iterator<Item = (&'p [String], Option<String>)>,
@@ -117,15 +135,25 @@ impl Settings {
     ) -> Settings {
         let (mut settings, mut blocks) = (IndexInterner::default(), IndexInterner::default());
         let (mut worlds, mut besides) = (IndexInterner::default(), IndexInterner::default());
-        let (mut cells, mut first, mut places): (Vec<Vec<String>>, Vec<usize>, Vec<Vec<PointPosition>>) = Default::default();
+        let (mut cells, mut first, mut places): (
+            Vec<Vec<String>>,
+            Vec<usize>,
+            Vec<Vec<PointPosition>>,
+        ) = Default::default();
         for (point, (values, seed)) in points.enumerate() {
             let of = |wanted: &dyn Fn(usize) -> bool| -> Vec<&'p str> {
-                (0..roles.len()).filter(|&axis| wanted(axis)).map(|axis| values[axis].as_str()).collect()
+                (0..roles.len())
+                    .filter(|&axis| wanted(axis))
+                    .map(|axis| values[axis].as_str())
+                    .collect()
             };
             let others = |role: Role| of(&|axis| !by.contains(&axis) && roles[axis] == Some(role));
-            let world_index = worlds
-                .intern(seed.map_or_else(|| others(Role::World).into_iter().map(str::to_owned).collect(), |seed| vec![seed]));
-            let block_index = blocks.intern((of(&|axis| !by.contains(&axis) && roles[axis].is_some()), world_index));
+            let world_index = worlds.intern(seed.map_or_else(
+                || others(Role::World).into_iter().map(str::to_owned).collect(),
+                |seed| vec![seed],
+            ));
+            let block_index = blocks
+                .intern((of(&|axis| !by.contains(&axis) && roles[axis].is_some()), world_index));
             let inside: Vec<&str> = by.iter().map(|&axis| values[axis].as_str()).collect();
             let setting = settings.intern(inside.clone());
             if setting == cells.len() {
@@ -152,35 +180,52 @@ impl Settings {
             _ if listed => Over::Listed,
             _ => Over::Worlds,
         };
-        Settings { by: by.to_vec(), n_worlds, over, n_beside, cells, first, along: Vec::new(), points: places }
+        Settings {
+            by: by.to_vec(),
+            n_worlds,
+            over,
+            n_beside,
+            cells,
+            first,
+            along: Vec::new(),
+            points: places,
+        }
     }
 
-    /// Other levers whose values differ between settings: by more than chance where they were drawn, at all where somebody chose them.
-    /// `roles` says which there are.
+    /// Other levers whose values differ between settings: by more than chance where they were
+    /// drawn, at all where somebody chose them. `roles` says which there are.
     fn confounded_levers(&self, tables: &Tables, roles: &[Option<Role>]) -> Vec<usize> {
-        let others: Vec<usize> =
-            (0..roles.len()).filter(|axis| !self.by.contains(axis) && roles[*axis] == Some(Role::Lever)).collect();
+        let others: Vec<usize> = (0..roles.len())
+            .filter(|axis| !self.by.contains(axis) && roles[*axis] == Some(Role::Lever))
+            .collect();
         let is_linked = |axis: &usize| {
             let cell = |place: &PointPosition| tables.points[place.point].cells[*axis].as_str();
             let words: BTreeSet<&str> = self.points.iter().flatten().map(cell).collect();
             let numbers = words.iter().all(|word| quantity(word).is_some());
             // One of two words, or a number; of more words each against the rest.
-            let columns: Vec<&str> = if numbers { vec![""] } else { words.iter().skip(1).copied().collect() };
-            let number = |place: &PointPosition, column: &str| match quantity(cell(place)).filter(|_| numbers) {
+            let columns: Vec<&str> =
+                if numbers { vec![""] } else { words.iter().skip(1).copied().collect() };
+            let number = |place: &PointPosition, column: &str| match quantity(cell(place))
+                .filter(|_| numbers)
+            {
                 Some((_, number)) => number,
                 None => f64::from(u8::from(cell(place) == column)),
             };
             columns.iter().any(|column| {
                 let draws = |places: &Vec<PointPosition>| -> Vec<f64> {
-                    let by_draw: BTreeMap<usize, f64> =
-                        places.iter().map(|place| (place.other_levers, number(place, column))).collect();
+                    let by_draw: BTreeMap<usize, f64> = places
+                        .iter()
+                        .map(|place| (place.other_levers, number(place, column)))
+                        .collect();
                     by_draw.into_values().collect()
                 };
                 let groups: Vec<Vec<f64>> = self.points.iter().map(draws).collect();
                 let chosen = tables.about.lists_levers;
                 words.len() > 1
                     && (chosen
-                        || one_way(&groups).is_none_or(|p| p * ((others.len() * columns.len()) as f64) < CONFOUNDING_ALPHA))
+                        || one_way(&groups).is_none_or(|p| {
+                            p * ((others.len() * columns.len()) as f64) < CONFOUNDING_ALPHA
+                        }))
             })
         };
         others.iter().copied().filter(is_linked).collect()
@@ -204,20 +249,28 @@ impl Settings {
     /// A setting in words: `window = 3 days, seats = 2`.
     pub fn words(&self, tables: &Tables, setting: usize) -> String {
         let parts = self.by.iter().zip(&self.cells[setting]);
-        parts.map(|(&axis, cell)| format!("{} = {cell}", tables.axes[axis].short)).collect::<Vec<String>>().join(", ")
+        parts
+            .map(|(&axis, cell)| format!("{} = {cell}", tables.axes[axis].short))
+            .collect::<Vec<String>>()
+            .join(", ")
     }
 
     /// The same as people read it, numbers shortened.
     pub fn shown(&self, tables: &Tables, setting: usize) -> String {
         let parts = self.by.iter().zip(&self.cells[setting]);
-        parts.map(|(&axis, cell)| format!("{} = {}", tables.axes[axis].short, shown(cell))).collect::<Vec<String>>().join(", ")
+        parts
+            .map(|(&axis, cell)| format!("{} = {}", tables.axes[axis].short, shown(cell)))
+            .collect::<Vec<String>>()
+            .join(", ")
     }
 
     /// What each setting is averaged over beside its runs; empty where that is nothing.
     pub fn beside(&self) -> String {
         match self.n_beside {
             [_, 0 | 1] => String::new(),
-            [least, most] if least == most => format!("each averaged over {most} settings of the other levers"),
+            [least, most] if least == most => {
+                format!("each averaged over {most} settings of the other levers")
+            }
             [least, most] => format!(
                 "each averaged over {least} to {most} settings of the other levers, differences over those that both have"
             ),
@@ -247,12 +300,16 @@ fn sampling_unit_of(over: Over, place: PointPosition) -> impl Fn(u64) -> u64 {
     }
 }
 
-/// What an axis is beside those that are asked for; `None` if one of them lies in the part that this one keeps or takes out: its own
-/// values say which.
+/// What an axis is beside those that are asked for; `None` if one of them lies in the part that
+/// this one keeps or takes out: its own values say which.
 fn independent_role(tables: &Tables, by: &[usize], axis: usize) -> Option<Role> {
     let Axis { path, role, cells, .. } = &tables.axes[axis];
-    let lies_inside =
-        |other: &usize| tables.axes[*other].path.strip_prefix(path.as_str()).is_some_and(|rest| rest.starts_with('.'));
+    let lies_inside = |other: &usize| {
+        tables.axes[*other]
+            .path
+            .strip_prefix(path.as_str())
+            .is_some_and(|rest| rest.starts_with('.'))
+    };
     let is_kept = cells.iter().all(|cell| cell == NONE || cell == UNCHANGED);
     (!is_kept || !by.iter().any(lies_inside)).then_some(*role)
 }
@@ -266,8 +323,13 @@ fn are_settings_crossed(places: &[Vec<PointPosition>]) -> bool {
 }
 
 /// The points of two settings that differ in nothing else.
-fn matched_points(one: &[PointPosition], other: &[PointPosition]) -> Vec<(PointPosition, PointPosition)> {
-    let at = |place: &PointPosition| other.binary_search_by_key(&place.block_index, |other| other.block_index).ok();
+fn matched_points(
+    one: &[PointPosition],
+    other: &[PointPosition],
+) -> Vec<(PointPosition, PointPosition)> {
+    let at = |place: &PointPosition| {
+        other.binary_search_by_key(&place.block_index, |other| other.block_index).ok()
+    };
     one.iter().filter_map(|place| Some((*place, other[at(place)?]))).collect()
 }
 
@@ -279,7 +341,9 @@ fn distinct_indices(places: &[PointPosition], of: fn(&PointPosition) -> usize) -
 fn means_by_unit<const N: usize>(mut values: Vec<(u64, [f64; N])>) -> Vec<(u64, [f64; N])> {
     values.sort_by_key(|(unit, _)| *unit);
     let mean = |group: &[(u64, [f64; N])]| {
-        let mean = std::array::from_fn(|at| group.iter().map(|(_, values)| values[at]).sum::<f64>() / group.len() as f64);
+        let mean = std::array::from_fn(|at| {
+            group.iter().map(|(_, values)| values[at]).sum::<f64>() / group.len() as f64
+        });
         (group[0].0, mean)
     };
     values.chunk_by(|a, b| a.0 == b.0).map(mean).collect()
@@ -304,13 +368,19 @@ fn duplicate_points_error(one: &str, other: &str) -> Error {
 
 /// The problem of an axis that is not there.
 pub fn no_axis(place: &str, word: &str, paths: &[&str]) -> Error {
-    let ends: Vec<&str> = paths.iter().flat_map(|path| [*path, path.rsplit('.').next().unwrap_or(path)]).collect();
+    let ends: Vec<&str> =
+        paths.iter().flat_map(|path| [*path, path.rsplit('.').next().unwrap_or(path)]).collect();
     let near = nearest_or_all(word, &ends).filter(|hint| hint.starts_with("did"));
     let many = paths.iter().filter(|path| path.ends_with(&format!(".{word}"))).count() > 1;
     let (found, hint) = match (many, near) {
-        (true, _) => (format!("`{word}`, which matches the end of several paths"), "write more of the path".to_owned()),
+        (true, _) => (
+            format!("`{word}`, which matches the end of several paths"),
+            "write more of the path".to_owned(),
+        ),
         (false, Some(hint)) => (format!("`{word}`"), hint),
-        (false, None) if paths.is_empty() => (format!("`{word}`"), "these results have no axis: nothing was varied".to_owned()),
+        (false, None) if paths.is_empty() => {
+            (format!("`{word}`"), "these results have no axis: nothing was varied".to_owned())
+        }
         (false, None) => (format!("`{word}`"), format!("the axes are `{}`", paths.join("`, `"))),
     };
     refusal(place.as_ref(), found, "an axis of the tables", hint)
@@ -332,13 +402,19 @@ mod tests {
 
     #[test]
     fn a_run_in_each_world_without_a_failure_does_not_rule_one_out() {
-        let cells: Vec<Vec<String>> = (0..20).map(|point| vec![(point / 10).to_string(), (point % 10).to_string()]).collect();
+        let cells: Vec<Vec<String>> =
+            (0..20).map(|point| vec![(point / 10).to_string(), (point % 10).to_string()]).collect();
         let points = cells.iter().map(|cells| (cells.as_slice(), None));
-        let settings = Settings::sorted((&[Some(Role::Lever), Some(Role::World)], &[0]), points, false);
-        let compare = |values: Vec<f64>| settings.compare(&Single(values), [0, 1], true).and_then(|found| found.interval);
+        let settings =
+            Settings::sorted((&[Some(Role::Lever), Some(Role::World)], &[0]), points, false);
+        let compare = |values: Vec<f64>| {
+            settings.compare(&Single(values), [0, 1], true).and_then(|found| found.interval)
+        };
         let none = compare(vec![0.0; 20]).expect("ten worlds");
         assert!(none.method == Method::Newcombe && none.low < -0.2 && none.high > 0.2, "{none:?}");
-        let halves = compare([[0.0; 10], [0.5, 0.0, 0.5, 0.5, 0.0, 0.5, 0.5, 0.5, 0.5, 0.5]].concat()).expect("ten worlds");
+        let halves =
+            compare([[0.0; 10], [0.5, 0.0, 0.5, 0.5, 0.0, 0.5, 0.5, 0.5, 0.5, 0.5]].concat())
+                .expect("ten worlds");
         assert_eq!(halves.method, Method::T, "means of several runs are no yes or no");
     }
 }

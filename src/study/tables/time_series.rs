@@ -10,25 +10,33 @@ use std::collections::BTreeMap;
 /// The columns that are needed.
 const NUMERIC_COLUMNS: [&str; 8] = ["day", "mean", "q05", "q25", "q50", "q75", "q95", "n"];
 
-/// A date is left out if more runs than this lack a value for each run that has one: the few runs with an early value are not typical.
+/// A date is left out if more runs than this lack a value for each run that has one: the few runs
+/// with an early value are not typical.
 const MAX_MISSING_RATIO: f64 = 9.0;
 
 impl Tables {
-    /// The dates of metrics, by metric and setting: of its only point how its runs spread, else how the means of its worlds do. `None`
-    /// if the folder has no such table.
+    /// The dates of metrics, by metric and setting: of its only point how its runs spread, else how
+    /// the means of its worlds do. `None` if the folder has no such table.
     ///
     /// # Errors
     /// When the table cannot be read, or a cell is no number.
-    pub fn over_time(&self, settings: &Settings, metrics: &[usize]) -> Result<Option<Vec<Vec<Vec<Date>>>>, Error> {
+    pub fn over_time(
+        &self,
+        settings: &Settings,
+        metrics: &[usize],
+    ) -> Result<Option<Vec<Vec<Vec<Date>>>>, Error> {
         let path = self.runs_path.with_file_name(SERIES);
         if !path.is_file() {
             return Ok(None);
         }
         let table = CsvTable::open(&path)?;
-        let place = |name: &str| table.place(name).ok_or_else(|| read::missing_column_error(&path, name, &table.header));
+        let place = |name: &str| {
+            table.place(name).ok_or_else(|| read::missing_column_error(&path, name, &table.header))
+        };
         let (metric, places) = (place("metric")?, NUMERIC_COLUMNS.map(place));
         let places: Vec<usize> = places.into_iter().collect::<Result<_, Error>>()?;
-        let ids: BTreeMap<&str, usize> = self.points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
+        let ids: BTreeMap<&str, usize> =
+            self.points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
         let mut found = vec![vec![Vec::new(); self.points.len()]; metrics.len()];
         table.for_each_row(|line, row| {
             // Runs of one scenario have one point, which the table does not name.
@@ -37,10 +45,14 @@ impl Tables {
             let (Some(point), Some(wanted)) = (point, wanted) else { return Ok(()) };
             let cell = |idx: usize| {
                 let text = &row[places[idx]];
-                number(text).map_err(|()| read::number_error(&path, NUMERIC_COLUMNS[idx], line, text))
+                number(text)
+                    .map_err(|()| read::number_error(&path, NUMERIC_COLUMNS[idx], line, text))
             };
             let quantiles = [cell(2)?, cell(3)?, cell(4)?, cell(5)?, cell(6)?];
-            found[wanted][point].push((cell(7)?.unwrap_or(0.0), Date::new(cell(0)?.unwrap_or(0.0), cell(1)?, quantiles)));
+            found[wanted][point].push((
+                cell(7)?.unwrap_or(0.0),
+                Date::new(cell(0)?.unwrap_or(0.0), cell(1)?, quantiles),
+            ));
             Ok(())
         })?;
         let of_metric = |points: Vec<Vec<(f64, Date)>>| {
@@ -54,17 +66,25 @@ impl Tables {
 /// The dates with their numbers of runs, without the values that few runs have.
 fn mask_sparse_dates(dates: Vec<(f64, Date)>) -> Vec<Date> {
     let most = dates.iter().map(|(n, _)| *n).fold(0.0, f64::max);
-    let known =
-        |(n, date): (f64, Date)| if (1.0 + MAX_MISSING_RATIO) * n < most { Date::new(date.day, None, [None; 5]) } else { date };
+    let known = |(n, date): (f64, Date)| {
+        if (1.0 + MAX_MISSING_RATIO) * n < most {
+            Date::new(date.day, None, [None; 5])
+        } else {
+            date
+        }
+    };
     dates.into_iter().map(known).collect()
 }
 
 fn setting_series(settings: &Settings, setting: usize, points: &[Vec<Date>]) -> Vec<Date> {
-    let inside: Vec<(usize, &Vec<Date>)> = settings.points(setting).map(|(world, point)| (world, &points[point])).collect();
+    let inside: Vec<(usize, &Vec<Date>)> =
+        settings.points(setting).map(|(world, point)| (world, &points[point])).collect();
     if let [(_, only)] = inside.as_slice() {
         return (*only).clone();
     }
-    let Some((_, longest)) = inside.iter().max_by_key(|(_, dates)| dates.len()) else { return Vec::new() };
+    let Some((_, longest)) = inside.iter().max_by_key(|(_, dates)| dates.len()) else {
+        return Vec::new();
+    };
     let together = |date: &Date| {
         let mut worlds: BTreeMap<usize, Vec<f64>> = BTreeMap::new();
         for (world, dates) in &inside {
@@ -74,7 +94,8 @@ fn setting_series(settings: &Settings, setting: usize, points: &[Vec<Date>]) -> 
         let mut means: Vec<f64> = worlds.values().filter_map(|values| mean(values)).collect();
         let middle = mean(&means);
         means.sort_by(f64::total_cmp);
-        // Of one world the settings of other levers are averaged over, which says nothing of how runs spread.
+        // Of one world the settings of other levers are averaged over, which says nothing of how
+        // runs spread.
         let spread = |p: f64| quantile(&means, p).filter(|_| settings.over == super::Over::Worlds);
         Date::new(date.day, middle, [0.05, 0.25, 0.5, 0.75, 0.95].map(spread))
     };

@@ -1,4 +1,5 @@
-//! A metric's trend along one axis of a sampled design, pooling nearby points regardless of the other axes.
+//! A metric's trend along one axis of a sampled design, pooling nearby points regardless of the
+//! other axes.
 
 use super::{Axis, Levels, Tables};
 use crate::folder::LEVEL;
@@ -11,24 +12,36 @@ const MAX_DISTINCT: usize = 20;
 const MAX_BINS: usize = 16;
 const MIN_POINTS_PER_BIN: usize = 8;
 
-/// Places along an axis, by place: its number or that of its class, and what the points near there say.
+/// Places along an axis, by place: its number or that of its class, and what the points near there
+/// say.
 pub type Trend = Vec<(f64, Summary)>;
 
 /// The course of a metric along an axis; points count alike. `values` has one per row.
 pub fn course(tables: &Tables, axis: &Axis, values: &[Option<f64>], kind: Kind) -> Trend {
-    let of_point = |rows: &Vec<(u64, usize)>| mean(&rows.iter().filter_map(|(_, row)| values[*row]).collect::<Vec<f64>>());
+    let of_point = |rows: &Vec<(u64, usize)>| {
+        mean(&rows.iter().filter_map(|(_, row)| values[*row]).collect::<Vec<f64>>())
+    };
     let means: Vec<Option<f64>> = tables.point_rows.iter().map(of_point).collect();
     let place = |point: usize| match &axis.levels {
         Levels::Numbers(_, numbers) => numbers[point],
         Levels::Words(_, of) => of[point] as f64,
     };
-    let mut dots: Vec<(f64, f64)> = means.iter().enumerate().filter_map(|(point, mean)| Some((place(point), (*mean)?))).collect();
+    let mut dots: Vec<(f64, f64)> = means
+        .iter()
+        .enumerate()
+        .filter_map(|(point, mean)| Some((place(point), (*mean)?)))
+        .collect();
     dots.sort_by(|a, b| a.0.total_cmp(&b.0));
-    let groups = if axis.cells.len() <= MAX_DISTINCT || !axis.is_numeric() { by_x(&dots) } else { quantile_bins(&dots) };
+    let groups = if axis.cells.len() <= MAX_DISTINCT || !axis.is_numeric() {
+        by_x(&dots)
+    } else {
+        quantile_bins(&dots)
+    };
     let factor = scale(axis).0;
     let together = |group: &[(f64, f64)]| {
         let at = mean(&group.iter().map(|(place, _)| *place).collect::<Vec<f64>>())?;
-        let summary = Summary::of(&group.iter().map(|(_, value)| *value).collect::<Vec<f64>>(), kind, LEVEL)?;
+        let summary =
+            Summary::of(&group.iter().map(|(_, value)| *value).collect::<Vec<f64>>(), kind, LEVEL)?;
         Some((factor * at, summary))
     };
     groups.into_iter().filter_map(together).collect()
@@ -60,8 +73,13 @@ mod tests {
     #[test]
     fn neighbours_are_put_together_in_equal_parts_and_values_by_value() {
         let dots: Vec<(f64, f64)> = (0..100).map(|n| (f64::from(n) / 100.0, 0.0)).collect();
-        let sizes = |groups: Vec<&[(f64, f64)]>| groups.iter().map(|group| group.len()).collect::<Vec<usize>>();
-        assert_eq!(sizes(quantile_bins(&dots)), [8, 8, 9, 8, 8, 9, 8, 8, 9, 8, 8, 9].map(|n: usize| n).to_vec());
+        let sizes = |groups: Vec<&[(f64, f64)]>| {
+            groups.iter().map(|group| group.len()).collect::<Vec<usize>>()
+        };
+        assert_eq!(
+            sizes(quantile_bins(&dots)),
+            [8, 8, 9, 8, 8, 9, 8, 8, 9, 8, 8, 9].map(|n: usize| n).to_vec()
+        );
         assert_eq!(sizes(quantile_bins(&dots[..5])), [5]);
         assert_eq!(sizes(by_x(&[(1.0, 0.0), (1.0, 3.0), (2.0, 0.0)])), [2, 1]);
         assert_eq!(sizes(quantile_bins(&[])), [0]);

@@ -1,8 +1,9 @@
 //! Validation runs of decisions: how often they pass, and after how long.
 
 use super::writer::{
-    EXTREME_MERIT, Member, ProposalStream, SUBMISSION_DAYS, UNLIMITED_ATTENTION, attention_for_turnout, merit_for_yes_chance,
-    mixed_body_toml, objection_threshold, stage_toml, uniform_body_toml,
+    EXTREME_MERIT, Member, ProposalStream, SUBMISSION_DAYS, UNLIMITED_ATTENTION,
+    attention_for_turnout, merit_for_yes_chance, mixed_body_toml, objection_threshold, stage_toml,
+    uniform_body_toml,
 };
 use super::{DecisionStats, Observations, Plan, mean_of, run_and_count, whole_days};
 use crate::VectorError;
@@ -12,7 +13,8 @@ use serde_json::Value;
 
 /// Optimistic review: each member objects within the window with its own probability.
 pub fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    let (weights, chances) = (given.get("weights")?.wholes()?, given.get("p_veto")?.each(Input::probability)?);
+    let (weights, chances) =
+        (given.get("weights")?.wholes()?, given.get("p_veto")?.each(Input::probability)?);
     let ppm = given.get("min_veto_ratio_ppm")?.whole()?;
     let Some(window) = whole_days(given.get("window")?.amount()?) else { return Ok(None) };
     if ppm == 0 || ppm > 1_000_000 || weights.iter().sum::<u64>() == 0 {
@@ -30,29 +32,50 @@ pub fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observations {
     ));
     let seen = run_and_count(
         given,
-        &ProposalStream::daily(plan, SUBMISSION_DAYS + window, 0.0).with(&(uniform_body_toml("board", &members) + &route)),
+        &ProposalStream::daily(plan, SUBMISSION_DAYS + window, 0.0)
+            .with(&(uniform_body_toml("board", &members) + &route)),
         window,
         plan,
     )?;
-    Ok(Some(vec![seen.rate(answer, "p_pass", seen.n_passed), mean_of(answer, "latency_if_passed", &seen.latencies)]))
+    Ok(Some(vec![
+        seen.rate(answer, "p_pass", seen.n_passed),
+        mean_of(answer, "latency_if_passed", &seen.latencies),
+    ]))
 }
 
-/// A vote of a week with a quorum as the scenario writes it, where everybody says yes with a probability of its own.
-fn simulate_vote(given: &Input, says_yes: &[f64], quorum: &str, plan: Plan) -> Result<DecisionStats, VectorError> {
-    let (weights, turnout) = (given.get("weights")?.wholes()?, given.get("turnout")?.each(Input::probability)?);
-    let member = |(&tokens, &votes): (&u64, &f64)| Member { tokens, attention: attention_for_turnout(votes), theta: 0.0 };
+/// A vote of a week with a quorum as the scenario writes it, where everybody says yes with a
+/// probability of its own.
+fn simulate_vote(
+    given: &Input,
+    says_yes: &[f64],
+    quorum: &str,
+    plan: Plan,
+) -> Result<DecisionStats, VectorError> {
+    let (weights, turnout) =
+        (given.get("weights")?.wholes()?, given.get("turnout")?.each(Input::probability)?);
+    let member = |(&tokens, &votes): (&u64, &f64)| Member {
+        tokens,
+        attention: attention_for_turnout(votes),
+        theta: 0.0,
+    };
     let members: Vec<Member> = weights.iter().zip(&turnout).map(member).collect();
     let inclined: Vec<f64> = says_yes.iter().map(|chance| merit_for_yes_chance(*chance)).collect();
     let voters = mixed_body_toml("voters", &members, &inclined);
     let route = stage_toml(&format!(
         r#"vote = {{ body = "voters", period = "7 days", weight = "tokens", quorum = {quorum}, majority = "half" }}"#
     ));
-    run_and_count(given, &ProposalStream::daily(plan, SUBMISSION_DAYS + 7, 0.0).with(&(voters + &route)), 7, plan)
+    run_and_count(
+        given,
+        &ProposalStream::daily(plan, SUBMISSION_DAYS + 7, 0.0).with(&(voters + &route)),
+        7,
+        plan,
+    )
 }
 
 /// An active vote under its three quorums.
 pub fn active(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    let (weights, yes) = (given.get("weights")?.wholes()?, given.get("p_yes")?.each(Input::probability)?);
+    let (weights, yes) =
+        (given.get("weights")?.wholes()?, given.get("p_yes")?.each(Input::probability)?);
     let share = given.get("quorum_fraction")?.exact()?;
     let total = weights.iter().sum();
     let (floor, ceil) = (share.floor_of(total), share.ceil_of(total));
@@ -80,7 +103,8 @@ pub fn quorum(given: &Input, answer: &Value, plan: Plan) -> Observations {
         return Ok(None);
     }
     let everybody = vec![1.0; given.get("weights")?.wholes()?.len()];
-    let seen = simulate_vote(given, &everybody, &format!("{{ participation_weight = {needed} }}"), plan)?;
+    let seen =
+        simulate_vote(given, &everybody, &format!("{{ participation_weight = {needed} }}"), plan)?;
     Ok(Some(vec![seen.rate(answer, "p_quorum", seen.n_passed)]))
 }
 
@@ -90,8 +114,11 @@ pub fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
     if n == 0 || n > 200 {
         return Ok(None);
     }
-    let members: Vec<Member> = (0..n).map(|_| Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta: 0.0 }).collect();
-    let route = stage_toml(r#"vote = { body = "jury", period = "2 days", quorum = "none", majority = "half" }"#);
+    let members: Vec<Member> =
+        (0..n).map(|_| Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta: 0.0 }).collect();
+    let route = stage_toml(
+        r#"vote = { body = "jury", period = "2 days", quorum = "none", majority = "half" }"#,
+    );
     let seen = run_and_count(
         given,
         &ProposalStream::daily(plan, SUBMISSION_DAYS + 2, merit_for_yes_chance(right))
@@ -114,12 +141,20 @@ pub fn escalated(given: &Input, answer: &Value, plan: Plan) -> Observations {
     }
 }
 
-/// A discussion and another try: a member who always objects comes to each meeting with the probability of a veto, and there is
-/// one meeting in every window. What is open at one meeting shares its attendance, so runs are the independent observations.
-fn simulate_resubmission(given: &Input, answer: &Value, plan: Plan, (window, second): (u32, u32)) -> Observations {
+/// A discussion and another try: a member who always objects comes to each meeting with the
+/// probability of a veto, and there is one meeting in every window. What is open at one meeting
+/// shares its attendance, so runs are the independent observations.
+fn simulate_resubmission(
+    given: &Input,
+    answer: &Value,
+    plan: Plan,
+    (window, second): (u32, u32),
+) -> Observations {
     let veto = given.get("p_veto")?.probability()?;
     // So many tries that one in a million is not through after them.
-    let Some(tries) = (1..=40).find(|tries| math::pow(veto, f64::from(*tries)) < 1e-6) else { return Ok(None) };
+    let Some(tries) = (1..=40).find(|tries| math::pow(veto, f64::from(*tries)) < 1e-6) else {
+        return Ok(None);
+    };
     let longest = tries * (window + second);
     let route = format!(
         r#"
@@ -130,7 +165,10 @@ optimistic = {{ body = "review", window = "{window} days", objections = {{ seats
 on_block = {{ revise = {{ at_most = 200, takes = "{second} days" }} }}
 "#
     );
-    let reviewer = uniform_body_toml("review", &[Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta: -EXTREME_MERIT }]);
+    let reviewer = uniform_body_toml(
+        "review",
+        &[Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta: -EXTREME_MERIT }],
+    );
     let meets = format!("meets = {{ every = \"{window} days\", attendance = {veto} }}\n");
     let stream = ProposalStream::daily(plan, SUBMISSION_DAYS + 2 * longest, 0.0);
     let seen = run_and_count(given, &stream.with(&(reviewer + &meets + &route)), longest, plan)?;
@@ -142,7 +180,13 @@ on_block = {{ revise = {{ at_most = 200, takes = "{second} days" }} }}
 }
 
 /// A review by one who may stop a proposal, after which another decides.
-fn simulate_escalation(given: &Input, answer: &Value, plan: Plan, (window, second): (u32, u32), passes: f64) -> Observations {
+fn simulate_escalation(
+    given: &Input,
+    answer: &Value,
+    plan: Plan,
+    (window, second): (u32, u32),
+    passes: f64,
+) -> Observations {
     let h = merit_for_yes_chance(passes);
     let alone = |theta| [Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta }];
     let route = format!(
@@ -157,11 +201,17 @@ only = "escalated"
 vote = {{ body = "court", period = "{second} days", quorum = "none", majority = "half" }}
 "#
     );
-    let bodies = uniform_body_toml("review", &alone(objection_threshold(given.get("p_veto")?.probability()?, h)))
-        + &uniform_body_toml("court", &alone(0.0));
+    let bodies = uniform_body_toml(
+        "review",
+        &alone(objection_threshold(given.get("p_veto")?.probability()?, h)),
+    ) + &uniform_body_toml("court", &alone(0.0));
     let longest = window + second + 1;
-    let seen =
-        run_and_count(given, &ProposalStream::daily(plan, SUBMISSION_DAYS + longest, h).with(&(bodies + &route)), longest, plan)?;
+    let seen = run_and_count(
+        given,
+        &ProposalStream::daily(plan, SUBMISSION_DAYS + longest, h).with(&(bodies + &route)),
+        longest,
+        plan,
+    )?;
     Ok(Some(vec![
         seen.rate(answer, "p_pass", seen.n_passed),
         seen.rate(answer, "p_escalated", seen.n_escalated),
@@ -169,40 +219,52 @@ vote = {{ body = "court", period = "{second} days", quorum = "none", majority = 
     ]))
 }
 
-/// Reviewers who each read a part of what is open, independently; enough of those who see what is wrong stop it.
+/// Reviewers who each read a part of what is open, independently; enough of those who see what is
+/// wrong stop it.
 ///
-/// Each reads alone at a rate that leaves it unread with probability `1 - c / m` in a window of one week.
+/// Each reads alone at a rate that leaves it unread with probability `1 - c / m` in a window of one
+/// week.
 pub fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let count = |key: &str| given.get(key)?.count();
-    let (reviewers, capacity, open) = (count("reviewers")?, count("capacity")?, count("open_items")?);
+    let (reviewers, capacity, open) =
+        (count("reviewers")?, count("capacity")?, count("open_items")?);
     let (detects, needed) = (given.get("detect")?.probability()?, count("vetoes_needed")?);
     if reviewers == 0 || reviewers > 200 || needed == 0 || capacity == 0 || open == 0 {
         return Ok(None);
     }
     let reads = f64::from(capacity.min(open)) / f64::from(open);
-    let member = || Member { tokens: 1, attention: attention_for_turnout(reads), theta: objection_threshold(detects, 0.0) };
+    let member = || Member {
+        tokens: 1,
+        attention: attention_for_turnout(reads),
+        theta: objection_threshold(detects, 0.0),
+    };
     let members: Vec<Member> = (0..reviewers).map(|_| member()).collect();
     let route = stage_toml(&format!(
         r#"optimistic = {{ body = "reviewers", window = "7 days", objections = {{ seats = {needed} }}, bites = "at_end", judged_by = "nobody" }}"#
     ));
     let seen = run_and_count(
         given,
-        &ProposalStream::daily(plan, SUBMISSION_DAYS + 7, 0.0).with(&(uniform_body_toml("reviewers", &members) + &route)),
+        &ProposalStream::daily(plan, SUBMISSION_DAYS + 7, 0.0)
+            .with(&(uniform_body_toml("reviewers", &members) + &route)),
         7,
         plan,
     )?;
-    Ok(Some(vec![seen.rate(answer, "p_unread", seen.n_unread), seen.rate(answer, "p_bad_passes", seen.n_passed)]))
+    Ok(Some(vec![
+        seen.rate(answer, "p_unread", seen.n_unread),
+        seen.rate(answer, "p_bad_passes", seen.n_passed),
+    ]))
 }
 
-/// Panels drawn from a population of which some say yes to everything and the others no: how often more than half, or anybody,
-/// was one of the former.
+/// Panels drawn from a population of which some say yes to everything and the others no: how often
+/// more than half, or anybody, was one of the former.
 pub fn sortition_panel(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let count = |key: &str| given.get(key)?.count();
     let (population, captured, panel) = (count("population")?, count("captured")?, count("panel")?);
     if panel == 0 || population > 500 || captured > population || panel > population {
         return Ok(None);
     }
-    let sides = [("captured", captured, EXTREME_MERIT), ("honest", population - captured, -EXTREME_MERIT)];
+    let sides =
+        [("captured", captured, EXTREME_MERIT), ("honest", population - captured, -EXTREME_MERIT)];
     let people = sides.iter().filter(|(_, count, _)| *count > 0).map(|(name, count, taste)| {
         format!(
             r#"
@@ -220,16 +282,21 @@ benefits_from = "everything"
         )
     });
     let people: String = people.collect();
-    let bodies = format!("{people}\n[bodies.panel]\nkind = \"council\"\ndrawn = {{ seats = {panel} }}");
+    let bodies =
+        format!("{people}\n[bodies.panel]\nkind = \"council\"\ndrawn = {{ seats = {panel} }}");
     let rules = [
-        ("p_majority_captured", "vote = { body = \"panel\", period = \"2 days\", quorum = \"none\", majority = \"half\" }"),
+        (
+            "p_majority_captured",
+            "vote = { body = \"panel\", period = \"2 days\", quorum = \"none\", majority = \"half\" }",
+        ),
         ("p_any_captured", "council = { body = \"panel\", approvals = 1 }"),
     ];
     let mut observed = Vec::new();
     for (key, rule) in rules {
         let seen = run_and_count(
             given,
-            &ProposalStream::daily(plan, SUBMISSION_DAYS + 2, 0.0).with(&(bodies.clone() + &stage_toml(rule))),
+            &ProposalStream::daily(plan, SUBMISSION_DAYS + 2, 0.0)
+                .with(&(bodies.clone() + &stage_toml(rule))),
             2,
             plan,
         )?;

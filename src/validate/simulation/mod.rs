@@ -1,5 +1,5 @@
-//! Runs of the engine that must agree with a closed form: a scenario written from the inputs, its events, and a tolerance of 4.5
-//! standard errors.
+//! Runs of the engine that must agree with a closed form: a scenario written from the inputs, its
+//! events, and a tolerance of 4.5 standard errors.
 //!
 //! ```text
 //!   inputs --writer--> scenario --watch--> what was seen --decisions, queues--> observed, beside the closed form
@@ -9,7 +9,9 @@ mod decisions;
 mod queues;
 mod writer;
 
-pub use decisions::{active, bounded_attention, escalated, jury, optimistic, quorum, sortition_panel};
+pub use decisions::{
+    active, bounded_attention, escalated, jury, optimistic, quorum, sortition_panel,
+};
 pub use queues::{md1, mmc, periodic_meeting, review_window, slotted_capacity};
 
 use super::VectorError;
@@ -94,7 +96,14 @@ impl DecisionStats {
     fn rate(&self, answer: &Value, key: &'static str, count: u64) -> Observation {
         let (n, expected) = (self.n_proposals as f64, expected_value(answer, key));
         let error = math::sqrt(expected * (1.0 - expected) / n);
-        Observation { key, expected, mean: count as f64 / n, error, slack: 0.0, n: self.n_proposals }
+        Observation {
+            key,
+            expected,
+            mean: count as f64 / n,
+            error,
+            slack: 0.0,
+            n: self.n_proposals,
+        }
     }
 }
 
@@ -102,7 +111,14 @@ impl DecisionStats {
 fn mean_of(answer: &Value, key: &'static str, seen: &[f64]) -> Observation {
     let expected = expected_value(answer, key);
     let error = stats::sd(seen).unwrap_or(f64::NAN) / math::sqrt(seen.len() as f64);
-    Observation { key, expected, mean: stats::mean(seen).unwrap_or(f64::NAN), error, slack: 0.0, n: seen.len() as u64 }
+    Observation {
+        key,
+        expected,
+        mean: stats::mean(seen).unwrap_or(f64::NAN),
+        error,
+        slack: 0.0,
+        n: seen.len() as u64,
+    }
 }
 
 fn expected_value(answer: &Value, key: &str) -> f64 {
@@ -115,8 +131,15 @@ fn whole_days(length: f64) -> Option<u32> {
 }
 
 /// Runs a scenario; counts what was submitted early enough to be decided within `longest` ticks.
-fn run_and_count(given: &Input, text: &str, longest: u32, plan: Plan) -> Result<DecisionStats, VectorError> {
-    let unfit = |problems: Problems| given.refused("inputs that form a valid scenario", &problems.render(false));
+fn run_and_count(
+    given: &Input,
+    text: &str,
+    longest: u32,
+    plan: Plan,
+) -> Result<DecisionStats, VectorError> {
+    let unfit = |problems: Problems| {
+        given.refused("inputs that form a valid scenario", &problems.render(false))
+    };
     let scenario = Scenario::parse("validate", text).map_err(unfit)?;
     let mut seen = DecisionStats::default();
     let mut sim = Simulation::new(&scenario, 0);
@@ -183,7 +206,8 @@ mod tests {
     #[track_caller]
     fn check(run: Run, inputs: &Value, answer: &Value) {
         let lived = |answer: &Value| {
-            let observed = Input::read_partially("test", inputs, |given| run(given, answer, Plan::USUAL));
+            let observed =
+                Input::read_partially("test", inputs, |given| run(given, answer, Plan::USUAL));
             observed.unwrap_or_else(|error| panic!("{error}")).expect("it can be lived through")
         };
         let right = lived(answer);
@@ -192,7 +216,8 @@ mod tests {
             let mut wrong = answer.clone();
             wrong[seen.key] = json!(0.9 * seen.expected - 0.01);
             let judged = lived(&wrong);
-            let found = judged.iter().find(|judged| judged.key == seen.key).expect("it was seen before");
+            let found =
+                judged.iter().find(|judged| judged.key == seen.key).expect("it was seen before");
             assert!(!found.agrees(), "{found:#?}");
         }
     }
@@ -205,9 +230,17 @@ mod tests {
         let weights = json!({ "weights": [2, 1], "turnout": [0.5, 0.5], "quorum": 2 });
         check(quorum, &weights, &json!({ "p_quorum": 0.5 }));
         let converts = json!({ "window": 2, "second_stage": 3, "p_veto": 0.5, "p_second_pass": 0.2, "mode": "convert" });
-        check(escalated, &converts, &json!({ "p_pass": 0.6, "p_escalated": 0.5, "mean_latency": 3.5 }));
+        check(
+            escalated,
+            &converts,
+            &json!({ "p_pass": 0.6, "p_escalated": 0.5, "mean_latency": 3.5 }),
+        );
         let window = json!({ "arrival_rate": 1.0, "window": 2 });
-        check(review_window, &window, &json!({ "mean_latency": 2.0, "mean_in_flight": 2.0, "p_empty": math::exp(-2.0) }));
+        check(
+            review_window,
+            &window,
+            &json!({ "mean_latency": 2.0, "mean_in_flight": 2.0, "p_empty": math::exp(-2.0) }),
+        );
         let meetings = json!({ "arrival_rate": 0.5, "period": 20 });
         check(periodic_meeting, &meetings, &json!({ "mean_latency_if_unbounded": 10.0 }));
         let votes = json!({ "weights": [1, 1], "turnout": [0.5, 0.5], "p_yes": [0.8, 0.8], "quorum_fraction": "1/2" });
@@ -218,7 +251,11 @@ mod tests {
         let rates = json!({ "p_pass_no_quorum": 0.5, "p_pass_for_quorum": 0.4, "p_pass_participation_quorum": 0.4 });
         check(active, &unlike, &rates);
         let again = json!({ "window": 3, "second_stage": 4, "p_veto": 0.4, "p_second_pass": null, "mode": "resubmit" });
-        check(escalated, &again, &json!({ "p_pass": 1.0, "mean_attempts": 1.0 / 0.6, "mean_latency": (3.0 + 4.0 * 0.4) / 0.6 }));
+        check(
+            escalated,
+            &again,
+            &json!({ "p_pass": 1.0, "mean_attempts": 1.0 / 0.6, "mean_latency": (3.0 + 4.0 * 0.4) / 0.6 }),
+        );
     }
 
     #[test]
@@ -226,7 +263,10 @@ mod tests {
         let nobody = json!({ "weights": [], "turnout": [], "p_yes": [], "quorum_fraction": "1/2" });
         let hardly = json!({ "window": 7, "second_stage": 7, "p_veto": 0.99, "p_second_pass": null, "mode": "resubmit" });
         for (run, inputs) in [(active as Run, nobody), (escalated, hardly)] {
-            assert_eq!(Input::read_partially("test", &inputs, |given| run(given, &json!({}), Plan::USUAL)), Ok(None));
+            assert_eq!(
+                Input::read_partially("test", &inputs, |given| run(given, &json!({}), Plan::USUAL)),
+                Ok(None)
+            );
         }
     }
 }

@@ -1,26 +1,34 @@
 //! Validation runs in which proposals wait for a time, a meeting or a place.
 
-use super::writer::{EXTREME_MERIT, Member, ProposalStream, SUBMISSION_DAYS, UNLIMITED_ATTENTION, stage_toml, uniform_body_toml};
+use super::writer::{
+    EXTREME_MERIT, Member, ProposalStream, SUBMISSION_DAYS, UNLIMITED_ATTENTION, stage_toml,
+    uniform_body_toml,
+};
 use super::{DecisionStats, Observation, Observations, Plan, mean_of, run_and_count, whole_days};
 use crate::VectorError;
 use crate::input::Input;
 use folkmoot_base::math;
 use serde_json::Value;
 
-/// Proposals in a day, service or period below which too few come in all runs together to tell a mean.
+/// Proposals in a day, service or period below which too few come in all runs together to tell a
+/// mean.
 const MIN_ARRIVAL_RATE: f64 = 0.01;
 
 /// A window of review for all that comes, nobody to object.
 pub fn review_window(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let rate = given.get("arrival_rate")?.amount()?;
-    let Some(window) = whole_days(given.get("window")?.amount()?).filter(|_| (MIN_ARRIVAL_RATE..=20.0).contains(&rate)) else {
+    let Some(window) = whole_days(given.get("window")?.amount()?)
+        .filter(|_| (MIN_ARRIVAL_RATE..=20.0).contains(&rate))
+    else {
         return Ok(None);
     };
     let route = stage_toml(&format!(r#"timelock = {{ delay = "{window} days" }}"#));
-    let stream = ProposalStream { rate, ..ProposalStream::daily(plan, SUBMISSION_DAYS + window, 0.0) };
+    let stream =
+        ProposalStream { rate, ..ProposalStream::daily(plan, SUBMISSION_DAYS + window, 0.0) };
     let seen = run_and_count(given, &stream.with(&route), window, plan)?;
     let empty = mean_of(answer, "p_empty", &seen.idle_tick_shares);
-    // Days a window apart share no proposal. Where so few are empty that none is seen, they still tell how many might have been.
+    // Days a window apart share no proposal. Where so few are empty that none is seen, they still
+    // tell how many might have been.
     let apart = plan.replicates as f64 * f64::from(SUBMISSION_DAYS / window);
     let error = empty.error.max(math::sqrt(empty.expected * (1.0 - empty.expected) / apart));
     Ok(Some(vec![
@@ -34,36 +42,49 @@ pub fn review_window(given: &Input, answer: &Value, plan: Plan) -> Observations 
 fn meeting_board_toml(every: &str, slots: u32) -> String {
     let clerk = [Member { tokens: 1, attention: UNLIMITED_ATTENTION, theta: 0.0 }];
     let meets = format!("\nmeets = {{ every = \"{every}\", slots = {slots}, attendance = 1 }}");
-    uniform_body_toml("board", &clerk) + &meets + &stage_toml(r#"vote = { body = "board", quorum = "none", majority = "half" }"#)
+    uniform_body_toml("board", &clerk)
+        + &meets
+        + &stage_toml(r#"vote = { body = "board", quorum = "none", majority = "half" }"#)
 }
 
 /// Meetings that deal with all there is. A tick is an hour, half of which the grid may add or take.
 pub fn periodic_meeting(given: &Input, answer: &Value, plan: Plan) -> Observations {
     const HOURS_PER_DAY: u32 = 24;
     let rate = given.get("arrival_rate")?.amount()?;
-    let Some(period) = whole_days(given.get("period")?.amount()?).filter(|_| (MIN_ARRIVAL_RATE..=20.0).contains(&rate)) else {
+    let Some(period) = whole_days(given.get("period")?.amount()?)
+        .filter(|_| (MIN_ARRIVAL_RATE..=20.0).contains(&rate))
+    else {
         return Ok(None);
     };
     let board = meeting_board_toml(&format!("{period} days"), 100_000);
     // Whole periods, or those who come late in one would be missed.
     let days = period * (SUBMISSION_DAYS / period + 2);
-    let stream = ProposalStream { rate, tick: "1 hour", ..ProposalStream::daily(plan, days, EXTREME_MERIT) };
+    let stream =
+        ProposalStream { rate, tick: "1 hour", ..ProposalStream::daily(plan, days, EXTREME_MERIT) };
     let few = Plan { replicates: plan.replicates.div_ceil(4), ..plan };
     let mut seen = run_and_count(given, &stream.with(&board), period * HOURS_PER_DAY, few)?;
     seen.latencies.iter_mut().for_each(|ticks| *ticks /= f64::from(HOURS_PER_DAY));
     let key = "mean_latency_if_unbounded";
-    Ok(Some(vec![Observation { slack: 0.5 / f64::from(HOURS_PER_DAY), ..mean_of(answer, key, &seen.latencies) }]))
+    Ok(Some(vec![Observation {
+        slack: 0.5 / f64::from(HOURS_PER_DAY),
+        ..mean_of(answer, key, &seen.latencies)
+    }]))
 }
 
-/// Ticks of an hour that a period or a mean service is scaled to: half a tick, which the grid may add or take, is then a quarter of a
-/// hundredth.
+/// Ticks of an hour that a period or a mean service is scaled to: half a tick, which the grid may
+/// add or take, is then a quarter of a hundredth.
 const TICKS_PER_PERIOD: u32 = 200;
 
 /// Meetings that deal with so many each: the time that all take.
 pub fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    let (rate, slots) = (given.get("arrival_rate")?.amount()?, given.get("capacity_per_meeting")?.count()?);
+    let (rate, slots) =
+        (given.get("arrival_rate")?.amount()?, given.get("capacity_per_meeting")?.count()?);
     let period = given.get("period")?.amount()?;
-    if slots == 0 || rate * period < MIN_ARRIVAL_RATE || rate * period >= 0.9 * f64::from(slots) || rate * period > 20.0 {
+    if slots == 0
+        || rate * period < MIN_ARRIVAL_RATE
+        || rate * period >= 0.9 * f64::from(slots)
+        || rate * period > 20.0
+    {
         return Ok(None);
     }
     let board = meeting_board_toml(&format!("{TICKS_PER_PERIOD} hours"), slots);
@@ -78,11 +99,17 @@ pub fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
     if servers == 0 || servers > 20 || load < MIN_ARRIVAL_RATE || load >= 0.9 * f64::from(servers) {
         return Ok(None);
     }
-    // A clerk who reads everything alone, at a rate that takes `UNIT` ticks on average once rounded up to whole ticks.
+    // A clerk who reads everything alone, at a rate that takes `UNIT` ticks on average once rounded
+    // up to whole ticks.
     let rate = -math::ln_1p(-1.0 / f64::from(TICKS_PER_PERIOD)) * 24.0;
     let clerk = [Member { tokens: 1, attention: rate, theta: 0.0 }];
     let route = stage_toml(&format!("at_a_time = {servers}\nexecutive = {{ body = \"clerk\" }}"));
-    let seen = simulate_long_run(given, plan, (load, servers), &(uniform_body_toml("clerk", &clerk) + &route))?;
+    let seen = simulate_long_run(
+        given,
+        plan,
+        (load, servers),
+        &(uniform_body_toml("clerk", &clerk) + &route),
+    )?;
     let service = 1.0 / given.get("service_rate")?.amount()?;
     Ok(Some(vec![
         latency_observation(&seen, answer, "mean_time", service),
@@ -97,7 +124,9 @@ pub fn md1(given: &Input, answer: &Value, plan: Plan) -> Observations {
     if !(MIN_ARRIVAL_RATE..0.9).contains(&load) {
         return Ok(None);
     }
-    let route = stage_toml(&format!("at_a_time = 1\ntimelock = {{ delay = \"{TICKS_PER_PERIOD} hours\" }}"));
+    let route = stage_toml(&format!(
+        "at_a_time = 1\ntimelock = {{ delay = \"{TICKS_PER_PERIOD} hours\" }}"
+    ));
     let seen = simulate_long_run(given, plan, (load, 1), &route)?;
     Ok(Some(vec![
         latency_observation(&seen, answer, "mean_time", service),
@@ -105,8 +134,14 @@ pub fn md1(given: &Input, answer: &Value, plan: Plan) -> Observations {
     ]))
 }
 
-/// The time that all took, where a period or a mean service is so long. Ticks are counted from their morning: one tick either way.
-fn latency_observation(seen: &DecisionStats, answer: &Value, key: &'static str, length: f64) -> Observation {
+/// The time that all took, where a period or a mean service is so long. Ticks are counted from
+/// their morning: one tick either way.
+fn latency_observation(
+    seen: &DecisionStats,
+    answer: &Value,
+    key: &'static str,
+    length: f64,
+) -> Observation {
     let unit = f64::from(TICKS_PER_PERIOD) / length;
     let time: Vec<f64> = seen.mean_latency.iter().map(|ticks| ticks / unit).collect();
     Observation { slack: 1.0 / unit, ..mean_of(answer, key, &time) }
@@ -114,11 +149,17 @@ fn latency_observation(seen: &DecisionStats, answer: &Value, key: &'static str, 
 
 /// Some runs of hundreds of services or periods each, after those in which the queue fills.
 ///
-/// An empty queue forgets that it was empty at the rate `(sqrt(places) - sqrt(load))^2` (M/M/c; the others are quicker): a busy one
-/// takes long, and what is seen before is too little.
+/// An empty queue forgets that it was empty at the rate `(sqrt(places) - sqrt(load))^2` (M/M/c; the
+/// others are quicker): a busy one takes long, and what is seen before is too little.
 ///
-/// * `load`: proposals that come in during one service or period; `places`: those that are dealt with in it.
-fn simulate_long_run(given: &Input, plan: Plan, (load, places): (f64, u32), rest: &str) -> Result<DecisionStats, VectorError> {
+/// * `load`: proposals that come in during one service or period; `places`: those that are dealt
+///   with in it.
+fn simulate_long_run(
+    given: &Input,
+    plan: Plan,
+    (load, places): (f64, u32),
+    rest: &str,
+) -> Result<DecisionStats, VectorError> {
     const N_MEASURED_PERIODS: u32 = 600;
     let forgets = math::sqrt(f64::from(places)) - math::sqrt(load);
     let fills = (2.0 / (forgets * forgets)).ceil().max(30.0) as u32;

@@ -1,14 +1,17 @@
 //! Generates scenarios from a test vector's inputs.
 //!
-//! Everybody judges a proposal of merit `h` with context 1/2 and an error of its own: `(h + e) / 2` with `e` standard normal. So who
-//! objects below `-theta` does so with probability `Phi(-2 theta - h)`, and who votes says yes with probability `Phi(h)`.
+//! Everybody judges a proposal of merit `h` with context 1/2 and an error of its own: `(h + e) / 2`
+//! with `e` standard normal. So who objects below `-theta` does so with probability
+//! `Phi(-2 theta - h)`, and who votes says yes with probability `Phi(h)`.
 
 use super::Plan;
 use folkmoot_base::math;
 use std::slice;
 
-/// People as closed forms take them: they look at nothing more closely, suspect nobody, tell nothing, err each for itself and do not react.
-const NEUTRAL_BEHAVIOUR: &str = "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0 }";
+/// People as closed forms take them: they look at nothing more closely, suspect nobody, tell
+/// nothing, err each for itself and do not react.
+const NEUTRAL_BEHAVIOUR: &str =
+    "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0 }";
 
 /// Days in which proposals that count are made, and half a proposal a day.
 pub(super) const SUBMISSION_DAYS: u32 = 200;
@@ -82,15 +85,23 @@ pub(super) fn uniform_body_toml(name: &str, members: &[Member]) -> String {
     group_table_toml(&format!("of_{name}"), name, members, 0.0) + &body_table_toml(name)
 }
 
-/// The same of members each of whom is inclined by so much more than the merit tells, as a difference of merit: a group for each.
+/// The same of members each of whom is inclined by so much more than the merit tells, as a
+/// difference of merit: a group for each.
 pub(super) fn mixed_body_toml(name: &str, members: &[Member], inclined: &[f64]) -> String {
     let alike = inclined.windows(2).all(|pair| (pair[0] - pair[1]).abs() < 1e-12);
     let groups: String = match inclined.first() {
-        Some(inclined) if alike => group_table_toml(&format!("of_{name}"), name, members, *inclined),
+        Some(inclined) if alike => {
+            group_table_toml(&format!("of_{name}"), name, members, *inclined)
+        }
         _ => {
             let each = members.iter().zip(inclined).enumerate();
             each.map(|(idx, (member, inclined))| {
-                group_table_toml(&format!("of_{name}_{idx}"), name, slice::from_ref(member), *inclined)
+                group_table_toml(
+                    &format!("of_{name}_{idx}"),
+                    name,
+                    slice::from_ref(member),
+                    *inclined,
+                )
             })
             .collect()
         }
@@ -110,7 +121,9 @@ fn body_table_toml(name: &str) -> String {
 fn group_table_toml(group: &str, body: &str, members: &[Member], inclined: f64) -> String {
     let rows = members.iter().enumerate().map(|(idx, member)| {
         let Member { tokens, attention, theta } = member;
-        format!("{{ name = \"m{idx}\", tokens = {tokens}, attention = {attention}, theta = {theta} }}")
+        format!(
+            "{{ name = \"m{idx}\", tokens = {tokens}, attention = {attention}, theta = {theta} }}"
+        )
     });
     format!(
         r#"

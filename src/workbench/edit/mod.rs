@@ -21,17 +21,21 @@ use folkmoot_study::command_line::Edit;
 /// Each step of a rewrite removes a difference; this limit only ends one that does not converge.
 const MAX_STEPS: usize = 10_000;
 
-/// Applies `--set` edits to the text of the file `name`. The result is TOML, but may not be a valid scenario.
+/// Applies `--set` edits to the text of the file `name`. The result is TOML, but may not be a valid
+/// scenario.
 ///
 /// # Errors
 /// When the text is not TOML, or a path leads nowhere.
 pub fn apply(name: &str, text: &str, edits: &[Edit]) -> Result<String, Problems> {
     // The spans of the edits point behind the text, into their own words.
-    let source = edits.iter().fold(text.to_owned(), |source, (path, value)| format!("{source}\n--set {path}={value}"));
+    let source = edits
+        .iter()
+        .fold(text.to_owned(), |source, (path, value)| format!("{source}\n--set {path}={value}"));
     rewrite(name, text, Tree::of_table(&edited(name, text, edits)?.root, &source))
 }
 
-/// Changes a text until it has the content of `target`, less any reference to a part that `target` has removed.
+/// Changes a text until it has the content of `target`, less any reference to a part that `target`
+/// has removed.
 ///
 /// # Errors
 /// When the text is not TOML.
@@ -39,18 +43,30 @@ pub fn rewrite(name: &str, text: &str, mut target: Tree) -> Result<String, Probl
     let (mut text, mut current) = (text.to_owned(), Tree::parse(name, text)?);
     drop_dangling_references(&current, &mut target);
     for _ in 0..MAX_STEPS {
-        let Some(difference) = differences(&current, &target).into_iter().next() else { return Ok(text) };
+        let Some(difference) = differences(&current, &target).into_iter().next() else {
+            return Ok(text);
+        };
         let Some(changed) = restructure::remove_difference(&text, &difference) else { break };
         (current, text) = (Tree::parse(name, &changed)?, changed);
     }
-    Err(Problem::of_file(name, "this edit cannot be written into the file").hint("make it in a text editor").into())
+    Err(Problem::of_file(name, "this edit cannot be written into the file")
+        .hint("make it in a text editor")
+        .into())
 }
 
-/// Removes the entries of `without` and `names` whose subject is gone, as loading a scenario with `--set` does.
+/// Removes the entries of `without` and `names` whose subject is gone, as loading a scenario with
+/// `--set` does.
 fn drop_dangling_references(before: &Tree, after: &mut Tree) {
-    let is_off = |path: &str| after.at(&format!("{path}.never")).is_some_and(|never| never.plain() == "true");
-    let is_gone = |path: &Tree| before.at(path.plain()).is_some() && after.at(path.plain()).is_none() || is_off(path.plain());
-    let without = after.at("without").map_or(&[][..], |paths| paths.elements().unwrap_or(std::slice::from_ref(paths)));
+    let is_off = |path: &str| {
+        after.at(&format!("{path}.never")).is_some_and(|never| never.plain() == "true")
+    };
+    let is_gone = |path: &Tree| {
+        before.at(path.plain()).is_some() && after.at(path.plain()).is_none()
+            || is_off(path.plain())
+    };
+    let without = after
+        .at("without")
+        .map_or(&[][..], |paths| paths.elements().unwrap_or(std::slice::from_ref(paths)));
     let kept: Vec<Tree> = without.iter().filter(|path| !is_gone(path)).cloned().collect();
     if kept.len() < without.len() {
         after.put("without", (!kept.is_empty()).then_some(Tree::List(kept)));
@@ -63,7 +79,8 @@ fn drop_dangling_references(before: &Tree, after: &mut Tree) {
 
 /// Lists the names of the groups, bodies, cells, streams, kinds of decision, changes and stages.
 fn part_names(scenario: &Tree) -> Vec<String> {
-    let sections = ["people", "bodies", "cells", "proposals", "decisions", "changes"].map(|section| scenario.at(section));
+    let sections = ["people", "bodies", "cells", "proposals", "decisions", "changes"]
+        .map(|section| scenario.at(section));
     let entries = sections.into_iter().flatten().flat_map(Tree::entries);
     let names = entries.flat_map(|(name, part)| {
         let stages = part.at("route").and_then(Tree::elements).unwrap_or_default();
@@ -79,7 +96,8 @@ mod tests {
     const ROUTE: &str = "without = 'decisions.a.route.b'\n[names]\nb = 'B'\n\n# Banner\n\n# about b\n[[decisions.a.route]]\nname = 'b'\n\
                          [decisions.a.route.vote]\nbody = 'x'\n\n[[decisions.a.route]]  # last\nconsent = { body = 'y' }\n";
 
-    const LIST: &str = "constituents = [ # all\n  'a', # A\n  # about b\n  'b', # B\n  'c', # C\n]\n";
+    const LIST: &str =
+        "constituents = [ # all\n  'a', # A\n  # about b\n  'b', # B\n  'c', # C\n]\n";
 
     #[test]
     fn an_edit_changes_nothing_but_its_value() {
@@ -105,14 +123,21 @@ mod tests {
         ];
         for (before, edit, after) in cases {
             let (path, value) = edit.split_once('=').expect("an edit");
-            assert_eq!(apply("x", before, &[(path.to_owned(), value.to_owned())]).as_deref(), Ok(after), "{edit}");
+            assert_eq!(
+                apply("x", before, &[(path.to_owned(), value.to_owned())]).as_deref(),
+                Ok(after),
+                "{edit}"
+            );
         }
     }
 
     #[test]
     fn a_stage_moves_with_its_comments_and_its_tables() {
         let mut target = Tree::parse("x", ROUTE).expect("TOML");
-        let reversed = target.at("decisions.a.route").and_then(Tree::elements).map(|all| all.iter().rev().cloned().collect());
+        let reversed = target
+            .at("decisions.a.route")
+            .and_then(Tree::elements)
+            .map(|all| all.iter().rev().cloned().collect());
         target.put("decisions.a.route", reversed.map(Tree::List));
         let expected = "without = 'decisions.a.route.b'\n[names]\nb = 'B'\n\n# Banner\n\n[[decisions.a.route]]  # last\n\
                         consent = { body = 'y' }\n\n# about b\n[[decisions.a.route]]\nname = 'b'\n[decisions.a.route.vote]\nbody = 'x'\n";

@@ -1,4 +1,5 @@
-//! What a user should see before a file is replaced: the changed lines, and any text that still mentions an old value.
+//! What a user should see before a file is replaced: the changed lines, and any text that still
+//! mentions an old value.
 
 use super::tree::{Tree, differences};
 use serde::Serialize;
@@ -35,14 +36,27 @@ impl Preview {
     pub fn new(old: &str, new: &str) -> Preview {
         let line = |change: similar::Change<&str>| {
             let sign = if change.tag() == ChangeTag::Delete { '-' } else { '+' };
-            let (index, text) = (change.old_index().or(change.new_index())?, change.value().trim_end_matches(['\r', '\n']));
-            (change.tag() != ChangeTag::Equal).then(|| Line { sign, line: index + 1, text: text.to_owned() })
+            let (index, text) = (
+                change.old_index().or(change.new_index())?,
+                change.value().trim_end_matches(['\r', '\n']),
+            );
+            (change.tag() != ChangeTag::Equal).then(|| Line {
+                sign,
+                line: index + 1,
+                text: text.to_owned(),
+            })
         };
-        let lines: Vec<Line> = TextDiff::from_lines(old, new).iter_all_changes().filter_map(line).collect();
+        let lines: Vec<Line> =
+            TextDiff::from_lines(old, new).iter_all_changes().filter_map(line).collect();
         let trees = Tree::parse("", old).ok().zip(Tree::parse("", new).ok());
-        let replaced = trees.iter().flat_map(|(old, new)| differences(old, new)).filter_map(|difference| difference.old);
-        let mut values: Vec<&str> =
-            replaced.map(Tree::plain).filter(|value| value.starts_with(|c: char| c.is_ascii_digit())).collect();
+        let replaced = trees
+            .iter()
+            .flat_map(|(old, new)| differences(old, new))
+            .filter_map(|difference| difference.old);
+        let mut values: Vec<&str> = replaced
+            .map(Tree::plain)
+            .filter(|value| value.starts_with(|c: char| c.is_ascii_digit()))
+            .collect();
         values.sort_unstable();
         values.dedup();
         let mut mentions = Vec::new();
@@ -50,7 +64,10 @@ impl Preview {
             let Some((subject, prose)) = prose(text) else { continue };
             // A short number is too common to mean the old value anywhere but beside it.
             let is_changed = lines.iter().any(|line| line.sign == '+' && line.line == number);
-            for value in values.iter().filter(|value| (is_changed || value.len() > 2) && has_value(prose, value)) {
+            for value in values
+                .iter()
+                .filter(|value| (is_changed || value.len() > 2) && has_value(prose, value))
+            {
                 let message = format!("{subject} in line {number} still mentions {value}");
                 mentions.push(Mention { line: number, value: (*value).to_owned(), message });
             }
@@ -68,9 +85,12 @@ fn prose(line: &str) -> Option<(&'static str, &str)> {
     }
 }
 
-/// Returns whether a text has the value as a whole, with or without separators of thousands and a space before `%`.
+/// Returns whether a text has the value as a whole, with or without separators of thousands and a
+/// space before `%`.
 fn has_value(text: &str, value: &str) -> bool {
-    let words = folkmoot_base::format::words(text).into_iter().map(|word| word.replace([' ', '_', ','], ""));
+    let words = folkmoot_base::format::words(text)
+        .into_iter()
+        .map(|word| word.replace([' ', '_', ','], ""));
     let text = words.collect::<Vec<String>>().join(" ");
     let is_whole = |(at, _): (usize, &str)| {
         !text[..at].ends_with(|c: char| c.is_alphanumeric() || c == '.')
@@ -87,7 +107,11 @@ mod tests {
     fn an_old_value_is_found_where_people_would_mean_it() {
         let old = "question = 'Is €10 000 or 40 % much?'\n# 110000, 2 and 10,000\na = 10_000\nb = '40%'\nc = 2 # 2 is enough\n";
         let new = old.replace("= 10_000", "= 1").replace("'40%'", "'1%'").replace("= 2", "= 3");
-        let found: Vec<_> = Preview::new(old, &new).mentions.into_iter().map(|it| format!("{} {}", it.line, it.value)).collect();
+        let found: Vec<_> = Preview::new(old, &new)
+            .mentions
+            .into_iter()
+            .map(|it| format!("{} {}", it.line, it.value))
+            .collect();
         assert_eq!(found, ["1 10000", "1 40%", "2 10000", "5 2"]);
     }
 }

@@ -1,59 +1,88 @@
-//! Makes one change to a TOML text. A value is replaced by its span; `toml_edit` adds, moves and removes keys and tables.
+//! Makes one change to a TOML text. A value is replaced by its span; `toml_edit` adds, moves and
+//! removes keys and tables.
 
 use super::tree::{Difference, Tree, origins};
-use toml_edit::{Array, ArrayOfTables, Decor, Document, DocumentMut, InlineTable, Item, RawString, Table, Value};
+use toml_edit::{
+    Array, ArrayOfTables, Decor, Document, DocumentMut, InlineTable, Item, RawString, Table, Value,
+};
 
 /// Returns the text without this difference; `None` if its path is not in the text.
 pub fn remove_difference(text: &str, difference: &Difference) -> Option<String> {
-    let lists = difference.old.and_then(Tree::elements).zip(difference.new.and_then(Tree::elements));
+    let lists =
+        difference.old.and_then(Tree::elements).zip(difference.new.and_then(Tree::elements));
     match (value_span(text, difference), difference.new) {
         (Some((span, _)), Some(new)) if lists.is_none() => {
             return Some([&text[..span.start], &new.inline(), &text[span.end..]].concat());
         }
         (Some((span, true)), None) => {
             let start = text[..span.start].rfind('\n').map_or(0, |at| at + 1);
-            return Some([&text[..start], text[span.end..].split_once('\n').map_or("", |(_, rest)| rest)].concat());
+            return Some(
+                [&text[..start], text[span.end..].split_once('\n').map_or("", |(_, rest)| rest)]
+                    .concat(),
+            );
         }
         _ => {}
     }
     let mut document: DocumentMut = text.replace("\r\n", "\n").parse().ok()?;
     let banners = detach_banners(document.as_table_mut());
     let ((key, _), way) = difference.steps.split_last()?;
-    let parent = way.iter().try_fold(document.as_item_mut(), |item, (word, index)| match index {
-        Some(index) => item.get_mut(*index),
-        None => item.get_mut(word),
-    })?;
+    let parent =
+        way.iter().try_fold(document.as_item_mut(), |item, (word, index)| match index {
+            Some(index) => item.get_mut(*index),
+            None => item.get_mut(word),
+        })?;
     match (lists, parent) {
         (Some((old, new)), parent) => match parent.get_mut(key)? {
-            Item::ArrayOfTables(tables) if !new.is_empty() => rearrange_tables(tables, &origins(old, new), new)?,
+            Item::ArrayOfTables(tables) if !new.is_empty() => {
+                rearrange_tables(tables, &origins(old, new), new)?
+            }
             Item::Value(Value::Array(values)) => rearrange_values(values, &origins(old, new), new)?,
             other => *other = Item::Value(Array::new().into()),
         },
         (None, Item::Value(Value::InlineTable(table))) => set_inline(table, key, difference.new)?,
         (None, Item::Table(table)) => match difference.new {
-            Some(new) => drop(table.insert(key, item(new, way.is_empty() || table.is_implicit() && !table.is_dotted())?)),
+            Some(new) => drop(table.insert(
+                key,
+                item(new, way.is_empty() || table.is_implicit() && !table.is_dotted())?,
+            )),
             None => drop(table.remove(key)),
         },
         (None, _) => return None,
     }
     attach_banners(&mut document, banners);
-    Some(if text.contains("\r\n") { document.to_string().replace('\n', "\r\n") } else { document.to_string() })
+    Some(if text.contains("\r\n") {
+        document.to_string().replace('\n', "\r\n")
+    } else {
+        document.to_string()
+    })
 }
 
-/// Returns the bytes of the old value if it is written in one piece, and whether its key has those lines to itself.
+/// Returns the bytes of the old value if it is written in one piece, and whether its key has those
+/// lines to itself.
 fn value_span(text: &str, difference: &Difference) -> Option<(std::ops::Range<usize>, bool)> {
     let document = Document::parse(text).ok()?;
-    let (item, has_own_lines) = difference.steps.iter().try_fold((document.as_item(), false), |(item, _), (word, index)| {
-        Some((index.map_or_else(|| item.get(word), |index| item.get(index))?, item.is_table()))
-    })?;
-    Some((item.as_value().filter(|value| !value.as_inline_table().is_some_and(InlineTable::is_dotted))?.span()?, has_own_lines))
+    let (item, has_own_lines) = difference.steps.iter().try_fold(
+        (document.as_item(), false),
+        |(item, _), (word, index)| {
+            Some((index.map_or_else(|| item.get(word), |index| item.get(index))?, item.is_table()))
+        },
+    )?;
+    Some((
+        item.as_value()
+            .filter(|value| !value.as_inline_table().is_some_and(InlineTable::is_dotted))?
+            .span()?,
+        has_own_lines,
+    ))
 }
 
 /// Converts a new value; a table gets a header if `has_header`.
 fn item(new: &Tree, has_header: bool) -> Option<Item> {
-    let (Tree::Table(entries), true) = (new, has_header) else { return new.inline().parse().ok().map(Item::Value) };
+    let (Tree::Table(entries), true) = (new, has_header) else {
+        return new.inline().parse().ok().map(Item::Value);
+    };
     let mut table = Table::new();
-    let is_section = !entries.is_empty() && entries.iter().all(|(_, value)| matches!(value, Tree::Table(_)));
+    let is_section =
+        !entries.is_empty() && entries.iter().all(|(_, value)| matches!(value, Tree::Table(_)));
     table.set_implicit(is_section);
     for (key, value) in entries {
         table.insert(key, item(value, is_section)?);
@@ -63,13 +92,20 @@ fn item(new: &Tree, has_header: bool) -> Option<Item> {
 
 fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<()> {
     let old: Vec<String> = table.iter().map(|(key, _)| key.to_owned()).collect();
-    let mut gaps: Vec<String> = table.iter_mut().map(|(key, _)| raw(key.leaf_decor().prefix()).to_owned()).collect();
-    gaps.push(table.iter().last().map_or(" ", |(_, last)| raw(last.decor().suffix())).to_owned() + raw(Some(table.trailing())));
+    let mut gaps: Vec<String> =
+        table.iter_mut().map(|(key, _)| raw(key.leaf_decor().prefix()).to_owned()).collect();
+    gaps.push(
+        table.iter().last().map_or(" ", |(_, last)| raw(last.decor().suffix())).to_owned()
+            + raw(Some(table.trailing())),
+    );
     match new {
-        Some(new) => drop(table.insert(key, new.inline().parse::<Value>().ok()?.decorated(" ", ""))),
+        Some(new) => {
+            drop(table.insert(key, new.inline().parse::<Value>().ok()?.decorated(" ", "")))
+        }
         None => drop(table.remove(key)),
     }
-    let origins = Vec::from_iter(table.iter().map(|(key, _)| old.iter().position(|old| old == key)));
+    let origins =
+        Vec::from_iter(table.iter().map(|(key, _)| old.iter().position(|old| old == key)));
     let mut gaps = rearrange_gaps(&gaps, &origins, " ");
     let (closing, is_dotted) = (gaps.pop()?, table.is_dotted());
     for ((mut key, value), gap) in table.iter_mut().zip(gaps) {
@@ -78,7 +114,11 @@ fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<
     }
     // Dotted keys have no brace of their own.
     if is_dotted {
-        table.iter_mut().last().into_iter().for_each(|(_, last)| last.decor_mut().set_suffix(&closing));
+        table
+            .iter_mut()
+            .last()
+            .into_iter()
+            .for_each(|(_, last)| last.decor_mut().set_suffix(&closing));
     } else {
         table.set_trailing(closing);
     }
@@ -87,29 +127,39 @@ fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<
 
 fn rearrange_values(values: &mut Array, origins: &[Option<usize>], new: &[Tree]) -> Option<()> {
     let old: Vec<Value> = values.iter().cloned().collect();
-    let mut gaps: Vec<String> = old.iter().map(|value| raw(value.decor().prefix()).to_owned()).collect();
-    gaps.push(old.last().map_or("", |last| raw(last.decor().suffix())).to_owned() + raw(Some(values.trailing())));
+    let mut gaps: Vec<String> =
+        old.iter().map(|value| raw(value.decor().prefix()).to_owned()).collect();
+    gaps.push(
+        old.last().map_or("", |last| raw(last.decor().suffix())).to_owned()
+            + raw(Some(values.trailing())),
+    );
     let mut gaps = rearrange_gaps(&gaps, origins, "");
     values.clear();
     values.set_trailing(gaps.pop()?);
     for ((origin, element), gap) in origins.iter().zip(new).zip(gaps) {
-        let value = origin.map_or_else(|| element.inline().parse().ok(), |from| old.get(from).cloned())?;
+        let value =
+            origin.map_or_else(|| element.inline().parse().ok(), |from| old.get(from).cloned())?;
         values.push_formatted(value.decorated(gap, ""));
     }
     Some(())
 }
 
-/// Returns the space and comments before each new element of a list or an inline table, and before the closing bracket, given
-/// those of the old ones. A comment on the line of an element stays with it, and so do the lines above it.
+/// Returns the space and comments before each new element of a list or an inline table, and before
+/// the closing bracket, given those of the old ones. A comment on the line of an element stays with
+/// it, and so do the lines above it.
 fn rearrange_gaps(old: &[String], origins: &[Option<usize>], opening: &str) -> Vec<String> {
     let split = |at: usize| old[at].split_at(old[at].find('\n').unwrap_or(0));
     let n_old = old.len() - 1;
     let indent = (0..n_old).find_map(|at| old[at].rfind('\n').map(|start| &old[at][start..]));
     let gap = |at: usize| {
-        let line_end = if at == 0 { split(0).0 } else { origins[at - 1].map_or("", |from| split(from + 1).0) };
-        let own = if at == origins.len() { Some(n_old) } else { origins[at] }.map(|from| split(from).1);
+        let line_end =
+            if at == 0 { split(0).0 } else { origins[at - 1].map_or("", |from| split(from + 1).0) };
+        let own =
+            if at == origins.len() { Some(n_old) } else { origins[at] }.map(|from| split(from).1);
         let lead = match own {
-            Some(own) if own.contains('\n') || at == origins.len() && !line_end.contains('#') => own,
+            Some(own) if own.contains('\n') || at == origins.len() && !line_end.contains('#') => {
+                own
+            }
             None if indent.is_some() => indent.unwrap_or_default(),
             _ if line_end.contains('#') => indent.unwrap_or("\n"),
             _ if at > 0 => " ",
@@ -120,18 +170,37 @@ fn rearrange_gaps(old: &[String], origins: &[Option<usize>], opening: &str) -> V
     (0..=origins.len()).map(gap).collect()
 }
 
-fn rearrange_tables(tables: &mut ArrayOfTables, origins: &[Option<usize>], new: &[Tree]) -> Option<()> {
+fn rearrange_tables(
+    tables: &mut ArrayOfTables,
+    origins: &[Option<usize>],
+    new: &[Tree],
+) -> Option<()> {
     let (mut old, mut positions): (Vec<Table>, _) = (tables.iter().cloned().collect(), Vec::new());
-    old.iter_mut().for_each(|table| visit_headers(table, &mut |table| positions.extend(table.position())));
+    old.iter_mut()
+        .for_each(|table| visit_headers(table, &mut |table| positions.extend(table.position())));
     positions.sort_unstable();
-    // Headers are written in the order of their positions, and those with the same position in the order of the list.
+    // Headers are written in the order of their positions, and those with the same position in the
+    // order of the list.
     let (mut last, mut positions) = (None, positions.into_iter().peekable());
     tables.clear();
     for (origin, element) in origins.iter().zip(new) {
-        let fresh = || element.inline().parse::<Value>().ok()?.as_inline_table().cloned().map(InlineTable::into_table);
+        let fresh = || {
+            element
+                .inline()
+                .parse::<Value>()
+                .ok()?
+                .as_inline_table()
+                .cloned()
+                .map(InlineTable::into_table)
+        };
         let mut table = origin.map_or_else(fresh, |from| old.get(from).cloned())?;
         visit_headers(&mut table, &mut |table| {
-            last = if origin.is_some() { positions.next() } else { last.or(positions.peek().copied()) }.or(last);
+            last = if origin.is_some() {
+                positions.next()
+            } else {
+                last.or(positions.peek().copied())
+            }
+            .or(last);
             table.set_position(last);
         });
         tables.push(table);
@@ -147,14 +216,17 @@ fn visit_headers(table: &mut Table, visit: &mut dyn FnMut(&mut Table)) {
     for (_, item) in table.iter_mut() {
         match item {
             Item::Table(table) => visit_headers(table, visit),
-            Item::ArrayOfTables(tables) => tables.iter_mut().for_each(|table| visit_headers(table, visit)),
+            Item::ArrayOfTables(tables) => {
+                tables.iter_mut().for_each(|table| visit_headers(table, visit))
+            }
             Item::None | Item::Value(_) => {}
         }
     }
 }
 
-/// Takes out the comments that a blank line separates from the next header, with the position of that header. They describe a
-/// section of the file, so they stay in place when a table is moved or removed.
+/// Takes out the comments that a blank line separates from the next header, with the position of
+/// that header. They describe a section of the file, so they stay in place when a table is moved or
+/// removed.
 fn detach_banners(root: &mut Table) -> Vec<(isize, String)> {
     let mut banners = Vec::new();
     visit_headers(root, &mut |table| {
@@ -174,7 +246,8 @@ fn attach_banners(document: &mut DocumentMut, banners: Vec<(isize, String)>) {
     let mut positions = Vec::new();
     visit_headers(document.as_table_mut(), &mut |table| positions.extend(table.position()));
     for (position, banner) in banners.into_iter().rev() {
-        let (mut target, mut banner) = (positions.iter().copied().filter(|at| *at >= position).min(), Some(banner));
+        let (mut target, mut banner) =
+            (positions.iter().copied().filter(|at| *at >= position).min(), Some(banner));
         visit_headers(document.as_table_mut(), &mut |table| {
             if target.take_if(|at| table.position() == Some(*at)).is_some() {
                 let own = table.decor().prefix().map_or("\n", |prefix| raw(Some(prefix)));

@@ -21,8 +21,16 @@ impl TextFile {
     /// # Errors
     /// When the file is missing, too large or no text.
     pub fn read(path: &Path) -> Result<TextFile, Problems> {
-        let read = || Ok(TextFile { bytes: Limit::of_toml(path).read(path)?, text: read_toml(path)?, path: path.to_owned() });
-        read_whole(&[path], read).flatten().map_err(|error| unreadable(&path.display().to_string(), &error).into())
+        let read = || {
+            Ok(TextFile {
+                bytes: Limit::of_toml(path).read(path)?,
+                text: read_toml(path)?,
+                path: path.to_owned(),
+            })
+        };
+        read_whole(&[path], read)
+            .flatten()
+            .map_err(|error| unreadable(&path.display().to_string(), &error).into())
     }
 
     /// Returns the bytes that were read or last written.
@@ -30,19 +38,33 @@ impl TextFile {
         &self.bytes
     }
 
-    /// Replaces the file atomically, or its target if it is a link, provided that it still has the bytes `seen`; `None` stands for a
-    /// file that is missing or no text. Returns whether it had.
+    /// Replaces the file atomically, or its target if it is a link, provided that it still has the
+    /// bytes `seen`; `None` stands for a file that is missing or no text. Returns whether it had.
     ///
     /// # Errors
     /// When the file is read-only or cannot be written. It is then unchanged.
     pub fn write_if_unchanged(&mut self, text: &str, seen: Option<&[u8]>) -> Result<bool, Error> {
         let target = self.path.canonicalize().unwrap_or_else(|_| self.path.clone());
         if fs::metadata(&target).is_ok_and(|found| !found.is_file()) {
-            return Err(refusal(&self.path, "a folder, pipe or device", "a file that may be changed", "edit a copy"));
+            return Err(refusal(
+                &self.path,
+                "a folder, pipe or device",
+                "a file that may be changed",
+                "edit a copy",
+            ));
         }
         // Renaming needs no right to write the file, so ask the system whether this user has it.
-        if fs::File::options().write(true).open(&target).is_err_and(|error| error.kind() == ErrorKind::PermissionDenied) {
-            return Err(refusal(&self.path, "a read-only file", "a file that may be changed", "allow writing, or edit a copy"));
+        if fs::File::options()
+            .write(true)
+            .open(&target)
+            .is_err_and(|error| error.kind() == ErrorKind::PermissionDenied)
+        {
+            return Err(refusal(
+                &self.path,
+                "a read-only file",
+                "a file that may be changed",
+                "allow writing, or edit a copy",
+            ));
         }
         let (folder, name) = folder_and_name(&target);
         let mut writer = Writer::create(folder)?;
@@ -56,16 +78,27 @@ impl TextFile {
         Ok(true)
     }
 
-    /// Encodes a text in the first way that reproduces the old bytes from the old text, and can hold the new text; else as UTF-8.
+    /// Encodes a text in the first way that reproduces the old bytes from the old text, and can
+    /// hold the new text; else as UTF-8.
     fn encode(&self, text: &str) -> Vec<u8> {
         let encode = |encoding, text: String| match encoding {
-            _ if encoding == UTF_16LE => Some(text.encode_utf16().flat_map(u16::to_le_bytes).collect()),
-            _ if encoding == UTF_16BE => Some(text.encode_utf16().flat_map(u16::to_be_bytes).collect()),
-            encoding => Some(encoding_rs::Encoding::encode(encoding, &text)).filter(|it| !it.2).map(|it| it.0.into_owned()),
+            _ if encoding == UTF_16LE => {
+                Some(text.encode_utf16().flat_map(u16::to_le_bytes).collect())
+            }
+            _ if encoding == UTF_16BE => {
+                Some(text.encode_utf16().flat_map(u16::to_be_bytes).collect())
+            }
+            encoding => Some(encoding_rs::Encoding::encode(encoding, &text))
+                .filter(|it| !it.2)
+                .map(|it| it.0.into_owned()),
         };
-        let mut ways =
-            [UTF_8, UTF_16LE, UTF_16BE, WINDOWS_1252].into_iter().flat_map(|encoding| [(encoding, ""), (encoding, "\u{FEFF}")]);
-        let way = ways.find(|(encoding, mark)| encode(*encoding, format!("{mark}{}", self.text)).as_ref() == Some(&self.bytes));
-        way.and_then(|(encoding, mark)| encode(encoding, format!("{mark}{text}"))).unwrap_or_else(|| text.into())
+        let mut ways = [UTF_8, UTF_16LE, UTF_16BE, WINDOWS_1252]
+            .into_iter()
+            .flat_map(|encoding| [(encoding, ""), (encoding, "\u{FEFF}")]);
+        let way = ways.find(|(encoding, mark)| {
+            encode(*encoding, format!("{mark}{}", self.text)).as_ref() == Some(&self.bytes)
+        });
+        way.and_then(|(encoding, mark)| encode(encoding, format!("{mark}{text}")))
+            .unwrap_or_else(|| text.into())
     }
 }

@@ -6,7 +6,8 @@ use toml::de::{DeTable, DeValue};
 /// A TOML value. Two are equal whatever their spelling and the order of their keys.
 #[derive(Clone, Debug)]
 pub enum Tree {
-    /// `plain` is the content of a string, or the digits of a number; `toml` is the author's spelling.
+    /// `plain` is the content of a string, or the digits of a number; `toml` is the author's
+    /// spelling.
     Leaf {
         plain: String,
         toml: String,
@@ -29,18 +30,28 @@ impl Tree {
     pub(super) fn of_table(table: &DeTable, source: &str) -> Tree {
         let mut entries = Vec::from_iter(table);
         entries.sort_by_key(|(key, _)| key.span().start);
-        Tree::Table(entries.into_iter().map(|(key, node)| (key.get_ref().to_string(), Tree::of_node(node, source))).collect())
+        Tree::Table(
+            entries
+                .into_iter()
+                .map(|(key, node)| (key.get_ref().to_string(), Tree::of_node(node, source)))
+                .collect(),
+        )
     }
 
     fn of_node(node: &Node, source: &str) -> Tree {
         match node.get_ref() {
             DeValue::Table(table) => Tree::of_table(table, source),
-            DeValue::Array(elements) => Tree::List(elements.iter().map(|element| Tree::of_node(element, source)).collect()),
+            DeValue::Array(elements) => {
+                Tree::List(elements.iter().map(|element| Tree::of_node(element, source)).collect())
+            }
             value => {
                 let (plain, is_string) = content(value);
-                let means_it = |text: &&str| DeValue::parse(text).is_ok_and(|read| content(read.get_ref()) == content(value));
+                let means_it = |text: &&str| {
+                    DeValue::parse(text).is_ok_and(|read| content(read.get_ref()) == content(value))
+                };
                 let spelled = source.get(node.span()).filter(means_it).map(str::to_owned);
-                let toml = spelled.unwrap_or_else(|| if is_string { quoted(&plain) } else { plain.clone() });
+                let toml = spelled
+                    .unwrap_or_else(|| if is_string { quoted(&plain) } else { plain.clone() });
                 Tree::Leaf { plain, toml }
             }
         }
@@ -68,11 +79,16 @@ impl Tree {
     /// Returns the value of a key; in a list, the element with this name, or else this index.
     pub fn child(&self, word: &str) -> Option<&Tree> {
         let at = self.position(word)?;
-        self.elements().map_or_else(|| self.entries().get(at).map(|(_, value)| value), |elements| elements.get(at))
+        self.elements().map_or_else(
+            || self.entries().get(at).map(|(_, value)| value),
+            |elements| elements.get(at),
+        )
     }
 
     fn position(&self, word: &str) -> Option<usize> {
-        let Some(elements) = self.elements() else { return self.entries().iter().position(|(key, _)| key == word) };
+        let Some(elements) = self.elements() else {
+            return self.entries().iter().position(|(key, _)| key == word);
+        };
         let named = elements.iter().position(|element| element.name() == Some(word));
         named.or_else(|| word.parse().ok().filter(|at| *at < elements.len()))
     }
@@ -88,10 +104,18 @@ impl Tree {
     }
 
     fn put_at(&mut self, words: &[&str], value: Option<Tree>) {
-        let Some((at, rest)) = words.split_first().and_then(|(word, rest)| Some((self.position(word)?, rest))) else { return };
+        let Some((at, rest)) =
+            words.split_first().and_then(|(word, rest)| Some((self.position(word)?, rest)))
+        else {
+            return;
+        };
         let child = match self {
-            Tree::List(elements) if rest.is_empty() && value.is_none() => return drop(elements.remove(at)),
-            Tree::Table(entries) if rest.is_empty() && value.is_none() => return drop(entries.remove(at)),
+            Tree::List(elements) if rest.is_empty() && value.is_none() => {
+                return drop(elements.remove(at));
+            }
+            Tree::Table(entries) if rest.is_empty() && value.is_none() => {
+                return drop(entries.remove(at));
+            }
             Tree::List(elements) => &mut elements[at],
             Tree::Table(entries) => &mut entries[at].1,
             Tree::Leaf { .. } => return,
@@ -104,12 +128,18 @@ impl Tree {
 
     /// Writes the value as TOML on one line.
     pub fn inline(&self) -> String {
-        let entry = |(key, value): &(String, Tree)| format!("{} = {}", toml_edit::Key::new(key), value.inline());
+        let entry = |(key, value): &(String, Tree)| {
+            format!("{} = {}", toml_edit::Key::new(key), value.inline())
+        };
         match self {
             Tree::Leaf { toml, .. } => toml.clone(),
-            Tree::List(elements) => format!("[{}]", Vec::from_iter(elements.iter().map(Tree::inline)).join(", ")),
+            Tree::List(elements) => {
+                format!("[{}]", Vec::from_iter(elements.iter().map(Tree::inline)).join(", "))
+            }
             Tree::Table(entries) if entries.is_empty() => "{}".to_owned(),
-            Tree::Table(entries) => format!("{{ {} }}", Vec::from_iter(entries.iter().map(entry)).join(", ")),
+            Tree::Table(entries) => {
+                format!("{{ {} }}", Vec::from_iter(entries.iter().map(entry)).join(", "))
+            }
         }
     }
 }
@@ -122,7 +152,8 @@ impl PartialEq for Tree {
             }
             (Tree::List(own), Tree::List(theirs)) => own == theirs,
             (Tree::Table(own), Tree::Table(theirs)) => {
-                own.len() == theirs.len() && own.iter().all(|(key, value)| other.child(key) == Some(value))
+                own.len() == theirs.len()
+                    && own.iter().all(|(key, value)| other.child(key) == Some(value))
             }
             _ => false,
         }
@@ -148,11 +179,13 @@ pub fn quoted(text: &str) -> String {
 
 /// Appends a word to a dotted path.
 pub fn join(path: &str, word: &str) -> String {
-    let (dot, quote) = (if path.is_empty() { "" } else { "." }, if word.contains('.') { "\"" } else { "" });
+    let (dot, quote) =
+        (if path.is_empty() { "" } else { "." }, if word.contains('.') { "\"" } else { "" });
     format!("{path}{dot}{quote}{word}{quote}")
 }
 
-/// A place where two trees differ: in a leaf, in a key that only one has, or in the elements of a list.
+/// A place where two trees differ: in a leaf, in a key that only one has, or in the elements of a
+/// list.
 pub struct Difference<'t> {
     /// Each key on the way, or the name and index of an element.
     pub steps: Vec<(String, Option<usize>)>,
@@ -170,29 +203,44 @@ impl Difference<'_> {
 /// Lists the differences; in each table, removed keys come last.
 pub fn differences<'t>(old: &'t Tree, new: &'t Tree) -> Vec<Difference<'t>> {
     let mut found = Vec::new();
-    collect_differences(Difference { steps: Vec::new(), old: Some(old), new: Some(new) }, &mut found);
+    collect_differences(
+        Difference { steps: Vec::new(), old: Some(old), new: Some(new) },
+        &mut found,
+    );
     found
 }
 
 fn collect_differences<'t>(here: Difference<'t>, found: &mut Vec<Difference<'t>>) {
-    let below =
-        |word: &str, index, old, new| Difference { steps: [&here.steps[..], &[(word.to_owned(), index)]].concat(), old, new };
+    let below = |word: &str, index, old, new| Difference {
+        steps: [&here.steps[..], &[(word.to_owned(), index)]].concat(),
+        old,
+        new,
+    };
     match (here.old, here.new) {
         (old, new) if old == new => {}
         (Some(old @ Tree::Table(before)), Some(new @ Tree::Table(after))) => {
-            let keys = after.iter().chain(before.iter().filter(|(key, _)| new.child(key).is_none()));
-            keys.for_each(|(key, _)| collect_differences(below(key, None, old.child(key), new.child(key)), found));
+            let keys =
+                after.iter().chain(before.iter().filter(|(key, _)| new.child(key).is_none()));
+            keys.for_each(|(key, _)| {
+                collect_differences(below(key, None, old.child(key), new.child(key)), found)
+            });
         }
-        (Some(Tree::List(old)), Some(Tree::List(new))) if origins(old, new).into_iter().eq((0..old.len()).map(Some)) => {
+        (Some(Tree::List(old)), Some(Tree::List(new)))
+            if origins(old, new).into_iter().eq((0..old.len()).map(Some)) =>
+        {
             for (at, (old, new)) in old.iter().zip(new).enumerate() {
-                collect_differences(below(old.name().unwrap_or(&at.to_string()), Some(at), Some(old), Some(new)), found);
+                collect_differences(
+                    below(old.name().unwrap_or(&at.to_string()), Some(at), Some(old), Some(new)),
+                    found,
+                );
             }
         }
         _ => found.push(here),
     }
 }
 
-/// Returns, for each new element, the index of the old one that it continues: an equal one, one of its name, or the one in its place.
+/// Returns, for each new element, the index of the old one that it continues: an equal one, one of
+/// its name, or the one in its place.
 pub(super) fn origins(old: &[Tree], new: &[Tree]) -> Vec<Option<usize>> {
     let (mut origins, mut is_free) = (vec![None; new.len()], vec![true; old.len()]);
     let tests: [&dyn Fn(usize, usize) -> bool; 3] = [
@@ -202,7 +250,9 @@ pub(super) fn origins(old: &[Tree], new: &[Tree]) -> Vec<Option<usize>> {
     ];
     for continues in tests {
         for (to, origin) in origins.iter_mut().enumerate().filter(|(_, origin)| origin.is_none()) {
-            *origin = (to..old.len()).chain(0..to.min(old.len())).find(|from| is_free[*from] && continues(*from, to));
+            *origin = (to..old.len())
+                .chain(0..to.min(old.len()))
+                .find(|from| is_free[*from] && continues(*from, to));
             origin.iter().for_each(|from| is_free[*from] = false);
         }
     }

@@ -27,7 +27,9 @@ pub fn changes(pair: &Pair) -> Vec<Change> {
         !DESCRIPTIVE_KEYS.contains(&found.steps[0].0.as_str())
             && baseline.resolved.at(&found.path()) != draft.resolved.at(&found.path())
     };
-    let found = differences(&baseline.authored, &draft.authored).into_iter().flat_map(with_changes_of_stages);
+    let found = differences(&baseline.authored, &draft.authored)
+        .into_iter()
+        .flat_map(with_changes_of_stages);
     found.filter(matters).map(|found| describe(&found, pair)).collect()
 }
 
@@ -37,7 +39,9 @@ fn with_changes_of_stages(route: Difference) -> Vec<Difference> {
     let kept = stages.filter_map(|old| Some((old.name()?, old, route.new?.child(old.name()?)?)));
     let inside = kept.flat_map(|(name, old, new)| {
         let way = [&route.steps[..], &[(name.to_owned(), None)]].concat();
-        differences(old, new).into_iter().map(move |found| Difference { steps: [way.clone(), found.steps].concat(), ..found })
+        differences(old, new)
+            .into_iter()
+            .map(move |found| Difference { steps: [way.clone(), found.steps].concat(), ..found })
     });
     let mut all = Vec::from_iter(inside);
     all.insert(0, route);
@@ -47,14 +51,19 @@ fn with_changes_of_stages(route: Difference) -> Vec<Difference> {
 fn describe(difference: &Difference, pair: &Pair) -> Change {
     let (path, scenario) = (difference.path(), &pair.sides[1].scenario);
     let (term, trees) = (term_at(&path), pair.sides.each_ref().map(|side| side.resolved.at(&path)));
-    let is_option = |tree: &Tree| tree.entries().len() == 1 && term.is_some_and(|term| !term.options.is_empty());
+    let is_option = |tree: &Tree| {
+        tree.entries().len() == 1 && term.is_some_and(|term| !term.options.is_empty())
+    };
     let [old, new] = trees.map(|tree| {
-        term.zip(tree.filter(|it| !it.plain().is_empty() || is_option(it))).map(|(term, it)| display(term, it, scenario))
+        term.zip(tree.filter(|it| !it.plain().is_empty() || is_option(it)))
+            .map(|(term, it)| display(term, it, scenario))
     });
     let values = old.clone().zip(new.clone()).map(<[String; 2]>::from);
     let what = match (trees, &values) {
         (_, Some([old, new])) => format!("{new} instead of {old}"),
-        ([Some(Tree::List(old)), Some(Tree::List(new))], _) if path.ends_with(".route") => describe_route(old, new, scenario),
+        ([Some(Tree::List(old)), Some(Tree::List(new))], _) if path.ends_with(".route") => {
+            describe_route(old, new, scenario)
+        }
         ([None, _], _) => new.unwrap_or_else(|| "added".to_owned()),
         ([_, None], _) => "removed".to_owned(),
         _ => "changed".to_owned(),
@@ -68,34 +77,48 @@ fn describe(difference: &Difference, pair: &Pair) -> Change {
 
 fn describe_route(old: &[Tree], new: &[Tree], scenario: &Scenario) -> String {
     let only_in = |one: &[Tree], other: &[Tree], word: &str| {
-        let names = one.iter().filter_map(Tree::name).filter(|name| other.iter().all(|stage| stage.name() != Some(name)));
-        Vec::from_iter(names.map(|name| format!("{word} the step \u{2018}{}\u{2019}", scenario.called(name))))
+        let names = one
+            .iter()
+            .filter_map(Tree::name)
+            .filter(|name| other.iter().all(|stage| stage.name() != Some(name)));
+        Vec::from_iter(
+            names.map(|name| format!("{word} the step \u{2018}{}\u{2019}", scenario.called(name))),
+        )
     };
     let parts = [only_in(old, new, "without"), only_in(new, old, "with")].concat();
     if parts.is_empty() { "steps in another order".to_owned() } else { parts.join(", ") }
 }
 
-/// Returns the label of a key with the stage, group or table that it belongs to: `Time to object (review)`.
+/// Returns the label of a key with the stage, group or table that it belongs to:
+/// `Time to object (review)`.
 pub fn full_label(path: &str, scenario: &Scenario) -> String {
     let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
-    let Some(term) = term_at(path) else { return capital(&scenario.called(words[words.len() - 1])) };
-    let is_name = |(word, pattern): &(&&str, &str)| *pattern == "*" && word.parse::<usize>().is_err();
-    let owner = words.iter().zip(term.path.split('.')).filter(is_name).last().map(|(word, _)| *word);
+    let Some(term) = term_at(path) else {
+        return capital(&scenario.called(words[words.len() - 1]));
+    };
+    let is_name =
+        |(word, pattern): &(&&str, &str)| *pattern == "*" && word.parse::<usize>().is_err();
+    let owner =
+        words.iter().zip(term.path.split('.')).filter(is_name).last().map(|(word, _)| *word);
     match owner.or(Some(words[0]).filter(|_| words.len() > 1 && !term.common)) {
         Some(owner) => format!("{} ({})", term.label, scenario.called(owner)),
         None => term.label.clone(),
     }
 }
 
-/// Returns the command that gives the numbers of the page, without `--replicates`; `None` if `--set` cannot express the changes.
+/// Returns the command that gives the numbers of the page, without `--replicates`; `None` if
+/// `--set` cannot express the changes.
 pub fn compare_command(session: &Session, pair: &Pair) -> Option<String> {
     let (saved, [baseline, draft]) = (&session.file.text, &pair.sides);
-    let (seed, own): (Vec<Edit>, _) =
-        as_edits(&baseline.authored, &draft.authored).into_iter().partition(|(path, _)| path == "seed");
+    let (seed, own): (Vec<Edit>, _) = as_edits(&baseline.authored, &draft.authored)
+        .into_iter()
+        .partition(|(path, _)| path == "seed");
     let shared = [as_edits(&Tree::parse("", saved).ok()?, &baseline.authored), seed].concat();
     let reproduces = |edits: &[Edit], expected: &Scenario| {
         let is_safe = crate::opened_folder::tables(&pair.path, saved).is_ok();
-        is_safe && Scenario::load_text(&pair.path, saved, edits).is_ok_and(|(found, _)| found.resolved == expected.resolved)
+        is_safe
+            && Scenario::load_text(&pair.path, saved, edits)
+                .is_ok_and(|(found, _)| found.resolved == expected.resolved)
     };
     if !(shared.is_empty() || reproduces(&shared, &baseline.scenario)) {
         return None;
@@ -103,11 +126,17 @@ pub fn compare_command(session: &Session, pair: &Pair) -> Option<String> {
     if own.is_empty() {
         return Some(Line::new("run").words([session.name()]).sets(&shared).0);
     }
-    let label = if pair.path.file_stem().is_some_and(|stem| stem == "draft") { "new_draft" } else { "draft" };
+    let label = if pair.path.file_stem().is_some_and(|stem| stem == "draft") {
+        "new_draft"
+    } else {
+        "draft"
+    };
     let line = Line::new("compare").words([session.name()]).sets(&shared);
-    let line = line.option("--with", own.iter().map(|(path, value)| format!("{label}:{path}={value}")));
+    let line =
+        line.option("--with", own.iter().map(|(path, value)| format!("{label}:{path}={value}")));
     // `compare` adds the shared defaults itself.
-    reproduces(&[shared, own, draft.shared_defaults.clone()].concat(), &draft.scenario).then_some(line.0)
+    reproduces(&[shared, own, draft.shared_defaults.clone()].concat(), &draft.scenario)
+        .then_some(line.0)
 }
 
 /// Expresses differences as `--set` edits. A key is removed by setting the table around it.
@@ -116,10 +145,16 @@ fn as_edits(old: &Tree, new: &Tree) -> Vec<Edit> {
     for found in differences(old, new) {
         let (last, way) = found.steps.split_last().expect("both roots are tables");
         let parent = way.iter().fold(String::new(), |path, (word, _)| join(&path, word));
-        let lacks_one =
-            |(old, new): &(&[Tree], &[Tree])| old.len() == new.len() + 1 && new.iter().all(|stage| old.contains(stage));
-        let lists = found.old.and_then(Tree::elements).zip(found.new.and_then(Tree::elements)).filter(lacks_one);
-        let removed_stage = lists.and_then(|(old, new)| old.iter().find(|stage| !new.contains(stage))?.name());
+        let lacks_one = |(old, new): &(&[Tree], &[Tree])| {
+            old.len() == new.len() + 1 && new.iter().all(|stage| old.contains(stage))
+        };
+        let lists = found
+            .old
+            .and_then(Tree::elements)
+            .zip(found.new.and_then(Tree::elements))
+            .filter(lacks_one);
+        let removed_stage =
+            lists.and_then(|(old, new)| old.iter().find(|stage| !new.contains(stage))?.name());
         let (path, value) = match (removed_stage, found.new, new.at(&parent)) {
             (Some(name), ..) => (join(&found.path(), name), NONE.to_owned()),
             (_, Some(value), _) => (found.path(), value.inline()),

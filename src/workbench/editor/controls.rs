@@ -1,4 +1,5 @@
-//! Generates the controls of a section from the catalogue of keys, so that a new rule needs no code in the page.
+//! Generates the controls of a section from the catalogue of keys, so that a new rule needs no code
+//! in the page.
 
 use super::values::{display, example, form, has_short_form, names, option_example, term_at};
 use crate::edit::{Tree, join, quoted};
@@ -21,9 +22,12 @@ pub const ASSUMED_TABLES: [(&str, &str); 10] = [
     ("space", "direction of the work"),
 ];
 
-/// Keys of groups, cells and streams that an organisation chooses. Their other keys describe the world.
-const CHOSEN_KEYS: [&str; 11] =
-    ["count", "members", "seats", "budget", "limit", "wallet", "meets", "kind", "body", "pays", "earmark"];
+/// Keys of groups, cells and streams that an organisation chooses. Their other keys describe the
+/// world.
+const CHOSEN_KEYS: [&str; 11] = [
+    "count", "members", "seats", "budget", "limit", "wallet", "meets", "kind", "body", "pays",
+    "earmark",
+];
 
 const GENERAL_KEYS: [&str; 5] = ["title", "question", "currency", "horizon", "seed"];
 
@@ -35,9 +39,14 @@ pub fn is_circumstance(path: &str) -> bool {
     let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
     match words[..] {
         ["people", _, "dues", "amount" | "every"] | ["people", _, "dues"] => false,
-        ["people" | "cells" | "proposals", _, ref keys @ ..] => !keys.iter().take(2).any(|key| CHOSEN_KEYS.contains(key)),
+        ["people" | "cells" | "proposals", _, ref keys @ ..] => {
+            !keys.iter().take(2).any(|key| CHOSEN_KEYS.contains(key))
+        }
         ["treasury", "income", ..] | ["bodies", _, "meets", "attendance"] => true,
-        [table, ..] => GENERAL_KEYS.contains(&table) || ASSUMED_TABLES.iter().any(|(assumed, _)| *assumed == table),
+        [table, ..] => {
+            GENERAL_KEYS.contains(&table)
+                || ASSUMED_TABLES.iter().any(|(assumed, _)| *assumed == table)
+        }
         [] => false,
     }
 }
@@ -102,7 +111,8 @@ pub struct Control {
 pub struct Form<'p> {
     pair: &'p Pair,
     scenario: &'p Scenario,
-    /// The draft as it is written, while it is invalid. Its values then take the place of the last valid ones.
+    /// The draft as it is written, while it is invalid. Its values then take the place of the last
+    /// valid ones.
     invalid: Option<Tree>,
 }
 
@@ -114,7 +124,11 @@ impl<'p> Form<'p> {
 
     fn value(&self, path: &str) -> Option<&Tree> {
         let draft = &self.pair.sides[1];
-        let edited = self.invalid.as_ref().map(|tree| tree.at(path)).filter(|now| *now != draft.authored.at(path));
+        let edited = self
+            .invalid
+            .as_ref()
+            .map(|tree| tree.at(path))
+            .filter(|now| *now != draft.authored.at(path));
         edited.unwrap_or_else(|| draft.resolved.at(path))
     }
 
@@ -122,9 +136,10 @@ impl<'p> Form<'p> {
     pub fn controls(&self, path: &str, scope: Scope) -> Vec<Control> {
         let mut controls = Vec::new();
         match (path, term_at(path), Term::at(&parent_pattern(path))) {
-            ("", ..) => {
-                GENERAL_KEYS.into_iter().filter_map(Term::at).for_each(|term| self.add(term, &term.name, "", &mut controls))
-            }
+            ("", ..) => GENERAL_KEYS
+                .into_iter()
+                .filter_map(Term::at)
+                .for_each(|term| self.add(term, &term.name, "", &mut controls)),
             (_, Some(term), _) => self.add(term, path, "", &mut controls),
             (_, None, Some(list)) => self.add_settings(list, path, "", &mut controls),
             (_, None, None) => {}
@@ -132,41 +147,66 @@ impl<'p> Form<'p> {
         if scope == Scope::Assumptions && path.contains('.') {
             controls.retain(|control| control.has_assumed_default);
         }
-        let is_short = controls.len() <= MAX_COMMON + 1 || !controls.iter().any(|it| it.is_common && it.path != path);
-        let is_unused = |path: &str| self.pair.sides.iter().all(|side| side.resolved.at(path).is_none());
-        controls.sort_by_key(|it| (!it.is_common, it.is_common.then(|| (is_unused(&it.path), it.has_assumed_default))));
-        controls
-            .iter_mut()
-            .enumerate()
-            .for_each(|(at, control)| control.is_common = at < MAX_COMMON && (control.is_common || is_short));
+        let is_short = controls.len() <= MAX_COMMON + 1
+            || !controls.iter().any(|it| it.is_common && it.path != path);
+        let is_unused =
+            |path: &str| self.pair.sides.iter().all(|side| side.resolved.at(path).is_none());
+        controls.sort_by_key(|it| {
+            (!it.is_common, it.is_common.then(|| (is_unused(&it.path), it.has_assumed_default)))
+        });
+        controls.iter_mut().enumerate().for_each(|(at, control)| {
+            control.is_common = at < MAX_COMMON && (control.is_common || is_short)
+        });
         controls
     }
 
     /// Returns the common controls of the routes and bodies that have stops.
     pub fn rule_sliders(&self) -> Vec<Control> {
         let kinds = self.scenario.kinds.iter();
-        let stages = kinds.flat_map(|kind| kind.route.iter().map(|stage| super::stage_path(&kind.name, &stage.name)));
+        let stages = kinds.flat_map(|kind| {
+            kind.route.iter().map(|stage| super::stage_path(&kind.name, &stage.name))
+        });
         let bodies = self.scenario.bodies.iter().map(|body| join("bodies", &body.name));
-        let sections =
-            stages.chain(bodies).chain(super::CONTROL_SECTIONS.map(str::to_owned)).filter(|path| self.value(path).is_some());
-        let has_stops = |it: &Control| matches!(it.widget, Widget::Slider | Widget::Stepper) && !it.text.is_empty();
+        let sections = stages
+            .chain(bodies)
+            .chain(super::CONTROL_SECTIONS.map(str::to_owned))
+            .filter(|path| self.value(path).is_some());
+        let has_stops = |it: &Control| {
+            matches!(it.widget, Widget::Slider | Widget::Stepper) && !it.text.is_empty()
+        };
         sections
             .flat_map(|path| self.controls(&path, Scope::All))
             .filter(|it| it.is_common && has_stops(it) && !it.is_on_both_sides)
             .collect()
     }
 
-    /// Adds the controls for the keys of a table. Of the mechanisms of a stage, only the one in use has any, and it comes first.
-    fn add_settings(&self, term: &'static Term, path: &str, prefix: &str, controls: &mut Vec<Control>) {
-        let is_mechanism = |setting: &&Term| term.name == "route" && MECHANISMS.contains(&setting.name.as_str());
-        let (mechanisms, others): (Vec<&Term>, Vec<&Term>) = term.settings.iter().partition(is_mechanism);
+    /// Adds the controls for the keys of a table. Of the mechanisms of a stage, only the one in use
+    /// has any, and it comes first.
+    fn add_settings(
+        &self,
+        term: &'static Term,
+        path: &str,
+        prefix: &str,
+        controls: &mut Vec<Control>,
+    ) {
+        let is_mechanism =
+            |setting: &&Term| term.name == "route" && MECHANISMS.contains(&setting.name.as_str());
+        let (mechanisms, others): (Vec<&Term>, Vec<&Term>) =
+            term.settings.iter().partition(is_mechanism);
         for (mechanism, path) in mechanisms.into_iter().map(|it| (it, join(path, &it.name))) {
-            self.value(&path).into_iter().for_each(|_| self.add_settings(mechanism, &path, "", controls));
+            self.value(&path)
+                .into_iter()
+                .for_each(|_| self.add_settings(mechanism, &path, "", controls));
         }
         // Routes have their diagram, and tables of members are too long for a field.
-        let is_elsewhere =
-            |setting: &Term| ["route", "columns"].contains(&setting.name.as_str()) || setting.path == "people.*.members";
-        others.into_iter().filter(|it| !is_elsewhere(it)).for_each(|it| self.add(it, &join(path, &it.name), prefix, controls));
+        let is_elsewhere = |setting: &Term| {
+            ["route", "columns"].contains(&setting.name.as_str())
+                || setting.path == "people.*.members"
+        };
+        others
+            .into_iter()
+            .filter(|it| !is_elsewhere(it))
+            .for_each(|it| self.add(it, &join(path, &it.name), prefix, controls));
     }
 
     /// Adds the control of one key, and those of the keys below it.
@@ -174,29 +214,50 @@ impl<'p> Form<'p> {
         let (value, is_list) = (self.value(path), form(term).starts_with('['));
         let mut control = self.plain_control(term, path, prefix);
         let below = if path.contains('.') { format!("{}: ", control.label) } else { String::new() };
-        let chosen_option = |value: &Tree| term.options.iter().find(|option| value.child(&option.name).is_some());
+        let chosen_option =
+            |value: &Tree| term.options.iter().find(|option| value.child(&option.name).is_some());
         let has_table_options = term.options.iter().any(|option| !option.settings.is_empty());
-        if let Some(elements) = value.and_then(Tree::elements).filter(|_| is_list && has_table_options) {
-            for (at, option) in elements.iter().enumerate().filter_map(|(at, element)| Some((at, chosen_option(element)?))) {
-                self.add_settings(option, &format!("{path}.{at}.{}", option.name), &format!("{}: ", option.label), controls);
+        if let Some(elements) =
+            value.and_then(Tree::elements).filter(|_| is_list && has_table_options)
+        {
+            for (at, option) in elements
+                .iter()
+                .enumerate()
+                .filter_map(|(at, element)| Some((at, chosen_option(element)?)))
+            {
+                self.add_settings(
+                    option,
+                    &format!("{path}.{at}.{}", option.name),
+                    &format!("{}: ", option.label),
+                    controls,
+                );
             }
             return;
         }
         if has_short_form(term) && !matches!(value, Some(Tree::Table(_))) {
             (control.widget, control.choices) = self.widget(term, path, false);
             controls.push(control);
-            let optional = term.settings.iter().filter(|setting| value.is_some() && !setting.required);
-            return optional.for_each(|setting| self.add(setting, &join(path, &setting.name), &below, controls));
+            let optional =
+                term.settings.iter().filter(|setting| value.is_some() && !setting.required);
+            return optional.for_each(|setting| {
+                self.add(setting, &join(path, &setting.name), &below, controls)
+            });
         }
         if !term.settings.is_empty() && term.options.is_empty() && !is_list {
             // A table without required keys exists only if one of them is set.
-            let needs_switch =
-                term.settings.iter().any(|setting| setting.required) || ["sanctions", "reputation"].contains(&path);
+            let needs_switch = term.settings.iter().any(|setting| setting.required)
+                || ["sanctions", "reputation"].contains(&path);
             if needs_switch && !term.required && !self.is_option(path) {
-                let on = self.choice(example(term, path, self.scenario), String::new(), path, |_| true);
-                (control.choices, control.widget) = (vec![self.absent_choice(path), on], Widget::Switch);
-                (control.text, control.baseline) = (if value.is_some() { "on" } else { "" }.to_owned(), None);
-                controls.push(Control { is_common: control.is_common || !path.contains('.'), ..control });
+                let on =
+                    self.choice(example(term, path, self.scenario), String::new(), path, |_| true);
+                (control.choices, control.widget) =
+                    (vec![self.absent_choice(path), on], Widget::Switch);
+                (control.text, control.baseline) =
+                    (if value.is_some() { "on" } else { "" }.to_owned(), None);
+                controls.push(Control {
+                    is_common: control.is_common || !path.contains('.'),
+                    ..control
+                });
             }
             if value.is_some() || !needs_switch {
                 self.add_settings(term, path, &below, controls);
@@ -204,43 +265,68 @@ impl<'p> Form<'p> {
             return;
         }
         let option = value.and_then(chosen_option).map(|option| (option, join(path, &option.name)));
-        if let Some((distribution, path)) = option.as_ref().filter(|(option, _)| term.is_random() && !option.settings.is_empty())
+        if let Some((distribution, path)) =
+            option.as_ref().filter(|(option, _)| term.is_random() && !option.settings.is_empty())
         {
-            return controls.extend(distribution.settings.iter().enumerate().map(|(at, parameter)| {
-                let own = self.plain_control(parameter, &join(path, &parameter.name), "");
-                let is_typical = parameter.path.ends_with(".size.lognormal.median");
-                let label =
-                    if is_typical { own.label.clone() } else { format!("{}: {}", control.label, own.label.to_lowercase()) };
-                let (is_common, has_assumed_default) = (term.common && at == 0, control.has_assumed_default);
-                Control { label, is_common, has_assumed_default, help: control.help.clone(), default: control.default, ..own }
-            }));
+            return controls.extend(distribution.settings.iter().enumerate().map(
+                |(at, parameter)| {
+                    let own = self.plain_control(parameter, &join(path, &parameter.name), "");
+                    let is_typical = parameter.path.ends_with(".size.lognormal.median");
+                    let label = if is_typical {
+                        own.label.clone()
+                    } else {
+                        format!("{}: {}", control.label, own.label.to_lowercase())
+                    };
+                    let (is_common, has_assumed_default) =
+                        (term.common && at == 0, control.has_assumed_default);
+                    Control {
+                        label,
+                        is_common,
+                        has_assumed_default,
+                        help: control.help.clone(),
+                        default: control.default,
+                        ..own
+                    }
+                },
+            ));
         }
         if option.is_none() || !term.is_random() {
-            (control.widget, control.choices) = self.widget(term, path, is_list && !has_table_options);
+            (control.widget, control.choices) =
+                self.widget(term, path, is_list && !has_table_options);
             controls.push(control);
         }
         option.into_iter().for_each(|(option, path)| self.add(option, &path, &below, controls));
     }
 
     fn is_option(&self, path: &str) -> bool {
-        path.rsplit_once('.')
-            .is_some_and(|(parent, name)| term_at(parent).is_some_and(|it| it.options.iter().any(|it| it.name == name)))
+        path.rsplit_once('.').is_some_and(|(parent, name)| {
+            term_at(parent).is_some_and(|it| it.options.iter().any(|it| it.name == name))
+        })
     }
 
     fn plain_control(&self, term: &'static Term, path: &str, prefix: &str) -> Control {
-        let show = |value: Option<&Tree>| value.map_or_else(String::new, |value| display(term, value, self.scenario));
+        let show = |value: Option<&Tree>| {
+            value.map_or_else(String::new, |value| display(term, value, self.scenario))
+        };
         let (text, baseline) = (show(self.value(path)), show(self.pair.sides[0].resolved.at(path)));
         let is_default = self.pair.sides[1].authored.at(path).is_none() && !text.is_empty();
-        let is_plain = prefix.is_empty() || term.common && term.label != capital(&term.name.replace('_', " "));
-        let option = term
-            .options
-            .iter()
-            .find(|it| self.value(path).is_some_and(|value| value.plain() == it.name || value.child(&it.name).is_some()));
+        let is_plain =
+            prefix.is_empty() || term.common && term.label != capital(&term.name.replace('_', " "));
+        let option = term.options.iter().find(|it| {
+            self.value(path)
+                .is_some_and(|value| value.plain() == it.name || value.child(&it.name).is_some())
+        });
         Control {
             path: path.to_owned(),
-            label: if is_plain { term.label.clone() } else { format!("{prefix}{}", term.label.to_lowercase()) },
+            label: if is_plain {
+                term.label.clone()
+            } else {
+                format!("{prefix}{}", term.label.to_lowercase())
+            },
             help: term.meaning.replace('`', ""),
-            option: option.filter(|_| !term.is_random()).map(|option| option.meaning.replace('`', "")),
+            option: option
+                .filter(|_| !term.is_random())
+                .map(|option| option.meaning.replace('`', "")),
             default: &term.default,
             baseline: (baseline != text && !baseline.is_empty()).then_some(baseline),
             text,
@@ -254,19 +340,32 @@ impl<'p> Form<'p> {
 
     fn widget(&self, term: &Term, path: &str, is_word_list: bool) -> (Widget, Vec<Choice>) {
         let word = |value: String, word: &str, label: String| {
-            let is_word = |tree: &Tree| tree.plain() == word || tree.elements().is_none() && tree.child(word).is_some();
-            self.choice(value, label, path, |tree| is_word(tree) || tree.elements().unwrap_or_default().iter().any(is_word))
+            let is_word = |tree: &Tree| {
+                tree.plain() == word || tree.elements().is_none() && tree.child(word).is_some()
+            };
+            self.choice(value, label, path, |tree| {
+                is_word(tree) || tree.elements().unwrap_or_default().iter().any(is_word)
+            })
         };
         let options = term.options.iter().filter(|_| !term.is_random());
-        let mut choices: Vec<Choice> =
-            options.map(|it| word(option_example(it, path, self.scenario), &it.name, it.name.replace('_', " "))).collect();
+        let mut choices: Vec<Choice> = options
+            .map(|it| {
+                word(option_example(it, path, self.scenario), &it.name, it.name.replace('_', " "))
+            })
+            .collect();
         if form(term).contains("TEXT") && term.parts().next().is_none() {
             let value = |name: &str| if is_word_list { quoted(name) } else { name.to_owned() };
-            choices
-                .extend(names(term, path, self.scenario).iter().map(|name| word(value(name), name, self.scenario.called(name))));
+            choices.extend(
+                names(term, path, self.scenario)
+                    .iter()
+                    .map(|name| word(value(name), name, self.scenario.called(name))),
+            );
         }
         match form(term) {
-            "FLAG" => (Widget::Switch, ["false", "true"].map(|flag| word(flag.to_owned(), flag, capital(flag))).to_vec()),
+            "FLAG" => (
+                Widget::Switch,
+                ["false", "true"].map(|flag| word(flag.to_owned(), flag, capital(flag))).to_vec(),
+            ),
             "COUNT" => (Widget::Stepper, self.stops(term, path)),
             _ if choices.is_empty() && !term.stops.is_empty() && self.value(path).is_some() => {
                 (Widget::Slider, self.stops(term, path))
@@ -274,30 +373,47 @@ impl<'p> Form<'p> {
             _ if choices.is_empty() || form(term).starts_with("[{") => (Widget::Field, Vec::new()),
             _ if is_word_list => (Widget::Checkboxes, choices),
             _ => {
-                let can_be_absent =
-                    self.value(path).is_none() || term.default.starts_with("Absent") || term.default.is_empty() && !term.required;
+                let can_be_absent = self.value(path).is_none()
+                    || term.default.starts_with("Absent")
+                    || term.default.is_empty() && !term.required;
                 choices.splice(..0, can_be_absent.then(|| self.absent_choice(path)));
                 (Widget::Select, choices)
             }
         }
     }
 
-    fn choice(&self, value: String, label: String, path: &str, fits: impl Fn(&Tree) -> bool) -> Choice {
-        let [is_chosen, is_baseline] =
-            [self.value(path), self.pair.sides[0].resolved.at(path)].map(|tree| tree.is_some_and(&fits));
+    fn choice(
+        &self,
+        value: String,
+        label: String,
+        path: &str,
+        fits: impl Fn(&Tree) -> bool,
+    ) -> Choice {
+        let [is_chosen, is_baseline] = [self.value(path), self.pair.sides[0].resolved.at(path)]
+            .map(|tree| tree.is_some_and(&fits));
         Choice { value, label, is_chosen, is_baseline }
     }
 
     fn absent_choice(&self, path: &str) -> Choice {
         let is_baseline = self.pair.sides[0].resolved.at(path).is_none();
-        Choice { value: String::new(), label: "not set".to_owned(), is_chosen: self.value(path).is_none(), is_baseline }
+        Choice {
+            value: String::new(),
+            label: "not set".to_owned(),
+            is_chosen: self.value(path).is_none(),
+            is_baseline,
+        }
     }
 
     /// Returns the stops of the catalogue and the values of both sides, in ascending order.
     fn stops(&self, term: &Term, path: &str) -> Vec<Choice> {
-        let own = [self.pair.sides[0].resolved.at(path), self.value(path)].into_iter().flatten().map(Tree::plain);
-        let mut stops: Vec<(f64, &str)> =
-            own.chain(term.stops.iter().copied()).filter_map(|text| Some((number(text)?, text))).collect();
+        let own = [self.pair.sides[0].resolved.at(path), self.value(path)]
+            .into_iter()
+            .flatten()
+            .map(Tree::plain);
+        let mut stops: Vec<(f64, &str)> = own
+            .chain(term.stops.iter().copied())
+            .filter_map(|text| Some((number(text)?, text)))
+            .collect();
         let are_equal = |one: f64, other: f64| (one - other).abs() < 1e-9;
         stops.sort_by(|one, other| one.0.total_cmp(&other.0));
         stops.dedup_by(|one, other| are_equal(one.0, other.0));

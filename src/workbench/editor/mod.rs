@@ -1,4 +1,5 @@
-//! The left half of the page: the route diagram, the sections of settings, and the problems of the draft.
+//! The left half of the page: the route diagram, the sections of settings, and the problems of the
+//! draft.
 
 mod changes;
 mod controls;
@@ -30,7 +31,8 @@ const NAMED_SECTIONS: [(&str, &str); 5] = [
     ("proposals", "Other requests"),
     ("changes", "Phases and events"),
 ];
-const CONTROL_SECTIONS: [&str; 6] = ["exit", "treasury", "audit", "sanctions", "protest", "reputation"];
+const CONTROL_SECTIONS: [&str; 6] =
+    ["exit", "treasury", "audit", "sanctions", "protest", "reputation"];
 
 /// What the user is looking at. A request may leave out what does not change.
 #[derive(Default, Deserialize)]
@@ -59,7 +61,11 @@ impl Selection {
 /// Returns the message for the page, and the control that is being presented.
 pub fn view(session: &Session, selection: &mut Selection) -> (Value, Option<Control>) {
     let draft = session.pair.as_ref().map(|pair| &pair.sides[1]);
-    let found = if session.errors.is_empty() { draft.map_or(&[][..], |side| &side.warnings) } else { &session.errors };
+    let found = if session.errors.is_empty() {
+        draft.map_or(&[][..], |side| &side.warnings)
+    } else {
+        &session.errors
+    };
     let mut view = json!({
         "revision": session.revision,
         "file": session.name(),
@@ -75,12 +81,25 @@ pub fn view(session: &Session, selection: &mut Selection) -> (Value, Option<Cont
     let Some(pair) = &session.pair else { return (view, None) };
     let (form, scenario) = (Form::new(pair, &session.texts[1]), &pair.sides[1].scenario);
     selection.section.get_or_insert_with(|| first_section(scenario));
-    let exists = |section: &&Section| !section.path.contains('.') || pair.sides[1].resolved.at(&section.path).is_some();
-    let section = selection.section.as_ref().filter(exists).cloned().unwrap_or_else(|| first_section(scenario));
-    let sliders = if selection.is_presenting == Some(true) { form.rule_sliders() } else { Vec::new() };
+    let exists = |section: &&Section| {
+        !section.path.contains('.') || pair.sides[1].resolved.at(&section.path).is_some()
+    };
+    let section = selection
+        .section
+        .as_ref()
+        .filter(exists)
+        .cloned()
+        .unwrap_or_else(|| first_section(scenario));
+    let sliders =
+        if selection.is_presenting == Some(true) { form.rule_sliders() } else { Vec::new() };
     let is_chosen = |control: &&Control| selection.control.as_ref() == Some(&control.path);
     let is_near = |control: &&Control| control.path.starts_with(&format!("{}.", section.path));
-    let presented = sliders.iter().find(is_chosen).or(sliders.iter().find(is_near)).or(sliders.first()).cloned();
+    let presented = sliders
+        .iter()
+        .find(is_chosen)
+        .or(sliders.iter().find(is_near))
+        .or(sliders.first())
+        .cloned();
     view["rules"] = json!({
         "fingerprint": fingerprint(pair),
         "changes": changes(pair),
@@ -116,7 +135,10 @@ fn first_section(scenario: &Scenario) -> Section {
         let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
         stage_path(&kind.name, &kind.route[stage.idx()].name)
     });
-    Section { path: path.or(scenario.kinds.first().map(|kind| kind_path(&kind.name))).unwrap_or_default(), scope: Scope::All }
+    Section {
+        path: path.or(scenario.kinds.first().map(|kind| kind_path(&kind.name))).unwrap_or_default(),
+        scope: Scope::All,
+    }
 }
 
 /// Returns the diagram of each kind of decision, with the path of each station but the last.
@@ -132,8 +154,11 @@ fn kinds(scenario: &Scenario) -> Value {
 /// Says which requests a stage applies to; empty for all.
 fn condition(stage: &Stage, currency: &str) -> String {
     let limits = [("above", stage.guard.cost_above), ("up to", stage.guard.cost_at_most)];
-    let limits = limits.into_iter().filter_map(|(word, cost)| Some(format!("{word} {}", exact_money(currency, cost?))));
-    Vec::from_iter(limits.chain(stage.guard.only_escalated.then(|| "if escalated".to_owned()))).join(", ")
+    let limits = limits
+        .into_iter()
+        .filter_map(|(word, cost)| Some(format!("{word} {}", exact_money(currency, cost?))));
+    Vec::from_iter(limits.chain(stage.guard.only_escalated.then(|| "if escalated".to_owned())))
+        .join(", ")
 }
 
 fn section_link(pair: &Pair, path: &str, label: &str) -> Value {
@@ -142,20 +167,39 @@ fn section_link(pair: &Pair, path: &str, label: &str) -> Value {
 
 fn named_sections(pair: &Pair, (table, heading): (&str, &str)) -> Value {
     let draft = &pair.sides[1];
-    let names = draft.resolved.at(table).map_or(&[][..], Tree::entries).iter().map(|(name, _)| name);
-    json!([heading, Value::from_iter(names.map(|name| section_link(pair, &join(table, name), &draft.scenario.called(name))))])
+    let names =
+        draft.resolved.at(table).map_or(&[][..], Tree::entries).iter().map(|(name, _)| name);
+    json!([
+        heading,
+        Value::from_iter(names.map(|name| section_link(
+            pair,
+            &join(table, name),
+            &draft.scenario.called(name)
+        )))
+    ])
 }
 
 fn people_sections(pair: &Pair) -> Value {
     let controls = CONTROL_SECTIONS.map(|path| section_link(pair, path, path));
-    let further = [json!(["Money and safeguards", controls]), json!(["Scenario", [section_link(pair, "", "title and time")]])];
-    Value::from_iter(NAMED_SECTIONS.map(|section| named_sections(pair, section)).into_iter().chain(further))
+    let further = [
+        json!(["Money and safeguards", controls]),
+        json!(["Scenario", [section_link(pair, "", "title and time")]]),
+    ];
+    Value::from_iter(
+        NAMED_SECTIONS.map(|section| named_sections(pair, section)).into_iter().chain(further),
+    )
 }
 
 fn assumption_sections(pair: &Pair) -> Value {
-    let general =
-        json!(["Dishonesty and behaviour", controls::ASSUMED_TABLES.map(|(path, label)| section_link(pair, path, label))]);
-    Value::from_iter([general].into_iter().chain(NAMED_SECTIONS[..2].iter().map(|section| named_sections(pair, *section))))
+    let general = json!([
+        "Dishonesty and behaviour",
+        controls::ASSUMED_TABLES.map(|(path, label)| section_link(pair, path, label))
+    ]);
+    Value::from_iter(
+        [general]
+            .into_iter()
+            .chain(NAMED_SECTIONS[..2].iter().map(|section| named_sections(pair, *section))),
+    )
 }
 
 /// Lists problems, each with its line and dotted path in the draft, if it has a place there.
@@ -180,10 +224,14 @@ pub fn problems(problems: &[Problem], text: &str) -> Value {
 fn path_at(path: String, key: std::ops::Range<usize>, node: &Node, at: usize) -> Option<String> {
     // A stage without a name has been given one, with the span of the whole stage.
     let mut written = entries(node).filter(|(key, _)| key.span() != node.span());
-    let in_table = written.find_map(|(key, value)| path_at(join(&path, key.get_ref()), key.span(), value, at));
-    let in_list = node.get_ref().as_array().into_iter().flatten().enumerate().find_map(|(index, element)| {
-        let name = element.get_ref().get("name").and_then(|name| name.get_ref().as_str());
-        path_at(join(&path, name.unwrap_or(&index.to_string())), 0..0, element, at)
-    });
-    in_table.or(in_list).or_else(|| (key.contains(&at) || node.span().contains(&at)).then_some(path))
+    let in_table =
+        written.find_map(|(key, value)| path_at(join(&path, key.get_ref()), key.span(), value, at));
+    let in_list =
+        node.get_ref().as_array().into_iter().flatten().enumerate().find_map(|(index, element)| {
+            let name = element.get_ref().get("name").and_then(|name| name.get_ref().as_str());
+            path_at(join(&path, name.unwrap_or(&index.to_string())), 0..0, element, at)
+        });
+    in_table
+        .or(in_list)
+        .or_else(|| (key.contains(&at) || node.span().contains(&at)).then_some(path))
 }

@@ -22,7 +22,8 @@ pub enum Operation {
     Revert {
         path: String,
     },
-    /// Gives a key of the baseline the value that it has in the draft, because that corrects a fact and proposes nothing.
+    /// Gives a key of the baseline the value that it has in the draft, because that corrects a fact
+    /// and proposes nothing.
     Correct {
         path: String,
     },
@@ -63,18 +64,24 @@ impl Operation {
             Operation::Correct { path } => copy_value(session, &path, 1)?,
             Operation::Text { text } => {
                 // A text area reports every line ending as LF.
-                let text =
-                    if session.file.text.contains("\r\n") { text.replace("\r\n", "\n").replace('\n', "\r\n") } else { text };
+                let text = if session.file.text.contains("\r\n") {
+                    text.replace("\r\n", "\n").replace('\n', "\r\n")
+                } else {
+                    text
+                };
                 session.change([session.texts[0].clone(), text], Some(String::new()));
             }
             Operation::AddStep { kind, mechanism } => {
                 let name = add_stage(session, &kind, &mechanism)?;
-                selection.section = Some(Section { path: stage_path(&kind, &name), scope: Scope::All });
+                selection.section =
+                    Some(Section { path: stage_path(&kind, &name), scope: Scope::All });
             }
             Operation::MoveStep { kind, index, to } => {
                 change_route(session, &kind, index.max(to), |route| route.swap(index, to))?
             }
-            Operation::RemoveStep { kind, index } => change_route(session, &kind, index, |route| remove_stage(route, index))?,
+            Operation::RemoveStep { kind, index } => {
+                change_route(session, &kind, index, |route| remove_stage(route, index))?
+            }
         }
         Ok(())
     }
@@ -83,27 +90,43 @@ impl Operation {
 /// Appends a stage to a route, and returns its name.
 fn add_stage(session: &mut Session, kind: &str, key: &str) -> Result<String, Rejection> {
     let term = mechanism(key).filter(|_| MECHANISMS.contains(&key));
-    let (term, path) = (term.ok_or_else(|| Rejection::invalid("There is no such kind of step."))?, route_path(kind));
-    let stage = format!("{{ {key} = {} }}", example(term, &path, &session.valid_pair()?.sides[1].scenario));
+    let (term, path) = (
+        term.ok_or_else(|| Rejection::invalid("There is no such kind of step."))?,
+        route_path(kind),
+    );
+    let stage =
+        format!("{{ {key} = {} }}", example(term, &path, &session.valid_pair()?.sides[1].scenario));
     let text = apply(&session.name(), &session.texts[1], &[(format!("{path}.+"), stage)])?;
     // An invalid stage would have no card on which to correct it.
     let tree = session.load_side(&text, None)?.authored.clone();
     session.change([session.texts[0].clone(), text], None);
-    Ok(tree.at(&path).and_then(Tree::elements).and_then(|stages| stages.last()?.name()).unwrap_or(key).to_owned())
+    Ok(tree
+        .at(&path)
+        .and_then(Tree::elements)
+        .and_then(|stages| stages.last()?.name())
+        .unwrap_or(key)
+        .to_owned())
 }
 
 fn route_path(kind: &str) -> String {
     super::kind_path(kind) + ".route"
 }
 
-/// Returns both texts after a key is set. A circumstance changes in the baseline too, if that stays valid.
+/// Returns both texts after a key is set. A circumstance changes in the baseline too, if that stays
+/// valid.
 fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Rejection> {
-    let draft = &session.pair.as_ref().ok_or_else(|| Rejection::invalid("Correct the error in the file first."))?.sides[1];
-    let term = term_at(path).ok_or_else(|| Rejection::invalid(format!("A scenario has no key `{path}`.")))?;
+    let draft = &session
+        .pair
+        .as_ref()
+        .ok_or_else(|| Rejection::invalid("Correct the error in the file first."))?
+        .sides[1];
+    let term = term_at(path)
+        .ok_or_else(|| Rejection::invalid(format!("A scenario has no key `{path}`.")))?;
     let value = from_typed(term, typed, &draft.scenario.currency);
     // Returning to the value of the file restores its spelling, such as `72 hours` for `3 days`.
     let saved = Tree::parse("", &session.file.text).ok();
-    let is_same = |old: &&Tree| quantity(old.plain()).is_some_and(|old| quantity(&value) == Some(old));
+    let is_same =
+        |old: &&Tree| quantity(old.plain()).is_some_and(|old| quantity(&value) == Some(old));
     let mut known = saved.as_ref().and_then(|tree| tree.at(path)).filter(is_same).cloned();
     // A rule that is switched on again gets its earlier settings.
     if !term.settings.is_empty() && term.options.is_empty() && draft.authored.at(path).is_none() {
@@ -112,63 +135,99 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
     let value = (!typed.trim().is_empty()).then(|| known.map_or(value, |known| known.inline()));
     let edit = |text: &str| write_value(session, text, path, value.as_deref(), &draft.resolved);
     let baseline = is_circumstance(path).then(|| edit(&session.texts[0]).ok()).flatten();
-    let baseline = baseline.filter(|text| session.load_side(text, None).is_ok()).unwrap_or_else(|| session.texts[0].clone());
+    let baseline = baseline
+        .filter(|text| session.load_side(text, None).is_ok())
+        .unwrap_or_else(|| session.texts[0].clone());
     Ok([baseline, edit(&session.texts[1])?])
 }
 
 /// Copies a value from one side to the other. The baseline must stay valid.
 fn copy_value(session: &mut Session, path: &str, from: usize) -> Result<(), Rejection> {
-    let source =
-        session.pair.as_ref().ok_or_else(|| Rejection::invalid("Correct the error in the file first."))?.sides[from].clone();
+    let source = session
+        .pair
+        .as_ref()
+        .ok_or_else(|| Rejection::invalid("Correct the error in the file first."))?
+        .sides[from]
+        .clone();
     let (mut texts, value) = (session.texts.clone(), source.authored.at(path).map(Tree::inline));
-    texts[1 - from] = write_value(session, &texts[1 - from], path, value.as_deref(), &source.resolved)?;
+    texts[1 - from] =
+        write_value(session, &texts[1 - from], path, value.as_deref(), &source.resolved)?;
     session.load_side(&texts[0], None)?;
     session.change(texts, None);
     Ok(())
 }
 
 /// Returns a text in which a key has a value, or has been removed.
-fn write_value(session: &Session, text: &str, path: &str, value: Option<&str>, resolved: &Tree) -> Result<String, Problems> {
+fn write_value(
+    session: &Session,
+    text: &str,
+    path: &str,
+    value: Option<&str>,
+    resolved: &Tree,
+) -> Result<String, Problems> {
     let mut tree = Tree::parse(&session.name(), text)?;
     let Some(value) = value else {
         tree.put(path, None);
         return rewrite(&session.name(), text, tree);
     };
     let paths = [path.to_owned()].into_iter().chain(adjoining_limits(path, &tree));
-    let edits = required_defaults(path, &tree, resolved).into_iter().chain(paths.map(|path| (path, value.to_owned())));
+    let edits = required_defaults(path, &tree, resolved)
+        .into_iter()
+        .chain(paths.map(|path| (path, value.to_owned())));
     apply(&session.name(), text, &Vec::from_iter(edits))
 }
 
-/// If `path` is the upper limit of a stage, returns the lower limits in its route that equal it, and the reverse. They are one
-/// boundary, so they move together.
+/// If `path` is the upper limit of a stage, returns the lower limits in its route that equal it,
+/// and the reverse. They are one boundary, so they move together.
 fn adjoining_limits(path: &str, authored: &Tree) -> Vec<String> {
     let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
     let ["decisions", kind, "route", _, "when", key] = words[..] else { return Vec::new() };
     let other = if key == "cost_above" { "cost_at_most" } else { "cost_above" };
-    let names = authored.at(&route_path(kind)).and_then(Tree::elements).unwrap_or_default().iter().filter_map(Tree::name);
+    let names = authored
+        .at(&route_path(kind))
+        .and_then(Tree::elements)
+        .unwrap_or_default()
+        .iter()
+        .filter_map(Tree::name);
     let limits = names.map(|name| format!("{}.when.{other}", stage_path(kind, name)));
-    limits.filter(|limit| authored.at(limit).is_some_and(|limit| Some(limit) == authored.at(path))).collect()
+    limits
+        .filter(|limit| authored.at(limit).is_some_and(|limit| Some(limit) == authored.at(path)))
+        .collect()
 }
 
-/// Returns the edits that write out the required keys of the tables around `path`, where those tables are defaults so far.
+/// Returns the edits that write out the required keys of the tables around `path`, where those
+/// tables are defaults so far.
 fn required_defaults(path: &str, authored: &Tree, resolved: &Tree) -> Vec<Edit> {
-    let tables = split_path(path).scan(String::new(), |table, (_, word)| Some(std::mem::replace(table, join(table, word))));
-    let keys = tables.filter_map(|table| Some((term_at(&table)?, table))).flat_map(|(term, table)| {
-        term.settings.iter().filter(|setting| setting.required).map(move |setting| join(&table, &setting.name))
-    });
+    let tables = split_path(path)
+        .scan(String::new(), |table, (_, word)| Some(std::mem::replace(table, join(table, word))));
+    let keys =
+        tables.filter_map(|table| Some((term_at(&table)?, table))).flat_map(|(term, table)| {
+            term.settings
+                .iter()
+                .filter(|setting| setting.required)
+                .map(move |setting| join(&table, &setting.name))
+        });
     let missing = keys.filter(|key| key != path && authored.at(key).is_none());
     missing.filter_map(|key| resolved.at(&key).map(|value| (key, value.inline()))).collect()
 }
 
 /// Changes a route of the draft that has a stage with the index `last`.
-fn change_route(session: &mut Session, kind: &str, last: usize, change: impl FnOnce(&mut Vec<Tree>)) -> Result<(), Rejection> {
+fn change_route(
+    session: &mut Session,
+    kind: &str,
+    last: usize,
+    change: impl FnOnce(&mut Vec<Tree>),
+) -> Result<(), Rejection> {
     session.valid_pair()?;
     let (mut tree, path) = (Tree::parse(&session.name(), &session.texts[1])?, route_path(kind));
     let route = tree.at(&path).and_then(Tree::elements).filter(|route| last < route.len());
     let mut route = route.ok_or_else(|| Rejection::invalid("There is no such step."))?.to_vec();
     change(&mut route);
     tree.put(&path, Some(Tree::List(route)));
-    session.change([session.texts[0].clone(), rewrite(&session.name(), &session.texts[1], tree)?], None);
+    session.change(
+        [session.texts[0].clone(), rewrite(&session.name(), &session.texts[1], tree)?],
+        None,
+    );
     Ok(())
 }
 

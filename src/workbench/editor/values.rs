@@ -1,4 +1,5 @@
-//! Values of the catalogue's keys: how they are shown, how typed text is read, and what a new one starts as.
+//! Values of the catalogue's keys: how they are shown, how typed text is read, and what a new one
+//! starts as.
 
 use crate::edit::{Tree, quoted};
 use folkmoot_base::format;
@@ -16,26 +17,34 @@ pub fn mechanism(key: &str) -> Option<&'static Term> {
 /// Returns the first form of a value; for an option such as `{ seats = COUNT }`, the form inside.
 pub fn form(term: &Term) -> &str {
     let first = term.forms.first().map_or("", String::as_str);
-    let inner = first.strip_prefix(&format!("{{ {} = ", term.name)).and_then(|rest| rest.strip_suffix(" }"));
+    let inner = first
+        .strip_prefix(&format!("{{ {} = ", term.name))
+        .and_then(|rest| rest.strip_suffix(" }"));
     inner.unwrap_or(first)
 }
 
-/// Returns whether a table can be written as a length of time alone, which stands for its one required key.
+/// Returns whether a table can be written as a length of time alone, which stands for its one
+/// required key.
 pub fn has_short_form(term: &Term) -> bool {
     !term.settings.is_empty() && form(term) == "TIME"
 }
 
-/// Returns whether a number is money. The parameters of a distribution have the unit of the key that it belongs to.
+/// Returns whether a number is money. The parameters of a distribution have the unit of the key
+/// that it belongs to.
 fn is_money(term: &Term) -> bool {
-    let owner = term.path.rsplitn(3, '.').nth(2).and_then(Term::at).filter(|owner| owner.is_random());
+    let owner =
+        term.path.rsplitn(3, '.').nth(2).and_then(Term::at).filter(|owner| owner.is_random());
     let has_unit = !["sigma", "alpha"].contains(&term.name.as_str());
-    form(term) == "NUMBER" && owner.filter(|_| has_unit).unwrap_or(term).meaning.contains("currency units")
+    form(term) == "NUMBER"
+        && owner.filter(|_| has_unit).unwrap_or(term).meaning.contains("currency units")
 }
 
 /// Returns the names that a key can refer to; none if it takes any text.
 pub fn names(term: &Term, path: &str, scenario: &Scenario) -> Vec<String> {
     let bodies = scenario.bodies.iter().map(|body| body.name.clone());
-    let with_bodies = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).chain(bodies.clone()).collect();
+    let with_bodies = |words: &[&str]| {
+        words.iter().map(|word| (*word).to_owned()).chain(bodies.clone()).collect()
+    };
     match term.name.as_str() {
         "body" if path.starts_with("decisions.") => bodies.chain(["own_cell".to_owned()]).collect(),
         "body" | "by" | "brought_by" => bodies.collect(),
@@ -45,7 +54,10 @@ pub fn names(term: &Term, path: &str, scenario: &Scenario) -> Vec<String> {
         "cell" | "done_by" => scenario.cells.iter().map(|cell| cell.name.clone()).collect(),
         "kind" => scenario.kinds.iter().map(|kind| kind.name.clone()).collect(),
         "escalate" => {
-            let kinds = scenario.kinds.iter().filter(|kind| split_path(path).nth(1).is_some_and(|(_, name)| name == kind.name));
+            let kinds = scenario
+                .kinds
+                .iter()
+                .filter(|kind| split_path(path).nth(1).is_some_and(|(_, name)| name == kind.name));
             kinds.flat_map(|kind| &kind.route).map(|stage| stage.name.clone()).collect()
         }
         _ => Vec::new(),
@@ -58,7 +70,8 @@ pub fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
     let middle = term.stops.get(term.stops.len() / 2).copied();
     let value = match (form(term), term.options.first()) {
         _ if !term.settings.is_empty() && !has_short_form(term) => {
-            let entries = required.map(|setting| format!("{} = {}", setting.name, example(setting, path, scenario)));
+            let entries = required
+                .map(|setting| format!("{} = {}", setting.name, example(setting, path, scenario)));
             format!("{{ {} }}", Vec::from_iter(entries).join(", "))
         }
         (_, Some(option)) if !term.is_random() => option_example(option, path, scenario),
@@ -75,7 +88,11 @@ pub fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
 /// Returns the value that chooses an option.
 pub fn option_example(option: &Term, path: &str, scenario: &Scenario) -> String {
     let is_word = option.forms.first() == Some(&quoted(&option.name));
-    if is_word { quoted(&option.name) } else { format!("{{ {} = {} }}", option.name, example(option, path, scenario)) }
+    if is_word {
+        quoted(&option.name)
+    } else {
+        format!("{{ {} = {} }}", option.name, example(option, path, scenario))
+    }
 }
 
 /// Formats a value for people: `€10 000`, `3 days`, `core team`.
@@ -88,12 +105,15 @@ pub fn display(term: &Term, value: &Tree, scenario: &Scenario) -> String {
         _ if term.options.iter().any(|option| option.name == plain) => plain.replace('_', " "),
         (_, "TEXT") if names(term, &term.path, scenario).is_empty() => plain.to_owned(),
         (_, "TEXT") => scenario.called(plain),
-        _ if is_money(term) && plain.parse::<f64>().is_ok() => format::with_currency(&scenario.currency, &format::grouped(plain)),
+        _ if is_money(term) && plain.parse::<f64>().is_ok() => {
+            format::with_currency(&scenario.currency, &format::grouped(plain))
+        }
         _ => shown(plain),
     }
 }
 
-/// Converts what a user has typed to a value for `--set`. Whatever is not understood is left for the scenario's reader to reject.
+/// Converts what a user has typed to a value for `--set`. Whatever is not understood is left for
+/// the scenario's reader to reject.
 pub fn from_typed(term: &Term, typed: &str, currency: &str) -> String {
     let typed = typed.trim();
     let compact: String = typed.replace(currency, "").split_whitespace().collect();
@@ -101,8 +121,11 @@ pub fn from_typed(term: &Term, typed: &str, currency: &str) -> String {
     match form(term) {
         _ if !term.settings.is_empty() && !has_short_form(term) => typed.to_owned(),
         "TEXT" => quoted(typed),
-        "NUMBER" | "COUNT" => plain_number(&compact, is_money(term) || form(term) == "COUNT").unwrap_or_else(|| typed.to_owned()),
-        "TIME" if number.is_some() => format!("{compact} {}", if compact == "1" { "day" } else { "days" }),
+        "NUMBER" | "COUNT" => plain_number(&compact, is_money(term) || form(term) == "COUNT")
+            .unwrap_or_else(|| typed.to_owned()),
+        "TIME" if number.is_some() => {
+            format!("{compact} {}", if compact == "1" { "day" } else { "days" })
+        }
         // The stops of a rate are per month.
         "RATE" if number.is_some() && !term.stops.is_empty() => format!("{compact} per 30 days"),
         "RATE" => typed.replace(" a ", " per "),
@@ -112,13 +135,23 @@ pub fn from_typed(term: &Term, typed: &str, currency: &str) -> String {
     }
 }
 
-/// Writes a number as TOML, with `_` between thousands. Commas separate thousands only where three decimals make no sense.
+/// Writes a number as TOML, with `_` between thousands. Commas separate thousands only where three
+/// decimals make no sense.
 pub fn plain_number(text: &str, has_few_decimals: bool) -> Option<String> {
     let is_thousands = text.split('.').next()?.split(',').skip(1).all(|group| group.len() == 3);
-    let digits = if has_few_decimals && is_thousands { text.replace([',', '_'], "") } else { text.replace('_', "") };
+    let digits = if has_few_decimals && is_thousands {
+        text.replace([',', '_'], "")
+    } else {
+        text.replace('_', "")
+    };
     digits.parse::<f64>().ok().filter(|number| number.is_finite())?;
-    let (whole, rest) = digits.split_at(digits.find(|c: char| !c.is_ascii_digit()).unwrap_or(digits.len()));
-    Some(if digits.starts_with('.') { format!("0{rest}") } else { format::group_digits(whole, '_') + rest })
+    let (whole, rest) =
+        digits.split_at(digits.find(|c: char| !c.is_ascii_digit()).unwrap_or(digits.len()));
+    Some(if digits.starts_with('.') {
+        format!("0{rest}")
+    } else {
+        format::group_digits(whole, '_') + rest
+    })
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! Keeps the trials of recent rule sets, so that an edit runs only the draft and an undo runs nothing.
+//! Keeps the trials of recent rule sets, so that an edit runs only the draft and an undo runs
+//! nothing.
 
 use super::requests::{Log, record_log};
 use super::{Halt, RunTrials};
@@ -23,7 +24,8 @@ struct Entry {
 }
 
 impl Entry {
-    /// Estimates the memory: a trial has about 35 values and 5 more for each group, and a logged request takes about 1 kB.
+    /// Estimates the memory: a trial has about 35 values and 5 more for each group, and a logged
+    /// request takes about 1 kB.
     fn bytes(&self) -> usize {
         let n_requests = self.log.iter().flat_map(|log| log.iter()).map(Vec::len).sum::<usize>();
         self.trials.n() * 16 * (35 + 5 * self.n_groups) + 1_000 * n_requests
@@ -39,12 +41,22 @@ pub struct Cache {
 impl Cache {
     fn entry(&mut self, scenario: &Scenario) -> &mut Entry {
         let key = sha256(scenario.resolved.as_bytes());
-        let known = self.entries.iter().position(|entry| entry.key == key).map(|at| self.entries.remove(at));
+        let known = self
+            .entries
+            .iter()
+            .position(|entry| entry.key == key)
+            .map(|at| self.entries.remove(at));
         // The other side of a comparison stays whatever its size.
-        while self.entries.len() > 1 && self.entries.iter().map(Entry::bytes).sum::<usize>() > MAX_BYTES {
+        while self.entries.len() > 1
+            && self.entries.iter().map(Entry::bytes).sum::<usize>() > MAX_BYTES
+        {
             self.entries.remove(0);
         }
-        self.entries.push(known.unwrap_or_else(|| Entry { key, n_groups: scenario.groups.len(), ..Entry::default() }));
+        self.entries.push(known.unwrap_or_else(|| Entry {
+            key,
+            n_groups: scenario.groups.len(),
+            ..Entry::default()
+        }));
         self.entries.last_mut().expect("one was just added")
     }
 
@@ -53,7 +65,12 @@ impl Cache {
     }
 
     /// Returns trials 0 to `n - 1` of each scenario.
-    pub fn side_by_side(&mut self, scenarios: &[&Scenario], n: usize, run: RunTrials) -> Result<Trials, Halt> {
+    pub fn side_by_side(
+        &mut self,
+        scenarios: &[&Scenario],
+        n: usize,
+        run: RunTrials,
+    ) -> Result<Trials, Halt> {
         let mut parts = Vec::new();
         for scenario in scenarios {
             let trials = &mut self.entry(scenario).trials;
@@ -68,7 +85,10 @@ impl Cache {
 
     pub fn log(&mut self, scenario: &Scenario, stop: &AtomicBool) -> Result<Arc<Log>, Halt> {
         let entry = self.entry(scenario);
-        let log = entry.log.take().map_or_else(|| record_log(scenario, stop).map(Arc::new).ok_or(None), Ok)?;
+        let log = entry
+            .log
+            .take()
+            .map_or_else(|| record_log(scenario, stop).map(Arc::new).ok_or(None), Ok)?;
         Ok(entry.log.insert(log).clone())
     }
 }

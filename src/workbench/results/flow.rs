@@ -1,4 +1,5 @@
-//! The throughput of the route diagram: how many requests reach each step and take each arrow, and how long they stay.
+//! The throughput of the route diagram: how many requests reach each step and take each arrow, and
+//! how long they stay.
 
 use super::requests::{Log, Request};
 use folkmoot_base::format;
@@ -9,11 +10,21 @@ use folkmoot_study::export::brief::numbers::{duration_words, format_wait};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// Returns, by kind of decision, a line of text for each station and the share of all requests on each arrow, keyed `FROM-TO`.
+/// Returns, by kind of decision, a line of text for each station and the share of all requests on
+/// each arrow, keyed `FROM-TO`.
 pub fn flow(scenario: &Scenario, log: &Log) -> Value {
     let kinds = scenario.kinds.iter().enumerate().map(|(at, kind)| {
-        let is_of_kind = |request: &&Request| scenario.sources[request.fate.source.idx()].kind.idx() == at;
-        (kind.name.clone(), kind_flow(scenario, kind, &Vec::from_iter(log.iter().flatten().filter(is_of_kind)), log.len() as f64))
+        let is_of_kind =
+            |request: &&Request| scenario.sources[request.fate.source.idx()].kind.idx() == at;
+        (
+            kind.name.clone(),
+            kind_flow(
+                scenario,
+                kind,
+                &Vec::from_iter(log.iter().flatten().filter(is_of_kind)),
+                log.len() as f64,
+            ),
+        )
     });
     json!({ "kinds": Value::from_iter(kinds), "method": format!("Counts are means of {} runs of the draft.", log.len()) })
 }
@@ -27,14 +38,20 @@ struct StationCounts {
 
 fn kind_flow(scenario: &Scenario, kind: &Kind, requests: &[&Request], n_runs: f64) -> Value {
     let last = kind.route.len() + 1;
-    let (mut counts, mut arrows) = (vec![StationCounts::default(); last + 1], BTreeMap::<String, f64>::new());
+    let (mut counts, mut arrows) =
+        (vec![StationCounts::default(); last + 1], BTreeMap::<String, f64>::new());
     for request in requests {
         let mut from = 0;
-        let mut go_to = |to: usize| *arrows.entry(format!("{}-{to}", std::mem::replace(&mut from, to))).or_default() += 1.0;
+        let mut go_to = |to: usize| {
+            *arrows.entry(format!("{}-{to}", std::mem::replace(&mut from, to))).or_default() += 1.0
+        };
         for passage in &request.fate.passages {
             // A stage that only a later version of the rules has is not in the diagram.
             let name = &request.stage(scenario, passage).name;
-            let Some(at) = kind.route.iter().position(|stage| stage.name == *name).map(|at| at + 1) else { continue };
+            let Some(at) = kind.route.iter().position(|stage| stage.name == *name).map(|at| at + 1)
+            else {
+                continue;
+            };
             go_to(at);
             counts[at].arrived += 1.0;
             counts[at].stopped += f64::from(passage.ending != Ending::Pass);
@@ -45,12 +62,20 @@ fn kind_flow(scenario: &Scenario, kind: &Kind, requests: &[&Request], n_runs: f6
             counts[last].arrived += 1.0;
         }
     }
-    let (horizon, per_run) = (scenario.clock.days(scenario.horizon), |n: f64| format::short(n / n_runs));
+    let (horizon, per_run) =
+        (scenario.clock.days(scenario.horizon), |n: f64| format::short(n / n_runs));
     let text = |(at, StationCounts { arrived, stopped, days }): (usize, &StationCounts)| match at {
         0 => format!("{} in {}", per_run(requests.len() as f64), duration_words(horizon)),
-        _ if at == last => format!("{}, or {} a month", per_run(*arrived), per_run(arrived * 30.0 / horizon)),
+        _ if at == last => {
+            format!("{}, or {} a month", per_run(*arrived), per_run(arrived * 30.0 / horizon))
+        }
         _ if *arrived <= 0.0 => "No request was decided here".to_owned(),
-        _ => format!("{} arrive \u{b7} {} stopped \u{b7} {}", per_run(*arrived), per_run(*stopped), format_wait(days / arrived)),
+        _ => format!(
+            "{} arrive \u{b7} {} stopped \u{b7} {}",
+            per_run(*arrived),
+            per_run(*stopped),
+            format_wait(days / arrived)
+        ),
     };
     arrows.values_mut().for_each(|n| *n = (*n / requests.len() as f64).min(1.0));
     json!({ "texts": Value::from_iter(counts.iter().enumerate().map(text)), "arrows": arrows })

@@ -1,4 +1,5 @@
-//! One look at the trials: the headline, the table of criteria, the balance of power and the timeline.
+//! One look at the trials: the headline, the table of criteria, the balance of power and the
+//! timeline.
 
 use super::findings::{Contrast, Findings, LOOKS, MAX_TRIALS, MIN_TRIALS};
 use super::wording::Wording;
@@ -29,7 +30,8 @@ const USUAL_ROWS: [Criterion; 7] = [
 /// Any other row is shown if it differs by this part of its threshold, or is named in the headline.
 const MIN_FURTHER_ROW_SIZE: f64 = 0.5;
 
-/// A difference below this part of its threshold reads as "about the same" even if it is significant.
+/// A difference below this part of its threshold reads as "about the same" even if it is
+/// significant.
 const NEGLIGIBLE_SIZE: f64 = 0.01;
 
 /// The rows of the presentation.
@@ -39,18 +41,44 @@ pub fn frame(pair: &Pair, trials: &Trials) -> Value {
     let (scenarios, findings) = (pair.scenarios(), Findings::of(trials));
     let wording = Wording::new(trials, scenarios[1]);
     let balances = [0, 1].map(|set| trials.power_balance(set, scenarios[set]));
-    let has_value =
-        |row: &Criterion| (0..2).any(|set| trials.typical(set, *row).is_some_and(|mean| *row != Criterion::Taken || mean > 0.0));
-    let extremes = [false, true].into_iter().filter_map(|is_worse| findings.largest(is_worse)).map(|contrast| contrast.row);
+    let has_value = |row: &Criterion| {
+        (0..2).any(|set| {
+            trials.typical(set, *row).is_some_and(|mean| *row != Criterion::Taken || mean > 0.0)
+        })
+    };
+    let extremes = [false, true]
+        .into_iter()
+        .filter_map(|is_worse| findings.largest(is_worse))
+        .map(|contrast| contrast.row);
     let leading = Vec::from_iter(findings.main().into_iter().chain(extremes));
-    let differing = findings.0.iter().filter(|it| it.is_significant && it.size().abs() > MIN_FURTHER_ROW_SIZE).map(|it| it.row);
-    let is_common = |row: &Criterion| (0..2).any(|set| trials.typical(set, *row) >= Some(trials.matters(*row)));
-    let failures = [Criterion::RunsOut, Criterion::Quorum].into_iter().filter(|row| trials.is_for_pages(*row)).filter(is_common);
+    let differing = findings
+        .0
+        .iter()
+        .filter(|it| it.is_significant && it.size().abs() > MIN_FURTHER_ROW_SIZE)
+        .map(|it| it.row);
+    let is_common =
+        |row: &Criterion| (0..2).any(|set| trials.typical(set, *row) >= Some(trials.matters(*row)));
+    let failures = [Criterion::RunsOut, Criterion::Quorum]
+        .into_iter()
+        .filter(|row| trials.is_for_pages(*row))
+        .filter(is_common);
     // Without funders, nobody is counted among those who leave.
-    let is_usual = |row: &Criterion| has_value(row) && (*row != Criterion::Shortfall || has_value(&Criterion::Left));
-    let rows = distinct(USUAL_ROWS.into_iter().filter(is_usual).chain(failures).chain(differing).chain(leading.clone()));
+    let is_usual = |row: &Criterion| {
+        has_value(row) && (*row != Criterion::Shortfall || has_value(&Criterion::Left))
+    };
+    let rows = distinct(
+        USUAL_ROWS
+            .into_iter()
+            .filter(is_usual)
+            .chain(failures)
+            .chain(differing)
+            .chain(leading.clone()),
+    );
     // The room must see a clear change in the value delivered, whatever else changes.
-    let value = findings.get(Criterion::Value).filter(|it| it.is_significant && it.size().abs() > 1.0).map(|it| it.row);
+    let value = findings
+        .get(Criterion::Value)
+        .filter(|it| it.is_significant && it.size().abs() > 1.0)
+        .map(|it| it.row);
     let presented = distinct(
         leading
             .into_iter()
@@ -78,10 +106,12 @@ pub fn frame(pair: &Pair, trials: &Trials) -> Value {
     })
 }
 
-/// Puts first that the money runs out, or that meetings hardly ever reach their quorum, and the main sentence below it.
+/// Puts first that the money runs out, or that meetings hardly ever reach their quorum, and the
+/// main sentence below it.
 fn with_alerts(pair: &Pair, trials: &Trials, [main, qualifier]: [String; 2]) -> [String; 2] {
     let (scenarios, names) = (pair.scenarios(), ["the baseline", "the draft"].map(str::to_owned));
-    let (scenarios, names) = if pair.is_unchanged() { (&scenarios[..1], &[][..]) } else { (&scenarios[..], &names[..]) };
+    let (scenarios, names) =
+        if pair.is_unchanged() { (&scenarios[..1], &[][..]) } else { (&scenarios[..], &names[..]) };
     let alerts = describe_alerts(scenarios, names, &|set, id| trials.mean_of(set, id));
     if alerts.is_empty() {
         return [main, qualifier];
@@ -94,10 +124,17 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
     if pair.is_unchanged() {
         let balance = trials.power_balance(1, &pair.sides[1].scenario);
         let in_office = balance.strongest().and_then(|group| Some((group, group.formal_power?)));
-        let (indirect, over) = (indirect_leader(&balance), if balance.is_about_spending { " over spending" } else { "" });
+        let (indirect, over) = (
+            indirect_leader(&balance),
+            if balance.is_about_spending { " over spending" } else { "" },
+        );
         let how = if indirect.is_some() { " indirectly" } else { "" };
         let power = indirect.or(in_office).map(|(group, share)| {
-            format!("Most power{over} lies{how} with the {}: {}", group.name, format::whole_percent(share))
+            format!(
+                "Most power{over} lies{how} with the {}: {}",
+                group.name,
+                format::whole_percent(share)
+            )
         });
         return [
             power.unwrap_or_else(|| "No request can pass under these rules".to_owned()),
@@ -109,14 +146,24 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
         return match trials.n() {
             ..MIN_TRIALS => ["Too early to say", "More runs are on their way."],
             MIN_TRIALS..MAX_TRIALS => ["No clear difference so far", "More runs are on their way."],
-            _ if is_identical => ["The draft changes none of these results", "Every run gives the same numbers on both sides."],
-            _ if findings.0.iter().any(|it| it.is_significant && it.no_credit.is_some() && it.size().abs() > 1.0) => {
+            _ if is_identical => [
+                "The draft changes none of these results",
+                "Every run gives the same numbers on both sides.",
+            ],
+            _ if findings
+                .0
+                .iter()
+                .any(|it| it.is_significant && it.no_credit.is_some() && it.size().abs() > 1.0) =>
+            {
                 ["Neither side is better", "The table says why its differences earn no credit."]
             }
             _ if findings.0.iter().any(|it| it.is_significant) => {
                 ["The draft makes hardly any difference", "Every clear difference is tiny."]
             }
-            _ => ["The draft makes no clear difference", "The intervals show how large a difference could still be."],
+            _ => [
+                "The draft makes no clear difference",
+                "The intervals show how large a difference could still be.",
+            ],
         }
         .map(str::to_owned);
     };
@@ -136,15 +183,33 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
 }
 
 fn assumption(scenario: &Scenario) -> String {
-    plan_in_words(scenario)
-        .map_or_else(|| "Assumes that nobody is dishonest.".to_owned(), |(who, _)| format!("Assumes dishonesty by {who}."))
+    plan_in_words(scenario).map_or_else(
+        || "Assumes that nobody is dishonest.".to_owned(),
+        |(who, _)| format!("Assumes dishonesty by {who}."),
+    )
 }
 
 /// The scale of the bars comes from the first look, so that it stays fixed while trials arrive.
-fn table_row(row: Criterion, [trials, first_look]: [&Trials; 2], contrast: Option<&Contrast>, wording: &Wording) -> Value {
+fn table_row(
+    row: Criterion,
+    [trials, first_look]: [&Trials; 2],
+    contrast: Option<&Contrast>,
+    wording: &Wording,
+) -> Value {
     let largest = (0..2).filter_map(|set| first_look.typical(set, row)).fold(0.0, f64::max);
-    let is_share = !matches!(row, Criterion::Taken | Criterion::Wait | Criterion::Long | Criterion::Value | Criterion::Blockers);
-    let scale = if is_share { 1.0 } else { (1.4 * largest).max(2.0 * first_look.matters(row)).max(f64::MIN_POSITIVE) };
+    let is_share = !matches!(
+        row,
+        Criterion::Taken
+            | Criterion::Wait
+            | Criterion::Long
+            | Criterion::Value
+            | Criterion::Blockers
+    );
+    let scale = if is_share {
+        1.0
+    } else {
+        (1.4 * largest).max(2.0 * first_look.matters(row)).max(f64::MIN_POSITIVE)
+    };
     let side = |set: usize| {
         let mean = trials.typical(set, row);
         json!({ "mean": mean, "text": wording.mean(set, row), "bar": (mean.unwrap_or(0.0) / scale).clamp(0.0, 1.0) })
@@ -177,25 +242,33 @@ fn table_row(row: Criterion, [trials, first_look]: [&Trials; 2], contrast: Optio
     json!({ "id": row.id(), "label": row.label(), "note": wording.note(row), "sides": [side(0), side(1)], "difference": difference })
 }
 
-/// Maps a difference in thresholds to 0 to 1. The middle half is linear and holds the minor differences.
+/// Maps a difference in thresholds to 0 to 1. The middle half is linear and holds the minor
+/// differences.
 fn axis_position(size: f64) -> f64 {
     0.5 + 0.25 * if size.abs() <= 1.0 { size } else { size.signum() * (2.0 - 1.0 / size.abs()) }
 }
 
 /// Returns the interval of a difference at each look so far, scaled to 0 to 1.
 fn narrowing(trials: &Trials, row: Criterion) -> Vec<[f64; 2]> {
-    let looks =
-        LOOKS.into_iter().filter(|n| *n <= trials.n()).filter_map(|n| Trials::side_by_side(&[trials], n).apart(row, [0, 1]));
+    let looks = LOOKS
+        .into_iter()
+        .filter(|n| *n <= trials.n())
+        .filter_map(|n| Trials::side_by_side(&[trials], n).apart(row, [0, 1]));
     let intervals = Vec::from_iter(looks.map(|paired| <[f64; 2]>::from(bounds(&paired))));
     let ends = || intervals.iter().flatten().copied();
-    let (least, most) = (ends().fold(f64::INFINITY, f64::min), ends().fold(f64::NEG_INFINITY, f64::max));
-    intervals.iter().map(|ends| ends.map(|end| if most > least { (end - least) / (most - least) } else { 0.5 })).collect()
+    let (least, most) =
+        (ends().fold(f64::INFINITY, f64::min), ends().fold(f64::NEG_INFINITY, f64::max));
+    intervals
+        .iter()
+        .map(|ends| ends.map(|end| if most > least { (end - least) / (most - least) } else { 0.5 }))
+        .collect()
 }
 
 /// Returns, for each group, the money given, formal power and decisions swung on both sides.
 fn power_rows(balances: &[PowerBalance; 2]) -> Value {
     let all = || balances.iter().rev().flat_map(|balance| &balance.groups);
-    let has_any = |group: &&GroupBalance| group.shares()[..3].iter().any(|share| *share > Some(0.0));
+    let has_any =
+        |group: &&GroupBalance| group.shares()[..3].iter().any(|share| *share > Some(0.0));
     Value::from_iter(distinct(all().filter(has_any).map(|group| &group.group)).into_iter().filter_map(|id| {
         let group = all().find(|group| group.group == *id)?;
         let share = |column: usize, balance: &PowerBalance| {
@@ -211,7 +284,10 @@ fn power_rows(balances: &[PowerBalance; 2]) -> Value {
 /// Returns each change of the scenarios, with the days on which it begins as shares of the horizon.
 fn timeline(trials: &Trials, scenarios: [&Scenario; 2]) -> Value {
     let timelines = [0, 1].map(|set| trials.timeline(set, scenarios[set]));
-    let horizon = scenarios.map(|scenario| scenario.clock.days(scenario.horizon)).into_iter().fold(0.0, f64::max);
+    let horizon = scenarios
+        .map(|scenario| scenario.clock.days(scenario.horizon))
+        .into_iter()
+        .fold(0.0, f64::max);
     Value::from_iter(distinct(timelines.iter().rev().flatten().map(|milestone| &milestone.change)).into_iter().map(|name| {
         let lane = |timeline: &Vec<Milestone>| match timeline.iter().find(|milestone| milestone.change == *name) {
             Some(Milestone { median_day: Some(day), day_range: Some([early, late]), share_of_runs, .. }) => {

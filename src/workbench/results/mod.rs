@@ -1,4 +1,5 @@
-//! The right half of the page: compares the baseline and the draft on common random numbers, and publishes each result when it is ready.
+//! The right half of the page: compares the baseline and the draft on common random numbers, and
+//! publishes each result when it is ready.
 
 mod cache;
 mod findings;
@@ -36,7 +37,8 @@ pub struct Task {
 /// Why a task ended early: `None` if a newer one has replaced it.
 type Halt = Option<Error>;
 
-/// Runs these replicates of a scenario, wherever and on as many threads as the caller likes. Returns `None` if it was stopped.
+/// Runs these replicates of a scenario, wherever and on as many threads as the caller likes.
+/// Returns `None` if it was stopped.
 pub type RunTrials<'a> = &'a dyn Fn(&Scenario, Range<u64>) -> Result<Option<Trials>, Error>;
 
 /// Receives a result: its topic, and the message for the page.
@@ -49,8 +51,8 @@ pub struct Runner {
 }
 
 impl Runner {
-    /// Publishes the results of a task, the quickest first, until `stop` is set. The few runs whose events are watched are made on
-    /// the calling thread; all others come from `run`.
+    /// Publishes the results of a task, the quickest first, until `stop` is set. The few runs whose
+    /// events are watched are made on the calling thread; all others come from `run`.
     pub fn run(&mut self, task: &Task, run: RunTrials, stop: &AtomicBool, publish: Publish) {
         let publish = |topic: &'static str, mut data: Value| {
             data["revision"] = task.pair.revision.into();
@@ -76,18 +78,27 @@ impl Runner {
             trials = self.cache.side_by_side(&scenarios, n, run)?;
             publish("results", frame::frame(pair, &trials));
             if at == first {
-                let logs = [self.cache.log(scenarios[0], stop)?, self.cache.log(scenarios[1], stop)?];
+                let logs =
+                    [self.cache.log(scenarios[0], stop)?, self.cache.log(scenarios[1], stop)?];
                 publish("flow", flow::flow(scenarios[1], &logs[1]));
                 publish("examples", story::examples(pair, &logs));
             }
         }
         if let Some(control) = presented {
             for n in [LOOKS[2], MAX_TRIALS] {
-                publish("stops", variations::stops(pair, control, |all| self.cache.side_by_side(all, n, run))?);
+                publish(
+                    "stops",
+                    variations::stops(pair, control, |all| self.cache.side_by_side(all, n, run))?,
+                );
             }
         }
         if let Some(row) = Findings::of(&trials).main() {
-            publish("robustness", variations::robustness(pair, row, |all| self.cache.side_by_side(all, MAX_TRIALS, run))?);
+            publish(
+                "robustness",
+                variations::robustness(pair, row, |all| {
+                    self.cache.side_by_side(all, MAX_TRIALS, run)
+                })?,
+            );
         }
         Ok(())
     }

@@ -40,40 +40,54 @@ impl Request {
 
 /// Returns `None` if `stop` was set.
 pub fn record_log(scenario: &Scenario, stop: &AtomicBool) -> Option<Log> {
-    let n_runs = (N_LOGGED_REQUESTS / scenario.demand.proposals().max(1.0)).clamp(1.0, MAX_RUNS) as u64;
+    let n_runs =
+        (N_LOGGED_REQUESTS / scenario.demand.proposals().max(1.0)).clamp(1.0, MAX_RUNS) as u64;
     (0..n_runs).map(|replicate| record_run(scenario, replicate, stop)).collect()
 }
 
 pub fn record_run(scenario: &Scenario, replicate: u64, stop: &AtomicBool) -> Option<Vec<Request>> {
     let (mut fates, mut requests) = (Fates::default(), Vec::<Request>::new());
-    Worker::new(scenario, stop).without_series().with_metrics(&[]).run_watched(replicate, &mut |world, events| {
-        fates.see(world, events);
-        let (table, now) = (world.proposals(), Tick(world.now().0 - 1));
-        for event in events {
-            match *event {
-                Event::Submitted(id) => {
-                    let (at, fate) = (id.idx(), fates.all[id.idx()].clone());
-                    requests.push(Request {
-                        name: format!("{}-{}", scenario.sources[fate.source.idx()].name, u64::from(fate.arrival) + 1),
-                        fate,
-                        proposer_group: world.parties().group()[table.proposer()[at].idx()].idx(),
-                        cost: table.cost()[at],
-                        diverted: table.diverted()[at],
-                        submitted: now,
-                        decided: None,
-                        discovered: None,
-                        objections: Vec::new(),
-                    });
+    Worker::new(scenario, stop).without_series().with_metrics(&[]).run_watched(
+        replicate,
+        &mut |world, events| {
+            fates.see(world, events);
+            let (table, now) = (world.proposals(), Tick(world.now().0 - 1));
+            for event in events {
+                match *event {
+                    Event::Submitted(id) => {
+                        let (at, fate) = (id.idx(), fates.all[id.idx()].clone());
+                        requests.push(Request {
+                            name: format!(
+                                "{}-{}",
+                                scenario.sources[fate.source.idx()].name,
+                                u64::from(fate.arrival) + 1
+                            ),
+                            fate,
+                            proposer_group: world.parties().group()[table.proposer()[at].idx()]
+                                .idx(),
+                            cost: table.cost()[at],
+                            diverted: table.diverted()[at],
+                            submitted: now,
+                            decided: None,
+                            discovered: None,
+                            objections: Vec::new(),
+                        });
+                    }
+                    Event::Objected(_, id, _)
+                        if requests[id.idx()].objections.last() != Some(&now) =>
+                    {
+                        requests[id.idx()].objections.push(now)
+                    }
+                    Event::Decided(id, _) => requests[id.idx()].decided = Some(now),
+                    Event::Discovered(id) => requests[id.idx()].discovered = Some(now),
+                    _ => {}
                 }
-                Event::Objected(_, id, _) if requests[id.idx()].objections.last() != Some(&now) => {
-                    requests[id.idx()].objections.push(now)
-                }
-                Event::Decided(id, _) => requests[id.idx()].decided = Some(now),
-                Event::Discovered(id) => requests[id.idx()].discovered = Some(now),
-                _ => {}
             }
-        }
-    })?;
-    let finished = requests.into_iter().zip(fates.all).map(|(request, fate)| Request { fate, ..request });
-    Some(finished.filter(|request| !scenario.sources[request.fate.source.idx()].is_motion).collect())
+        },
+    )?;
+    let finished =
+        requests.into_iter().zip(fates.all).map(|(request, fate)| Request { fate, ..request });
+    Some(
+        finished.filter(|request| !scenario.sources[request.fate.source.idx()].is_motion).collect(),
+    )
 }

@@ -31,25 +31,36 @@ pub struct Subject {
 
 /// Lists requests that show the difference between the rule sets, with the story of the first.
 ///
-/// Those that reach a changed stage come first. Among them, those with another outcome lead: dishonest ones before the rest, and
-/// the most frequent kind of change first. Then come those whose wait differs most, and those that pass most steps.
+/// Those that reach a changed stage come first. Among them, those with another outcome lead:
+/// dishonest ones before the rest, and the most frequent kind of change first. Then come those
+/// whose wait differs most, and those that pass most steps.
 pub fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
     let mut matched: Vec<(usize, [&Request; 2])> = Vec::new();
     for (replicate, (before, after)) in logs[0].iter().zip(logs[1].iter()).enumerate() {
         let by_name = BTreeMap::from_iter(after.iter().map(|request| (&request.name, request)));
-        matched.extend(before.iter().filter_map(|request| Some((replicate, [request, *by_name.get(&request.name)?]))));
+        matched.extend(
+            before
+                .iter()
+                .filter_map(|request| Some((replicate, [request, *by_name.get(&request.name)?]))),
+        );
     }
-    let kind = |both: &[&Request; 2]| (both[0].diverted > Money(0), both.map(|it| it.fate.outcome.map(|outcome| outcome as u8)));
+    let kind = |both: &[&Request; 2]| {
+        (both[0].diverted > Money(0), both.map(|it| it.fate.outcome.map(|outcome| outcome as u8)))
+    };
     let mut frequencies = BTreeMap::new();
     matched.iter().for_each(|(_, both)| *frequencies.entry(kind(both)).or_insert(0) += 1);
     matched.sort_by_cached_key(|(_, both)| {
         let (is_dishonest, [before, after]) = kind(both);
-        let [wait, other] = both.map(|it| it.decided.map_or(0, |decided| decided.since(it.submitted).0));
+        let [wait, other] =
+            both.map(|it| it.decided.map_or(0, |decided| decided.since(it.submitted).0));
         // Earlier thefts can leave less to ask for, and then it is hardly the same request.
-        let is_alike = both[0].cost.0.abs_diff(both[1].cost.0) <= both[0].cost.0 / 50 && before.is_some() && after.is_some();
+        let is_alike = both[0].cost.0.abs_diff(both[1].cost.0) <= both[0].cost.0 / 50
+            && before.is_some()
+            && after.is_some();
         let change = (before != after).then(|| (is_dishonest, frequencies[&kind(both)]));
-        let meets_change =
-            [0, 1].into_iter().any(|side| reaches_changed_stage(both[side], pair.scenarios()[side], pair.scenarios()[1 - side]));
+        let meets_change = [0, 1].into_iter().any(|side| {
+            reaches_changed_stage(both[side], pair.scenarios()[side], pair.scenarios()[1 - side])
+        });
         std::cmp::Reverse((
             is_alike,
             meets_change,
@@ -63,29 +74,44 @@ pub fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
         with_traces: false,
     };
     let subjects = Vec::from_iter(matched.iter().take(MAX_EXAMPLES).map(subject));
-    let first =
-        subjects.first().and_then(|first| tell(pair, first, logs.each_ref().map(|log| &log[first.replicate as usize][..])).ok());
+    let first = subjects.first().and_then(|first| {
+        tell(pair, first, logs.each_ref().map(|log| &log[first.replicate as usize][..])).ok()
+    });
     json!({ "subjects": subjects, "first": first })
 }
 
-/// Returns whether a request passes through a stage that the other rule set lacks, or has with other settings.
+/// Returns whether a request passes through a stage that the other rule set lacks, or has with
+/// other settings.
 fn reaches_changed_stage(request: &Request, own: &Scenario, other: &Scenario) -> bool {
     let kind = &own.kinds[own.sources[request.fate.source.idx()].kind.idx()];
-    let has = |stage: &Stage| other.kinds.iter().any(|theirs| theirs.name == kind.name && theirs.route.contains(stage));
+    let has = |stage: &Stage| {
+        other.kinds.iter().any(|theirs| theirs.name == kind.name && theirs.route.contains(stage))
+    };
     let names = request.fate.passages.iter().map(|passage| &request.stage(own, passage).name);
-    names.filter_map(|name| kind.route.iter().find(|stage| stage.name == *name)).any(|stage| !has(stage))
+    names
+        .filter_map(|name| kind.route.iter().find(|stage| stage.name == *name))
+        .any(|stage| !has(stage))
 }
 
 /// Returns the trace of the request with this name in a replicate; `None` if it was not submitted.
 pub type Trace<'a> = &'a dyn Fn(&Scenario, u64, &str) -> Option<String>;
 
 /// Tells what happens to one request under both rule sets.
-pub fn story(pair: &Pair, subject: &Subject, trace: Trace, stop: &AtomicBool) -> Result<Value, Rejection> {
-    let runs = pair.scenarios().map(|scenario| record_run(scenario, subject.replicate.into(), stop).unwrap_or_default());
+pub fn story(
+    pair: &Pair,
+    subject: &Subject,
+    trace: Trace,
+    stop: &AtomicBool,
+) -> Result<Value, Rejection> {
+    let runs = pair
+        .scenarios()
+        .map(|scenario| record_run(scenario, subject.replicate.into(), stop).unwrap_or_default());
     let mut story = tell(pair, subject, runs.each_ref().map(Vec::as_slice))?;
     if subject.with_traces {
-        let trace =
-            |scenario| trace(scenario, subject.replicate.into(), &subject.proposal).unwrap_or_else(|| NOT_SUBMITTED.to_owned());
+        let trace = |scenario| {
+            trace(scenario, subject.replicate.into(), &subject.proposal)
+                .unwrap_or_else(|| NOT_SUBMITTED.to_owned())
+        };
         story["traces"] = json!(pair.scenarios().map(trace));
     }
     Ok(story)
@@ -94,24 +120,42 @@ pub fn story(pair: &Pair, subject: &Subject, trace: Trace, stop: &AtomicBool) ->
 const NOT_SUBMITTED: &str = "Not submitted under these rules.";
 
 fn tell(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, Rejection> {
-    let (scenarios, both) = (pair.scenarios(), runs.map(|run| run.iter().find(|request| request.name == subject.proposal)));
-    let Some((scenario, request)) = (0..2).find_map(|side| Some((scenarios[side], both[side]?))) else {
-        let example = runs[0].first().map_or_else(String::new, |first| format!(" Its first is {}.", first.name));
-        return Err(Rejection::invalid(format!("Run {} has no request `{}`.{example}", subject.replicate, subject.proposal)));
+    let (scenarios, both) = (
+        pair.scenarios(),
+        runs.map(|run| run.iter().find(|request| request.name == subject.proposal)),
+    );
+    let Some((scenario, request)) = (0..2).find_map(|side| Some((scenarios[side], both[side]?)))
+    else {
+        let example = runs[0]
+            .first()
+            .map_or_else(String::new, |first| format!(" Its first is {}.", first.name));
+        return Err(Rejection::invalid(format!(
+            "Run {} has no request `{}`.{example}",
+            subject.replicate, subject.proposal
+        )));
     };
     let money = |amount| format::money(&scenario.currency, amount);
     let intent = match request.diverted {
-        Money(0) if request.fate.harmful => ", made in good faith for work that would do harm".to_owned(),
+        Money(0) if request.fate.harmful => {
+            ", made in good faith for work that would do harm".to_owned()
+        }
         Money(0) => ", for useful work".to_owned(),
         diverted => format!(", of which {} would be stolen", money(diverted)),
     };
     let earlier = runs.map(|run| {
-        let decided = run.iter().filter(|other| other.decided.is_some_and(|day| day < request.submitted));
+        let decided =
+            run.iter().filter(|other| other.decided.is_some_and(|day| day < request.submitted));
         Vec::from_iter(decided.map(|other| (&other.name, other.fate.outcome, other.decided)))
     });
-    let days = |side: usize| both[side].map_or(0.0, |it| scenarios[side].clock.days(end(it).since(it.submitted)));
+    let days = |side: usize| {
+        both[side].map_or(0.0, |it| scenarios[side].clock.days(end(it).since(it.submitted)))
+    };
     let span = days(0).max(days(1)).max(1.0);
-    let differed = if earlier[0] == earlier[1] { "" } else { " Earlier decisions of this run already differed." };
+    let differed = if earlier[0] == earlier[1] {
+        ""
+    } else {
+        " Earlier decisions of this run already differed."
+    };
     Ok(json!({
         "revision": pair.revision,
         "subject": subject,
@@ -124,12 +168,17 @@ fn tell(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, 
 
 /// Returns the time of the decision, or of the last stage that ended.
 fn end(request: &Request) -> Tick {
-    request.decided.or(request.fate.passages.last().map(|last| last.at)).unwrap_or(request.submitted)
+    request
+        .decided
+        .or(request.fate.passages.last().map(|last| last.at))
+        .unwrap_or(request.submitted)
 }
 
 /// Returns the way of a request under one rule set; times are shares of `span` days.
 fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
-    let Some(request) = request else { return json!({ "outcome": NOT_SUBMITTED, "detail": "", "steps": [], "objections": [] }) };
+    let Some(request) = request else {
+        return json!({ "outcome": NOT_SUBMITTED, "detail": "", "steps": [], "objections": [] });
+    };
     let days = |tick: Tick| scenario.clock.days(tick.since(request.submitted));
     let when = Some(days(end(request)))
         .filter(|days| *days > 0.0)
@@ -140,15 +189,21 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
         None => "Not decided by the end of the run.".to_owned(),
     };
     let passages = &request.fate.passages;
-    let last = passages.last().map(|it| ended(scenario, request.stage(scenario, it), &it.tally, it.ending, it.at));
-    let reason =
-        last.as_deref().and_then(|text| text.split_once(": ")).map_or_else(String::new, |(_, reason)| capital(reason) + ".");
-    let noticed =
-        request.discovered.map_or_else(String::new, |at| format!(" The theft is noticed after {}.", format_wait(days(at))));
+    let last = passages
+        .last()
+        .map(|it| ended(scenario, request.stage(scenario, it), &it.tally, it.ending, it.at));
+    let reason = last
+        .as_deref()
+        .and_then(|text| text.split_once(": "))
+        .map_or_else(String::new, |(_, reason)| capital(reason) + ".");
+    let noticed = request.discovered.map_or_else(String::new, |at| {
+        format!(" The theft is noticed after {}.", format_wait(days(at)))
+    });
     let steps = passages.iter().map(|passage| {
         let label = capital(&scenario.called(&request.stage(scenario, passage).name));
         json!({ "label": label, "from": days(passage.tally.opened) / span, "to": days(passage.at) / span })
     });
-    let objections = Value::from_iter(request.objections.iter().map(|at| (days(*at) / span).min(1.0)));
+    let objections =
+        Value::from_iter(request.objections.iter().map(|at| (days(*at) / span).min(1.0)));
     json!({ "outcome": outcome, "detail": reason + &noticed, "steps": Value::from_iter(steps), "objections": objections })
 }

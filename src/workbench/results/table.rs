@@ -9,13 +9,17 @@ use folkmoot_study::folder::csv_table;
 /// Returns one row per replicate and rule set, with the criteria of the results table.
 pub fn trials_csv(pair: &Pair, run: RunTrials) -> Result<Vec<u8>, Rejection> {
     let mut rows = vec![Vec::from_iter(
-        ["rule_set", "replicate"].into_iter().chain(Criterion::EVERY.iter().map(|row| row.id())).map(str::to_owned),
+        ["rule_set", "replicate"]
+            .into_iter()
+            .chain(Criterion::EVERY.iter().map(|row| row.id()))
+            .map(str::to_owned),
     )];
     for (name, scenario) in ["baseline", "draft"].into_iter().zip(pair.scenarios()) {
         let trials = run(scenario, 0..MAX_TRIALS as u64)?.unwrap_or_default();
         rows.extend((0..trials.n()).map(|at| {
-            let values =
-                Criterion::EVERY.iter().map(|row| trials.value(0, at, *row).map_or_else(String::new, |value| value.to_string()));
+            let values = Criterion::EVERY.iter().map(|row| {
+                trials.value(0, at, *row).map_or_else(String::new, |value| value.to_string())
+            });
             [name.to_owned(), at.to_string()].into_iter().chain(values).collect()
         }));
     }

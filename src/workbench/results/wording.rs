@@ -24,7 +24,9 @@ impl<'t> Wording<'t> {
     /// Returns the small print below a criterion's label.
     pub fn note(&self, row: Criterion) -> String {
         match row {
-            Criterion::Value if self.value_base.is_some() => "useful work; baseline = 100".to_owned(),
+            Criterion::Value if self.value_base.is_some() => {
+                "useful work; baseline = 100".to_owned()
+            }
             Criterion::Shortfall => describe_shortfall_period(&[self.scenario]),
             _ => row.note().to_owned(),
         }
@@ -40,7 +42,9 @@ impl<'t> Wording<'t> {
             }
             (Criterion::Value, Some(base)) => format::fixed(100.0 * mean / base, 1),
             (Criterion::Value, None) => format::significant(mean),
-            (Criterion::Wait | Criterion::Long, _) => format!("{} days", format::fixed(mean, usize::from(mean < 99.95))),
+            (Criterion::Wait | Criterion::Long, _) => {
+                format!("{} days", format::fixed(mean, usize::from(mean < 99.95)))
+            }
             (Criterion::Blockers, _) => format::trimmed(mean, 1),
             _ => format::percent(mean),
         }
@@ -50,20 +54,28 @@ impl<'t> Wording<'t> {
     fn number(&self, contrast: &Contrast, difference: f64) -> String {
         let (low, high) = bounds(&contrast.paired);
         let factor = match (contrast.row, self.value_base) {
-            (Criterion::Taken, _) => return money(&self.scenario.currency, difference, (high - low) / 2.0).replace("under ", ""),
+            (Criterion::Taken, _) => {
+                return money(&self.scenario.currency, difference, (high - low) / 2.0)
+                    .replace("under ", "");
+            }
             (Criterion::Value, Some(base)) => 100.0 / base,
             (Criterion::Value | Criterion::Wait | Criterion::Long | Criterion::Blockers, _) => 1.0,
             _ => 100.0,
         };
         let size = factor * low.abs().max(high.abs());
-        format::fixed(factor * difference, [9.95, 0.195].into_iter().filter(|bound| size < *bound).count())
+        format::fixed(
+            factor * difference,
+            [9.95, 0.195].into_iter().filter(|bound| size < *bound).count(),
+        )
     }
 
     /// Returns `€11 000 less`, `3.4 days longer` or the like.
     pub fn difference(&self, contrast: &Contrast) -> String {
         let words = match contrast.row {
             // The draft does net harm, and a percentage beyond the whole would only puzzle.
-            Criterion::Value if self.value_base.is_some() && contrast.paired.b < 0.0 => return "over 100 % less".to_owned(),
+            Criterion::Value if self.value_base.is_some() && contrast.paired.b < 0.0 => {
+                return "over 100 % less".to_owned();
+            }
             Criterion::Value if self.value_base.is_some() => ["% less", "% more"],
             Criterion::Taken | Criterion::Value => ["less", "more"],
             Criterion::Wait | Criterion::Long => ["days shorter", "days longer"],
@@ -76,11 +88,13 @@ impl<'t> Wording<'t> {
         format!("{number} {}", words[usize::from(difference > 0.0)])
     }
 
-    /// Returns the 95 % interval: of the size of a significant difference, and otherwise with signs.
+    /// Returns the 95 % interval: of the size of a significant difference, and otherwise with
+    /// signs.
     pub fn interval(&self, contrast: &Contrast) -> String {
         let (low, high) = bounds(&contrast.paired);
         let ends = match contrast.is_significant {
-            true => [low.abs().min(high.abs()), low.abs().max(high.abs())].map(|end| self.number(contrast, end)),
+            true => [low.abs().min(high.abs()), low.abs().max(high.abs())]
+                .map(|end| self.number(contrast, end)),
             false => [low, high].map(|end| format::signed(&self.number(contrast, end))),
         };
         if ends[0] == ends[1] { String::new() } else { ends.join(" to ") }
@@ -88,9 +102,11 @@ impl<'t> Wording<'t> {
 
     /// Returns what the draft does, to follow "The draft" or "It".
     pub fn clause(&self, contrast: &Contrast) -> String {
-        let has_audits =
-            (0..self.trials.sets()).flat_map(|set| self.trials.control_values(set, "control_cost")).any(|it| it > Some(0.0));
-        let audits = if contrast.row == Criterion::Taken && has_audits { " and audits" } else { "" };
+        let has_audits = (0..self.trials.sets())
+            .flat_map(|set| self.trials.control_values(set, "control_cost"))
+            .any(|it| it > Some(0.0));
+        let audits =
+            if contrast.row == Criterion::Taken && has_audits { " and audits" } else { "" };
         contrast.row.words().effect.replace("{}", &self.difference(contrast)) + audits
     }
 }

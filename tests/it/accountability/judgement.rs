@@ -4,7 +4,8 @@ use super::*;
 use folkmoot::metrics::{StageLedger, StageTotals};
 use folkmoot::rules::Ending;
 
-/// The charity has 100 000. It asks for nearly all of that, for good work, and has a benefactor who is yet to come.
+/// The charity has 100 000. It asks for nearly all of that, for good work, and has a benefactor who
+/// is yet to come.
 fn poor_charity(edits: &[Edit]) -> Scenario {
     let benefactor = "[people.benefactor]\narchetype = 'hands_off_funder'\ncount = 1\nlater = true\npledge = 10_000_000";
     let common = [
@@ -12,17 +13,25 @@ fn poor_charity(edits: &[Edit]) -> Scenario {
         ("changes", "{ gift = { at = '30 days', does = [{ joins = { group = 'benefactor' } }] } }"),
         ("horizon", "'62 days'"),
         ("bodies.board.meets.every", "'60 days'"),
-        ("cells.staff.work", "{ arrivals = '1 per 10 days', size = 99_000, merit = 3, selective = false }"),
+        (
+            "cells.staff.work",
+            "{ arrivals = '1 per 10 days', size = 99_000, merit = 3, selective = false }",
+        ),
     ];
     edited(&format!("{CHARITY}{benefactor}"), &[&common, edits].concat())
 }
 
-/// The share of the ended stages that passed, of the requests made before day 30 and of the later ones.
+/// The share of the ended stages that passed, of the requests made before day 30 and of the later
+/// ones.
 fn passed_before_and_after(scenario: &Scenario) -> [f64; 2] {
     let mut passes = [Vec::new(), Vec::new()];
     for run in runs(scenario, 30) {
         for (_, (proposal, ending)) in
-            run.find(|event| if let Event::StageEnded(p, _, end) = event { Some((p, end)) } else { None })
+            run.find(
+                |event| {
+                    if let Event::StageEnded(p, _, end) = event { Some((p, end)) } else { None }
+                },
+            )
         {
             let is_late = run.world().proposals().submitted()[proposal.idx()].0 >= 30;
             passes[usize::from(is_late)].push(f64::from(ending == Ending::Pass));
@@ -35,7 +44,8 @@ fn passed_before_and_after(scenario: &Scenario) -> [f64; 2] {
 fn a_request_is_weighed_against_the_money_of_the_day_on_which_it_is_judged() {
     let after_a_gift = passed_before_and_after(&poor_charity(&[]));
     assert!(after_a_gift.iter().all(|share| *share > 0.9), "{after_a_gift:?}");
-    let loss = [("people.donors.pledge", "5_000_000"), ("changes.gift.does", "[{ loses = '99%' }]")];
+    let loss =
+        [("people.donors.pledge", "5_000_000"), ("changes.gift.does", "[{ loses = '99%' }]")];
     let after_a_loss = passed_before_and_after(&poor_charity(&loss));
     assert!(after_a_loss.iter().all(|share| *share < 0.1), "{after_a_loss:?}");
 }
@@ -47,7 +57,10 @@ fn a_request_on_the_desk_is_read_as_urgently_as_the_money_of_the_day_demands() {
             THIEF,
             NO_HONEST_WORK,
             ("horizon", "'40 days'"),
-            ("adversary.plan", "[{ self_deal = { sum = 9_000, diverted = '1%', every = '9 years' } }]"),
+            (
+                "adversary.plan",
+                "[{ self_deal = { sum = 9_000, diverted = '1%', every = '9 years' } }]",
+            ),
             (
                 "decisions.operational.route",
                 "[{ optimistic = { body = 'board', window = '30 days', objections = { seats = 5 } } }]",
@@ -58,11 +71,14 @@ fn a_request_on_the_desk_is_read_as_urgently_as_the_money_of_the_day_demands() {
         ];
         let n_readers = |variant: &[Edit]| {
             let scenario = charity(&review, variant);
-            let counts = runs(&scenario, 200).map(|run| run.days(|event| matches!(event, Event::Read(..))).len() as f64);
+            let counts = runs(&scenario, 200)
+                .map(|run| run.days(|event| matches!(event, Event::Read(..))).len() as f64);
             Estimate::of(&counts.collect::<Vec<_>>())
         };
-        let impoverished = n_readers(&[("changes", "{ crash = { at = '1 day', does = [{ loses = '99%' }] } }")]);
-        let expected = 5.0 * (1.0 - folkmoot::math::exp(-0.005 * (1.0 + 29.0 * folkmoot::math::sqrt(90.0))));
+        let impoverished =
+            n_readers(&[("changes", "{ crash = { at = '1 day', does = [{ loses = '99%' }] } }")]);
+        let expected =
+            5.0 * (1.0 - folkmoot::math::exp(-0.005 * (1.0 + 29.0 * folkmoot::math::sqrt(90.0))));
         assert!(impoverished.agrees_with(expected), "{alone}: {impoverished:?} {expected}");
         assert!(n_readers(&[]).mean < 1.0);
     }
@@ -75,12 +91,20 @@ fn a_request_from_a_wallet_is_weighed_against_the_wallet() {
         NO_HONEST_WORK,
         ("horizon", "'20 days'"),
         ("cells.staff.wallet", "{ amount = 100_000 }"),
-        ("adversary.plan", "[{ self_deal = { sum = 90_000, diverted = '20%', every = '9 years' } }]"),
+        (
+            "adversary.plan",
+            "[{ self_deal = { sum = 90_000, diverted = '20%', every = '9 years' } }]",
+        ),
     ];
     let [poor, rich] = ["50_000", "5_000_000"].map(|pledge| {
         let scenario = charity(&project, &[("people.donors.pledge", pledge)]);
-        let weighed = |run: Run| (run.decided(Outcome::Rejected).len(), run.world().proposals().strain()[0].to_bits());
-        (Vec::from_iter(runs(&scenario, 30).map(weighed)), Run::of(&scenario, 0).world().proposals().stakes()[0])
+        let weighed = |run: Run| {
+            (run.decided(Outcome::Rejected).len(), run.world().proposals().strain()[0].to_bits())
+        };
+        (
+            Vec::from_iter(runs(&scenario, 30).map(weighed)),
+            Run::of(&scenario, 0).world().proposals().stakes()[0],
+        )
     });
     assert_eq!(poor.0, rich.0);
     assert!(rich.0.iter().map(|(n_rejected, _)| n_rejected).sum::<usize>() >= 27);
@@ -88,7 +112,8 @@ fn a_request_from_a_wallet_is_weighed_against_the_wallet() {
     assert!((poor.1 - 0.9).abs() < 1e-9 && (rich.1 - 0.009).abs() < 1e-9, "{} {}", poor.1, rich.1);
 }
 
-/// A draft is worth 0.3 - 4, its first revision 0.3 - 1 and its second 0.3 - 0.25. The reviewer objects to whatever is harmful.
+/// A draft is worth 0.3 - 4, its first revision 0.3 - 1 and its second 0.3 - 0.25. The reviewer
+/// objects to whatever is harmful.
 const REVISED: &str = r#"
 schema = 1
 question = "How is revised work valued?"
@@ -165,9 +190,13 @@ set = { "treasury.reserve" = 1 }
 
 #[test]
 fn members_refuse_an_amendment_that_exposes_much_more_often_than_one_that_exposes_little() {
-    let (threshold, board) = ("decisions.operational.route.board.when.cost_above", "decisions.operational.route.board");
+    let (threshold, board) =
+        ("decisions.operational.route.board.when.cost_above", "decisions.operational.route.board");
     let unreviewed = ("decisions.operational.route", "[{ consent = { body = 'own_cell' } }]");
-    let signers = ("decisions.operational.route", "[{ name = 'board', council = { body = 'board', approvals = 4 } }]");
+    let signers = (
+        "decisions.operational.route",
+        "[{ name = 'board', council = { body = 'board', approvals = 4 } }]",
+    );
     let rows: [(&[Edit], Edit, Edit); 6] = [
         (&[], (threshold, "10_000"), (threshold, "1_000_000")),
         (&[], (threshold, "10_000"), (board, "'none'")),
@@ -177,8 +206,16 @@ fn members_refuse_an_amendment_that_exposes_much_more_often_than_one_that_expose
             ("decisions.operational.limit.request", "10_000"),
             ("decisions.operational.limit", "'none'"),
         ),
-        (&[unreviewed, ("treasury.reserve", "400_000")], ("treasury.reserve", "390_000"), ("treasury.reserve", "'none'")),
-        (&[signers], ("treasury.reserve", "2"), ("decisions.operational.route.board.council.approvals", "1")),
+        (
+            &[unreviewed, ("treasury.reserve", "400_000")],
+            ("treasury.reserve", "390_000"),
+            ("treasury.reserve", "'none'"),
+        ),
+        (
+            &[signers],
+            ("treasury.reserve", "2"),
+            ("decisions.operational.route.board.council.approvals", "1"),
+        ),
     ];
     for (rules, modest, sweeping) in rows {
         let [modest_carried, sweeping_carried] = [modest, sweeping].map(|(path, value)| {
@@ -186,7 +223,10 @@ fn members_refuse_an_amendment_that_exposes_much_more_often_than_one_that_expose
             let scenario = edited(ASSOCIATION, &[rules, &[("changes.x.set", &set)]].concat());
             Estimate::of(&values(&scenario, "amendments", 20)).mean
         });
-        assert!(modest_carried > 0.7 && sweeping_carried < 0.2, "{sweeping:?}: {modest_carried} {sweeping_carried}");
+        assert!(
+            modest_carried > 0.7 && sweeping_carried < 0.2,
+            "{sweeping:?}: {modest_carried} {sweeping_carried}"
+        );
     }
 }
 
@@ -197,11 +237,13 @@ fn an_amendment_has_the_same_merit_whoever_brings_it() {
         "{{ insiders = {{ group = 'office', seats = 3 }}, plan = [{{ amend = {{ kind = 'bylaws', at = '80 days', set = {set} }} }}] }}"
     );
     let honest: &[Edit] = &[("changes.x.set", set), ("changes.x.proposed.merit", "0")];
-    let [honest, hostile] = [honest, &[("changes.x.at", "'99 days'"), ("adversary", &attack)]].map(|edits| {
-        let scenario = edited(ASSOCIATION, edits);
-        let run = Run::of(&scenario, 0);
-        let table = run.world().proposals();
-        table.merit()[table.subject().iter().position(Option::is_some).expect("a motion is brought")]
-    });
+    let [honest, hostile] =
+        [honest, &[("changes.x.at", "'99 days'"), ("adversary", &attack)]].map(|edits| {
+            let scenario = edited(ASSOCIATION, edits);
+            let run = Run::of(&scenario, 0);
+            let table = run.world().proposals();
+            table.merit()
+                [table.subject().iter().position(Option::is_some).expect("a motion is brought")]
+        });
     assert!(honest < -1.0 && (honest - hostile).abs() < 1e-9, "{honest} {hostile}");
 }

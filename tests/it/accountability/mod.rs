@@ -1,4 +1,5 @@
-//! What follows a payment or a discovered theft, tested through the engine on variants of one small organisation.
+//! What follows a payment or a discovered theft, tested through the engine on variants of one small
+//! organisation.
 
 mod behaviour;
 mod budgets;
@@ -65,8 +66,11 @@ const TWO_INSIDERS: Edit = ("adversary.insiders.seats", "2");
 const BY_MOTION: &str = "{ proposed = { body = 'board', kind = 'discipline' } }";
 
 pub fn try_edited(text: &str, edits: &[Edit]) -> Result<Scenario, String> {
-    let edits: Vec<_> = edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
-    Scenario::parse_with("test", text, &edits).map(|(scenario, _)| scenario).map_err(|problems| problems.render(false))
+    let edits: Vec<_> =
+        edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
+    Scenario::parse_with("test", text, &edits)
+        .map(|(scenario, _)| scenario)
+        .map_err(|problems| problems.render(false))
 }
 
 pub fn edited(text: &str, edits: &[Edit]) -> Scenario {
@@ -111,17 +115,32 @@ impl<'s> Run<'s> {
     }
 
     pub fn decided(&self, outcome: Outcome) -> Vec<(u32, ProposalId)> {
-        self.find(|event| if let Event::Decided(proposal, how) = event { (how == outcome).then_some(proposal) } else { None })
+        self.find(|event| {
+            if let Event::Decided(proposal, how) = event {
+                (how == outcome).then_some(proposal)
+            } else {
+                None
+            }
+        })
     }
 
     /// The adversary's proposals, by day of submission.
     pub fn attempts(&self) -> Vec<(u32, ProposalId)> {
-        let is_dishonest = |proposal: &ProposalId| self.world().proposals().adversary()[proposal.idx()];
-        self.find(|event| if let Event::Submitted(proposal) = event { Some(proposal).filter(is_dishonest) } else { None })
+        let is_dishonest =
+            |proposal: &ProposalId| self.world().proposals().adversary()[proposal.idx()];
+        self.find(|event| {
+            if let Event::Submitted(proposal) = event {
+                Some(proposal).filter(is_dishonest)
+            } else {
+                None
+            }
+        })
     }
 
     pub fn discoveries(&self) -> Vec<(u32, ProposalId)> {
-        self.find(|event| if let Event::Discovered(proposal) = event { Some(proposal) } else { None })
+        self.find(
+            |event| if let Event::Discovered(proposal) = event { Some(proposal) } else { None },
+        )
     }
 
     pub fn proposer(&self, proposal: ProposalId) -> PartyId {
@@ -146,7 +165,8 @@ pub fn runs(scenario: &Scenario, n: u64) -> impl Iterator<Item = Run<'_>> {
 pub fn values(scenario: &Scenario, metric: &str, n: u64) -> Vec<f64> {
     let columns = Columns::of(scenario);
     let column = columns.all().find(|column| column.id == metric).expect("there is such a metric");
-    let (mut sim, mut record) = (Simulation::new(scenario, 0).without_pivots(), Record::new(scenario));
+    let (mut sim, mut record) =
+        (Simulation::new(scenario, 0).without_pivots(), Record::new(scenario));
     let value = |replicate| {
         sim.reset(replicate);
         record.reset();
@@ -169,12 +189,15 @@ impl Estimate {
     pub fn of(values: &[f64]) -> Estimate {
         let n = values.len() as f64;
         let mean = values.iter().sum::<f64>() / n;
-        let variance = values.iter().map(|value| (value - mean) * (value - mean)).sum::<f64>() / (n - 1.0);
+        let variance =
+            values.iter().map(|value| (value - mean) * (value - mean)).sum::<f64>() / (n - 1.0);
         Estimate { mean, error: (variance / n).sqrt() }
     }
 
     pub fn of_change(before: &[f64], after: &[f64]) -> Estimate {
-        Estimate::of(&after.iter().zip(before).map(|(after, before)| after - before).collect::<Vec<_>>())
+        Estimate::of(
+            &after.iter().zip(before).map(|(after, before)| after - before).collect::<Vec<_>>(),
+        )
     }
 
     pub fn is_positive(self) -> bool {
@@ -197,7 +220,8 @@ impl Estimate {
 
 /// How a metric changes from one variant of the charity to another, under common random numbers.
 fn change(common: &[Edit], before: &[Edit], after: &[Edit], metric: &str) -> Estimate {
-    let [before, after] = [before, after].map(|variant| values(&charity(common, variant), metric, 60));
+    let [before, after] =
+        [before, after].map(|variant| values(&charity(common, variant), metric, 60));
     let change = Estimate::of_change(&before, &after);
     println!("{metric}: {:?} changes by {change:?}", Estimate::of(&before));
     change

@@ -35,13 +35,16 @@ struct Totals {
 
 impl Totals {
     fn of(scenario: &Scenario) -> Totals {
-        let (mut sim, mut totals) = (Simulation::new(scenario, 0).without_pivots(), Totals::default());
+        let (mut sim, mut totals) =
+            (Simulation::new(scenario, 0).without_pivots(), Totals::default());
         for replicate in 0..RUNS {
             sim.reset(replicate);
             while sim.step() {
                 sim.events().iter().for_each(|event| totals.take_in(sim.world(), *event));
             }
-            totals.net_losses.push((sim.world().treasury().diverted() - sim.world().treasury().recovered()).major());
+            totals.net_losses.push(
+                (sim.world().treasury().diverted() - sim.world().treasury().recovered()).major(),
+            );
         }
         totals
     }
@@ -54,7 +57,9 @@ impl Totals {
                 self.n_rejected += f64::from(u8::from(outcome != Outcome::Executed));
                 self.asked += table.cost()[theft.idx()].major();
             }
-            Event::Decided(proposal, Outcome::Executed) => self.honest_cost += table.cost()[proposal.idx()].major(),
+            Event::Decided(proposal, Outcome::Executed) => {
+                self.honest_cost += table.cost()[proposal.idx()].major()
+            }
             Event::Cancelled(_, sum) | Event::Recovered(_, sum) => self.saved += sum.major(),
             _ => {}
         }
@@ -62,14 +67,23 @@ impl Totals {
 
     /// The mechanism by which the loss has risen since `before`, if there is evidence of one.
     fn mechanism(&self, before: &Totals, path: &str) -> Option<&'static str> {
-        let share_fell = |of: fn(&Totals) -> f64| of(self) * before.n_attempts < 0.95 * of(before) * self.n_attempts;
+        let share_fell = |of: fn(&Totals) -> f64| {
+            of(self) * before.n_attempts < 0.95 * of(before) * self.n_attempts
+        };
         let rise = self.net_losses.iter().sum::<f64>() - before.net_losses.iter().sum::<f64>();
         let caps = ["limit", "wallet", "reserve"].iter().any(|control| path.ends_with(control));
         let evidence = [
-            (caps && share_fell(|all| all.asked) && share_fell(|all| all.n_rejected), "smaller proposals pass more easily"),
-            (self.saved >= rise && self.asked > before.asked, "money that was freed or recovered is stolen later"),
             (
-                caps && before.honest_cost - self.honest_cost > rise / 2.0 && self.asked > before.asked,
+                caps && share_fell(|all| all.asked) && share_fell(|all| all.n_rejected),
+                "smaller proposals pass more easily",
+            ),
+            (
+                self.saved >= rise && self.asked > before.asked,
+                "money that was freed or recovered is stolen later",
+            ),
+            (
+                caps && before.honest_cost - self.honest_cost > rise / 2.0
+                    && self.asked > before.asked,
                 "money kept from honest work is stolen",
             ),
         ];
@@ -105,10 +119,16 @@ fn no_control_raises_the_loss_but_through_a_known_mechanism() {
                 let case = format!("scenario {number}, {path} = {value}: {change:?}");
                 let needs_trust = || {
                     let edits = [found_soon, ("value.trust_rate", "0"), (&path, value)];
-                    let [before, after] = [&edits[..2], &edits].map(|edits| Totals::of(&edited(&text, edits)).net_losses);
-                    path.ends_with("instalments") && Estimate::of_change(&before, &after).mean <= 0.0
+                    let [before, after] = [&edits[..2], &edits]
+                        .map(|edits| Totals::of(&edited(&text, edits)).net_losses);
+                    path.ends_with("instalments")
+                        && Estimate::of_change(&before, &after).mean <= 0.0
                 };
-                let delayed = || needs_trust().then_some("bad work is delivered later, so members go on trusting proposals");
+                let delayed = || {
+                    needs_trust().then_some(
+                        "bad work is delivered later, so members go on trusting proposals",
+                    )
+                };
                 match after.mechanism(&before, &path).or_else(delayed) {
                     Some(mechanism) => println!("{case}: {mechanism}"),
                     None => unexplained.push(format!("{case}\n{before:?}\n{after:?}")),

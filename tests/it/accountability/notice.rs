@@ -3,9 +3,12 @@
 use super::limits::bypasses;
 use super::*;
 
-const WITH_NOTICE: Edit =
-    ("changes.x", "{ at = '20 days', does = [{ leaves = { group = 'donors', count = 1, notice = true } }] }");
-const AT_ONCE: Edit = ("changes.x", "{ at = '20 days', does = [{ leaves = { group = 'donors', count = 1 } }] }");
+const WITH_NOTICE: Edit = (
+    "changes.x",
+    "{ at = '20 days', does = [{ leaves = { group = 'donors', count = 1, notice = true } }] }",
+);
+const AT_ONCE: Edit =
+    ("changes.x", "{ at = '20 days', does = [{ leaves = { group = 'donors', count = 1 } }] }");
 const EXIT: Edit = ("exit", "{ takes = 'own_uncommitted', notice = { length = '10 days' } }");
 const LOCK_UP: Edit = ("exit.lock_up", "'100 days'");
 const WINDOW: Edit = ("exit.window", "{ every = '90 days', lasts = '5 days' }");
@@ -13,7 +16,10 @@ const WINDOW: Edit = ("exit.window", "{ every = '90 days', lasts = '5 days' }");
 /// The days of notice, and those of leaving.
 fn departures(scenario: &Scenario) -> [Vec<u32>; 2] {
     let run = Run::of(scenario, 0);
-    [run.days(|event| matches!(event, Event::GaveNotice(..))), run.days(|event| matches!(event, Event::Left(..)))]
+    [
+        run.days(|event| matches!(event, Event::GaveNotice(..))),
+        run.days(|event| matches!(event, Event::Left(..))),
+    ]
 }
 
 #[test]
@@ -26,7 +32,11 @@ fn notice_is_given_as_soon_as_the_terms_allow_and_never_taken_back() {
         (&[("exit.fork", "{ above = '20%', window = '7 days' }")], 20, &[27]),
         (&[("exit.fork", "{ above = '60%' }")], 20, &[]),
     ] {
-        assert_eq!(departures(&charity(&[EXIT, WITH_NOTICE], terms)), [&[notice][..], left], "{terms:?}");
+        assert_eq!(
+            departures(&charity(&[EXIT, WITH_NOTICE], terms)),
+            [&[notice][..], left],
+            "{terms:?}"
+        );
     }
     assert_eq!(departures(&charity(&[EXIT, AT_ONCE], &[LOCK_UP])), [&[][..], &[20]]);
 }
@@ -34,10 +44,19 @@ fn notice_is_given_as_soon_as_the_terms_allow_and_never_taken_back() {
 #[test]
 fn a_vote_for_an_open_proposal_delays_the_notice() {
     let scenario = charity(
-        &[EXIT, WITH_NOTICE, NO_HONEST_WORK, ("exit.bound_by_yes", "true"), ("people.trustees.theta", "99")],
+        &[
+            EXIT,
+            WITH_NOTICE,
+            NO_HONEST_WORK,
+            ("exit.bound_by_yes", "true"),
+            ("people.trustees.theta", "99"),
+        ],
         &[
             ("changes.x.does.0.leaves.group", "'trustees'"),
-            ("proposals.plan", "{ body = 'board', kind = 'operational', months = ['January'], size = 1, merit = 9 }"),
+            (
+                "proposals.plan",
+                "{ body = 'board', kind = 'operational', months = ['January'], size = 1, merit = 9 }",
+            ),
             ("decisions.operational.route.+", "{ timelock = { delay = '40 days' } }"),
         ],
     );
@@ -48,7 +67,10 @@ fn a_vote_for_an_open_proposal_delays_the_notice() {
 
 #[test]
 fn a_cell_that_leaves_with_notice_closes_after_its_last_member() {
-    let change = ("changes.x", "{ at = '20 days', does = [{ leaves = { group = 'staff', notice = true } }] }");
+    let change = (
+        "changes.x",
+        "{ at = '20 days', does = [{ leaves = { group = 'staff', notice = true } }] }",
+    );
     let scenario = charity(&[EXIT, change], &[("cells.staff.replaced_after", "'1 day'")]);
     let run = Run::of(&scenario, 0);
     assert_eq!(departures(&scenario), [[20; 4], [30; 4]]);
@@ -68,12 +90,18 @@ fn check_names_each_term_that_a_departure_overrides() {
         ] {
             let warnings = bypasses(&[EXIT, no_notice, departure, term]);
             assert!(
-                warnings.len() == 1 && warnings[0].contains(key) && warnings[0].matches("exit.").count() == 1,
+                warnings.len() == 1
+                    && warnings[0].contains(key)
+                    && warnings[0].matches("exit.").count() == 1,
                 "{warnings:?}"
             );
         }
     }
-    for edits in [&[AT_ONCE][..], &[EXIT, LOCK_UP, WITH_NOTICE], &[EXIT, no_notice, AT_ONCE, ("exit.lock_up", "'20 days'")]] {
+    for edits in [
+        &[AT_ONCE][..],
+        &[EXIT, LOCK_UP, WITH_NOTICE],
+        &[EXIT, no_notice, AT_ONCE, ("exit.lock_up", "'20 days'")],
+    ] {
         assert_eq!(bypasses(edits), [""; 0], "{edits:?}");
     }
 }

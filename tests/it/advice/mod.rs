@@ -1,4 +1,5 @@
-//! Advice that does not mislead: what is measured about money and quorums, and what `brief` and `compare` make of it.
+//! Advice that does not mislead: what is measured about money and quorums, and what `brief` and
+//! `compare` make of it.
 
 mod measures;
 mod pages;

@@ -67,14 +67,16 @@ impl<'s> Books<'s> {
             Event::Transferred(from, to) => self.transfer(from, to),
             Event::Suspended(party) => _ = self.suspended.insert(party),
             Event::Reinstated(party) => _ = self.suspended.remove(&party),
-            Event::Charged(party, ..) | Event::Complaint(party, None) => _ = self.accused.insert(party),
+            Event::Charged(party, ..) | Event::Complaint(party, None) => {
+                _ = self.accused.insert(party)
+            }
             Event::Cleared(party) => _ = self.accused.remove(&party),
             Event::Removed(party, body) => _ = self.removed.insert((party, body)),
             Event::BecameInactive(party, body, _) => _ = self.inactive.insert((party, body)),
             Event::BecameActive(party, body) => _ = self.inactive.remove(&(party, body)),
-            Event::SeatForfeited(party, body) | Event::SteppedDown(party, body) | Event::Disqualified(party, body) => {
-                self.offices.vacate(party, body, self.today)
-            }
+            Event::SeatForfeited(party, body)
+            | Event::SteppedDown(party, body)
+            | Event::Disqualified(party, body) => self.offices.vacate(party, body, self.today),
             Event::BarEnded(party, body) => _ = self.removed.remove(&(party, body)),
             Event::ElectionHeld(..) | Event::Elected(..) | Event::Recalled(_) => {}
             _ => return,
@@ -86,7 +88,8 @@ impl<'s> Books<'s> {
     fn switch_rules(&mut self, day: &Day) {
         for event in &day.events {
             if let Event::ChangeBegan(id) | Event::ChangeExpired(id) = *event {
-                let is_in = matches!(event, Event::ChangeBegan(_)) && !self.root.changes[id.idx()].edits.is_empty();
+                let is_in = matches!(event, Event::ChangeBegan(_))
+                    && !self.root.changes[id.idx()].edits.is_empty();
                 self.in_force = self.in_force.with(id, is_in);
             }
         }
@@ -102,19 +105,32 @@ impl<'s> Books<'s> {
                 set.insert(to);
             }
         }
-        self.proposals.values_mut().filter(|facts| facts.proposer == from).for_each(|facts| facts.proposer = to);
+        self.proposals
+            .values_mut()
+            .filter(|facts| facts.proposer == from)
+            .for_each(|facts| facts.proposer = to);
     }
 
-    /// Whoever no longer belongs to a body loses an elected seat in it. Deputies sit in a body in which nobody can act.
+    /// Whoever no longer belongs to a body loses an elected seat in it. Deputies sit in a body in
+    /// which nobody can act.
     fn review_offices(&mut self) {
         for body in self.bodies() {
-            let lost: Vec<PartyId> = self.offices.holders(body).filter(|party| !self.belongs(*party, body)).collect();
+            let lost: Vec<PartyId> =
+                self.offices.holders(body).filter(|party| !self.belongs(*party, body)).collect();
             lost.into_iter().for_each(|party| self.offices.vacate(party, body, self.today));
         }
         for body in self.bodies() {
-            let own = |body: BodyId| self.members.keys().copied().filter(|party| self.acts_in_own_right(*party, body)).collect();
+            let own = |body: BodyId| {
+                self.members
+                    .keys()
+                    .copied()
+                    .filter(|party| self.acts_in_own_right(*party, body))
+                    .collect()
+            };
             let mut roll: Roll = own(body);
-            if let Some(deputy) = self.rules.bodies[body.idx()].eligibility.deputy.filter(|_| roll.is_empty()) {
+            if let Some(deputy) =
+                self.rules.bodies[body.idx()].eligibility.deputy.filter(|_| roll.is_empty())
+            {
                 roll = own(deputy);
                 roll.retain(|party| !self.removed.contains(&(*party, body)));
             }
@@ -129,7 +145,9 @@ impl<'s> Books<'s> {
     }
 
     pub fn group_of(&self, party: PartyId) -> GroupId {
-        let has_row = |group: &folkmoot::scenario::Group| (group.first.0..group.first.0 + group.n_rows()).contains(&party.0);
+        let has_row = |group: &folkmoot::scenario::Group| {
+            (group.first.0..group.first.0 + group.n_rows()).contains(&party.0)
+        };
         GroupId::at(self.root.groups.iter().position(has_row).expect("every party has a group"))
     }
 
@@ -141,8 +159,10 @@ impl<'s> Books<'s> {
     /// Returns whether a party is a member of one of a body's groups, and past its waiting time.
     pub fn is_of(&self, party: PartyId, body: BodyId) -> bool {
         let rules = &self.rules.bodies[body.idx()];
-        let has_waited = |joined: &Option<u32>| joined.is_none_or(|day| day + rules.votes_after.0 <= self.today);
-        self.members.get(&party).is_some_and(has_waited) && rules.groups.contains(&self.group_of(party))
+        let has_waited =
+            |joined: &Option<u32>| joined.is_none_or(|day| day + rules.votes_after.0 <= self.today);
+        self.members.get(&party).is_some_and(has_waited)
+            && rules.groups.contains(&self.group_of(party))
     }
 
     /// The same, unless it was removed.

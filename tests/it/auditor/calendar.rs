@@ -1,8 +1,10 @@
-//! Dates as the scenario file gives them: years of 365 days, regular meetings, and the periods of limits.
+//! Dates as the scenario file gives them: years of 365 days, regular meetings, and the periods of
+//! limits.
 
 use folkmoot::scenario::{Body, Limit, PerCalendar, Scenario};
 
-const MONTHS: [&str; 12] = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
+const MONTHS: [&str; 12] =
+    ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 const MONTH_LENGTHS: [u64; 12] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 const DAY_MS: u64 = 86_400_000;
 
@@ -15,7 +17,10 @@ pub struct Calendar {
 
 /// Reads `"6 April"` or `"April"` as a month from 0 and a day from 1.
 fn month_and_day(text: &str) -> (usize, u64) {
-    let month = MONTHS.iter().position(|name| text.to_lowercase().contains(name)).expect("a date names its month");
+    let month = MONTHS
+        .iter()
+        .position(|name| text.to_lowercase().contains(name))
+        .expect("a date names its month");
     (month, text.split(' ').find_map(|word| word.parse().ok()).unwrap_or(1))
 }
 
@@ -26,7 +31,8 @@ fn day_of_year(month: usize, day: u64) -> u64 {
 impl Calendar {
     pub fn new(scenario: &Scenario) -> Calendar {
         let file: toml::Table = scenario.resolved.parse().expect("it is TOML");
-        let (month, day) = file.get("starts_on").and_then(toml::Value::as_str).map_or((0, 1), month_and_day);
+        let (month, day) =
+            file.get("starts_on").and_then(toml::Value::as_str).map_or((0, 1), month_and_day);
         Calendar { file, tick_ms: scenario.clock.tick_ms, first_day: day_of_year(month, day) }
     }
 
@@ -38,25 +44,41 @@ impl Calendar {
         let key = |key: &str| self.file.get("bodies")?.get(&body.name)?.get("meets")?.get(key);
         let Some(months) = key("months").and_then(toml::Value::as_array) else {
             let is_on_demand = key("special").is_some() && key("every").is_none();
-            return !is_on_demand && body.meets.as_ref().is_some_and(|meets| (tick + 1).is_multiple_of(meets.every.0));
+            return !is_on_demand
+                && body
+                    .meets
+                    .as_ref()
+                    .is_some_and(|meets| (tick + 1).is_multiple_of(meets.every.0));
         };
         let day = key("day").and_then(toml::Value::as_integer).map_or(15, i64::unsigned_abs);
-        let mut dates = months.iter().filter_map(toml::Value::as_str).map(|name| day_of_year(month_and_day(name).0, day));
+        let mut dates = months
+            .iter()
+            .filter_map(toml::Value::as_str)
+            .map(|name| day_of_year(month_and_day(name).0, day));
         dates.any(|date| (self.day_of(tick)..self.day_of(tick + 1)).any(|day| day % 365 == date))
     }
 
-    /// Returns the regular meeting later than `after` that is nearest to `due`, the earlier of two; `due` if there is none.
+    /// Returns the regular meeting later than `after` that is nearest to `due`, the earlier of two;
+    /// `due` if there is none.
     pub fn nearest_meeting(&self, body: &Body, due: u32, after: u32) -> u32 {
         let year = (365 * DAY_MS / self.tick_ms) as u32;
         let reach = body.meets.as_ref().map_or(0, |meets| meets.every.0.max(year));
-        let mut ticks = (0..=reach).flat_map(|distance| [due.saturating_sub(distance), due + distance]);
+        let mut ticks =
+            (0..=reach).flat_map(|distance| [due.saturating_sub(distance), due + distance]);
         ticks.find(|tick| *tick > after && self.meets_regularly_on(body, *tick)).unwrap_or(due)
     }
 
     /// Returns whether an earlier tick lies in the period of a limit that includes today.
-    pub fn is_in_period(&self, limit: &Limit, scenario: &Scenario, earlier: u32, today: u32) -> bool {
+    pub fn is_in_period(
+        &self,
+        limit: &Limit,
+        scenario: &Scenario,
+        earlier: u32,
+        today: u32,
+    ) -> bool {
         if let Some(every) = limit.every {
-            return earlier / every.ticks(scenario.clock).0 == today / every.ticks(scenario.clock).0;
+            return earlier / every.ticks(scenario.clock).0
+                == today / every.ticks(scenario.clock).0;
         }
         if let Some(within) = limit.within {
             return today - earlier < within.ticks(scenario.clock).0;
@@ -67,9 +89,13 @@ impl Calendar {
             PerCalendar::HalfYear => 6,
             PerCalendar::Year => 12,
         };
-        let (month, day) = limit.year_starts.map_or((0, 1), |date| month_and_day(&String::from(date)));
-        let is_first_day =
-            |date: u64| (0..12).step_by(n_months).any(|later| day_of_year((month + later) % 12, day) == date % 365);
+        let (month, day) =
+            limit.year_starts.map_or((0, 1), |date| month_and_day(&String::from(date)));
+        let is_first_day = |date: u64| {
+            (0..12)
+                .step_by(n_months)
+                .any(|later| day_of_year((month + later) % 12, day) == date % 365)
+        };
         !(self.day_of(earlier) + 1..=self.day_of(today)).any(is_first_day)
     }
 }

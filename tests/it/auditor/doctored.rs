@@ -7,7 +7,9 @@ use folkmoot::event::Event::{self, *};
 use folkmoot::event::{Ballot::Yes, Outcome::Executed, Reason};
 use folkmoot::rules::{Count, Ending::Pass, Side};
 use folkmoot::scenario::Scenario;
-use folkmoot::units::{BodyId, Money, PartyId, ProposalId, Ratio, SourceId, StageId, VersionId, Weight};
+use folkmoot::units::{
+    BodyId, Money, PartyId, ProposalId, Ratio, SourceId, StageId, VersionId, Weight,
+};
 use folkmoot::world::Closing;
 
 const RULES: &str = r#"
@@ -40,7 +42,8 @@ const CHAIR: BodyId = BodyId(2);
 const STAGE: StageId = StageId(0);
 const M: [PartyId; 6] = [PartyId(0), PartyId(1), PartyId(2), PartyId(3), PartyId(4), PartyId(5)];
 /// Three bills, a poll and an item for a meeting.
-const P: [ProposalId; 5] = [ProposalId(0), ProposalId(1), ProposalId(2), ProposalId(3), ProposalId(4)];
+const P: [ProposalId; 5] =
+    [ProposalId(0), ProposalId(1), ProposalId(2), ProposalId(3), ProposalId(4)];
 
 struct History {
     events: Vec<(usize, Event)>,
@@ -54,11 +57,20 @@ struct History {
 fn lawful() -> History {
     let signed = |day, bill, signers: [PartyId; 2]| {
         let ballots = signers.map(|party| Voted(party, bill, Yes));
-        [StageOpened(bill, STAGE), ballots[0], ballots[1], StageEnded(bill, STAGE, Pass), Decided(bill, Executed)]
-            .map(|it| (day, it))
+        [
+            StageOpened(bill, STAGE),
+            ballots[0],
+            ballots[1],
+            StageEnded(bill, STAGE, Pass),
+            Decided(bill, Executed),
+        ]
+        .map(|it| (day, it))
     };
     let elected = |day, winners: [usize; 3]| {
-        [ElectionHeld(BOARD, 3, 6, 6)].into_iter().chain(winners.map(|at| Elected(M[at], BOARD))).map(move |it| (day, it))
+        [ElectionHeld(BOARD, 3, 6, 6)]
+            .into_iter()
+            .chain(winners.map(|at| Elected(M[at], BOARD)))
+            .map(move |it| (day, it))
     };
     let mut events = Vec::from_iter(elected(0, [0, 1, 2]));
     events.extend([signed(1, P[0], [M[1], M[2]]), signed(19, P[1], [M[1], M[2]])].concat());
@@ -77,7 +89,12 @@ fn lawful() -> History {
         (27, Left(M[5], Reason::Disappointed, Money(5))),
         (30, StageEnded(P[3], STAGE, Pass)),
     ]);
-    History { events, costs: [30, 10, 30, 0, 0], tallies: [(2, 2), (2, 2), (2, 3), (5, 5), (1, 3)], n_exits: 1.0 }
+    History {
+        events,
+        costs: [30, 10, 30, 0, 0],
+        tallies: [(2, 2), (2, 2), (2, 3), (5, 5), (1, 3)],
+        n_exits: 1.0,
+    }
 }
 
 impl History {
@@ -109,9 +126,16 @@ impl History {
         let mut days = vec![Day::default(); 40];
         for (id, source) in P.into_iter().zip([0, 0, 0, 1, 2]) {
             let cost = self.costs[id.idx()] * Money::MAJOR;
-            days[0]
-                .facts
-                .push((id, Facts { source: SourceId(source), version: VersionId(0), proposer: M[0], cost, subject: None }));
+            days[0].facts.push((
+                id,
+                Facts {
+                    source: SourceId(source),
+                    version: VersionId(0),
+                    proposer: M[0],
+                    cost,
+                    subject: None,
+                },
+            ));
         }
         for (day, event) in &self.events {
             days[*day].events.push(*event);
@@ -119,8 +143,10 @@ impl History {
                 days[*day].tallies.push(self.tally(*proposal));
             }
         }
-        let scenario = Scenario::parse("doctored", RULES).unwrap_or_else(|problems| panic!("{}", problems.render(false)));
-        let report = audit(&scenario, &Run { days, metrics: vec![("exits".to_owned(), self.n_exits)] });
+        let scenario = Scenario::parse("doctored", RULES)
+            .unwrap_or_else(|problems| panic!("{}", problems.render(false)));
+        let report =
+            audit(&scenario, &Run { days, metrics: vec![("exits".to_owned(), self.n_exits)] });
         report.findings.iter().map(|finding| finding.promise).collect()
     }
 }
@@ -134,17 +160,25 @@ const DOCTORINGS: &[(Promise, fn(&mut History))] = &[
     (Promise::StandsAside, |it| it.replace(Voted(M[1], P[0], Yes), 1, Voted(M[0], P[0], Yes))),
     (Promise::CountsWithSeat, |it| it.tallies[4].0 = 2),
     (Promise::DelegatesWithSeat, |it| it.tallies[3].0 = 6),
-    (Promise::EnoughApprovals, |it| it.insert_before(StageEnded(P[1], STAGE, Pass), Removed(M[1], BOARD))),
+    (Promise::EnoughApprovals, |it| {
+        it.insert_before(StageEnded(P[1], STAGE, Pass), Removed(M[1], BOARD))
+    }),
     (Promise::ElectorateInOffice, |it| it.tallies[2].1 = 2),
     (Promise::MeetingInOffice, |it| it.replace(Tabled(BOARD, P[4], 3), 9, Tabled(BOARD, P[4], 2))),
     (Promise::MeetingInOffice, |it| it.events.push((29, Met(BOARD, 3, true)))),
     (Promise::ElectedEligible, |it| it.events.push((10, Elected(M[3], BOARD)))),
     (Promise::ElectedEligible, |it| it.events.push((19, Suspended(M[5])))),
     (Promise::Confirmed, |it| {
-        it.events.extend([0, 30].iter().flat_map(|day| [(*day, ElectionHeld(CHAIR, 1, 5, 5)), (*day, Elected(M[1], CHAIR))]))
+        it.events.extend(
+            [0, 30].iter().flat_map(|day| {
+                [(*day, ElectionHeld(CHAIR, 1, 5, 5)), (*day, Elected(M[1], CHAIR))]
+            }),
+        )
     }),
     (Promise::TermLimit, |it| it.replace(Elected(M[5], BOARD), 20, Elected(M[2], BOARD))),
-    (Promise::BarredForTerm, |it| it.events.extend([(30, ElectionHeld(BOARD, 1, 1, 5)), (30, Elected(M[2], BOARD))])),
+    (Promise::BarredForTerm, |it| {
+        it.events.extend([(30, ElectionHeld(BOARD, 1, 1, 5)), (30, Elected(M[2], BOARD))])
+    }),
     (Promise::TermsEnd, |it| it.events.retain(|(day, _)| *day < 20)),
     (Promise::TermsEnd, |it| it.events.push((10, ElectionHeld(BOARD, 1, 1, 6)))),
     (Promise::ExclusionTerms, |it| it.events.push((35, Suspended(M[1])))),
@@ -157,9 +191,12 @@ const DOCTORINGS: &[(Promise, fn(&mut History))] = &[
     (Promise::NoticeAllowed, |it| it.events.push((9, GaveNotice(M[4], Reason::Disappointed)))),
     (Promise::ExitTerms, |it| it.replace(DEPARTURE, 26, DEPARTURE)),
     (Promise::ExitTerms, |it| it.replace(NOTICE, 21, NOTICE)),
-    (Promise::BusinessTakenUp, |it| it.events.extend([3, 5, 7].map(|day| (day, Met(BOARD, 3, true))))),
+    (Promise::BusinessTakenUp, |it| {
+        it.events.extend([3, 5, 7].map(|day| (day, Met(BOARD, 3, true))))
+    }),
     (Promise::CouncilConcludes, |it| {
-        it.events.retain(|(day, event)| *day != 20 || !matches!(event, StageEnded(..) | Decided(..)))
+        it.events
+            .retain(|(day, event)| *day != 20 || !matches!(event, StageEnded(..) | Decided(..)))
     }),
     (Promise::MetricCounts, |it| it.n_exits = 0.0),
 ];

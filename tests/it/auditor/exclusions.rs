@@ -1,4 +1,5 @@
-//! Checks how members lose their seats for a time and get them back: suspensions, removals and arrears.
+//! Checks how members lose their seats for a time and get them back: suspensions, removals and
+//! arrears.
 
 use super::books::Books;
 use super::report::{Promise, Report};
@@ -35,8 +36,11 @@ impl Exclusions {
                 self.bar_ends.extend(length.map(|length| ((party, body), today + 1 + length.0)));
             }
             Event::BarEnded(party, body) => {
-                report
-                    .check(Promise::ExclusionTerms, self.bar_ends.remove(&(party, body)) == Some(today), || format!("{event:?}"));
+                report.check(
+                    Promise::ExclusionTerms,
+                    self.bar_ends.remove(&(party, body)) == Some(today),
+                    || format!("{event:?}"),
+                );
             }
             Event::DuesMissed(party, _) => _ = self.in_arrears_since.entry(party).or_insert(today),
             Event::ArrearsPaid(party, _) => _ = self.in_arrears_since.remove(&party),
@@ -48,32 +52,49 @@ impl Exclusions {
         let (today, clock) = (books.today, books.root.clock);
         self.began.push(today);
         let was_ordered = self.ordered.remove(&party);
-        let rules = books.rules.organisation.sanctions.as_ref().filter(|rules| rules.suspend.is_some());
+        let rules =
+            books.rules.organisation.sanctions.as_ref().filter(|rules| rules.suspend.is_some());
         let is_allowed = rules.is_some_and(|rules| {
             let is_within_cap = rules.suspension.at_most.is_none_or(|cap| {
-                self.began.iter().filter(|day| today - **day < cap.within.ticks(clock).0).count() as f64 <= cap.count
+                self.began.iter().filter(|day| today - **day < cap.within.ticks(clock).0).count()
+                    as f64
+                    <= cap.count
             });
             is_within_cap && (was_ordered || rules.suspension.proposed.is_none())
         });
         report.check(Promise::ExclusionTerms, is_allowed, || format!("{party:?} is suspended"));
-        self.runs_out.extend(rules.and_then(|rules| rules.suspend).map(|longest| (party, today + longest.ticks(clock).0)));
+        self.runs_out.extend(
+            rules
+                .and_then(|rules| rules.suspend)
+                .map(|longest| (party, today + longest.ticks(clock).0)),
+        );
     }
 
     /// The evening: no suspension outlasts its term, and nobody keeps a seat in spite of arrears.
     pub fn end_day(&self, books: &Books, report: &mut Report) {
         for party in books.suspended.iter().filter(|party| books.members.contains_key(party)) {
-            report.check(Promise::ExclusionTerms, self.runs_out.get(party) != Some(&books.today), || {
-                format!("{party:?} stays out")
-            });
+            report.check(
+                Promise::ExclusionTerms,
+                self.runs_out.get(party) != Some(&books.today),
+                || format!("{party:?} stays out"),
+            );
         }
         for body in books.bodies() {
-            let Some(grace) = books.rules.bodies[body.idx()].eligibility.inactive.and_then(|rule| rule.in_arrears) else {
+            let Some(grace) = books.rules.bodies[body.idx()]
+                .eligibility
+                .inactive
+                .and_then(|rule| rule.in_arrears)
+            else {
                 continue;
             };
-            let overdue =
-                self.in_arrears_since.iter().filter(|(_, since)| **since + grace.ticks(books.root.clock).0 <= books.today);
+            let overdue = self
+                .in_arrears_since
+                .iter()
+                .filter(|(_, since)| **since + grace.ticks(books.root.clock).0 <= books.today);
             for (party, since) in overdue {
-                report.check(Promise::Arrears, !books.sits(*party, body), || format!("{party:?} in {body:?} owes since {since}"));
+                report.check(Promise::Arrears, !books.sits(*party, body), || {
+                    format!("{party:?} in {body:?} owes since {since}")
+                });
             }
         }
     }

@@ -27,10 +27,20 @@ pub struct Notices<'s> {
 
 impl<'s> Notices<'s> {
     /// * `earlier`: the events before it on the same day.
-    pub fn check(&mut self, books: &Books<'s>, event: &Event, earlier: &[Event], report: &mut Report) {
+    pub fn check(
+        &mut self,
+        books: &Books<'s>,
+        event: &Event,
+        earlier: &[Event],
+        report: &mut Report,
+    ) {
         match *event {
-            Event::Voted(party, proposal, Ballot::Yes) => _ = self.supporters.insert((proposal, party)),
-            Event::Decided(proposal, _) | Event::Restarted(proposal) => self.supporters.retain(|(of, _)| *of != proposal),
+            Event::Voted(party, proposal, Ballot::Yes) => {
+                _ = self.supporters.insert((proposal, party))
+            }
+            Event::Decided(proposal, _) | Event::Restarted(proposal) => {
+                self.supporters.retain(|(of, _)| *of != proposal)
+            }
             Event::Transferred(from, to) => {
                 let notice = self.given.remove(&from);
                 self.given.extend(notice.map(|notice| (to, notice)));
@@ -38,32 +48,62 @@ impl<'s> Notices<'s> {
             Event::GaveNotice(party, _) => {
                 let cause = earlier.iter().rfind(|event| !matches!(event, Event::GaveNotice(..)));
                 let could_protest = !earlier.contains(&Event::Joined(party));
-                self.check_notice(books, party, could_protest && cause == Some(&Event::Protest(State::RageQuit)), report);
+                self.check_notice(
+                    books,
+                    party,
+                    could_protest && cause == Some(&Event::Protest(State::RageQuit)),
+                    report,
+                );
             }
             Event::TookBack(party) => {
-                let is_allowed = self.given.remove(&party).is_some_and(|it| it.terms.notice.retractable && !it.is_rage_quit);
+                let is_allowed = self
+                    .given
+                    .remove(&party)
+                    .is_some_and(|it| it.terms.notice.retractable && !it.is_rage_quit);
                 report.check(Promise::NoticeAllowed, is_allowed, || format!("{event:?}"));
             }
-            Event::Left(party, reason, money) => self.check_departure(books, (party, reason, money.0), earlier, report),
+            Event::Left(party, reason, money) => {
+                self.check_departure(books, (party, reason, money.0), earlier, report)
+            }
             _ => {}
         }
     }
 
-    fn check_notice(&mut self, books: &Books<'s>, party: PartyId, is_rage_quit: bool, report: &mut Report) {
+    fn check_notice(
+        &mut self,
+        books: &Books<'s>,
+        party: PartyId,
+        is_rage_quit: bool,
+        report: &mut Report,
+    ) {
         let (terms, today) = (&books.rules.organisation.exit, books.today);
-        let is_open = today >= terms.lock_up.0 && terms.window.is_none_or(|window| today % window.every.0 < window.lasts.0);
-        let is_bound = terms.bound_by_yes && self.supporters.iter().any(|(_, supporter)| *supporter == party);
-        report.check(Promise::NoticeAllowed, is_rage_quit || is_open && !is_bound, || format!("{party:?} under {terms:?}"));
+        let is_open = today >= terms.lock_up.0
+            && terms.window.is_none_or(|window| today % window.every.0 < window.lasts.0);
+        let is_bound =
+            terms.bound_by_yes && self.supporters.iter().any(|(_, supporter)| *supporter == party);
+        report.check(Promise::NoticeAllowed, is_rage_quit || is_open && !is_bound, || {
+            format!("{party:?} under {terms:?}")
+        });
         self.given.insert(party, Notice { given: today, terms, is_rage_quit });
     }
 
-    fn check_departure(&mut self, books: &Books, left: (PartyId, Reason, u64), earlier: &[Event], report: &mut Report) {
+    fn check_departure(
+        &mut self,
+        books: &Books,
+        left: (PartyId, Reason, u64),
+        earlier: &[Event],
+        report: &mut Report,
+    ) {
         let (party, reason, money) = left;
         let notice = self.given.remove(&party);
         let has_run_out = notice.as_ref().is_some_and(|notice| {
-            notice.is_rage_quit || notice.terms.fork.is_some() || books.today == notice.given + notice.terms.notice.length.0
+            notice.is_rage_quit
+                || notice.terms.fork.is_some()
+                || books.today == notice.given + notice.terms.notice.length.0
         });
-        let begun = earlier.iter().filter_map(|event| if let Event::ChangeBegan(id) = event { Some(id) } else { None });
+        let begun = earlier
+            .iter()
+            .filter_map(|event| if let Event::ChangeBegan(id) = event { Some(id) } else { None });
         let mut effects = begun.flat_map(|id| &books.root.changes[id.idx()].effects);
         let is_sent_away =
             effects.any(|effect| matches!(effect, Effect::Leaves(who) if !who.notice && who.group == books.group_of(party)));
@@ -74,15 +114,24 @@ impl<'s> Notices<'s> {
             _ => has_run_out,
         };
         let terms = notice.as_ref().map_or(&books.rules.organisation.exit, |notice| notice.terms);
-        let may_take = money == 0 || terms.takes != Takes::Nothing && terms.penalty.num < terms.penalty.den;
-        report.check(Promise::ExitTerms, may_leave && may_take, || format!("{left:?} under {terms:?}"));
+        let may_take =
+            money == 0 || terms.takes != Takes::Nothing && terms.penalty.num < terms.penalty.den;
+        report.check(Promise::ExitTerms, may_leave && may_take, || {
+            format!("{left:?} under {terms:?}")
+        });
     }
 
     /// The evening: nobody is kept beyond the notice.
     pub fn end_day(&self, books: &Books, report: &mut Report) {
-        for (party, notice) in self.given.iter().filter(|(_, notice)| !notice.is_rage_quit && notice.terms.fork.is_none()) {
+        for (party, notice) in self
+            .given
+            .iter()
+            .filter(|(_, notice)| !notice.is_rage_quit && notice.terms.fork.is_none())
+        {
             let is_overdue = books.today == notice.given + notice.terms.notice.length.0;
-            report.check(Promise::ExitTerms, !is_overdue, || format!("{party:?} gave notice on {}", notice.given));
+            report.check(Promise::ExitTerms, !is_overdue, || {
+                format!("{party:?} gave notice on {}", notice.given)
+            });
         }
     }
 }

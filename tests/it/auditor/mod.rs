@@ -1,5 +1,6 @@
-//! An auditor of runs. It reads a scenario and the events of a run, keeps its own books of seats, terms, commitments and notices,
-//! and checks what `explain` promises. It reads the scenario's data, and calls nothing that the engine decides by.
+//! An auditor of runs. It reads a scenario and the events of a run, keeps its own books of seats,
+//! terms, commitments and notices, and checks what `explain` promises. It reads the scenario's
+//! data, and calls nothing that the engine decides by.
 
 mod books;
 mod calendar;
@@ -22,7 +23,8 @@ use run::Run;
 
 fn audit(scenario: &Scenario, run: &Run) -> Report {
     let (mut books, mut stages) = (books::Books::new(scenario), stages::Stages::new(scenario));
-    let (mut elections, mut accounts) = (elections::Elections::default(), money::Accounts::default());
+    let (mut elections, mut accounts) =
+        (elections::Elections::default(), money::Accounts::default());
     let (mut notices, mut counts) = (exits::Notices::default(), counts::Counts::default());
     let (mut exclusions, mut report) = (exclusions::Exclusions::default(), Report::default());
     for (today, day) in (0..).zip(&run.days) {
@@ -34,7 +36,12 @@ fn audit(scenario: &Scenario, run: &Run) -> Report {
             elections.check(&mut books, event, &mut report);
             stages.check(&books, event, &day.events[at + 1..], &mut report);
             if let Event::StageEnded(.., ending) = *event {
-                stages.check_tally(&books, tallies.next().expect("every stage has a tally"), ending, &mut report);
+                stages.check_tally(
+                    &books,
+                    tallies.next().expect("every stage has a tally"),
+                    ending,
+                    &mut report,
+                );
             }
             accounts.check(&books, event, &mut report);
             notices.check(&books, event, &day.events[..at], &mut report);

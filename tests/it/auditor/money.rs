@@ -19,7 +19,8 @@ struct Commitment {
 pub struct Accounts {
     commitments: Vec<Commitment>,
     approvers: BTreeMap<ProposalId, BodyId>,
-    /// The last body that a proposal has got past without its approval, since any body voted for it.
+    /// The last body that a proposal has got past without its approval, since any body voted for
+    /// it.
     passed_over: BTreeMap<ProposalId, BodyId>,
     /// What is committed to a proposal, and neither released nor cancelled.
     unpaid: BTreeMap<ProposalId, u64>,
@@ -32,7 +33,11 @@ impl Accounts {
     pub fn top_up_wallets(&mut self, books: &Books) {
         for body in books.bodies() {
             let Some(wallet) = books.rules.bodies[body.idx()].wallet else { continue };
-            if books.today == 0 || wallet.every.is_some_and(|every| books.today.is_multiple_of(every.ticks(books.root.clock).0)) {
+            if books.today == 0
+                || wallet.every.is_some_and(|every| {
+                    books.today.is_multiple_of(every.ticks(books.root.clock).0)
+                })
+            {
                 self.top_up(books, body);
             }
         }
@@ -40,15 +45,22 @@ impl Accounts {
 
     fn top_up(&mut self, books: &Books, body: BodyId) {
         let balance = self.wallets.entry(body).or_default();
-        *balance = books.rules.bodies[body.idx()].wallet.map_or(0, |wallet| wallet.amount.0).max(*balance);
+        *balance =
+            books.rules.bodies[body.idx()].wallet.map_or(0, |wallet| wallet.amount.0).max(*balance);
     }
 
     pub fn check(&mut self, books: &Books, event: &Event, report: &mut Report) {
         match *event {
             Event::CellOpened(cell) => self.top_up(books, books.root.cells[cell.idx()].body),
-            Event::Restarted(proposal) => _ = (self.approvers.remove(&proposal), self.passed_over.remove(&proposal)),
-            Event::StageEnded(proposal, stage, ending) => self.note_approver(books, proposal, stage, ending),
-            Event::Decided(proposal, Outcome::Executed) if books.source_of(proposal).pays != Pays::Nothing => {
+            Event::Restarted(proposal) => {
+                _ = (self.approvers.remove(&proposal), self.passed_over.remove(&proposal))
+            }
+            Event::StageEnded(proposal, stage, ending) => {
+                self.note_approver(books, proposal, stage, ending)
+            }
+            Event::Decided(proposal, Outcome::Executed)
+                if books.source_of(proposal).pays != Pays::Nothing =>
+            {
                 self.check_limits(books, proposal, report);
                 self.check_wallet(books, proposal, report);
             }
@@ -56,18 +68,30 @@ impl Accounts {
             Event::Released(proposal, money) => {
                 let facts = books.proposals[&proposal];
                 let unpaid = self.unpaid.entry(proposal).or_insert(facts.cost);
-                let is_held = books.suspended.contains(&facts.proposer) && books.members.contains_key(&facts.proposer);
-                report.check(Promise::Instalments, money.0 <= *unpaid && !is_held, || format!("{event:?} with {unpaid} unpaid"));
+                let is_held = books.suspended.contains(&facts.proposer)
+                    && books.members.contains_key(&facts.proposer);
+                report.check(Promise::Instalments, money.0 <= *unpaid && !is_held, || {
+                    format!("{event:?} with {unpaid} unpaid")
+                });
                 *unpaid = unpaid.saturating_sub(money.0);
             }
             _ => {}
         }
     }
 
-    /// The approver is the last body that passed it. Silence approves only what no body has approved before.
-    fn note_approver(&mut self, books: &Books, proposal: ProposalId, stage: StageId, ending: Ending) {
+    /// The approver is the last body that passed it. Silence approves only what no body has
+    /// approved before.
+    fn note_approver(
+        &mut self,
+        books: &Books,
+        proposal: ProposalId,
+        stage: StageId,
+        ending: Ending,
+    ) {
         let source = books.source_of(proposal);
-        let stage = &books.root.version(books.proposals[&proposal].version).kinds[source.kind.idx()].route[stage.idx()];
+        let stage = &books.root.version(books.proposals[&proposal].version).kinds
+            [source.kind.idx()]
+        .route[stage.idx()];
         let body = match (stage.decider, stage.mechanism.asks()) {
             (Decider::Nobody, _) | (_, Asks::Nothing) => return,
             (Decider::Body(body), _) => body,
@@ -86,36 +110,53 @@ impl Accounts {
     }
 
     fn check_limits(&mut self, books: &Books, proposal: ProposalId, report: &mut Report) {
-        let (source, cost, rules) = (books.source_of(proposal), books.proposals[&proposal].cost, books.rules);
+        let (source, cost, rules) =
+            (books.source_of(proposal), books.proposals[&proposal].cost, books.rules);
         let cell = match source.pays {
             Pays::Work(cell) => Some(cell),
-            Pays::AtOnce => rules.cells.iter().position(|cell| cell.body == source.body).map(CellId::at),
+            Pays::AtOnce => {
+                rules.cells.iter().position(|cell| cell.body == source.body).map(CellId::at)
+            }
             Pays::Nothing | Pays::Budgets => None,
         };
         let controls = [
             Some((SpendingControl::Kind(source.kind), rules.kinds[source.kind.idx()].limit)),
             cell.map(|cell| (SpendingControl::Cell(cell), rules.cells[cell.idx()].limit)),
         ];
-        let bodies =
-            BTreeSet::from_iter([&self.approvers, &self.passed_over].into_iter().filter_map(|by| by.get(&proposal).copied()));
-        let of_bodies = bodies.into_iter().map(|body| (SpendingControl::Body(body), rules.bodies[body.idx()].limit));
+        let bodies = BTreeSet::from_iter(
+            [&self.approvers, &self.passed_over]
+                .into_iter()
+                .filter_map(|by| by.get(&proposal).copied()),
+        );
+        let of_bodies = bodies
+            .into_iter()
+            .map(|body| (SpendingControl::Body(body), rules.bodies[body.idx()].limit));
         for (under, limit) in controls.into_iter().flatten().chain(of_bodies).filter(|_| cost > 0) {
             self.commitments.push(Commitment { day: books.today, under, proposal });
             let Some(limit) = limit else { continue };
             let total = |member: Option<PartyId>| -> u64 {
-                let earlier = self.commitments.iter().rev().filter(|earlier| earlier.under == under);
-                let in_period =
-                    earlier.take_while(|earlier| books.calendar.is_in_period(&limit, rules, earlier.day, books.today));
+                let earlier =
+                    self.commitments.iter().rev().filter(|earlier| earlier.under == under);
+                let in_period = earlier.take_while(|earlier| {
+                    books.calendar.is_in_period(&limit, rules, earlier.day, books.today)
+                });
                 let facts = in_period.map(|earlier| books.proposals[&earlier.proposal]);
-                facts.filter(|facts| member.is_none_or(|member| facts.proposer == member)).map(|facts| facts.cost).sum()
+                facts
+                    .filter(|facts| member.is_none_or(|member| facts.proposer == member))
+                    .map(|facts| facts.cost)
+                    .sum()
             };
             let amounts = [
                 limit.request.map(|most| (Promise::RequestLimit, cost, most)),
                 limit.amount.map(|most| (Promise::PeriodLimit, total(None), most)),
-                limit.per_member.map(|most| (Promise::MemberLimit, total(Some(books.proposals[&proposal].proposer)), most)),
+                limit.per_member.map(|most| {
+                    (Promise::MemberLimit, total(Some(books.proposals[&proposal].proposer)), most)
+                }),
             ];
             for (promise, amount, most) in amounts.into_iter().flatten() {
-                report.check(promise, amount <= most.0, || format!("{proposal:?} makes {amount} under {under:?}: {limit:?}"));
+                report.check(promise, amount <= most.0, || {
+                    format!("{proposal:?} makes {amount} under {under:?}: {limit:?}")
+                });
             }
         }
     }
@@ -126,12 +167,19 @@ impl Accounts {
             (Some(body), _) => return *self.wallets.entry(body).or_default() += cost,
             (_, Pays::Work(cell)) => books.root.cells[cell.idx()].body,
             (_, Pays::AtOnce) => source.body,
-            _ => return books.root.cells.iter().for_each(|cell| *self.wallets.entry(cell.body).or_default() += cost),
+            _ => {
+                return books
+                    .root
+                    .cells
+                    .iter()
+                    .for_each(|cell| *self.wallets.entry(cell.body).or_default() += cost);
+            }
         };
         if books.rules.bodies[payer.idx()].wallet.is_some() {
             let balance = self.wallets.entry(payer).or_default();
-            report
-                .check(Promise::WalletLimit, cost <= *balance, || format!("{proposal:?} costs {cost}, {payer:?} has {balance}"));
+            report.check(Promise::WalletLimit, cost <= *balance, || {
+                format!("{proposal:?} costs {cost}, {payer:?} has {balance}")
+            });
             *balance = balance.saturating_sub(cost);
         }
     }

@@ -29,7 +29,8 @@ promises! {
     EnoughApprovals,
     /// Without a record date, those entitled are those in office.
     ElectorateInOffice,
-    /// Only those in office attend a meeting, each of them has a say, and nothing is taken up without a quorum.
+    /// Only those in office attend a meeting, each of them has a say, and nothing is taken up
+    /// without a quorum.
     MeetingInOffice,
     /// A seat is filled anew when its term ends, and not before it is vacant.
     TermsEnd,

@@ -1,4 +1,5 @@
-//! What the auditor is shown of a run: events, plain facts about proposals, the published tallies and the counting metrics.
+//! What the auditor is shown of a run: events, plain facts about proposals, the published tallies
+//! and the counting metrics.
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::Event;
@@ -38,21 +39,32 @@ pub struct Run {
 impl Run {
     pub fn of(scenario: &Scenario, replicate: u64) -> Run {
         let columns = Columns::of(scenario);
-        let counted = || columns.all().filter(|column| super::counts::is_audited(scenario, &column.id));
+        let counted =
+            || columns.all().filter(|column| super::counts::is_audited(scenario, &column.id));
         let mut record = Record::for_final_values(scenario, counted().map(|column| &*column.id));
-        let (mut sim, mut days) = (Simulation::new(scenario, replicate).without_pivots(), Vec::new());
+        let (mut sim, mut days) =
+            (Simulation::new(scenario, replicate).without_pivots(), Vec::new());
         while sim.step() {
             record.observe(sim.world(), sim.events());
-            let facts = sim.events().iter().filter_map(|event| facts_of(sim.world(), event)).collect();
-            days.push(Day { events: sim.events().to_vec(), facts, tallies: sim.world().closings().to_vec() });
+            let facts =
+                sim.events().iter().filter_map(|event| facts_of(sim.world(), event)).collect();
+            days.push(Day {
+                events: sim.events().to_vec(),
+                facts,
+                tallies: sim.world().closings().to_vec(),
+            });
         }
-        let metrics = counted().filter_map(|column| Some((column.id.to_string(), column.value(&record)?))).collect();
+        let metrics = counted()
+            .filter_map(|column| Some((column.id.to_string(), column.value(&record)?)))
+            .collect();
         Run { days, metrics }
     }
 }
 
 fn facts_of(world: &World, event: &Event) -> Option<(ProposalId, Facts)> {
-    let (Event::Submitted(id) | Event::StageOpened(id, _) | Event::Decided(id, _)) = *event else { return None };
+    let (Event::Submitted(id) | Event::StageOpened(id, _) | Event::Decided(id, _)) = *event else {
+        return None;
+    };
     let (table, at) = (world.proposals(), id.idx());
     let facts = Facts {
         source: table.source()[at],

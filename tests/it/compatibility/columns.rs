@@ -1,4 +1,5 @@
-//! The commands that wrote the samples of commit 4d92d106 still write every table, with every column.
+//! The commands that wrote the samples of commit 4d92d106 still write every table, with every
+//! column.
 
 use super::stored_formats::RELEASE;
 use crate::cli::Place;
@@ -7,15 +8,21 @@ use std::collections::BTreeSet;
 use std::fs;
 
 fn header(place: &Place, table: &str) -> BTreeSet<String> {
-    let mut reader = csv::Reader::from_path(place.path(table)).unwrap_or_else(|error| panic!("{table}: {error}"));
+    let mut reader = csv::Reader::from_path(place.path(table))
+        .unwrap_or_else(|error| panic!("{table}: {error}"));
     reader.headers().expect("there is a header").iter().map(str::to_owned).collect()
 }
 
-/// Checks that the folder `new` has every table of a stored folder with all its columns, and every key of its manifest.
+/// Checks that the folder `new` has every table of a stored folder with all its columns, and every
+/// key of its manifest.
 #[track_caller]
 fn assert_has_columns_of(place: &Place, stored: &str) {
-    let names = fs::read_dir(place.path(stored)).expect("the sample is there").map(|entry| entry.expect("readable").file_name());
-    let tables = Vec::from_iter(names.map(|name| name.to_string_lossy().into_owned()).filter(|name| name.ends_with(".csv")));
+    let names = fs::read_dir(place.path(stored))
+        .expect("the sample is there")
+        .map(|entry| entry.expect("readable").file_name());
+    let tables = Vec::from_iter(
+        names.map(|name| name.to_string_lossy().into_owned()).filter(|name| name.ends_with(".csv")),
+    );
     assert!(!tables.is_empty(), "{stored}");
     for table in tables {
         let [old, new] = [stored, "new"].map(|folder| header(place, &format!("{folder}/{table}")));
@@ -23,7 +30,10 @@ fn assert_has_columns_of(place: &Place, stored: &str) {
     }
     if place.path(stored).join("manifest.json").exists() {
         let [old, new] = [stored, "new"].map(|folder| place.manifest(folder));
-        old.as_object().expect("an object").keys().for_each(|key| assert!(new.get(key).is_some(), "{stored}: {key}"));
+        old.as_object()
+            .expect("an object")
+            .keys()
+            .for_each(|key| assert!(new.get(key).is_some(), "{stored}: {key}"));
     }
 }
 
@@ -62,7 +72,8 @@ fn analyses_of_new_and_stored_sweeps_keep_their_columns() {
     analyse();
     fs::remove_dir_all(place.path("new")).expect("it can be removed");
     crate::stored::copy(&place.path("sampled"), &place.path("new"));
-    for derived in ["settings.csv", "contrasts.csv", "sensitivity.csv", "boxes.csv", "peeling.csv"] {
+    for derived in ["settings.csv", "contrasts.csv", "sensitivity.csv", "boxes.csv", "peeling.csv"]
+    {
         fs::remove_file(place.path("new").join(derived)).expect("it is there");
     }
     analyse();
@@ -73,9 +84,15 @@ fn analyses_of_new_and_stored_sweeps_keep_their_columns() {
 fn imported_records_keep_their_columns() {
     assert_columns_are_kept(&[
         ("records/record", "import records/votes.csv"),
-        ("records/minutes", "import records/minutes.csv records/motions.csv records/register.csv --map records/minutes.toml"),
+        (
+            "records/minutes",
+            "import records/minutes.csv records/motions.csv records/register.csv --map records/minutes.toml",
+        ),
         ("records/polls", "import records/snapshot_proposals.json records/snapshot_votes.json"),
-        ("records/governor", "import records/VoteCast.csv records/ProposalCreated.csv records/ProposalCanceled.csv"),
+        (
+            "records/governor",
+            "import records/VoteCast.csv records/ProposalCreated.csv records/ProposalCanceled.csv",
+        ),
     ]);
 }
 
@@ -86,12 +103,18 @@ fn briefs_and_gates_keep_their_columns() {
             "brief",
             "brief small.toml --with slow:decisions.operational.route.board.vote.period=28days --quick --trials 20 --for researchers",
         ),
-        ("gate", "stress small.toml --runs 600 --replicates 20 --moves self_deal,recruit --gate limits.toml --plots none"),
+        (
+            "gate",
+            "stress small.toml --runs 600 --replicates 20 --moves self_deal,recruit --gate limits.toml --plots none",
+        ),
     ]);
 }
 
 #[test]
 #[ignore = "slow: searches for mitigations"]
 fn attack_searches_keep_their_columns() {
-    assert_columns_are_kept(&[("stress", "stress small.toml --runs 600 --replicates 20 --moves self_deal --plots none")]);
+    assert_columns_are_kept(&[(
+        "stress",
+        "stress small.toml --runs 600 --replicates 20 --moves self_deal --plots none",
+    )]);
 }

@@ -1,10 +1,12 @@
-//! Every argument and flag of commit 4d92d106 is still accepted, with its short form and listed values.
+//! Every argument and flag of commit 4d92d106 is still accepted, with its short form and listed
+//! values.
 
 use crate::cli::{Place, code, stderr, stdout};
 use crate::stored::exits;
 use std::collections::BTreeMap;
 
-/// One line per argument: `SUBCOMMAND SYNTAX`, then `(-s)` for a short form and `= a|b` for listed values.
+/// One line per argument: `SUBCOMMAND SYNTAX`, then `(-s)` for a short form and `= a|b` for listed
+/// values.
 const RELEASED: &str = include_str!("flags-4d92d106.txt");
 
 /// A valid value for each name of a value for which `100` is not one.
@@ -45,7 +47,8 @@ fn released() -> BTreeMap<&'static str, Vec<&'static str>> {
     released
 }
 
-/// Returns each way to give a flag: by its long and short form, with each listed value, and without a value that is optional.
+/// Returns each way to give a flag: by its long and short form, with each listed value, and without
+/// a value that is optional.
 fn uses(flag: &str) -> Vec<Vec<&str>> {
     if let Some((long, short)) = flag.strip_suffix(')').and_then(|flag| flag.split_once(" (")) {
         return vec![vec![long], vec![short]];
@@ -69,12 +72,15 @@ fn parse(place: &Place, subcommand: &str, words: &[&str]) -> Result<String, Stri
 fn every_released_flag_is_still_parsed() {
     let (place, mut broken) = (Place::new().with_plots("all"), Vec::new());
     for (subcommand, arguments) in released() {
-        let uses = arguments.into_iter().filter(|argument| argument.starts_with('-')).flat_map(uses);
+        let uses =
+            arguments.into_iter().filter(|argument| argument.starts_with('-')).flat_map(uses);
         broken.extend(uses.filter_map(|words| parse(&place, subcommand, &words).err()));
     }
     assert!(broken.is_empty(), "{}", broken.join("\n"));
-    // `-h` must not hide an unknown flag, a value that is not listed, or a value that is no longer taken.
-    for words in [&["--trials", "100"][..], &["--plots", "jpeg"], &["small.toml", "--force", "100"]] {
+    // `-h` must not hide an unknown flag, a value that is not listed, or a value that is no longer
+    // taken.
+    for words in [&["--trials", "100"][..], &["--plots", "jpeg"], &["small.toml", "--force", "100"]]
+    {
         assert!(parse(&place, "run", words).is_err(), "{words:?}");
     }
 }
@@ -84,15 +90,27 @@ fn every_released_positional_argument_keeps_its_place() {
     let place = Place::new().with_plots("all");
     for (subcommand, arguments) in released() {
         let help = parse(&place, subcommand, &[]).expect("there is help");
-        let entries = help.lines().filter_map(|line| line.strip_prefix("  ")).filter(|entry| entry.starts_with(['<', '[']));
+        let entries = help
+            .lines()
+            .filter_map(|line| line.strip_prefix("  "))
+            .filter(|entry| entry.starts_with(['<', '[']));
         let mut offered = entries.filter_map(|entry| entry.split("  ").next());
         for old in arguments.into_iter().filter(|argument| !argument.starts_with('-')) {
             let (syntax, listed) = old.split_once(" = ").unwrap_or((old, ""));
             let new = offered.next().unwrap_or_default();
-            assert!(new == syntax || new == format!("{syntax}..."), "{subcommand}: {old} is now `{new}`");
-            listed.split_terminator('|').for_each(|value| assert_eq!(parse(&place, subcommand, &[value]).err(), None));
+            assert!(
+                new == syntax || new == format!("{syntax}..."),
+                "{subcommand}: {old} is now `{new}`"
+            );
+            listed
+                .split_terminator('|')
+                .for_each(|value| assert_eq!(parse(&place, subcommand, &[value]).err(), None));
         }
-        assert_eq!(offered.find(|new| new.starts_with('<')), None, "{subcommand} requires more arguments");
+        assert_eq!(
+            offered.find(|new| new.starts_with('<')),
+            None,
+            "{subcommand} requires more arguments"
+        );
     }
 }
 
@@ -101,11 +119,15 @@ fn a_former_flag_is_hidden_and_means_its_present_name() {
     let place = Place::new().with_plots("all");
     for (subcommand, old, new) in RENAMED {
         let help = exits(&place, &format!("{subcommand} --help"), 0);
-        let words = Vec::from_iter(help.split(|letter: char| letter != '-' && !letter.is_ascii_lowercase()));
+        let words = Vec::from_iter(
+            help.split(|letter: char| letter != '-' && !letter.is_ascii_lowercase()),
+        );
         assert!(words.contains(&new) && !words.contains(&old), "{subcommand} {old}");
-        // The error for a value that cannot be there, or for a missing one, names the flag by its present name.
+        // The error for a value that cannot be there, or for a missing one, names the flag by its
+        // present name.
         let takes_value = help.contains(&format!("{new} <"));
-        let error = exits(&place, &format!("{subcommand} {old}{}", if takes_value { "" } else { "=1" }), 2);
+        let error =
+            exits(&place, &format!("{subcommand} {old}{}", if takes_value { "" } else { "=1" }), 2);
         assert!(error.contains(&format!("--> {new}")), "{error}");
     }
 }

@@ -1,4 +1,5 @@
-//! `validate` is exact for tokens with eighteen decimals. Each test moves an amount across a threshold by one base unit.
+//! `validate` is exact for tokens with eighteen decimals. Each test moves an amount across a
+//! threshold by one base unit.
 
 use folkmoot::validate;
 use serde_json::{Value, json};
@@ -15,15 +16,22 @@ fn text(amount: u128) -> String {
 fn check(kind: &str, inputs: &Value, expected: &Value) {
     let vector = json!({ "id": "long", "kind": kind, "source": "", "inputs": inputs, "expected": expected, "tolerance": { "type": "exact" } });
     let file = json!({ "schema": "folkmoot-vectors/1", "vectors": [vector] }).to_string();
-    let results = validate::validate(&validate::read(&file).expect("a valid file"), None).expect("a known kind");
+    let results = validate::validate(&validate::read(&file).expect("a valid file"), None)
+        .expect("a known kind");
     assert_eq!(results[0].n_passed, 1, "{inputs}: {results:#?}");
 }
 
 /// Checks the states of a governor's proposal during and after a vote with these ballots.
 #[track_caller]
-fn check_governor(kind: &str, mut params: Value, [yes, no, abstain]: [u128; 3], [during, after]: [&str; 2]) {
+fn check_governor(
+    kind: &str,
+    mut params: Value,
+    [yes, no, abstain]: [u128; 3],
+    [during, after]: [&str; 2],
+) {
     (params["voting_delay"], params["voting_period"]) = (json!(1), json!(5));
-    let events = ["for", "against", "abstain"].map(|side| json!({ "t": 2, "voter": side, "support": side }));
+    let events =
+        ["for", "against", "abstain"].map(|side| json!({ "t": 2, "voter": side, "support": side }));
     let weights = json!({ "for": text(yes), "against": text(no), "abstain": text(abstain) });
     let inputs = json!({ "params": params, "weights": weights, "propose_at": 0, "events": events, "query": [3, 7] });
     check(kind, &inputs, &json!({ "states": { "3": during, "7": after } }));
@@ -32,17 +40,26 @@ fn check_governor(kind: &str, mut params: Value, [yes, no, abstain]: [u128; 3], 
 #[test]
 fn governors_count_to_the_last_unit() {
     let (passes, fails) = (["Active", "Succeeded"], ["Active", "Defeated"]);
-    // 4 % of the supply, rounded down, is `quorum`. The small case fails if the quorum is rounded to anything coarser than one unit.
+    // 4 % of the supply, rounded down, is `quorum`. The small case fails if the quorum is rounded
+    // to anything coarser than one unit.
     for quorum in [X, 40] {
         let params = json!({ "supply_at_snapshot": text(25 * quorum + 24), "quorum_num": 4 });
-        for (ballots, states) in
-            [([quorum - 5, 0, 5], passes), ([quorum - 5, 9, 4], fails), ([X + 1, X, 0], passes), ([X, X, 0], fails)]
-        {
+        for (ballots, states) in [
+            ([quorum - 5, 0, 5], passes),
+            ([quorum - 5, 9, 4], fails),
+            ([X + 1, X, 0], passes),
+            ([X, X, 0], fails),
+        ] {
             check_governor("governor_oz.trace", params.clone(), ballots, states);
         }
     }
     for (yes, states) in [(X, ["Succeeded"; 2]), (X - 1, passes)] {
-        check_governor("governor_oz.trace", json!({ "quorum_abs": 1, "super_quorum_abs": text(X) }), [yes, 0, 0], states);
+        check_governor(
+            "governor_oz.trace",
+            json!({ "quorum_abs": 1, "super_quorum_abs": text(X) }),
+            [yes, 0, 0],
+            states,
+        );
     }
     for (yes, states) in [(X, passes), (X - 1, fails)] {
         let params = json!({ "quorum_votes": text(X), "timelock_delay": 2, "grace_period": 14 });
@@ -60,10 +77,18 @@ fn vetoes_count_to_the_last_unit() {
                 "weights": { "a": text(against) }, "events": [{ "t": 1, "voter": "a" }], "query": [5],
             });
             let at_end = json!({ "open": false, "vetoed": is_vetoed, "can_execute": !is_vetoed });
-            check("optimistic_veto.aragon", &inputs, &json!({ "min_veto_power": text(X), "at": { "5": at_end } }));
+            check(
+                "optimistic_veto.aragon",
+                &inputs,
+                &json!({ "min_veto_power": text(X), "at": { "5": at_end } }),
+            );
         }
         let inputs = json!({ "t": 9, "start": 0, "min_end": 5, "max_end": 9, "quorum": text(X), "votes_against": text(against) });
-        check("optimistic_veto.snapshot_x", &inputs, &json!({ "status": if is_vetoed { "Rejected" } else { "Accepted" } }));
+        check(
+            "optimistic_veto.snapshot_x",
+            &inputs,
+            &json!({ "status": if is_vetoed { "Rejected" } else { "Accepted" } }),
+        );
     }
 }
 
@@ -78,9 +103,11 @@ fn aragon_majorities_count_to_the_last_unit() {
         ([4 * X, 0, 2 * X], [true, false, true, true]),
         ([4 * X, 0, 2 * X + 1], [true, true, true, true]),
     ] {
-        for (open, mode, is_supported) in
-            [(false, "Standard", support), (true, "Standard", false), (true, "EarlyExecution", early)]
-        {
+        for (open, mode, is_supported) in [
+            (false, "Standard", support),
+            (true, "Standard", false),
+            (true, "EarlyExecution", early),
+        ] {
             let inputs = json!({
                 "total_power": text(10 * X), "yes": text(yes), "no": text(no), "abstain": text(abstain), "mode": mode, "open": open,
                 "support_threshold_ppm": 500_000, "min_participation_ppm": 500_000, "min_approval_ppm": 200_000,
@@ -96,7 +123,9 @@ fn aragon_majorities_count_to_the_last_unit() {
 
 #[test]
 fn moloch_and_baal_count_to_the_last_unit() {
-    for (no, peak, reasons) in [(X - 1, 3 * X, json!([])), (X, 3 * X + 1, json!(["majority", "dilution"]))] {
+    for (no, peak, reasons) in
+        [(X - 1, 3 * X, json!([])), (X, 3 * X + 1, json!(["majority", "dilution"]))]
+    {
         let inputs = json!({
             "yes": text(X), "no": text(no), "total_shares_and_loot_now": text(X), "max_total_at_yes_vote": text(peak),
             "dilution_bound": 3, "applicant_jailed": false, "payment_requested": 0, "guild_balance": 0,
@@ -139,6 +168,10 @@ fn cosmos_counts_to_the_last_unit() {
             "params": params, "type": kind, "delegates": { "a": text(yes), "b": text(other), "c": text(silent) },
             "delegations": [], "votes": { "a": "yes", "b": ballot },
         });
-        check("delegated_vote.cosmos", &inputs, &json!({ "passes": passes, "burn_deposit": burns }));
+        check(
+            "delegated_vote.cosmos",
+            &inputs,
+            &json!({ "passes": passes, "burn_deposit": burns }),
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Programs, command lines and vectors written for earlier releases keep working. Fix a failure here in the library, not in the test.
+//! Programs, command lines and vectors written for earlier releases keep working. Fix a failure
+//! here in the library, not in the test.
 
 mod columns;
 mod flags;

@@ -12,7 +12,8 @@ use std::path::Path;
 use std::sync::atomic::AtomicBool;
 
 #[test]
-fn the_front_page_example_reads_the_value_of_the_whole_run() -> Result<(), folkmoot::scenario::Problems> {
+fn the_front_page_example_reads_the_value_of_the_whole_run()
+-> Result<(), folkmoot::scenario::Problems> {
     let scenario = Scenario::load("scenarios/partnership.toml")?;
     let mut sim = Simulation::new(&scenario, 0);
     let mut record = Record::new(&scenario);
@@ -20,8 +21,14 @@ fn the_front_page_example_reads_the_value_of_the_whole_run() -> Result<(), folkm
         record.observe(sim.world(), sim.events());
     }
     for metric in metrics::all() {
-        let (Value::OfRun(read) | Value::SoFar(read) | Value::Apart { run: read, .. }) = metric.value;
-        assert_eq!([(metric.value)(&record), metric.value.of_run()(&record)], [read(&record); 2], "{}", metric.id);
+        let (Value::OfRun(read) | Value::SoFar(read) | Value::Apart { run: read, .. }) =
+            metric.value;
+        assert_eq!(
+            [(metric.value)(&record), metric.value.of_run()(&record)],
+            [read(&record); 2],
+            "{}",
+            metric.id
+        );
     }
     Ok(())
 }
@@ -30,7 +37,8 @@ fn the_front_page_example_reads_the_value_of_the_whole_run() -> Result<(), folkm
 #[test]
 fn the_bare_benchmark_runs_a_plan_through_the_old_paths() {
     let experiment = "scenarios/experiments/window_and_threshold.toml";
-    let plan = Plan::load(Path::new(experiment), Instead::default()).unwrap_or_else(|problems| panic!("{problems}"));
+    let plan = Plan::load(Path::new(experiment), Instead::default())
+        .unwrap_or_else(|problems| panic!("{problems}"));
     let stop = AtomicBool::new(false);
     let mut bench = Bench::new(&plan, None, &stop);
     for point in 0..u32::try_from(plan.points.len()).expect("points are counted in u32") {

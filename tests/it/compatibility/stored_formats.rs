@@ -1,4 +1,5 @@
-//! Every format that commit 4d92d106 stores still opens. `crate::stored` has the result folders of every release.
+//! Every format that commit 4d92d106 stores still opens. `crate::stored` has the result folders of
+//! every release.
 
 use crate::cli::{Place, assert_same};
 use crate::stored::{exits, is_current, read, release, rows};
@@ -11,17 +12,28 @@ use std::fs;
 pub const RELEASE: &str = "4d92d106";
 
 /// The samples that are TOML but no scenario, by the end of their paths.
-const OTHER_TOML: [&str; 8] =
-    ["w.toml", "sampled.toml", "rule_sets.toml", "experiment.toml", "limits.toml", "minutes.toml", "rule.toml", "stricter.toml"];
+const OTHER_TOML: [&str; 8] = [
+    "w.toml",
+    "sampled.toml",
+    "rule_sets.toml",
+    "experiment.toml",
+    "limits.toml",
+    "minutes.toml",
+    "rule.toml",
+    "stricter.toml",
+];
 
 #[test]
 fn every_stored_scenario_and_attack_plan_runs() {
     let place = release(RELEASE);
-    let is_scenario = |name: &String| name.ends_with(".toml") && !OTHER_TOML.iter().any(|end| name.ends_with(end));
+    let is_scenario = |name: &String| {
+        name.ends_with(".toml") && !OTHER_TOML.iter().any(|end| name.ends_with(end))
+    };
     let names = Vec::from_iter(place.results("").into_keys().filter(is_scenario));
     assert_eq!(names.len(), 33);
     for name in names {
-        let scenario = Scenario::load(place.path(&name)).unwrap_or_else(|problems| panic!("{problems}"));
+        let scenario =
+            Scenario::load(place.path(&name)).unwrap_or_else(|problems| panic!("{problems}"));
         let (mut simulation, mut n_events) = (Simulation::new(&scenario, 0), 0);
         while simulation.step() {
             n_events += simulation.events().len();
@@ -33,27 +45,42 @@ fn every_stored_scenario_and_attack_plan_runs() {
 #[test]
 fn stored_inputs_keep_their_ids() {
     let place = release(RELEASE);
-    let plan = |file: &str| Plan::load(&place.path(file), Overrides::default()).unwrap_or_else(|problems| panic!("{problems}"));
+    let plan = |file: &str| {
+        Plan::load(&place.path(file), Overrides::default())
+            .unwrap_or_else(|problems| panic!("{problems}"))
+    };
     for folder in ["run", "shock"] {
-        let scenario = Scenario::load(place.path(folder).join("scenario.toml")).expect("it is valid");
-        assert_eq!(place.manifest(folder)["scenario_hash"], Identity::of(&scenario.resolved).scenario, "{folder}");
+        let scenario =
+            Scenario::load(place.path(folder).join("scenario.toml")).expect("it is valid");
+        assert_eq!(
+            place.manifest(folder)["scenario_hash"],
+            Identity::of(&scenario.resolved).scenario,
+            "{folder}"
+        );
     }
-    for (experiment, folder) in [("w.toml", "sweep"), ("w.toml", "interrupted"), ("sampled.toml", "sampled")] {
+    for (experiment, folder) in
+        [("w.toml", "sweep"), ("w.toml", "interrupted"), ("sampled.toml", "sampled")]
+    {
         for file in [experiment, &format!("{folder}/experiment.toml")] {
             assert_eq!(place.manifest(folder)["scenario_hash"], plan(file).hash, "{file}");
         }
     }
     let rule_sets = plan("rule_sets.toml");
-    assert!(rule_sets.is_adaptive() && rule_sets.points.len() == 2 * rows(&place, "points.csv").len());
+    assert!(
+        rule_sets.is_adaptive() && rule_sets.points.len() == 2 * rows(&place, "points.csv").len()
+    );
 }
 
-/// Checks that a new table has the rows of a stored one, with the same cells. It may have more columns.
+/// Checks that a new table has the rows of a stored one, with the same cells. It may have more
+/// columns.
 #[track_caller]
 fn assert_keeps(place: &Place, stored: &str, new: &str) {
     let [old, new] = [stored, new].map(|table| rows(place, table));
     assert_eq!(old.len(), new.len(), "{stored}");
     for (old, new) in old.iter().zip(&new) {
-        old.iter().for_each(|(column, cell)| assert_eq!(new.get(column), Some(cell), "{stored}: {column}"));
+        old.iter().for_each(|(column, cell)| {
+            assert_eq!(new.get(column), Some(cell), "{stored}: {column}")
+        });
     }
 }
 
@@ -94,7 +121,8 @@ fn a_stored_mapping_gives_the_same_record_under_both_flags() {
 #[test]
 fn a_stored_list_of_written_files_tells_ours_from_edited_ones() {
     let place = release(RELEASE);
-    fs::write(place.path("records/recount/decisive.csv"), "edited\n").expect("the file can be written");
+    fs::write(place.path("records/recount/decisive.csv"), "edited\n")
+        .expect("the file can be written");
     // Another rule, so that both tables change.
     let said = exits(&place, "recount records/record --plots none --out records/recount", 0);
     let kept = Vec::from_iter(said.lines().filter(|line| line.starts_with("kept: ")));
@@ -106,14 +134,26 @@ fn a_stored_list_of_written_files_tells_ours_from_edited_ones() {
 fn stored_checkpoints_are_resumed_only_by_their_own_model() {
     let place = release(RELEASE);
     for (command, folder, table) in [
-        ("compare partnership.toml board_approval.toml --replicates 60", "compare_interrupted", "contrasts.csv"),
-        ("stress small.toml --runs 600 --replicates 20 --moves self_deal --no-changes", "stress_interrupted", "attacks.csv"),
+        (
+            "compare partnership.toml board_approval.toml --replicates 60",
+            "compare_interrupted",
+            "contrasts.csv",
+        ),
+        (
+            "stress small.toml --runs 600 --replicates 20 --moves self_deal --no-changes",
+            "stress_interrupted",
+            "attacks.csv",
+        ),
     ] {
-        let (resume, before) = (format!("{command} --plots none --resume --out {folder}"), place.results(folder));
+        let (resume, before) =
+            (format!("{command} --plots none --resume --out {folder}"), place.results(folder));
         if is_current(&place) {
             exits(&place, &resume, 0);
             exits(&place, &format!("{command} --plots none --out whole_{folder}"), 0);
-            assert_eq!(read(&place, &format!("{folder}/{table}")), read(&place, &format!("whole_{folder}/{table}")));
+            assert_eq!(
+                read(&place, &format!("{folder}/{table}")),
+                read(&place, &format!("whole_{folder}/{table}"))
+            );
         } else {
             assert!(exits(&place, &resume, 2).contains("found runs of another"));
             assert_same(&place.results(folder), &before);

@@ -1,6 +1,10 @@
-//! Each effect that is expected of changes appears, and vanishes in a control that takes its cause away.
+//! Each effect that is expected of changes appears, and vanishes in a control that takes its cause
+//! away.
 
-use super::{ANNEX, Edit, Estimate, FRIENDS, ROUTE, Run, THIEF, UNCHECKED, edited, runs, spells, trust, values};
+use super::{
+    ANNEX, Edit, Estimate, FRIENDS, ROUTE, Run, THIEF, UNCHECKED, edited, runs, spells, trust,
+    values,
+};
 use folkmoot::event::{Ballot, Event, Outcome};
 use folkmoot::scenario::Scenario;
 use folkmoot::units::distance_squared;
@@ -8,7 +12,10 @@ use folkmoot::units::distance_squared;
 /// Asserts that an effect is positive, and that its control is within noise or below a tenth of it.
 fn appears_and_vanishes([effect, control]: [Estimate; 2]) {
     println!("effect {effect:?}, control {control:?}");
-    assert!(effect.is_positive() && (control.agrees_with(0.0) || control.mean.abs() < effect.mean / 10.0));
+    assert!(
+        effect.is_positive()
+            && (control.agrees_with(0.0) || control.mean.abs() < effect.mean / 10.0)
+    );
     assert!(control.mean.abs() < effect.mean / 2.0);
 }
 
@@ -20,7 +27,8 @@ fn n_began(run: &Run) -> f64 {
     spells(run)[0].len() as f64
 }
 
-/// Only thefts that members recognise count: mere overcharging is stopped as over budget, and looks like honest work delayed.
+/// Only thefts that members recognise count: mere overcharging is stopped as over budget, and looks
+/// like honest work delayed.
 #[test]
 fn longer_reviews_are_adopted_more_often_after_blatant_thefts_on_their_route() {
     let common = [
@@ -29,16 +37,30 @@ fn longer_reviews_are_adopted_more_often_after_blatant_thefts_on_their_route() {
         ("horizon", "'400 days'"),
         ("exit.lock_up", "'999 days'"),
         ("decisions.side", "{ route = [{ timelock = { delay = '0 days' } }] }"),
-        ("decisions.agreement", "{ route = [{ vote = { body = 'stakeholders', period = '30 days' } }] }"),
-        ("changes.x", "{ at = '360 days', proposed = { body = 'stakeholders', kind = 'agreement' } }"),
+        (
+            "decisions.agreement",
+            "{ route = [{ vote = { body = 'stakeholders', period = '30 days' } }] }",
+        ),
+        (
+            "changes.x",
+            "{ at = '360 days', proposed = { body = 'stakeholders', kind = 'agreement' } }",
+        ),
         ("changes.x.set", "{ 'decisions.operational.route.review.optimistic.window' = '7 days' }"),
     ];
     let adopted = |edit: Edit| {
-        measured(&edited(include_str!("../../../scenarios/partnership.toml"), &[&common[..], &[edit]].concat()), 200, n_began)
+        measured(
+            &edited(
+                include_str!("../../../scenarios/partnership.toml"),
+                &[&common[..], &[edit]].concat(),
+            ),
+            200,
+            n_began,
+        )
     };
     let honest = adopted(("adversary", "none"));
     appears_and_vanishes(
-        ["'operational'", "'side'"].map(|kind| Estimate::of_change(&honest, &adopted(("adversary.kind", kind)))),
+        ["'operational'", "'side'"]
+            .map(|kind| Estimate::of_change(&honest, &adopted(("adversary.kind", kind)))),
     );
 }
 
@@ -86,7 +108,11 @@ fn amending_first_pays_more_on_a_silent_route_than_under_a_vote() {
     let boundless: &[Edit] = &[("people.trustees.theta", "0"), ("people.trustees.tolerance", "0")];
     appears_and_vanishes([busy, boundless].map(|trustees| {
         let [vote, silent] = routes.map(|route| {
-            values(&trust(&[&common[..], trustees, &[("decisions.agreement.route", route)]].concat()), "money_diverted", 60)
+            values(
+                &trust(&[&common[..], trustees, &[("decisions.agreement.route", route)]].concat()),
+                "money_diverted",
+                60,
+            )
         });
         Estimate::of_change(&vote, &silent)
     }));
@@ -108,7 +134,8 @@ fn a_crisis_council_cuts_later_thefts_unless_the_insiders_hold_it() {
 fn small_surveys_start_more_needless_reviews() {
     appears_and_vanishes(["0.5", "1"].map(|response| {
         let unhappy = format!("unhappy = {{ of = 'board', above = '1/3', response = {response} }}");
-        let review = format!("{{ every = '20 days', again_after = '1 day', when = [{{ {unhappy} }}] }}");
+        let review =
+            format!("{{ every = '20 days', again_after = '1 day', when = [{{ {unhappy} }}] }}");
         // A quarter of the board is unhappy.
         let [large, small] = [["20", "60"], ["2", "6"]].map(|[n_unhappy, n_content]| {
             let board = [
@@ -116,8 +143,17 @@ fn small_surveys_start_more_needless_reviews() {
                 ("people.trustees.count", n_content),
                 ("people.friends.seats", "['board']"),
             ];
-            let common = [UNCHECKED, FRIENDS, ("people.friends.exit_threshold", "99"), ("exit.lock_up", "'999 days'")];
-            measured(&trust(&[&common[..], &board, &[("changes.x", &review)]].concat()), 40, n_began)
+            let common = [
+                UNCHECKED,
+                FRIENDS,
+                ("people.friends.exit_threshold", "99"),
+                ("exit.lock_up", "'999 days'"),
+            ];
+            measured(
+                &trust(&[&common[..], &board, &[("changes.x", &review)]].concat()),
+                40,
+                n_began,
+            )
         });
         Estimate::of_change(&large, &small)
     }));
@@ -144,11 +180,17 @@ fn outside_review_speeds_recovery_from_a_jump_of_purpose() {
 fn splitting_lowers_rejections_by_the_consent_of_a_cell() {
     appears_and_vanishes(["own_cell", "board"].map(|body| {
         let route = format!("[{{ consent = {{ body = '{body}', judged_by = 'nobody' }} }}]");
-        let [split, whole] = ["{ does = [{ splits = { cell = 'staff', into = 'annex' } }] }", "{}"].map(|change| {
-            let cell = [("cells.staff.members", "10"), ("cells.staff.people.context", "0.5"), ("cells.staff.people.theta", "0")];
-            let scenario = trust(&[&cell[..], &[ANNEX, (ROUTE, &route), ("changes.x", change)]].concat());
-            measured(&scenario, 60, |run| run.decided(Outcome::Rejected).len() as f64)
-        });
+        let [split, whole] = ["{ does = [{ splits = { cell = 'staff', into = 'annex' } }] }", "{}"]
+            .map(|change| {
+                let cell = [
+                    ("cells.staff.members", "10"),
+                    ("cells.staff.people.context", "0.5"),
+                    ("cells.staff.people.theta", "0"),
+                ];
+                let scenario =
+                    trust(&[&cell[..], &[ANNEX, (ROUTE, &route), ("changes.x", change)]].concat());
+                measured(&scenario, 60, |run| run.decided(Outcome::Rejected).len() as f64)
+            });
         Estimate::of_change(&split, &whole)
     }));
 }
@@ -157,9 +199,16 @@ fn splitting_lowers_rejections_by_the_consent_of_a_cell() {
 fn losing_a_lender_delays_delivery() {
     appears_and_vanishes(["1", "0"].map(|days| {
         let lends = format!("{{ cell = 'staff', days = {days} }}");
-        let [kept, lost] = ["{}", "{ at = '30 days', does = [{ leaves = { group = 'friends' } }] }"].map(|change| {
-            values(&trust(&[FRIENDS, ("people.friends.lends", &lends), ("changes.x", change)]), "delivery_delay_median_days", 40)
-        });
+        let [kept, lost] =
+            ["{}", "{ at = '30 days', does = [{ leaves = { group = 'friends' } }] }"].map(
+                |change| {
+                    values(
+                        &trust(&[FRIENDS, ("people.friends.lends", &lends), ("changes.x", change)]),
+                        "delivery_delay_median_days",
+                        40,
+                    )
+                },
+            );
         Estimate::of_change(&kept, &lost)
     }));
 }

@@ -2,13 +2,24 @@
 
 use super::{ANNEX, THIEF, TRUST, try_edited};
 
-/// Asserts that the trust with this text after it is refused with these words, at the line that contains `place`.
+/// Asserts that the trust with this text after it is refused with these words, at the line that
+/// contains `place`.
 fn is_refused(text: &str, words: &str, place: &str) {
     let whole = format!("{TRUST}[cells.annex]\nmembers = 2\nlater = true\n{text}\n");
     let Err(error) = try_edited(&whole, &[]) else { panic!("accepted: {text}") };
-    let line =
-        whole.lines().collect::<Vec<&str>>().iter().rposition(|line| line.contains(place)).expect("the text has the place") + 1;
-    assert!(error.contains(words) && error.contains(&format!("test:{line}:")) && error.contains("hint: "), "{text}\n{error}");
+    let line = whole
+        .lines()
+        .collect::<Vec<&str>>()
+        .iter()
+        .rposition(|line| line.contains(place))
+        .expect("the text has the place")
+        + 1;
+    assert!(
+        error.contains(words)
+            && error.contains(&format!("test:{line}:"))
+            && error.contains("hint: "),
+        "{text}\n{error}"
+    );
 }
 
 #[test]
@@ -41,7 +52,9 @@ fn a_faulty_key_of_a_change_is_refused_at_its_line() {
 
 #[test]
 fn a_faulty_edit_is_refused_at_the_line_where_the_author_wrote_it() {
-    let change = |edit: &str| format!("[changes.x.set]\n'audit.every' = '9 days'\n{edit}\n'sanctions.suspend' = '9 days'");
+    let change = |edit: &str| {
+        format!("[changes.x.set]\n'audit.every' = '9 days'\n{edit}\n'sanctions.suspend' = '9 days'")
+    };
     for (edit, words) in [
         ("'horizon' = '9 days'", "a rule that can change"),
         ("'people.trustees.count' = 9", "`joins` and `leaves`"),
@@ -74,8 +87,12 @@ fn changes_that_edit_the_same_key_need_an_order_without_a_cycle() {
     is_refused(&pair("", ""), "both edit `exit.notice.length`", "'2 days'");
     is_refused(&pair("after = ['y']", "after = ['x']"), "can never begin", "['y']");
     is_refused(&pair("overrides = ['y']", "after = ['x']"), "both before and after", "['y']");
-    for (first, second, days) in [("overrides = ['y']", "", 1), ("", "overrides = ['x']", 2), ("after = ['y']", "", 1)] {
-        let scenario = try_edited(&format!("{TRUST}{}", pair(first, second)), &[("under", "'x,y'")]).expect("they are in order");
+    for (first, second, days) in
+        [("overrides = ['y']", "", 1), ("", "overrides = ['x']", 2), ("after = ['y']", "", 1)]
+    {
+        let scenario =
+            try_edited(&format!("{TRUST}{}", pair(first, second)), &[("under", "'x,y'")])
+                .expect("they are in order");
         assert_eq!(scenario.organisation.exit.notice.length.0, days);
     }
 }
@@ -93,19 +110,31 @@ fn more_than_256_versions_are_refused() {
         "'decisions.agreement.open_at_most' = 1",
         "'treasury.reserve' = 9",
     ];
-    let changes: Vec<String> = edits.iter().zip(0..).map(|(edit, at)| format!("[changes.c{at}]\nset = {{ {edit} }}\n")).collect();
+    let changes: Vec<String> = edits
+        .iter()
+        .zip(0..)
+        .map(|(edit, at)| format!("[changes.c{at}]\nset = {{ {edit} }}\n"))
+        .collect();
     assert_eq!(
-        try_edited(&(TRUST.to_owned() + &changes[..8].concat()), &[]).map(|scenario| scenario.all_versions().count()),
+        try_edited(&(TRUST.to_owned() + &changes[..8].concat()), &[])
+            .map(|scenario| scenario.all_versions().count()),
         Ok(256)
     );
     is_refused(&changes.concat(), "at most 256 versions", "changes.c8");
-    is_refused(&(0..65).map(|at| format!("[changes.c{at}]\n")).collect::<String>(), "at most 64 changes", "changes.c64");
+    is_refused(
+        &(0..65).map(|at| format!("[changes.c{at}]\n")).collect::<String>(),
+        "at most 64 changes",
+        "changes.c64",
+    );
 }
 
 #[test]
 fn absurd_numbers_of_newcomers_run_into_the_size_limit() {
-    let joins =
-        |count: &str| format!("{{ again_after = '0 days', does = [{{ joins = {{ group = 'annex', count = {count} }} }}] }}");
+    let joins = |count: &str| {
+        format!(
+            "{{ again_after = '0 days', does = [{{ joins = {{ group = 'annex', count = {count} }} }}] }}"
+        )
+    };
     for edits in [
         [("people.trustees.joins", "1e9"), ANNEX],
         [("people.trustees.turnover", "1e9"), ("people.trustees.replaced_after", "'0 days'")],
@@ -123,11 +152,27 @@ fn unknown_names_and_closed_doors_are_refused_outside_changes_too() {
         (("under", "'y'"), "there is no change `y`"),
         (("changes.y", "none"), "`y`"),
         (("people.trustees.lends", "{ cell = 'stuff', days = 1 }"), "`stuff`"),
-        (("proposals.tasks", "{ body = 'board', kind = 'operational', done_by = 'stuff', arrivals = 1, size = 1 }"), "`stuff`"),
-        (("adversary.plan.+", "{ join = { group = 'trustees', count = 2 } }"), "a group that newcomers can join"),
-        (("adversary.plan.+", "{ amend = { kind = 'agreement', set = { 'exit.penalty' = 1 } } }"), "that amends the rules"),
+        (
+            (
+                "proposals.tasks",
+                "{ body = 'board', kind = 'operational', done_by = 'stuff', arrivals = 1, size = 1 }",
+            ),
+            "`stuff`",
+        ),
+        (
+            ("adversary.plan.+", "{ join = { group = 'trustees', count = 2 } }"),
+            "a group that newcomers can join",
+        ),
+        (
+            (
+                "adversary.plan.+",
+                "{ amend = { kind = 'agreement', set = { 'exit.penalty' = 1 } } }",
+            ),
+            "that amends the rules",
+        ),
     ] {
-        let error = try_edited(TRUST, &[THIEF, ("changes.x", "{}"), edit]).err().unwrap_or_default();
+        let error =
+            try_edited(TRUST, &[THIEF, ("changes.x", "{}"), edit]).err().unwrap_or_default();
         assert!(error.contains(words), "{edit:?}: {error}");
     }
 }

@@ -13,7 +13,8 @@ use folkmoot::scenario::Scenario;
 /// A scenario that uses every key of changes and membership.
 pub const EVERY_KEY: &str = "tests/it/evolution/every_key.toml";
 
-/// A fund of one million, a board of five who read everything at once, and a staff of four. Nobody resigns.
+/// A fund of one million, a board of five who read everything at once, and a staff of four. Nobody
+/// resigns.
 const TRUST: &str = r#"
 schema = 1
 question = "What follows a change?"
@@ -56,10 +57,15 @@ const THIEF: Edit = (
      plan = [{ self_deal = { sum = 10_000, diverted = '50%', every = '10 days' } }] }",
 );
 /// A second cell, which a change may bring.
-const ANNEX: Edit = ("cells.annex", "{ members = 2, later = true, people = { exit_threshold = -99, attention = 1000 } }");
+const ANNEX: Edit = (
+    "cells.annex",
+    "{ members = 2, later = true, people = { exit_threshold = -99, attention = 1000 } }",
+);
 /// Three members without a seat.
-const FRIENDS: Edit =
-    ("people.friends", "{ archetype = 'community_representative', count = 3, attention = 1000, exit_threshold = -99 }");
+const FRIENDS: Edit = (
+    "people.friends",
+    "{ archetype = 'community_representative', count = 3, attention = 1000, exit_threshold = -99 }",
+);
 
 fn trust(edits: &[Edit]) -> Scenario {
     edited(TRUST, edits)

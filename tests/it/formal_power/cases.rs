@@ -9,9 +9,16 @@ use std::sync::atomic::AtomicBool;
 const SIGNATURE: &str = "executive = { body = 'a' }";
 const ONLY_A: &str = "decisions.spending.brought_by = ['a']";
 
-/// Asserts the formal power, the indirect power and the veto share of each group, and the top member's share.
+/// Asserts the formal power, the indirect power and the veto share of each group, and the top
+/// member's share.
 #[track_caller]
-fn assert_power<const N: usize>(people: [People; N], route: &[&str], rest: &str, expected: [[f64; N]; 3], top: f64) {
+fn assert_power<const N: usize>(
+    people: [People; N],
+    route: &[&str],
+    rest: &str,
+    expected: [[f64; N]; 3],
+    top: f64,
+) {
     let text = text(&people, route, rest);
     assert_near(&figures(&balance(&text)), &[&expected.concat()[..], &[top]].concat(), &text);
 }
@@ -40,7 +47,11 @@ fn a_recused_chair_has_only_its_monopoly_on_proposing() {
     let vote = "vote = { body = 'b', period = '2 days', weight = 'tokens' }, recuse = 'proposer'";
     let shares = [5.0 / 12.0, 5.0 / 12.0, 2.0 / 12.0];
     for seats in ["ab", "a"] {
-        let people = [("chair", 1, seats, "tokens = 60"), ("partner", 1, "b", "tokens = 20"), ("others", 2, "b", "tokens = 10")];
+        let people = [
+            ("chair", 1, seats, "tokens = 60"),
+            ("partner", 1, "b", "tokens = 20"),
+            ("others", 2, "b", "tokens = 10"),
+        ];
         assert_power(people, &[vote], ONLY_A, [shares, shares, [1.0, 1.0, 0.0]], 5.0 / 12.0);
     }
 }
@@ -59,7 +70,11 @@ fn judges_are_players() {
 fn two_objections_that_the_other_four_judge_take_four_opponents() {
     let review = "optimistic = { body = 'b', window = '2 days', objections = { seats = 2 }, judged_by = 'other_members' }";
     for (pool, drawn, fewest) in [(6, "", [3, 4]), (7, "bodies.b.drawn.seats = 6", [4, 5])] {
-        let scenario = super::parse(&text(&[("clerk", 1, "a", ""), ("partners", pool, "b", "")], &[review], drawn));
+        let scenario = super::parse(&text(
+            &[("clerk", 1, "a", ""), ("partners", pool, "b", "")],
+            &[review],
+            drawn,
+        ));
         let control = procedures(&scenario).remove(0).control.expect("a game");
         assert_eq!([control.carry.smallest.len(), control.stop.smallest.len()], fewest);
     }
@@ -67,7 +82,11 @@ fn two_objections_that_the_other_four_judge_take_four_opponents() {
 
 #[test]
 fn only_the_round_is_approximated() {
-    let people = [("director", 1, "a", ""), ("large", 1, "b", "tokens = 3"), ("small", 1, "b", "tokens = 1")];
+    let people = [
+        ("director", 1, "a", ""),
+        ("large", 1, "b", "tokens = 3"),
+        ("small", 1, "b", "tokens = 1"),
+    ];
     let round = "round = { body = 'b', every = '10 days', budget = 5_000, weight = 'tokens' }";
     let shares = [0.5, 0.375, 0.125];
     for route in [&[round, SIGNATURE][..], &[round, SIGNATURE, SIGNATURE]] {
@@ -93,8 +112,16 @@ fn delegates_hold_the_votes_that_reach_them() {
         // Only 70 votes would be left, so the holders have to vote themselves.
         ("{ cap = '30%' }", ", quorum = { participation = '80%' }", indirect, [0.0; 3]),
     ] {
-        let vote = format!("vote = {{ body = 'a', period = '2 days', weight = 'tokens', delegation = {delegation}{quorum} }}");
-        assert_power(people, &[&vote], "", [formal, indirect, vetoes], formal.into_iter().fold(0.0, f64::max));
+        let vote = format!(
+            "vote = {{ body = 'a', period = '2 days', weight = 'tokens', delegation = {delegation}{quorum} }}"
+        );
+        assert_power(
+            people,
+            &[&vote],
+            "",
+            [formal, indirect, vetoes],
+            formal.into_iter().fold(0.0, f64::max),
+        );
     }
 }
 
@@ -107,35 +134,52 @@ fn a_funder_who_fills_the_board_holds_all_indirect_power_however_many_tiers_lie_
         ("college", 3, "c", ""),
     ];
     let elected = |body, by, weight| {
-        format!("bodies.{body}.elected = {{ by = '{by}', seats = 3, term = '1 year', ballot = 'block'{weight} }}\n")
+        format!(
+            "bodies.{body}.elected = {{ by = '{by}', seats = 3, term = '1 year', ballot = 'block'{weight} }}\n"
+        )
     };
     let by_money = ", weight = 'contribution'";
-    for rest in [elected('a', 'b', by_money), elected('a', 'c', "") + &elected('c', 'b', by_money)] {
+    for rest in [elected('a', 'b', by_money), elected('a', 'c', "") + &elected('c', 'b', by_money)]
+    {
         let funder = [0.0, 1.0, 0.0, 0.0];
-        assert_power(people, &["council = { body = 'a', approvals = 2 }"], &rest, [[1.0, 0.0, 0.0, 0.0], funder, funder], 1.0);
+        assert_power(
+            people,
+            &["council = { body = 'a', approvals = 2 }"],
+            &rest,
+            [[1.0, 0.0, 0.0, 0.0], funder, funder],
+            1.0,
+        );
     }
 }
 
 #[test]
 fn ex_officio_members_play_for_themselves() {
     let people = [("trustees", 2, "a", ""), ("director", 1, "a", ""), ("owner", 1, "b", "")];
-    let rest =
-        "bodies.a.elected = { by = 'b', seats = 2, term = '1 year', ballot = 'block' }\nbodies.a.ex_officio = ['director']";
+    let rest = "bodies.a.elected = { by = 'b', seats = 2, term = '1 year', ballot = 'block' }\nbodies.a.ex_officio = ['director']";
     let expected = [[2.0 / 3.0, 1.0 / 3.0, 0.0], [0.0, 0.5, 0.5], [1.0; 3]];
     assert_power(people, &["council = { body = 'a', approvals = 3 }"], rest, expected, 0.5);
 }
 
 #[test]
 fn with_one_vote_each_the_largest_elector_wins_only_one_seat() {
-    let people = [("trustees", 5, "a", ""), ("funder", 1, "b", "pledge = 700"), ("partners", 2, "b", "pledge = 100")];
-    let rest = "bodies.a.elected = { by = 'b', seats = 3, term = '1 year', weight = 'contribution' }";
+    let people = [
+        ("trustees", 5, "a", ""),
+        ("funder", 1, "b", "pledge = 700"),
+        ("partners", 2, "b", "pledge = 100"),
+    ];
+    let rest =
+        "bodies.a.elected = { by = 'b', seats = 3, term = '1 year', weight = 'contribution' }";
     let balance = balance(&text(&people, &["vote = { body = 'a', period = '2 days' }"], rest));
     assert_near(&figures(&balance)[3..6], &[0.0, 1.0 / 3.0, 2.0 / 3.0], "");
 }
 
 #[test]
 fn a_majority_holder_wins_every_seat_that_is_filled_by_itself() {
-    let people = [("trustees", 5, "a", ""), ("funder", 1, "b", "pledge = 700"), ("partners", 2, "b", "pledge = 100")];
+    let people = [
+        ("trustees", 5, "a", ""),
+        ("funder", 1, "b", "pledge = 700"),
+        ("partners", 2, "b", "pledge = 100"),
+    ];
     let rest = "bodies.a.elected = { by = 'b', seats = 3, term = '3 years', staggered = 3, weight = 'contribution' }";
     let balance = balance(&text(&people, &["vote = { body = 'a', period = '2 days' }"], rest));
     assert_near(&figures(&balance)[3..6], &[0.0, 1.0, 0.0], "");
@@ -158,12 +202,21 @@ fn a_large_holder_among_many_equal_ones_is_counted_exactly() {
 #[test]
 fn samples_give_those_who_only_propose_their_share() {
     // Sixteen unequal weights are too many to count.
-    let people =
-        [("clerks", 3, "a", ""), ("voters", 4, "b", "tokens = 1"), ("crowd", 16, "c", "tokens = { uniform = [1, 900] }")];
-    let route = ["consent = { body = 'b' }", "round = { body = 'c', every = '10 days', budget = 5_000, weight = 'tokens' }"];
+    let people = [
+        ("clerks", 3, "a", ""),
+        ("voters", 4, "b", "tokens = 1"),
+        ("crowd", 16, "c", "tokens = { uniform = [1, 900] }"),
+    ];
+    let route = [
+        "consent = { body = 'b' }",
+        "round = { body = 'c', every = '10 days', budget = 5_000, weight = 'tokens' }",
+    ];
     let scenario = super::parse(&text(&people, &route, ONLY_A));
-    let balance = measure_power(&scenario, 200, 1, &AtomicBool::new(false)).expect("it runs").expect("nobody stops it");
-    // Owen's diagonal: the value is (1 - (1 - t)^3) t^5, so the clerks have the integral of 3 (1 - t)^2 t^5.
+    let balance = measure_power(&scenario, 200, 1, &AtomicBool::new(false))
+        .expect("it runs")
+        .expect("nobody stops it");
+    // Owen's diagonal: the value is (1 - (1 - t)^3) t^5, so the clerks have the integral of 3 (1 -
+    // t)^2 t^5.
     let clerks = balance.groups[0].formal_power.expect("it has a value");
     assert!((clerks - 1.0 / 56.0).abs() < 0.005, "{clerks}");
 }
@@ -176,12 +229,18 @@ fn the_flagship_has_its_known_figures_on_the_first_day() {
         ("partnership", [0.006, 0.950, 0.238, 0.0]),
     ] {
         let edits = [("horizon".to_owned(), "'7 days'".to_owned())];
-        let scenario = Scenario::load_with(format!("scenarios/{name}.toml"), &edits).expect("it is shipped").0;
-        let balance = measure_power(&scenario, 1, 1, &AtomicBool::new(false)).expect("it runs").expect("nobody stops it");
+        let scenario =
+            Scenario::load_with(format!("scenarios/{name}.toml"), &edits).expect("it is shipped").0;
+        let balance = measure_power(&scenario, 1, 1, &AtomicBool::new(false))
+            .expect("it runs")
+            .expect("nobody stops it");
         let (funder, core) = (&balance.groups[0], &balance.groups[5]);
-        let found =
-            [funder.formal_power, core.formal_power, balance.top_member, funder.veto_share].map(Option::unwrap_or_default);
+        let found = [funder.formal_power, core.formal_power, balance.top_member, funder.veto_share]
+            .map(Option::unwrap_or_default);
         let errors = [0, 1, 2, 3].map(|at| (found[at] - expected[at]).abs());
-        assert!(errors[..3].iter().all(|error| *error <= 0.002) && errors[3] <= 0.005, "{name}: {found:?}");
+        assert!(
+            errors[..3].iter().all(|error| *error <= 0.002) && errors[3] <= 0.005,
+            "{name}: {found:?}"
+        );
     }
 }

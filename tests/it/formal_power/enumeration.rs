@@ -1,4 +1,5 @@
-//! Random routes against the definition, worked out for every coalition, every proposer and every choice of objectors.
+//! Random routes against the definition, worked out for every coalition, every proposer and every
+//! choice of objectors.
 
 use super::{People, assert_near, balance, figures, text};
 use crate::random::Choices;
@@ -52,7 +53,9 @@ impl Organisation {
         let mut bodies = Vec::from_iter(["ab", "bc", "ac"].map(str::to_owned));
         bodies.extend((3..n).map(|_| c.pick(&["a", "b", "c", "ab", "bc", "abc", "d"]).to_owned()));
         let mut tokens = Vec::from_iter((0..n).map(|_| u64::from(c.between(1, 9))));
-        let mut delegates = Vec::from_iter((0..n).map(|own| Some(c.index(n)).filter(|to| *to != own && c.chance(0.5))));
+        let mut delegates = Vec::from_iter(
+            (0..n).map(|own| Some(c.index(n)).filter(|to| *to != own && c.chance(0.5))),
+        );
         let mut letters = vec!['a', 'b', 'c'];
         if has_election {
             bodies.extend(["e"; 3].map(str::to_owned));
@@ -60,20 +63,28 @@ impl Organisation {
             delegates.extend([None; 3]);
             letters.push('e');
         }
-        let brought_by =
-            if c.chance(0.6) { Vec::from_iter(['a'].into_iter().chain(has_election.then_some('e'))) } else { vec![] };
+        let brought_by = if c.chance(0.6) {
+            Vec::from_iter(['a'].into_iter().chain(has_election.then_some('e')))
+        } else {
+            vec![]
+        };
         let holding = c.chance(0.2).then_some(tokens[0]);
-        let mut it = Organisation { bodies, tokens, delegates, brought_by, holding, stages: Vec::new() };
+        let mut it =
+            Organisation { bodies, tokens, delegates, brought_by, holding, stages: Vec::new() };
         let n_stages = c.between(1, 3);
         for at in 1..=n_stages {
             let body = letters[c.index(letters.len())];
             let n_seats = it.members(body).count_ones();
-            let judges = c.chance(0.7).then(|| if c.chance(0.5) { body } else { letters[c.index(letters.len())] });
+            let judges = c
+                .chance(0.7)
+                .then(|| if c.chance(0.5) { body } else { letters[c.index(letters.len())] });
             let rule = match c.index(7) {
                 0 => Rule::Vote { hops: None },
                 1 => Rule::Vote { hops: Some([1, 2, 9][c.index(3)]) },
                 2 => Rule::Council { approvals: c.between(1, n_seats - 1) },
-                3 | 4 => Rule::Review { needs: c.between(1, n_seats).into(), by_tokens: false, judges },
+                3 | 4 => {
+                    Rule::Review { needs: c.between(1, n_seats).into(), by_tokens: false, judges }
+                }
                 5 => Rule::Review { needs: [20, 35, 50][c.index(3)], by_tokens: true, judges },
                 _ => Rule::Round,
             };
@@ -87,12 +98,17 @@ impl Organisation {
 
     /// Returns the scenario, with further stages at the end of its route.
     pub fn text(&self, more: &[&str], rest: &str) -> String {
-        let keys = Vec::from_iter(self.tokens.iter().zip(&self.delegates).enumerate().map(|(at, (tokens, delegate))| {
-            let trusts = delegate.map(|to| format!(", trusts = [{{ to = 'm{to}' }}]"));
-            (format!("m{at}"), format!("tokens = {tokens}{}", trusts.unwrap_or_default()))
-        }));
-        let people: Vec<People> =
-            keys.iter().zip(&self.bodies).map(|((name, keys), seats)| (&**name, 1, &**seats, &**keys)).collect();
+        let keys = Vec::from_iter(self.tokens.iter().zip(&self.delegates).enumerate().map(
+            |(at, (tokens, delegate))| {
+                let trusts = delegate.map(|to| format!(", trusts = [{{ to = 'm{to}' }}]"));
+                (format!("m{at}"), format!("tokens = {tokens}{}", trusts.unwrap_or_default()))
+            },
+        ));
+        let people: Vec<People> = keys
+            .iter()
+            .zip(&self.bodies)
+            .map(|((name, keys), seats)| (&**name, 1, &**seats, &**keys))
+            .collect();
         let mut rest = format!("{rest}\n");
         if !self.brought_by.is_empty() {
             rest += &format!("decisions.spending.brought_by = {:?}\n", self.brought_by);
@@ -102,25 +118,43 @@ impl Organisation {
             rest += "bodies.e.elected = { by = 'b', seats = 3, term = '1 year', ballot = 'block', weight = 'tokens' }\n";
         }
         let stages = Vec::from_iter((0..self.stages.len()).map(|at| self.stage_text(at)));
-        text(&people, &Vec::from_iter(stages.iter().map(String::as_str).chain(more.iter().copied())), &rest)
+        text(
+            &people,
+            &Vec::from_iter(stages.iter().map(String::as_str).chain(more.iter().copied())),
+            &rest,
+        )
     }
 
     fn stage_text(&self, at: usize) -> String {
         let Stage { body, rule, recuses, appeals } = &self.stages[at];
         let mut text = match rule {
             Rule::Vote { hops } => {
-                let delegation = hops.map(|hops| format!(", delegation = {{ hops = {hops} }}")).unwrap_or_default();
-                format!("vote = {{ body = '{body}', period = '2 days', weight = 'tokens'{delegation} }}")
+                let delegation = hops
+                    .map(|hops| format!(", delegation = {{ hops = {hops} }}"))
+                    .unwrap_or_default();
+                format!(
+                    "vote = {{ body = '{body}', period = '2 days', weight = 'tokens'{delegation} }}"
+                )
             }
-            Rule::Council { approvals } => format!("council = {{ body = '{body}', approvals = {approvals} }}"),
+            Rule::Council { approvals } => {
+                format!("council = {{ body = '{body}', approvals = {approvals} }}")
+            }
             Rule::Review { needs, by_tokens, judges } => {
-                let needs =
-                    if *by_tokens { format!("weight = '{needs}%' }}, weight = 'tokens'") } else { format!("seats = {needs} }}") };
-                let judges =
-                    judges.map_or("nobody".to_owned(), |it| if it == *body { "other_members".to_owned() } else { it.into() });
-                format!("optimistic = {{ body = '{body}', window = '2 days', objections = {{ {needs}, judged_by = '{judges}' }}")
+                let needs = if *by_tokens {
+                    format!("weight = '{needs}%' }}, weight = 'tokens'")
+                } else {
+                    format!("seats = {needs} }}")
+                };
+                let judges = judges.map_or("nobody".to_owned(), |it| {
+                    if it == *body { "other_members".to_owned() } else { it.into() }
+                });
+                format!(
+                    "optimistic = {{ body = '{body}', window = '2 days', objections = {{ {needs}, judged_by = '{judges}' }}"
+                )
             }
-            Rule::Round => format!("round = {{ body = '{body}', every = '10 days', budget = 5_000, weight = 'tokens' }}"),
+            Rule::Round => format!(
+                "round = {{ body = '{body}', every = '10 days', budget = 5_000, weight = 'tokens' }}"
+            ),
         };
         text.extend(recuses.then_some(", recuse = 'proposer'"));
         text.extend(appeals.then(|| format!(", on_block.escalate = 's{}'", at + 1)));
@@ -129,7 +163,12 @@ impl Organisation {
     }
 
     pub fn members(&self, body: char) -> Set {
-        self.bodies.iter().enumerate().filter(|(_, seats)| seats.contains(body)).map(|(at, _)| 1 << at).sum()
+        self.bodies
+            .iter()
+            .enumerate()
+            .filter(|(_, seats)| seats.contains(body))
+            .map(|(at, _)| 1 << at)
+            .sum()
     }
 
     fn each(&self, set: Set) -> impl Iterator<Item = usize> + Clone {
@@ -143,9 +182,14 @@ impl Organisation {
     /// Returns who votes for a member, and how many steps away.
     fn voter(&self, member: usize, seated: Set, hops: u32) -> (usize, u32) {
         let next = |from: &usize| self.delegates[*from].filter(|to| seated >> to & 1 == 1);
-        let is_in_circle = std::iter::successors(next(&member), next).take(8).any(|later| later == member);
-        let through = next(&member).filter(|_| !is_in_circle).map(|delegate| self.voter(delegate, seated, hops));
-        through.filter(|(_, steps)| *steps < hops).map_or((member, 0), |(voter, steps)| (voter, steps + 1))
+        let is_in_circle =
+            std::iter::successors(next(&member), next).take(8).any(|later| later == member);
+        let through = next(&member)
+            .filter(|_| !is_in_circle)
+            .map(|delegate| self.voter(delegate, seated, hops));
+        through
+            .filter(|(_, steps)| *steps < hops)
+            .map_or((member, 0), |(voter, steps)| (voter, steps + 1))
     }
 
     /// Returns the probability that a stage passes. `proposer` is empty if it holds no seat.
@@ -156,12 +200,15 @@ impl Organisation {
             Rule::Council { approvals } => (ours & seated).count_ones() >= approvals,
             Rule::Vote { hops } => {
                 let hops = hops.filter(|_| !is_indirect).unwrap_or(0);
-                let yes = self.each(seated).filter(|member| ours >> self.voter(*member, seated, hops).0 & 1 == 1);
+                let yes = self
+                    .each(seated)
+                    .filter(|member| ours >> self.voter(*member, seated, hops).0 & 1 == 1);
                 2 * yes.map(|member| self.tokens[member]).sum::<u64>() > self.weight(seated)
             }
             Rule::Review { needs, by_tokens, judges } => {
                 !(1..=seated).filter(|it| it & !(seated & !ours) == 0).any(|objectors| {
-                    let judges = judges.map_or(0, |body| self.members(body)) & !objectors & !proposer;
+                    let judges =
+                        judges.map_or(0, |body| self.members(body)) & !objectors & !proposer;
                     let are_enough = match by_tokens {
                         true => 100 * self.weight(objectors) >= needs * self.weight(seated),
                         false => u64::from(objectors.count_ones()) >= needs,
@@ -174,15 +221,21 @@ impl Organisation {
     }
 
     fn value(&self, members: Set, is_indirect: bool) -> f64 {
-        let (elected, electors) = (if is_indirect { self.members('e') } else { 0 }, self.members('b'));
+        let (elected, electors) =
+            (if is_indirect { self.members('e') } else { 0 }, self.members('b'));
         let wins = 2 * self.weight(members & electors) > self.weight(electors);
         let ours = members & !elected | if wins { elected } else { 0 };
-        let has_backing = self.holding.is_none_or(|least| self.each(members).any(|member| self.tokens[member] >= least));
+        let has_backing = self
+            .holding
+            .is_none_or(|least| self.each(members).any(|member| self.tokens[member] >= least));
         let proposers: Vec<Set> = match self.brought_by[..] {
             [] => self.each(members).map(|member| 1 << member & !elected).collect(),
-            _ => {
-                self.brought_by.iter().flat_map(|body| self.each(ours & self.members(*body))).map(|member| 1 << member).collect()
-            }
+            _ => self
+                .brought_by
+                .iter()
+                .flat_map(|body| self.each(ours & self.members(*body)))
+                .map(|member| 1 << member)
+                .collect(),
         };
         let route = |proposer: Set| {
             let (mut chance, mut stages) = (1.0, self.stages.iter());
@@ -196,18 +249,25 @@ impl Organisation {
         proposers.into_iter().filter(|_| has_backing).map(route).fold(0.0, f64::max)
     }
 
-    /// Returns each member's Shapley value, and 1 for each who can stop a request alone; `None` if nothing passes.
+    /// Returns each member's Shapley value, and 1 for each who can stop a request alone; `None` if
+    /// nothing passes.
     fn game(&self, is_indirect: bool) -> Option<[Vec<f64>; 2]> {
         let (n, all) = (self.tokens.len() as u32, (1 << self.tokens.len()) - 1);
         let values = Vec::from_iter((0..=all).map(|members| self.value(members, is_indirect)));
         let factorial = |n: u32| (1..=n).map(f64::from).product::<f64>();
         let shapley = |member: usize| {
-            let orders = |before: Set| factorial(before.count_ones()) * factorial(n - 1 - before.count_ones()) / factorial(n);
+            let orders = |before: Set| {
+                factorial(before.count_ones()) * factorial(n - 1 - before.count_ones())
+                    / factorial(n)
+            };
             let without = (0..=all).filter(|before| before >> member & 1 == 0);
-            without.map(|before| orders(before) * (values[before | 1 << member] - values[before])).sum()
+            without
+                .map(|before| orders(before) * (values[before | 1 << member] - values[before]))
+                .sum()
         };
         let stops = |member: usize| f64::from(values[all ^ 1 << member] <= 0.0);
-        (values[all] > 0.0).then(|| [self.each(all).map(shapley).collect(), self.each(all).map(stops).collect()])
+        (values[all] > 0.0)
+            .then(|| [self.each(all).map(shapley).collect(), self.each(all).map(stops).collect()])
     }
 }
 
@@ -217,7 +277,8 @@ fn random_routes_of_up_to_eight_members_agree_with_enumeration() {
     for number in 0..400 {
         let organisation = Organisation::random(number);
         let expected = organisation.game(false).map_or_else(Vec::new, |[formal, stops]| {
-            let [indirect, stops_indirectly] = organisation.game(true).expect("everybody together can still pass it");
+            let [indirect, stops_indirectly] =
+                organisation.game(true).expect("everybody together can still pass it");
             n_games += 1;
             n_indirect += u32::from(formal != indirect);
             let top = formal.iter().chain(&indirect).copied().fold(0.0, f64::max);
@@ -225,7 +286,11 @@ fn random_routes_of_up_to_eight_members_agree_with_enumeration() {
             [formal, indirect, vetoes.collect(), vec![top]].concat()
         });
         let text = organisation.text(&[], "");
-        assert_near(&figures(&balance(&text)), &expected, &format!("organisation {number}\n{text}"));
+        assert_near(
+            &figures(&balance(&text)),
+            &expected,
+            &format!("organisation {number}\n{text}"),
+        );
     }
     assert!(n_games > 350 && n_indirect > 60, "{n_games} games, {n_indirect} with indirect power");
 }

@@ -13,7 +13,8 @@ use std::sync::atomic::AtomicBool;
 /// A group: its name, its number of members, the letters of its bodies, and further keys.
 type People<'p> = (&'p str, u32, &'p str, &'p str);
 
-/// Returns a scenario in which the members of body `a` ask for money under the kind `spending`. `rest` is TOML with dotted keys.
+/// Returns a scenario in which the members of body `a` ask for money under the kind `spending`.
+/// `rest` is TOML with dotted keys.
 fn text(people: &[People], route: &[&str], rest: &str) -> String {
     let mut text = format!(
         "schema = 1\nquestion = 'Who?'\nhorizon = '7 days'\nexit = {{ takes = 'nothing', lock_up = '1 year' }}\n\
@@ -22,31 +23,48 @@ fn text(people: &[People], route: &[&str], rest: &str) -> String {
     );
     for (name, count, bodies, keys) in people {
         let seats: Vec<char> = bodies.chars().collect();
-        text += &format!("people.{name} = {{ archetype = 'domain_expert', count = {count}, seats = {seats:?}, {keys} }}\n");
+        text += &format!(
+            "people.{name} = {{ archetype = 'domain_expert', count = {count}, seats = {seats:?}, {keys} }}\n"
+        );
     }
-    for body in ('a'..='z').filter(|body| people.iter().any(|(_, _, bodies, _)| bodies.contains(*body))) {
+    for body in
+        ('a'..='z').filter(|body| people.iter().any(|(_, _, bodies, _)| bodies.contains(*body)))
+    {
         text += &format!("bodies.{body}.kind = 'council'\n");
     }
-    let stages = route.iter().enumerate().map(|(at, stage)| format!("{{ name = 's{at}', {stage} }}"));
-    (text + &format!("decisions.spending.route = [{}]\n", Vec::from_iter(stages).join(", "))).replace(",  }", " }")
+    let stages =
+        route.iter().enumerate().map(|(at, stage)| format!("{{ name = 's{at}', {stage} }}"));
+    (text + &format!("decisions.spending.route = [{}]\n", Vec::from_iter(stages).join(", ")))
+        .replace(",  }", " }")
 }
 
 fn parse(text: &str) -> Scenario {
-    Scenario::parse("power", text).unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false)))
+    Scenario::parse("power", text)
+        .unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false)))
 }
 
 fn balance(text: &str) -> PowerBalance {
-    measure_power(&parse(text), 1, 1, &AtomicBool::new(false)).expect("it runs").expect("nobody stops it")
+    measure_power(&parse(text), 1, 1, &AtomicBool::new(false))
+        .expect("it runs")
+        .expect("nobody stops it")
 }
 
-/// By group: formal power, indirect power and veto share; then the top member's share. Empty if nothing can pass.
+/// By group: formal power, indirect power and veto share; then the top member's share. Empty if
+/// nothing can pass.
 fn figures(balance: &PowerBalance) -> Vec<f64> {
-    let columns: [fn(&GroupBalance) -> Option<f64>; 3] = [|it| it.formal_power, |it| it.indirect_power, |it| it.veto_share];
-    columns.into_iter().flat_map(|column| balance.groups.iter().map(column)).chain([balance.top_member]).flatten().collect()
+    let columns: [fn(&GroupBalance) -> Option<f64>; 3] =
+        [|it| it.formal_power, |it| it.indirect_power, |it| it.veto_share];
+    columns
+        .into_iter()
+        .flat_map(|column| balance.groups.iter().map(column))
+        .chain([balance.top_member])
+        .flatten()
+        .collect()
 }
 
 #[track_caller]
 fn assert_near(found: &[f64], expected: &[f64], context: &str) {
-    let is_near = found.len() == expected.len() && found.iter().zip(expected).all(|(one, other)| (one - other).abs() < 1e-8);
+    let is_near = found.len() == expected.len()
+        && found.iter().zip(expected).all(|(one, other)| (one - other).abs() < 1e-8);
     assert!(is_near, "found    {found:?}\nexpected {expected:?}\n{context}");
 }

@@ -77,7 +77,8 @@ metrics = ["decisions_per_month", "delay_p90_days"]
 "#;
 
 /// Every scenario runs a short sweep of itself: many runs, and no pictures.
-const PROBE: &str = "schema = 1\nquestion = \"Does it run?\"\nscenario = \"input.toml\"\n[worlds]\nseed = [1]\n";
+const PROBE: &str =
+    "schema = 1\nquestion = \"Does it run?\"\nscenario = \"input.toml\"\n[worlds]\nseed = [1]\n";
 
 const CONDITIONS: [&str; 6] = [
     "decisions_per_month > 1.5",
@@ -101,22 +102,31 @@ impl Material {
     /// Reads what is shipped, and has `program` make a result folder in `scratch`.
     pub fn gather(program: &str, scratch: &Path) -> Material {
         let mut scenarios = vec![("holders.toml".to_owned(), HOLDERS.to_owned())];
-        for folder in ["scenarios", "scenarios/mechanisms", "scenarios/parts", "tests/it/evolution"] {
+        for folder in ["scenarios", "scenarios/mechanisms", "scenarios/parts", "tests/it/evolution"]
+        {
             scenarios.extend(texts(folder));
         }
         let cheap = |(name, text): (String, String)| {
             let text = with_number(&with_number(&text, "replicates = ", "1"), "samples = ", "4");
             (name, with_number(&text, "walks = ", "2").replace("\"../", "\""))
         };
-        let mut experiments: Vec<(String, String)> = texts("scenarios/experiments").into_iter().map(cheap).collect();
+        let mut experiments: Vec<(String, String)> =
+            texts("scenarios/experiments").into_iter().map(cheap).collect();
         experiments.push(("small.toml".to_owned(), SWEEP.to_owned()));
         let vectors: Vec<String> = ["published", "further"].into_iter().flat_map(vectors).collect();
         let asked = Pool::of(vectors.iter().map(String::as_str));
         let said = Pool::of(scenarios.iter().chain(&experiments).map(|(_, text)| text.as_str()));
         let results = results(program, scratch);
-        let runs = results.iter().find(|(name, _)| name == "results/runs.csv").expect("a sweep leaves rows");
-        let run_id =
-            String::from_utf8_lossy(&runs.1).lines().nth(1).and_then(|row| row.split(',').next()).unwrap_or("").to_owned();
+        let runs = results
+            .iter()
+            .find(|(name, _)| name == "results/runs.csv")
+            .expect("a sweep leaves rows");
+        let run_id = String::from_utf8_lossy(&runs.1)
+            .lines()
+            .nth(1)
+            .and_then(|row| row.split(',').next())
+            .unwrap_or("")
+            .to_owned();
         Material { scenarios, experiments, vectors, results, run_id, said, asked }
     }
 
@@ -147,11 +157,20 @@ impl Material {
 
     fn experiment(&self, c: &mut Choices) -> Input {
         let (_, text) = c.one(&self.experiments).expect("experiments are shipped");
-        let mut files = vec![file("experiment.toml", &mutate(c, text, &self.said)), file("members.csv", REGISTER)];
-        files.extend(self.scenarios.iter().filter(|(name, _)| text.contains(name.as_str())).map(|(name, text)| file(name, text)));
+        let mut files = vec![
+            file("experiment.toml", &mutate(c, text, &self.said)),
+            file("members.csv", REGISTER),
+        ];
+        files.extend(
+            self.scenarios
+                .iter()
+                .filter(|(name, _)| text.contains(name.as_str()))
+                .map(|(name, text)| file(name, text)),
+        );
         // A part of a sweep draws no pictures, which take longest.
         let part = if c.chance(0.03) { "" } else { " --shard 0/1" };
-        // The limit is for each run, and sixty of them must fit into the ten seconds of the whole command.
+        // The limit is for each run, and sixty of them must fit into the ten seconds of the whole
+        // command.
         let run = format!("sweep experiment.toml --threads 1 --time-limit 0.1 --out out{part}");
         Input { files, steps: vec![line("sweep experiment.toml --dry-run --json"), line(&run)] }
     }
@@ -160,7 +179,10 @@ impl Material {
         let table = mutate(c, REGISTER, &Pool::of([REGISTER].into_iter()));
         if c.chance(0.2) {
             let table = table.replace("tokens", "weight");
-            return Input { files: vec![file("members.csv", &table)], steps: vec![line("power --table members.csv")] };
+            return Input {
+                files: vec![file("members.csv", &table)],
+                steps: vec![line("power --table members.csv")],
+            };
         }
         let files = vec![
             file("input.toml", HOLDERS),
@@ -175,7 +197,10 @@ impl Material {
         let vector = c.one(&self.vectors).expect("vectors are shipped");
         let vector = mutate(c, vector, &self.asked);
         let text = format!("{{\"schema\": \"folkmoot-vectors/1\", \"vectors\": [{vector}]}}");
-        Input { files: vec![file("vectors.json", &text)], steps: vec![line("validate --vectors vectors.json")] }
+        Input {
+            files: vec![file("vectors.json", &text)],
+            steps: vec![line("validate --vectors vectors.json")],
+        }
     }
 
     /// A condition or an edit, as typed on the command line.
@@ -184,7 +209,8 @@ impl Material {
         let typed = |text: String| text.replace('\0', "").chars().take(30_000).collect::<String>();
         if c.chance(0.5) {
             let condition = c.pick(&CONDITIONS);
-            let step = ["discover", "results", "--where", &typed(mutate(c, condition, &self.said))].map(str::to_owned);
+            let step = ["discover", "results", "--where", &typed(mutate(c, condition, &self.said))]
+                .map(str::to_owned);
             return Input { files: self.results.clone(), steps: vec![step.to_vec()] };
         }
         let edit = c.pick(&EDITS);
@@ -218,7 +244,10 @@ impl Material {
             4 => "verify results --sample 4 --threads 1".to_owned(),
             5 => format!("replay {} results", self.run_id),
             6 => format!("replay {} results --trace", self.run_id),
-            7 => format!("plot results --kind {}", c.pick(&["map", "ribbon", "intervals", "front", "ecdf", "time"])),
+            7 => format!(
+                "plot results --kind {}",
+                c.pick(&["map", "ribbon", "intervals", "front", "ecdf", "time"])
+            ),
             8 => "merge results --out merged".to_owned(),
             _ => "sweep small.toml --out results --resume --threads 1 --replicates 4".to_owned(),
         };
@@ -230,14 +259,26 @@ impl Material {
 fn lived(c: &mut Choices) -> Vec<String> {
     match c.index(40) {
         // Pictures take longer than all the rest.
-        0 if c.chance(0.2) => line("run input.toml --replicates 2 --threads 1 --time-limit 1.5 --out out"),
+        0 if c.chance(0.2) => {
+            line("run input.toml --replicates 2 --threads 1 --time-limit 1.5 --out out")
+        }
         1..=4 => line("trace input.toml"),
         5 | 6 => line("trace input.toml --json --replicate 9"),
         7 | 8 => line("power input.toml"),
         9 | 10 => line("compare input.toml holders.toml --replicates 2 --threads 1"),
-        11 => line(c.pick(&["explain input.toml", "explain input.toml --markdown", "explain holders.toml input.toml"])),
-        12 => line(c.pick(&["explain input.toml --odd", "explain input.toml --mermaid", "explain input.toml --defaults"])),
-        _ => line("sweep probe.toml --shard 0/1 --replicates 1 --threads 1 --time-limit 5 --out out"),
+        11 => line(c.pick(&[
+            "explain input.toml",
+            "explain input.toml --markdown",
+            "explain holders.toml input.toml",
+        ])),
+        12 => line(c.pick(&[
+            "explain input.toml --odd",
+            "explain input.toml --mermaid",
+            "explain input.toml --defaults",
+        ])),
+        _ => {
+            line("sweep probe.toml --shard 0/1 --replicates 1 --threads 1 --time-limit 5 --out out")
+        }
     }
 }
 
@@ -251,8 +292,10 @@ fn line(words: &str) -> Vec<String> {
 
 /// The TOML files of a folder, by name.
 fn texts(folder: &str) -> Vec<(String, String)> {
-    let entries = fs::read_dir(folder).expect("it is shipped").map(|entry| entry.expect("readable").path());
-    let mut paths: Vec<_> = entries.filter(|path| path.extension().is_some_and(|end| end == "toml")).collect();
+    let entries =
+        fs::read_dir(folder).expect("it is shipped").map(|entry| entry.expect("readable").path());
+    let mut paths: Vec<_> =
+        entries.filter(|path| path.extension().is_some_and(|end| end == "toml")).collect();
     paths.sort();
     let name = |path: &Path| path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     paths.iter().map(|path| (name(path), fs::read_to_string(path).expect("it is text"))).collect()
@@ -264,8 +307,9 @@ const LIVED: [&str; 4] = ["queue.", "endtoend.", "jury.", "capture."];
 fn vectors(name: &str) -> Vec<String> {
     let text = fs::read_to_string(format!("tests/vectors/{name}.json")).expect("it is shipped");
     let file: serde_json::Value = serde_json::from_str(&text).expect("it is JSON");
-    let lived =
-        |vector: &&serde_json::Value| LIVED.iter().any(|kind| vector["kind"].as_str().is_some_and(|of| of.starts_with(kind)));
+    let lived = |vector: &&serde_json::Value| {
+        LIVED.iter().any(|kind| vector["kind"].as_str().is_some_and(|of| of.starts_with(kind)))
+    };
     file["vectors"]
         .as_array()
         .expect("a list")
@@ -279,23 +323,36 @@ fn vectors(name: &str) -> Vec<String> {
 fn with_number(text: &str, before: &str, number: &str) -> String {
     let mut parts = text.split(before);
     let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |text, part| text + before + number + part.trim_start_matches(|c: char| c.is_ascii_digit()))
+    parts.fold(first, |text, part| {
+        text + before + number + part.trim_start_matches(|c: char| c.is_ascii_digit())
+    })
 }
 
 /// The files that a small sweep leaves, without pictures.
 fn results(program: &str, scratch: &Path) -> Vec<(String, Vec<u8>)> {
     fs::create_dir_all(scratch).expect("a folder can be made");
-    for (name, text) in [("holders.toml", HOLDERS), ("members.csv", REGISTER), ("small.toml", SWEEP)] {
+    for (name, text) in
+        [("holders.toml", HOLDERS), ("members.csv", REGISTER), ("small.toml", SWEEP)]
+    {
         fs::write(scratch.join(name), text).expect("it can be written");
     }
     let mut command = Command::new(program);
-    command.args(line("sweep small.toml --out results --force --threads 1")).current_dir(scratch).stdin(Stdio::null());
+    command
+        .args(line("sweep small.toml --out results --force --threads 1"))
+        .current_dir(scratch)
+        .stdin(Stdio::null());
     let done = command.output().expect("the program starts");
     assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
-    let inside = fs::read_dir(scratch.join("results")).expect("there are results").map(|entry| entry.expect("readable").path());
-    let mut paths: Vec<_> = inside.chain(["holders.toml", "members.csv", "small.toml"].map(|name| scratch.join(name))).collect();
+    let inside = fs::read_dir(scratch.join("results"))
+        .expect("there are results")
+        .map(|entry| entry.expect("readable").path());
+    let mut paths: Vec<_> = inside
+        .chain(["holders.toml", "members.csv", "small.toml"].map(|name| scratch.join(name)))
+        .collect();
     paths.retain(|path| path.is_file());
     paths.sort();
-    let name = |path: &Path| path.strip_prefix(scratch).expect("it lies there").to_string_lossy().into_owned();
+    let name = |path: &Path| {
+        path.strip_prefix(scratch).expect("it lies there").to_string_lossy().into_owned()
+    };
     paths.iter().map(|path| (name(path), fs::read(path).expect("it can be read"))).collect()
 }

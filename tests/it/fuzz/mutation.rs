@@ -1,4 +1,5 @@
-//! Changes to texts that keep their shape: TOML, JSON, tables and conditions are all values behind keys, on lines.
+//! Changes to texts that keep their shape: TOML, JSON, tables and conditions are all values behind
+//! keys, on lines.
 
 use crate::random::Choices;
 use std::collections::BTreeMap;
@@ -92,10 +93,23 @@ const STRANGERS: [&str; 28] = [
     "'it''s'",
 ];
 
-const UNITS: [&str; 12] =
-    ["hours", "days", "weeks", "months", "years", "day", "hour", "%", "per day", "per month", "seats", "per_seat"];
+const UNITS: [&str; 12] = [
+    "hours",
+    "days",
+    "weeks",
+    "months",
+    "years",
+    "day",
+    "hour",
+    "%",
+    "per day",
+    "per month",
+    "seats",
+    "per_seat",
+];
 
-/// Changes a text once or a few times. Two in three of the changed texts still say something that may make sense.
+/// Changes a text once or a few times. Two in three of the changed texts still say something that
+/// may make sense.
 pub fn mutate(c: &mut Choices, text: &str, pool: &Pool) -> String {
     let mut text = text.to_owned();
     let wild = c.chance(0.35);
@@ -118,7 +132,8 @@ fn vary(c: &mut Choices, text: String, pool: &Pool) -> String {
         }
         5..=7 => number(c, text),
         8 => {
-            let found: Vec<Range<usize>> = UNITS.iter().flat_map(|unit| places(&text, unit)).collect();
+            let found: Vec<Range<usize>> =
+                UNITS.iter().flat_map(|unit| places(&text, unit)).collect();
             let Some(place) = c.one(&found).cloned() else { return text };
             let unit = c.pick(&UNITS);
             replaced(&text, place, unit)
@@ -150,7 +165,9 @@ fn number(c: &mut Choices, text: String) -> String {
 fn break_one(c: &mut Choices, text: String, pool: &Pool) -> String {
     let found = values(&text);
     let lines = lines(&text);
-    let (Some(value), Some(line), Some(other)) = (c.one(&found), c.one(&lines).cloned(), c.one(&lines).cloned()) else {
+    let (Some(value), Some(line), Some(other)) =
+        (c.one(&found), c.one(&lines).cloned(), c.one(&lines).cloned())
+    else {
         return c.pick(&STRANGERS).to_owned();
     };
     let place = value.place.clone();
@@ -169,7 +186,8 @@ fn break_one(c: &mut Choices, text: String, pool: &Pool) -> String {
             value.key_place(&text).map_or(text.clone(), |place| replaced(&text, place, new))
         }
         7 => {
-            let (open, close) = [("[", "]"), ("{a=", "}"), ("{\"a\":", "}"), ("(", ")")][c.index(4)];
+            let (open, close) =
+                [("[", "]"), ("{a=", "}"), ("{\"a\":", "}"), ("(", ")")][c.index(4)];
             let deep = 10_usize.pow(c.between(1, 5));
             let inner = text[place.clone()].to_owned();
             replaced(&text, place, &(open.repeat(deep) + &inner + &close.repeat(deep)))
@@ -177,7 +195,10 @@ fn break_one(c: &mut Choices, text: String, pool: &Pool) -> String {
         8 => replaced(
             &text,
             place,
-            &format!("\"{}\"", ["x", "é", "9", " ", "\\n"][c.index(5)].repeat(10_usize.pow(c.between(2, 5)))),
+            &format!(
+                "\"{}\"",
+                ["x", "é", "9", " ", "\\n"][c.index(5)].repeat(10_usize.pow(c.between(2, 5)))
+            ),
         ),
         9 => {
             let at = boundary(c, &text);
@@ -185,7 +206,10 @@ fn break_one(c: &mut Choices, text: String, pool: &Pool) -> String {
         }
         10 => {
             let at = boundary(c, &text);
-            let stray = ["\0", "\u{1b}", "\u{7f}", "\"", "é", "\r", "\u{feff}", ",", "=", "\n", "\n\n", "#", "]", "}", ";", "."];
+            let stray = [
+                "\0", "\u{1b}", "\u{7f}", "\"", "é", "\r", "\u{feff}", ",", "=", "\n", "\n\n", "#",
+                "]", "}", ";", ".",
+            ];
             replaced(&text, at..at, c.pick(&stray))
         }
         11 => text.replace('\n', c.pick(&["\r\n", "\r", "\n\n", " \n", ""])),
@@ -217,7 +241,9 @@ fn values(text: &str) -> Vec<Value<'_>> {
         match first {
             '#' => at = text[at..].find('\n').map_or(text.len(), |end| at + end),
             '[' | '{' => open.push((std::mem::take(&mut key), start)),
-            ']' | '}' => found.extend(open.pop().map(|(key, start)| Value { key, place: start..at })),
+            ']' | '}' => {
+                found.extend(open.pop().map(|(key, start)| Value { key, place: start..at }))
+            }
             _ if first == '"' || in_word(first) => {
                 at = if first == '"' {
                     quoted(text, at)
@@ -258,7 +284,9 @@ fn quoted(text: &str, at: usize) -> usize {
 fn numbers(text: &str) -> Vec<Range<usize>> {
     let (mut found, mut at) = (Vec::new(), 0);
     while let Some(start) = text[at..].find(|c: char| c.is_ascii_digit()).map(|start| at + start) {
-        at = text[start..].find(|c: char| !c.is_ascii_digit() && !"._".contains(c)).map_or(text.len(), |end| start + end);
+        at = text[start..]
+            .find(|c: char| !c.is_ascii_digit() && !"._".contains(c))
+            .map_or(text.len(), |end| start + end);
         if !text[..start].ends_with(|c: char| c.is_alphanumeric() || c == '_') {
             found.push(start..at);
         }
@@ -282,8 +310,11 @@ fn lines(text: &str) -> Vec<Range<usize>> {
 
 /// What stands between one `[header]` and the next.
 fn sections(text: &str) -> Vec<Range<usize>> {
-    let mut starts: Vec<usize> =
-        lines(text).into_iter().map(|line| line.start).filter(|at| text[*at..].starts_with('[')).collect();
+    let mut starts: Vec<usize> = lines(text)
+        .into_iter()
+        .map(|line| line.start)
+        .filter(|at| text[*at..].starts_with('['))
+        .collect();
     starts.push(text.len());
     starts.windows(2).map(|pair| pair[0]..pair[1]).collect()
 }
@@ -299,13 +330,22 @@ fn replaced(text: &str, place: Range<usize>, new: &str) -> String {
 
 #[test]
 fn values_are_found_with_their_keys() {
-    let told =
-        |text| values(text).iter().map(|value| format!("{}: {}", value.key, &text[value.place.clone()])).collect::<Vec<_>>();
+    let told = |text| {
+        values(text)
+            .iter()
+            .map(|value| format!("{}: {}", value.key, &text[value.place.clone()]))
+            .collect::<Vec<_>>()
+    };
     for (text, expected) in [
         ("a.b = 3 # no = 1", vec!["b: 3"]),
         (
             "route = [{ name = \"x y\", n = 1 }]",
-            vec!["name: \"x y\"", "n: 1", ": { name = \"x y\", n = 1 }", "route: [{ name = \"x y\", n = 1 }]"],
+            vec![
+                "name: \"x y\"",
+                "n: 1",
+                ": { name = \"x y\", n = 1 }",
+                "route: [{ name = \"x y\", n = 1 }]",
+            ],
         ),
         ("{\"a\": \"b\", \"c\": 5%}", vec!["a: \"b\"", "c: 5%", ": {\"a\": \"b\", \"c\": 5%}"]),
         ("Ada,30\nBo,", vec![": Ada", ": 30", ": Bo"]),

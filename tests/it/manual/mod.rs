@@ -1,5 +1,6 @@
-//! The README and the manual match the program. `UPDATE_EXPECT=1 cargo test --locked --test it manual -- --include-ignored` rewrites
-//! the output of their examples and the generated reference.
+//! The README and the manual match the program.
+//! `UPDATE_EXPECT=1 cargo test --locked --test it manual -- --include-ignored` rewrites the output
+//! of their examples and the generated reference.
 
 mod examples;
 mod experiments;
@@ -15,9 +16,13 @@ const TEST: &str = "cargo test --locked";
 
 /// Returns the files below a folder that have this extension, sorted.
 fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
-    let mut paths: Vec<PathBuf> = fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("readable").path()).collect();
+    let mut paths: Vec<PathBuf> = fs::read_dir(folder)
+        .expect("a folder")
+        .map(|entry| entry.expect("readable").path())
+        .collect();
     paths.sort();
-    let (folders, mut found): (Vec<PathBuf>, Vec<PathBuf>) = paths.into_iter().partition(|path| path.is_dir());
+    let (folders, mut found): (Vec<PathBuf>, Vec<PathBuf>) =
+        paths.into_iter().partition(|path| path.is_dir());
     found.retain(|path| path.extension().is_some_and(|own| own == extension));
     found.into_iter().chain(folders.iter().flat_map(|folder| files(folder, extension))).collect()
 }
@@ -31,16 +36,27 @@ fn the_readme_is_short_and_gives_the_two_commands_exactly() {
     let readme = read("README.md");
     assert!(readme.lines().count() <= 110, "details belong in `docs`");
     for command in [RUN, TEST] {
-        assert!(readme.contains(&format!("```sh\n{command}\n```")), "`{command}` in a block of its own");
+        assert!(
+            readme.contains(&format!("```sh\n{command}\n```")),
+            "`{command}` in a block of its own"
+        );
     }
 }
 
 /// Returns whether the target of a link exists, with the heading that it names.
 fn is_there(page: &Path, target: &str) -> bool {
-    let Some((file, anchor)) = target.split_once('#') else { return page.with_file_name(target).exists() };
-    let text = fs::read_to_string(if file.is_empty() { page.to_owned() } else { page.with_file_name(file) }).unwrap_or_default();
+    let Some((file, anchor)) = target.split_once('#') else {
+        return page.with_file_name(target).exists();
+    };
+    let text = fs::read_to_string(if file.is_empty() {
+        page.to_owned()
+    } else {
+        page.with_file_name(file)
+    })
+    .unwrap_or_default();
     let is_dropped = |letter: char| !letter.is_alphanumeric() && !" -_".contains(letter);
-    let mut headings = text.lines().filter(|line| line.starts_with('#')).map(|line| line.replace(is_dropped, ""));
+    let mut headings =
+        text.lines().filter(|line| line.starts_with('#')).map(|line| line.replace(is_dropped, ""));
     headings.any(|heading| heading.trim().replace(' ', "-").to_lowercase() == anchor)
 }
 
@@ -48,14 +64,21 @@ fn is_there(page: &Path, target: &str) -> bool {
 fn every_link_leads_to_a_file_and_the_index_lists_every_page() {
     let (pages, index) = (files(Path::new("docs"), "md"), read("docs/README.md"));
     let mut broken = Vec::new();
-    for page in pages.iter().cloned().chain(["README.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(PathBuf::from)) {
+    for page in pages
+        .iter()
+        .cloned()
+        .chain(["README.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(PathBuf::from))
+    {
         let text = read(&page);
         let targets = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
         let missing = targets.filter(|target| !target.contains("://") && !is_there(&page, target));
         broken.extend(missing.map(|target| format!("{}: {target}", page.display())));
     }
-    let names = pages.iter().filter_map(|page| Some(page.strip_prefix("docs").ok()?.to_str()?.replace('\\', "/")));
-    broken.extend(names.filter(|name| name != "README.md" && !index.contains(&format!("]({name})"))));
+    let names = pages
+        .iter()
+        .filter_map(|page| Some(page.strip_prefix("docs").ok()?.to_str()?.replace('\\', "/")));
+    broken
+        .extend(names.filter(|name| name != "README.md" && !index.contains(&format!("]({name})"))));
     assert_eq!(broken, [""; 0]);
 }
 
@@ -64,7 +87,8 @@ fn every_link_leads_to_a_file_and_the_index_lists_every_page() {
 fn the_plots_that_are_shown_are_those_of_the_readmes_command() {
     let place = crate::cli::Place::new();
     fs::create_dir(place.path("scenarios")).expect("a folder can be made");
-    fs::copy("scenarios/partnership.toml", place.path("scenarios/partnership.toml")).expect("it can be copied");
+    fs::copy("scenarios/partnership.toml", place.path("scenarios/partnership.toml"))
+        .expect("it can be copied");
     let (_, args) = RUN.split_once("-- ").expect("the program's arguments follow");
     assert!(place.folkmoot(&args.split(' ').collect::<Vec<_>>()).status.success());
     for name in ["power", "throughput"] {

@@ -20,8 +20,8 @@ const CONDITIONS: [&str; 9] = [
     "unhappy = { of = 'b0', at_most = SHARE, response = SHARE }",
 ];
 
-/// Returns the scenario with up to four changes, each overriding those before it, and with members who come and go. An edit may make
-/// a version invalid.
+/// Returns the scenario with up to four changes, each overriding those before it, and with members
+/// who come and go. An edit may make a version invalid.
 pub(super) fn add(c: &mut Choices, text: &str, cast: &Cast) -> String {
     let mut draft = Draft { c, root: Value::Table(text.parse::<Table>().expect("it is TOML")) };
     if draft.get("exit").is_none() {
@@ -49,34 +49,52 @@ impl Draft<'_> {
                 self.maybe(0.3, &path("replaced_after"), &["'0 days'", "DAYS"]);
                 if section == "people" {
                     self.maybe(0.2, &path("in_kind"), &["SUM"]);
-                    self.maybe(0.2, &path("lends"), &["{ cell = 'c0', days = 1 }", "{ cell = 'annex', days = 0.1 }"]);
+                    self.maybe(
+                        0.2,
+                        &path("lends"),
+                        &["{ cell = 'c0', days = 1 }", "{ cell = 'annex', days = 0.1 }"],
+                    );
                 }
                 groups.push(name);
             }
         }
-        self.names("bodies").iter().for_each(|body| _ = self.maybe(0.4, &format!("bodies.{body}.votes_after"), &["DAYS"]));
+        self.names("bodies")
+            .iter()
+            .for_each(|body| _ = self.maybe(0.4, &format!("bodies.{body}.votes_after"), &["DAYS"]));
         let body = &cast.deciders[self.c.index(cast.deciders.len())].name;
-        let tasks = |cell| format!("{{ body = '{body}', kind = 'operational', done_by = '{cell}', arrivals = 0.2, size = SUM }}");
+        let tasks = |cell| {
+            format!(
+                "{{ body = '{body}', kind = 'operational', done_by = '{cell}', arrivals = 0.2, size = SUM }}"
+            )
+        };
         self.maybe(0.3, "proposals.tasks", &[&tasks("c0"), &tasks("annex")]);
         groups
     }
 
     fn add_change(&mut self, number: u32, cast: &Cast, groups: &[String]) {
         let path = |key: &str| format!("changes.x{number}.{key}");
-        self.set(&path("overrides"), &format!("{:?}", (0..number).map(|other| format!("x{other}")).collect::<Vec<String>>()));
+        self.set(
+            &path("overrides"),
+            &format!("{:?}", (0..number).map(|other| format!("x{other}")).collect::<Vec<String>>()),
+        );
         self.maybe(0.7, &path("at"), &["DAYS"]);
         if number > 0 && self.maybe(0.3, &path("after"), &[&format!("['x{}']", number - 1)]) {
             self.maybe(0.5, &path("wait"), &["DAYS"]);
         }
         let has_reviews = self.maybe(0.3, &path("every"), &["DAYS"]);
-        let [one, other] = [(); 2].map(|()| self.c.pick(&CONDITIONS[..CONDITIONS.len() - usize::from(!has_reviews)]));
+        let [one, other] = [(); 2]
+            .map(|()| self.c.pick(&CONDITIONS[..CONDITIONS.len() - usize::from(!has_reviews)]));
         self.maybe(0.3, &path("when"), &[&format!("[{{ {one} }}, {{ {other} }}]")]);
         self.maybe(0.2, &path("chance"), &["0.05", "9"]);
         self.maybe(0.6, &path("pending"), &["'restart'"]);
         self.maybe(0.5, &path("again_after"), &["'0 days'", "DAYS", "DAYS"]);
         let is_temporary = self.maybe(0.5, &path("lasts"), &["DAYS"]);
         let (body, kind) = (&cast.deciders[self.c.index(cast.deciders.len())].name, self.kind());
-        if self.maybe(0.35, &path("proposed"), &[&format!("{{ body = '{body}', kind = '{kind}' }}")]) {
+        if self.maybe(
+            0.35,
+            &path("proposed"),
+            &[&format!("{{ body = '{body}', kind = '{kind}' }}")],
+        ) {
             self.maybe(0.7, &path("proposed.merit"), &["9"]);
             self.maybe(if is_temporary { 0.7 } else { 0.0 }, &path("confirm"), &["DAYS"]);
         }
@@ -97,7 +115,8 @@ impl Draft<'_> {
             let mut text = String::new();
             route(self.c, &mut text, "new", cast, kind == "operational");
             let stages = &text.parse::<Table>().expect("it is TOML")["decisions"]["new"]["route"];
-            edits.extend(self.c.chance(0.6).then(|| format!("'decisions.{kind}.route' = {stages}")));
+            edits
+                .extend(self.c.chance(0.6).then(|| format!("'decisions.{kind}.route' = {stages}")));
         }
         let seats = format!("'people.g0.seats' = {}", self.c.pick(&["[]", "['b0']"]));
         for edit in [
@@ -117,7 +136,8 @@ impl Draft<'_> {
     }
 
     fn effect(&mut self, groups: &[String]) -> String {
-        let (group, count) = (&groups[self.c.index(groups.len())], self.c.pick(&["", ", count = 1"]));
+        let (group, count) =
+            (&groups[self.c.index(groups.len())], self.c.pick(&["", ", count = 1"]));
         match self.c.pick(&["joins", "joins", "leaves", "splits", "purpose", "loses"]) {
             "splits" => {
                 self.set("cells.c0.people.pledge", "0");
@@ -133,16 +153,24 @@ impl Draft<'_> {
         let Some(Value::Array(plan)) = self.get("adversary.plan").cloned() else { return };
         let mut moves: Vec<String> = plan.iter().map(Value::to_string).collect();
         if self.get("people.g0.joins").is_some() {
-            moves.push(format!("{{ join = {{ group = 'g0', count = 3, at = {} }} }}", self.c.pick(&["'0 days'", "DAYS"])));
+            moves.push(format!(
+                "{{ join = {{ group = 'g0', count = 3, at = {} }} }}",
+                self.c.pick(&["'0 days'", "DAYS"])
+            ));
         }
         if self.get("changes.x0.proposed").is_some() {
-            moves.push(format!("{{ amend = {{ kind = '{}', at = DAYS, set = {} }} }}", self.kind(), self.edits(cast)));
+            moves.push(format!(
+                "{{ amend = {{ kind = '{}', at = DAYS, set = {} }} }}",
+                self.kind(),
+                self.edits(cast)
+            ));
         }
         self.maybe(0.8, "adversary.plan", &[&format!("[{}]", moves.join(", "))]);
     }
 }
 
-/// Follows the events of a run, and finds members who come or go untold, and acts of members without a seat.
+/// Follows the events of a run, and finds members who come or go untold, and acts of members
+/// without a seat.
 pub(super) struct MemberWatch {
     is_present: Vec<bool>,
     /// By party, the day on which it joined; `None` for a founder.
@@ -160,22 +188,33 @@ impl MemberWatch {
         let today = world.now().0 - 1;
         for event in events {
             let is_sound = match *event {
-                Event::Joined(party) => self.joined[party.idx()].replace(today).is_none() && self.flip(party, true),
+                Event::Joined(party) => {
+                    self.joined[party.idx()].replace(today).is_none() && self.flip(party, true)
+                }
                 Event::Left(party, ..) => self.flip(party, false),
                 Event::Transferred(from, to) => self.flip(from, false) && self.flip(to, true),
                 Event::StageOpened(proposal, stage) => {
-                    self.deciding.insert(proposal, world.seats().row(world.stage_row_of(proposal, stage)).body);
+                    self.deciding.insert(
+                        proposal,
+                        world.seats().row(world.stage_row_of(proposal, stage)).body,
+                    );
                     true
                 }
-                Event::Voted(party, proposal, _) | Event::Objected(party, proposal, _) | Event::Drawn(party, proposal) => {
+                Event::Voted(party, proposal, _)
+                | Event::Objected(party, proposal, _)
+                | Event::Drawn(party, proposal) => {
                     self.deciding[&proposal].is_some_and(|body| self.has_seat(world, party, body))
                 }
                 Event::Elected(party, body) => today == 0 || self.has_seat(world, party, body),
                 Event::Submitted(proposal) => {
                     let (at, table) = (proposal.idx(), world.proposals());
                     let source = &world.rules().sources[table.source()[at].idx()];
-                    let deciders = world.route_of(proposal).iter().filter_map(|stage| stage.decider.body(source.own_body));
-                    let stand_ins = deciders.chain(world.rules().bodies[source.body.idx()].eligibility.deputy);
+                    let deciders = world
+                        .route_of(proposal)
+                        .iter()
+                        .filter_map(|stage| stage.decider.body(source.own_body));
+                    let stand_ins =
+                        deciders.chain(world.rules().bodies[source.body.idx()].eligibility.deputy);
                     let mut bodies = stand_ins.filter(|_| source.is_motion).chain([source.body]);
                     bodies.any(|body| self.has_seat(world, table.proposer()[at], body))
                 }
@@ -199,7 +238,10 @@ impl MemberWatch {
 
     fn has_seat(&self, world: &World, party: PartyId, body: BodyId) -> bool {
         let body = &world.rules().bodies[body.idx()];
-        let has_waited = self.joined[party.idx()].is_none_or(|day| day + body.votes_after.0 < world.now().0);
-        self.is_present[party.idx()] && has_waited && body.groups.contains(&GroupId::at(world.scenario().group_of(party)))
+        let has_waited =
+            self.joined[party.idx()].is_none_or(|day| day + body.votes_after.0 < world.now().0);
+        self.is_present[party.idx()]
+            && has_waited
+            && body.groups.contains(&GroupId::at(world.scenario().group_of(party)))
     }
 }

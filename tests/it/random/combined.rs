@@ -1,11 +1,13 @@
-//! Short random scenarios in which elections, removals, suspensions, delegation, instalments, wallets, limits, changes and exits meet.
+//! Short random scenarios in which elections, removals, suspensions, delegation, instalments,
+//! wallets, limits, changes and exits meet.
 
 use super::Choices;
 use super::controls::Draft;
 use folkmoot::scenario::Scenario;
 use toml::{Table, Value};
 
-/// An association with a board, a chair and a team. Its members read slowly, so that business is open when seats change.
+/// An association with a board, a chair and a team. Its members read slowly, so that business is
+/// open when seats change.
 const OUTLINE: &str = r#"
 schema = 1
 question = "Random"
@@ -22,8 +24,10 @@ decisions = { grants = {}, motions = {} }
 "#;
 
 const GROUPS: [&str; 3] = ["funders", "members", "experts"];
-const MOTIONS: [&str; 2] = ["{ body = 'assembly', kind = 'motions' }", "{ body = 'board', kind = 'motions' }"];
-const COMPLAINTS: [&str; 2] = ["{ rate = '1 per 200 days', founded = 0.8 }", "{ rate = '1 per 600 days' }"];
+const MOTIONS: [&str; 2] =
+    ["{ body = 'assembly', kind = 'motions' }", "{ body = 'board', kind = 'motions' }"];
+const COMPLAINTS: [&str; 2] =
+    ["{ rate = '1 per 200 days', founded = 0.8 }", "{ rate = '1 per 600 days' }"];
 const LIMITS: [&str; 10] = [
     "{ amount = 7_000, per = 'month' }",
     "{ amount = 15_000, per = 'quarter', year_starts = '6 February' }",
@@ -69,7 +73,8 @@ const RULES: [&str; 22] = [
     "timelock = { delay = '6 days' }",
 ];
 
-/// Returns scenario `number` as text, and parsed. It is drawn again until all its versions are valid.
+/// Returns scenario `number` as text, and parsed. It is drawn again until all its versions are
+/// valid.
 pub fn scenario(number: u64) -> (String, Scenario) {
     let mut choices = Choices::of("combined scenario", number);
     let mut refusal = String::new();
@@ -107,12 +112,20 @@ impl Draft<'_> {
             let path = |key: &str| format!("people.{group}.{key}");
             self.maybe(1.0, &path("attention"), &["0.05", "0.2", "0.5", "3"]);
             self.maybe(0.5, &path("alone"), &["true"]);
-            self.maybe(1.0, &path("exit_threshold"), &["-99", "-99", "-99", "0.3", "{ uniform = [-3, 1.5] }"]);
+            self.maybe(
+                1.0,
+                &path("exit_threshold"),
+                &["-99", "-99", "-99", "0.3", "{ uniform = [-3, 1.5] }"],
+            );
             self.maybe(0.3, &path("turnover"), &["'1 per 150 days'", "'1 per 500 days'"]);
             self.maybe(0.4, &path("replaced_after"), &["'0 days'", "DAYS"]);
             self.maybe(0.1, &path("joins"), &["'1 per 50 days'"]);
         }
-        self.maybe(0.6, "people.funders.trusts", &["[{ to = 'experts' }]", "[{ to = 'members', share = 0.5 }]"]);
+        self.maybe(
+            0.6,
+            "people.funders.trusts",
+            &["[{ to = 'experts' }]", "[{ to = 'members', share = 0.5 }]"],
+        );
         self.maybe(0.3, "people.members.trusts", &["[{ to = 'experts' }]"]);
         self.maybe(0.2, "people.experts.own_benefit", &["1"]);
         self.maybe(0.2, "bodies.assembly.votes_after", &["DAYS"]);
@@ -129,7 +142,15 @@ impl Draft<'_> {
             self.maybe(0.9, "bodies.assembly.inactive.in_arrears", &["'1 day'", "'7 days'"]);
         }
         self.maybe(0.3, "exit.takes", &["'own_uncommitted'", "'deposit'", "'nothing'"]);
-        self.maybe(0.8, "exit.notice", &["{ length = DAYS }", "{ length = DAYS, retractable = false }", "{ length = '0 days' }"]);
+        self.maybe(
+            0.8,
+            "exit.notice",
+            &[
+                "{ length = DAYS }",
+                "{ length = DAYS, retractable = false }",
+                "{ length = '0 days' }",
+            ],
+        );
         self.maybe(0.4, "exit.lock_up", &["'20 days'", "'80 days'"]);
         self.maybe(0.3, "exit.window", &["{ every = '30 days', lasts = '5 days' }"]);
         self.maybe(0.3, "exit.bound_by_yes", &["true"]);
@@ -139,14 +160,20 @@ impl Draft<'_> {
     fn combine_offices(&mut self) {
         self.maybe(1.0, "bodies.assembly.meets", &MEETINGS);
         self.maybe(1.0, "bodies.board.meets", &MEETINGS);
-        for (body, seats, by) in [("board", 3, "assembly"), ("chair", 1, self.c.pick(&["assembly", "board"]))] {
+        for (body, seats, by) in
+            [("board", 3, "assembly"), ("chair", 1, self.c.pick(&["assembly", "board"]))]
+        {
             let path = |key: &str| format!("bodies.{body}.{key}");
             if self.maybe(0.5, &path("removal"), &MOTIONS) {
                 self.maybe(0.8, &path("complaints"), &COMPLAINTS);
                 self.maybe(0.4, &path("removal.bars_for"), &["DAYS"]);
             }
             let term = self.c.pick(&["18", "30", "45", "70"]);
-            if !self.maybe(0.85, &path("elected"), &[&format!("{{ by = '{by}', seats = {seats}, term = '{term} days' }}")]) {
+            if !self.maybe(
+                0.85,
+                &path("elected"),
+                &[&format!("{{ by = '{by}', seats = {seats}, term = '{term} days' }}")],
+            ) {
                 continue;
             }
             self.maybe(0.7, &path("elected.ballot"), &["'block'", "'block'", "'ranked'", "'stv'"]);
@@ -156,7 +183,8 @@ impl Draft<'_> {
             self.maybe(0.2, &path("elected.confirmed"), &MOTIONS);
             self.maybe(0.3, &path("elected.at"), &["'meeting'"]);
             self.maybe(0.2, &path("elected.recall"), &["{ share = 0.1, every = '25 days' }"]);
-            if self.maybe(0.7, &path("elected.by_election"), &["'1 day'", "'4 days'", "'11 days'"]) {
+            if self.maybe(0.7, &path("elected.by_election"), &["'1 day'", "'4 days'", "'11 days'"])
+            {
                 self.maybe(0.3, &path("elected.co_opted_by"), &["'board'"]);
                 self.maybe(0.2, &path("elected.by_election_below"), &["0.6"]);
             }
@@ -178,11 +206,16 @@ impl Draft<'_> {
                 &["{ with = ['board'] }", "{ with = ['board'], for = DAYS }"],
             );
             let officers = "{ kind = 'council', among = ['board', 'chair'], terms = 2 }";
-            if self.get("bodies.board.elected").is_some() && self.maybe(0.25, "bodies.officers", &[officers]) {
+            if self.get("bodies.board.elected").is_some()
+                && self.maybe(0.25, "bodies.officers", &[officers])
+            {
                 self.maybe(0.3, "bodies.officers.returns_after", &["DAYS"]);
-                ["members", "experts"]
-                    .iter()
-                    .for_each(|group| self.set(&format!("people.{group}.seats"), "['assembly', 'board', 'chair', 'officers']"));
+                ["members", "experts"].iter().for_each(|group| {
+                    self.set(
+                        &format!("people.{group}.seats"),
+                        "['assembly', 'board', 'chair', 'officers']",
+                    )
+                });
             }
         }
     }
@@ -195,27 +228,47 @@ impl Draft<'_> {
                 && self.maybe(0.4, "sanctions.suspend", &["{ for = DAYS }"])
             {
                 let is_proposed = self.maybe(0.7, "sanctions.suspend.proposed", &MOTIONS);
-                self.maybe(if is_proposed { 0.4 } else { 0.0 }, "sanctions.suspend.at_most", &["'1 per 30 days'"]);
+                self.maybe(
+                    if is_proposed { 0.4 } else { 0.0 },
+                    "sanctions.suspend.at_most",
+                    &["'1 per 30 days'"],
+                );
                 self.maybe(0.4, "sanctions.suspend.reinstate", &MOTIONS);
             }
             self.maybe(0.3, "sanctions.recover", &["{ share = 0.5, takes = DAYS }"]);
         }
-        if self.maybe(0.4, "adversary.insiders", &["{ group = 'members', seats = 2 }", "{ group = 'team', seats = 2 }"]) {
-            self.maybe(1.0, "adversary.plan", &["[{ self_deal = { sum = 6_000, diverted = 0.4, every = '10 days' } }]"]);
+        if self.maybe(
+            0.4,
+            "adversary.insiders",
+            &["{ group = 'members', seats = 2 }", "{ group = 'team', seats = 2 }"],
+        ) {
+            self.maybe(
+                1.0,
+                "adversary.plan",
+                &["[{ self_deal = { sum = 6_000, diverted = 0.4, every = '10 days' } }]"],
+            );
             self.maybe(1.0, "adversary.discovery", &["'7 days'", "'20 days'"]);
             self.maybe(0.3, "audit", &["{ every = '20 days', cost = 100 }"]);
         }
     }
 
     fn combine_money(&mut self) {
-        for owner in ["decisions.grants", "cells.team", "bodies.board", "bodies.assembly", "bodies.chair"] {
+        for owner in
+            ["decisions.grants", "cells.team", "bodies.board", "bodies.assembly", "bodies.chair"]
+        {
             self.maybe(0.3, &format!("{owner}.limit"), &LIMITS);
         }
         self.maybe(0.5, "decisions.grants.instalments", &["{ count = 3, every = DAYS }"]);
         self.maybe(0.2, "bodies.board.wallet", &["{ amount = 9_000, every = '30 days' }"]);
-        if self.maybe(0.3, "cells.team.wallet", &["{ amount = 5_000 }", "{ amount = 4_000, every = '30 days' }"]) {
+        if self.maybe(
+            0.3,
+            "cells.team.wallet",
+            &["{ amount = 5_000 }", "{ amount = 4_000, every = '30 days' }"],
+        ) {
             let refill = |body| {
-                format!("{{ body = '{body}', kind = 'grants', refills = 'team', arrivals = 0.05, size = 2_500, merit = 2 }}")
+                format!(
+                    "{{ body = '{body}', kind = 'grants', refills = 'team', arrivals = 0.05, size = 2_500, merit = 2 }}"
+                )
             };
             self.maybe(0.6, "proposals.refill", &[&refill("board"), &refill("team")]);
         }
@@ -234,10 +287,23 @@ impl Draft<'_> {
                 ", recuse = 'proposer'",
                 ", recuse = 'beneficiaries'",
             ]);
-            let deadline =
-                self.c.pick(&["", "", ", lapses_after = '25 days'", ", lapses_after = '15 days', on_lapse = 'continue'"]);
-            let block = self.c.pick(&["", "", "", ", on_block = { revise = { at_most = 1, takes = '3 days' } }"]);
-            let more = if rule.starts_with("timelock") { String::new() } else { [recusal, deadline, block].concat() };
+            let deadline = self.c.pick(&[
+                "",
+                "",
+                ", lapses_after = '25 days'",
+                ", lapses_after = '15 days', on_lapse = 'continue'",
+            ]);
+            let block = self.c.pick(&[
+                "",
+                "",
+                "",
+                ", on_block = { revise = { at_most = 1, takes = '3 days' } }",
+            ]);
+            let more = if rule.starts_with("timelock") {
+                String::new()
+            } else {
+                [recusal, deadline, block].concat()
+            };
             stages.push(format!("{{ name = 's{number}', {rule}{more} }}"));
         }
         format!("[{}]", stages.join(", "))
@@ -252,7 +318,8 @@ impl Draft<'_> {
         if self.maybe(0.15, &path("proposed"), &MOTIONS) {
             self.set(&path("proposed.merit"), "9");
         }
-        let owner = self.c.pick(&["decisions.grants", "decisions.grants", "cells.team", "bodies.board"]);
+        let owner =
+            self.c.pick(&["decisions.grants", "decisions.grants", "cells.team", "bodies.board"]);
         let limit = format!("'{owner}.limit' = {}", self.c.pick(&LIMITS));
         let others = [
             format!("'decisions.grants.route' = {}", self.combined_route()),
@@ -262,19 +329,31 @@ impl Draft<'_> {
             "'exit.notice' = { length = DAYS }, 'exit.lock_up' = '100 days'".to_owned(),
         ];
         let other = &others[self.c.index(others.len())];
-        let has_edits = self.maybe(0.75, &path("set"), &[&format!("{{ {limit} }}"), &format!("{{ {limit}, {other} }}")]);
-        if self.maybe(if has_edits { 0.6 } else { 0.0 }, &path("lasts"), &["'7 days'", "'20 days'"]) {
+        let has_edits = self.maybe(
+            0.75,
+            &path("set"),
+            &[&format!("{{ {limit} }}"), &format!("{{ {limit}, {other} }}")],
+        );
+        if self.maybe(if has_edits { 0.6 } else { 0.0 }, &path("lasts"), &["'7 days'", "'20 days'"])
+        {
             self.maybe(0.4, &path("again_after"), &["'20 days'"]);
         }
         let group = self.c.pick(&GROUPS);
-        let movement = |key: &str, more: &str| format!("[{{ {key} = {{ group = '{group}'{more} }} }}]");
+        let movement =
+            |key: &str, more: &str| format!("[{{ {key} = {{ group = '{group}'{more} }} }}]");
         let effects = [
             movement("leaves", ", count = 1"),
             movement("leaves", ", count = 2, notice = true"),
             movement("leaves", ", notice = true"),
             movement("joins", ", count = 1"),
-            self.get("bodies.board.elected").map_or("[{ loses = 0.1 }]", |_| "[{ election = 'board' }]").to_owned(),
+            self.get("bodies.board.elected")
+                .map_or("[{ loses = 0.1 }]", |_| "[{ election = 'board' }]")
+                .to_owned(),
         ];
-        self.maybe(if has_edits { 0.3 } else { 1.0 }, &path("does"), &effects.each_ref().map(String::as_str));
+        self.maybe(
+            if has_edits { 0.3 } else { 1.0 },
+            &path("does"),
+            &effects.each_ref().map(String::as_str),
+        );
     }
 }

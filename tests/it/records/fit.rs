@@ -24,9 +24,15 @@ fn simulate(n_proposals: usize, salience: f64, rally: f64) -> String {
     let mut random = RandomSource::new(3, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
     let mut text = "proposal,voter,choice,weight,quorum\n".to_owned();
     for proposal in 0..n_proposals {
-        let (interest, support) = (math::exp(salience * random.normal()), 1.0 + 0.7 * random.normal());
-        let mut draw =
-            |voter| (-math::ln(random.uniform()) / (attention(voter) * interest), support + random.normal() > 0.0, voter);
+        let (interest, support) =
+            (math::exp(salience * random.normal()), 1.0 + 0.7 * random.normal());
+        let mut draw = |voter| {
+            (
+                -math::ln(random.uniform()) / (attention(voter) * interest),
+                support + random.normal() > 0.0,
+                voter,
+            )
+        };
         let mut voters = Vec::from_iter((0..N_VOTERS).map(&mut draw));
         voters.sort_by(|one, other| one.0.total_cmp(&other.0));
         let (mut yes, mut no) = (0.0, 0.0);
@@ -41,7 +47,8 @@ fn simulate(n_proposals: usize, salience: f64, rally: f64) -> String {
 }
 
 fn record(ballots: &str) -> Place {
-    let place = with_files(&[("v.csv", ballots), ("m.toml", "[rule]\nthreshold = { counts = 'for' }")]);
+    let place =
+        with_files(&[("v.csv", ballots), ("m.toml", "[rule]\nthreshold = { counts = 'for' }")]);
     json(&place, "import v.csv --map m.toml --out r");
     place
 }
@@ -50,7 +57,10 @@ fn check_recovery(salience: f64, rally: f64, draws: u32) -> Place {
     let place = record(&simulate(1500, salience, rally));
     let fit = json(&place, &format!("fit r --out ours.toml --draws {draws}"));
     let near = |path: &str, known: f64, within: f64| {
-        let found = fit["estimates"].pointer(path).and_then(serde_json::Value::as_f64).expect("an estimate");
+        let found = fit["estimates"]
+            .pointer(path)
+            .and_then(serde_json::Value::as_f64)
+            .expect("an estimate");
         assert!((found - known).abs() <= within, "{path}: {found} for {known}");
     };
     near("/salience", salience, 0.15);
@@ -60,7 +70,10 @@ fn check_recovery(salience: f64, rally: f64, draws: u32) -> Place {
     for (voter, row) in rows(&place, "ours_voters.csv").iter().enumerate().take(N_VOTERS / 2) {
         let [_, per_day, tokens] = Vec::from_iter(row.split(','))[..] else { panic!("{row}") };
         assert_eq!(tokens, weight(voter).to_string());
-        assert!((7.0 * per_day.parse::<f64>().expect("a number") / attention(voter) - 1.0).abs() < 0.25, "{row}");
+        assert!(
+            (7.0 * per_day.parse::<f64>().expect("a number") / attention(voter) - 1.0).abs() < 0.25,
+            "{row}"
+        );
     }
     place
 }
@@ -68,19 +81,38 @@ fn check_recovery(salience: f64, rally: f64, draws: u32) -> Place {
 #[test]
 fn a_simulated_record_gives_its_parameters_back_and_the_scenario_reproduces_it() {
     let place = check_recovery(0.6, 2.0, 1000);
-    let scenario = Scenario::load_with(place.path("ours.toml"), &[("horizon".into(), "'20 years'".into())]).unwrap().0;
+    let scenario =
+        Scenario::load_with(place.path("ours.toml"), &[("horizon".into(), "'20 years'".into())])
+            .unwrap()
+            .0;
     let (mut simulation, mut counts) = (Simulation::new(&scenario, 0), Vec::new());
     while simulation.step() {
         counts.extend(simulation.world().closings().iter().map(|closing| closing.count));
     }
-    let per_proposal = counts.iter().map(|count| f64::from(count.cast().seats)).sum::<f64>() / counts.len() as f64;
-    assert!((per_proposal * 1500.0 / rows(&place, "r/ballots.csv").len() as f64 - 1.0).abs() < 0.05, "{per_proposal}");
+    let per_proposal =
+        counts.iter().map(|count| f64::from(count.cast().seats)).sum::<f64>() / counts.len() as f64;
+    assert!(
+        (per_proposal * 1500.0 / rows(&place, "r/ballots.csv").len() as f64 - 1.0).abs() < 0.05,
+        "{per_proposal}"
+    );
     let text = std::fs::read_to_string(place.path("ours.toml")).unwrap();
-    let has_number =
-        |line: &&str| !line.starts_with(['#', '[']) && !line.starts_with("schema") && line.contains(|c: char| c.is_ascii_digit());
-    assert!(text.lines().filter(has_number).all(|line| line.contains("# fitted") || line.contains("# assumed")), "{text}");
+    let has_number = |line: &&str| {
+        !line.starts_with(['#', '['])
+            && !line.starts_with("schema")
+            && line.contains(|c: char| c.is_ascii_digit())
+    };
+    assert!(
+        text.lines()
+            .filter(has_number)
+            .all(|line| line.contains("# fitted") || line.contains("# assumed")),
+        "{text}"
+    );
     assert!(text.lines().any(|line| line.starts_with("merit") && line.contains("# assumed")));
-    assert_eq!(super::passing_only_under(&json(&place, "recount r ours.toml"), 0), [""; 0], "its vote is the rule in force");
+    assert_eq!(
+        super::passing_only_under(&json(&place, "recount r ours.toml"), 0),
+        [""; 0],
+        "its vote is the rule in force"
+    );
 }
 
 #[test]
@@ -94,19 +126,36 @@ fn other_parameters_are_given_back_too() {
 #[test]
 fn a_backtest_sees_nothing_of_the_later_votes_and_says_when_a_baseline_wins() {
     let ballots = simulate(90, 0.5, 1.0);
-    let is_late = |line: &str| line.split(',').next().and_then(|id| id.parse::<u32>().ok()).is_some_and(|id| id >= 60);
-    let altered = ballots
-        .lines()
-        .map(|line| if is_late(line) { line.replace(",v", ",newcomer").replace("true", "false") } else { line.to_owned() });
+    let is_late = |line: &str| {
+        line.split(',').next().and_then(|id| id.parse::<u32>().ok()).is_some_and(|id| id >= 60)
+    };
+    let altered = ballots.lines().map(|line| {
+        if is_late(line) {
+            line.replace(",v", ",newcomer").replace("true", "false")
+        } else {
+            line.to_owned()
+        }
+    });
     let place = record(&ballots);
     let plain = json(&place, "backtest r --draws 200 --threads 1");
-    let other = json(&record(&Vec::from_iter(altered).join("\n")), "backtest r --draws 200 --threads 3");
-    assert_eq!((&plain["estimates"], &plain["scores"][0]), (&other["estimates"], &other["scores"][0]));
+    let other =
+        json(&record(&Vec::from_iter(altered).join("\n")), "backtest r --draws 200 --threads 3");
+    assert_eq!(
+        (&plain["estimates"], &plain["scores"][0]),
+        (&other["estimates"], &other["scores"][0])
+    );
     assert_ne!(plain["scores"][3], other["scores"][3]);
     // Nine seats that change hands: resampling is exact, and independent voters are not.
-    let committee = (0..60).flat_map(|id| (0..9).map(move |seat| format!("{id},v{},yes,1,0\n", seat + id / 10)));
-    let place = record(&committee.fold("proposal,voter,choice,weight,quorum\n".to_owned(), |text, row| text + &row));
-    let text = String::from_utf8(place.folkmoot(&["backtest", "r", "--draws", "200"]).stdout).unwrap();
+    let committee = (0..60)
+        .flat_map(|id| (0..9).map(move |seat| format!("{id},v{},yes,1,0\n", seat + id / 10)));
+    let place = record(
+        &committee
+            .fold("proposal,voter,choice,weight,quorum\n".to_owned(), |text, row| text + &row),
+    );
+    let text =
+        String::from_utf8(place.folkmoot(&["backtest", "r", "--draws", "200"]).stdout).unwrap();
     assert!(text.contains("Resampling the past beats the model on number of ballots"), "{text}");
-    assert!(refusal(&record(&simulate(59, 0.0, 1.0)), "backtest r").contains("at least 60 decisions"));
+    assert!(
+        refusal(&record(&simulate(59, 0.0, 1.0)), "backtest r").contains("at least 60 decisions")
+    );
 }

@@ -13,7 +13,9 @@ use std::fs;
 /// Returns a folder with these files in it.
 fn with_files(files: &[(&str, &str)]) -> Place {
     let place = Place::new();
-    files.iter().for_each(|(name, text)| fs::write(place.path(name), text).expect("the file can be written"));
+    files.iter().for_each(|(name, text)| {
+        fs::write(place.path(name), text).expect("the file can be written")
+    });
     place
 }
 
@@ -35,12 +37,21 @@ fn refusal(place: &Place, command: &str) -> String {
 
 /// Returns the rows of a table without its header.
 fn rows(place: &Place, name: &str) -> Vec<String> {
-    fs::read_to_string(place.path(name)).expect("the table exists").lines().skip(1).map(str::to_owned).collect()
+    fs::read_to_string(place.path(name))
+        .expect("the table exists")
+        .lines()
+        .skip(1)
+        .map(str::to_owned)
+        .collect()
 }
 
-/// Returns the ids of the decisions that pass under only one rule: 0 for that in force, 1 for the other.
+/// Returns the ids of the decisions that pass under only one rule: 0 for that in force, 1 for the
+/// other.
 fn passing_only_under(recount: &Value, rule: usize) -> Vec<&str> {
     let passes = |decision: &Value, rule: usize| decision["counts"][rule]["passes"] == true;
     let decisions = recount["decisions"].as_array().expect("a list").iter();
-    decisions.filter(|it| passes(it, rule) && !passes(it, 1 - rule)).filter_map(|it| it["proposal"].as_str()).collect()
+    decisions
+        .filter(|it| passes(it, rule) && !passes(it, 1 - rule))
+        .filter_map(|it| it["proposal"].as_str())
+        .collect()
 }

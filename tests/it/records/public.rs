@@ -1,5 +1,6 @@
-//! The public records, against facts that were computed without Folkmoot. `FOLKMOOT_RECORDS` names their folder, which has one
-//! folder for each, with its `expected.json`. These tests fail without it, so they are ignored by default.
+//! The public records, against facts that were computed without Folkmoot. `FOLKMOOT_RECORDS` names
+//! their folder, which has one folder for each, with its `expected.json`. These tests fail without
+//! it, so they are ignored by default.
 
 use super::{json, passing_only_under, rows};
 use crate::cli::Place;
@@ -9,24 +10,34 @@ use std::path::{Path, PathBuf};
 
 #[expect(clippy::disallowed_methods, reason = "the records are not part of the project")]
 fn folder() -> PathBuf {
-    let path = std::env::var_os("FOLKMOOT_RECORDS").expect("FOLKMOOT_RECORDS names the folder of the public records");
+    let path = std::env::var_os("FOLKMOOT_RECORDS")
+        .expect("FOLKMOOT_RECORDS names the folder of the public records");
     Path::new(&path).canonicalize().expect("FOLKMOOT_RECORDS is a folder")
 }
 
 /// Imports a record as `r`, checks its counts, and returns the summary and the expected facts.
 fn import(folder: &Path, name: &str) -> (Place, Value, Value) {
-    let (place, mapping) =
-        (Place::new(), Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/records/mappings/{name}.toml")));
+    let (place, mapping) = (
+        Place::new(),
+        Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/records/mappings/{name}.toml")),
+    );
     let has_mapping = std::fs::copy(mapping, place.path("m.toml")).is_ok();
     let summary = json(
         &place,
-        &format!("import {} --out r{}", folder.join(name).display(), if has_mapping { " --map m.toml" } else { "" }),
+        &format!(
+            "import {} --out r{}",
+            folder.join(name).display(),
+            if has_mapping { " --map m.toml" } else { "" }
+        ),
     );
-    let expected: Value =
-        serde_json::from_slice(&std::fs::read(folder.join(name).join("expected.json")).expect("a file")).expect("JSON");
+    let expected: Value = serde_json::from_slice(
+        &std::fs::read(folder.join(name).join("expected.json")).expect("a file"),
+    )
+    .expect("JSON");
     // That folder has each ballot twice, as CSV and as JSON.
     let ballots = if name == "snapshot-reports" { "ballots" } else { "ballots_read" };
-    let same = ["proposals", "voters", "cancelled", "open", "decided", "holders", "zero_weight"].map(|key| (key, key));
+    let same = ["proposals", "voters", "cancelled", "open", "decided", "holders", "zero_weight"]
+        .map(|key| (key, key));
     let renamed = [
         ("ballots", ballots),
         ("members", "voters"),
@@ -34,7 +45,9 @@ fn import(folder: &Path, name: &str) -> (Place, Value, Value) {
         ("proposals_without_ballots", "without_ballots"),
         ("proposals_with_votes_stated_but_no_ballots", "ballots_missing"),
     ];
-    for (theirs, ours) in same.into_iter().chain(renamed).filter(|(key, _)| !expected[key].is_null()) {
+    for (theirs, ours) in
+        same.into_iter().chain(renamed).filter(|(key, _)| !expected[key].is_null())
+    {
         assert_eq!(summary[ours], expected[theirs], "{name}: {theirs}");
     }
     (place, summary, expected)
@@ -50,9 +63,11 @@ fn ids(value: &Value) -> BTreeSet<&str> {
 
 /// Checks an amount against one that has six decimals, or is in a token's smallest unit.
 fn assert_amount(found: &Value, expected: &Value, place: &str) {
-    let (found, expected) = (found.as_str().expect("an amount"), expected.to_string().replace('"', ""));
+    let (found, expected) =
+        (found.as_str().expect("an amount"), expected.to_string().replace('"', ""));
     if expected.contains('.') || expected.len() < 15 {
-        let [found, expected] = [found, &expected].map(|text| text.parse::<f64>().expect("a number"));
+        let [found, expected] =
+            [found, &expected].map(|text| text.parse::<f64>().expect("a number"));
         assert!((found - expected).abs() < 2e-6, "{place}: {found} for {expected}");
     } else {
         let (whole, fraction) = found.split_once('.').unwrap_or((found, ""));
@@ -75,32 +90,77 @@ fn the_public_records_of_decisions_agree_with_their_expected_facts() {
         ("asyncapi-tsc", &["majority.at_least_of_all = '2/3'"]),
         ("boe-mpc", &["majority.at_least_of_cast = '2/3'"]),
         ("decentraland", &["threshold = { counts = 'for', times = 0.5 }", roots]),
-        ("dxdao", &["approval = '50%'\nkinds.boosted.approval = '0%'\nquorum.for_and_against = '5%'"]),
+        (
+            "dxdao",
+            &["approval = '50%'\nkinds.boosted.approval = '0%'\nquorum.for_and_against = '5%'"],
+        ),
         ("uniswap-governor", &["quorum.for_weight = 40_000_000\nmajority.at_least = '90%'"]),
     ] {
         let (place, summary, expected) = import(&folder, name);
-        // Aave's proposal 6 has repeated rows. Without them it adds up, so it is counted beside the expected ones.
+        // Aave's proposal 6 has repeated rows. Without them it adds up, so it is counted beside the
+        // expected ones.
         let extra = if name == "aave" { BTreeSet::from(["6"]) } else { BTreeSet::new() };
-        let differing = &ids(&expected["ballots_differ_from_forVotes"]) | &ids(&expected["ballots_differ_from_totals"]);
+        let differing = &ids(&expected["ballots_differ_from_forVotes"])
+            | &ids(&expected["ballots_differ_from_totals"]);
         assert_eq!(ids(&summary["discrepancies"]), &differing - &extra, "{name}");
-        assert!(list(&expected["replays"]).len() >= replays.len(), "{name}: a rule has no expected facts");
+        assert!(
+            list(&expected["replays"]).len() >= replays.len(),
+            "{name}: a rule has no expected facts"
+        );
         for (rule, replay) in replays.iter().zip(list(&expected["replays"])) {
             let recount = recount(&place, rule, if name == "dxdao" { " --incomplete" } else { "" });
-            let decisions =
-                Vec::from_iter(list(&recount["decisions"]).iter().filter(|it| extra.iter().all(|id| it["proposal"] != *id)));
-            assert_eq!(decisions.len(), *expected.get("replayed").unwrap_or(&expected["proposals"]), "{name}");
-            assert_eq!(decisions.iter().filter(|it| it["counts"][0]["passes"] == true).count(), expected["passed"], "{name}");
-            let n_ballots: u64 = decisions.iter().flat_map(|it| list(&it["ballots"])).filter_map(Value::as_u64).sum();
-            assert_eq!(n_ballots, *expected.get("ballots_replayed").unwrap_or(&expected["ballots"]), "{name}");
-            assert_eq!(ids(&recount["reproduction"]["differing"]), ids(&expected["outcome_differs_from_record"]), "{name}");
+            let decisions = Vec::from_iter(
+                list(&recount["decisions"])
+                    .iter()
+                    .filter(|it| extra.iter().all(|id| it["proposal"] != *id)),
+            );
+            assert_eq!(
+                decisions.len(),
+                *expected.get("replayed").unwrap_or(&expected["proposals"]),
+                "{name}"
+            );
+            assert_eq!(
+                decisions.iter().filter(|it| it["counts"][0]["passes"] == true).count(),
+                expected["passed"],
+                "{name}"
+            );
+            let n_ballots: u64 = decisions
+                .iter()
+                .flat_map(|it| list(&it["ballots"]))
+                .filter_map(Value::as_u64)
+                .sum();
+            assert_eq!(
+                n_ballots,
+                *expected.get("ballots_replayed").unwrap_or(&expected["ballots"]),
+                "{name}"
+            );
+            assert_eq!(
+                ids(&recount["reproduction"]["differing"]),
+                ids(&expected["outcome_differs_from_record"]),
+                "{name}"
+            );
             for (rule, key) in ["passed_now_fails", "failed_now_passes"].into_iter().enumerate() {
-                assert_eq!(&BTreeSet::from_iter(passing_only_under(&recount, rule)) - &extra, ids(&replay[key]), "{name}: {key}");
+                assert_eq!(
+                    &BTreeSet::from_iter(passing_only_under(&recount, rule)) - &extra,
+                    ids(&replay[key]),
+                    "{name}: {key}"
+                );
             }
             for (id, tally) in expected["tallies"].as_object().unwrap() {
-                let counted = &decisions.iter().find(|it| it["proposal"] == *id).unwrap()["counts"][0];
-                ["yes", "no", "abstain"].iter().for_each(|side| assert_amount(&counted[side], &tally[side], id));
-                let row = rows(&place, "r/proposals.csv").into_iter().find(|row| row.starts_with(&format!("{id},"))).unwrap();
-                assert!(tally["entitled"].is_null() || row.ends_with(&format!(",{},,,", tally["entitled"])), "{row}");
+                let counted =
+                    &decisions.iter().find(|it| it["proposal"] == *id).unwrap()["counts"][0];
+                ["yes", "no", "abstain"]
+                    .iter()
+                    .for_each(|side| assert_amount(&counted[side], &tally[side], id));
+                let row = rows(&place, "r/proposals.csv")
+                    .into_iter()
+                    .find(|row| row.starts_with(&format!("{id},")))
+                    .unwrap();
+                assert!(
+                    tally["entitled"].is_null()
+                        || row.ends_with(&format!(",{},,,", tally["entitled"])),
+                    "{row}"
+                );
             }
         }
     }
@@ -115,17 +175,35 @@ fn the_public_records_of_polls_agree_with_their_expected_facts() {
         // The expected scores are first preferences, and shares before any square root.
         std::fs::write(place.path("r/rule.toml"), "method = 'sum'").unwrap();
         let recount = recount(&place, "method = 'sum'\nweight = 'per_seat'", "");
-        let closed =
-            Vec::from_iter(expected["by_proposal"].as_object().unwrap().iter().filter(|(_, it)| it["state"] != "active"));
+        let closed = Vec::from_iter(
+            expected["by_proposal"]
+                .as_object()
+                .unwrap()
+                .iter()
+                .filter(|(_, it)| it["state"] != "active"),
+        );
         assert!(!closed.is_empty(), "{name}");
         for (id, facts) in closed {
             let poll = list(&recount["polls"]).iter().find(|poll| poll["proposal"] == *id).unwrap();
             assert_eq!(poll["ballots"], facts["votes_stated"], "{id}");
-            assert!(facts["leader_changes_by_heads"].is_null() || facts["leader_changes_by_heads"] == poll["is_changed"], "{id}");
+            assert!(
+                facts["leader_changes_by_heads"].is_null()
+                    || facts["leader_changes_by_heads"] == poll["is_changed"],
+                "{id}"
+            );
             let leaders = Vec::from_iter(list(&poll["leaders"][1]).iter().map(Value::to_string));
-            assert!(facts["leader_by_heads"].is_null() || facts["leader_by_heads"] == Value::from(leaders), "{id}");
-            for (option, score) in facts.as_object().unwrap().values().filter_map(Value::as_object).flatten() {
-                let found = list(&poll["scores"][0]).iter().find(|pair| pair[0].as_u64() == option.parse().ok()).unwrap();
+            assert!(
+                facts["leader_by_heads"].is_null()
+                    || facts["leader_by_heads"] == Value::from(leaders),
+                "{id}"
+            );
+            for (option, score) in
+                facts.as_object().unwrap().values().filter_map(Value::as_object).flatten()
+            {
+                let found = list(&poll["scores"][0])
+                    .iter()
+                    .find(|pair| pair[0].as_u64() == option.parse().ok())
+                    .unwrap();
                 assert_amount(&found[1], score, id);
             }
         }
@@ -136,11 +214,15 @@ fn the_public_records_of_polls_agree_with_their_expected_facts() {
 #[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
 fn real_polls_get_the_scores_of_snapshots_own_code() {
     let recount = json(&import(&folder(), "snapshot-reports").0, "recount r");
-    // The exports state no scores. These are the highest that snapshot.js 0.17.5 gives their ballots.
+    // The exports state no scores. These are the highest that snapshot.js 0.17.5 gives their
+    // ballots.
     let quadratic = ("0x07387077", [(1, "2059.391258"), (2, "17.506685"), (3, "1.724976")]);
     let run_off = ("0xafe3a042", [(3, "219.3"), (11, "97"), (9, "63")]);
     for (id, scores) in [quadratic, run_off] {
-        let poll = list(&recount["polls"]).iter().find(|poll| poll["proposal"].as_str().unwrap().starts_with(id)).unwrap();
+        let poll = list(&recount["polls"])
+            .iter()
+            .find(|poll| poll["proposal"].as_str().unwrap().starts_with(id))
+            .unwrap();
         for (place, (option, score)) in scores.into_iter().enumerate() {
             assert_eq!(poll["scores"][0][place][0], option, "{id}");
             assert_amount(&poll["scores"][0][place][1], &score.into(), id);
@@ -152,18 +234,33 @@ fn real_polls_get_the_scores_of_snapshots_own_code() {
 #[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
 fn the_backtests_of_the_public_records_do_about_as_well_as_resampling() {
     let folder = folder();
-    let backtests = ["aave", "decentraland", "dxdao"].map(|name| json(&import(&folder, name).0, "backtest r"));
-    let all = |path: &str| Vec::from_iter(backtests.iter().filter_map(|backtest| backtest.pointer(path)?.as_f64()));
+    let backtests =
+        ["aave", "decentraland", "dxdao"].map(|name| json(&import(&folder, name).0, "backtest r"));
+    let all = |path: &str| {
+        Vec::from_iter(backtests.iter().filter_map(|backtest| backtest.pointer(path)?.as_f64()))
+    };
     let mean = |values: Vec<f64>| values.iter().sum::<f64>() / values.len() as f64;
     for score in 0..4 {
         let ratios = all(&format!("/scores/{score}/resampling/ratio"));
-        assert!(score > 1 || ratios.len() == 3 && ratios.iter().all(|ratio| *ratio <= 1.2), "{ratios:?}");
+        assert!(
+            score > 1 || ratios.len() == 3 && ratios.iter().all(|ratio| *ratio <= 1.2),
+            "{ratios:?}"
+        );
         assert!(mean(ratios) <= 1.05, "score {score}");
     }
     let (aave, weight_cast) = (0, 1);
-    assert!(all(&format!("/coverage/{weight_cast}/model"))[aave] >= 0.65, "Aave's intervals for the weight cast");
-    assert!(all(&format!("/scores/{weight_cast}/resampling/ratio"))[aave] <= 1.0, "Aave's score for the weight cast");
+    assert!(
+        all(&format!("/coverage/{weight_cast}/model"))[aave] >= 0.65,
+        "Aave's intervals for the weight cast"
+    );
+    assert!(
+        all(&format!("/scores/{weight_cast}/resampling/ratio"))[aave] <= 1.0,
+        "Aave's score for the weight cast"
+    );
     for measure in 0..2 {
-        assert!((0.6..=0.9).contains(&mean(all(&format!("/coverage/{measure}/model")))), "coverage {measure}");
+        assert!(
+            (0.6..=0.9).contains(&mean(all(&format!("/coverage/{measure}/model")))),
+            "coverage {measure}"
+        );
     }
 }

@@ -9,7 +9,8 @@ fn record() -> Place {
     let ballots = "proposal,voter,choice,weight,quorum,outcome\na,Big,yes,100,100,passed\n\
         b,Big,yes,100,50,passed\nb,X,no,9,50,passed\nb,Y,no,9,50,passed\n\
         c,Big,no,100,10,failed\nc,X,yes,9,10,failed\nc,Y,yes,9,10,failed\nd,X,yes,9,18,passed\n";
-    let place = with_files(&[("v.csv", ballots), ("m.toml", "[rule]\nthreshold = { counts = \"for\" }")]);
+    let place =
+        with_files(&[("v.csv", ballots), ("m.toml", "[rule]\nthreshold = { counts = \"for\" }")]);
     json(&place, "import v.csv --map m.toml --out r");
     place
 }
@@ -24,16 +25,39 @@ fn each_rule_changes_the_decisions_that_it_should_for_the_reason_that_it_should(
         ("electorate = 200\nquorum = { participation = '59%' }".to_owned(), &["a"], &[], "quorum"),
         (format!("{threshold}majority = {{ margin = 82 }}"), &["b"], &[], "majority"),
         (format!("{threshold}majority = {{ margin = 81.9 }}"), &[], &[], ""),
-        (format!("{threshold}weight = 'per_seat'\nquorum_on = 'recorded'"), &["b"], &["c"], "majority"),
+        (
+            format!("{threshold}weight = 'per_seat'\nquorum_on = 'recorded'"),
+            &["b"],
+            &["c"],
+            "majority",
+        ),
         (format!("{threshold}curve = 'square_root'\nquorum_on = 'recorded'"), &[], &[], ""),
-        (format!("{threshold}curve = 'square_root'\nquorum_on = 'adjusted'"), &["a", "b"], &[], "quorum"),
-        (format!("{threshold}cap = '10%'\ncap_of = 'cast'\nquorum_on = 'recorded'"), &["b"], &["c"], "majority"),
+        (
+            format!("{threshold}curve = 'square_root'\nquorum_on = 'adjusted'"),
+            &["a", "b"],
+            &[],
+            "quorum",
+        ),
+        (
+            format!("{threshold}cap = '10%'\ncap_of = 'cast'\nquorum_on = 'recorded'"),
+            &["b"],
+            &["c"],
+            "majority",
+        ),
     ] {
         std::fs::write(place.path("new.toml"), &rule).unwrap();
         let recount = json(&place, "recount r new.toml");
-        assert_eq!([passing_only_under(&recount, 0), passing_only_under(&recount, 1)], [failing, passing], "{rule}");
+        assert_eq!(
+            [passing_only_under(&recount, 0), passing_only_under(&recount, 1)],
+            [failing, passing],
+            "{rule}"
+        );
         assert!(
-            recount["decisions"].as_array().unwrap().iter().all(|it| it["changed_by"].is_null() || it["changed_by"] == cause),
+            recount["decisions"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .all(|it| it["changed_by"].is_null() || it["changed_by"] == cause),
             "{rule}"
         );
         assert_eq!(recount["reproduction"], json!({ "stated": 4, "differing": ["d"] }));
@@ -50,8 +74,12 @@ fn voters_are_decisive_under_each_rule_and_the_plot_says_what_changes() {
         json!([voter("Big", 3, [3, 1]), voter("X", 3, [0, 2]), voter("Y", 2, [0, 1])])
     );
     assert!(place.folkmoot(&["recount", "r", "new.toml", "--plots", "svg"]).status.success());
-    let plot = std::fs::read_to_string(place.path("output/r_recount/plots/recount.svg")).unwrap_or_default();
-    assert_eq!(plot.contains("3 of 4 decisions would have gone differently"), cfg!(feature = "plots"));
+    let plot = std::fs::read_to_string(place.path("output/r_recount/plots/recount.svg"))
+        .unwrap_or_default();
+    assert_eq!(
+        plot.contains("3 of 4 decisions would have gone differently"),
+        cfg!(feature = "plots")
+    );
 }
 
 #[test]

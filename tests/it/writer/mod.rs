@@ -1,4 +1,5 @@
-//! Files that belong together are written completely or not at all, also by several commands at once.
+//! Files that belong together are written completely or not at all, also by several commands at
+//! once.
 
 mod steps;
 
@@ -15,12 +16,21 @@ type Files = BTreeMap<String, Vec<u8>>;
 const FIT_OLD: &str = "fit old --out out/ours.toml --draws 100 --threads 1";
 const FIT_NEW: &str = "fit new --out out/ours.toml --draws 100 --threads 1";
 
-/// Returns a folder with the exports of two organisations, and their records `old` and `new`. Only the first has a register.
+/// Returns a folder with the exports of two organisations, and their records `old` and `new`. Only
+/// the first has a register.
 fn two_records() -> Place {
     let place = Place::new();
-    for (name, voters) in [("old.csv", ["North,yes,1", "South,no,2"]), ("new.csv", ["East,yes,300", "West,no,200"])] {
-        let ballots = (1..=12).flat_map(|motion| voters.iter().take(1 + motion % 2).map(move |it| format!("M{motion},{it}\n")));
-        write(&place, name, &format!("proposal,voter,choice,weight\n{}", String::from_iter(ballots)));
+    for (name, voters) in
+        [("old.csv", ["North,yes,1", "South,no,2"]), ("new.csv", ["East,yes,300", "West,no,200"])]
+    {
+        let ballots = (1..=12).flat_map(|motion| {
+            voters.iter().take(1 + motion % 2).map(move |it| format!("M{motion},{it}\n"))
+        });
+        write(
+            &place,
+            name,
+            &format!("proposal,voter,choice,weight\n{}", String::from_iter(ballots)),
+        );
     }
     write(&place, "register.csv", "voter,weight\nNorth,1\nSouth,2\n");
     works(&place, "import old.csv register.csv --out old");
@@ -62,8 +72,11 @@ fn a_fit_that_meets_a_full_disk_leaves_both_old_files() {
     let before = place.results("out");
     assert!(before["ours_voters.csv"].len() < 512 && before["ours.toml"].len() > 1024);
     let line = format!("trap '' XFSZ; ulimit -f 1; exec \"$0\" {FIT_NEW} --force");
-    let done =
-        Command::new("sh").args(["-c", &line, env!("CARGO_BIN_EXE_folkmoot")]).current_dir(place.path("")).output().unwrap();
+    let done = Command::new("sh")
+        .args(["-c", &line, env!("CARGO_BIN_EXE_folkmoot")])
+        .current_dir(place.path(""))
+        .output()
+        .unwrap();
     assert_eq!(code(&done), 1, "{}", stderr(&done));
     assert_same(&place.results("out"), &before);
 }
@@ -73,7 +86,9 @@ fn the_register_of_an_earlier_record_is_removed_or_set_aside() {
     for (case, is_kept) in [("unchanged", false), ("edited", true), ("copied", true)] {
         let place = two_records();
         match case {
-            "edited" => write(&place, "old/holders.csv", "voter,weight\nNorth,1\nSouth,2\nCentre,1\n"),
+            "edited" => {
+                write(&place, "old/holders.csv", "voter,weight\nNorth,1\nSouth,2\nCentre,1\n")
+            }
             "copied" => fs::remove_file(place.path("old/.written")).unwrap(),
             _ => {}
         }
@@ -81,7 +96,11 @@ fn the_register_of_an_earlier_record_is_removed_or_set_aside() {
         let done = works(&place, "import new.csv --out old --force");
         assert!(!place.path("old/holders.csv").exists(), "{case}");
         assert_eq!(stderr(&done).contains("kept: old/holders.kept.csv"), is_kept, "{case}");
-        assert_eq!(fs::read_to_string(place.path("old/holders.kept.csv")).ok(), is_kept.then_some(register), "{case}");
+        assert_eq!(
+            fs::read_to_string(place.path("old/holders.kept.csv")).ok(),
+            is_kept.then_some(register),
+            "{case}"
+        );
     }
 }
 
@@ -90,10 +109,19 @@ fn the_register_of_an_earlier_record_is_removed_or_set_aside() {
 fn the_plots_of_an_earlier_comparison_go_with_it() {
     let place = Place::new();
     for label in ["first", "second"] {
-        works(&place, &format!("compare small.toml --with {label}:people.core.count=5 --replicates 2 --out out --force"));
+        works(
+            &place,
+            &format!(
+                "compare small.toml --with {label}:people.core.count=5 --replicates 2 --out out --force"
+            ),
+        );
     }
     let names = Vec::from_iter(place.results("out").into_keys());
-    assert!(names.iter().any(|name| name.contains("second")) && !names.iter().any(|name| name.contains("first")), "{names:?}");
+    assert!(
+        names.iter().any(|name| name.contains("second"))
+            && !names.iter().any(|name| name.contains("first")),
+        "{names:?}"
+    );
 }
 
 #[test]
@@ -103,7 +131,10 @@ fn edits_at_once_are_all_made() {
     symlink("small.toml", place.path("link.toml")).unwrap();
     for _ in 0..10 {
         write(&place, "small.toml", &original);
-        let done = at_once(&place, ["edit small.toml --set seed=11", "edit link.toml --set replicates=33"]);
+        let done = at_once(
+            &place,
+            ["edit small.toml --set seed=11", "edit link.toml --set replicates=33"],
+        );
         assert_eq!(done.each_ref().map(code), [0, 0]);
         let scenario = folkmoot::scenario::Scenario::load(place.path("small.toml")).unwrap();
         assert_eq!((scenario.seed, scenario.replicates), (11, 33));
@@ -114,7 +145,9 @@ fn edits_at_once_are_all_made() {
 #[test]
 fn of_two_commands_at_once_only_one_writes_new_files() {
     let place = two_records();
-    for lines in [["import old.csv register.csv --out out", "import new.csv --out out"], [FIT_OLD, FIT_NEW]] {
+    for lines in
+        [["import old.csv register.csv --out out", "import new.csv --out out"], [FIT_OLD, FIT_NEW]]
+    {
         let alone = lines.map(|line| {
             works(&place, line);
             let files = place.results("out");
@@ -142,7 +175,10 @@ fn a_record_that_is_replaced_while_it_is_read_is_the_old_or_the_new_one() {
     };
     let (whole, mut n_reads) = ([open("old"), open("new")], 0);
     works(&place, "import new.csv --out out");
-    for line in ["import old.csv register.csv --out out --force", "import new.csv --out out --force"].repeat(10) {
+    for line in
+        ["import old.csv register.csv --out out --force", "import new.csv --out out --force"]
+            .repeat(10)
+    {
         let mut import = spawn(&place, line);
         while import.try_wait().unwrap().is_none() {
             assert!(whole.contains(&open("out")));
@@ -162,8 +198,14 @@ fn a_replaced_file_keeps_its_permissions_and_no_folder_or_target_of_a_link_is_re
     fs::remove_file(place.path("out/ours_voters.csv")).unwrap();
     symlink("../register.csv", place.path("out/ours_voters.csv")).unwrap();
     works(&place, &force);
-    assert_eq!(fs::metadata(place.path("out/ours.toml")).unwrap().permissions().mode() & 0o777, 0o600);
-    assert!(read(&place, "register.csv").contains("North") && read(&place, "out/ours_voters.csv").contains("East"));
+    assert_eq!(
+        fs::metadata(place.path("out/ours.toml")).unwrap().permissions().mode() & 0o777,
+        0o600
+    );
+    assert!(
+        read(&place, "register.csv").contains("North")
+            && read(&place, "out/ours_voters.csv").contains("East")
+    );
     fs::remove_file(place.path("out/ours_voters.csv")).unwrap();
     fs::create_dir(place.path("out/ours_voters.csv")).unwrap();
     write(&place, "out/ours_voters.csv/notes", "mine");
@@ -180,7 +222,9 @@ fn a_write_that_fails_among_its_renames_is_taken_back() {
     let mut writer = Writer::lock(&place.path("")).unwrap();
     // The first file is placed last, and a file is in the way of its folder.
     writer.put("small.toml/first.csv", b"new", Existing::Remove).unwrap();
-    for (name, existing) in [("a.csv", Existing::Remove), ("b.csv", Existing::Overwrite), ("c.csv", Existing::SetAside)] {
+    for (name, existing) in
+        [("a.csv", Existing::Remove), ("b.csv", Existing::Overwrite), ("c.csv", Existing::SetAside)]
+    {
         writer.put(name, b"new", existing).unwrap();
     }
     assert!(writer.commit().is_err());
@@ -194,7 +238,11 @@ fn a_journal_that_leads_out_of_its_folder_is_refused() {
     fs::create_dir(place.path("old/.folkmoot.tmp")).unwrap();
     write(&place, "old/.folkmoot.tmp/old-0", "foreign");
     for name in ["../planted", "up/planted"] {
-        write(&place, "old/.folkmoot.tmp/journal.json", &format!(r#"[{{"name":"{name}","hash":null,"old":"removed"}}]"#));
+        write(
+            &place,
+            "old/.folkmoot.tmp/journal.json",
+            &format!(r#"[{{"name":"{name}","hash":null,"old":"removed"}}]"#),
+        );
         assert_eq!(code(&run(&place, "import new.csv --out old --force")), 2);
         assert!(!place.path("planted").exists());
     }

@@ -1,4 +1,5 @@
-//! Kills and failures at every step of a write. `strace` delivers them at the n-th system call of a kind.
+//! Kills and failures at every step of a write. `strace` delivers them at the n-th system call of a
+//! kind.
 
 use super::{FIT_NEW, FIT_OLD, Files, read, run, two_records, works, write};
 use crate::cli::{Place, assert_same, code, stderr, stdout};
@@ -11,20 +12,43 @@ const REMOVE: &str = "/^(unlink|rmdir)";
 const KILL: &str = "signal=KILL";
 const IMPORT: &str = "import new.csv --out out --force";
 
-/// Runs a command with a fault at its `n`-th call of a kind. Returns nothing if it makes fewer such calls.
+/// Runs a command with a fault at its `n`-th call of a kind. Returns nothing if it makes fewer such
+/// calls.
 fn with_fault(place: &Place, line: &str, calls: &str, fault: &str, n: usize) -> Option<Output> {
     let mut strace = Command::new("strace");
-    strace.args(["-o", "trace", "-e", &format!("trace={calls}"), "-e", &format!("inject={calls}:{fault}:when={n}")]);
-    let done = strace.arg(env!("CARGO_BIN_EXE_folkmoot")).args(line.split(' ')).current_dir(place.path("")).output();
+    strace.args([
+        "-o",
+        "trace",
+        "-e",
+        &format!("trace={calls}"),
+        "-e",
+        &format!("inject={calls}:{fault}:when={n}"),
+    ]);
+    let done = strace
+        .arg(env!("CARGO_BIN_EXE_folkmoot"))
+        .args(line.split(' '))
+        .current_dir(place.path(""))
+        .output();
     let done = done.expect("there is `strace`");
-    let has_arrived = if fault == KILL { done.status.signal() == Some(9) } else { read(place, "trace").contains("INJECTED") };
+    let has_arrived = if fault == KILL {
+        done.status.signal() == Some(9)
+    } else {
+        read(place, "trace").contains("INJECTED")
+    };
     assert!(has_arrived || done.status.success(), "{line}: {}", stderr(&done));
     has_arrived.then_some(done)
 }
 
 fn copy(place: &Place, from: &str, to: &str) {
     let _ = fs::remove_dir_all(place.path(to));
-    assert!(Command::new("cp").args(["-a", from, to]).current_dir(place.path("")).status().expect("there is `cp`").success());
+    assert!(
+        Command::new("cp")
+            .args(["-a", from, to])
+            .current_dir(place.path(""))
+            .status()
+            .expect("there is `cp`")
+            .success()
+    );
 }
 
 fn visible(mut files: Files) -> Files {
@@ -32,7 +56,8 @@ fn visible(mut files: Files) -> Files {
     files
 }
 
-/// Kills a command that replaces the files in `out`, at each step. `reader` reads them, and fails without the file `first`.
+/// Kills a command that replaces the files in `out`, at each step. `reader` reads them, and fails
+/// without the file `first`.
 fn check_kills(place: &Place, line: &str, reader: &str, first: &str) {
     copy(place, "out", "start");
     let (old, old_answer) = (place.results("out"), stdout(&works(place, reader)));
@@ -46,7 +71,8 @@ fn check_kills(place: &Place, line: &str, reader: &str, first: &str) {
         while with_fault(place, line, calls, KILL, n_kills + 1).is_some() {
             n_kills += 1;
             let (answer, found) = (run(place, reader), visible(place.results("out")));
-            let is_refused = code(&answer) == 2 && (stderr(&answer) + &stdout(&answer)).contains("a write that was interrupted");
+            let is_refused = code(&answer) == 2
+                && (stderr(&answer) + &stdout(&answer)).contains("a write that was interrupted");
             assert!(
                 is_refused || [&old_answer, &new_answer].contains(&&stdout(&answer)),
                 "{calls} {n_kills}: {}",
@@ -78,7 +104,12 @@ fn edited_record() -> Place {
 #[test]
 #[ignore = "needs strace"]
 fn a_killed_import_leaves_the_old_record_or_the_new_one_or_says_so() {
-    check_kills(&edited_record(), IMPORT, "recount out --plots none --out counted", "proposals.csv");
+    check_kills(
+        &edited_record(),
+        IMPORT,
+        "recount out --plots none --out counted",
+        "proposals.csv",
+    );
 }
 
 #[test]
@@ -86,7 +117,12 @@ fn a_killed_import_leaves_the_old_record_or_the_new_one_or_says_so() {
 fn a_killed_fit_leaves_the_old_scenario_or_the_new_one_or_says_so() {
     let place = two_records();
     works(&place, FIT_OLD);
-    check_kills(&place, &format!("{FIT_NEW} --force"), "power out/ours.toml --replicates 0 --json", "ours.toml");
+    check_kills(
+        &place,
+        &format!("{FIT_NEW} --force"),
+        "power out/ours.toml --replicates 0 --json",
+        "ours.toml",
+    );
 }
 
 #[test]
@@ -157,7 +193,9 @@ fn results_that_were_killed_while_starting_over_hold_one_scenario() {
     works(&place, &format!("{line} --force"));
     copy(&place, "out", "start");
     let mut n_kills = 0;
-    while with_fault(&place, &format!("{line} --seed 2 --force"), RENAME, KILL, n_kills + 1).is_some() {
+    while with_fault(&place, &format!("{line} --seed 2 --force"), RENAME, KILL, n_kills + 1)
+        .is_some()
+    {
         n_kills += 1;
         let mode = if place.manifest("out")["seed"] == 2 { "--resume" } else { "--force" };
         works(&place, &format!("{line} --seed 2 {mode}"));

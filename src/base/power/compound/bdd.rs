@@ -1,12 +1,13 @@
-//! Exact indices from a binary decision diagram: players join or refuse one after the other, and coalitions that have come to the same
-//! tally go on as one.
+//! Exact indices from a binary decision diagram: players join or refuse one after the other, and
+//! coalitions that have come to the same tally go on as one.
 //!
-//! If everybody joins with probability `p`, a player turns the decision with a probability that is a polynomial in `p`. At one half that
-//! is Banzhaf's measure; its integral is the index of Shapley and Shubik, which Gauss-Legendre quadrature gives without error.
+//! If everybody joins with probability `p`, a player turns the decision with a probability that is
+//! a polynomial in `p`. At one half that is Banzhaf's measure; its integral is the index of Shapley
+//! and Shubik, which Gauss-Legendre quadrature gives without error.
 //!
 //! # Source
-//! Bolus, "Power indices of simple games and vector-weighted majority games by means of binary decision diagrams" (2011); Owen,
-//! "Multilinear Extensions of Games" (1972).
+//! Bolus, "Power indices of simple games and vector-weighted majority games by means of binary
+//! decision diagrams" (2011); Owen, "Multilinear Extensions of Games" (1972).
 
 use super::stage_outcome::PanelDraw;
 use super::{Compound, Indices, PowerTable};
@@ -15,7 +16,8 @@ use crate::power::{Estimate, Method};
 use crate::rules::Side;
 use std::cmp::Reverse;
 
-/// Most nodes times players, of which at least `PLAYERS` are reckoned with: some seconds, and 16 bytes a node.
+/// Most nodes times players, of which at least `PLAYERS` are reckoned with: some seconds, and 16
+/// bytes a node.
 const MAX_STEPS: usize = 4_000_000_000;
 const MIN_COSTED_PLAYERS: usize = 200;
 
@@ -42,15 +44,21 @@ impl Compound {
         let mut shapley = bdd.shapley();
         // The rarer outcome is counted: next to 1 a float has no digits for it.
         let mostly_carries = bdd.win_and_swings(|_| 0.5).0 > 0.5;
-        bdd.leaf_win_probabilities.iter_mut().filter(|_| mostly_carries).for_each(|leaf| *leaf = 1.0 - *leaf);
+        bdd.leaf_win_probabilities
+            .iter_mut()
+            .filter(|_| mostly_carries)
+            .for_each(|leaf| *leaf = 1.0 - *leaf);
         let (rare, mut swings) = bdd.win_and_swings(|_| 0.5);
         let (act, fail) = if mostly_carries { (1.0 - rare, rare) } else { (rare, 1.0 - rare) };
         // Equals are neighbours, and get the same rounding.
-        for pair in bdd.layers.windows(2).filter(|pair| self.votes[pair[0].0] == self.votes[pair[1].0]) {
+        for pair in
+            bdd.layers.windows(2).filter(|pair| self.votes[pair[0].0] == self.votes[pair[1].0])
+        {
             (swings[pair[1].0], shapley[pair[1].0]) = (swings[pair[0].0], shapley[pair[0].0]);
         }
         let all_swings: f64 = swings.iter().sum();
-        let share = |part: f64, whole: f64| (whole > 0.0).then(|| rounded_exact_estimate(part / whole));
+        let share =
+            |part: f64, whole: f64| (whole > 0.0).then(|| rounded_exact_estimate(part / whole));
         let indices = |[lost, gained]: [f64; 2], swings: f64, shapley: f64| Indices {
             banzhaf_absolute: rounded_exact_estimate(lost + gained),
             banzhaf: share(swings, all_swings),
@@ -59,19 +67,30 @@ impl Compound {
             coleman_initiate: share(gained, fail),
         };
         let of_group = |group: usize| {
-            let sum = |of: &[f64]| of.iter().zip(group_of).filter(|(_, own)| **own == group).map(|(one, _)| one).sum();
-            let change = |p: f64| (bdd.win_and_swings(|player| if group_of[player] == group { p } else { 0.5 }).0 - rare).abs();
+            let sum = |of: &[f64]| {
+                of.iter().zip(group_of).filter(|(_, own)| **own == group).map(|(one, _)| one).sum()
+            };
+            let change = |p: f64| {
+                (bdd.win_and_swings(|player| if group_of[player] == group { p } else { 0.5 }).0
+                    - rare)
+                    .abs()
+            };
             indices([0.0, 1.0].map(change), sum(&swings), sum(&shapley))
         };
         Some(PowerTable {
             method: Method::Exact,
             act: rounded_exact_estimate(act),
-            parties: swings.iter().zip(&shapley).map(|(swings, shapley)| indices([swings / 2.0; 2], *swings, *shapley)).collect(),
+            parties: swings
+                .iter()
+                .zip(&shapley)
+                .map(|(swings, shapley)| indices([swings / 2.0; 2], *swings, *shapley))
+                .collect(),
             groups: (0..=*group_of.iter().max()?).map(of_group).collect(),
         })
     }
 
-    /// Where those who are `left` cannot change how a stage ends, a tally becomes the first that ends so.
+    /// Where those who are `left` cannot change how a stage ends, a tally becomes the first that
+    /// ends so.
     fn normalise_decided(&self, player: usize, tallies: &mut [Side], left: &[Side]) {
         let mut utmost = self.full_tally.clone();
         for (hurdle, _) in &self.stages {
@@ -84,7 +103,8 @@ impl Compound {
                 let ending = hurdle.ending(tally, PanelDraw::Worst);
                 if ending == hurdle.ending(&utmost, PanelDraw::Best) {
                     let own = &mut tally[hurdle.counters.clone()];
-                    let first = firsts[ending.map_or(3, |ending| ending as usize)].get_or_insert_with(|| own.to_vec());
+                    let first = firsts[ending.map_or(3, |ending| ending as usize)]
+                        .get_or_insert_with(|| own.to_vec());
                     own.copy_from_slice(first);
                 }
             }
@@ -94,23 +114,35 @@ impl Compound {
 
 impl Bdd {
     fn from_game(game: &Compound) -> Option<Bdd> {
-        let (n, len) = (Some(game.votes.len()).filter(|n| *n <= MAX_PLAYERS)?, game.full_tally.len());
-        // Body by body, the largest first, and in each the heaviest first: few stages are then undecided at once.
+        let (n, len) =
+            (Some(game.votes.len()).filter(|n| *n <= MAX_PLAYERS)?, game.full_tally.len());
+        // Body by body, the largest first, and in each the heaviest first: few stages are then
+        // undecided at once.
         let mut players: Vec<usize> = (0..n).collect();
         players.sort_by_cached_key(|player| {
-            let counters: Vec<usize> = game.votes[*player].iter().map(|(counter, _)| *counter).collect();
-            let own = game.stages.iter().filter(|(hurdle, _)| counters.iter().any(|at| hurdle.counters.contains(at)));
+            let counters: Vec<usize> =
+                game.votes[*player].iter().map(|(counter, _)| *counter).collect();
+            let own = game
+                .stages
+                .iter()
+                .filter(|(hurdle, _)| counters.iter().any(|at| hurdle.counters.contains(at)));
             Reverse((own.map(|(hurdle, _)| hurdle.n_players).min(), counters, &game.votes[*player]))
         });
-        let (mut tallies, mut left, mut layers, mut n_nodes) = (game.tally_players([]), game.full_tally.clone(), Vec::new(), 0);
+        let (mut tallies, mut left, mut layers, mut n_nodes) =
+            (game.tally_players([]), game.full_tally.clone(), Vec::new(), 0);
         for player in players {
             let width = tallies.len() / len;
             n_nodes += width;
-            if tallies.len() > MAX_COUNTERS || n_nodes + width * (n - layers.len()) / 4 > MAX_STEPS / n.max(MIN_COSTED_PLAYERS) {
+            if tallies.len() > MAX_COUNTERS
+                || n_nodes + width * (n - layers.len()) / 4 > MAX_STEPS / n.max(MIN_COSTED_PLAYERS)
+            {
                 return None;
             }
             let mut children = tallies.repeat(2);
-            children.chunks_exact_mut(len).skip(width).for_each(|tally| game.update_tally(tally, player, true));
+            children
+                .chunks_exact_mut(len)
+                .skip(width)
+                .for_each(|tally| game.update_tally(tally, player, true));
             game.update_tally(&mut left, player, false);
             game.normalise_decided(player, &mut children, &left);
             let mut sorted: Vec<(&[Side], usize)> = children.chunks_exact(len).zip(0..).collect();
@@ -125,7 +157,10 @@ impl Bdd {
         }
         Some(Bdd {
             layers,
-            leaf_win_probabilities: tallies.chunks_exact(len).map(|tally| game.win_prob(tally, PanelDraw::Fair)).collect(),
+            leaf_win_probabilities: tallies
+                .chunks_exact(len)
+                .map(|tally| game.win_prob(tally, PanelDraw::Fair))
+                .collect(),
         })
     }
 
@@ -133,23 +168,33 @@ impl Bdd {
     fn shapley(&self) -> Vec<f64> {
         let mut shapley = vec![0.0; self.layers.len()];
         for (p, weight) in gauss_legendre(self.layers.len().div_ceil(2)) {
-            shapley.iter_mut().zip(self.win_and_swings(|_| p).1).for_each(|(sum, turns)| *sum += weight * turns);
+            shapley
+                .iter_mut()
+                .zip(self.win_and_swings(|_| p).1)
+                .for_each(|(sum, turns)| *sum += weight * turns);
         }
         shapley
     }
 
-    /// Where each player joins with its probability: the mean of the leaves, and by how much each player changes it.
+    /// Where each player joins with its probability: the mean of the leaves, and by how much each
+    /// player changes it.
     fn win_and_swings(&self, joins: impl Fn(usize) -> f64) -> (f64, Vec<f64>) {
         let mut values = vec![self.leaf_win_probabilities.clone()];
         for (player, edges) in self.layers.iter().rev() {
             let (p, below) = (joins(*player), &values[values.len() - 1]);
-            let means = edges.iter().map(|[no, yes]| (1.0 - p) * below[*no as usize] + p * below[*yes as usize]);
-            values.push(means.map(|mean| if mean < NEGLIGIBLE_PROBABILITY { 0.0 } else { mean }).collect());
+            let means = edges
+                .iter()
+                .map(|[no, yes]| (1.0 - p) * below[*no as usize] + p * below[*yes as usize]);
+            values.push(
+                means.map(|mean| if mean < NEGLIGIBLE_PROBABILITY { 0.0 } else { mean }).collect(),
+            );
         }
         let (mut reach, mut turns) = (vec![1.0], vec![0.0; self.layers.len()]);
         for ((player, edges), below) in self.layers.iter().zip(values.iter().rev().skip(1)) {
             let (p, mut next) = (joins(*player), vec![0.0; below.len()]);
-            for (&[no, yes], here) in edges.iter().zip(reach).filter(|(_, here)| *here >= NEGLIGIBLE_PROBABILITY) {
+            for (&[no, yes], here) in
+                edges.iter().zip(reach).filter(|(_, here)| *here >= NEGLIGIBLE_PROBABILITY)
+            {
                 turns[*player] += here * (below[yes as usize] - below[no as usize]).abs();
                 next[no as usize] += here * (1.0 - p);
                 next[yes as usize] += here * p;
@@ -162,16 +207,22 @@ impl Bdd {
 
 /// A share to the twelve digits that rounding has left alone.
 fn rounded_exact_estimate(share: f64) -> Estimate {
-    Estimate::exact(format!("{:.11e}", share.abs().min(1.0)).parse().expect("a float reads as it is written"))
+    Estimate::exact(
+        format!("{:.11e}", share.abs().min(1.0)).parse().expect("a float reads as it is written"),
+    )
 }
 
-/// Points between 0 and 1 with their weights, which integrate every polynomial of a degree below `2 n`.
+/// Points between 0 and 1 with their weights, which integrate every polynomial of a degree below
+/// `2 n`.
 fn gauss_legendre(n: usize) -> impl Iterator<Item = (f64, f64)> {
     (0..n).map(move |root| {
-        let (mut x, mut slope) = (math::cos(std::f64::consts::PI * (root as f64 + 0.75) / (n as f64 + 0.5)), 0.0);
+        let (mut x, mut slope) =
+            (math::cos(std::f64::consts::PI * (root as f64 + 0.75) / (n as f64 + 0.5)), 0.0);
         // Newton's method on Legendre's polynomial doubles the digits each time.
         for _ in 0..8 {
-            let next = |(last, before): (f64, f64), k: f64| (((2.0 * k - 1.0) * x * last - (k - 1.0) * before) / k, last);
+            let next = |(last, before): (f64, f64), k: f64| {
+                (((2.0 * k - 1.0) * x * last - (k - 1.0) * before) / k, last)
+            };
             let (value, before) = (1..=n).map(|k| k as f64).fold((1.0, 0.0), next);
             slope = n as f64 * (x * value - before) / (x * x - 1.0);
             x -= value / slope;

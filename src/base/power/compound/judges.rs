@@ -1,12 +1,15 @@
-//! Judges as players: those in a coalition dismiss every objection, and all others uphold it. A tie upholds.
+//! Judges as players: those in a coalition dismiss every objection, and all others uphold it. A tie
+//! upholds.
 //!
-//! Whoever objects does not judge, so the opponents keep back as many objectors as they need to uphold the rest.
+//! Whoever objects does not judge, so the opponents keep back as many objectors as they need to
+//! uphold the rest.
 
 use crate::rules::Side;
 use crate::rules::quorum::least;
 use crate::units::{PartyId, Weight};
 
-/// Judges who may also object are told apart by at most this many weights; beyond that, similar ones count with their mean.
+/// Judges who may also object are told apart by at most this many weights; beyond that, similar
+/// ones count with their mean.
 const MAX_WEIGHTS: usize = 32;
 
 /// The judges of one stage.
@@ -15,14 +18,16 @@ pub(super) struct Judges {
     /// The counter of the judges who cannot object. Those of `objectors` follow it.
     first_counter: usize,
     n_outside: u32,
-    /// Judges who may also object, lightest first: the stage's counter for their objections, and all of them.
+    /// Judges who may also object, lightest first: the stage's counter for their objections, and
+    /// all of them.
     objectors: Vec<(usize, Side)>,
 }
 
 impl Judges {
     /// Gives the judges their counters, and notes in `votes` what each adds to them.
     ///
-    /// * `objection_of`: the stage's counter and the weight with which a member objects; `None` if it cannot.
+    /// * `objection_of`: the stage's counter and the weight with which a member objects; `None` if
+    ///   it cannot.
     pub fn new(
         members: &[PartyId],
         objection_of: &dyn Fn(PartyId) -> Option<(usize, Weight)>,
@@ -33,7 +38,9 @@ impl Judges {
         let mut weights = Vec::from_iter(seated().map(|(_, weight)| weight));
         weights.sort_unstable();
         weights.dedup();
-        let rank = |weight: Weight| weights.partition_point(|less| *less < weight) * MAX_WEIGHTS / weights.len();
+        let rank = |weight: Weight| {
+            weights.partition_point(|less| *less < weight) * MAX_WEIGHTS / weights.len()
+        };
         let mut kinds = Vec::from_iter(seated().map(|(counter, weight)| (rank(weight), counter)));
         kinds.sort_unstable();
         kinds.dedup();
@@ -61,7 +68,12 @@ impl Judges {
     ///
     /// * `silent`: by the stage's counter, who does not object if all opponents do.
     /// * `is_blocked`: whether all but these are enough.
-    pub fn uphold(&self, tally: &[Side], silent: &[Side], is_blocked: &dyn Fn(&[Side]) -> bool) -> bool {
+    pub fn uphold(
+        &self,
+        tally: &[Side],
+        silent: &[Side],
+        is_blocked: &dyn Fn(&[Side]) -> bool,
+    ) -> bool {
         let own = &tally[self.first_counter..][..self.n_counters()];
         let n_dismissing: u32 = own.iter().map(|side| side.seats).sum();
         let mut n_missing = n_dismissing.saturating_sub(self.n_outside - own[0].seats);
@@ -69,12 +81,15 @@ impl Judges {
         for ((counter, all), own) in self.objectors.iter().zip(&own[1..]) {
             let opponents = *all - *own;
             let keeping_back = |n: u64| {
-                let weight = u128::from(opponents.weight.0) * u128::from(n) / u128::from(opponents.seats.max(1));
+                let weight = u128::from(opponents.weight.0) * u128::from(n)
+                    / u128::from(opponents.seats.max(1));
                 let mut silent = silent.clone();
-                silent[*counter] = silent[*counter] + Side { seats: n as u32, weight: Weight(weight as u64) };
+                silent[*counter] =
+                    silent[*counter] + Side { seats: n as u32, weight: Weight(weight as u64) };
                 silent
             };
-            let n_spare = least(n_missing.min(opponents.seats).into(), |n| !is_blocked(&keeping_back(n + 1)));
+            let n_spare =
+                least(n_missing.min(opponents.seats).into(), |n| !is_blocked(&keeping_back(n + 1)));
             silent = keeping_back(n_spare);
             n_missing -= n_spare as u32;
         }

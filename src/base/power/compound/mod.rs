@@ -1,5 +1,6 @@
-//! A route as one compound game. A coalition carries a proposal if it is accepted while all others vote no and object, and stops
-//! it if all others together cannot carry it. The players are members: all seats of a member act together.
+//! A route as one compound game. A coalition carries a proposal if it is accepted while all others
+//! vote no and object, and stops it if all others together cannot carry it. The players are
+//! members: all seats of a member act together.
 //!
 //! ```text
 //!   route, cost, who sits where -- hurdle --> Compound --+-- smallest   who can carry, who can stop
@@ -7,8 +8,9 @@
 //!                                                        +-- draws      indices, sampled
 //! ```
 //!
-//! Nobody changes sides, so that what is sent back for revision ends as it did before. A coalition may lose a stage on purpose where
-//! that opens an easier way: a further member never does harm. Where a panel is drawn, a coalition carries with a probability.
+//! Nobody changes sides, so that what is sent back for revision ends as it did before. A coalition
+//! may lose a stage on purpose where that opens an easier way: a further member never does harm.
+//! Where a panel is drawn, a coalition carries with a probability.
 //!
 //! # Source
 //! Shapley, "Simple Games: An Outline of the Descriptive Theory" (1962), compound games.
@@ -45,7 +47,8 @@ pub struct Compound {
     parties: Vec<PartyId>,
     /// By player.
     votes: Vec<TallyContribution>,
-    /// The tally of all players. A tally has a counter for each stage, or for each group in a stage that counts groups.
+    /// The tally of all players. A tally has a counter for each stage, or for each group in a stage
+    /// that counts groups.
     full_tally: Vec<Side>,
 }
 
@@ -66,7 +69,8 @@ pub struct Indices {
     pub banzhaf_absolute: Estimate,
     /// Share of all swings; of a group, the sum over its members.
     pub banzhaf: Option<Estimate>,
-    /// Share of the orders of joining in which it turns the decision; of a group, the sum over its members.
+    /// Share of the orders of joining in which it turns the decision; of a group, the sum over its
+    /// members.
     pub shapley_shubik: Estimate,
     /// Share of the coalitions that carry which it breaks by leaving; a group leaves as one.
     pub coleman_prevent: Option<Estimate>,
@@ -106,11 +110,16 @@ impl CompoundBuilder<'_> {
         let stage = match step {
             Step::Enter(stage) | Step::Escalate(stage) => stage,
             Step::Passed => return Ok(Successor::Success),
-            Step::Revise(..) | Step::Rejected | Step::Lapsed | Step::Withdrawn => return Ok(Successor::Failure),
+            Step::Revise(..) | Step::Rejected | Step::Lapsed | Step::Withdrawn => {
+                return Ok(Successor::Failure);
+            }
         };
-        // Those who want a proposal avoid an optional stage unless passing it saves others, and unless they can pass it.
+        // Those who want a proposal avoid an optional stage unless passing it saves others, and
+        // unless they can pass it.
         let other_way = bypass(self.route, step, self.cost);
-        if let Some(other_way) = other_way.filter(|_| self.route[stage.idx()].on_pass == Next::Continue) {
+        if let Some(other_way) =
+            other_way.filter(|_| self.route[stage.idx()].on_pass == Next::Continue)
+        {
             return self.add_step(other_way);
         }
         if let Some(known) = self.successor_by_stage[stage.idx()] {
@@ -119,15 +128,22 @@ impl CompoundBuilder<'_> {
         // What comes back to a stage goes round for ever.
         self.successor_by_stage[stage.idx()] = Some(Successor::Failure);
         let (rule, participants) = (&self.route[stage.idx()], (self.participants)(stage));
-        let hurdle = match GameStage::new(rule, &participants, self.n_counters, &mut self.contributions) {
-            Err(_) if self.approximates => GameStage::by_chance(rule, &participants, self.n_counters, &mut self.contributions),
-            hurdle => hurdle?,
-        };
+        let hurdle =
+            match GameStage::new(rule, &participants, self.n_counters, &mut self.contributions) {
+                Err(_) if self.approximates => GameStage::by_chance(
+                    rule,
+                    &participants,
+                    self.n_counters,
+                    &mut self.contributions,
+                ),
+                hurdle => hurdle?,
+            };
         self.n_counters = hurdle.counters.end;
         let mut next = [Successor::Failure; 3];
         for ending in hurdle.endings.iter().flatten() {
             let onward = advance(self.route, stage, *ending, self.cost, u8::MAX);
-            next[*ending as usize] = self.add_step(other_way.filter(|_| *ending != Ending::Pass).unwrap_or(onward))?;
+            next[*ending as usize] =
+                self.add_step(other_way.filter(|_| *ending != Ending::Pass).unwrap_or(onward))?;
         }
         self.stages.push((hurdle, next));
         Ok(*self.successor_by_stage[stage.idx()].insert(Successor::Hurdle(self.stages.len() - 1)))
@@ -137,11 +153,17 @@ impl CompoundBuilder<'_> {
 impl Compound {
     /// The game of a route for a proposal of this cost.
     ///
-    /// * `assembly`: who sits in a stage; asked once for each that some coalition can bring the proposal to.
+    /// * `assembly`: who sits in a stage; asked once for each that some coalition can bring the
+    ///   proposal to.
     ///
     /// # Errors
-    /// Why there is no game, as a clause: a rule on the way is none, or the outcome depends on nobody.
-    pub fn of(route: &Route, cost: Money, assembly: &mut dyn FnMut(StageId) -> Assembly) -> Result<Compound, &'static str> {
+    /// Why there is no game, as a clause: a rule on the way is none, or the outcome depends on
+    /// nobody.
+    pub fn of(
+        route: &Route,
+        cost: Money,
+        assembly: &mut dyn FnMut(StageId) -> Assembly,
+    ) -> Result<Compound, &'static str> {
         Compound::of_participants(route, cost, &mut |stage| assembly(stage).into())
     }
 
@@ -153,7 +175,8 @@ impl Compound {
         participants: &mut dyn FnMut(StageId) -> Participants,
     ) -> Result<Compound, &'static str> {
         let game = Compound::build(route, cost, false, participants)?;
-        match [Acts::Carry, Acts::Stop].map(|acts| game.is_sure_to_succeed(acts, &game.full_tally)) {
+        match [Acts::Carry, Acts::Stop].map(|acts| game.is_sure_to_succeed(acts, &game.full_tally))
+        {
             [false, _] => Err(Compound::NEVER),
             [_, false] => Err(Compound::ALWAYS),
             [true, true] => Ok(game),
@@ -195,7 +218,8 @@ impl Compound {
         &self.parties
     }
 
-    /// Whether these parties, each named once, carry or stop a proposal against all others, whoever is drawn for a panel.
+    /// Whether these parties, each named once, carry or stop a proposal against all others, whoever
+    /// is drawn for a panel.
     pub fn can(&self, acts: Acts, parties: &[PartyId]) -> bool {
         self.is_sure_to_succeed(acts, &self.tally_players(self.voters(parties)))
     }
@@ -208,8 +232,12 @@ impl Compound {
     /// Whether each of these parties weighs at least as much as each of the others, in every stage.
     pub fn outweigh(&self, parties: &[PartyId], others: &[PartyId]) -> bool {
         (0..self.full_tally.len()).all(|counter| {
-            let weight =
-                |player: usize| self.votes[player].iter().find(|(at, _)| *at == counter).map_or(0, |(_, side)| side.weight.0);
+            let weight = |player: usize| {
+                self.votes[player]
+                    .iter()
+                    .find(|(at, _)| *at == counter)
+                    .map_or(0, |(_, side)| side.weight.0)
+            };
             self.voters(parties).map(weight).min() >= self.voters(others).map(weight).max()
         })
     }
@@ -240,7 +268,9 @@ impl Compound {
     fn is_sure_to_succeed(&self, acts: Acts, tally: &[Side]) -> bool {
         match acts {
             Acts::Carry => self.win_prob(tally, PanelDraw::Worst) > 0.5,
-            Acts::Stop => self.win_prob(&subtract_tallies(&self.full_tally, tally), PanelDraw::Best) < 0.5,
+            Acts::Stop => {
+                self.win_prob(&subtract_tallies(&self.full_tally, tally), PanelDraw::Best) < 0.5
+            }
         }
     }
 
@@ -260,10 +290,14 @@ impl Compound {
 }
 
 /// Returns the parties in order, and what each adds to a tally.
-fn votes_by_party(mut contributions: Vec<(PartyId, (usize, Side))>) -> (Vec<PartyId>, Vec<TallyContribution>) {
+fn votes_by_party(
+    mut contributions: Vec<(PartyId, (usize, Side))>,
+) -> (Vec<PartyId>, Vec<TallyContribution>) {
     contributions.sort_by_key(|(party, _)| *party);
     let by_party = contributions.chunk_by(|one, next| one.0 == next.0);
-    by_party.map(|own| (own[0].0, own.iter().map(|(_, vote)| *vote).collect::<TallyContribution>())).unzip()
+    by_party
+        .map(|own| (own[0].0, own.iter().map(|(_, vote)| *vote).collect::<TallyContribution>()))
+        .unzip()
 }
 
 /// Adds votes to a tally, or takes them away.
@@ -273,7 +307,8 @@ fn add_votes(tally: &mut [Side], votes: &[(usize, Side)], joins: bool) {
     }
 }
 
-/// Returns the place in an order of the player with whom the value of a tally rises above a bar, by bisection.
+/// Returns the place in an order of the player with whom the value of a tally rises above a bar, by
+/// bisection.
 fn pivotal_place(
     votes: &[TallyContribution],
     n_counters: usize,

@@ -1,18 +1,22 @@
-//! Shapley values and vetoes at a cost that every run can afford: counted over sets of interchangeable players where those are few,
-//! and otherwise estimated from a few orders of joining.
+//! Shapley values and vetoes at a cost that every run can afford: counted over sets of
+//! interchangeable players where those are few, and otherwise estimated from a few orders of
+//! joining.
 
 use super::shapley_table::{Class, count_shapley};
 use super::{Compound, RequestGame, TallyContribution, add_votes, pivotal_place};
 use crate::random::{Key, Stream};
 use crate::rules::Side;
 
-/// A game is counted if it has at most this many coalitions that differ in more than interchangeable players.
+/// A game is counted if it has at most this many coalitions that differ in more than
+/// interchangeable players.
 const MAX_EXACT_COALITIONS: usize = 4096;
 
-/// So is a simple game with at most this many for each player, such as one large holder among many equal ones.
+/// So is a simple game with at most this many for each player, such as one large holder among many
+/// equal ones.
 const MAX_COALITIONS_PER_PLAYER: usize = 4;
 
-/// The least and the most orders that are drawn, and the players in all of them together between those bounds.
+/// The least and the most orders that are drawn, and the players in all of them together between
+/// those bounds.
 const DRAWS: (usize, usize) = (2, 48);
 const PLAYERS_DRAWN: usize = 30_000;
 
@@ -23,12 +27,14 @@ pub struct QuickShapley {
     pub shares: Vec<f64>,
     /// Whether they depend on no random number.
     pub is_exact: bool,
-    /// The players among whom to look for the strongest: the largest of many estimates would be too large.
+    /// The players among whom to look for the strongest: the largest of many estimates would be too
+    /// large.
     pub contenders: Vec<usize>,
 }
 
 impl Compound {
-    /// Counts a small game, and samples a few orders of a large one. With `needs_proposer`, nothing passes without one more player.
+    /// Counts a small game, and samples a few orders of a large one. With `needs_proposer`, nothing
+    /// passes without one more player.
     pub fn quick_shapley(&self, needs_proposer: bool, stream: &mut Stream) -> QuickShapley {
         let (mut found, _) = RequestGame::of_route(self.clone(), needs_proposer).power(stream);
         found.shares.truncate(self.parties.len());
@@ -43,7 +49,9 @@ impl RequestGame {
         let (n, first_of) = (self.votes.len(), self.first_equals());
         let mut sizes = vec![0_usize; n];
         first_of.iter().for_each(|first| sizes[*first] += 1);
-        let mut classes = Vec::from_iter((0..n).filter(|at| sizes[*at] > 0).map(|first| Class { first, size: sizes[first] }));
+        let mut classes = Vec::from_iter(
+            (0..n).filter(|at| sizes[*at] > 0).map(|first| Class { first, size: sizes[first] }),
+        );
         let mut stops = vec![false; n];
         self.mark_vetoes(&classes, &self.full_tally(), &mut stops);
         let mut by_class = vec![0.0; n];
@@ -51,11 +59,17 @@ impl RequestGame {
             by_class[only.first] = 1.0;
             true
         } else {
-            // Of those who have nothing but a right, only the first to join matters, however many they are.
-            let has_no_vote =
-                |at: &usize| self.votes[classes[*at].first].iter().all(|(counter, _)| self.rights.contains(counter));
-            let outsiders =
-                (0..classes.len()).filter(has_no_vote).max_by_key(|at| classes[*at].size).map(|at| classes.remove(at));
+            // Of those who have nothing but a right, only the first to join matters, however many
+            // they are.
+            let has_no_vote = |at: &usize| {
+                self.votes[classes[*at].first]
+                    .iter()
+                    .all(|(counter, _)| self.rights.contains(counter))
+            };
+            let outsiders = (0..classes.len())
+                .filter(has_no_vote)
+                .max_by_key(|at| classes[*at].size)
+                .map(|at| classes.remove(at));
             let is_small = self.is_small(&classes);
             match is_small {
                 true => count_shapley(self, classes, outsiders, &mut by_class),
@@ -65,16 +79,22 @@ impl RequestGame {
         };
         let shares = first_of.iter().map(|first| by_class[*first] / sizes[*first] as f64).collect();
         let contenders = if is_exact { (0..n).collect() } else { self.heaviest_players() };
-        (QuickShapley { shares, is_exact, contenders }, first_of.iter().map(|first| stops[*first]).collect())
+        (
+            QuickShapley { shares, is_exact, contenders },
+            first_of.iter().map(|first| stops[*first]).collect(),
+        )
     }
 
     fn is_small(&self, classes: &[Class]) -> bool {
-        let n_coalitions = classes.iter().fold(1_usize, |product, class| product.saturating_mul(class.size + 1));
+        let n_coalitions =
+            classes.iter().fold(1_usize, |product, class| product.saturating_mul(class.size + 1));
         let n_players: usize = classes.iter().map(|class| class.size).sum();
-        n_coalitions <= MAX_EXACT_COALITIONS || self.is_simple() && n_coalitions <= MAX_COALITIONS_PER_PLAYER * n_players
+        n_coalitions <= MAX_EXACT_COALITIONS
+            || self.is_simple() && n_coalitions <= MAX_COALITIONS_PER_PLAYER * n_players
     }
 
-    /// Marks the classes whose members can each stop the request. If several together cannot, none of them can.
+    /// Marks the classes whose members can each stop the request. If several together cannot, none
+    /// of them can.
     fn mark_vetoes(&self, classes: &[Class], everybody: &[Side], stops: &mut [bool]) {
         let mut others = everybody.to_vec();
         classes.iter().for_each(|class| add_votes(&mut others, &self.votes[class.first], false));
@@ -82,23 +102,43 @@ impl RequestGame {
             _ if self.value(&others) > 0.0 => {}
             [] => {}
             [only] => stops[only.first] = true,
-            _ => classes.chunks(classes.len().div_ceil(2)).for_each(|half| self.mark_vetoes(half, everybody, stops)),
+            _ => classes
+                .chunks(classes.len().div_ceil(2))
+                .for_each(|half| self.mark_vetoes(half, everybody, stops)),
         }
     }
 
-    fn sample_shapley(&self, first_of: &[usize], outsiders: Option<Class>, stream: &mut Stream, by_class: &mut [f64]) {
-        let mut order =
-            Vec::from_iter(first_of.iter().copied().filter(|first| outsiders.is_none_or(|class| class.first != *first)));
+    fn sample_shapley(
+        &self,
+        first_of: &[usize],
+        outsiders: Option<Class>,
+        stream: &mut Stream,
+        by_class: &mut [f64],
+    ) {
+        let mut order = Vec::from_iter(
+            first_of
+                .iter()
+                .copied()
+                .filter(|first| outsiders.is_none_or(|class| class.first != *first)),
+        );
         let n = order.len();
         let n_draws = (PLAYERS_DRAWN / n).clamp(DRAWS.0, DRAWS.1);
         for _ in 0..n_draws {
             stream.shuffle(&mut order);
             let first_outsider = outsiders.map(|class| {
-                let place = (0..n).find(|place| stream.below(n - place + class.size) < class.size).unwrap_or(n);
+                let place = (0..n)
+                    .find(|place| stream.below(n - place + class.size) < class.size)
+                    .unwrap_or(n);
                 order.insert(place, class.first);
                 place
             });
-            let place = pivotal_place(&self.votes, self.n_counters, &|tally| self.value(tally), &order, stream.uniform());
+            let place = pivotal_place(
+                &self.votes,
+                self.n_counters,
+                &|tally| self.value(tally),
+                &order,
+                stream.uniform(),
+            );
             by_class[order[place]] += 1.0 / n_draws as f64;
             if let Some(place) = first_outsider {
                 order.remove(place);
@@ -110,7 +150,10 @@ impl RequestGame {
     fn first_equals(&self) -> Vec<usize> {
         // Sorting by a digest keeps the comparisons of a large body within the processor's cache.
         let digest = |votes: &TallyContribution| {
-            votes.iter().fold(Key::NONE, |key, (counter, side)| key.nth(*counter as u64).nth(side.weight.0)).0
+            votes
+                .iter()
+                .fold(Key::NONE, |key, (counter, side)| key.nth(*counter as u64).nth(side.weight.0))
+                .0
         };
         let mut players: Vec<(u64, usize)> = self.votes.iter().map(digest).zip(0..).collect();
         players.sort_unstable();
@@ -118,20 +161,23 @@ impl RequestGame {
         for alike in players.chunk_by(|one, next| one.0 == next.0) {
             for (_, player) in alike {
                 let mut earlier = alike.iter().map(|(_, other)| *other);
-                firsts[*player] =
-                    earlier.find(|other| other == player || self.votes[*other] == self.votes[*player]).unwrap_or(*player);
+                firsts[*player] = earlier
+                    .find(|other| other == player || self.votes[*other] == self.votes[*player])
+                    .unwrap_or(*player);
             }
         }
         firsts
     }
 
-    /// Returns the heaviest player of each counter; of equals, the one with most seats and weight elsewhere.
+    /// Returns the heaviest player of each counter; of equals, the one with most seats and weight
+    /// elsewhere.
     fn heaviest_players(&self) -> Vec<usize> {
         let mut heaviest = vec![None; self.n_counters];
         for (player, votes) in self.votes.iter().enumerate() {
             let total: u128 = votes.iter().map(|(_, side)| u128::from(side.weight.0)).sum();
             for (counter, own) in votes {
-                heaviest[*counter] = heaviest[*counter].max(Some((own.weight, votes.len(), total, player)));
+                heaviest[*counter] =
+                    heaviest[*counter].max(Some((own.weight, votes.len(), total, player)));
             }
         }
         heaviest.into_iter().flatten().map(|(.., player)| player).collect()

@@ -1,5 +1,6 @@
-//! Sampled power indices of a compound game, from random coalitions and orders, with 95 % intervals. Equivalent members of a
-//! group are pooled, so they get equal indices; a group has its own interval.
+//! Sampled power indices of a compound game, from random coalitions and orders, with 95 %
+//! intervals. Equivalent members of a group are pooled, so they get equal indices; a group has its
+//! own interval.
 
 use super::stage_outcome::PanelDraw;
 use super::{Compound, Indices, PowerTable, add_tallies, pivotal_place, subtract_tallies};
@@ -28,15 +29,25 @@ impl RatioSums {
     fn add_sample(&mut self, part: f64, whole: f64) {
         let [parts, mixed, wholes] = self.cross_products;
         let cross_products = [parts + part * part, mixed + part * whole, wholes + whole * whole];
-        *self = RatioSums { numerator: self.numerator + part, denominator: self.denominator + whole, cross_products };
+        *self = RatioSums {
+            numerator: self.numerator + part,
+            denominator: self.denominator + whole,
+            cross_products,
+        };
     }
 
     /// By linearisation, and wider by what so many draws may never have met.
     fn estimate(&self) -> Option<Estimate> {
-        let ([parts, mixed, wholes], value) = (self.cross_products, (self.numerator / self.denominator).min(1.0));
-        let error = math::sqrt((parts - 2.0 * value * mixed + value * value * wholes).max(0.0)) / self.denominator;
+        let ([parts, mixed, wholes], value) =
+            (self.cross_products, (self.numerator / self.denominator).min(1.0));
+        let error = math::sqrt((parts - 2.0 * value * mixed + value * value * wholes).max(0.0))
+            / self.denominator;
         let half = Z_95 * error + Z_95 * Z_95 * wholes / (self.denominator * self.denominator);
-        (self.denominator > 0.0).then(|| Estimate { value, low: (value - half).max(0.0), high: (value + half).min(1.0) })
+        (self.denominator > 0.0).then(|| Estimate {
+            value,
+            low: (value - half).max(0.0),
+            high: (value + half).min(1.0),
+        })
     }
 }
 
@@ -51,7 +62,8 @@ struct IndexSums {
 }
 
 impl IndexSums {
-    /// A coalition carries with this chance, of which so much is lost by leaving and gained by joining.
+    /// A coalition carries with this chance, of which so much is lost by leaving and gained by
+    /// joining.
     fn add(&mut self, chance: f64, [lost, gained]: [f64; 2]) {
         self.absolute_banzhaf.add_sample(lost + gained, 1.0);
         self.power_to_prevent.add_sample(lost, chance);
@@ -60,7 +72,8 @@ impl IndexSums {
 
     fn indices(&self, shared_by: usize) -> Indices {
         let n = shared_by as f64;
-        let each = |all: Estimate| Estimate { value: all.value / n, low: all.low / n, high: all.high / n };
+        let each =
+            |all: Estimate| Estimate { value: all.value / n, low: all.low / n, high: all.high / n };
         Indices {
             banzhaf_absolute: self.absolute_banzhaf.estimate().expect("something was drawn"),
             banzhaf: self.swing_share.estimate().map(each),
@@ -72,46 +85,69 @@ impl IndexSums {
 }
 
 impl Compound {
-    /// As [`Compound::power`], from so many coalitions and as many orders, at least 1; `None` for those of a few seconds.
-    pub fn sampled(&self, group_of: &[usize], n_draws: Option<u32>, stream: &mut Stream) -> PowerTable {
+    /// As [`Compound::power`], from so many coalitions and as many orders, at least 1; `None` for
+    /// those of a few seconds.
+    pub fn sampled(
+        &self,
+        group_of: &[usize],
+        n_draws: Option<u32>,
+        stream: &mut Stream,
+    ) -> PowerTable {
         let mut classes: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-        group_of.iter().zip(&self.votes).enumerate().for_each(|(player, key)| classes.entry(key).or_default().push(player));
+        group_of
+            .iter()
+            .zip(&self.votes)
+            .enumerate()
+            .for_each(|(player, key)| classes.entry(key).or_default().push(player));
         let classes: Vec<Vec<usize>> = classes.into_values().collect();
         let mut class_of = vec![0; group_of.len()];
-        let mut wholes = vec![self.tally_players([]); group_of.iter().max().map_or(0, |last| last + 1)];
-        for (class, player) in classes.iter().enumerate().flat_map(|(class, all)| all.iter().map(move |one| (class, *one))) {
+        let mut wholes =
+            vec![self.tally_players([]); group_of.iter().max().map_or(0, |last| last + 1)];
+        for (class, player) in classes
+            .iter()
+            .enumerate()
+            .flat_map(|(class, all)| all.iter().map(move |one| (class, *one)))
+        {
             class_of[player] = class;
             self.update_tally(&mut wholes[group_of[player]], player, true);
         }
         let questions: usize = self.stages.iter().map(|(hurdle, _)| hurdle.n_questions()).sum();
         let tallies = classes.len() + 2 * wholes.len() + group_of.len().ilog2() as usize;
         let n_draws = n_draws.unwrap_or_else(|| {
-            default_draw_count(PASSES_PER_PLAYER * group_of.len() + RULE_EVALUATION_COST * questions * tallies)
+            default_draw_count(
+                PASSES_PER_PLAYER * group_of.len() + RULE_EVALUATION_COST * questions * tallies,
+            )
         });
-        let [mut equals, mut groups] = [classes.len(), wholes.len()].map(|n| vec![IndexSums::default(); n]);
-        // The first of equals stands for each of them: the votes of a crowd lie all over the memory.
+        let [mut equals, mut groups] =
+            [classes.len(), wholes.len()].map(|n| vec![IndexSums::default(); n]);
+        // The first of equals stands for each of them: the votes of a crowd lie all over the
+        // memory.
         let firsts: Vec<usize> = class_of.iter().map(|class| classes[*class][0]).collect();
         let (mut act, mut order) = (RatioSums::default(), firsts.clone());
         for _ in 0..n_draws {
-            let (mut heads, mut parts) = (vec![0; classes.len()], vec![self.tally_players([]); wholes.len()]);
+            let (mut heads, mut parts) =
+                (vec![0; classes.len()], vec![self.tally_players([]); wholes.len()]);
             for &player in firsts.iter().filter(|_| stream.uniform() < 0.5) {
                 heads[class_of[player]] += 1;
                 self.update_tally(&mut parts[group_of[player]], player, true);
             }
-            let mut tally = parts.iter().fold(self.tally_players([]), |sum, part| add_tallies(&sum, part));
+            let mut tally =
+                parts.iter().fold(self.tally_players([]), |sum, part| add_tallies(&sum, part));
             let chance = self.win_prob(&tally, PanelDraw::Fair);
             act.add_sample(chance, 1.0);
-            let (mut by_class, mut by_group) = (Vec::with_capacity(classes.len()), vec![0.0; wholes.len()]);
+            let (mut by_class, mut by_group) =
+                (Vec::with_capacity(classes.len()), vec![0.0; wholes.len()]);
             for ((class, heads), sums) in classes.iter().zip(heads).zip(&mut equals) {
-                let turns = [(heads, false, chance), (class.len() - heads, true, 1.0 - chance)].map(|(n, joins, at_stake)| {
-                    if n == 0 || at_stake <= 0.0 {
-                        return 0.0;
-                    }
-                    self.update_tally(&mut tally, class[0], joins);
-                    let change = (self.win_prob(&tally, PanelDraw::Fair) - chance).abs();
-                    self.update_tally(&mut tally, class[0], !joins);
-                    n as f64 * change
-                });
+                let turns = [(heads, false, chance), (class.len() - heads, true, 1.0 - chance)]
+                    .map(|(n, joins, at_stake)| {
+                        if n == 0 || at_stake <= 0.0 {
+                            return 0.0;
+                        }
+                        self.update_tally(&mut tally, class[0], joins);
+                        let change = (self.win_prob(&tally, PanelDraw::Fair) - chance).abs();
+                        self.update_tally(&mut tally, class[0], !joins);
+                        n as f64 * change
+                    });
                 sums.add(chance, turns.map(|turns| turns / class.len() as f64));
                 by_class.push(turns[0] + turns[1]);
                 by_group[group_of[class[0]]] += turns[0] + turns[1];
@@ -119,22 +155,37 @@ impl Compound {
             for ((part, whole), sums) in parts.iter().zip(&wholes).zip(&mut groups) {
                 let others = subtract_tallies(&tally, part);
                 let without_and_with = [&others, &add_tallies(&others, whole)];
-                sums.add(chance, without_and_with.map(|tally| (self.win_prob(tally, PanelDraw::Fair) - chance).abs()));
+                sums.add(
+                    chance,
+                    without_and_with
+                        .map(|tally| (self.win_prob(tally, PanelDraw::Fair) - chance).abs()),
+                );
             }
             let all: f64 = by_group.iter().sum();
-            for (sums, own) in equals.iter_mut().zip(by_class).chain(groups.iter_mut().zip(by_group)) {
+            for (sums, own) in
+                equals.iter_mut().zip(by_class).chain(groups.iter_mut().zip(by_group))
+            {
                 sums.swing_share.add_sample(own, all);
             }
             stream.shuffle(&mut order);
             let value = |tally: &[_]| self.win_prob(tally, PanelDraw::Fair);
-            let pivot = order[pivotal_place(&self.votes, self.full_tally.len(), &value, &order, stream.uniform())];
+            let pivot = order[pivotal_place(
+                &self.votes,
+                self.full_tally.len(),
+                &value,
+                &order,
+                stream.uniform(),
+            )];
             equals[class_of[pivot]].n_pivots += 1.0;
             groups[group_of[pivot]].n_pivots += 1.0;
         }
         PowerTable {
             method: Method::Sampled { draws: n_draws },
             act: act.estimate().expect("something was drawn"),
-            parties: class_of.iter().map(|class| equals[*class].indices(classes[*class].len())).collect(),
+            parties: class_of
+                .iter()
+                .map(|class| equals[*class].indices(classes[*class].len()))
+                .collect(),
             groups: groups.iter().map(|sums| sums.indices(1)).collect(),
         }
     }

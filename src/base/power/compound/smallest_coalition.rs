@@ -1,7 +1,9 @@
-//! Finds the smallest winning or blocking coalition: a greedy guess, then a brief branch-and-bound search.
+//! Finds the smallest winning or blocking coalition: a greedy guess, then a brief branch-and-bound
+//! search.
 //!
-//! Players stand in chains, in which each has at least the say of the next in every stage. Of a chain only the first so many are worth
-//! taking, so that a body of any size under one weighting is a single choice.
+//! Players stand in chains, in which each has at least the say of the next in every stage. Of a
+//! chain only the first so many are worth taking, so that a body of any size under one weighting is
+//! a single choice.
 
 use super::{Compound, add_tallies, subtract_tallies};
 use crate::power::Acts;
@@ -17,7 +19,8 @@ const MAX_CHAINS: usize = 64;
 const MAX_BRANCHES: u32 = 1 << 17;
 
 impl Compound {
-    /// One smallest coalition that [`Compound::can`], in order, and whether it is proven that none is smaller.
+    /// One smallest coalition that [`Compound::can`], in order, and whether it is proven that none
+    /// is smaller.
     pub fn smallest(&self, acts: Acts) -> (Vec<PartyId>, bool) {
         let stages = self.stages.iter().map(|(hurdle, _)| hurdle.counters.clone());
         let guesses = stages
@@ -34,17 +37,22 @@ impl Compound {
             branches: 0,
         };
         let nobody = self.tally_players([]);
-        let is_proven = !search.may_succeed(&nobody, &self.full_tally, search.best_coalition.len() - 1)
-            || chains.as_ref().is_some_and(|chains| search.branch(chains, &nobody, &self.full_tally));
+        let is_proven =
+            !search.may_succeed(&nobody, &self.full_tally, search.best_coalition.len() - 1)
+                || chains
+                    .as_ref()
+                    .is_some_and(|chains| search.branch(chains, &nobody, &self.full_tally));
         search.best_coalition.sort_unstable();
         (search.best_coalition.iter().map(|player| self.parties[*player]).collect(), is_proven)
     }
 
-    /// All, less whoever is not needed, beginning with those who have least to say in these counters.
+    /// All, less whoever is not needed, beginning with those who have least to say in these
+    /// counters.
     fn greedy_coalition(&self, acts: Acts, counters: &std::ops::Range<usize>) -> Vec<usize> {
         let share = |&(counter, vote): &(usize, Side)| {
             let all = self.full_tally[counter];
-            f64::from(vote.seats) / f64::from(all.seats.max(1)) + vote.weight.0 as f64 / all.weight.0.max(1) as f64
+            f64::from(vote.seats) / f64::from(all.seats.max(1))
+                + vote.weight.0 as f64 / all.weight.0.max(1) as f64
         };
         let mut players: Vec<usize> = (0..self.votes.len()).rev().collect();
         players.sort_by_cached_key(|player| {
@@ -79,16 +87,26 @@ impl Compound {
     /// The longest last; `None` where they are too many.
     fn dominance_chains(&self) -> Option<Vec<DominanceChain>> {
         let covers = |one: usize, other: usize| {
-            self.votes[other].iter().all(|less| self.votes[one].iter().any(|more| more.0 == less.0 && more.1 >= less.1))
+            self.votes[other]
+                .iter()
+                .all(|less| self.votes[one].iter().any(|more| more.0 == less.0 && more.1 >= less.1))
         };
         let mut players: Vec<usize> = (0..self.votes.len()).collect();
         players.sort_by_key(|player| Reverse(&self.votes[*player]));
         let mut chains: Vec<DominanceChain> = Vec::new();
         for player in players {
-            let fits = |chain: &DominanceChain| chain.players.last().is_some_and(|last| covers(*last, player));
-            let at = chains.iter().position(fits).or((chains.len() < MAX_CHAINS).then_some(chains.len()))?;
+            let fits = |chain: &DominanceChain| {
+                chain.players.last().is_some_and(|last| covers(*last, player))
+            };
+            let at = chains
+                .iter()
+                .position(fits)
+                .or((chains.len() < MAX_CHAINS).then_some(chains.len()))?;
             if at == chains.len() {
-                chains.push(DominanceChain { players: Vec::new(), tallies: vec![self.tally_players([])] });
+                chains.push(DominanceChain {
+                    players: Vec::new(),
+                    tallies: vec![self.tally_players([])],
+                });
             }
             let DominanceChain { players, tallies } = &mut chains[at];
             tallies.push(add_tallies(&tallies[players.len()], &self.tally_players([player])));
@@ -116,7 +134,8 @@ struct BranchAndBound<'g> {
 }
 
 impl<'g> BranchAndBound<'g> {
-    /// Looks for a smaller coalition that adds to a tally from these chains, which hold `left`. False where it gave up.
+    /// Looks for a smaller coalition that adds to a tally from these chains, which hold `left`.
+    /// False where it gave up.
     fn branch(&mut self, chains: &'g [DominanceChain], tally: &[Side], left: &[Side]) -> bool {
         let Some((DominanceChain { players, tallies }, later)) = chains.split_first() else {
             self.best_coalition = self.chosen_players.concat();
@@ -124,14 +143,17 @@ impl<'g> BranchAndBound<'g> {
         };
         let left = subtract_tallies(left, &tallies[players.len()]);
         let so_far: usize = self.chosen_players.iter().map(|some| some.len()).sum();
-        let needed =
-            least(players.len() as u64, |n| self.may_succeed(&add_tallies(tally, &tallies[n as usize]), &left, usize::MAX));
+        let needed = least(players.len() as u64, |n| {
+            self.may_succeed(&add_tallies(tally, &tallies[n as usize]), &left, usize::MAX)
+        });
         for n in needed as usize..=players.len() {
             let Some(room) = self.best_coalition.len().checked_sub(so_far + n + 1) else { break };
             let tally = add_tallies(tally, &tallies[n]);
             self.branches += 1;
             self.chosen_players.push(&players[..n]);
-            if self.branches > MAX_BRANCHES || self.may_succeed(&tally, &left, room) && !self.branch(later, &tally, &left) {
+            if self.branches > MAX_BRANCHES
+                || self.may_succeed(&tally, &left, room) && !self.branch(later, &tally, &left)
+            {
                 return false;
             }
             self.chosen_players.pop();
@@ -139,12 +161,16 @@ impl<'g> BranchAndBound<'g> {
         true
     }
 
-    /// Whether a tally would do with so many more of those who are left, if they were the strongest in every stage at once.
+    /// Whether a tally would do with so many more of those who are left, if they were the strongest
+    /// in every stage at once.
     fn may_succeed(&self, tally: &[Side], left: &[Side], more: usize) -> bool {
         let most = self.max_contributions.iter().zip(left).map(|(top, left)| {
             let top = top[more.min(top.len() - 1)];
             Side { seats: top.seats.min(left.seats), weight: top.weight.min(left.weight) }
         });
-        self.game.is_sure_to_succeed(self.coalition_goal, &add_tallies(tally, &most.collect::<Vec<Side>>()))
+        self.game.is_sure_to_succeed(
+            self.coalition_goal,
+            &add_tallies(tally, &most.collect::<Vec<Side>>()),
+        )
     }
 }

@@ -1,4 +1,5 @@
-//! The outcome of one stage of a compound game for a coalition. It calls the stage's rule, so no threshold is duplicated.
+//! The outcome of one stage of a compound game for a coalition. It calls the stage's rule, so no
+//! threshold is duplicated.
 
 use super::add_votes;
 use super::judges::Judges;
@@ -43,7 +44,10 @@ impl From<Assembly> for Participants {
 
 /// How a coalition comes by seats.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(clippy::large_enum_variant, reason = "its variants are public, and few values exist at a time")]
+#[expect(
+    clippy::large_enum_variant,
+    reason = "its variants are public, and few values exist at a time"
+)]
 pub enum Seating {
     /// Its members hold them.
     Own,
@@ -61,7 +65,8 @@ pub(super) enum PanelDraw {
     Best,
 }
 
-const UNEQUAL_SEATS_TEXT: &str = "the seats are not alike, so that it depends on who comes to sit on them";
+const UNEQUAL_SEATS_TEXT: &str =
+    "the seats are not alike, so that it depends on who comes to sit on them";
 
 /// Who can dismiss an objection.
 #[derive(Clone, Debug, PartialEq)]
@@ -91,7 +96,8 @@ pub(super) struct GameStage {
 }
 
 impl GameStage {
-    /// Its counters begin at `first`; what each party adds to them is noted in `votes`, unless it fails.
+    /// Its counters begin at `first`; what each party adds to them is noted in `votes`, unless it
+    /// fails.
     pub fn new(
         stage: &Stage,
         participants: &Participants,
@@ -103,44 +109,73 @@ impl GameStage {
         let seats = if waits { &[][..] } else { &assembly.seats };
         let counter = |seat: &Seat| if counts_groups { seat.group } else { 0 };
         let heads = |at: usize| 1 + participants.n_represented.get(at).unwrap_or(&0);
-        let mut electorate = vec![Side::default(); seats.iter().map(|(_, seat)| counter(seat) + 1).max().unwrap_or(1)];
+        let mut electorate = vec![
+            Side::default();
+            seats.iter().map(|(_, seat)| counter(seat) + 1).max().unwrap_or(1)
+        ];
         for (at, (_, seat)) in seats.iter().enumerate() {
-            add_votes(&mut electorate, &[(counter(seat), Side { seats: heads(at), weight: seat.weight })], true);
+            add_votes(
+                &mut electorate,
+                &[(counter(seat), Side { seats: heads(at), weight: seat.weight })],
+                true,
+            );
         }
         let seating = if seats.is_empty() { Seating::Own } else { assembly.seating.clone() };
-        let mut hurdle =
-            GameStage { seating, lost: participants.lost, counts_groups, ..GameStage::plain(stage, electorate, first) };
+        let mut hurdle = GameStage {
+            seating,
+            lost: participants.lost,
+            counts_groups,
+            ..GameStage::plain(stage, electorate, first)
+        };
         let [mut by_heads, mut by_weight] = hurdle.relevant_measures();
         let places = match &hurdle.seating {
             Seating::Own => None,
             Seating::Panel(size) => Some(*size),
-            Seating::Election(election, _) if stage.mechanism.is_alone() && election.seats > 1 => return Err(UNEQUAL_SEATS_TEXT),
+            Seating::Election(election, _) if stage.mechanism.is_alone() && election.seats > 1 => {
+                return Err(UNEQUAL_SEATS_TEXT);
+            }
             Seating::Election(election, _) => Some(election.seats),
         };
         if let Some(places) = places {
             let each = seats[0].1.weight;
-            if hurdle.electorate.len() > 1 || by_weight && seats.iter().any(|(_, seat)| seat.weight != each) {
+            if hurdle.electorate.len() > 1
+                || by_weight && seats.iter().any(|(_, seat)| seat.weight != each)
+            {
                 return Err(UNEQUAL_SEATS_TEXT);
             }
-            hurdle.electorate[0] = Side { seats: places, weight: Weight(each.0.saturating_mul(places.into())) };
+            hurdle.electorate[0] =
+                Side { seats: places, weight: Weight(each.0.saturating_mul(places.into())) };
             (by_heads, by_weight) = (true, false);
         }
         let relevant = |weight: Weight| if by_weight { weight } else { Weight(0) };
         let mut note = |party: PartyId, counter: usize, heads: u32, weight: Weight| {
-            votes.push((party, (first + counter, Side { seats: if by_heads { heads } else { 0 }, weight: relevant(weight) })));
+            votes.push((
+                party,
+                (
+                    first + counter,
+                    Side { seats: if by_heads { heads } else { 0 }, weight: relevant(weight) },
+                ),
+            ));
             hurdle.n_players += 1;
         };
         match &hurdle.seating {
-            Seating::Election(_, electors) => electors.iter().for_each(|party| note(*party, 0, 1, Weight(0))),
-            _ => seats.iter().enumerate().for_each(|(at, (party, seat))| note(*party, counter(seat), heads(at), seat.weight)),
+            Seating::Election(_, electors) => {
+                electors.iter().for_each(|party| note(*party, 0, 1, Weight(0)))
+            }
+            _ => seats.iter().enumerate().for_each(|(at, (party, seat))| {
+                note(*party, counter(seat), heads(at), seat.weight)
+            }),
         }
         let is_even = seats.iter().all(|(_, seat)| seat.weight == seats[0].1.weight);
         let all = sum_sides(&hurdle.electorate);
         let steps = if by_weight && !is_even { all.weight.0 } else { all.seats.into() };
-        hurdle.endings =
-            ending_breakpoints(steps, |step| hurdle.ending_at_share(step, steps)).into_iter().map(|(_, ending)| ending).collect();
+        hurdle.endings = ending_breakpoints(steps, |step| hurdle.ending_at_share(step, steps))
+            .into_iter()
+            .map(|(_, ending)| ending)
+            .collect();
         if let Some(judges) = &participants.judges {
-            let objections = seats.iter().map(|(party, seat)| (*party, (counter(seat), relevant(seat.weight))));
+            let objections =
+                seats.iter().map(|(party, seat)| (*party, (counter(seat), relevant(seat.weight))));
             hurdle.add_judges(judges, &objections.collect(), votes);
         }
         Ok(hurdle)
@@ -158,9 +193,16 @@ impl GameStage {
             all.add(seat.weight);
             votes.push((*party, (first, Side { seats: 0, weight: seat.weight })));
         }
-        let can_block = stage.mechanism.tempo(stage.at_meeting).soonest[Ending::Block as usize].is_some();
-        let endings = vec![Some(if can_block { Ending::Block } else { Ending::Lapse }), Some(Ending::Pass)];
-        GameStage { is_by_chance: true, n_players: all.seats, endings, ..GameStage::plain(stage, vec![all], first) }
+        let can_block =
+            stage.mechanism.tempo(stage.at_meeting).soonest[Ending::Block as usize].is_some();
+        let endings =
+            vec![Some(if can_block { Ending::Block } else { Ending::Lapse }), Some(Ending::Pass)];
+        GameStage {
+            is_by_chance: true,
+            n_players: all.seats,
+            endings,
+            ..GameStage::plain(stage, vec![all], first)
+        }
     }
 
     fn plain(stage: &Stage, electorate: Vec<Side>, first: usize) -> GameStage {
@@ -204,26 +246,44 @@ impl GameStage {
     pub fn chance(&self, tally: &[Side], lot: PanelDraw, after: [f64; 3]) -> f64 {
         // They may hold back, and have any ending that less support has.
         let best = |own: Option<Ending>| {
-            let lesser = &self.endings[..self.endings.iter().position(|ending| *ending == own).unwrap_or(1)];
-            lesser.iter().chain([&own]).flatten().map(|ending| after[*ending as usize]).fold(0.0, f64::max)
+            let lesser =
+                &self.endings[..self.endings.iter().position(|ending| *ending == own).unwrap_or(1)];
+            lesser
+                .iter()
+                .chain([&own])
+                .flatten()
+                .map(|ending| after[*ending as usize])
+                .fold(0.0, f64::max)
         };
         if self.is_by_chance {
             let passes_in_silence = f64::from(self.stage.mechanism.asks() == Asks::Objection);
-            let share = share_of(tally[self.counters.start].weight.0 as f64, self.electorate[0].weight.0 as f64);
+            let share = share_of(
+                tally[self.counters.start].weight.0 as f64,
+                self.electorate[0].weight.0 as f64,
+            );
             let floor = best(self.endings[0]);
             return floor + share.unwrap_or(passes_in_silence) * (best(Some(Ending::Pass)) - floor);
         }
-        let (Seating::Panel(size), PanelDraw::Fair) = (&self.seating, lot) else { return best(self.ending(tally, lot)) };
+        let (Seating::Panel(size), PanelDraw::Fair) = (&self.seating, lot) else {
+            return best(self.ending(tally, lot));
+        };
         let heads = tally[self.counters.start].seats;
         let (fewest, most) = (size.saturating_sub(self.n_players - heads), heads.min(*size));
         let ln_choose = |n: u32, k: u32| ln_choose(n as usize, k as usize);
-        let ways = |drawn: u32| ln_choose(heads, drawn) + ln_choose(self.n_players - heads, size - drawn);
-        let (floor, panels) = (best(self.ending(tally, PanelDraw::Worst)), ln_choose(self.n_players, *size));
+        let ways =
+            |drawn: u32| ln_choose(heads, drawn) + ln_choose(self.n_players - heads, size - drawn);
+        let (floor, panels) =
+            (best(self.ending(tally, PanelDraw::Worst)), ln_choose(self.n_players, *size));
         let gain = |drawn: u32| best(self.ending_with_seats(tally, drawn, *size)) - floor;
-        (floor + (fewest + 1..=most).map(|drawn| gain(drawn) * math::exp(ways(drawn) - panels)).sum::<f64>()).min(1.0)
+        (floor
+            + (fewest + 1..=most)
+                .map(|drawn| gain(drawn) * math::exp(ways(drawn) - panels))
+                .sum::<f64>())
+        .min(1.0)
     }
 
-    /// How it ends with the full support of those of a tally; a panel is the best for them, or else the worst.
+    /// How it ends with the full support of those of a tally; a panel is the best for them, or else
+    /// the worst.
     pub fn ending(&self, tally: &[Side], lot: PanelDraw) -> Option<Ending> {
         let own = &tally[self.counters.start..][..self.electorate.len()];
         let (heads, others) = (own[0].seats, self.n_players.saturating_sub(own[0].seats));
@@ -243,13 +303,27 @@ impl GameStage {
         self.after_judging(self.ending_at_share(silent.into(), of.into()), tally, &[])
     }
 
-    fn after_judging(&self, ending: Option<Ending>, tally: &[Side], in_favour: &[Side]) -> Option<Ending> {
-        let (Appeal::Judges(judges), Some(Ending::Block)) = (&self.appeal, ending) else { return ending };
+    fn after_judging(
+        &self,
+        ending: Option<Ending>,
+        tally: &[Side],
+        in_favour: &[Side],
+    ) -> Option<Ending> {
+        let (Appeal::Judges(judges), Some(Ending::Block)) = (&self.appeal, ending) else {
+            return ending;
+        };
         // The search for the smallest coalition tries tallies that no coalition has.
-        let is_possible = |(some, all): (&Side, &Side)| some.seats <= all.seats && some.weight <= all.weight;
-        let is_blocked =
-            |silent: &[Side]| silent.iter().zip(&self.electorate).all(is_possible) && self.ending_for_support(silent) == ending;
-        if judges.uphold(tally, in_favour, &is_blocked) { ending } else { self.ending_for_support(&self.electorate) }
+        let is_possible =
+            |(some, all): (&Side, &Side)| some.seats <= all.seats && some.weight <= all.weight;
+        let is_blocked = |silent: &[Side]| {
+            silent.iter().zip(&self.electorate).all(is_possible)
+                && self.ending_for_support(silent) == ending
+        };
+        if judges.uphold(tally, in_favour, &is_blocked) {
+            ending
+        } else {
+            self.ending_for_support(&self.electorate)
+        }
     }
 
     /// About how often the rule is asked for one chance.
@@ -259,43 +333,68 @@ impl GameStage {
 
     /// With this share of the seats and of the weight in favour, rounded down.
     fn ending_at_share(&self, part: u64, whole: u64) -> Option<Ending> {
-        let share = |all: u64| (u128::from(all) * u128::from(part) / u128::from(whole.max(1))) as u64;
-        let side = |all: &Side| Side { seats: share(all.seats.into()) as u32, weight: Weight(share(all.weight.0)) };
+        let share =
+            |all: u64| (u128::from(all) * u128::from(part) / u128::from(whole.max(1))) as u64;
+        let side = |all: &Side| Side {
+            seats: share(all.seats.into()) as u32,
+            weight: Weight(share(all.weight.0)),
+        };
         self.ending_for_support(&self.electorate.iter().map(side).collect::<Vec<Side>>())
     }
 
-    /// Whether heads matter to the rule, and whether weight does: coalitions that differ in nothing else are counted as one.
+    /// Whether heads matter to the rule, and whether weight does: coalitions that differ in nothing
+    /// else are counted as one.
     fn relevant_measures(&self) -> [bool; 2] {
         let [all] = self.electorate[..] else { return [true; 2] };
-        let ask = |seats: u64, weight: u64| self.ending_for_support(&[Side { seats: seats as u32, weight: Weight(weight) }]);
+        let ask = |seats: u64, weight: u64| {
+            self.ending_for_support(&[Side { seats: seats as u32, weight: Weight(weight) }])
+        };
         let by_weight = |seats: u64| ending_breakpoints(all.weight.0, |weight| ask(seats, weight));
-        let by_heads = |weight: u64| ending_breakpoints(all.seats.into(), |seats| ask(seats, weight));
+        let by_heads =
+            |weight: u64| ending_breakpoints(all.seats.into(), |seats| ask(seats, weight));
         [by_weight(0) != by_weight(all.seats.into()), by_heads(0) != by_heads(all.weight.0)]
     }
 
-    /// The last word of the stage with these in favour, by counter, while all others refuse or object.
+    /// The last word of the stage with these in favour, by counter, while all others refuse or
+    /// object.
     fn ending_for_support(&self, in_favour: &[Side]) -> Option<Ending> {
         let objects = matches!(self.stage.mechanism.asks(), Asks::Objection | Asks::Consent);
         let split = |electorate: Side, approvals: Side| {
             let (against, nobody) = (electorate - approvals, Side::default());
-            let (objections, refusals) = if objects { (against, nobody) } else { (nobody, against) };
+            let (objections, refusals) =
+                if objects { (against, nobody) } else { (nobody, against) };
             GroupFacts { electorate, objections, approvals, refusals }
         };
-        let groups = self.electorate.iter().zip(in_favour).filter(|_| self.counts_groups).map(|(all, yes)| split(*all, *yes));
+        let groups = self
+            .electorate
+            .iter()
+            .zip(in_favour)
+            .filter(|_| self.counts_groups)
+            .map(|(all, yes)| split(*all, *yes));
         let whole = split(sum_sides(&self.electorate), sum_sides(in_favour));
         self.stage.ending(&Facts {
             elapsed: self.stage.lapses_after.unwrap_or(Ticks(u32::MAX)),
             count: Count { yes: whole.approvals, no: whole.refusals, abstain: Side::default() },
-            objections: if self.stage.mechanism.takes_vetoes() { whole.refusals } else { whole.objections },
+            objections: if self.stage.mechanism.takes_vetoes() {
+                whole.refusals
+            } else {
+                whole.objections
+            },
             groups: &groups.collect::<Vec<GroupFacts>>(),
             tabled: self.stage.at_meeting,
-            ..Facts::all_spoken(Side { weight: whole.electorate.weight + self.lost, ..whole.electorate })
+            ..Facts::all_spoken(Side {
+                weight: whole.electorate.weight + self.lost,
+                ..whole.electorate
+            })
         })
     }
 }
 
 /// Where each ending begins, from 0 to `most`; none comes back once another has followed it.
-fn ending_breakpoints(most: u64, ending: impl Fn(u64) -> Option<Ending>) -> Vec<(u64, Option<Ending>)> {
+fn ending_breakpoints(
+    most: u64,
+    ending: impl Fn(u64) -> Option<Ending>,
+) -> Vec<(u64, Option<Ending>)> {
     let following = |&(from, last): &(u64, Option<Ending>)| {
         let next = least(most, |step| step > from && ending(step) != last);
         (ending(next) != last).then(|| (next, ending(next)))

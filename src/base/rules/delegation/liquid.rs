@@ -5,12 +5,12 @@ use crate::units::{Ratio, Weight};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The first on the way from `start` who votes, and how many hands the vote passed through; `None` if nobody does, if it goes
-/// round in a circle, or if it would take more than `most` hands.
+/// The first on the way from `start` who votes, and how many hands the vote passed through; `None`
+/// if nobody does, if it goes round in a circle, or if it would take more than `most` hands.
 ///
 /// # Source
-/// Goelz, Kahng, Mackenzie and Procaccia, "The Fluid Mechanics of Liquid Democracy" (2018). That votes in a circle are lost is a
-/// convention; the source has no circles.
+/// Goelz, Kahng, Mackenzie and Procaccia, "The Fluid Mechanics of Liquid Democracy" (2018). That
+/// votes in a circle are lost is a convention; the source has no circles.
 pub fn follow(
     start: usize,
     most: Option<u32>,
@@ -36,17 +36,19 @@ pub fn follow(
     Some((at, hops))
 }
 
-/// How the weight of a member who does not vote follows the delegate's ballot. Weight delegated in a cycle is lost.
+/// How the weight of a member who does not vote follows the delegate's ballot. Weight delegated in
+/// a cycle is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Passing {
-    /// Maximum length of a delegation chain, from 1; 1 means that delegates cannot delegate further (Cosmos). Absent: any
-    /// number.
+    /// Maximum length of a delegation chain, from 1; 1 means that delegates cannot delegate further
+    /// (Cosmos). Absent: any number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hops: Option<u32>,
     /// Share of the weight that remains after each step of delegation, 0 to 1. Default: 1.
     pub keeps: Ratio,
-    /// Largest share of the electorate's weight that one member can cast, including delegated weight. Absent: no cap.
+    /// Largest share of the electorate's weight that one member can cast, including delegated
+    /// weight. Absent: no cap.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cap: Option<Ratio>,
 }
@@ -63,7 +65,8 @@ impl Passing {
         (0..hops).fold(weight, |left, _| Weight(self.keeps.floor_of(left.0)))
     }
 
-    /// What somebody carries in all: what lies above the cap counts for nobody, but nobody carries less than its own.
+    /// What somebody carries in all: what lies above the cap counts for nobody, but nobody carries
+    /// less than its own.
     pub fn carried(&self, own: Weight, inherited: Weight, electorate: Weight) -> Weight {
         let whole = own + inherited;
         self.cap.map_or(whole, |cap| whole.min(own.max(Weight(cap.floor_of(electorate.0)))))
@@ -72,15 +75,19 @@ impl Passing {
     /// In words.
     pub fn provisions(&self) -> Prose {
         let onward = match self.hops {
-            None => "a delegate may pass it on, but a vote that goes round in a circle is lost".to_owned(),
+            None => "a delegate may pass it on, but a vote that goes round in a circle is lost"
+                .to_owned(),
             Some(1) => "a delegate may not pass it on".to_owned(),
             Some(hops) => format!("it may pass through at most {}", counted(hops, "delegate")),
         };
-        let fades = format!("it keeps {} of its weight each time it changes hands", exact_part(self.keeps));
+        let fades =
+            format!("it keeps {} of its weight each time it changes hands", exact_part(self.keeps));
         Prose::of("a member who does not vote may leave the vote to a delegate")
             .and(onward)
             .and_if(self.keeps.num != self.keeps.den, fades)
-            .and_any(self.cap.map(|cap| format!("delegation lifts nobody above {} of all votes", exact_part(cap))))
+            .and_any(self.cap.map(|cap| {
+                format!("delegation lifts nobody above {} of all votes", exact_part(cap))
+            }))
     }
 }
 
@@ -103,18 +110,30 @@ mod tests {
             (4, &[3], None, None),
             (4, &[5], None, Some((5, 1))),
         ] {
-            assert_eq!(follow(start, most, next, |at| voters.contains(&at)), found, "{start}, {voters:?} vote");
+            assert_eq!(
+                follow(start, most, next, |at| voters.contains(&at)),
+                found,
+                "{start}, {voters:?} vote"
+            );
         }
     }
 
     #[test]
     fn weight_wears_off_on_its_way_and_never_exceeds_the_cap() {
-        let rule = Passing { hops: None, keeps: Ratio { num: 9, den: 10 }, cap: Some(Ratio { num: 1, den: 4 }) };
+        let rule = Passing {
+            hops: None,
+            keeps: Ratio { num: 9, den: 10 },
+            cap: Some(Ratio { num: 1, den: 4 }),
+        };
         for (hops, left) in [(0, 1_000), (1, 900), (2, 810), (3, 729)] {
             assert_eq!(rule.passed_on(Weight(1_000), hops), Weight(left), "{hops}");
         }
         for (own, inherited, carried) in [(10, 5, 15), (10, 15, 25), (10, 16, 25), (30, 16, 30)] {
-            assert_eq!(rule.carried(Weight(own), Weight(inherited), Weight(100)), Weight(carried), "{own} and {inherited}");
+            assert_eq!(
+                rule.carried(Weight(own), Weight(inherited), Weight(100)),
+                Weight(carried),
+                "{own} and {inherited}"
+            );
         }
     }
 }

@@ -11,16 +11,25 @@ pub struct Answer {
     pub bond: u128,
 }
 
-/// Calls `pay` with who gets how much once an answer is final, more than once for some; never if nobody gave it.
+/// Calls `pay` with who gets how much once an answer is final, more than once for some; never if
+/// nobody gave it.
 ///
-/// The last to give it gets the bounty and the bonds of wrong answers. Where another gave it before, that one takes over all
-/// further down, and is paid a fee as large as its own bond by the one above.
+/// The last to give it gets the bounty and the bonds of wrong answers. Where another gave it
+/// before, that one takes over all further down, and is paid a fee as large as its own bond by the
+/// one above.
 ///
 /// * `history`: from the first to the last; `fee`: what is kept of a bond that is not the last.
 ///
 /// # Source
-/// RealityETH/reality-eth-monorepo @b996b0a0, white paper and `RealityETH-3.0.sol`, where the fee is a fortieth.
-pub fn pay_out(history: &[Answer], final_answer: u32, bounty: u128, fee: impl Fn(u128) -> u128, mut pay: impl FnMut(u32, u128)) {
+/// RealityETH/reality-eth-monorepo @b996b0a0, white paper and `RealityETH-3.0.sol`, where the fee
+/// is a fortieth.
+pub fn pay_out(
+    history: &[Answer],
+    final_answer: u32,
+    bounty: u128,
+    fee: impl Fn(u128) -> u128,
+    mut pay: impl FnMut(u32, u128),
+) {
     let mut payee = None;
     let mut queued = 0;
     let mut last_bond = 0;

@@ -25,16 +25,19 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Answers {
-    /// Once, with a bond equal to the claim's; the stage that a block leads to settles the dispute (UMA's optimistic oracle).
+    /// Once, with a bond equal to the claim's; the stage that a block leads to settles the dispute
+    /// (UMA's optimistic oracle).
     #[default]
     Once,
-    /// Repeatedly, each time with twice the previous bond; the answer that is not outbid in time wins (Reality.eth).
+    /// Repeatedly, each time with twice the previous bond; the answer that is not outbid in time
+    /// wins (Reality.eth).
     Doubling,
 }
 
-/// The proposer posts a bond, or the proposal lapses. It passes unless a member who has read it and opposes it posts a
-/// counter-bond. Each day, the willing challenger with the most money responds. Bonds are paid out when the stage ends or, after
-/// an escalation, when the proposal is finally decided.
+/// The proposer posts a bond, or the proposal lapses. It passes unless a member who has read it and
+/// opposes it posts a counter-bond. Each day, the willing challenger with the most money responds.
+/// Bonds are paid out when the stage ends or, after an escalation, when the proposal is finally
+/// decided.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Dispute")]
@@ -48,8 +51,8 @@ pub struct Dispute<T = Ticks> {
     /// How often a claim can be challenged. Default: `once`.
     #[serde(default)]
     pub answers: Answers,
-    /// Share of a bond that is kept as a fee, 0 to 1: of one bond in a dispute, and with `doubling` of every bond but the last.
-    /// Default: 0.
+    /// Share of a bond that is kept as a fee, 0 to 1: of one bond in a dispute, and with `doubling`
+    /// of every bond but the last. Default: 0.
     #[serde(default = "zero_percent")]
     pub fee: Ratio,
     /// Answers that the fullest purse can pay for: a bound on how long it takes.
@@ -71,7 +74,11 @@ impl Resolve for Dispute {
             draft.refuse("bond", "expected an amount above 0, found 0", "");
         }
         draft.check_purses("bond", bond);
-        let most_answers = draft.fullest_purse().0.checked_div(bond.0).map_or(0, |times| u64::BITS - times.leading_zeros());
+        let most_answers = draft
+            .fullest_purse()
+            .0
+            .checked_div(bond.0)
+            .map_or(0, |times| u64::BITS - times.leading_zeros());
         Dispute { body, bond, window: draft.ticks("window", window), answers, fee, most_answers }
     }
 }
@@ -110,9 +117,9 @@ impl Dispute {
     /// * `history`: the claim, then the answers in turns; 1 for it and 0 against.
     ///
     /// # Source
-    /// Once: UMA's optimistic oracle, UMAprotocol/protocol @05a473ef, `OptimisticOracleV3.sol`, which keeps half a bond by default.
-    /// Doubling: Reality.eth without a bounty, see [`bonds`]. There a fee is one part in so many, here it is a share; both are rounded
-    /// down.
+    /// Once: UMA's optimistic oracle, UMAprotocol/protocol @05a473ef, `OptimisticOracleV3.sol`,
+    /// which keeps half a bond by default. Doubling: Reality.eth without a bounty, see [`bonds`].
+    /// There a fee is one part in so many, here it is a share; both are rounded down.
     pub fn settle(&self, history: &[Answer], is_right: bool, mut pay: impl FnMut(u32, u128)) {
         match (self.answers, history) {
             (Answers::Once, [claim]) => pay(claim.who, claim.bond),
@@ -125,7 +132,13 @@ impl Dispute {
                 }
             }
             (Answers::Doubling, _) => {
-                bonds::pay_out(history, u32::from(is_right), 0, |bond| self.fee.floor_of_tokens(bond), pay);
+                bonds::pay_out(
+                    history,
+                    u32::from(is_right),
+                    0,
+                    |bond| self.fee.floor_of_tokens(bond),
+                    pay,
+                );
             }
         }
     }
@@ -133,12 +146,17 @@ impl Dispute {
 
 impl Rule for Dispute {
     /// A claim that nobody challenges passes.
-    fn is_locked(&self, _electorate: crate::rules::Side, _groups: &[crate::rules::GroupFacts]) -> bool {
+    fn is_locked(
+        &self,
+        _electorate: crate::rules::Side,
+        _groups: &[crate::rules::GroupFacts],
+    ) -> bool {
         false
     }
 
-    /// Open while an answer may still be outbid. Then the claim passes or blocks as the last answer says; a single answer blocks at
-    /// once. Without its bond nothing is claimed, and it lapses. Ballots alone move nothing.
+    /// Open while an answer may still be outbid. Then the claim passes or blocks as the last answer
+    /// says; a single answer blocks at once. Without its bond nothing is claimed, and it lapses.
+    /// Ballots alone move nothing.
     fn verdict(&self, facts: &Facts) -> Verdict {
         let claim = facts.setting.claim;
         if claim.is_missing {
@@ -193,12 +211,17 @@ impl Rule for Dispute {
         let claim = Prose::of(format!("{what} goes to {who} for {window}"))
             .and(format!("its proposer must stake {} on it, or it lapses", money(self.bond)));
         let (answers, stakes) = match self.answers {
-            Answers::Once => {
-                (claim.and(format!("it passes unless a member challenges it{meeting} by staking as much")), "the loser's stake")
-            }
+            Answers::Once => (
+                claim.and(format!(
+                    "it passes unless a member challenges it{meeting} by staking as much"
+                )),
+                "the loser's stake",
+            ),
             Answers::Doubling => (
                 claim
-                    .and(format!("a member may challenge the proposal{meeting} by staking twice as much"))
+                    .and(format!(
+                        "a member may challenge the proposal{meeting} by staking twice as much"
+                    ))
                     .and("each side may answer by doubling the stake again")
                     .and(format!("the side whose stake goes unanswered for {window} prevails")),
                 "every stake but the last",
@@ -235,7 +258,14 @@ mod tests {
 
     fn rule(answers: Answers, fee: (u64, u64)) -> Dispute {
         let fee = Ratio { num: fee.0, den: fee.1 };
-        Dispute { body: String::new(), bond: Money(100), window: Ticks(3), answers, fee, most_answers: 5 }
+        Dispute {
+            body: String::new(),
+            bond: Money(100),
+            window: Ticks(3),
+            answers,
+            fee,
+            most_answers: 5,
+        }
     }
 
     #[test]
@@ -252,15 +282,27 @@ mod tests {
             let claim = Claim { is_missing: false, answers: given, since: Ticks(since) };
             let setting = Setting { claim, ..Setting::default() };
             let facts = Facts { elapsed: Ticks(elapsed), setting, ..quiet(seats(3)) };
-            assert_eq!(rule(answers, (0, 1)).verdict(&facts), verdict, "{answers:?}: {given} at {since}, now {elapsed}");
+            assert_eq!(
+                rule(answers, (0, 1)).verdict(&facts),
+                verdict,
+                "{answers:?}: {given} at {since}, now {elapsed}"
+            );
         }
-        let setting = Setting { claim: Claim { is_missing: true, ..Claim::default() }, ..Setting::default() };
-        assert_eq!(rule(Answers::Once, (0, 1)).verdict(&Facts { setting, ..quiet(seats(3)) }), Lapse);
+        let setting =
+            Setting { claim: Claim { is_missing: true, ..Claim::default() }, ..Setting::default() };
+        assert_eq!(
+            rule(Answers::Once, (0, 1)).verdict(&Facts { setting, ..quiet(seats(3)) }),
+            Lapse
+        );
     }
 
     #[test]
     fn bonds_go_to_those_who_were_right_less_the_fee() {
-        let history = [(0, 1, 100), (1, 0, 200), (2, 1, 400)].map(|(who, answer, bond)| Answer { who, answer, bond });
+        let history = [(0, 1, 100), (1, 0, 200), (2, 1, 400)].map(|(who, answer, bond)| Answer {
+            who,
+            answer,
+            bond,
+        });
         let alike = [history[0], history[1]].map(|answer| Answer { bond: 101, ..answer });
         for (answers, fee, history, is_right, expected) in [
             (Answers::Once, (1, 2), &alike[..1], true, vec![(0, 101)]),
@@ -270,16 +312,24 @@ mod tests {
             (Answers::Doubling, (1, 40), &history, false, vec![(1, 693)]),
         ] {
             let mut paid = BTreeMap::new();
-            rule(answers, fee).settle(history, is_right, |who, amount| *paid.entry(who).or_insert(0) += amount);
+            rule(answers, fee)
+                .settle(history, is_right, |who, amount| *paid.entry(who).or_insert(0) += amount);
             assert_eq!(paid, expected.into_iter().collect(), "{answers:?} {history:?} {is_right}");
         }
     }
 
     #[test]
     fn only_doubling_goes_on() {
-        for (answers, given, next) in [(Answers::Once, 0, Some(100)), (Answers::Once, 1, None), (Answers::Doubling, 1, Some(400))]
-        {
-            assert_eq!(rule(answers, (0, 1)).next_bond(Money(200), given), next.map(Money), "{answers:?}");
+        for (answers, given, next) in [
+            (Answers::Once, 0, Some(100)),
+            (Answers::Once, 1, None),
+            (Answers::Doubling, 1, Some(400)),
+        ] {
+            assert_eq!(
+                rule(answers, (0, 1)).next_bond(Money(200), given),
+                next.map(Money),
+                "{answers:?}"
+            );
         }
     }
 }

@@ -12,9 +12,10 @@ use crate::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A jury drawn at random from a body. The losing side may pay for an appeal to a jury of twice the size plus one. The appellant
-/// is the proposer, or the richest of the jurors who voted no and the members who staked money against the proposal. The last
-/// round settles all rounds: jurors who disagreed with it or did not vote lose their stake to those who agreed.
+/// A jury drawn at random from a body. The losing side may pay for an appeal to a jury of twice the
+/// size plus one. The appellant is the proposer, or the richest of the jurors who voted no and the
+/// members who staked money against the proposal. The last round settles all rounds: jurors who
+/// disagreed with it or did not vote lose their stake to those who agreed.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Jury")]
@@ -32,10 +33,12 @@ pub struct Jury<T: Default = Ticks> {
     /// Time from a ruling to the start of the appeal round. Default: none.
     #[serde(default)]
     pub appeal_takes: T,
-    /// Fee of each juror, in currency units, from the purse of the proposer and of those who appeal. Default: 0.
+    /// Fee of each juror, in currency units, from the purse of the proposer and of those who
+    /// appeal. Default: 0.
     #[serde(default)]
     pub fee: Money,
-    /// Stake of each juror per round, in currency units, limited by the juror's `purse`. Default: 0.
+    /// Stake of each juror per round, in currency units, limited by the juror's `purse`.
+    /// Default: 0.
     #[serde(default)]
     pub stake: Money,
 }
@@ -59,7 +62,8 @@ impl Resolve for Jury {
             let hint = "name the body without `drawn`: the jury is drawn from it";
             draft.refuse("body", "a panel is drawn from this body already", hint);
         }
-        let (period, appeal_takes) = (draft.ticks("period", period), draft.ticks("appeal_takes", appeal_takes));
+        let (period, appeal_takes) =
+            (draft.ticks("period", period), draft.ticks("appeal_takes", appeal_takes));
         let jury = Jury { body, period, jurors, appeals, appeal_takes, fee, stake };
         if appeals > 0 {
             draft.check_purses("appeals", jury.fees_of(1));
@@ -83,9 +87,11 @@ impl Jury {
     }
 }
 
-/// What each juror who was right gains: of what the others lost, and of the fees; both rounded down.
+/// What each juror who was right gains: of what the others lost, and of the fees; both rounded
+/// down.
 ///
-/// * `lost`: stakes of those who were not; `n`: jurors who were right, and all; `is_tied`: whether the case ended without a ruling.
+/// * `lost`: stakes of those who were not; `n`: jurors who were right, and all; `is_tied`: whether
+///   the case ended without a ruling.
 ///
 /// # Source
 /// As [`Jury::jurors_in`]: `execute` and `computeTokenAndETHRewards`.
@@ -98,10 +104,13 @@ pub fn rewards(lost: u128, fees: u128, n: (u64, u64), is_tied: bool) -> (u128, u
 }
 
 impl Rule for Jury {
-    /// Open until all jurors have spoken or the period is over. A tie lapses, as does a round in which nobody speaks.
+    /// Open until all jurors have spoken or the period is over. A tie lapses, as does a round in
+    /// which nobody speaks.
     fn verdict(&self, facts: &Facts) -> Verdict {
         let (yes, no) = (facts.count.yes.seats, facts.count.no.seats);
-        let over = facts.elapsed >= self.period || facts.tabled || facts.count.cast().seats >= facts.electorate.seats;
+        let over = facts.elapsed >= self.period
+            || facts.tabled
+            || facts.count.cast().seats >= facts.electorate.seats;
         match yes.cmp(&no) {
             _ if !over => Verdict::Open,
             std::cmp::Ordering::Greater => Verdict::Pass,
@@ -116,7 +125,12 @@ impl Rule for Jury {
 
     fn longest_clock(&self) -> Option<Ticks> {
         let (rounds, appeals) = (u32::from(self.appeals) + 1, u32::from(self.appeals));
-        Some(Ticks(self.period.0.saturating_mul(rounds).saturating_add(self.appeal_takes.0.saturating_mul(appeals))))
+        Some(Ticks(
+            self.period
+                .0
+                .saturating_mul(rounds)
+                .saturating_add(self.appeal_takes.0.saturating_mul(appeals)),
+        ))
     }
 
     fn draws(&self, round: u8) -> Option<u32> {
@@ -124,31 +138,51 @@ impl Rule for Jury {
     }
 
     fn announced(&self, opening: &Opening) -> String {
-        format!("{} are drawn from {} to rule on it{}", count(self.jurors), opening.body, opening.until)
+        format!(
+            "{} are drawn from {} to rule on it{}",
+            count(self.jurors),
+            opening.body,
+            opening.until
+        )
     }
 
     fn article(&self, article: &Article) -> String {
-        let appeals = if self.appeals > 0 { "; whoever loses may appeal to a larger one" } else { "" };
+        let appeals =
+            if self.appeals > 0 { "; whoever loses may appeal to a larger one" } else { "" };
         format!("a jury of {} drawn from {} decides{appeals}", count(self.jurors), article.who)
     }
 
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, time, money, .. } = article;
-        let appeals = Prose::of("the losing side may appeal to a new jury of twice the size plus one")
-            .and(format!("there may be at most {}", counted(self.appeals.into(), "appeal")))
-            .and_if(self.appeal_takes.0 > 0, format!("an appeal is heard after {}", time(self.appeal_takes)));
-        let payer = if self.appeals > 0 { "the proposer, or whoever appeals," } else { "the proposer" };
-        Prose::of(format!("{what} goes to a jury of {}, drawn by lot from {who}", count(self.jurors)))
-            .and(format!("the jury has {} to rule{meeting}", time(self.period)))
-            .and("the proposal passes if more jurors are for it than against; on a tie it lapses")
-            .then((self.appeals > 0).then_some(appeals))
-            .and_if(self.fee.0 > 0, format!("{payer} pays {} for each juror", money(self.fee)))
-            .and_if(self.stake.0 > 0, format!("each juror stakes {}", money(self.stake)))
-            .and_if(self.fee.max(self.stake).0 > 0, "that money goes to the jurors who voted for the final ruling")
+        let appeals =
+            Prose::of("the losing side may appeal to a new jury of twice the size plus one")
+                .and(format!("there may be at most {}", counted(self.appeals.into(), "appeal")))
+                .and_if(
+                    self.appeal_takes.0 > 0,
+                    format!("an appeal is heard after {}", time(self.appeal_takes)),
+                );
+        let payer =
+            if self.appeals > 0 { "the proposer, or whoever appeals," } else { "the proposer" };
+        Prose::of(format!(
+            "{what} goes to a jury of {}, drawn by lot from {who}",
+            count(self.jurors)
+        ))
+        .and(format!("the jury has {} to rule{meeting}", time(self.period)))
+        .and("the proposal passes if more jurors are for it than against; on a tie it lapses")
+        .then((self.appeals > 0).then_some(appeals))
+        .and_if(self.fee.0 > 0, format!("{payer} pays {} for each juror", money(self.fee)))
+        .and_if(self.stake.0 > 0, format!("each juror stakes {}", money(self.stake)))
+        .and_if(
+            self.fee.max(self.stake).0 > 0,
+            "that money goes to the jurors who voted for the final ruling",
+        )
     }
 
     fn tempo(&self, at_meeting: bool) -> Tempo {
-        Tempo { appeals: (self.appeals, self.appeal_takes), ..Tempo::of_members(at_meeting, Some(self.period)) }
+        Tempo {
+            appeals: (self.appeals, self.appeal_takes),
+            ..Tempo::of_members(at_meeting, Some(self.period))
+        }
     }
 
     fn outcomes(&self) -> [&'static str; 3] {
@@ -187,8 +221,16 @@ mod tests {
             (0, 1, 0, 5, Block),
             (0, 0, 0, 5, Lapse),
         ] {
-            let facts = Facts { elapsed: Ticks(elapsed), count: ballots(yes, no, abstain), ..quiet(seats(3)) };
-            assert_eq!(JURY.verdict(&facts), verdict, "{yes} to {no}, {abstain} without a side, at {elapsed}");
+            let facts = Facts {
+                elapsed: Ticks(elapsed),
+                count: ballots(yes, no, abstain),
+                ..quiet(seats(3))
+            };
+            assert_eq!(
+                JURY.verdict(&facts),
+                verdict,
+                "{yes} to {no}, {abstain} without a side, at {elapsed}"
+            );
         }
     }
 

@@ -19,12 +19,13 @@ pub enum State {
 
 /// The mechanism.
 ///
-/// Every comparison of time is strict: at the last second of a length it still runs. Rage quits in a row are counted until a
-/// cooldown or the normal state is reached.
+/// Every comparison of time is strict: at the last second of a length it still runs. Rage quits in
+/// a row are counted until a cooldown or the normal state is reached.
 ///
 /// # Source
-/// lidofinance/dual-governance @0d31f5b3, `contracts/libraries/DualGovernanceStateTransitions.sol` and
-/// `DualGovernanceStateMachine.sol`. The specification chains transitions; the code makes one for each call, and so does this.
+/// lidofinance/dual-governance @0d31f5b3, `contracts/libraries/DualGovernanceStateTransitions.sol`
+/// and `DualGovernanceStateMachine.sol`. The specification chains transitions; the code makes one
+/// for each call, and so does this.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Machine {
     config: Config,
@@ -41,7 +42,14 @@ impl Machine {
 
     /// In the normal state.
     pub fn new(config: Config) -> Machine {
-        Machine { config, state: State::Normal, entered_at: 0, activated_at: 0, reactivated_at: 0, round: 0 }
+        Machine {
+            config,
+            state: State::Normal,
+            entered_at: 0,
+            activated_at: 0,
+            reactivated_at: 0,
+            round: 0,
+        }
     }
 
     /// Where it stands.
@@ -67,7 +75,8 @@ impl Machine {
         }
     }
 
-    /// Whether a proposal may be scheduled; in the cooldown one that was made before the signalling began, or as it did.
+    /// Whether a proposal may be scheduled; in the cooldown one that was made before the signalling
+    /// began, or as it did.
     pub fn may_schedule(&self, submitted: u64) -> bool {
         match self.state {
             State::Normal => true,
@@ -87,7 +96,9 @@ impl Machine {
         }
         match next {
             State::Normal | State::VetoCooldown => self.round = 0,
-            State::VetoSignalling if self.state == State::VetoSignallingDeactivation => self.reactivated_at = now,
+            State::VetoSignalling if self.state == State::VetoSignallingDeactivation => {
+                self.reactivated_at = now
+            }
             State::VetoSignalling => self.activated_at = now,
             State::RageQuit => self.round = (self.round + 1).min(Self::MAX_RAGE_QUIT_ROUNDS),
             State::VetoSignallingDeactivation => {}
@@ -98,18 +109,27 @@ impl Machine {
     fn next_state(&self, now: u64, support: u64, all_out: bool) -> State {
         let config = &self.config;
         let over = |since: u64, length: u64| now > since.saturating_add(length);
-        let protested = if support >= config.first_seal { Some(State::VetoSignalling) } else { None };
+        let protested =
+            if support >= config.first_seal { Some(State::VetoSignalling) } else { None };
         let waited = over(self.activated_at, config.timelock(support));
         let enough = support >= config.second_seal;
         match self.state {
             State::Normal => protested.unwrap_or(State::Normal),
-            State::VetoSignalling | State::VetoSignallingDeactivation if !waited => State::VetoSignalling,
+            State::VetoSignalling | State::VetoSignallingDeactivation if !waited => {
+                State::VetoSignalling
+            }
             State::VetoSignalling | State::VetoSignallingDeactivation if enough => State::RageQuit,
-            State::VetoSignalling if over(self.activated_at.max(self.reactivated_at), config.min_active) => {
+            State::VetoSignalling
+                if over(self.activated_at.max(self.reactivated_at), config.min_active) =>
+            {
                 State::VetoSignallingDeactivation
             }
-            State::VetoSignallingDeactivation if over(self.entered_at, config.deactivation) => State::VetoCooldown,
-            State::VetoCooldown if over(self.entered_at, config.cooldown) => protested.unwrap_or(State::Normal),
+            State::VetoSignallingDeactivation if over(self.entered_at, config.deactivation) => {
+                State::VetoCooldown
+            }
+            State::VetoCooldown if over(self.entered_at, config.cooldown) => {
+                protested.unwrap_or(State::Normal)
+            }
             State::RageQuit if all_out => protested.unwrap_or(State::VetoCooldown),
             stays => stays,
         }
@@ -198,7 +218,10 @@ mod tests {
         ]);
         assert_eq!((machine.round(), machine.withdraw_delay()), (2, Some(7_776_000)));
         machine.step(10_000_000, 0, true);
-        assert_eq!((machine.state(), machine.round(), machine.withdraw_delay()), (VetoCooldown, 0, None));
+        assert_eq!(
+            (machine.state(), machine.round(), machine.withdraw_delay()),
+            (VetoCooldown, 0, None)
+        );
         let late = check(&[
             (0, R1, false, VetoSignalling),
             (432_001, R1, false, VetoSignallingDeactivation),

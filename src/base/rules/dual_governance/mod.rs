@@ -1,4 +1,5 @@
-//! Lido's dual governance: the more stake protests, the longer decisions wait; with enough of it they wait until it has left.
+//! Lido's dual governance: the more stake protests, the longer decisions wait; with enough of it
+//! they wait until it has left.
 //!
 //! ```text
 //!   Normal --R1--> VetoSignalling <--protest grows-- Deactivation --3 d--> VetoCooldown --5 h--> Normal
@@ -44,8 +45,8 @@ pub struct Config {
 }
 
 impl Config {
-    /// `T_lock`: how long support keeps decisions waiting. Reaching a seal is enough; between the two it grows in proportion,
-    /// rounded down to a second.
+    /// `T_lock`: how long support keeps decisions waiting. Reaching a seal is enough; between the
+    /// two it grows in proportion, rounded down to a second.
     ///
     /// # Source
     /// lidofinance/dual-governance @0d31f5b3, `contracts/libraries/DualGovernanceConfig.sol`.
@@ -59,27 +60,37 @@ impl Config {
         let above = u128::from(support - self.first_seal);
         let range = u128::from(self.max_duration.saturating_sub(self.min_duration));
         let grown = above * range / u128::from(self.second_seal - self.first_seal);
-        self.min_duration + u64::try_from(grown).expect("a part of a length is no longer than the length")
+        self.min_duration
+            + u64::try_from(grown).expect("a part of a length is no longer than the length")
     }
 
     /// How long those who left in a rage quit wait for their money.
     ///
-    /// * `round`: rage quits in a row, this one included, so that the first waits one growth longer than the minimum.
+    /// * `round`: rage quits in a row, this one included, so that the first waits one growth longer
+    ///   than the minimum.
     ///
     /// # Source
     /// As [`Config::timelock`]. An older document has it grow with the square.
     pub fn withdraw_delay(&self, round: u64) -> u64 {
-        self.withdraw_min.saturating_add(self.withdraw_growth.saturating_mul(round)).min(self.withdraw_max)
+        self.withdraw_min
+            .saturating_add(self.withdraw_growth.saturating_mul(round))
+            .min(self.withdraw_max)
     }
 
     /// In words, with how long a `rage_quit` takes; `time` says a length.
     pub fn provisions(&self, rage_quit: u64, time: &dyn Fn(u64) -> String) -> Prose {
         // A share such as a third has lost its last digits here.
-        let share = |support: u64| Ratio::new(support / (WHOLE / 1_000_000), 1_000_000).map(exact_part).unwrap_or_default();
+        let share = |support: u64| {
+            Ratio::new(support / (WHOLE / 1_000_000), 1_000_000).map(exact_part).unwrap_or_default()
+        };
         // A strict seal is one part above its share.
-        let seal = |support: u64| if support % (WHOLE / 1_000_000) == 1 { "more than " } else { "" }.to_owned() + &share(support);
+        let seal = |support: u64| {
+            if support % (WHOLE / 1_000_000) == 1 { "more than " } else { "" }.to_owned()
+                + &share(support)
+        };
         let (first, second) = (seal(self.first_seal), seal(self.second_seal));
-        let [least, growth, most] = [self.withdraw_min, self.withdraw_growth, self.withdraw_max].map(time);
+        let [least, growth, most] =
+            [self.withdraw_min, self.withdraw_growth, self.withdraw_max].map(time);
         Prose::of(format!("a protest by {first} of all votes holds decisions back for {}", time(self.min_duration)))
             .and(format!("that time grows evenly with the protest, to {} at {second}", time(self.max_duration)))
             .and_if(self.min_active > 0, format!("once begun, a protest lasts at least {}", time(self.min_active)))

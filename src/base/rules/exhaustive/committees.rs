@@ -9,11 +9,20 @@ type Votes = [(u32, u32); 3];
 const SEATS: u32 = 2;
 
 fn verdict(rule: &Council, said: Votes, tabled: bool) -> Verdict {
-    let group =
-        |(yes, no)| GroupFacts { electorate: seats(SEATS), approvals: seats(yes), refusals: seats(no), ..GroupFacts::default() };
+    let group = |(yes, no)| GroupFacts {
+        electorate: seats(SEATS),
+        approvals: seats(yes),
+        refusals: seats(no),
+        ..GroupFacts::default()
+    };
     let groups = said.map(group);
     let (yes, no) = said.iter().fold((0, 0), |all, group| (all.0 + group.0, all.1 + group.1));
-    rule.verdict(&Facts { count: ballots(yes, no, 0), groups: &groups, tabled, ..quiet(seats(3 * SEATS)) })
+    rule.verdict(&Facts {
+        count: ballots(yes, no, 0),
+        groups: &groups,
+        tabled,
+        ..quiet(seats(3 * SEATS))
+    })
 }
 
 /// Everything that may be said next.
@@ -29,21 +38,31 @@ fn next(said: Votes) -> Vec<Votes> {
 
 #[test]
 fn every_path_of_a_council_of_committees_ends_as_all_its_continuations_would() {
-    for (approvals, committees) in (1..=SEATS).flat_map(|approvals| (1..=3).map(move |committees| (approvals, committees))) {
+    for (approvals, committees) in
+        (1..=SEATS).flat_map(|approvals| (1..=3).map(move |committees| (approvals, committees)))
+    {
         let rule = Council { committees: Some(committees), ..Council::of(approvals) };
         let states = super::explore([(0, 0); 3], |said| {
             stays(&rule, *said);
             next(*said)
         });
-        assert_eq!(states, 6 * 6 * 6, "nobody, one or two of each group have spoken, in favour or not");
+        assert_eq!(
+            states,
+            6 * 6 * 6,
+            "nobody, one or two of each group have spoken, in favour or not"
+        );
     }
 }
 
-/// What has passed or is blocked stays so whatever is said after it; what all have spoken on is decided.
+/// What has passed or is blocked stays so whatever is said after it; what all have spoken on is
+/// decided.
 fn stays(rule: &Council, said: Votes) {
     let now = verdict(rule, said, false);
     let after = next(said);
     assert!(now != Verdict::Open || !after.is_empty(), "all have spoken: {rule:?} {said:?}");
-    assert!(now == Verdict::Open || after.iter().all(|after| verdict(rule, *after, false) == now), "{rule:?} {said:?}");
+    assert!(
+        now == Verdict::Open || after.iter().all(|after| verdict(rule, *after, false) == now),
+        "{rule:?} {said:?}"
+    );
     assert_ne!(verdict(rule, said, true), Verdict::Open, "a meeting settles it");
 }

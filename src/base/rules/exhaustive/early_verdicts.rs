@@ -1,7 +1,8 @@
-//! Exhaustive tests that an early verdict equals the final one, however the members could still act.
+//! Exhaustive tests that an early verdict equals the final one, however the members could still
+//! act.
 //!
-//! Three members of unequal weight, every state of their ballots, and every combination of the options of each rule that has a
-//! deadline to wait for.
+//! Three members of unequal weight, every state of their ballots, and every combination of the
+//! options of each rule that has a deadline to wait for.
 
 use crate::rules::deadline::Early;
 use crate::rules::delegation::liquid::{Passing, follow};
@@ -44,7 +45,11 @@ fn tally(acts: [Act; 3], delegation: Option<Passing>) -> (Count, Side) {
     let (mut count, mut vetoes) = (Count::default(), Side::default());
     for member in 0..acts.len() {
         let hops = delegation.map_or(Some(0), |rule| rule.hops);
-        let Some((voter, hops)) = follow(member, hops, |at| DELEGATES[at], |at| acts[at] != Act::Silent) else { continue };
+        let Some((voter, hops)) =
+            follow(member, hops, |at| DELEGATES[at], |at| acts[at] != Act::Silent)
+        else {
+            continue;
+        };
         let side = match acts[voter] {
             Act::Yes => &mut count.yes,
             Act::No | Act::Veto => &mut count.no,
@@ -62,22 +67,29 @@ fn tally(acts: [Act; 3], delegation: Option<Passing>) -> (Count, Side) {
 /// Every member is a group of one.
 fn verdict(rule: &dyn Rule, acts: [Act; 3], elapsed: Ticks) -> Verdict {
     let group = |member: usize| {
-        let side_if = |wanted: &[Act]| if wanted.contains(&acts[member]) { seat(member) } else { Side::default() };
-        let (objections, approvals, refusals) = (side_if(&[Act::Veto]), side_if(&[Act::Yes]), side_if(&ACTS[2..]));
+        let side_if = |wanted: &[Act]| {
+            if wanted.contains(&acts[member]) { seat(member) } else { Side::default() }
+        };
+        let (objections, approvals, refusals) =
+            (side_if(&[Act::Veto]), side_if(&[Act::Yes]), side_if(&ACTS[2..]));
         GroupFacts { electorate: seat(member), objections, approvals, refusals }
     };
-    let ((count, objections), own_ballots) = (tally(acts, rule.delegation()), rule.delegation().map(|_| tally(acts, None)));
+    let ((count, objections), own_ballots) =
+        (tally(acts, rule.delegation()), rule.delegation().map(|_| tally(acts, None)));
     let (groups, all) = ([0, 1, 2].map(group), seat(0) + seat(1) + seat(2));
     rule.verdict(&Facts { elapsed, count, own_ballots, objections, groups: &groups, ..quiet(all) })
 }
 
 /// Checks the property, and returns the number of states in which the rule has an early verdict.
 fn check(rule: &(impl Rule + std::fmt::Debug)) -> usize {
-    let finals: Vec<([Act; 3], Verdict)> = states().into_iter().map(|acts| (acts, verdict(rule, acts, PERIOD))).collect();
+    let finals: Vec<([Act; 3], Verdict)> =
+        states().into_iter().map(|acts| (acts, verdict(rule, acts, PERIOD))).collect();
     let early = states().into_iter().map(|acts| (acts, verdict(rule, acts, Ticks(0))));
     let early: Vec<_> = early.filter(|(_, verdict)| *verdict != Verdict::Open).collect();
     for (now, verdict) in &early {
-        let may_follow = |later: &[Act; 3]| now.iter().zip(later).all(|(a, b)| a == b || *a == Act::Silent || rule.asks_again());
+        let may_follow = |later: &[Act; 3]| {
+            now.iter().zip(later).all(|(a, b)| a == b || *a == Act::Silent || rule.asks_again())
+        };
         for (later, last) in finals.iter().filter(|(later, _)| may_follow(later)) {
             assert_eq!(verdict, last, "{now:?}, then {later:?}, under {rule:?}");
         }
@@ -109,7 +121,11 @@ fn no_member_can_turn_a_vote_that_ends_early() {
         Quorum::ParticipationWeight(votes),
         Quorum::SquareRoot(Factor(ratio(1, 1))),
         Quorum::FollowsTurnout { min: third, max: ratio(2, 3) },
-        Quorum::GrowsWithOpposition { min: ratio(1, 7), max: ratio(1, 1), slope: Factor(ratio(1, 2)) },
+        Quorum::GrowsWithOpposition {
+            min: ratio(1, 7),
+            max: ratio(1, 1),
+            slope: Factor(ratio(1, 2)),
+        },
     ];
     let majorities = [
         Majority::Half,
@@ -121,24 +137,35 @@ fn no_member_can_turn_a_vote_that_ends_early() {
         Majority::AboveOfAll(third),
     ];
     let passing = Passing::default();
-    let delegations = [None, Some(passing), Some(Passing { hops: Some(1), keeps: half, ..passing })];
+    let delegations =
+        [None, Some(passing), Some(Passing { hops: Some(1), keeps: half, ..passing })];
     let rules = vec![Vote::plain(Some(PERIOD), Quorum::None, Majority::Half)];
     let rules = with(rules, &[Early::Carried, Early::Decided], |rule, early| rule.early = early);
     let rules = with(rules, &quorums, |rule, quorum| rule.quorum = quorum);
-    let rules = with(rules, &[Rounding::Exact, Rounding::Floor, Rounding::Ceil], |rule, rounding| rule.rounding = rounding);
+    let rules =
+        with(rules, &[Rounding::Exact, Rounding::Floor, Rounding::Ceil], |rule, rounding| {
+            rule.rounding = rounding
+        });
     let rules = with(rules, &majorities, |rule, majority| rule.majority = majority);
     let rules = with(rules, &[None, Some(half)], |rule, approval| rule.approval = approval);
     let rules = with(rules, &[None, Some(Veto::AboveOfCast(third))], |rule, veto| rule.veto = veto);
-    let rules = with(rules, &[Ballots::Keep, Ballots::Replace], |rule, ballots| rule.ballots = ballots);
+    let rules =
+        with(rules, &[Ballots::Keep, Ballots::Replace], |rule, ballots| rule.ballots = ballots);
     let rules = with(rules, &delegations, |rule, delegation| rule.delegation = delegation);
     assert!(rules.iter().map(check).sum::<usize>() > rules.len());
 }
 
 #[test]
 fn a_super_quorum_above_one_half_cannot_be_turned_either() {
-    let rule = Vote { early: Early::Super(ratio(4, 7)), ..Vote::plain(Some(PERIOD), Quorum::None, Majority::Half) };
-    let rules = with(vec![rule], &[None, Some(Passing::default())], |rule, delegation| rule.delegation = delegation);
-    let rules = with(rules, &[Ballots::Keep, Ballots::Replace], |rule, ballots| rule.ballots = ballots);
+    let rule = Vote {
+        early: Early::Super(ratio(4, 7)),
+        ..Vote::plain(Some(PERIOD), Quorum::None, Majority::Half)
+    };
+    let rules = with(vec![rule], &[None, Some(Passing::default())], |rule, delegation| {
+        rule.delegation = delegation
+    });
+    let rules =
+        with(rules, &[Ballots::Keep, Ballots::Replace], |rule, ballots| rule.ballots = ballots);
     assert_eq!(rules.iter().map(check).collect::<Vec<_>>(), [13, 0, 13, 0]);
     let veto = Some(crate::rules::veto::Veto::AboveOfCast(ratio(1, 3)));
     assert!(check(&Vote { veto, ..rules[0].clone() }) > 0);
@@ -154,12 +181,25 @@ fn no_member_can_turn_a_review_or_a_council_that_ends_early() {
         Objections::Votes(seat(0).weight),
         Objections::Groups(vec![GroupTier { count: 2, each: Ratio::HALF }]),
     ];
-    for (objections, bites) in thresholds.iter().flat_map(|one| [Bites::AtOnce, Bites::AtEnd].map(|bites| (one.clone(), bites))) {
-        assert_eq!(check(&Optimistic { bites, ..Optimistic::of(PERIOD, objections) }) > 0, bites == Bites::AtOnce);
+    for (objections, bites) in thresholds
+        .iter()
+        .flat_map(|one| [Bites::AtOnce, Bites::AtEnd].map(|bites| (one.clone(), bites)))
+    {
+        assert_eq!(
+            check(&Optimistic { bites, ..Optimistic::of(PERIOD, objections) }) > 0,
+            bites == Bites::AtOnce
+        );
     }
     for (approvals, committees) in [(1, None), (2, None), (3, None), (1, Some(2))] {
         for vetoes in [None, Some(1), Some(2)] {
-            assert!(check(&Council { committees, vetoes, veto_for: vetoes.map(|_| PERIOD), ..Council::of(approvals) }) > 0);
+            assert!(
+                check(&Council {
+                    committees,
+                    vetoes,
+                    veto_for: vetoes.map(|_| PERIOD),
+                    ..Council::of(approvals)
+                }) > 0
+            );
         }
     }
 }

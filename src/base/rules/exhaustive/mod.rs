@@ -1,5 +1,6 @@
-//! Exhaustive tests of the rules' state machines: every action of a few accounts at every moment, until no new state is found.
-//! Terminal states are never left, nothing deadlocks, and documented delays hold on every path.
+//! Exhaustive tests of the rules' state machines: every action of a few accounts at every moment,
+//! until no new state is found. Terminal states are never left, nothing deadlocks, and documented
+//! delays hold on every path.
 //!
 //! | machine | where |
 //! |---|---|

@@ -31,7 +31,10 @@ fn stepped(watched: Episode, support: u64, all_out: bool) -> Episode {
     let Episode { mut machine, now, mut began } = watched;
     let before = machine.state();
     machine.step(now + 1, support, all_out);
-    if machine.state() == Guard::VetoSignalling && before != Guard::VetoSignallingDeactivation && before != machine.state() {
+    if machine.state() == Guard::VetoSignalling
+        && before != Guard::VetoSignallingDeactivation
+        && before != machine.state()
+    {
         began = now + 1;
     }
     Episode { machine, now: now + 1, began }
@@ -54,7 +57,11 @@ fn dual_governance_always_finds_back_to_normal() {
     let next = |watched: &Episode| {
         let mut calm = *watched;
         (0..20).for_each(|_| calm = stepped(calm, 0, true));
-        assert_eq!(calm.machine.state(), Guard::Normal, "once nobody protests any more: {watched:?}");
+        assert_eq!(
+            calm.machine.state(),
+            Guard::Normal,
+            "once nobody protests any more: {watched:?}"
+        );
         if watched.now >= 11 {
             return Vec::new();
         }
@@ -62,7 +69,10 @@ fn dual_governance_always_finds_back_to_normal() {
         for support in [0, DUAL.first_seal, DUAL.second_seal] {
             for all_out in [false, true] {
                 let after = stepped(*watched, support, all_out);
-                assert!(may_follow(watched.machine.state(), after.machine.state()), "{watched:?} {after:?}");
+                assert!(
+                    may_follow(watched.machine.state(), after.machine.state()),
+                    "{watched:?} {after:?}"
+                );
                 reached.push(after);
             }
         }

@@ -29,7 +29,10 @@ fn check(route: &Route, cost: Money) {
         assert!(walk.entered <= 5 && walk.revisions <= 2, "it goes round in circles: {walk:?}");
         let stage = match walk.step {
             Step::Enter(stage) => {
-                assert!(route[stage.idx()].guard.holds(cost), "no stage is entered in order that does not apply: {walk:?}");
+                assert!(
+                    route[stage.idx()].guard.holds(cost),
+                    "no stage is entered in order that does not apply: {walk:?}"
+                );
                 stage
             }
             Step::Escalate(stage) | Step::Revise(stage, _) => stage,
@@ -42,10 +45,23 @@ fn check(route: &Route, cost: Money) {
             if let Step::Enter(on) | Step::Escalate(on) = step {
                 assert!(on > stage, "it leads on: {walk:?} {step:?}");
             }
-            assert!(step != Step::Rejected || ending != Ending::Lapse, "nobody stopped it: {walk:?}");
-            assert!(step != Step::Lapsed || ending == Ending::Lapse, "somebody stopped it: {walk:?}");
-            assert!(step != Step::Withdrawn || walk.revisions == 2, "it may still be revised: {walk:?}");
-            Walk { step, revisions: walk.revisions + revised, entered: walk.entered + u32::from(goes_on) }
+            assert!(
+                step != Step::Rejected || ending != Ending::Lapse,
+                "nobody stopped it: {walk:?}"
+            );
+            assert!(
+                step != Step::Lapsed || ending == Ending::Lapse,
+                "somebody stopped it: {walk:?}"
+            );
+            assert!(
+                step != Step::Withdrawn || walk.revisions == 2,
+                "it may still be revised: {walk:?}"
+            );
+            Walk {
+                step,
+                revisions: walk.revisions + revised,
+                entered: walk.entered + u32::from(goes_on),
+            }
         };
         Ending::ALL.map(after).to_vec()
     };
@@ -56,13 +72,22 @@ fn check(route: &Route, cost: Money) {
 #[test]
 fn every_walk_of_a_route_that_leads_on_ends() {
     let always = Guard { cost_above: None, cost_at_most: None, only_escalated: false };
-    let guards = [always, Guard { cost_above: Some(Money(5)), ..always }, Guard { cost_at_most: Some(Money(5)), ..always }];
+    let guards = [
+        always,
+        Guard { cost_above: Some(Money(5)), ..always },
+        Guard { cost_at_most: Some(Money(5)), ..always },
+    ];
     let on = [Next::Continue, Next::Reject, TWICE, Next::Escalate(APPEAL)];
-    let appeals = [[Next::Continue, Next::Reject, Next::Reject], [Next::Reject, TWICE, Next::Continue]];
+    let appeals =
+        [[Next::Continue, Next::Reject, Next::Reject], [Next::Reject, TWICE, Next::Continue]];
     let mut walked = 0;
-    for (first, second) in triples(&on).into_iter().flat_map(|first| triples(&on).into_iter().map(move |second| (first, second)))
+    for (first, second) in triples(&on)
+        .into_iter()
+        .flat_map(|first| triples(&on).into_iter().map(move |second| (first, second)))
     {
-        for (guard, appeal) in guards.iter().flat_map(|guard| appeals.map(|appeal| (*guard, appeal))) {
+        for (guard, appeal) in
+            guards.iter().flat_map(|guard| appeals.map(|appeal| (*guard, appeal)))
+        {
             let last = stage("appeal", Guard { only_escalated: true, ..always }, appeal);
             let route = vec![stage("first", always, first), stage("second", guard, second), last];
             [5, 6].map(Money).into_iter().for_each(|cost| check(&route, cost));

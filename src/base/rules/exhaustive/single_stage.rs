@@ -1,6 +1,8 @@
-//! Exhaustive tests of the rules that put a question to a body: three seats, every action on every day.
+//! Exhaustive tests of the rules that put a question to a body: three seats, every action on every
+//! day.
 //!
-//! Each day seats may act, the rule updates its state, and time advances. A path ends when the rule reaches a verdict.
+//! Each day seats may act, the rule updates its state, and time advances. A path ends when the rule
+//! reaches a verdict.
 
 use super::explore;
 use crate::rules::deadline::{Early, Late};
@@ -10,7 +12,9 @@ use crate::rules::optimistic::{Bites, Objections, Optimistic};
 use crate::rules::quorum::Quorum;
 use crate::rules::vote::Vote;
 use crate::rules::weight::Basis;
-use crate::rules::{Consent, Conviction, Council, Count, Executive, Facts, Memory, Rule, Setting, Verdict};
+use crate::rules::{
+    Consent, Conviction, Council, Count, Executive, Facts, Memory, Rule, Setting, Verdict,
+};
 use crate::units::{Money, Ratio, Ticks, Weight};
 use crate::written::{Factor, Length};
 
@@ -34,15 +38,24 @@ struct Question {
 }
 
 impl Question {
-    const OPENING: Question =
-        Question { day: 0, said: [Voice::Nothing; 3], memory: Memory { held: false, since: None, gathered: 0 } };
+    const OPENING: Question = Question {
+        day: 0,
+        said: [Voice::Nothing; 3],
+        memory: Memory { held: false, since: None, gathered: 0 },
+    };
 
     /// What the rule is told. A no is an objection too, for rules that ask for those.
     fn facts(&self) -> Facts<'static> {
         let n = |word| seats(self.said.iter().filter(|said| **said == word).count() as u32);
         let count = Count { yes: n(Voice::Yes), no: n(Voice::No), abstain: n(Voice::Abstains) };
         let setting = Setting { asked: Money(10), pool: Money(100), ..Setting::default() };
-        let facts = Facts { elapsed: Ticks(self.day), count, objections: count.no, memory: self.memory, ..quiet(seats(3)) };
+        let facts = Facts {
+            elapsed: Ticks(self.day),
+            count,
+            objections: count.no,
+            memory: self.memory,
+            ..quiet(seats(3))
+        };
         Facts { setting, ..facts }
     }
 
@@ -76,15 +89,24 @@ impl Question {
     }
 }
 
-/// A vote that stands for all: with what ends it, with what extends it, under quorums and majorities of every kind.
+/// A vote that stands for all: with what ends it, with what extends it, under quorums and
+/// majorities of every kind.
 fn votes() -> Vec<Vote> {
     let half = ratio(1, 2);
     let earlies = [Early::Never, Early::Carried, Early::Decided, Early::Super(ratio(2, 3))];
-    let lates = [Late::Never, Late::QuorumExtends(Ticks(2)), Late::ObjectionOnly { last: Ticks(1), lasts: Ticks(2) }];
+    let lates = [
+        Late::Never,
+        Late::QuorumExtends(Ticks(2)),
+        Late::ObjectionOnly { last: Ticks(1), lasts: Ticks(2) },
+    ];
     let quorums = [
         Quorum::None,
         Quorum::Participation(half),
-        Quorum::GrowsWithOpposition { min: ratio(1, 3), max: ratio(1, 1), slope: Factor(ratio(1, 1)) },
+        Quorum::GrowsWithOpposition {
+            min: ratio(1, 3),
+            max: ratio(1, 1),
+            slope: Factor(ratio(1, 1)),
+        },
     ];
     let majorities = [
         Majority::Half,
@@ -96,8 +118,13 @@ fn votes() -> Vec<Vote> {
         Majority::AboveOfAll(half),
     ];
     let mut rules = Vec::new();
-    for (early, late) in earlies.iter().flat_map(|early| lates.iter().map(move |late| (*early, *late))) {
-        for (quorum, majority) in quorums.iter().flat_map(|quorum| majorities.iter().map(move |majority| (*quorum, *majority))) {
+    for (early, late) in
+        earlies.iter().flat_map(|early| lates.iter().map(move |late| (*early, *late)))
+    {
+        for (quorum, majority) in quorums
+            .iter()
+            .flat_map(|quorum| majorities.iter().map(move |majority| (*quorum, *majority)))
+        {
             rules.push(Vote { early, late, ..Vote::plain(Some(Ticks(2)), quorum, majority) });
         }
     }
@@ -113,11 +140,15 @@ fn every_path_of_a_vote_ends_within_its_bounds() {
             let closes = rule.wakes_after(asked.memory).expect("it has a period");
             assert!(closes >= Ticks(2) && closes <= most, "{rule:?} {asked:?}");
             if verdict != Verdict::Open {
-                assert!(rule.early != Early::Never || Ticks(asked.day) >= closes, "nothing ends it early: {rule:?} {asked:?}");
+                assert!(
+                    rule.early != Early::Never || Ticks(asked.day) >= closes,
+                    "nothing ends it early: {rule:?} {asked:?}"
+                );
                 return Vec::new();
             }
             assert!(Ticks(asked.day) < closes, "its time is up: {rule:?} {asked:?}");
-            let only_no = rule.takes_only_no_from(asked.memory).is_some_and(|from| Ticks(asked.day) >= from);
+            let only_no =
+                rule.takes_only_no_from(asked.memory).is_some_and(|from| Ticks(asked.day) >= from);
             let mut reached = asked.after_a_word(if only_no { &[Voice::No] } else { &WORDS });
             let memory = rule.remember(&asked.facts()).unwrap_or(asked.memory);
             reached.push(Question { day: asked.day + 1, memory, ..*asked });
@@ -146,10 +177,17 @@ fn partly() -> Vec<Question> {
 #[test]
 fn every_path_of_a_council_ends_once_all_have_spoken_and_its_clocks_have_run() {
     let clocks = (0..3).flat_map(|not_before| (0..3).map(move |veto_for| (not_before, veto_for)));
-    let rules = clocks.flat_map(|clocks| [None, Some(1), Some(2)].map(move |vetoes| (clocks, vetoes)));
-    for (((not_before, veto_for), vetoes), approvals) in rules.flat_map(|rule| (1..5).map(move |approvals| (rule, approvals))) {
-        let rule =
-            Council { vetoes, not_before: Some(Ticks(not_before)), veto_for: Some(Ticks(veto_for)), ..Council::of(approvals) };
+    let rules =
+        clocks.flat_map(|clocks| [None, Some(1), Some(2)].map(move |vetoes| (clocks, vetoes)));
+    for (((not_before, veto_for), vetoes), approvals) in
+        rules.flat_map(|rule| (1..5).map(move |approvals| (rule, approvals)))
+    {
+        let rule = Council {
+            vetoes,
+            not_before: Some(Ticks(not_before)),
+            veto_for: Some(Ticks(veto_for)),
+            ..Council::of(approvals)
+        };
         let earliest = if vetoes.is_some() { not_before.max(veto_for) } else { not_before };
         assert_eq!(rule.wakes(), Some(Ticks(earliest)).filter(|wakes| wakes.0 > 0));
         let next = |asked: &Question| {
@@ -157,20 +195,33 @@ fn every_path_of_a_council_ends_once_all_have_spoken_and_its_clocks_have_run() {
             match verdict {
                 Verdict::Open => {}
                 Verdict::Pass => {
-                    assert!(asked.n(Voice::Yes) >= approvals && asked.day >= earliest, "{rule:?} {asked:?}");
-                    assert!(vetoes.is_none_or(|vetoes| asked.n(Voice::No) < vetoes), "{rule:?} {asked:?}");
+                    assert!(
+                        asked.n(Voice::Yes) >= approvals && asked.day >= earliest,
+                        "{rule:?} {asked:?}"
+                    );
+                    assert!(
+                        vetoes.is_none_or(|vetoes| asked.n(Voice::No) < vetoes),
+                        "{rule:?} {asked:?}"
+                    );
                 }
                 Verdict::Block => {
-                    let later = |asked: Question| rule.verdict(&Question { day: 9, ..asked }.facts());
+                    let later =
+                        |asked: Question| rule.verdict(&Question { day: 9, ..asked }.facts());
                     assert!(
-                        asked.completions(&WORDS).into_iter().all(|last| later(last) == Verdict::Block),
+                        asked
+                            .completions(&WORDS)
+                            .into_iter()
+                            .all(|last| later(last) == Verdict::Block),
                         "{rule:?} {asked:?}"
                     );
                 }
                 Verdict::Lapse => panic!("only a meeting lets it lapse: {rule:?} {asked:?}"),
             }
             let over = asked.n(Voice::Nothing) == 0 && asked.day >= earliest;
-            assert!(!over || verdict != Verdict::Open, "nothing can end it any more: {rule:?} {asked:?}");
+            assert!(
+                !over || verdict != Verdict::Open,
+                "nothing can end it any more: {rule:?} {asked:?}"
+            );
             if verdict != Verdict::Open || asked.day > 3 {
                 return Vec::new();
             }
@@ -184,7 +235,8 @@ fn every_path_of_a_council_ends_once_all_have_spoken_and_its_clocks_have_run() {
 
 #[test]
 fn every_path_of_consent_and_of_one_members_word_ends_with_the_last_word() {
-    for (blocked_by, missing) in (1..4).flat_map(|objections| [None, Some(1), Some(2)].map(move |missing| (objections, missing)))
+    for (blocked_by, missing) in (1..4)
+        .flat_map(|objections| [None, Some(1), Some(2)].map(move |missing| (objections, missing)))
     {
         let rule = Consent { missing, ..Consent::blocked_by(blocked_by) };
         for asked in partly() {
@@ -192,7 +244,9 @@ fn every_path_of_consent_and_of_one_members_word_ends_with_the_last_word() {
             match verdict {
                 Verdict::Open => {
                     let all = asked.completions(&[Voice::Yes, Voice::No]);
-                    let decided = |last: &Question| last.n(Voice::Abstains) > 0 || rule.verdict(&last.facts()) != Verdict::Open;
+                    let decided = |last: &Question| {
+                        last.n(Voice::Abstains) > 0 || rule.verdict(&last.facts()) != Verdict::Open
+                    };
                     assert!(all.iter().all(decided), "{rule:?} {asked:?}");
                 }
                 Verdict::Pass => assert!(objections < blocked_by, "{rule:?} {asked:?}"),
@@ -211,23 +265,38 @@ fn every_path_of_consent_and_of_one_members_word_ends_with_the_last_word() {
         let rule = Executive::default();
         let verdict = rule.verdict(&facts);
         assert_eq!(verdict == Verdict::Open, word == Voice::Nothing, "{word:?}");
-        assert_ne!(rule.verdict(&Facts { tabled: true, ..facts }), Verdict::Open, "a meeting settles it");
+        assert_ne!(
+            rule.verdict(&Facts { tabled: true, ..facts }),
+            Verdict::Open,
+            "a meeting settles it"
+        );
     }
 }
 
 #[test]
 fn every_path_of_optimistic_review_ends_with_its_window() {
-    for (window, objections) in (0..4).flat_map(|window| (1..5).map(move |objections| (window, objections))) {
+    for (window, objections) in
+        (0..4).flat_map(|window| (1..5).map(move |objections| (window, objections)))
+    {
         for bites in [Bites::AtOnce, Bites::AtEnd] {
-            let rule = Optimistic { bites, ..Optimistic::of(Ticks(window), Objections::Seats(objections)) };
+            let rule = Optimistic {
+                bites,
+                ..Optimistic::of(Ticks(window), Objections::Seats(objections))
+            };
             let next = |asked: &Question| {
                 let verdict = rule.verdict(&asked.facts());
                 let stopped = asked.n(Voice::No) >= objections;
                 match verdict {
-                    Verdict::Open => assert!(asked.day < window && (bites == Bites::AtEnd || !stopped), "{rule:?} {asked:?}"),
+                    Verdict::Open => assert!(
+                        asked.day < window && (bites == Bites::AtEnd || !stopped),
+                        "{rule:?} {asked:?}"
+                    ),
                     Verdict::Pass => assert!(asked.day == window && !stopped, "{rule:?} {asked:?}"),
                     Verdict::Block => {
-                        assert!(stopped && (bites == Bites::AtOnce || asked.day == window), "{rule:?} {asked:?}");
+                        assert!(
+                            stopped && (bites == Bites::AtOnce || asked.day == window),
+                            "{rule:?} {asked:?}"
+                        );
                     }
                     Verdict::Lapse => panic!("silence passes it: {rule:?} {asked:?}"),
                 }
@@ -243,8 +312,9 @@ fn every_path_of_optimistic_review_ends_with_its_window() {
     }
 }
 
-/// What asks for a tenth of the pool where half is out of reach takes `rho / 0.16` of all conviction there can be: with 0.1 all
-/// have it after two nights, with 0.16 and more nobody ever does.
+/// What asks for a tenth of the pool where half is out of reach takes `rho / 0.16` of all
+/// conviction there can be: with 0.1 all have it after two nights, with 0.16 and more nobody ever
+/// does.
 #[test]
 fn conviction_gathers_in_time_or_never() {
     for (scale, reachable) in [(ratio(1, 10), true), (ratio(4, 25), false), (ratio(1, 5), false)] {
@@ -258,7 +328,10 @@ fn conviction_gathers_in_time_or_never() {
         };
         let night = |asked: &Question| {
             let morning = Question { day: asked.day + 1, ..*asked };
-            Question { memory: rule.remember(&morning.facts()).expect("conviction gathers"), ..morning }
+            Question {
+                memory: rule.remember(&morning.facts()).expect("conviction gathers"),
+                ..morning
+            }
         };
         let next = |asked: &Question| {
             let most = 2 * seats(3).weight.0;
@@ -282,7 +355,13 @@ fn conviction_gathers_in_time_or_never() {
             reached
         };
         assert!(
-            explore(Question { memory: Memory { since: Some(Ticks(0)), ..Memory::default() }, ..Question::OPENING }, next) > 20
+            explore(
+                Question {
+                    memory: Memory { since: Some(Ticks(0)), ..Memory::default() },
+                    ..Question::OPENING
+                },
+                next
+            ) > 20
         );
     }
     assert_eq!(seats(3).weight, Weight(3_000_000));

@@ -5,15 +5,21 @@ use super::Table;
 use crate::units::{Money, Ratio};
 use std::cmp::Ordering;
 
-/// The most approved first: each that fits into what is left of the budget passes. What nobody approves of does not.
+/// The most approved first: each that fits into what is left of the budget passes. What nobody
+/// approves of does not.
 ///
 /// With satisfaction counted in money, this is the greedy rule by approvals for their cost.
 pub fn greedy(budget: Money, table: &mut Table) {
-    best_first(budget, table, |count| count.yes.weight.0 > 0, |one, other| other.yes.weight.cmp(&one.yes.weight));
+    best_first(
+        budget,
+        table,
+        |count| count.yes.weight.0 > 0,
+        |one, other| other.yes.weight.cmp(&one.yes.weight),
+    );
 }
 
-/// The best scored first, of those whose score reaches `least`. The score is the mean of all ballots: 1 in favour, a half for an
-/// abstention, 0 against. What nobody scored does not pass.
+/// The best scored first, of those whose score reaches `least`. The score is the mean of all
+/// ballots: 1 in favour, a half for an abstention, 0 against. What nobody scored does not pass.
 pub fn best_scores(budget: Money, least: Ratio, table: &mut Table) {
     let enough = |count: &Count| {
         let (points, ballots) = score_fraction(count);
@@ -31,11 +37,23 @@ fn score_fraction(count: &Count) -> (u128, u128) {
     (2 * u128::from(yes) + u128::from(abstain), 2 * u128::from(cast))
 }
 
-fn best_first(budget: Money, table: &mut Table, enough: impl Fn(&Count) -> bool, better: impl Fn(&Count, &Count) -> Ordering) {
+fn best_first(
+    budget: Money,
+    table: &mut Table,
+    enough: impl Fn(&Count) -> bool,
+    better: impl Fn(&Count, &Count) -> Ordering,
+) {
     let Table { requests, passes, ranking, .. } = table;
     ranking.clear();
-    ranking.extend((0_u32..).zip(requests.iter()).filter(|(_, request)| enough(&request.count)).map(|(at, _)| at));
-    ranking.sort_unstable_by(|a, b| better(&requests[*a as usize].count, &requests[*b as usize].count).then(a.cmp(b)));
+    ranking.extend(
+        (0_u32..)
+            .zip(requests.iter())
+            .filter(|(_, request)| enough(&request.count))
+            .map(|(at, _)| at),
+    );
+    ranking.sort_unstable_by(|a, b| {
+        better(&requests[*a as usize].count, &requests[*b as usize].count).then(a.cmp(b))
+    });
     let mut left = budget;
     for at in ranking.iter().map(|at| *at as usize) {
         if requests[at].cost <= left {
@@ -54,7 +72,10 @@ mod tests {
     fn table(requests: &[(u64, u32, u32, u32)]) -> Table {
         let requests: Vec<Request> = requests
             .iter()
-            .map(|&(cost, yes, no, abstain)| Request { cost: Money(cost), count: ballots(yes, no, abstain) })
+            .map(|&(cost, yes, no, abstain)| Request {
+                cost: Money(cost),
+                count: ballots(yes, no, abstain),
+            })
             .collect();
         Table { passes: vec![false; requests.len()], requests, ..Table::default() }
     }

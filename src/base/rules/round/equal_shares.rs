@@ -1,10 +1,12 @@
-//! The method of equal shares: each voter has a part of the budget, and a proposal's supporters pay for it together.
+//! The method of equal shares: each voter has a part of the budget, and a proposal's supporters pay
+//! for it together.
 
 use super::super::wide_product::Uint320;
 use super::Table;
 use crate::units::Money;
 
-/// What a proposal takes from each of its supporters: `rest / weight` for each unit of weight, of those who have as much.
+/// What a proposal takes from each of its supporters: `rest / weight` for each unit of weight, of
+/// those who have as much.
 #[derive(Clone, Copy, Debug)]
 struct Price {
     remaining_cost: u64,
@@ -15,19 +17,24 @@ struct Price {
 impl Price {
     /// Whether it takes less for what it gives: satisfaction is counted in money.
     fn is_cheaper_than(&self, other: &Price) -> bool {
-        let takes = |one: &Price, other: &Price| Uint320::product([one.remaining_cost, other.paying_weight, other.total_cost]);
+        let takes = |one: &Price, other: &Price| {
+            Uint320::product([one.remaining_cost, other.paying_weight, other.total_cost])
+        };
         takes(self, other) < takes(other, self)
     }
 }
 
-/// Everybody on the table has the budget's part of its weight, rounded down to the unit. Of the proposals whose supporters can pay
-/// for it, the one that takes least of the one who pays most passes, again and again. What is left at the end is not given out.
+/// Everybody on the table has the budget's part of its weight, rounded down to the unit. Of the
+/// proposals whose supporters can pay for it, the one that takes least of the one who pays most
+/// passes, again and again. What is left at the end is not given out.
 ///
-/// Supporters pay alike for each unit of weight; who has less pays all that it has. Of equals the oldest passes first.
+/// Supporters pay alike for each unit of weight; who has less pays all that it has. Of equals the
+/// oldest passes first.
 ///
 /// # Source
-/// Peters, Pierczynski and Skowron, "Proportional Participatory Budgeting with Additive Utilities" (2021), utilities in money.
-/// Payments are whole units here: of the supporters of one thing some may pay one unit more than others.
+/// Peters, Pierczynski and Skowron, "Proportional Participatory Budgeting with Additive Utilities"
+/// (2021), utilities in money. Payments are whole units here: of the supporters of one thing some
+/// may pay one unit more than others.
 pub fn share_out(budget: Money, table: &mut Table) {
     allot_voter_budgets(budget, table);
     while let Some(at) = cheapest_proposal(table) {
@@ -93,20 +100,27 @@ fn charge_supporters(table: &mut Table, at: usize) {
     debug_assert_eq!(rest, 0, "supporters who can pay have paid");
 }
 
-/// Puts the supporters of a proposal in order, those with the smallest purse for their weight first, and says what they weigh
-/// together. `None` if they cannot pay for it, or there are none.
+/// Puts the supporters of a proposal in order, those with the smallest purse for their weight
+/// first, and says what they weigh together. `None` if they cannot pay for it, or there are none.
 fn sort_supporters(table: &mut Table, at: usize) -> Option<u64> {
     let n = table.requests.len();
     let Table { requests, approvals, ranking, voter_budgets, .. } = table;
     let weight = |voter: u32| approvals[voter as usize * n + at];
     let purse = |voter: u32| u128::from(voter_budgets[voter as usize]);
     ranking.clear();
-    ranking.extend((0_u32..).zip(voter_budgets.iter()).map(|(voter, _)| voter).filter(|voter| weight(*voter) > 0));
+    ranking.extend(
+        (0_u32..)
+            .zip(voter_budgets.iter())
+            .map(|(voter, _)| voter)
+            .filter(|voter| weight(*voter) > 0),
+    );
     let have: u128 = ranking.iter().map(|voter| purse(*voter)).sum();
     if ranking.is_empty() || have < u128::from(requests[at].cost.0) {
         return None;
     }
-    let less = |a: u32, b: u32| (purse(a) * u128::from(weight(b))).cmp(&(purse(b) * u128::from(weight(a))));
+    let less = |a: u32, b: u32| {
+        (purse(a) * u128::from(weight(b))).cmp(&(purse(b) * u128::from(weight(a))))
+    };
     ranking.sort_unstable_by(|a, b| less(*a, *b).then(a.cmp(b)));
     Some(ranking.iter().map(|voter| weight(*voter)).sum())
 }
@@ -130,14 +144,18 @@ mod tests {
     fn a_minority_gets_its_part() {
         // Six approve of three things, four of another: greedily the majority takes all of the 90.
         let (majority, minority): (&[u64], &[u64]) = (&[1, 1, 1, 0], &[0, 0, 0, 1]);
-        let voters = [majority, majority, majority, majority, majority, majority, minority, minority, minority, minority];
+        let voters = [
+            majority, majority, majority, majority, majority, majority, minority, minority,
+            minority, minority,
+        ];
         assert_eq!(passes(90, &[27, 27, 27, 30], &voters), (vec![true, true, false, true], 6));
         assert_eq!(passes(90, &[27, 27, 27, 37], &voters), (vec![true, true, false, false], 36));
     }
 
     #[test]
     fn what_costs_each_supporter_least_for_its_cost_comes_first() {
-        // The larger costs each of three 20, the smaller each of two 15: a ninth of a unit a unit against an eighth.
+        // The larger costs each of three 20, the smaller each of two 15: a ninth of a unit a unit
+        // against an eighth.
         let voters: [&[u64]; 3] = [&[1, 1], &[1, 1], &[1, 0]];
         assert_eq!(passes(60, &[60, 30], &voters).0, [true, false]);
     }

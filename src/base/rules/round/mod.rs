@@ -10,7 +10,9 @@ pub mod equal_shares;
 pub mod matching;
 
 use super::weight::{Basis, Curve};
-use super::{Article, Count, Draft, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict, Weighting};
+use super::{
+    Article, Count, Draft, Facts, GameForm, Opening, Resolve, Rule, Tempo, Verdict, Weighting,
+};
 use crate::text::{Prose, at_least, exact_part, part};
 use crate::theory::quadratic_funding::Matching;
 use crate::units::{Money, Ratio, Tick, Ticks, Weight};
@@ -18,19 +20,21 @@ use crate::written::{Factor, Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Proposals wait until the current funding round ends and are then decided together. Proposals that are not funded lapse; with
-/// `on_lapse = { revise = { at_most = 2, takes = "1 day" } }` they return in a later round.
+/// Proposals wait until the current funding round ends and are then decided together. Proposals
+/// that are not funded lapse; with `on_lapse = { revise = { at_most = 2, takes = "1 day" } }` they
+/// return in a later round.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Round")]
 pub struct Round<T = Ticks> {
-    /// Who approves, scores or donates: a body, or `own_cell`. A drawn or elected body acts as a panel.
+    /// Who approves, scores or donates: a body, or `own_cell`. A drawn or elected body acts as a
+    /// panel.
     pub body: String,
-    /// Length of a round, above 0; the first starts with the run. A proposal that arrives on the morning a round ends joins the
-    /// next round.
+    /// Length of a round, above 0; the first starts with the run. A proposal that arrives on the
+    /// morning a round ends joins the next round.
     pub every: T,
-    /// Maximum payout of a round, in currency units, limited by the uncommitted pool; with matching, the amount added to
-    /// donations.
+    /// Maximum payout of a round, in currency units, limited by the uncommitted pool; with
+    /// matching, the amount added to donations.
     pub budget: Money,
     /// How the budget is allocated. Default: `greedy`.
     #[serde(default)]
@@ -41,8 +45,8 @@ pub struct Round<T = Ticks> {
     /// How holdings are converted into voting weight. Default: `linear`.
     #[serde(default, skip_serializing_if = "Curve::is_linear")]
     pub curve: Curve,
-    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight. With matching, it caps what one
-    /// seat may donate. Absent: no cap.
+    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight. With
+    /// matching, it caps what one seat may donate. Absent: no cap.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cap: Option<Ratio>,
 }
@@ -54,30 +58,33 @@ pub enum Sharing {
     /// Funds proposals in order of approval, as long as they fit the budget.
     #[default]
     Greedy,
-    /// Method of equal shares: each voter who approves any proposal gets a part of the budget, and supporters pay for a proposal
-    /// jointly.
+    /// Method of equal shares: each voter who approves any proposal gets a part of the budget, and
+    /// supporters pay for a proposal jointly.
     EqualShares,
-    /// Funds proposals in order of score, as long as they fit the budget: a ballot in favour scores 1, an abstention 0.5, one
-    /// against 0.
+    /// Funds proposals in order of score, as long as they fit the budget: a ballot in favour scores
+    /// 1, an abstention 0.5, one against 0.
     BestScores {
         /// Minimum mean score for funding, 0 to 1.
         #[serde(deserialize_with = "Threshold::read")]
         #[schemars(with = "Threshold")]
         least: Ratio,
     },
-    /// Quadratic funding: donations are matched by the squared sum of their square roots, and matches are scaled down to the
-    /// budget.
+    /// Quadratic funding: donations are matched by the squared sum of their square roots, and
+    /// matches are scaled down to the budget.
     Quadratic {
-        /// Donation of a seat per round, in currency units per vote of its weight, split equally among the proposals it
-        /// approves; with `weight = "contribution"`, a share of its pledge. It is paid from the pool.
+        /// Donation of a seat per round, in currency units per vote of its weight, split equally
+        /// among the proposals it approves; with `weight = "contribution"`, a share of its pledge.
+        /// It is paid from the pool.
         gives: Factor,
     },
-    /// Pairwise-bounded quadratic funding: the more two members donate to the same proposals, the less their donations are
-    /// matched.
+    /// Pairwise-bounded quadratic funding: the more two members donate to the same proposals, the
+    /// less their donations are matched.
     Pairwise {
-        /// Donation of a seat per round, in currency units per vote of its weight, as for `quadratic`.
+        /// Donation of a seat per round, in currency units per vote of its weight, as for
+        /// `quadratic`.
         gives: Factor,
-        /// A pair of donors attracts at most twice this amount in matching, in currency units, above 0.
+        /// A pair of donors attracts at most twice this amount in matching, in currency units,
+        /// above 0.
         bound: Money,
     },
 }
@@ -93,15 +100,27 @@ impl Resolve for Round {
         let Round { body, every, budget, by, weight, curve, cap } = written.clone();
         draft.above_zero("every", every);
         match by {
-            Sharing::Greedy | Sharing::EqualShares | Sharing::BestScores { .. } if budget == Money(0) => {
-                draft.refuse("budget", "expected an amount above 0, found 0", "say how much a round gives: `budget = 50_000`");
+            Sharing::Greedy | Sharing::EqualShares | Sharing::BestScores { .. }
+                if budget == Money(0) =>
+            {
+                draft.refuse(
+                    "budget",
+                    "expected an amount above 0, found 0",
+                    "say how much a round gives: `budget = 50_000`",
+                );
             }
             Sharing::Greedy | Sharing::EqualShares | Sharing::BestScores { .. } => {}
             Sharing::Quadratic { gives } | Sharing::Pairwise { gives, .. } => {
-                let bound = if let Sharing::Pairwise { bound, .. } = by { Some(bound) } else { None };
+                let bound =
+                    if let Sharing::Pairwise { bound, .. } = by { Some(bound) } else { None };
                 if gives.0.num == 0 {
-                    let key = if bound.is_some() { "by.pairwise.gives" } else { "by.quadratic.gives" };
-                    draft.refuse(key, "expected a number above 0, found 0", "nothing is matched where nobody gives");
+                    let key =
+                        if bound.is_some() { "by.pairwise.gives" } else { "by.quadratic.gives" };
+                    draft.refuse(
+                        key,
+                        "expected a number above 0, found 0",
+                        "nothing is matched where nobody gives",
+                    );
                 }
                 if bound == Some(Money(0)) {
                     let hint = "nothing is matched under a bound of 0";
@@ -123,7 +142,9 @@ impl Sharing {
     }
 
     fn describe_rules(self, money: &dyn Fn(Money) -> String) -> Prose {
-        let first = |best: &str| format!("{best} pass first, as far as the money goes; a tie goes to the older");
+        let first = |best: &str| {
+            format!("{best} pass first, as far as the money goes; a tie goes to the older")
+        };
         let matching = |gives: Factor| {
             Prose::of(format!("on top of that, members direct gifts from the common money, {gives} for each vote that they have"))
                 .and("a member's gift goes in equal parts to the proposals that the member approves")
@@ -156,12 +177,14 @@ pub struct Request {
     pub count: Count,
 }
 
-/// A round that is decided: what it is about, who approves of what, what came of it. Kept for its buffers.
+/// A round that is decided: what it is about, who approves of what, what came of it. Kept for its
+/// buffers.
 #[derive(Clone, Debug, Default)]
 pub struct Table {
     /// The proposals, the oldest first.
     pub requests: Vec<Request>,
-    /// A row for everybody who approves of anything: its weight, in millionths of a vote, for what it approves of, else 0.
+    /// A row for everybody who approves of anything: its weight, in millionths of a vote, for what
+    /// it approves of, else 0.
     pub approvals: Vec<u64>,
     /// By proposal: whether it passes.
     pub passes: Vec<bool>,
@@ -179,11 +202,16 @@ impl Table {
         self.passes.clear();
     }
 
-    /// Adds the approvals of somebody: a weight for each proposal. Who approves of nothing takes no part.
+    /// Adds the approvals of somebody: a weight for each proposal. Who approves of nothing takes no
+    /// part.
     pub fn add_voter(&mut self, weights: impl Iterator<Item = u64>) {
         let before = self.approvals.len();
         self.approvals.extend(weights);
-        debug_assert_eq!(self.approvals.len() - before, self.requests.len(), "a weight for each proposal");
+        debug_assert_eq!(
+            self.approvals.len() - before,
+            self.requests.len(),
+            "a weight for each proposal"
+        );
         if self.approvals[before..].iter().all(|weight| *weight == 0) {
             self.approvals.truncate(before);
         }
@@ -225,7 +253,9 @@ impl Round {
             Sharing::BestScores { least } => approvals::best_scores(budget, least, table),
             Sharing::EqualShares => equal_shares::share_out(budget, table),
             Sharing::Quadratic { gives } => matching::share_out(budget, gives.0, None, table),
-            Sharing::Pairwise { gives, bound } => matching::share_out(budget, gives.0, Some(bound), table),
+            Sharing::Pairwise { gives, bound } => {
+                matching::share_out(budget, gives.0, Some(bound), table)
+            }
         }
     }
 }
@@ -249,7 +279,8 @@ impl Rule for Round {
     }
 
     fn in_votes(&mut self) -> Option<(&'static str, Option<&mut Weight>)> {
-        matches!(self.by, Sharing::Quadratic { .. } | Sharing::Pairwise { .. }).then_some(("by", None))
+        matches!(self.by, Sharing::Quadratic { .. } | Sharing::Pairwise { .. })
+            .then_some(("by", None))
     }
 
     fn is_joint(&self) -> bool {
@@ -269,12 +300,25 @@ impl Rule for Round {
             Sharing::Greedy => "the most approved first".to_owned(),
             Sharing::EqualShares => "everybody has an equal part of it".to_owned(),
             Sharing::BestScores { least } => match least.strictly_above() {
-                Some(_) => format!("the best scored first, and only those with {} of the points", part(least)),
-                None => format!("the best scored first, and none with less than {} of the points", part(least)),
+                Some(_) => format!(
+                    "the best scored first, and only those with {} of the points",
+                    part(least)
+                ),
+                None => format!(
+                    "the best scored first, and none with less than {} of the points",
+                    part(least)
+                ),
             },
-            Sharing::Quadratic { .. } | Sharing::Pairwise { .. } => "it is added to what they give themselves".to_owned(),
+            Sharing::Quadratic { .. } | Sharing::Pairwise { .. } => {
+                "it is added to what they give themselves".to_owned()
+            }
         };
-        format!("{} share out {} every {}; {by}", article.who, (article.money)(self.budget), (article.time)(self.every))
+        format!(
+            "{} share out {} every {}; {by}",
+            article.who,
+            (article.money)(self.budget),
+            (article.time)(self.every)
+        )
     }
 
     fn lapses_as(&self) -> &'static str {
@@ -284,7 +328,11 @@ impl Rule for Round {
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, time, money, .. } = article;
         Prose::of(format!("{what} goes to {who}{meeting}"))
-            .and(format!("every {} they share out up to {} among the proposals that wait", time(self.every), money(self.budget)))
+            .and(format!(
+                "every {} they share out up to {} among the proposals that wait",
+                time(self.every),
+                money(self.budget)
+            ))
             .then(self.by.describe_rules(money))
             .and("a proposal gets all that it asks for, or it lapses")
     }
@@ -331,8 +379,11 @@ mod tests {
 
     #[test]
     fn nothing_is_decided_before_the_round_ends() {
-        for (chosen, verdict) in [(None, Verdict::Open), (Some(true), Verdict::Pass), (Some(false), Verdict::Lapse)] {
-            let facts = Facts { setting: Setting { chosen, ..Setting::default() }, ..quiet(seats(3)) };
+        for (chosen, verdict) in
+            [(None, Verdict::Open), (Some(true), Verdict::Pass), (Some(false), Verdict::Lapse)]
+        {
+            let facts =
+                Facts { setting: Setting { chosen, ..Setting::default() }, ..quiet(seats(3)) };
             assert_eq!(ROUND.verdict(&facts), verdict);
         }
     }

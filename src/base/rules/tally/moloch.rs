@@ -1,7 +1,7 @@
 //! Moloch v2: one proposal enters voting in each period.
 
-/// The period in which a proposal starts that is sponsored now: one after this period or after that of the last one sponsored,
-/// whichever is later.
+/// The period in which a proposal starts that is sponsored now: one after this period or after that
+/// of the last one sponsored, whichever is later.
 pub fn starts(now: u64, last: Option<u64>) -> u64 {
     last.map_or(now, |last| last.max(now)).saturating_add(1)
 }

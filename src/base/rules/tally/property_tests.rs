@@ -1,4 +1,5 @@
-//! Property tests of tallies: anonymity, neutrality, conservation of weight and, where a rule has it, monotonicity.
+//! Property tests of tallies: anonymity, neutrality, conservation of weight and, where a rule has
+//! it, monotonicity.
 
 use super::snapshot::{add_up, last_round};
 use crate::rules::delegation::liquid::{Passing, follow};
@@ -18,7 +19,11 @@ fn approval(cast: &[Ballot]) -> [u128; CHOICES] {
 
 fn ranked(cast: &[Ballot]) -> [u128; CHOICES] {
     let mut votes = [0; CHOICES];
-    last_round(cast.iter().map(|(choices, power)| (&choices[..], *power)), &mut [false; CHOICES], &mut votes);
+    last_round(
+        cast.iter().map(|(choices, power)| (&choices[..], *power)),
+        &mut [false; CHOICES],
+        &mut votes,
+    );
     votes
 }
 
@@ -39,9 +44,12 @@ fn sets() -> impl Strategy<Value = Vec<Ballot>> {
     prop::collection::vec(ballot, 0..8)
 }
 
-/// The same ballots with choices numbered otherwise; `names[i]` is the new number of choice `i + 1`.
+/// The same ballots with choices numbered otherwise; `names[i]` is the new number of choice
+/// `i + 1`.
 fn renumbered(cast: &[Ballot], names: &[usize]) -> Vec<Ballot> {
-    cast.iter().map(|(choices, power)| (choices.iter().map(|choice| names[choice - 1]).collect(), *power)).collect()
+    cast.iter()
+        .map(|(choices, power)| (choices.iter().map(|choice| names[choice - 1]).collect(), *power))
+        .collect()
 }
 
 proptest! {
@@ -59,8 +67,8 @@ proptest! {
         prop_assert!((0..CHOICES).all(|choice| before[choice] == after[names[choice] - 1]));
     }
 
-    /// Of equally low choices the first in number goes, so ranked choice is neutral only where no two are ever alike: powers that
-    /// are different powers of two see to that.
+    /// Of equally low choices the first in number goes, so ranked choice is neutral only where no
+    /// two are ever alike: powers that are different powers of two see to that.
     #[test]
     fn the_number_of_a_choice_does_not_count_in_ranked_choice_without_ties(
         orders in prop::collection::vec(order(), 1..8), names in order(),

@@ -1,22 +1,26 @@
-//! Instant run-off: the last candidate is eliminated, and its ballots transfer to their next preference.
+//! Instant run-off: the last candidate is eliminated, and its ballots transfer to their next
+//! preference.
 //!
 //! ```text
 //!   A 4  B 3  C 2        C goes, both its ballots name B next        A 4  B 5        B has more than half
 //! ```
 
-/// Counts in rounds until a choice has more than half of the ballots that still name one, or one alone is left.
+/// Counts in rounds until a choice has more than half of the ballots that still name one, or one
+/// alone is left.
 ///
-/// Of those with equally few votes the one goes that had fewer when they last differed; if they never did, the later in `standing`.
+/// Of those with equally few votes the one goes that had fewer when they last differed; if they
+/// never did, the later in `standing`.
 ///
 /// * `ballots`: choices, numbered from 1 and best first, and power.
 /// * `standing`: choices that may go, from 0; then, those that are left.
-/// * `dropped`: by choice, those that are out from the beginning; then, all that are out. What neither stands nor is out stays to the
-///   end: "none of these", with which whoever is left is compared.
+/// * `dropped`: by choice, those that are out from the beginning; then, all that are out. What
+///   neither stands nor is out stays to the end: "none of these", with which whoever is left is
+///   compared.
 /// * `votes`: filled with the votes of the last round.
 ///
 /// # Source
-/// Robert's Rules of Order, preferential voting. Bylaws break a tie for the last place by the rounds before, then by lot; we take the
-/// order instead of a lot.
+/// Robert's Rules of Order, preferential voting. Bylaws break a tie for the last place by the
+/// rounds before, then by lot; we take the order instead of a lot.
 pub fn run_off<'b>(
     ballots: impl Iterator<Item = (&'b [usize], u128)> + Clone,
     standing: &mut Vec<usize>,
@@ -41,7 +45,11 @@ pub fn run_off<'b>(
 }
 
 /// Counts every ballot for the first of its choices that is not out.
-pub(super) fn count_first_choices<'b>(ballots: impl Iterator<Item = (&'b [usize], u128)>, dropped: &[bool], votes: &mut [u128]) {
+pub(super) fn count_first_choices<'b>(
+    ballots: impl Iterator<Item = (&'b [usize], u128)>,
+    dropped: &[bool],
+    votes: &mut [u128],
+) {
     votes.fill(0);
     for (choices, power) in ballots {
         if let Some(first) = choices.iter().find(|choice| !dropped[**choice - 1]) {
@@ -50,7 +58,8 @@ pub(super) fn count_first_choices<'b>(ballots: impl Iterator<Item = (&'b [usize]
     }
 }
 
-/// Puts those with the most votes first. Equals keep their order, which is that of the round before.
+/// Puts those with the most votes first. Equals keep their order, which is that of the round
+/// before.
 fn sort_by_votes(standing: &mut [usize], votes: &[u128]) {
     for at in 1..standing.len() {
         let own = votes[standing[at]];
@@ -63,7 +72,8 @@ fn sort_by_votes(standing: &mut [usize], votes: &[u128]) {
 mod tests {
     use super::*;
 
-    /// Choices by number, the first that may go and then those that stay to the end; who is left with votes, and how many.
+    /// Choices by number, the first that may go and then those that stay to the end; who is left
+    /// with votes, and how many.
     #[track_caller]
     fn check((may_go, stay): (usize, usize), ballots: &[(&[usize], u128)], left: &[(usize, u128)]) {
         let (mut standing, n) = ((0..may_go).collect(), may_go + stay);
@@ -107,8 +117,8 @@ mod tests {
         check((2, 1), &[(&[1, 2, 3], 4), (&[2, 1, 3], 3), (&[3], 2)], &[(1, 7), (3, 2)]);
     }
 
-    /// Burlington's mayor of 2009, by the three that had a chance: Montroll, whom most prefer to each of the others, goes first, and
-    /// Kiss overtakes Wright, 4 314 to 4 064.
+    /// Burlington's mayor of 2009, by the three that had a chance: Montroll, whom most prefer to
+    /// each of the others, goes first, and Kiss overtakes Wright, 4 314 to 4 064.
     #[test]
     fn a_published_election_comes_out_as_it_did() {
         let (montroll, kiss, wright) = (1, 2, 3);

@@ -10,29 +10,39 @@ use super::run_off::count_first_choices;
 /// snapshot-labs/snapshot.js @efa5de15, `src/voting/approval.ts`.
 pub fn add_up<'b>(ballots: impl Iterator<Item = (&'b [usize], u128)>, votes: &mut [u128]) {
     for (choices, power) in ballots {
-        choices.iter().for_each(|choice| votes[choice - 1] = u128::saturating_add(votes[choice - 1], power));
+        choices
+            .iter()
+            .for_each(|choice| votes[choice - 1] = u128::saturating_add(votes[choice - 1], power));
     }
 }
 
-/// Counts in rounds: a ballot counts for the first of its choices that is left, and for none once they are all gone. Counting
-/// stops when one has more than half, or when fewer than three are left; else the lowest is dropped, of equal ones the first in
-/// number. A choice that is first on no ballot has 0 votes, so it goes first. An [instant run-off](super::run_off) breaks ties
+/// Counts in rounds: a ballot counts for the first of its choices that is left, and for none once
+/// they are all gone. Counting stops when one has more than half, or when fewer than three are
+/// left; else the lowest is dropped, of equal ones the first in number. A choice that is first on
+/// no ballot has 0 votes, so it goes first. An [instant run-off](super::run_off) breaks ties
 /// otherwise, and goes on until one is left.
 ///
 /// * `ballots`: choices, numbered from 1 and best first, and power.
-/// * `dropped`: by choice, those that are out from the beginning; then, all that are out in the end.
+/// * `dropped`: by choice, those that are out from the beginning; then, all that are out in the
+///   end.
 /// * `votes`: filled with the votes of the last round.
 ///
 /// # Source
 /// As [`add_up`], `src/voting/rankedChoice.ts`.
-pub fn last_round<'b>(ballots: impl Iterator<Item = (&'b [usize], u128)> + Clone, dropped: &mut [bool], votes: &mut [u128]) {
+pub fn last_round<'b>(
+    ballots: impl Iterator<Item = (&'b [usize], u128)> + Clone,
+    dropped: &mut [bool],
+    votes: &mut [u128],
+) {
     loop {
         count_first_choices(ballots.clone(), dropped, votes);
         let standing = || votes.iter().enumerate().filter(|(choice, _)| !dropped[*choice]);
         let all = votes.iter().copied().fold(0, u128::saturating_add);
         let top = votes.iter().copied().max().unwrap_or(0);
         match standing().min_by_key(|(choice, votes)| (**votes, *choice)) {
-            Some((lowest, _)) if top <= all / 2 && standing().count() >= 3 => dropped[lowest] = true,
+            Some((lowest, _)) if top <= all / 2 && standing().count() >= 3 => {
+                dropped[lowest] = true
+            }
             Some(_) | None => return,
         }
     }

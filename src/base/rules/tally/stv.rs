@@ -1,5 +1,6 @@
-//! The single transferable vote, as in rules 45 to 52 of the Scottish Local Government Elections Order 2007: a whole Droop quota,
-//! and surpluses transferred by the weighted inclusive Gregory method, with the value of a ballot cut to five decimal places.
+//! The single transferable vote, as in rules 45 to 52 of the Scottish Local Government Elections
+//! Order 2007: a whole Droop quota, and surpluses transferred by the weighted inclusive Gregory
+//! method, with the value of a ballot cut to five decimal places.
 
 use std::cmp::Reverse;
 use std::ops::Range;
@@ -7,7 +8,8 @@ use std::ops::Range;
 /// One vote, in the units in which a count is kept.
 pub const ONE_VOTE: u128 = 100_000;
 
-/// Says whether a candidate may be seated beside those who are elected so far. Once false, it must stay false.
+/// Says whether a candidate may be seated beside those who are elected so far. Once false, it must
+/// stay false.
 pub type MaySit<'a> = &'a dyn Fn(usize, &[usize]) -> bool;
 
 /// What one stage of a count does.
@@ -47,8 +49,9 @@ struct Parcel {
     remaining: Range<usize>,
 }
 
-/// A count. Candidates are numbered from 0, and the buffers serve one count after another: [`Count::restart`], then
-/// [`Count::add_ballots`], then [`Count::next_stage`] until it returns `None`.
+/// A count. Candidates are numbered from 0, and the buffers serve one count after another:
+/// [`Count::restart`], then [`Count::add_ballots`], then [`Count::next_stage`] until it returns
+/// `None`.
 #[derive(Clone, Debug, Default)]
 pub struct Count {
     n_seats: usize,
@@ -63,27 +66,35 @@ pub struct Count {
 }
 
 impl Count {
-    /// Begins a count with one lot for each candidate. A tie goes to whoever led at the last stage at which the two differed, or
-    /// else to the smaller lot.
+    /// Begins a count with one lot for each candidate. A tie goes to whoever led at the last stage
+    /// at which the two differed, or else to the smaller lot.
     pub fn restart(&mut self, n_seats: usize, lots: impl IntoIterator<Item = u64>) {
         (self.n_seats, self.n_ballots) = (n_seats, 0);
         self.candidates.clear();
-        self.candidates.extend(lots.into_iter().map(|place| Candidate { place, ..Candidate::default() }));
+        self.candidates
+            .extend(lots.into_iter().map(|place| Candidate { place, ..Candidate::default() }));
         self.parcels.clear();
-        for list in [&mut self.preferences, &mut self.order, &mut self.elected, &mut self.excluded] {
+        for list in [&mut self.preferences, &mut self.order, &mut self.elected, &mut self.excluded]
+        {
             list.clear();
         }
         self.order.extend(0..self.candidates.len());
     }
 
-    /// Adds equal ballots, or one ballot of this weight. Unknown candidates are passed over, and a ballot without any is not valid.
+    /// Adds equal ballots, or one ballot of this weight. Unknown candidates are passed over, and a
+    /// ballot without any is not valid.
     pub fn add_ballots(&mut self, n_ballots: u64, preferences: impl IntoIterator<Item = usize>) {
         let (first, n_candidates) = (self.preferences.len(), self.candidates.len());
-        self.preferences.extend(preferences.into_iter().filter(|candidate| *candidate < n_candidates));
+        self.preferences
+            .extend(preferences.into_iter().filter(|candidate| *candidate < n_candidates));
         let Some(favourite) = self.preferences.get(first) else { return };
         self.candidates[*favourite].votes += u128::from(n_ballots) * ONE_VOTE;
         self.n_ballots += u128::from(n_ballots);
-        self.parcels.push(Parcel { n_ballots, value: ONE_VOTE, remaining: first..self.preferences.len() });
+        self.parcels.push(Parcel {
+            n_ballots,
+            value: ONE_VOTE,
+            remaining: first..self.preferences.len(),
+        });
     }
 
     /// Returns the votes that elect a candidate, in units of [`ONE_VOTE`].
@@ -101,14 +112,21 @@ impl Count {
         &self.elected
     }
 
-    /// Returns all candidates: the elected, then the others by their votes, then the excluded, the last one first.
+    /// Returns all candidates: the elected, then the others by their votes, then the excluded, the
+    /// last one first.
     pub fn ranking(&self) -> impl Iterator<Item = usize> + '_ {
-        let is_left = |at: &&usize| matches!(self.candidates[**at].status, Status::Continuing | Status::Barred);
-        self.elected.iter().chain(self.order.iter().filter(is_left)).chain(self.excluded.iter().rev()).copied()
+        let is_left = |at: &&usize| {
+            matches!(self.candidates[**at].status, Status::Continuing | Status::Barred)
+        };
+        self.elected
+            .iter()
+            .chain(self.order.iter().filter(is_left))
+            .chain(self.excluded.iter().rev())
+            .copied()
     }
 
-    /// Elects those who have the quota, and makes the next transfer; `None` when the count is over. A candidate who may not sit is
-    /// excluded before anything else is transferred.
+    /// Elects those who have the quota, and makes the next transfer; `None` when the count is over.
+    /// A candidate who may not sit is excluded before anything else is transferred.
     pub fn next_stage(&mut self, may_sit: MaySit) -> Option<Transfer> {
         let quota = self.quota();
         self.sort_by_votes();
@@ -139,11 +157,14 @@ impl Count {
 
     fn sort_by_votes(&mut self) {
         let Count { order, candidates, .. } = self;
-        order.sort_unstable_by_key(|at| (Reverse(candidates[*at].votes), candidates[*at].place, *at));
+        order.sort_unstable_by_key(|at| {
+            (Reverse(candidates[*at].votes), candidates[*at].place, *at)
+        });
         order.iter().zip(0..).for_each(|(at, place)| candidates[*at].place = place);
     }
 
-    /// Elects the continuing candidates who have at least these votes, and bars those who may not sit.
+    /// Elects the continuing candidates who have at least these votes, and bars those who may not
+    /// sit.
     fn elect_from(&mut self, least: u128, may_sit: MaySit) {
         for at in &self.order {
             let candidate = &mut self.candidates[*at];
@@ -163,9 +184,15 @@ impl Count {
     fn transfer(&mut self, from: usize, kept: u128) {
         let Count { candidates, parcels, preferences, .. } = self;
         let total = std::mem::replace(&mut candidates[from].votes, kept);
-        for parcel in parcels.iter_mut().filter(|parcel| preferences[parcel.remaining.clone()].first() == Some(&from)) {
+        for parcel in parcels
+            .iter_mut()
+            .filter(|parcel| preferences[parcel.remaining.clone()].first() == Some(&from))
+        {
             parcel.value = (parcel.value * (total - kept)).checked_div(total).unwrap_or(0);
-            let next = parcel.remaining.clone().find(|at| candidates[preferences[*at]].status == Status::Continuing);
+            let next = parcel
+                .remaining
+                .clone()
+                .find(|at| candidates[preferences[*at]].status == Status::Continuing);
             parcel.remaining.start = next.unwrap_or(parcel.remaining.end);
             if let Some(at) = next {
                 candidates[preferences[at]].votes += parcel.value * u128::from(parcel.n_ballots);
@@ -187,7 +214,9 @@ mod tests {
     fn count_of(n_seats: usize, n_candidates: u64, ballots: &[(u64, &str)]) -> Count {
         let mut count = Count::default();
         count.restart(n_seats, 0..n_candidates);
-        ballots.iter().for_each(|(n, word)| count.add_ballots(*n, word.bytes().map(|letter| usize::from(letter - b'a'))));
+        ballots.iter().for_each(|(n, word)| {
+            count.add_ballots(*n, word.bytes().map(|letter| usize::from(letter - b'a')))
+        });
         count
     }
 
@@ -196,9 +225,11 @@ mod tests {
         count.elected().iter().map(|at| char::from(b'a' + *at as u8)).collect()
     }
 
-    /// The 94 ballots of the election of the steering committee of the Green Party of the United States on 24 July 2005, with 13
-    /// candidates for four seats. Ballots and count are those that Jonathan Lundell publishes with his counting program Droop, for
-    /// the Scottish rules: github.com/jklundell/droop, `test/blt/SC.blt` and `test/ref/dump/SC-scotland-fixed-p5-d5.txt`.
+    /// The 94 ballots of the election of the steering committee of the Green Party of the United
+    /// States on 24 July 2005, with 13 candidates for four seats. Ballots and count are those that
+    /// Jonathan Lundell publishes with his counting program Droop, for the Scottish rules:
+    /// github.com/jklundell/droop, `test/blt/SC.blt` and
+    /// `test/ref/dump/SC-scotland-fixed-p5-d5.txt`.
     const STEERING_COMMITTEE: &str = "\
         ghikl ghikl mgedba embgda mdab dbmac dmbg ghlamibdke amcdgeb damgceb damgceb admbgecihlk gahimcbdlek ghikl gahimcbdlek
         ghikl ghikl ghikl eamcbdg ghiclbmead cmab cmab dgme demcba ghikl gihlkbm ghikl ghikl dcma dcma mcdagbe cmdagbe mcdabeg
@@ -209,10 +240,18 @@ mod tests {
 
     #[test]
     fn every_stage_agrees_with_a_published_count() {
-        let mut count = count_of(4, 13, &Vec::from_iter(STEERING_COMMITTEE.split_whitespace().map(|word| (1, word))));
-        // Candidates a, b, c, e, h, i and m. The others have the quota at once, or never have a vote.
+        let mut count = count_of(
+            4,
+            13,
+            &Vec::from_iter(STEERING_COMMITTEE.split_whitespace().map(|word| (1, word))),
+        );
+        // Candidates a, b, c, e, h, i and m. The others have the quota at once, or never have a
+        // vote.
         let totals = |count: &Count| [0, 1, 2, 4, 7, 8, 12].map(|at| count.votes(at));
-        assert_eq!((count.quota(), totals(&count)), (19 * ONE_VOTE, [6, 3, 8, 2, 1, 1, 18].map(|n| n * ONE_VOTE)));
+        assert_eq!(
+            (count.quota(), totals(&count)),
+            (19 * ONE_VOTE, [6, 3, 8, 2, 1, 1, 18].map(|n| n * ONE_VOTE))
+        );
         let published = [
             (Surplus(6), [684_848, 342_424, 842_424, 242_424, 1_245_448, 142_424, 1_800_000]),
             (Surplus(3), [780_300, 356_060, 924_240, 269_696, 1_272_720, 142_424, 1_854_544]),
@@ -223,7 +262,9 @@ mod tests {
             (Exclusion(0), [0, 0, 1_662_204, 0, 1_659_988, 0, 1_900_000]),
             (Exclusion(7), [0, 0, 1_859_172, 0, 0, 0, 1_900_000]),
         ];
-        let mut stages = Vec::from_iter(std::iter::from_fn(|| Some((count.next_stage(ANYBODY)?, totals(&count)))));
+        let mut stages = Vec::from_iter(std::iter::from_fn(|| {
+            Some((count.next_stage(ANYBODY)?, totals(&count)))
+        }));
         let without_votes = Vec::from_iter(stages.drain(2..6).map(|(transfer, _)| transfer));
         assert_eq!(without_votes, [11, 10, 9, 5].map(Exclusion));
         assert_eq!(stages, published);
@@ -237,30 +278,50 @@ mod tests {
             ("too few candidates are all elected", 3, 2, &[(1, "b")], "ba"),
             ("no seats", 0, 2, &[(1, "b")], ""),
             ("a tie goes to whoever led before", 1, 3, &[(2, "a"), (3, "b"), (1, "ca")], "b"),
-            ("empty ballots do not raise the quota", 2, 3, &[(9, ""), (9, "z"), (6, "ac"), (1, "b")], "ac"),
+            (
+                "empty ballots do not raise the quota",
+                2,
+                3,
+                &[(9, ""), (9, "z"), (6, "ac"), (1, "b")],
+                "ac",
+            ),
             ("the largest weights fit", 2, 3, &[(u64::MAX, "ac"), (u64::MAX / 4, "b")], "ac"),
         ];
         for (claim, n_seats, n_candidates, ballots, expected) in cases {
-            assert_eq!(winners(count_of(n_seats, n_candidates, ballots), ANYBODY), expected, "{claim}");
+            assert_eq!(
+                winners(count_of(n_seats, n_candidates, ballots), ANYBODY),
+                expected,
+                "{claim}"
+            );
         }
     }
 
     #[test]
     fn the_ballots_of_a_candidate_who_may_not_sit_go_to_their_next_preference() {
         let count = || count_of(2, 4, &[(5, "a"), (5, "bd"), (2, "c")]);
-        let one_of_a_and_b = |at: usize, elected: &[usize]| at > 1 || elected.iter().all(|other| *other > 1);
+        let one_of_a_and_b =
+            |at: usize, elected: &[usize]| at > 1 || elected.iter().all(|other| *other > 1);
         assert_eq!([winners(count(), ANYBODY), winners(count(), &one_of_a_and_b)], ["ab", "ad"]);
     }
 
     #[test]
     fn a_coalition_wins_the_seats_that_power_credits_it_with() {
         let rule = Election { ballot: Ballot::Stv, ..Election::plain(BodyId(0), 3, Ticks(1)) };
-        let spread = |n: u32, over: u32, words: [&'static str; 3]| (0..n).map(move |at| (1, words[(at % over) as usize]));
-        for (ours, theirs, their_spread) in (0..432).map(|code| (code % 12, code / 12 % 12, 1 + code / 144)) {
+        let spread = |n: u32, over: u32, words: [&'static str; 3]| {
+            (0..n).map(move |at| (1, words[(at % over) as usize]))
+        };
+        for (ours, theirs, their_spread) in
+            (0..432).map(|code| (code % 12, code / 12 % 12, 1 + code / 144))
+        {
             let sure = rule.seats_won(ours, theirs);
-            let ballots =
-                spread(ours, sure.max(1), ["def", "edf", "fde"]).chain(spread(theirs, their_spread, ["abc", "bac", "cab"]));
-            let won = winners(count_of(3, 6, &Vec::from_iter(ballots)), ANYBODY).matches(['d', 'e', 'f']).count();
+            let ballots = spread(ours, sure.max(1), ["def", "edf", "fde"]).chain(spread(
+                theirs,
+                their_spread,
+                ["abc", "bac", "cab"],
+            ));
+            let won = winners(count_of(3, 6, &Vec::from_iter(ballots)), ANYBODY)
+                .matches(['d', 'e', 'f'])
+                .count();
             assert!(won >= sure as usize, "{ours} against {theirs} win {won}");
         }
     }

@@ -1,7 +1,8 @@
 //! The chair's casting vote.
 //!
-//! The chair's seat weighs one unit, a millionth of a vote, more than the others. That decides a tie, also in the counterfactuals
-//! and voting games that only know weights. Every other requirement is tested on whole votes.
+//! The chair's seat weighs one unit, a millionth of a vote, more than the others. That decides a
+//! tie, also in the counterfactuals and voting games that only know weights. Every other
+//! requirement is tested on whole votes.
 
 use super::Vote;
 use crate::rules::deadline::Early;
@@ -21,10 +22,18 @@ impl Vote {
         if self.casting_vote.is_none() {
             return test(facts);
         }
-        let whole = |side: Side| Side { weight: Weight(side.weight.0 / Weight::ONE.0 * Weight::ONE.0), ..side };
+        let whole = |side: Side| Side {
+            weight: Weight(side.weight.0 / Weight::ONE.0 * Weight::ONE.0),
+            ..side
+        };
         let Count { yes, no, abstain } = facts.count;
         let count = Count { yes: whole(yes), no: whole(no), abstain: whole(abstain) };
-        test(&Facts { count, electorate: whole(facts.electorate), objections: whole(facts.objections), ..*facts })
+        test(&Facts {
+            count,
+            electorate: whole(facts.electorate),
+            objections: whole(facts.objections),
+            ..*facts
+        })
     }
 }
 
@@ -38,8 +47,12 @@ pub fn check(vote: &Vote<Length>, draft: &mut dyn Draft) {
         (matches!(vote.early, Early::Super(_)), "early"),
         (vote.falling.is_some(), "falling"),
     ];
-    if let Some((_, key)) = conflicts.iter().find(|(is_set, _)| *is_set && vote.casting_vote.is_some()) {
-        let message = format!("expected a simple majority of heads for a casting vote, found another `{key}`");
+    if let Some((_, key)) =
+        conflicts.iter().find(|(is_set, _)| *is_set && vote.casting_vote.is_some())
+    {
+        let message = format!(
+            "expected a simple majority of heads for a casting vote, found another `{key}`"
+        );
         draft.refuse("casting_vote", &message, &format!("remove `{key}` or `casting_vote`"));
     }
 }
@@ -53,8 +66,10 @@ mod tests {
 
     #[test]
     fn a_casting_vote_decides_a_tie_and_nothing_else() {
-        let side =
-            |seats: u32, has_chair: bool| Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0 + u64::from(has_chair)) };
+        let side = |seats: u32, has_chair: bool| Side {
+            seats,
+            weight: Weight(u64::from(seats) * Weight::ONE.0 + u64::from(has_chair)),
+        };
         let plain = Vote::plain(None, Quorum::Participation(Ratio::HALF), Majority::Half);
         let vote = Vote { casting_vote: Some("chair".to_owned()), ..plain };
         for (yes, no, verdict) in [
@@ -66,7 +81,10 @@ mod tests {
             (side(3, false), side(0, false), Verdict::Pass),
             (side(2, true), side(0, false), Verdict::Lapse),
         ] {
-            let facts = Facts { count: Count { yes, no, ..Count::default() }, ..Facts::all_spoken(side(6, true)) };
+            let facts = Facts {
+                count: Count { yes, no, ..Count::default() },
+                ..Facts::all_spoken(side(6, true))
+            };
             assert_eq!(vote.current_verdict(&facts), verdict, "{yes:?} {no:?}");
         }
     }

@@ -20,21 +20,44 @@ impl Resolve for Vote {
 
     fn resolve(written: &Vote<Length>, draft: &mut dyn Draft) -> Vote {
         let Vote {
-            period, weight, curve, cap, quorum, rounding, majority, approval, early, late, ballots, delegation, veto, ..
+            period,
+            weight,
+            curve,
+            cap,
+            quorum,
+            rounding,
+            majority,
+            approval,
+            early,
+            late,
+            ballots,
+            delegation,
+            veto,
+            ..
         } = *written;
         if let Some(period) = period {
             draft.above_zero("period", period);
         }
-        if let Quorum::FollowsTurnout { min, max } | Quorum::GrowsWithOpposition { min, max, .. } = quorum
+        if let Quorum::FollowsTurnout { min, max } | Quorum::GrowsWithOpposition { min, max, .. } =
+            quorum
             && min.value() > max.value()
         {
-            draft.refuse("quorum", &format!("expected `min` up to `max`, found {min} and {max}"), "");
+            draft.refuse(
+                "quorum",
+                &format!("expected `min` up to `max`, found {min} and {max}"),
+                "",
+            );
         }
         if ballots == Ballots::Replace && period.is_none() {
-            draft.refuse("ballots", "at a meeting nobody votes twice", "add a `period`, or take `ballots` out");
+            draft.refuse(
+                "ballots",
+                "at a meeting nobody votes twice",
+                "add a `period`, or take `ballots` out",
+            );
         }
         if ballots == Ballots::Replace && early != Early::Never {
-            let message = "this vote never ends early: no result is certain while ballots may be replaced";
+            let message =
+                "this vote never ends early: no result is certain while ballots may be replaced";
             draft.warn("early", message, "remove `early`, or remove `ballots = \"replace\"`");
         }
         if let Some(hops) = delegation.and_then(|delegation| delegation.hops) {
@@ -48,6 +71,20 @@ impl Resolve for Vote {
             casting_vote: written.casting_vote.clone(),
             ..Vote::plain(period.map(|period| draft.ticks("period", period)), quorum, majority)
         };
-        Vote { weight, curve, cap, rounding, approval, early, late, ballots, delegation, veto, confirm, falling, ..plain }
+        Vote {
+            weight,
+            curve,
+            cap,
+            rounding,
+            approval,
+            early,
+            late,
+            ballots,
+            delegation,
+            veto,
+            confirm,
+            falling,
+            ..plain
+        }
     }
 }

@@ -20,7 +20,10 @@ use super::quorum::{Gap, PERVERSE, Quorum, QuorumBase, Rounding};
 use super::quorum_check::QuorumCheck;
 use super::veto::Veto;
 use super::weight::{Basis, Curve};
-use super::{Article, Count, Electors, Enough, Facts, GameForm, Memory, Opening, Rule, Side, Tempo, Verdict, Weighting};
+use super::{
+    Article, Count, Electors, Enough, Facts, GameForm, Memory, Opening, Rule, Side, Tempo, Verdict,
+    Weighting,
+};
 use crate::text::Prose;
 use crate::units::{Ratio, Ticks, Weight};
 use crate::written::Threshold;
@@ -34,7 +37,8 @@ pub enum Ballots {
     /// Ballots are final.
     #[default]
     Keep,
-    /// Each voter reconsiders on the last day and may change the ballot (Aragon's vote replacement).
+    /// Each voter reconsiders on the last day and may change the ballot (Aragon's vote
+    /// replacement).
     Replace,
 }
 
@@ -54,7 +58,8 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
     /// How holdings are converted into voting weight. Default: `linear`.
     #[serde(default, skip_serializing_if = "Curve::is_linear")]
     pub curve: Curve,
-    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight. Absent: no cap.
+    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight.
+    /// Absent: no cap.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cap: Option<Ratio>,
     /// Participation needed for the vote to be valid. Default: `none`.
@@ -66,12 +71,17 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
     /// Majority needed to pass, once the quorum is met. Default: `half`.
     #[serde(default)]
     pub majority: Majority,
-    /// Additional requirement: ballots in favour must reach this share of the electorate's weight, 0 to 1. Absent: none.
-    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    /// Additional requirement: ballots in favour must reach this share of the electorate's weight,
+    /// 0 to 1. Absent: none.
+    #[serde(
+        default,
+        deserialize_with = "Threshold::read",
+        skip_serializing_if = "Option::is_none"
+    )]
     #[schemars(with = "Option<Threshold>")]
     pub approval: Option<Ratio>,
-    /// When the vote may end before its period is over. Only final ballots count, not delegated votes or ballots that can be
-    /// replaced. Default: `never`.
+    /// When the vote may end before its period is over. Only final ballots count, not delegated
+    /// votes or ballots that can be replaced. Default: `never`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub early: Early,
     /// When the vote is extended beyond its period. Default: `never`.
@@ -83,19 +93,23 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
     /// How delegates vote for members who do not vote themselves. Absent: no delegation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delegation: Option<Passing>,
-    /// Adds the ballot "no with veto" and sets how many such ballots defeat a proposal (Cosmos). A member vetoes any proposal
-    /// that the member would object to: see `theta`. Absent: there is no such ballot.
+    /// Adds the ballot "no with veto" and sets how many such ballots defeat a proposal (Cosmos). A
+    /// member vetoes any proposal that the member would object to: see `theta`. Absent: there is no
+    /// such ballot.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub veto: Option<Veto>,
-    /// Confirmation period: a proposal passes once quorum and majority have held for this long without a break, which can be
-    /// before or after the voting period ends (OpenGov). Absent: none.
+    /// Confirmation period: a proposal passes once quorum and majority have held for this long
+    /// without a break, which can be before or after the voting period ends (OpenGov). Absent:
+    /// none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub confirm: Option<T>,
-    /// Thresholds that start higher and fall over time (OpenGov); needs `confirm`. Absent: they are constant.
+    /// Thresholds that start higher and fall over time (OpenGov); needs `confirm`. Absent: they are
+    /// constant.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub falling: Option<Falling<T>>,
-    /// Group whose first member with a seat is the chair, or an elected body of one seat whose holder is; a tie is decided by the
-    /// chair's own ballot. Needs one vote per seat and `majority = "half"`. Absent: a tie fails.
+    /// Group whose first member with a seat is the chair, or an elected body of one seat whose
+    /// holder is; a tie is decided by the chair's own ballot. Needs one vote per seat and
+    /// `majority = "half"`. Absent: a tie fails.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub casting_vote: Option<String>,
 }
@@ -108,9 +122,11 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 impl Vote {
     /// A vote of one vote a seat that ends with its period, no sooner and no later.
     pub fn plain(period: Option<Ticks>, quorum: Quorum, majority: Majority) -> Vote {
-        let (body, weight, curve, rounding) = (String::new(), Basis::PerSeat, Curve::Linear, Rounding::Exact);
+        let (body, weight, curve, rounding) =
+            (String::new(), Basis::PerSeat, Curve::Linear, Rounding::Exact);
         let (early, late, ballots) = (Early::Never, Late::Never, Ballots::Keep);
-        let (cap, approval, delegation, veto, confirm, falling) = (None, None, None, None, None, None);
+        let (cap, approval, delegation, veto, confirm, falling) =
+            (None, None, None, None, None, None);
         Vote {
             body,
             period,
@@ -146,8 +162,14 @@ impl Vote {
         self.verdict_with_thresholds(self.quorum, self.majority, facts)
     }
 
-    /// Returns the verdict if the vote ended now, with this quorum and majority in place of its own.
-    pub(super) fn verdict_with_thresholds(&self, quorum: Quorum, majority: Majority, facts: &Facts) -> Verdict {
+    /// Returns the verdict if the vote ended now, with this quorum and majority in place of its
+    /// own.
+    pub(super) fn verdict_with_thresholds(
+        &self,
+        quorum: Quorum,
+        majority: Majority,
+        facts: &Facts,
+    ) -> Verdict {
         if !self.in_whole_votes(facts, |facts| quorum.is_met(self.rounding, facts)) {
             return Verdict::Lapse;
         }
@@ -163,12 +185,17 @@ impl Vote {
     }
 
     fn passes_with_majority(&self, majority: Majority, facts: &Facts) -> Option<bool> {
-        let is_vetoed = self.veto.is_some_and(|veto| self.in_whole_votes(facts, |facts| veto.is_met(facts)));
-        majority.carries(&facts.count, facts.electorate.weight).map(|carries| carries && self.is_approved(facts) && !is_vetoed)
+        let is_vetoed =
+            self.veto.is_some_and(|veto| self.in_whole_votes(facts, |facts| veto.is_met(facts)));
+        majority
+            .carries(&facts.count, facts.electorate.weight)
+            .map(|carries| carries && self.is_approved(facts) && !is_vetoed)
     }
 
     fn is_approved(&self, facts: &Facts) -> bool {
-        let reaches = |share: Ratio, facts: &Facts| facts.count.yes.weight.0 >= share.ceil_of(facts.electorate.weight.0);
+        let reaches = |share: Ratio, facts: &Facts| {
+            facts.count.yes.weight.0 >= share.ceil_of(facts.electorate.weight.0)
+        };
         self.approval.is_none_or(|share| self.in_whole_votes(facts, |facts| reaches(share, facts)))
     }
 }
@@ -177,13 +204,15 @@ impl Rule for Vote {
     /// Open until the period has run out or a meeting dealt with it, whichever comes first, unless
     /// it may end early.
     ///
-    /// Then a missed quorum lapses and the majority passes or blocks. Where nobody took a side, more yes than no is false
-    /// and blocks; a share of nothing is undefined, so `AtLeast` lapses rather than pass unseen.
+    /// Then a missed quorum lapses and the majority passes or blocks. Where nobody took a side,
+    /// more yes than no is false and blocks; a share of nothing is undefined, so `AtLeast` lapses
+    /// rather than pass unseen.
     fn verdict(&self, facts: &Facts) -> Verdict {
         if let Some(confirmation) = Confirmation::of(self).filter(|_| !facts.tabled) {
             return confirmation.verdict(facts);
         }
-        let over = facts.tabled || self.wakes_after(facts.memory).is_some_and(|period| facts.elapsed >= period);
+        let over = facts.tabled
+            || self.wakes_after(facts.memory).is_some_and(|period| facts.elapsed >= period);
         if over { self.current_verdict(facts) } else { self.effective_early().verdict(self, facts) }
     }
 
@@ -199,7 +228,9 @@ impl Rule for Vote {
         Some(match (self.late, memory.since) {
             (Late::Never, _) | (_, None) => period,
             // The evening of a day is the morning of the next: that much time is left then.
-            (Late::QuorumExtends(extension), Some(since)) => period.max(since + Ticks(1) + extension),
+            (Late::QuorumExtends(extension), Some(since)) => {
+                period.max(since + Ticks(1) + extension)
+            }
             (Late::ObjectionOnly { lasts, .. }, Some(_)) => period + lasts,
         })
     }
@@ -212,7 +243,8 @@ impl Rule for Vote {
         })
     }
 
-    /// What to remember of this evening: when the quorum came, or when the vote came to carry in the last part of its period.
+    /// What to remember of this evening: when the quorum came, or when the vote came to carry in
+    /// the last part of its period.
     fn remember(&self, facts: &Facts) -> Option<Memory> {
         let period = self.period?;
         let before = facts.memory;
@@ -221,17 +253,26 @@ impl Rule for Vote {
             Late::Never => Confirmation::of(self).map(|confirmation| confirmation.remember(facts)),
             Late::QuorumExtends(_) => {
                 let held = self.has_quorum(facts);
-                Some(Memory { held, since: before.since.or(if held { now } else { None }), ..before })
+                Some(Memory {
+                    held,
+                    since: before.since.or(if held { now } else { None }),
+                    ..before
+                })
             }
             Late::ObjectionOnly { last, .. } => {
                 let held = self.has_quorum(facts) && self.passes_on_tally(facts) == Some(true);
                 let late = facts.elapsed < period && facts.elapsed + last >= period;
-                Some(Memory { held, since: before.since.or(if held && !before.held && late { now } else { None }), ..before })
+                Some(Memory {
+                    held,
+                    since: before.since.or(if held && !before.held && late { now } else { None }),
+                    ..before
+                })
             }
         }
     }
 
-    /// From when on only ballots against are taken, where the vote came to carry at the last moment.
+    /// From when on only ballots against are taken, where the vote came to carry at the last
+    /// moment.
     fn takes_only_no_from(&self, memory: Memory) -> Option<Ticks> {
         match self.late {
             Late::ObjectionOnly { .. } => memory.since.and(self.period),
@@ -256,15 +297,23 @@ impl Rule for Vote {
     }
 
     fn is_locked(&self, electorate: Side, _groups: &[super::GroupFacts]) -> bool {
-        let unanimous = Facts { count: Count { yes: electorate, ..Count::default() }, ..Facts::all_spoken(electorate) };
+        let unanimous = Facts {
+            count: Count { yes: electorate, ..Count::default() },
+            ..Facts::all_spoken(electorate)
+        };
         self.quorum.counted() != QuorumBase::No && self.current_verdict(&unanimous) != Verdict::Pass
     }
 
     fn in_votes(&mut self) -> Option<(&'static str, Option<&mut Weight>)> {
         match &mut self.quorum {
-            Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) => Some(("quorum", Some(votes))),
-            Quorum::GrowsWithOpposition { .. } => (self.rounding == Rounding::Floor).then_some(("rounding", None)),
-            quorum => (quorum.share().is_some() && self.rounding != Rounding::Exact).then_some(("rounding", None)),
+            Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) => {
+                Some(("quorum", Some(votes)))
+            }
+            Quorum::GrowsWithOpposition { .. } => {
+                (self.rounding == Rounding::Floor).then_some(("rounding", None))
+            }
+            quorum => (quorum.share().is_some() && self.rounding != Rounding::Exact)
+                .then_some(("rounding", None)),
         }
     }
 
@@ -307,7 +356,8 @@ impl Rule for Vote {
     fn tempo(&self, at_meeting: bool) -> Tempo {
         let early = self.effective_early();
         let is_early = [early != Early::Never, early == Early::Decided, false];
-        let mut soonest = is_early.map(|is_early| if is_early || at_meeting { Tempo::AT_ONCE } else { self.period });
+        let mut soonest = is_early
+            .map(|is_early| if is_early || at_meeting { Tempo::AT_ONCE } else { self.period });
         soonest[0] = self.confirm.map(|confirm| confirm + Ticks(1)).or(soonest[0]);
         Tempo { soonest, ..Tempo::of_members(at_meeting, self.longest_clock()) }
     }
@@ -337,12 +387,18 @@ impl Rule for Vote {
         let quorum = self.quorum.share().map(|share| (share, reach));
         let majority = match self.majority {
             Majority::Half | Majority::Margin(_) => None,
-            Majority::Above(share) | Majority::AboveOfCast(share) | Majority::AboveOfAll(share) => Some((share, Enough::Above)),
-            Majority::AtLeast(share) | Majority::AtLeastOfCast(share) | Majority::AtLeastOfAll(share) => {
-                Some((share, Enough::AtLeast))
+            Majority::Above(share) | Majority::AboveOfCast(share) | Majority::AboveOfAll(share) => {
+                Some((share, Enough::Above))
             }
+            Majority::AtLeast(share)
+            | Majority::AtLeastOfCast(share)
+            | Majority::AtLeastOfAll(share) => Some((share, Enough::AtLeast)),
         };
-        let early = if let Early::Super(share) = self.early { Some((share, Enough::AtLeast)) } else { None };
+        let early = if let Early::Super(share) = self.early {
+            Some((share, Enough::AtLeast))
+        } else {
+            None
+        };
         let approval = self.approval.map(|share| (share, Enough::AtLeast));
         let all = [
             ("quorum", quorum),
@@ -351,18 +407,29 @@ impl Rule for Vote {
             ("early", early),
             ("veto", self.veto.map(Veto::threshold_share)),
         ];
-        all.into_iter().filter_map(|(key, share)| share.map(|(share, reach)| (key, share, reach))).collect()
+        all.into_iter()
+            .filter_map(|(key, share)| share.map(|(share, reach)| (key, share, reach)))
+            .collect()
     }
 
     fn remarks(&self) -> Vec<&'static str> {
         let quorum = match (self.quorum, self.quorum.counted()) {
             (Quorum::None, _) => None,
-            (Quorum::FollowsTurnout { .. }, _) => Some("its quorum stands as after a usual turnout of one half"),
-            (_, QuorumBase::Cast | QuorumBase::YesAndNo) => Some("everybody votes, so that its quorum is no hurdle"),
-            (_, QuorumBase::Yes | QuorumBase::YesAndAbstain | QuorumBase::No) => Some("its quorum is part of what carries"),
+            (Quorum::FollowsTurnout { .. }, _) => {
+                Some("its quorum stands as after a usual turnout of one half")
+            }
+            (_, QuorumBase::Cast | QuorumBase::YesAndNo) => {
+                Some("everybody votes, so that its quorum is no hurdle")
+            }
+            (_, QuorumBase::Yes | QuorumBase::YesAndAbstain | QuorumBase::No) => {
+                Some("its quorum is part of what carries")
+            }
         };
         let veto = self.veto.map(|_| "every vote against is a veto");
-        [quorum, veto, self.falling.map(|_| "its thresholds are at their final level")].into_iter().flatten().collect()
+        [quorum, veto, self.falling.map(|_| "its thresholds are at their final level")]
+            .into_iter()
+            .flatten()
+            .collect()
     }
 
     /// What keeps the ballots from carrying, first the quorum; `None` if nothing does.
@@ -401,7 +468,8 @@ mod tests {
     #[track_caller]
     fn check(quorum: Quorum, majority: Majority, rows: &[(u32, u32, u32, Verdict)]) {
         for &(yes, no, abstain, verdict) in rows {
-            let facts = Facts { count: ballots(yes, no, abstain), tabled: true, ..quiet(seats(100)) };
+            let facts =
+                Facts { count: ballots(yes, no, abstain), tabled: true, ..quiet(seats(100)) };
             let case = format!("{majority:?}: yes {yes}, no {no}, abstain {abstain}");
             assert_eq!(vote(None, quorum, majority).verdict(&facts), verdict, "{case}");
         }
@@ -419,7 +487,12 @@ mod tests {
             (None, 0, true, Pass),
         ];
         for (period, elapsed, tabled, verdict) in rows {
-            let facts = Facts { elapsed: Ticks(elapsed), tabled, count: ballots(100, 0, 0), ..quiet(seats(100)) };
+            let facts = Facts {
+                elapsed: Ticks(elapsed),
+                tabled,
+                count: ballots(100, 0, 0),
+                ..quiet(seats(100))
+            };
             let found = vote(period, NO_QUORUM, Half).verdict(&facts);
             assert_eq!(found, verdict, "{elapsed} of {period:?} ticks, tabled {tabled}");
         }
@@ -428,12 +501,28 @@ mod tests {
     #[test]
     fn a_tie_carries_only_under_at_least() {
         let half = Ratio::HALF;
-        check(NO_QUORUM, Half, &[(4, 5, 0, Block), (5, 5, 0, Block), (6, 5, 0, Pass), (6, 5, 80, Pass)]);
+        check(
+            NO_QUORUM,
+            Half,
+            &[(4, 5, 0, Block), (5, 5, 0, Block), (6, 5, 0, Pass), (6, 5, 80, Pass)],
+        );
         check(NO_QUORUM, Above(half), &[(4, 5, 0, Block), (5, 5, 0, Block), (6, 5, 0, Pass)]);
         check(NO_QUORUM, AtLeast(half), &[(4, 5, 0, Block), (5, 5, 0, Pass), (6, 5, 0, Pass)]);
-        check(NO_QUORUM, AboveOfAll(half), &[(49, 0, 0, Block), (50, 0, 50, Block), (51, 49, 0, Pass)]);
-        check(NO_QUORUM, AtLeastOfAll(half), &[(49, 0, 0, Block), (50, 50, 0, Pass), (50, 0, 0, Pass)]);
-        check(NO_QUORUM, AtLeast(ratio(2, 3)), &[(20, 10, 0, Pass), (19, 10, 0, Block), (66, 34, 0, Block), (67, 33, 0, Pass)]);
+        check(
+            NO_QUORUM,
+            AboveOfAll(half),
+            &[(49, 0, 0, Block), (50, 0, 50, Block), (51, 49, 0, Pass)],
+        );
+        check(
+            NO_QUORUM,
+            AtLeastOfAll(half),
+            &[(49, 0, 0, Block), (50, 50, 0, Pass), (50, 0, 0, Pass)],
+        );
+        check(
+            NO_QUORUM,
+            AtLeast(ratio(2, 3)),
+            &[(20, 10, 0, Pass), (19, 10, 0, Block), (66, 34, 0, Block), (67, 33, 0, Pass)],
+        );
     }
 
     #[test]
@@ -442,9 +531,19 @@ mod tests {
         check(
             NO_QUORUM,
             AboveOfCast(half),
-            &[(3, 0, 2, Pass), (3, 0, 3, Block), (3, 1, 2, Block), (3, 2, 0, Pass), (1, 0, 0, Pass)],
+            &[
+                (3, 0, 2, Pass),
+                (3, 0, 3, Block),
+                (3, 1, 2, Block),
+                (3, 2, 0, Pass),
+                (1, 0, 0, Pass),
+            ],
         );
-        check(NO_QUORUM, AtLeastOfCast(half), &[(3, 0, 2, Pass), (3, 0, 3, Pass), (3, 1, 3, Block), (0, 0, 3, Block)]);
+        check(
+            NO_QUORUM,
+            AtLeastOfCast(half),
+            &[(3, 0, 2, Pass), (3, 0, 3, Pass), (3, 1, 3, Block), (0, 0, 3, Block)],
+        );
         check(NO_QUORUM, AtLeastOfCast(ratio(2, 3)), &[(6, 2, 1, Pass), (6, 2, 2, Block)]);
     }
 
@@ -457,7 +556,8 @@ mod tests {
         check(NO_QUORUM, AtLeastOfCast(Ratio::HALF), &[(0, 0, 0, Lapse), (0, 0, 100, Block)]);
         check(NO_QUORUM, AboveOfAll(Ratio::HALF), &[(0, 0, 0, Block), (0, 0, 100, Block)]);
         let nobody = Facts { tabled: true, ..quiet(seats(0)) };
-        let shares = [Above, AtLeast, AboveOfCast, AtLeastOfCast, AboveOfAll, AtLeastOfAll].map(|of| of(Ratio::HALF));
+        let shares = [Above, AtLeast, AboveOfCast, AtLeastOfCast, AboveOfAll, AtLeastOfAll]
+            .map(|of| of(Ratio::HALF));
         for majority in shares.into_iter().chain([Half]) {
             assert_ne!(vote(None, NO_QUORUM, majority).verdict(&nobody), Pass, "{majority:?}");
         }
@@ -466,7 +566,17 @@ mod tests {
     #[test]
     fn without_its_quorum_a_vote_lapses_whatever_the_majority() {
         let quorum = Quorum::Participation(ratio(15, 100));
-        check(quorum, Half, &[(14, 0, 0, Lapse), (0, 14, 0, Lapse), (15, 0, 0, Pass), (0, 15, 0, Block), (1, 0, 14, Pass)]);
+        check(
+            quorum,
+            Half,
+            &[
+                (14, 0, 0, Lapse),
+                (0, 14, 0, Lapse),
+                (15, 0, 0, Pass),
+                (0, 15, 0, Block),
+                (1, 0, 14, Pass),
+            ],
+        );
     }
 
     #[test]
@@ -482,7 +592,11 @@ mod tests {
         ] {
             let facts = Facts { tabled: true, count: ballots(4, 1, 2), ..quiet(seats(20)) };
             let gap = vote(None, quorum, majority).gap(&facts).expect("it does not pass");
-            assert_eq!((gap.among, gap.had, gap.whole), (among, seats(had), seats(whole)), "{majority:?}");
+            assert_eq!(
+                (gap.among, gap.had, gap.whole),
+                (among, seats(had), seats(whole)),
+                "{majority:?}"
+            );
             assert_eq!((gap.needed, gap.is_more), (seats(needed).weight, is_more), "{majority:?}");
         }
         let approved = |share| Vote { approval: Some(share), ..vote(None, NO_QUORUM, Half) };
@@ -493,11 +607,21 @@ mod tests {
 
     /// Rows: yes, no, abstain of 100 members while ballots are taken; verdict.
     #[track_caller]
-    fn check_early(early: Early, quorum: Quorum, majority: Majority, rows: &[(u32, u32, u32, Verdict)]) {
+    fn check_early(
+        early: Early,
+        quorum: Quorum,
+        majority: Majority,
+        rows: &[(u32, u32, u32, Verdict)],
+    ) {
         let rule = Vote { early, ..vote(Some(7), quorum, majority) };
         for &(yes, no, abstain, verdict) in rows {
-            let facts = Facts { count: ballots(yes, no, abstain), elapsed: Ticks(6), ..quiet(seats(100)) };
-            assert_eq!(rule.verdict(&facts), verdict, "{early:?} {majority:?}: yes {yes}, no {no}, abstain {abstain}");
+            let facts =
+                Facts { count: ballots(yes, no, abstain), elapsed: Ticks(6), ..quiet(seats(100)) };
+            assert_eq!(
+                rule.verdict(&facts),
+                verdict,
+                "{early:?} {majority:?}: yes {yes}, no {no}, abstain {abstain}"
+            );
         }
     }
 
@@ -505,8 +629,14 @@ mod tests {
     fn a_vote_ends_early_only_when_nobody_can_turn_it() {
         let half = Majority::Above(Ratio::HALF);
         check_early(Early::Never, NO_QUORUM, half, &[(100, 0, 0, Open)]);
-        // Aragon's early execution: 50 of 100 do not outweigh the other 50; abstentions cannot turn anything.
-        check_early(Early::Carried, NO_QUORUM, half, &[(50, 0, 0, Open), (51, 0, 0, Pass), (46, 0, 9, Pass), (45, 0, 9, Open)]);
+        // Aragon's early execution: 50 of 100 do not outweigh the other 50; abstentions cannot turn
+        // anything.
+        check_early(
+            Early::Carried,
+            NO_QUORUM,
+            half,
+            &[(50, 0, 0, Open), (51, 0, 0, Pass), (46, 0, 9, Pass), (45, 0, 9, Open)],
+        );
         check_early(Early::Carried, NO_QUORUM, half, &[(0, 60, 0, Open)]);
         check_early(
             Early::Decided,
@@ -541,7 +671,8 @@ mod tests {
     fn an_approval_is_asked_of_the_whole_electorate() {
         let rule = Vote { approval: Some(ratio(3, 10)), ..vote(Some(1), NO_QUORUM, Half) };
         for (yes, no, verdict) in [(29, 0, Block), (30, 0, Pass), (30, 30, Block)] {
-            let facts = Facts { count: ballots(yes, no, 0), elapsed: Ticks(1), ..quiet(seats(100)) };
+            let facts =
+                Facts { count: ballots(yes, no, 0), elapsed: Ticks(1), ..quiet(seats(100)) };
             assert_eq!(rule.verdict(&facts), verdict, "{yes} to {no}");
         }
     }
@@ -549,14 +680,20 @@ mod tests {
     /// What the rule remembers after evenings with these ballots: elapsed, yes, no.
     fn evenings(rule: &Vote, days: &[(u32, u32, u32)]) -> Memory {
         days.iter().fold(Memory::default(), |memory, &(elapsed, yes, no)| {
-            let facts = Facts { elapsed: Ticks(elapsed), count: ballots(yes, no, 0), memory, ..quiet(seats(100)) };
+            let facts = Facts {
+                elapsed: Ticks(elapsed),
+                count: ballots(yes, no, 0),
+                memory,
+                ..quiet(seats(100))
+            };
             rule.remember(&facts).unwrap_or_default()
         })
     }
 
     #[test]
     fn a_late_quorum_leaves_time_once() {
-        // OpenZeppelin's fixture: period 16, extension 8; the quorum comes on the last day, number 15: eight more follow it.
+        // OpenZeppelin's fixture: period 16, extension 8; the quorum comes on the last day, number
+        // 15: eight more follow it.
         let quorum = Quorum::ForAndAbstain(ratio(1, 10));
         let rule = Vote { late: Late::QuorumExtends(Ticks(8)), ..vote(Some(16), quorum, Half) };
         for (days, closes) in [

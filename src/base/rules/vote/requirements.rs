@@ -1,4 +1,5 @@
-//! Checks a vote's quorum, majority and approval: whether they can ever be met, and whether one decision met them.
+//! Checks a vote's quorum, majority and approval: whether they can ever be met, and whether one
+//! decision met them.
 
 use super::Vote;
 use crate::rules::drafting_errors::{Defect, Flaw};
@@ -10,16 +11,29 @@ use crate::units::{Ratio, Weight};
 
 /// Finds a quorum or majority that even a unanimous vote cannot meet.
 pub fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> {
-    const UNREACHABLE_QUORUM_TEXT: &str = "this quorum asks for more votes than all have together: nothing can pass";
-    const LOWER_QUORUM_HINT: &str = "ask for less, or for a share: `quorum = { participation = \"20%\" }`";
+    const UNREACHABLE_QUORUM_TEXT: &str =
+        "this quorum asks for more votes than all have together: nothing can pass";
+    const LOWER_QUORUM_HINT: &str =
+        "ask for less, or for a share: `quorum = { participation = \"20%\" }`";
     let mut found = Vec::new();
-    let amount = if let Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) = vote.quorum { Some(votes) } else { None };
+    let amount = if let Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) = vote.quorum
+    {
+        Some(votes)
+    } else {
+        None
+    };
     if amount.is_some_and(|votes| electors.votes.is_some_and(|all| all < votes)) {
-        found.push(Defect::new(Flaw::UnmetQuorum, "quorum", UNREACHABLE_QUORUM_TEXT, LOWER_QUORUM_HINT));
+        found.push(Defect::new(
+            Flaw::UnmetQuorum,
+            "quorum",
+            UNREACHABLE_QUORUM_TEXT,
+            LOWER_QUORUM_HINT,
+        ));
     }
     let margin = if let Majority::Margin(margin) = vote.majority { Some(margin) } else { None };
     if margin.is_some_and(|margin| electors.votes.is_some_and(|all| all <= margin)) {
-        let message = "this margin asks for a larger lead than all votes together: nothing can pass";
+        let message =
+            "this margin asks for a larger lead than all votes together: nothing can pass";
         found.push(Defect::new(
             Flaw::UnmetQuorum,
             "majority",
@@ -31,7 +45,12 @@ pub fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> {
     let all = Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
     let facts = Facts { count: Count { yes: all, ..Count::default() }, ..Facts::all_spoken(all) };
     if amount.is_none() && vote.quorum.counted() != QuorumBase::No && !vote.has_quorum(&facts) {
-        found.push(Defect::new(Flaw::UnmetQuorum, "quorum", UNREACHABLE_QUORUM_TEXT, LOWER_QUORUM_HINT));
+        found.push(Defect::new(
+            Flaw::UnmetQuorum,
+            "quorum",
+            UNREACHABLE_QUORUM_TEXT,
+            LOWER_QUORUM_HINT,
+        ));
     }
     if margin.is_none() && vote.majority.carries(&facts.count, all.weight) != Some(true) {
         let message = "this majority asks for more than everybody in favour: nothing can pass";
@@ -45,10 +64,15 @@ pub fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> {
 pub fn quorum_checks(vote: &Vote, facts: &Facts) -> Vec<QuorumCheck> {
     let Facts { count, electorate, .. } = facts;
     let had = Ratio { num: count.yes.weight.0, den: electorate.weight.0.max(1) };
-    let in_favour = |key, is_met, lowered| QuorumCheck { key, counted: QuorumBase::Yes, had, is_met, lowered };
+    let in_favour =
+        |key, is_met, lowered| QuorumCheck { key, counted: QuorumBase::Yes, had, is_met, lowered };
     let carries = vote.majority.carries(count, electorate.weight) == Some(true);
     let is_of_all = vote.majority.gap(count, *electorate).among.is_none();
     let majority = is_of_all.then(|| in_favour("majority", carries, |_| "\"half\"".to_owned()));
-    let approval = vote.approval.map(|_| in_favour("approval", vote.is_approved(facts), share_below));
-    [vote.quorum.quorum_check(vote.rounding, facts), majority, approval].into_iter().flatten().collect()
+    let approval =
+        vote.approval.map(|_| in_favour("approval", vote.is_approved(facts), share_below));
+    [vote.quorum.quorum_check(vote.rounding, facts), majority, approval]
+        .into_iter()
+        .flatten()
+        .collect()
 }

@@ -11,7 +11,10 @@ use crate::text::{Prose, at_least, exact_part, part};
 
 /// Describes the vote in one sentence.
 pub fn article(vote: &Vote, article: &Article) -> String {
-    let period = vote.period.map_or_else(|| article.meeting.to_owned(), |period| format!(" for {}", (article.time)(period)));
+    let period = vote.period.map_or_else(
+        || article.meeting.to_owned(),
+        |period| format!(" for {}", (article.time)(period)),
+    );
     format!("{} vote{}{period}{}", article.who, article.on, describe_requirements(vote, article))
 }
 
@@ -19,7 +22,8 @@ pub fn article(vote: &Vote, article: &Article) -> String {
 pub fn provisions(vote: &Vote, article: &Article) -> Prose {
     let Article { what, who, meeting, time, .. } = article;
     let within = if meeting.is_empty() { "for" } else { "within" };
-    let period = vote.period.map_or_else(String::new, |period| format!(" {within} {}", time(period)));
+    let period =
+        vote.period.map_or_else(String::new, |period| format!(" {within} {}", time(period)));
     Prose::of(format!("{what} goes to a vote of {who}{meeting}{period}"))
         .then(match (&vote.casting_vote, vote.majority) {
             (Some(_), _) => Prose::of("it passes with more votes for than against; a tie goes the way that the chair voted"),
@@ -41,21 +45,29 @@ pub fn provisions(vote: &Vote, article: &Article) -> Prose {
 /// The majority, where it is not that of more yes than no, the quorum, and what it takes besides.
 fn describe_requirements(vote: &Vote, article: &Article) -> String {
     let majority = match vote.majority {
-        Majority::Margin(margin) => Some(format!("yes must lead by more than {}", (article.votes)(margin))),
+        Majority::Margin(margin) => {
+            Some(format!("yes must lead by more than {}", (article.votes)(margin)))
+        }
         majority => majority.told(),
     };
     let quorum = vote.quorum.told(majority.is_none(), article.votes);
-    let approval = vote.approval.map(|share| format!("{} of all must say yes", at_least(share, part)));
+    let approval =
+        vote.approval.map(|share| format!("{} of all must say yes", at_least(share, part)));
     let needs: Vec<String> = majority.into_iter().chain(quorum).chain(approval).collect();
     let needs = if needs.is_empty() { String::new() } else { format!("; {}", needs.join(" and ")) };
     // A vote that is over sooner, or later, changes how long people wait.
     let early = vote.effective_early().told();
     let late = if vote.late == Late::Never { "" } else { "; it may last longer" };
     let silent = if vote.delegation.is_some() { "; delegates vote for the silent" } else { "" };
-    let again = if vote.ballots == Ballots::Replace { "; ballots may be changed until then" } else { "" };
-    let veto = vote.veto.map_or_else(String::new, |veto| format!("; {} of the ballots can veto it", veto.describe_threshold()));
+    let again =
+        if vote.ballots == Ballots::Replace { "; ballots may be changed until then" } else { "" };
+    let veto = vote.veto.map_or_else(String::new, |veto| {
+        format!("; {} of the ballots can veto it", veto.describe_threshold())
+    });
     let falling = if vote.falling.is_some() { "; the thresholds start higher" } else { "" };
-    let confirm = vote.confirm.map_or_else(String::new, |time| format!("; it passes after leading for {}", (article.time)(time)));
+    let confirm = vote.confirm.map_or_else(String::new, |time| {
+        format!("; it passes after leading for {}", (article.time)(time))
+    });
     let tie = if vote.casting_vote.is_some() { "; the chair decides a tie" } else { "" };
     format!("{needs}{tie}{veto}{falling}{confirm}{early}{late}{again}{silent}")
 }

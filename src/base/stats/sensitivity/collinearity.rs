@@ -5,14 +5,16 @@ use super::partial_correlation::ranks;
 use super::regression::{correlations, is_open, take_out};
 use super::resample::once;
 
-/// What is left of the variance of an input once others are known, below which it moves along with them.
+/// What is left of the variance of an input once others are known, below which it moves along with
+/// them.
 ///
 /// # Source
-/// Marquardt, "Generalized inverses, ridge regression, biased linear estimation, and nonlinear estimation" (1970): a variance that
-/// others inflate ten times.
+/// Marquardt, "Generalized inverses, ridge regression, biased linear estimation, and nonlinear
+/// estimation" (1970): a variance that others inflate ten times.
 const MIN_UNEXPLAINED_VARIANCE: f64 = 0.1;
 
-/// Groups of inputs of which some give others away, as numbers or by their ranks; inputs that move alone are in none.
+/// Groups of inputs of which some give others away, as numbers or by their ranks; inputs that move
+/// alone are in none.
 pub fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
     let (owners, values) = design_matrix(inputs);
     let ranked: Vec<Vec<f64>> = values.iter().map(|column| ranks(column)).collect();
@@ -28,19 +30,35 @@ pub fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
             }
         }
     }
-    let of = |number: usize| (0..inputs.len()).filter(|input| group[*input] == number).collect::<Vec<usize>>();
+    let of = |number: usize| {
+        (0..inputs.len()).filter(|input| group[*input] == number).collect::<Vec<usize>>()
+    };
     (0..inputs.len()).map(of).filter(|group| group.len() > 1).collect()
 }
 
-/// The few columns of other inputs that leave nothing of a column over `n` rows, the most telling first; empty if all of them leave
-/// something.
-fn collinear_columns(mut matrix: Vec<Vec<f64>>, column: usize, owners: &[usize], n: usize) -> Vec<usize> {
+/// The few columns of other inputs that leave nothing of a column over `n` rows, the most telling
+/// first; empty if all of them leave something.
+fn collinear_columns(
+    mut matrix: Vec<Vec<f64>>,
+    column: usize,
+    owners: &[usize],
+    n: usize,
+) -> Vec<usize> {
     let mut by: Vec<usize> = Vec::new();
     // Each column that is known takes a row's worth of variance along, whatever it is.
-    while matrix[column][column] * (n as f64 - 1.0) > MIN_UNEXPLAINED_VARIANCE * (n as f64 - 1.0 - by.len() as f64) {
-        let takes = |other: usize| matrix[column][other] * matrix[column][other] / matrix[other][other];
-        let open = |other: &usize| owners[*other] != owners[column] && !by.contains(other) && is_open(&matrix, *other);
-        let Some(most) = (0..owners.len()).filter(open).max_by(|a, b| takes(*a).total_cmp(&takes(*b))) else { return Vec::new() };
+    while matrix[column][column] * (n as f64 - 1.0)
+        > MIN_UNEXPLAINED_VARIANCE * (n as f64 - 1.0 - by.len() as f64)
+    {
+        let takes =
+            |other: usize| matrix[column][other] * matrix[column][other] / matrix[other][other];
+        let open = |other: &usize| {
+            owners[*other] != owners[column] && !by.contains(other) && is_open(&matrix, *other)
+        };
+        let Some(most) =
+            (0..owners.len()).filter(open).max_by(|a, b| takes(*a).total_cmp(&takes(*b)))
+        else {
+            return Vec::new();
+        };
         take_out(&mut matrix, most);
         by.push(most);
     }

@@ -26,13 +26,19 @@ impl Input {
         }
     }
 
-    /// Columns that stand for it in a regression: itself, or one of 0 and 1 for each word but the first.
+    /// Columns that stand for it in a regression: itself, or one of 0 and 1 for each word but the
+    /// first.
     fn regression_columns(&self) -> Vec<Vec<f64>> {
         match self {
             Input::Numbers(values) => vec![values.clone()],
             Input::Words(values) => {
                 let words = values.iter().max().map_or(0, |last| last + 1);
-                let of = |word: usize| values.iter().map(|value| f64::from(u8::from(*value == word))).collect::<Vec<f64>>();
+                let of = |word: usize| {
+                    values
+                        .iter()
+                        .map(|value| f64::from(u8::from(*value == word)))
+                        .collect::<Vec<f64>>()
+                };
                 (1..words).map(of).collect()
             }
         }
@@ -41,6 +47,8 @@ impl Input {
 
 /// The columns that stand for inputs in a regression, and the input of each.
 pub(super) fn design_matrix(inputs: &[Input]) -> (Vec<usize>, Vec<Vec<f64>>) {
-    let of = |(number, input): (usize, &Input)| input.regression_columns().into_iter().map(move |column| (number, column));
+    let of = |(number, input): (usize, &Input)| {
+        input.regression_columns().into_iter().map(move |column| (number, column))
+    };
     inputs.iter().enumerate().flat_map(of).unzip()
 }

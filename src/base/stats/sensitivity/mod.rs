@@ -7,13 +7,14 @@
 //!   any other            ->  PAWN: how far an input moves the whole distribution; PRCC         PAWN
 //! ```
 //!
-//! Everything here works on columns of numbers, without scenarios, files or runs. A design row has one value per replicate.
-//! Replicate `r` uses the same random numbers in every row, so paired differences estimate the noise between two rows. Each
-//! measure has a noise floor, because noise alone makes a mean of magnitudes positive: in 19 of 20 studies no inert input
-//! exceeds its floor on any measure. Without it, one of twenty inert inputs would appear to matter.
+//! Everything here works on columns of numbers, without scenarios, files or runs. A design row has
+//! one value per replicate. Replicate `r` uses the same random numbers in every row, so paired
+//! differences estimate the noise between two rows. Each measure has a noise floor, because noise
+//! alone makes a mean of magnitudes positive: in 19 of 20 studies no inert input exceeds its floor
+//! on any measure. Without it, one of twenty inert inputs would appear to matter.
 //!
-//! What the rows cannot estimate is omitted, never 0. Indices are never clipped: a negative first-order index means too few
-//! rows.
+//! What the rows cannot estimate is omitted, never 0. Indices are never clipped: a negative
+//! first-order index means too few rows.
 
 mod any_design;
 mod collinearity;
@@ -36,27 +37,34 @@ pub use sobol::sobol;
 use super::mean;
 use crate::random::{Key, RandomSource};
 
-/// The values of an outcome at one row of a design, by replicate; `None` where a replicate has none.
+/// The values of an outcome at one row of a design, by replicate; `None` where a replicate has
+/// none.
 pub type Cell = Vec<Option<f64>>;
 
 /// What is estimated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Measure {
-    /// Mean size of the elementary effects, in units of the outcome over the whole range of the input.
+    /// Mean size of the elementary effects, in units of the outcome over the whole range of the
+    /// input.
     MuStar,
-    /// Mean of the elementary effects, likewise; near 0 with a large [`Measure::MuStar`], effects have both signs.
+    /// Mean of the elementary effects, likewise; near 0 with a large [`Measure::MuStar`], effects
+    /// have both signs.
     Mu,
-    /// Standard deviation of the elementary effects, likewise: curvature and interaction with other inputs.
+    /// Standard deviation of the elementary effects, likewise: curvature and interaction with other
+    /// inputs.
     Sigma,
-    /// Share of the outcome's variance that is gone once the input is known, alone and with all others.
+    /// Share of the outcome's variance that is gone once the input is known, alone and with all
+    /// others.
     TotalOrder,
     /// Share of the outcome's variance that the input makes alone.
     FirstOrder,
-    /// Mean distance of Kolmogorov and Smirnov between the outcome in a slice of the input and everywhere, 0 to 1.
+    /// Mean distance of Kolmogorov and Smirnov between the outcome in a slice of the input and
+    /// everywhere, 0 to 1.
     Pawn,
     /// Partial rank correlation of input and outcome, the other inputs held, -1 to 1.
     Prcc,
-    /// The same for an input that is collinear with others, which are not held constant: the correlation is theirs as well.
+    /// The same for an input that is collinear with others, which are not held constant: the
+    /// correlation is theirs as well.
     PrccTogether,
     /// What the ranking measure goes beyond for no input without influence, in 19 of 20 studies.
     Floor,
@@ -105,9 +113,11 @@ pub const ROWS: usize = 20;
 pub enum How {
     /// Quantiles of resamples, further out where there are few: of walks, of blocks, or of rows.
     Bootstrap,
-    /// 1.96 standard deviations of resamples on either side, for a measure that resampling itself raises.
+    /// 1.96 standard deviations of resamples on either side, for a measure that resampling itself
+    /// raises.
     BootstrapSd,
-    /// From the differences between replicates under the same random numbers, with signs dealt out at random.
+    /// From the differences between replicates under the same random numbers, with signs dealt out
+    /// at random.
     Pairs,
     /// From outcomes dealt out to the rows at random.
     Shuffles,

@@ -10,27 +10,46 @@ use crate::stats::mean;
 ///                                          (row)               (dice)                          (rest)
 /// ```
 ///
-/// * `outcomes`: the values at each row, by replicate; replicate `r` has the same dice in every row.
-/// * returns: [`Measure::DiceShare`], (dice + rest) / (row + dice + rest): how much of the difference between two runs is luck;
-///   and [`Measure::NoiseShare`], rest / replicates over the variance of the rows' means: how much of what the inputs seem to do
-///   is luck that more replicates would take away. Without intervals: all rows share the few replicates, of whose spread nobody knows
-///   how usual it is. Empty where fewer than two rows have a value, where no row has two, or where nothing varies. Never clipped.
+/// * `outcomes`: the values at each row, by replicate; replicate `r` has the same dice in every
+///   row.
+/// * returns: [`Measure::DiceShare`], (dice + rest) / (row + dice + rest): how much of the
+///   difference between two runs is luck; and [`Measure::NoiseShare`], rest / replicates over the
+///   variance of the rows' means: how much of what the inputs seem to do is luck that more
+///   replicates would take away. Without intervals: all rows share the few replicates, of whose
+///   spread nobody knows how usual it is. Empty where fewer than two rows have a value, where no
+///   row has two, or where nothing varies. Never clipped.
 ///
 /// # Source
-/// Two-way analysis of variance with random effects, moments estimator: Searle, Casella and McCulloch, "Variance Components"
-/// (1992), 4.3; with rows of different numbers of replicates, replicates are first taken off by their means.
+/// Two-way analysis of variance with random effects, moments estimator: Searle, Casella and
+/// McCulloch, "Variance Components" (1992), 4.3; with rows of different numbers of replicates,
+/// replicates are first taken off by their means.
 pub fn noise(outcomes: &[Cell]) -> Vec<Estimate> {
     let there: Vec<&Cell> = outcomes.iter().filter(|cell| replicate_mean(cell).is_some()).collect();
     let replicates = there.iter().map(|cell| cell.len()).max().unwrap_or(0);
-    let of_replicate = |r: usize| mean(&there.iter().filter_map(|cell| *cell.get(r)?).collect::<Vec<f64>>());
+    let of_replicate =
+        |r: usize| mean(&there.iter().filter_map(|cell| *cell.get(r)?).collect::<Vec<f64>>());
     let shifts: Vec<Option<f64>> = (0..replicates).map(of_replicate).collect();
     let grand = replicate_mean(&shifts).unwrap_or(0.0);
-    let rows: Vec<RowSummary> = there.iter().map(|cell| RowSummary::from_cell(cell, &shifts, grand)).collect();
-    let shared = shifts.iter().flatten().map(|shift| (shift - grand) * (shift - grand)).sum::<f64>() / (replicates as f64 - 1.0);
+    let rows: Vec<RowSummary> =
+        there.iter().map(|cell| RowSummary::from_cell(cell, &shifts, grand)).collect();
+    let shared =
+        shifts.iter().flatten().map(|shift| (shift - grand) * (shift - grand)).sum::<f64>()
+            / (replicates as f64 - 1.0);
     let estimate = |(measure, value): (Measure, Option<f64>)| {
-        value.map(|value| Estimate { input: None, measure, value, interval: None, how: How::Moments, n: rows.len() })
+        value.map(|value| Estimate {
+            input: None,
+            measure,
+            value,
+            interval: None,
+            how: How::Moments,
+            n: rows.len(),
+        })
     };
-    [Measure::DiceShare, Measure::NoiseShare].into_iter().zip(variance_shares(&rows, shared)).filter_map(estimate).collect()
+    [Measure::DiceShare, Measure::NoiseShare]
+        .into_iter()
+        .zip(variance_shares(&rows, shared))
+        .filter_map(estimate)
+        .collect()
 }
 
 /// A row with its replicates taken off.
@@ -42,10 +61,17 @@ struct RowSummary {
 
 impl RowSummary {
     fn from_cell(cell: &Cell, shifts: &[Option<f64>], grand: f64) -> RowSummary {
-        let values = cell.iter().zip(shifts).filter_map(|(value, shift)| Some((*value)? - (*shift)? + grand));
+        let values = cell
+            .iter()
+            .zip(shifts)
+            .filter_map(|(value, shift)| Some((*value)? - (*shift)? + grand));
         let values: Vec<f64> = values.collect();
         let (n_replicates, mean) = (values.len() as f64, mean(&values).unwrap_or(grand));
-        RowSummary { mean, sum_of_squares: values.iter().map(|value| (value - mean) * (value - mean)).sum(), n_replicates }
+        RowSummary {
+            mean,
+            sum_of_squares: values.iter().map(|value| (value - mean) * (value - mean)).sum(),
+            n_replicates,
+        }
     }
 }
 
@@ -53,16 +79,23 @@ fn variance_shares(rows: &[RowSummary], shared: f64) -> [Option<f64>; 2] {
     let over = |of: fn(&RowSummary) -> f64| mean(&rows.iter().map(of).collect::<Vec<f64>>());
     let n = rows.len() as f64;
     let found = || {
-        let (squares, freedom, per_mean) =
-            (over(|row| row.sum_of_squares)?, over(|row| row.n_replicates - 1.0)?, over(|row| 1.0 / row.n_replicates)?);
+        let (squares, freedom, per_mean) = (
+            over(|row| row.sum_of_squares)?,
+            over(|row| row.n_replicates - 1.0)?,
+            over(|row| 1.0 / row.n_replicates)?,
+        );
         // A replicate's mean takes a part of the spread along.
-        let rest = Some(squares / (freedom * (n - 1.0) / n)).filter(|_| freedom > 0.0 && n > 1.0)?;
+        let rest =
+            Some(squares / (freedom * (n - 1.0) / n)).filter(|_| freedom > 0.0 && n > 1.0)?;
         let (mean, square) = (over(|row| row.mean)?, over(|row| row.mean * row.mean)?);
         let between = (square - mean * mean) * n / (n - 1.0);
         let (left, dice) = (rest * per_mean, shared - rest / n);
         let row = between - left;
         let whole = row + dice + rest;
-        Some([(whole > 0.0).then(|| (dice + rest) / whole), (between > 0.0).then(|| left / between)])
+        Some([
+            (whole > 0.0).then(|| (dice + rest) / whole),
+            (between > 0.0).then(|| left / between),
+        ])
     };
     found().unwrap_or_default()
 }

@@ -18,32 +18,41 @@ impl Ranks {
         Ranks { columns: columns.map(ranks).collect(), collinear_columns: along }
     }
 
-    /// Partial correlation of each column with the last, all other columns held but those that move together with it; rows count
-    /// so often, and the last column's rows are taken in this order.
+    /// Partial correlation of each column with the last, all other columns held but those that move
+    /// together with it; rows count so often, and the last column's rows are taken in this order.
     ///
-    /// * returns: -1 to 1, one per column but the last; `None` for a column without variance, or with none that others leave it,
-    ///   and for all columns where there are not enough rows.
+    /// * returns: -1 to 1, one per column but the last; `None` for a column without variance, or
+    ///   with none that others leave it, and for all columns where there are not enough rows.
     ///
     /// # Source
-    /// Iman and Helton, "An investigation of uncertainty and sensitivity analysis techniques for computer models" (1988). Resamples
-    /// keep the ranks of the whole: ranks taken anew would tie rows drawn twice and hide effects that are small and sure.
+    /// Iman and Helton, "An investigation of uncertainty and sensitivity analysis techniques for
+    /// computer models" (1988). Resamples keep the ranks of the whole: ranks taken anew would tie
+    /// rows drawn twice and hide effects that are small and sure.
     pub fn partial(&self, weights: &[f64], order: Option<&[usize]>) -> Vec<Option<f64>> {
         let last = self.columns.len() - 1;
-        let dealt: Option<Vec<f64>> = order.map(|order| order.iter().map(|&row| self.columns[last][row]).collect());
+        let dealt: Option<Vec<f64>> =
+            order.map(|order| order.iter().map(|&row| self.columns[last][row]).collect());
         let outcome = dealt.as_ref().unwrap_or(&self.columns[last]);
-        let columns: Vec<&[f64]> = self.columns[..last].iter().chain([outcome]).map(Vec::as_slice).collect();
+        let columns: Vec<&[f64]> =
+            self.columns[..last].iter().chain([outcome]).map(Vec::as_slice).collect();
         let matrix = correlations(&columns, weights);
         // All inputs but some, taken out of the outcome.
         let without = |along: &[usize]| {
             let mut matrix = matrix.clone();
-            let held = (0..last).filter(|column| !along.contains(column) && take_out(&mut matrix, *column)).count();
+            let held = (0..last)
+                .filter(|column| !along.contains(column) && take_out(&mut matrix, *column))
+                .count();
             (held + 3 <= weights.len()).then_some(matrix)
         };
         let all = without(&[]);
         let of = |column: usize| {
             let along = &self.collinear_columns[column];
             let own = if along.is_empty() { None } else { without(along) };
-            partial_correlation(if along.is_empty() { all.as_ref() } else { own.as_ref() }?, column, last)
+            partial_correlation(
+                if along.is_empty() { all.as_ref() } else { own.as_ref() }?,
+                column,
+                last,
+            )
         };
         if is_open(&matrix, last) { (0..last).map(of).collect() } else { vec![None; last] }
     }
@@ -55,7 +64,8 @@ fn partial_correlation(matrix: &[Vec<f64>], column: usize, last: usize) -> Optio
     // Where inputs say all of the outcome, what is left of it is rounding.
     let left = inverse * matrix[last][last].max(1e-12);
     // Of a column that could not be taken out there is no inverse, which is 1 and more.
-    (inverse > 0.5).then(|| (coefficient / math::sqrt(coefficient * coefficient + left)).clamp(-1.0, 1.0))
+    (inverse > 0.5)
+        .then(|| (coefficient / math::sqrt(coefficient * coefficient + left)).clamp(-1.0, 1.0))
 }
 
 /// Ranks from 1; equal values share the mean of theirs.

@@ -1,7 +1,7 @@
 //! Reference tests against closed forms, SALib 1.6.0 and SciPy 1.17.1.
 //!
-//! The numbers are those of additive recurrences, which any program makes alike: place `i` of sequence `j` is the fraction of
-//! `(i + 1) sqrt(prime j)`.
+//! The numbers are those of additive recurrences, which any program makes alike: place `i` of
+//! sequence `j` is the fraction of `(i + 1) sqrt(prime j)`.
 
 use super::*;
 use crate::math;
@@ -19,8 +19,12 @@ fn place(i: usize, j: usize) -> f64 {
 fn blocks(n: usize, k: usize) -> Vec<Vec<f64>> {
     let block = |i: usize| {
         let (a, b): (Vec<f64>, Vec<f64>) = (0..k).map(|j| (place(i, j), place(i, k + j))).unzip();
-        let mixed = (0..k).map(|input| (0..k).map(|j| if j == input { b[j] } else { a[j] }).collect());
-        std::iter::once(a.clone()).chain(mixed.collect::<Vec<Vec<f64>>>()).chain([b]).collect::<Vec<Vec<f64>>>()
+        let mixed =
+            (0..k).map(|input| (0..k).map(|j| if j == input { b[j] } else { a[j] }).collect());
+        std::iter::once(a.clone())
+            .chain(mixed.collect::<Vec<Vec<f64>>>())
+            .chain([b])
+            .collect::<Vec<Vec<f64>>>()
     };
     (0..n).flat_map(block).collect()
 }
@@ -29,10 +33,12 @@ fn blocks(n: usize, k: usize) -> Vec<Vec<f64>> {
 fn walks(n: usize) -> Vec<Vec<f64>> {
     let mut rows: Vec<Vec<f64>> = Vec::new();
     for walk in 0..n {
-        let mut levels: Vec<usize> = (0..3).map(|j| (4.0 * place(4 * walk + j, 0)) as usize).collect();
+        let mut levels: Vec<usize> =
+            (0..3).map(|j| (4.0 * place(4 * walk + j, 0)) as usize).collect();
         let mut order = vec![0, 1, 2];
         order.sort_by(|a, b| place(4 * walk + a, 1).total_cmp(&place(4 * walk + b, 1)));
-        let row = |levels: &[usize]| levels.iter().map(|&level| level as f64 / 3.0).collect::<Vec<f64>>();
+        let row =
+            |levels: &[usize]| levels.iter().map(|&level| level as f64 / 3.0).collect::<Vec<f64>>();
         rows.push(row(&levels));
         for input in order {
             levels[input] = if levels[input] < 2 { levels[input] + 2 } else { levels[input] - 2 };
@@ -69,7 +75,9 @@ fn with<T>(of: impl FnOnce(Luck) -> T) -> T {
 
 #[track_caller]
 fn found(estimates: &[Estimate], measure: Measure, input: usize) -> Estimate {
-    let mut of = estimates.iter().filter(|estimate| estimate.measure == measure && estimate.input == Some(input));
+    let mut of = estimates
+        .iter()
+        .filter(|estimate| estimate.measure == measure && estimate.input == Some(input));
     *of.next().unwrap_or_else(|| panic!("no {} of input {input}", measure.name()))
 }
 
@@ -77,7 +85,11 @@ fn found(estimates: &[Estimate], measure: Measure, input: usize) -> Estimate {
 fn same(estimates: &[Estimate], measure: Measure, expected: &[f64], within: f64) {
     for (input, expected) in expected.iter().enumerate() {
         let value = found(estimates, measure, input).value;
-        assert!((value - expected).abs() <= within, "{} of {input}: found {value}, expected {expected}", measure.name());
+        assert!(
+            (value - expected).abs() <= within,
+            "{} of {input}: found {value}, expected {expected}",
+            measure.name()
+        );
     }
 }
 
@@ -85,13 +97,33 @@ fn same(estimates: &[Estimate], measure: Measure, expected: &[f64], within: f64)
 fn sobol_indices_are_those_of_salib() {
     let rows = blocks(512, 3);
     let estimates = with(|luck| sobol(3, &once(&rows, ishigami), luck));
-    same(&estimates, Measure::FirstOrder, &[0.268_392_351_015_202, 0.457_883_075_201_678, -0.016_556_432_092_662], 1e-12);
-    same(&estimates, Measure::TotalOrder, &[0.433_763_489_128_500, 0.437_994_562_050_072, 0.238_540_645_634_933], 1e-12);
+    same(
+        &estimates,
+        Measure::FirstOrder,
+        &[0.268_392_351_015_202, 0.457_883_075_201_678, -0.016_556_432_092_662],
+        1e-12,
+    );
+    same(
+        &estimates,
+        Measure::TotalOrder,
+        &[0.433_763_489_128_500, 0.437_994_562_050_072, 0.238_540_645_634_933],
+        1e-12,
+    );
     let estimates = with(|luck| sobol(6, &once(&blocks(256, 6), sobol_g), luck));
-    let first =
-        [0.752_981_547_697_602, 0.201_166_170_041_489, -0.010_700_836_646_068, 0.002_182_093_078_072, 0.000_392_469_266_184];
-    let total =
-        [0.779_893_108_174_934, 0.248_389_863_967_388, 0.033_314_688_547_722, 0.010_391_951_978_490, 0.000_107_025_516_95];
+    let first = [
+        0.752_981_547_697_602,
+        0.201_166_170_041_489,
+        -0.010_700_836_646_068,
+        0.002_182_093_078_072,
+        0.000_392_469_266_184,
+    ];
+    let total = [
+        0.779_893_108_174_934,
+        0.248_389_863_967_388,
+        0.033_314_688_547_722,
+        0.010_391_951_978_490,
+        0.000_107_025_516_95,
+    ];
     same(&estimates, Measure::FirstOrder, &first, 1e-12);
     same(&estimates, Measure::TotalOrder, &total, 1e-12);
 }
@@ -100,15 +132,24 @@ fn sobol_indices_are_those_of_salib() {
 fn sobol_intervals_hold_the_truth_and_are_as_wide_as_salibs() {
     let estimates = with(|luck| sobol(3, &once(&blocks(512, 3), ishigami), luck));
     // SALib's half widths, from 100 resamples of its own.
-    let widths = [(Measure::FirstOrder, [0.066, 0.074, 0.072]), (Measure::TotalOrder, [0.074, 0.060, 0.040])];
+    let widths = [
+        (Measure::FirstOrder, [0.066, 0.074, 0.072]),
+        (Measure::TotalOrder, [0.074, 0.060, 0.040]),
+    ];
     for (measure, widths) in widths {
         for (input, width) in widths.into_iter().enumerate() {
-            let (low, high) = found(&estimates, measure, input).interval.expect("there are 512 blocks");
+            let (low, high) =
+                found(&estimates, measure, input).interval.expect("there are 512 blocks");
             let half = 0.5 * (high - low);
-            assert!((half / width - 1.0).abs() < 0.35, "{} of {input}: {half} where SALib has {width}", measure.name());
+            assert!(
+                (half / width - 1.0).abs() < 0.35,
+                "{} of {input}: {half} where SALib has {width}",
+                measure.name()
+            );
         }
     }
-    let (low, high) = found(&estimates, Measure::FirstOrder, 2).interval.expect("there are 512 blocks");
+    let (low, high) =
+        found(&estimates, Measure::FirstOrder, 2).interval.expect("there are 512 blocks");
     assert!(low < 0.0 && high > 0.0, "{low} to {high}");
 }
 
@@ -120,7 +161,9 @@ fn elementary_effects_are_those_of_salib() {
     same(&estimates, Measure::Mu, &[5.0, -2.0, 3.111_111_111_111_111], 1e-12);
     same(&estimates, Measure::MuStar, &[5.0, 2.0, 3.111_111_111_111_111], 1e-12);
     same(&estimates, Measure::Sigma, &[1.752_343_308_460_723, 0.0, 1.458_748_137_255_41], 1e-12);
-    assert!(estimates.iter().all(|estimate| estimate.n == 12 && estimate.measure != Measure::Floor));
+    assert!(
+        estimates.iter().all(|estimate| estimate.n == 12 && estimate.measure != Measure::Floor)
+    );
     // SALib's half width, from 100 resamples of its own.
     let (low, high) = found(&estimates, Measure::MuStar, 0).interval.expect("there are 12 walks");
     assert!((0.5 * (high - low) / 0.978 - 1.0).abs() < 0.35, "{low} to {high}");
@@ -133,36 +176,91 @@ fn columns(rows: &[Vec<f64>]) -> Vec<Input> {
 #[test]
 fn distances_are_those_of_scipy_and_near_those_of_salib() {
     let rows = points(400);
-    let estimates = with(|luck| given(&columns(&rows), &once(&rows, ishigami), &Crossing::default(), luck));
-    // The mean of `scipy.stats.ks_2samp` over ten slices of 40 rows; SALib leaves the largest row out of the last slice.
+    let estimates =
+        with(|luck| given(&columns(&rows), &once(&rows, ishigami), &Crossing::default(), luck));
+    // The mean of `scipy.stats.ks_2samp` over ten slices of 40 rows; SALib leaves the largest row
+    // out of the last slice.
     same(&estimates, Measure::Pawn, &[0.2935, 0.356_75, 0.136], 1e-12);
-    same(&estimates, Measure::Pawn, &[0.294_717_948_717_949, 0.356_301_282_051_282, 0.134_141_025_641_026], 0.0025);
-    let rows: Vec<Vec<f64>> = rows.iter().map(|row| row.iter().map(|x| (3.0 * x).round() / 3.0).collect()).collect();
-    let estimates = with(|luck| given(&columns(&rows), &once(&rows, |x| x[0] - x[1] + 0.3 * x[2]), &Crossing::default(), luck));
+    same(
+        &estimates,
+        Measure::Pawn,
+        &[0.294_717_948_717_949, 0.356_301_282_051_282, 0.134_141_025_641_026],
+        0.0025,
+    );
+    let rows: Vec<Vec<f64>> =
+        rows.iter().map(|row| row.iter().map(|x| (3.0 * x).round() / 3.0).collect()).collect();
+    let estimates = with(|luck| {
+        given(
+            &columns(&rows),
+            &once(&rows, |x| x[0] - x[1] + 0.3 * x[2]),
+            &Crossing::default(),
+            luck,
+        )
+    });
     // A slice for each of four values.
-    same(&estimates, Measure::Pawn, &[0.356_637_944_080_01, 0.342_708_380_092_021, 0.178_448_083_778_966], 1e-12);
+    same(
+        &estimates,
+        Measure::Pawn,
+        &[0.356_637_944_080_01, 0.342_708_380_092_021, 0.178_448_083_778_966],
+        1e-12,
+    );
 }
 
 #[test]
 fn partial_rank_correlations_are_those_of_ranks_less_their_regression() {
-    // SciPy's ranks; NumPy's least squares on the other inputs' ranks, and the correlation of what is left.
+    // SciPy's ranks; NumPy's least squares on the other inputs' ranks, and the correlation of what
+    // is left.
     let rows = points(400);
-    let estimates = with(|luck| given(&columns(&rows), &once(&rows, ishigami), &Crossing::default(), luck));
-    same(&estimates, Measure::Prcc, &[0.435_389_509_602_664, 0.012_668_050_889_108, 0.043_826_284_521_82], 1e-9);
-    let linear =
-        with(|luck| given(&columns(&rows), &once(&rows, |x| 3.0 * x[0] - 2.0 * x[1] + 0.1 * x[2]), &Crossing::default(), luck));
-    same(&linear, Measure::Prcc, &[0.988_938_478_546_779, -0.973_420_736_323_186, 0.201_394_471_495_058], 1e-9);
-    let rows: Vec<Vec<f64>> = rows.iter().map(|row| row.iter().map(|x| (3.0 * x).round() / 3.0).collect()).collect();
-    let ties = with(|luck| given(&columns(&rows), &once(&rows, |x| x[0] - x[1] + 0.3 * x[2]), &Crossing::default(), luck));
-    same(&ties, Measure::Prcc, &[0.969_074_637_068_571, -0.969_471_389_954_326, 0.747_667_253_995_717], 1e-9);
+    let estimates =
+        with(|luck| given(&columns(&rows), &once(&rows, ishigami), &Crossing::default(), luck));
+    same(
+        &estimates,
+        Measure::Prcc,
+        &[0.435_389_509_602_664, 0.012_668_050_889_108, 0.043_826_284_521_82],
+        1e-9,
+    );
+    let linear = with(|luck| {
+        given(
+            &columns(&rows),
+            &once(&rows, |x| 3.0 * x[0] - 2.0 * x[1] + 0.1 * x[2]),
+            &Crossing::default(),
+            luck,
+        )
+    });
+    same(
+        &linear,
+        Measure::Prcc,
+        &[0.988_938_478_546_779, -0.973_420_736_323_186, 0.201_394_471_495_058],
+        1e-9,
+    );
+    let rows: Vec<Vec<f64>> =
+        rows.iter().map(|row| row.iter().map(|x| (3.0 * x).round() / 3.0).collect()).collect();
+    let ties = with(|luck| {
+        given(
+            &columns(&rows),
+            &once(&rows, |x| x[0] - x[1] + 0.3 * x[2]),
+            &Crossing::default(),
+            luck,
+        )
+    });
+    same(
+        &ties,
+        Measure::Prcc,
+        &[0.969_074_637_068_571, -0.969_471_389_954_326, 0.747_667_253_995_717],
+        1e-9,
+    );
 }
 
 #[test]
 fn what_does_nothing_stays_below_the_floor_and_what_does_much_does_not() {
     let rows = points(300);
-    let estimates = with(|luck| given(&columns(&rows), &once(&rows, |x| x[0] + 0.5 * x[1]), &Crossing::default(), luck));
+    let estimates = with(|luck| {
+        given(&columns(&rows), &once(&rows, |x| x[0] + 0.5 * x[1]), &Crossing::default(), luck)
+    });
     for (measure, floor) in [(Measure::Pawn, Measure::Floor), (Measure::Prcc, Measure::PrccFloor)] {
-        let above = |input| found(&estimates, measure, input).value.abs() > found(&estimates, floor, input).value;
+        let above = |input| {
+            found(&estimates, measure, input).value.abs() > found(&estimates, floor, input).value
+        };
         assert!(above(0) && above(1) && !above(2), "{estimates:?}");
     }
     assert!(estimates.iter().any(|estimate| estimate.interval.is_some()));
@@ -178,12 +276,17 @@ fn inputs_in_words_are_held_and_have_no_correlation_of_their_own() {
     let word = |row: &Vec<f64>| (3.0 * row[2]) as usize;
     let inputs = [columns(&rows)[0].clone(), Input::Words(rows.iter().map(word).collect())];
     let shift = [0.0, 50.0, -20.0];
-    let outcomes: Vec<Cell> = rows.iter().map(|row| vec![Some(row[0] + shift[word(row)])]).collect();
+    let outcomes: Vec<Cell> =
+        rows.iter().map(|row| vec![Some(row[0] + shift[word(row)])]).collect();
     let estimates = with(|luck| given(&inputs, &outcomes, &Crossing::default(), luck));
     let prcc = found(&estimates, Measure::Prcc, 0).value;
     assert!(prcc > 0.9, "the word hides it where it is not held: {prcc}");
     assert!(found(&estimates, Measure::Pawn, 1).value > 0.5);
-    assert!(!estimates.iter().any(|estimate| estimate.measure == Measure::Prcc && estimate.input == Some(1)));
+    assert!(
+        !estimates
+            .iter()
+            .any(|estimate| estimate.measure == Measure::Prcc && estimate.input == Some(1))
+    );
 }
 
 /// What an input is made of: a row of three.
@@ -196,8 +299,12 @@ fn inputs_that_move_together_are_named_and_take_no_correlation_from_the_others()
     let column = |of: Of| Input::Numbers(rows.iter().map(|row| of(row)).collect());
     let alone = with(|luck| given(&columns(&rows), &outcomes, &Crossing::default(), luck));
     let noise = |x: &[f64]| (1e4 * x[0]).fract() - 0.5;
-    let linked: [(Of, f64); 4] =
-        [(&|x| x[2], 1.0), (&|x| 7.0 - 3.0 * x[2], -1.0), (&|x| math::exp(9.0 * x[2]), 1.0), (&|x| x[2] + 0.05 * noise(x), 1.0)];
+    let linked: [(Of, f64); 4] = [
+        (&|x| x[2], 1.0),
+        (&|x| 7.0 - 3.0 * x[2], -1.0),
+        (&|x| math::exp(9.0 * x[2]), 1.0),
+        (&|x| x[2] + 0.05 * noise(x), 1.0),
+    ];
     for (place, (of, sign)) in linked.into_iter().enumerate() {
         let inputs = [columns(&rows), vec![column(of)]].concat();
         assert_eq!(together(&inputs, &outcomes), [[2, 3]], "{place}");
@@ -205,20 +312,26 @@ fn inputs_that_move_together_are_named_and_take_no_correlation_from_the_others()
         // One that is not quite the same takes a little of its own along.
         let within = if place == 3 { 0.02 } else { 1e-6 };
         for input in 0..2 {
-            let [found, expected] = [&estimates, &alone].map(|of| found(of, Measure::Prcc, input).value);
+            let [found, expected] =
+                [&estimates, &alone].map(|of| found(of, Measure::Prcc, input).value);
             assert!((found - expected).abs() < within, "{place}, {input}: {found} {expected}");
         }
-        let [one, other] = [2, 3].map(|input| found(&estimates, Measure::PrccTogether, input).value);
+        let [one, other] =
+            [2, 3].map(|input| found(&estimates, Measure::PrccTogether, input).value);
         let expected = found(&alone, Measure::Prcc, 2).value;
-        assert!((one - expected).abs() < 1e-6 && (other - sign * expected).abs() < 0.05, "{place}: {one} {other} {expected}");
+        assert!(
+            (one - expected).abs() < 1e-6 && (other - sign * expected).abs() < 0.05,
+            "{place}: {one} {other} {expected}"
+        );
     }
 }
 
 #[test]
 fn inputs_of_which_others_say_all_are_one_group_and_several_groups_stay_apart() {
     let rows = points(200);
-    let inputs =
-        |of: &[Of]| -> Vec<Input> { of.iter().map(|of| Input::Numbers(rows.iter().map(|row| of(row)).collect())).collect() };
+    let inputs = |of: &[Of]| -> Vec<Input> {
+        of.iter().map(|of| Input::Numbers(rows.iter().map(|row| of(row)).collect())).collect()
+    };
     let groups = |of: &[Of]| together(&inputs(of), &once(&rows, |x| x[0]));
     let [a, b, c]: [Of; 3] = [&|x| x[0], &|x| x[1], &|x| x[2]];
     assert_eq!(groups(&[a, b, c]), Vec::<Vec<usize>>::new());
@@ -235,7 +348,8 @@ fn inputs_of_which_others_say_all_are_one_group_and_several_groups_stay_apart() 
 #[test]
 fn an_outcome_that_is_an_input_has_a_correlation_of_one() {
     let rows = points(100);
-    let estimates = with(|luck| given(&columns(&rows), &once(&rows, |x| -x[0]), &Crossing::default(), luck));
+    let estimates =
+        with(|luck| given(&columns(&rows), &once(&rows, |x| -x[0]), &Crossing::default(), luck));
     same(&estimates, Measure::Prcc, &[-1.0, 0.0, 0.0], 1e-4);
 }
 
@@ -250,15 +364,23 @@ fn few_walks_with_values_have_no_interval() {
     }
 }
 
-/// Many replicates: what the row does, what the random numbers do everywhere, what they do at this row, by their standard deviations.
+/// Many replicates: what the row does, what the random numbers do everywhere, what they do at this
+/// row, by their standard deviations.
 fn lived(rows: &[Vec<f64>], replicates: usize, [row, dice, rest]: [f64; 3]) -> Vec<Cell> {
     let normal = |what: &str, n: usize, r: usize| {
-        RandomSource::new(11, 0).normal(crate::random::Purpose::Judgement, Key::of(what).nth(n as u64), Key::NONE, r as u64)
+        RandomSource::new(11, 0).normal(
+            crate::random::Purpose::Judgement,
+            Key::of(what).nth(n as u64),
+            Key::NONE,
+            r as u64,
+        )
     };
     let cell = |(number, x): (usize, &Vec<f64>)| {
         // The variance of a uniform number is 1/12.
         let level = row * math::sqrt(12.0) * (x[0] - 0.5);
-        (0..replicates).map(|r| Some(level + dice * normal("dice", 0, r) + rest * normal("rest", number, r))).collect()
+        (0..replicates)
+            .map(|r| Some(level + dice * normal("dice", 0, r) + rest * normal("rest", number, r)))
+            .collect()
     };
     rows.iter().enumerate().map(cell).collect()
 }
@@ -267,8 +389,11 @@ fn lived(rows: &[Vec<f64>], replicates: usize, [row, dice, rest]: [f64; 3]) -> V
 fn the_share_of_the_dice_is_told_from_that_of_the_rows() {
     let rows = points(400);
     let estimates = noise(&lived(&rows, 25, [2.0, 1.0, 1.5]));
-    let share = |measure| estimates.iter().find(|estimate| estimate.measure == measure).expect("there is noise").value;
-    // Random numbers and rest over all: (1 + 2.25) / (4 + 1 + 2.25); in the means: 2.25 / 25 over 4 + 2.25 / 25.
+    let share = |measure| {
+        estimates.iter().find(|estimate| estimate.measure == measure).expect("there is noise").value
+    };
+    // Random numbers and rest over all: (1 + 2.25) / (4 + 1 + 2.25); in the means: 2.25 / 25 over
+    // 4 + 2.25 / 25.
     assert!((share(Measure::DiceShare) - 0.448).abs() < 0.06, "{}", share(Measure::DiceShare));
     assert!((share(Measure::NoiseShare) - 0.022).abs() < 0.004, "{}", share(Measure::NoiseShare));
     // Without any spread but that of the rows there is no noise at all.
@@ -279,7 +404,9 @@ fn the_share_of_the_dice_is_told_from_that_of_the_rows() {
 
 /// Whether the measure of one of these inputs lies above its floor.
 fn above(estimates: &[Estimate], measure: Measure, mut inputs: std::ops::Range<usize>) -> bool {
-    inputs.any(|input| found(estimates, measure, input).value > found(estimates, Measure::Floor, input).value)
+    inputs.any(|input| {
+        found(estimates, measure, input).value > found(estimates, Measure::Floor, input).value
+    })
 }
 
 #[test]
@@ -290,21 +417,30 @@ fn in_one_of_twenty_studies_an_input_that_only_shuffles_the_dice_passes_for_one_
         // The random numbers fall otherwise in every row, and in every trial.
         let rows = walks(16);
         let others = |mut cells: Vec<Cell>| cells.split_off(trial * rows.len());
-        let cells = others(lived(&vec![vec![0.5; 3]; (trial + 1) * rows.len()], 8, [0.0, 1.0, 1.0]));
-        told[0] += usize::from(above(&with(|luck| morris(&rows, &cells, luck)), Measure::MuStar, 0..3));
+        let cells =
+            others(lived(&vec![vec![0.5; 3]; (trial + 1) * rows.len()], 8, [0.0, 1.0, 1.0]));
+        told[0] +=
+            usize::from(above(&with(|luck| morris(&rows, &cells, luck)), Measure::MuStar, 0..3));
         let rows = blocks(12, 3);
         let cells = lived(&rows, 8, [3.0, 1.0, 0.0]).into_iter().zip(cells);
-        let cells: Vec<Cell> = cells.map(|(row, rest)| row.iter().zip(rest).map(|(a, b)| Some((*a)? + b?)).collect()).collect();
-        told[1] += usize::from(above(&with(|luck| sobol(3, &cells, luck)), Measure::TotalOrder, 1..3));
+        let cells: Vec<Cell> = cells
+            .map(|(row, rest)| row.iter().zip(rest).map(|(a, b)| Some((*a)? + b?)).collect())
+            .collect();
+        told[1] +=
+            usize::from(above(&with(|luck| sobol(3, &cells, luck)), Measure::TotalOrder, 1..3));
     }
-    // 5 % of 100 studies, and four standard deviations; two inputs of three pass less often than all.
+    // 5 % of 100 studies, and four standard deviations; two inputs of three pass less often than
+    // all.
     assert!((1..=14).contains(&told[0]) && told[1] <= 14, "{told:?}");
 }
 
 #[test]
 fn what_changes_nothing_under_the_same_dice_has_no_floor_to_reach() {
     let same = with(|luck| morris(&walks(4), &lived(&walks(4), 5, [1.0, 1.0, 0.0]), luck));
-    assert!(found(&same, Measure::Floor, 1).value.abs() < 1e-12 && found(&same, Measure::MuStar, 1).value.abs() < 1e-12);
+    assert!(
+        found(&same, Measure::Floor, 1).value.abs() < 1e-12
+            && found(&same, Measure::MuStar, 1).value.abs() < 1e-12
+    );
 }
 
 #[test]
@@ -320,5 +456,13 @@ fn rows_without_a_value_are_left_out() {
     let estimates = with(|luck| sobol(3, &outcomes, luck));
     assert!(estimates.iter().all(|estimate| estimate.n == 63));
     assert_eq!(with(|luck| sobol(3, &once(&blocks(64, 3), |_| 0.1), luck)), []);
-    assert_eq!(with(|luck| given(&columns(&points(50)), &once(&points(50), |_| 0.1), &Crossing::default(), luck)), []);
+    assert_eq!(
+        with(|luck| given(
+            &columns(&points(50)),
+            &once(&points(50), |_| 0.1),
+            &Crossing::default(),
+            luck
+        )),
+        []
+    );
 }

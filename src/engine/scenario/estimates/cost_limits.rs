@@ -12,28 +12,43 @@ const NO_LIMIT: Money = Money(u64::MAX);
 impl Scenario {
     /// Costs that are likely to be asked for, and that a route with limits leaves to nobody.
     ///
-    /// * `is_thorough`: also those above a limit that are not likely, and those that pass fewer stages than smaller and larger ones.
+    /// * `is_thorough`: also those above a limit that are not likely, and those that pass fewer
+    ///   stages than smaller and larger ones.
     pub(crate) fn cost_gap_defects(&self, is_thorough: bool) -> Vec<Defect> {
         let mut found = Vec::new();
         for (idx, kind) in self.kinds.iter().enumerate() {
-            let mut limits: Vec<Money> = kind.route.iter().flat_map(cost_limits).flatten().chain([NO_LIMIT]).collect();
+            let mut limits: Vec<Money> =
+                kind.route.iter().flat_map(cost_limits).flatten().chain([NO_LIMIT]).collect();
             limits.sort_unstable();
             // Costs from above one limit up to the next take the same way.
-            let mut ways: Vec<(Money, Vec<usize>)> =
-                limits.iter().rev().map(|up_to| (*up_to, stages_for_cost(&kind.route, *up_to))).collect();
+            let mut ways: Vec<(Money, Vec<usize>)> = limits
+                .iter()
+                .rev()
+                .map(|up_to| (*up_to, stages_for_cost(&kind.route, *up_to)))
+                .collect();
             ways.dedup_by(|cheaper, dearer| cheaper.1 == dearer.1);
             ways.reverse();
             for (at, (up_to, stages)) in ways.iter().enumerate().filter(|_| limits.len() > 1) {
                 let below = ways[..at].last();
                 let above = below.map(|(limit, _)| *limit);
-                let has_more = |(_, others): &(Money, Vec<usize>)| stages.iter().all(|stage| others.contains(stage));
-                // A stage for petty sums may end where it likes; one that begins at a limit is there because more is at stake.
-                let is_dropped = |stage: &Stage| stage.guard.cost_above.is_some() && stage.guard.cost_at_most == above;
+                let has_more = |(_, others): &(Money, Vec<usize>)| {
+                    stages.iter().all(|stage| others.contains(stage))
+                };
+                // A stage for petty sums may end where it likes; one that begins at a limit is
+                // there because more is at stake.
+                let is_dropped = |stage: &Stage| {
+                    stage.guard.cost_above.is_some() && stage.guard.cost_at_most == above
+                };
                 let is_open_above = stages.is_empty() || kind.route.iter().any(is_dropped);
-                let is_hole = below.is_some_and(has_more) && ways.get(at + 1).map_or(is_open_above, has_more);
-                let asks = |source: &Source| source.kind.idx() == idx && self.may_propose_in_range(source, above, *up_to);
+                let is_hole =
+                    below.is_some_and(has_more) && ways.get(at + 1).map_or(is_open_above, has_more);
+                let asks = |source: &Source| {
+                    source.kind.idx() == idx && self.may_propose_in_range(source, above, *up_to)
+                };
                 // Beside an overlap the right number of stages looks like too few.
-                let is_hole = is_thorough && is_hole && (stages.is_empty() || kind.overlap_defects(&self.currency).is_empty());
+                let is_hole = is_thorough
+                    && is_hole
+                    && (stages.is_empty() || kind.overlap_defects(&self.currency).is_empty());
                 if is_hole || stages.is_empty() && self.sources.iter().any(asks) {
                     found.push(gap_defect(kind, &self.currency, above, *up_to, stages.is_empty()));
                 }
@@ -52,48 +67,81 @@ impl Scenario {
 }
 
 impl Kind {
-    /// Stages that take over from another, and begin before that ends. One that adds its say to another's is no such, and nor are
-    /// two whose limits each meet those of a third.
+    /// Stages that take over from another, and begin before that ends. One that adds its say to
+    /// another's is no such, and nor are two whose limits each meet those of a third.
     pub(crate) fn overlap_defects(&self, currency: &str) -> Vec<Defect> {
         let route = &self.route;
         let begins_at = |limit| route.iter().any(|stage| stage.guard.cost_above == Some(limit));
         let ends_at = |limit| route.iter().any(|stage| stage.guard.cost_at_most == Some(limit));
-        let decides = |at: &usize| route[*at].mechanism.asks() != Asks::Nothing && cost_limits(&route[*at]) != [None; 2];
+        let decides = |at: &usize| {
+            route[*at].mechanism.asks() != Asks::Nothing && cost_limits(&route[*at]) != [None; 2]
+        };
         let overlap = |(idx, lower): (usize, &Stage)| {
             let top = lower.guard.cost_at_most?;
-            let stages: Vec<usize> = stages_for_cost(route, top).into_iter().filter(decides).collect();
+            let stages: Vec<usize> =
+                stages_for_cost(route, top).into_iter().filter(decides).collect();
             let takes_over = |at: &&usize| {
                 let Guard { cost_above: floor, cost_at_most, .. } = route[**at].guard;
-                let is_loose = !begins_at(top) || floor > lower.guard.cost_above && !floor.is_some_and(ends_at);
-                floor >= lower.guard.cost_above && cost_at_most.unwrap_or(NO_LIMIT) > top && is_loose
+                let is_loose = !begins_at(top)
+                    || floor > lower.guard.cost_above && !floor.is_some_and(ends_at);
+                floor >= lower.guard.cost_above
+                    && cost_at_most.unwrap_or(NO_LIMIT) > top
+                    && is_loose
             };
             let at = *stages.iter().find(takes_over).filter(|_| stages.contains(&idx))?;
-            let (upper, costs) = (&route[at].name, describe_cost_range(currency, route[at].guard.cost_above, top));
+            let (upper, costs) =
+                (&route[at].name, describe_cost_range(currency, route[at].guard.cost_above, top));
             let (name, limit) = (&lower.name, top.major());
-            let message = format!("limits overlap: a proposal that costs {costs} needs both `{name}` and `{upper}`");
-            let hint = format!("if one is enough, write `cost_above = {limit}` here, or lower the upper limit of `{name}`");
-            Some(Defect::new(Flaw::GapOrOverlap, format!("decisions.{}.route.{at}.when", self.name), message, hint))
+            let message = format!(
+                "limits overlap: a proposal that costs {costs} needs both `{name}` and `{upper}`"
+            );
+            let hint = format!(
+                "if one is enough, write `cost_above = {limit}` here, or lower the upper limit of `{name}`"
+            );
+            Some(Defect::new(
+                Flaw::GapOrOverlap,
+                format!("decisions.{}.route.{at}.when", self.name),
+                message,
+                hint,
+            ))
         };
         route.iter().enumerate().filter_map(overlap).collect()
     }
 }
 
-fn gap_defect(Kind { name, route, .. }: &Kind, currency: &str, above: Option<Money>, up_to: Money, is_undecided: bool) -> Defect {
-    let borders =
-        |stage: &Stage| if above.is_some() { stage.guard.cost_at_most == above } else { stage.guard.cost_above == Some(up_to) };
+fn gap_defect(
+    Kind { name, route, .. }: &Kind,
+    currency: &str,
+    above: Option<Money>,
+    up_to: Money,
+    is_undecided: bool,
+) -> Defect {
+    let borders = |stage: &Stage| {
+        if above.is_some() {
+            stage.guard.cost_at_most == above
+        } else {
+            stage.guard.cost_above == Some(up_to)
+        }
+    };
     let place = route.iter().position(borders).unwrap_or_default();
     let costs = describe_cost_range(currency, above, up_to);
     let message = match is_undecided {
         true => format!("`{name}` accepts a proposal that costs {costs} without a decision"),
-        false if up_to == NO_LIMIT => format!("a proposal that costs {costs} passes fewer stages than a slightly cheaper one"),
-        false => format!("a proposal that costs {costs} passes fewer stages than a cheaper or a more expensive one"),
+        false if up_to == NO_LIMIT => {
+            format!("a proposal that costs {costs} passes fewer stages than a slightly cheaper one")
+        }
+        false => format!(
+            "a proposal that costs {costs} passes fewer stages than a cheaper or a more expensive one"
+        ),
     };
     let mend = match (above, up_to) {
         (None, _) => "remove `cost_above`".to_owned(),
         (_, NO_LIMIT) => "remove `cost_at_most`".to_owned(),
         _ => format!("write `cost_at_most = {}`", up_to.major()),
     };
-    let hint = format!("{mend}, or add a stage for it: `timelock = {{ delay = \"0 days\" }}` if no decision is needed");
+    let hint = format!(
+        "{mend}, or add a stage for it: `timelock = {{ delay = \"0 days\" }}` if no decision is needed"
+    );
     Defect::new(Flaw::GapOrOverlap, format!("decisions.{name}.route.{place}.when"), message, hint)
 }
 

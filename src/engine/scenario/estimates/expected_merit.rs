@@ -6,9 +6,11 @@ use folkmoot_base::math;
 
 /// Mean merit of what reaches a route: proposers keep back what they do not like themselves.
 ///
-/// Taken over the sources by their rate. A proposer sees merit with the error that its context leaves; among jointly normal
-/// variates, `E[q | m >= 0] = mean + cov(q, m) / sd(m) * phi(z) / Phi(z)` with `z = E[m] / sd(m)`. Course and risk are left out:
-/// they are small beside merit, and nobody can know them before the first proposal.
+/// Taken over the sources by their rate. A proposer sees merit with the error that its context
+/// leaves; among jointly normal variates,
+/// `E[q | m >= 0] = mean + cov(q, m) / sd(m) * phi(z) / Phi(z)` with `z = E[m] / sd(m)`. Course and
+/// risk are left out: they are small beside merit, and nobody can know them before the first
+/// proposal.
 pub(crate) fn mean_submitted_merit(scenario: &Scenario) -> f64 {
     let (mut total, mut rate) = (0.0, 0.0);
     for source in &scenario.sources {
@@ -18,7 +20,8 @@ pub(crate) fn mean_submitted_merit(scenario: &Scenario) -> f64 {
     if rate > 0.0 { total / rate } else { 0.0 }
 }
 
-/// Share of a stream's ideas that its proposers submit, and the mean merit of those, on the terms of [`mean_submitted_merit`].
+/// Share of a stream's ideas that its proposers submit, and the mean merit of those, on the terms
+/// of [`mean_submitted_merit`].
 pub(crate) fn submitted_by(scenario: &Scenario, source: &Source) -> (f64, f64) {
     let (mean, sd) = source.merit.moments();
     // A law without a mean or a variance is summed up by its median.
@@ -26,10 +29,13 @@ pub(crate) fn submitted_by(scenario: &Scenario, source: &Source) -> (f64, f64) {
         let median = source.merit.median();
         return (f64::from(!source.selective || median >= 0.0), median);
     }
-    let Some(group) = scenario.bodies[source.body.idx()].groups.first().map(|id| &scenario.groups[id.idx()]) else {
+    let Some(group) =
+        scenario.bodies[source.body.idx()].groups.first().map(|id| &scenario.groups[id.idx()])
+    else {
         return (0.0, mean);
     };
-    let (grasp, blur, unease) = evidence_weights(group.context.median(), group.alpha, scenario.value.prior_variance.0);
+    let (grasp, blur, unease) =
+        evidence_weights(group.context.median(), group.alpha, scenario.value.prior_variance.0);
     let spread = math::sqrt(grasp * grasp * sd * sd + blur * blur);
     let liked = mean + group.own_benefit - unease;
     if !source.selective || spread <= 0.0 {

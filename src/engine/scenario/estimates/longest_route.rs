@@ -1,15 +1,20 @@
-//! The duration of a route's longest path, so that metrics omit proposals that could not yet be decided.
+//! The duration of a route's longest path, so that metrics omit proposals that could not yet be
+//! decided.
 
 use crate::scenario::{Dates, Kind, Meetings, Scenario};
 use folkmoot_base::rules::route::{Decider, Judge, Next, Stage};
 use folkmoot_base::units::{BodyId, Ticks};
 
 impl Scenario {
-    /// The wait for a window, then every stage of a kind's route, one after the other, revised as often as allowed, each waiting for one meeting where it
-    /// needs one. Queues come on top, and a stage that waits for its members alone counts nothing.
+    /// The wait for a window, then every stage of a kind's route, one after the other, revised as
+    /// often as allowed, each waiting for one meeting where it needs one. Queues come on top, and a
+    /// stage that waits for its members alone counts nothing.
     pub fn longest_route(&self, kind: &Kind) -> Ticks {
         let window = kind.windows.as_ref().map_or(Ticks(0), Dates::longest_gap);
-        kind.route.iter().map(|stage| self.max_stage_duration(stage)).fold(window, |total, stage| total + stage)
+        kind.route
+            .iter()
+            .map(|stage| self.max_stage_duration(stage))
+            .fold(window, |total, stage| total + stage)
     }
 
     fn max_stage_duration(&self, stage: &Stage) -> Ticks {
@@ -17,14 +22,23 @@ impl Scenario {
             Decider::Body(body) if stage.at_meeting => self.longest_wait_for_meeting(body),
             Decider::Body(_) | Decider::OwnCell | Decider::Nobody => Ticks(0),
         };
-        let once = stage.mechanism.longest_clock().or(stage.mechanism.wakes()).or(stage.lapses_after).unwrap_or(meeting)
+        let once = stage
+            .mechanism
+            .longest_clock()
+            .or(stage.mechanism.wakes())
+            .or(stage.lapses_after)
+            .unwrap_or(meeting)
             + self.max_ruling_duration(stage);
-        [stage.on_pass, stage.on_block, stage.on_lapse].into_iter().fold(once, |longest, next| match next {
-            Next::Revise { at_most, takes, last } => {
-                let before_the_last = Ticks((once + takes).0.saturating_mul(u32::from(at_most.saturating_sub(1))));
-                longest.max(before_the_last + once + last + once)
+        [stage.on_pass, stage.on_block, stage.on_lapse].into_iter().fold(once, |longest, next| {
+            match next {
+                Next::Revise { at_most, takes, last } => {
+                    let before_the_last = Ticks(
+                        (once + takes).0.saturating_mul(u32::from(at_most.saturating_sub(1))),
+                    );
+                    longest.max(before_the_last + once + last + once)
+                }
+                Next::Accept | Next::Continue | Next::Reject | Next::Escalate(_) => longest,
             }
-            Next::Accept | Next::Continue | Next::Reject | Next::Escalate(_) => longest,
         })
     }
 
@@ -34,7 +48,8 @@ impl Scenario {
             (Judge::Body(body), _) | (Judge::OtherMembers, Decider::Body(body)) => Some(body),
             (Judge::OtherMembers, Decider::OwnCell | Decider::Nobody) => None,
         };
-        let meeting = judges.and_then(|body| self.bodies[body.idx()].meets.as_ref()?.longest_interval());
+        let meeting =
+            judges.and_then(|body| self.bodies[body.idx()].meets.as_ref()?.longest_interval());
         stage.judging.or(meeting).unwrap_or(self.judging)
     }
 

@@ -7,14 +7,15 @@ use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, Ticks};
 /// Days in a month, as scenario files count them.
 pub(crate) const DAYS_PER_MONTH: f64 = 30.0;
 
-/// Loads and runway if everything that is submitted were approved, and every change began once, as early as it can.
+/// Loads and runway if everything that is submitted were approved, and every change began once, as
+/// early as it can.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outlook {
-    /// Work asked of each cell / its capacity at motivation 1, from 0; above 1 its queue grows for ever. Where
-    /// rules change, it is that of the busiest version.
+    /// Work asked of each cell / its capacity at motivation 1, from 0; above 1 its queue grows for
+    /// ever. Where rules change, it is that of the busiest version.
     pub loads: Vec<f64>,
-    /// Months until the pledges and income of a run are spent down to the reserve; `None` where no money limits anything, or
-    /// nothing costs any.
+    /// Months until the pledges and income of a run are spent down to the reserve; `None` where no
+    /// money limits anything, or nothing costs any.
     pub runway_months: Option<f64>,
     /// Length of the run in the same months.
     pub horizon_months: f64,
@@ -23,71 +24,122 @@ pub struct Outlook {
 impl Scenario {
     /// What full approval would ask of cells and money. The adversary's proposals are not counted.
     ///
-    /// A cell's load is its submitted ideas a day, times their mean cost, over day rate, members and skill.
+    /// A cell's load is its submitted ideas a day, times their mean cost, over day rate, members
+    /// and skill.
     pub fn outlook(&self) -> Outlook {
         let starts = self.earliest_starts();
-        let loads = (0..self.cells.len()).map(|cell| self.cell_utilisation(cell, &starts)).collect();
+        let loads =
+            (0..self.cells.len()).map(|cell| self.cell_utilisation(cell, &starts)).collect();
         let (periods, mut left) = (self.spending_periods(&starts), self.spendable_funds());
         let runway_days = periods.iter().enumerate().find_map(|(at, &(from, daily))| {
-            let (lasts, length) = (left / daily, periods.get(at + 1).map_or(f64::INFINITY, |(until, _)| until - from));
+            let (lasts, length) = (
+                left / daily,
+                periods.get(at + 1).map_or(f64::INFINITY, |(until, _)| until - from),
+            );
             left -= daily * length;
             (daily > 0.0 && lasts <= length).then_some(from + lasts)
         });
-        let runway_months = runway_days.filter(|_| self.expected_funds() > 0.0).map(|days| days / DAYS_PER_MONTH);
-        Outlook { loads, runway_months, horizon_months: self.clock.days(self.horizon) / DAYS_PER_MONTH }
+        let runway_months =
+            runway_days.filter(|_| self.expected_funds() > 0.0).map(|days| days / DAYS_PER_MONTH);
+        Outlook {
+            loads,
+            runway_months,
+            horizon_months: self.clock.days(self.horizon) / DAYS_PER_MONTH,
+        }
     }
 
     /// Returns the money that is asked for during a run, in major units.
     pub(crate) fn expected_requests(&self) -> f64 {
         let periods = self.spending_periods(&self.earliest_starts());
-        let ends = periods.iter().skip(1).map(|(from, _)| *from).chain([self.clock.days(self.horizon)]);
+        let ends =
+            periods.iter().skip(1).map(|(from, _)| *from).chain([self.clock.days(self.horizon)]);
         periods.iter().zip(ends).map(|((from, daily), until)| daily * (until - from)).sum()
     }
 
-    /// Returns each day of a run on which the money asked for per day may change, with that amount; day 0 first.
+    /// Returns each day of a run on which the money asked for per day may change, with that amount;
+    /// day 0 first.
     fn spending_periods(&self, starts: &[Option<Ticks>]) -> Vec<(f64, f64)> {
         let end = |at: usize| Some(starts[at]? + self.changes[at].lasts?);
-        let mut moments = Vec::from_iter((0..starts.len()).flat_map(|at| [starts[at], end(at)]).flatten());
+        let mut moments =
+            Vec::from_iter((0..starts.len()).flat_map(|at| [starts[at], end(at)]).flatten());
         moments.retain(|moment| *moment < self.horizon);
         moments.push(Ticks(0));
         moments.sort_unstable();
         moments.dedup();
         let daily = |now: Ticks| {
-            let is_in_force = |at: usize| starts[at].is_some_and(|start| start <= now) && end(at).is_none_or(|end| now < end);
-            let in_force = (0..starts.len()).fold(ChangeSet::default(), |set, at| set.with(ChangeId::at(at), is_in_force(at)));
-            let rules = self.rules_under(in_force);
-            let is_staffed = |body: BodyId| rules.bodies[body.idx()].groups.iter().any(|id| self.is_there(*id, starts, now));
-            let costs = |source: &&Source| {
-                matches!(source.pays, Pays::Work(_) | Pays::AtOnce) && is_staffed(source.body) && is_staffed(source.own_body)
+            let is_in_force = |at: usize| {
+                starts[at].is_some_and(|start| start <= now) && end(at).is_none_or(|end| now < end)
             };
-            rules.sources.iter().filter(costs).map(|source| rules.daily_requested_cost(source)).sum()
+            let in_force = (0..starts.len())
+                .fold(ChangeSet::default(), |set, at| set.with(ChangeId::at(at), is_in_force(at)));
+            let rules = self.rules_under(in_force);
+            let is_staffed = |body: BodyId| {
+                rules.bodies[body.idx()].groups.iter().any(|id| self.is_there(*id, starts, now))
+            };
+            let costs = |source: &&Source| {
+                matches!(source.pays, Pays::Work(_) | Pays::AtOnce)
+                    && is_staffed(source.body)
+                    && is_staffed(source.own_body)
+            };
+            rules
+                .sources
+                .iter()
+                .filter(costs)
+                .map(|source| rules.daily_requested_cost(source))
+                .sum()
         };
         moments.into_iter().map(|now| (self.clock.days(now), daily(now))).collect()
     }
 
-    /// Returns whether a group has come by some time, and has not been sent away by a change that is certain.
+    /// Returns whether a group has come by some time, and has not been sent away by a change that
+    /// is certain.
     fn is_there(&self, group: GroupId, starts: &[Option<Ticks>], now: Ticks) -> bool {
-        let came = self.arrivals(group, starts).into_iter().map(|(at, _)| at).filter(|at| *at <= now).max();
+        let came = self
+            .arrivals(group, starts)
+            .into_iter()
+            .map(|(at, _)| at)
+            .filter(|at| *at <= now)
+            .max();
         let sends_away = |(at, start): (usize, &Option<Ticks>)| {
-            let mut needed = self.with_prerequisites(ChangeId::at(at)).iter().map(|change| &self.changes[change.idx()]);
+            let mut needed = self
+                .with_prerequisites(ChangeId::at(at))
+                .iter()
+                .map(|change| &self.changes[change.idx()]);
             start.is_some_and(|start| Some(start) >= came && start <= now)
-                && self.changes[at].effects.contains(&Effect::Leaves(Movement { group, count: None, notice: false }))
-                && needed.all(|change| change.when.is_empty() && change.chance.is_none() && change.proposed.is_none())
+                && self.changes[at].effects.contains(&Effect::Leaves(Movement {
+                    group,
+                    count: None,
+                    notice: false,
+                }))
+                && needed.all(|change| {
+                    change.when.is_empty() && change.chance.is_none() && change.proposed.is_none()
+                })
         };
         came.is_some() && !starts.iter().enumerate().any(sends_away)
     }
 
-    /// Returns when members come to a group within a run, and how many; those of its own `joins` aside.
+    /// Returns when members come to a group within a run, and how many; those of its own `joins`
+    /// aside.
     fn arrivals(&self, id: GroupId, starts: &[Option<Ticks>]) -> Vec<(Ticks, u32)> {
         let group = &self.groups[id.idx()];
         let brought = self.changes.iter().zip(starts).filter_map(|(change, start)| {
-            let founds = change.effects.contains(&Effect::Joins(Movement { group: id, count: None, notice: false }));
-            Some(((*start)?, self.n_brought(change, id))).filter(|(at, count)| *at < self.horizon && (founds || *count > 0))
+            let founds = change.effects.contains(&Effect::Joins(Movement {
+                group: id,
+                count: None,
+                notice: false,
+            }));
+            Some(((*start)?, self.n_brought(change, id)))
+                .filter(|(at, count)| *at < self.horizon && (founds || *count > 0))
         });
-        (!group.membership.later).then_some((Ticks(0), group.count)).into_iter().chain(brought).collect()
+        (!group.membership.later)
+            .then_some((Ticks(0), group.count))
+            .into_iter()
+            .chain(brought)
+            .collect()
     }
 
-    /// Returns the newcomers whom a group's own `joins` is expected to bring, and the middle of the time in which they come.
+    /// Returns the newcomers whom a group's own `joins` is expected to bring, and the middle of the
+    /// time in which they come.
     fn expected_newcomers(&self, group: &Group, arrivals: &[(Ticks, u32)]) -> Option<(Ticks, f64)> {
         let (rate, from) = (group.membership.joins?, arrivals.iter().map(|(at, _)| at.0).min()?);
         let time = Ticks(self.horizon.0.saturating_sub(from));
@@ -95,47 +147,70 @@ impl Scenario {
     }
 
     fn cell_utilisation(&self, idx: usize, starts: &[Option<Ticks>]) -> f64 {
-        let (cell, own) = (&self.cells[idx], |source: &&Source| source.cell().map(CellId::idx) == Some(idx));
+        let (cell, own) =
+            (&self.cells[idx], |source: &&Source| source.cell().map(CellId::idx) == Some(idx));
         let (group, arrivals) = (&self.groups[cell.group.idx()], self.arrivals(cell.group, starts));
         // A cell that never forms is asked for nothing.
         let Some(first) = arrivals.iter().map(|(at, _)| *at).min() else { return 0.0 };
-        let asked_under =
-            |rules: &Scenario| rules.sources.iter().filter(own).map(|source| rules.daily_requested_cost(source)).sum::<f64>();
-        let members = |arrivals: &[(Ticks, u32)]| arrivals.iter().map(|(_, count)| f64::from(*count)).sum::<f64>();
-        let newcomers = self.expected_newcomers(group, &arrivals).map_or(0.0, |(_, count)| count / 2.0);
+        let asked_under = |rules: &Scenario| {
+            rules
+                .sources
+                .iter()
+                .filter(own)
+                .map(|source| rules.daily_requested_cost(source))
+                .sum::<f64>()
+        };
+        let members = |arrivals: &[(Ticks, u32)]| {
+            arrivals.iter().map(|(_, count)| f64::from(*count)).sum::<f64>()
+        };
+        let newcomers =
+            self.expected_newcomers(group, &arrivals).map_or(0.0, |(_, count)| count / 2.0);
         let lent = self.groups.iter().enumerate().filter_map(|(at, lender)| {
             let days = lender.lends.filter(|lends| lends.cell.idx() == idx)?.days.per_day();
             self.is_there(GroupId::at(at), starts, first).then(|| days * f64::from(lender.count))
         });
         let own_capacity = cell.day_rate * cell.skill * (members(&arrivals) + newcomers).max(1.0);
-        let honest = self.all_versions().filter(|(_, changes, _)| changes.iter().all(|change| starts[change.idx()].is_some()));
-        let asked = honest.map(|(.., rules)| asked_under(rules)).reduce(f64::max).unwrap_or_default();
+        let honest = self
+            .all_versions()
+            .filter(|(_, changes, _)| changes.iter().all(|change| starts[change.idx()].is_some()));
+        let asked =
+            honest.map(|(.., rules)| asked_under(rules)).reduce(f64::max).unwrap_or_default();
         asked / (own_capacity + cell.day_rate * lent.sum::<f64>())
     }
 
     /// Money that a stream asks for, major units a day.
     fn daily_requested_cost(&self, source: &Source) -> f64 {
-        if source.per_day > 0.0 { source.per_day * submitted_by(self, source).0 * source.cost.moments().0.max(0.0) } else { 0.0 }
+        if source.per_day > 0.0 {
+            source.per_day * submitted_by(self, source).0 * source.cost.moments().0.max(0.0)
+        } else {
+            0.0
+        }
     }
 
-    /// Dues that a group is expected to pay within the horizon, major units, if whoever leaves is replaced and all pay up.
+    /// Dues that a group is expected to pay within the horizon, major units, if whoever leaves is
+    /// replaced and all pay up.
     pub(crate) fn expected_dues(&self, id: GroupId) -> f64 {
         let Some(dues) = self.planned_dues(id) else { return 0.0 };
-        let n_payments = |from: Ticks| self.horizon.0.saturating_sub(from.0).div_ceil(dues.every.ticks(self.clock).0.max(1));
+        let n_payments = |from: Ticks| {
+            self.horizon.0.saturating_sub(from.0).div_ceil(dues.every.ticks(self.clock).0.max(1))
+        };
         let arrivals = self.arrivals(id, &self.earliest_starts());
         let newcomers = self.expected_newcomers(&self.groups[id.idx()], &arrivals);
         let members = arrivals.iter().map(|(at, count)| (*at, f64::from(*count))).chain(newcomers);
-        dues.amount.major() * members.map(|(at, count)| count * f64::from(n_payments(at))).sum::<f64>()
+        dues.amount.major()
+            * members.map(|(at, count)| count * f64::from(n_payments(at))).sum::<f64>()
     }
 
-    /// Money that a group is expected to pay in within the horizon, major units. Those who replace others are not counted.
+    /// Money that a group is expected to pay in within the horizon, major units. Those who replace
+    /// others are not counted.
     pub(crate) fn expected_contribution(&self, group: &Group) -> f64 {
         let (mean, _) = group.pledge.moments();
         let listed: f64 = group.members.iter().map(|member| member.pledge.unwrap_or(mean)).sum();
         let whole = if group.members.is_empty() { f64::from(group.count) * mean } else { listed };
         let paid = |arrival: Ticks| {
             group.tranches.map_or(1.0, |tranches| {
-                let last = self.horizon.0.saturating_sub(arrival.0 + 1) / tranches.every.ticks(self.clock).0.max(1);
+                let last = self.horizon.0.saturating_sub(arrival.0 + 1)
+                    / tranches.every.ticks(self.clock).0.max(1);
                 f64::from(tranches.count.min(last + 1)) / f64::from(tranches.count.max(1))
             })
         };
@@ -143,14 +218,17 @@ impl Scenario {
             return whole.max(0.0) * paid(Ticks(0));
         }
         let id = self.groups.iter().position(|other| other.name == group.name).map(GroupId::at);
-        let mut arrivals = id.map_or_else(Vec::new, |id| self.arrivals(id, &self.earliest_starts()));
+        let mut arrivals =
+            id.map_or_else(Vec::new, |id| self.arrivals(id, &self.earliest_starts()));
         arrivals.sort_by_key(|(at, _)| *at);
         let mut pledges = group.members.iter().map(|member| member.pledge.unwrap_or(mean));
         let brought = arrivals.iter().map(|&(at, count)| {
             let listed: Vec<f64> = pledges.by_ref().take(count as usize).collect();
-            (listed.iter().sum::<f64>() + (f64::from(count) - listed.len() as f64) * mean) * paid(at)
+            (listed.iter().sum::<f64>() + (f64::from(count) - listed.len() as f64) * mean)
+                * paid(at)
         });
-        let newcomers = self.expected_newcomers(group, &arrivals).map(|(at, count)| count * mean * paid(at));
+        let newcomers =
+            self.expected_newcomers(group, &arrivals).map(|(at, count)| count * mean * paid(at));
         brought.chain(newcomers).sum::<f64>().max(0.0)
     }
 }

@@ -1,30 +1,35 @@
 //! Estimates the size of one run: members, proposals, ticks, reporting dates, and their memory.
 //!
 //! # Why
-//! An oversized scenario is rejected at the key responsible, before any run and on every machine alike: validity must not depend
-//! on hardware. The actual machine's limits are checked when runs are scheduled.
+//! An oversized scenario is rejected at the key responsible, before any run and on every machine
+//! alike: validity must not depend on hardware. The actual machine's limits are checked when runs
+//! are scheduled.
 
 use crate::attack::Inflow;
 use crate::scenario::expected_merit::submitted_by;
 use crate::scenario::{ChangeSet, Group, Length, Scenario};
 use folkmoot_base::units::{GroupId, KindId, Ticks};
 
-/// Memory that one run may be expected to take, bytes. It may take twice that, and has to stay within a gigabyte.
+/// Memory that one run may be expected to take, bytes. It may take twice that, and has to stay
+/// within a gigabyte.
 pub const MOST_MEMORY: f64 = 4e8;
 
-/// Ideas that one run may be expected to have. Hundreds of thousands that wait at a time are read by nobody, and take minutes.
+/// Ideas that one run may be expected to have. Hundreds of thousands that wait at a time are read
+/// by nobody, and take minutes.
 pub const MOST_IDEAS: f64 = 100_000.0;
 
 /// Ticks that one run may last.
 pub const MOST_TICKS: u32 = 10_000_000;
 
-/// Values that one run may leave at reporting dates, dates times metrics: many runs wait together to be written.
+/// Values that one run may leave at reporting dates, dates times metrics: many runs wait together
+/// to be written.
 pub const MOST_VALUES: u64 = 200_000;
 
 /// Runs of one scenario, or of all points of a sweep: each is a row of about a kilobyte.
 pub const MOST_RUNS: u64 = 100_000_000;
 
-/// Bytes of a run that is asked for next to nothing, and of each thing that it is asked for. `tests/it/alloc.rs` measures them.
+/// Bytes of a run that is asked for next to nothing, and of each thing that it is asked for.
+/// `tests/it/alloc.rs` measures them.
 const BASE_BYTES_PER_RUN: f64 = 100e3;
 const BYTES_PER_MEMBER: f64 = 250.0;
 /// A party, for each open proposal that it may read: alone, or from a desk that holds all of them.
@@ -72,7 +77,8 @@ impl Demand {
     pub(in crate::scenario) fn from_scenario(scenario: &Scenario, dated: usize) -> Demand {
         let parties: u64 = scenario.groups.iter().map(|group| u64::from(group.n_rows())).sum();
         let dates = scenario.horizon.0.div_ceil(scenario.report_every.0.max(1));
-        let demand = Demand { parties, streams: proposal_streams(scenario), dates, dated, memory: [0.0; 3] };
+        let demand =
+            Demand { parties, streams: proposal_streams(scenario), dates, dated, memory: [0.0; 3] };
         // Where the pull of funders is measured, everything lives twice.
         let worlds = if scenario.organisation.leverage.measured { 2.0 } else { 1.0 };
         let open = demand.open();
@@ -80,14 +86,20 @@ impl Demand {
         let most_open = open + 3.0 * folkmoot_base::math::sqrt(open) + 1.0;
         let of_party = BYTES_PER_MEMBER + BYTES_PER_SEAT * count_weightings(scenario);
         let reading = |(at, group): (usize, &Group)| {
-            let bytes = if scenario.shares_attention(GroupId::at(at)) { BYTES_PER_QUEUED_READ } else { BYTES_PER_READER_SLOT };
+            let bytes = if scenario.shares_attention(GroupId::at(at)) {
+                BYTES_PER_QUEUED_READ
+            } else {
+                BYTES_PER_READER_SLOT
+            };
             f64::from(group.n_rows()) * bytes
         };
         let reading: f64 = scenario.groups.iter().enumerate().map(reading).sum();
         let memory = [
             worlds * (of_party * parties as f64 + most_open * reading),
-            worlds * (BYTES_PER_PROPOSAL * demand.proposals() + BYTES_PER_OPEN_PROPOSAL * most_open),
-            BYTES_PER_METRIC_VALUE * demand.values() as f64 + worlds * (BASE_BYTES_PER_RUN + bytes_of_versions(scenario)),
+            worlds
+                * (BYTES_PER_PROPOSAL * demand.proposals() + BYTES_PER_OPEN_PROPOSAL * most_open),
+            BYTES_PER_METRIC_VALUE * demand.values() as f64
+                + worlds * (BASE_BYTES_PER_RUN + bytes_of_versions(scenario)),
         ];
         Demand { memory, ..demand }
     }
@@ -113,7 +125,8 @@ impl Demand {
     }
 }
 
-/// Whether so many proposals in their route take more memory than a run may: queues that grow for ever, which no forecast sees.
+/// Whether so many proposals in their route take more memory than a run may: queues that grow for
+/// ever, which no forecast sees.
 pub fn overflows(parties: u64, open: usize) -> bool {
     (BYTES_PER_OPEN_PROPOSAL + BYTES_PER_READER_SLOT * parties as f64) * open as f64 > MOST_MEMORY
 }
@@ -125,14 +138,17 @@ fn bytes_of_versions(scenario: &Scenario) -> f64 {
             + rules.sources.len()
             + rules.kinds.iter().map(|kind| kind.route.len()).sum::<usize>()
     };
-    BYTES_PER_VERSIONED_PART * scenario.all_versions().skip(1).map(|(.., rules)| n_parts(rules)).sum::<usize>() as f64
+    BYTES_PER_VERSIONED_PART
+        * scenario.all_versions().skip(1).map(|(.., rules)| n_parts(rules)).sum::<usize>() as f64
 }
 
 /// Pairs of a body that decides and a way to weigh its seats: each has a weight for everybody.
 fn count_weightings(scenario: &Scenario) -> f64 {
     let mut ways = Vec::new();
     for source in &scenario.sources {
-        for stage in scenario.all_versions().flat_map(|(.., rules)| &rules.kinds[source.kind.idx()].route) {
+        for stage in
+            scenario.all_versions().flat_map(|(.., rules)| &rules.kinds[source.kind.idx()].route)
+        {
             let Some(body) = stage.decider.body(source.own_body) else { continue };
             let way = (body, stage.mechanism.weighting());
             if !ways.contains(&way) {
@@ -148,7 +164,13 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
     let horizon = days(scenario.horizon);
     // As many are open at a time as come while one goes its way.
     let way = |kind: KindId| {
-        days(scenario.all_versions().map(|(.., rules)| rules.longest_route(&rules.kinds[kind.idx()])).max().unwrap_or_default())
+        days(
+            scenario
+                .all_versions()
+                .map(|(.., rules)| rules.longest_route(&rules.kinds[kind.idx()]))
+                .max()
+                .unwrap_or_default(),
+        )
     };
     let stream = |path: String, per_day: f64, submitted: f64, lasts: f64, kind: KindId| Stream {
         path,
@@ -158,17 +180,38 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
     let of_source = |(at, source): (usize, &crate::scenario::Source)| {
         let of_cell = scenario.cells.iter().any(|cell| cell.name == source.name);
         let key = if source.dates.is_some() { "months" } else { "arrivals" };
-        let path = if of_cell { format!("cells.{}.work.{key}", source.name) } else { format!("proposals.{}.{key}", source.name) };
+        let path = if of_cell {
+            format!("cells.{}.work.{key}", source.name)
+        } else {
+            format!("proposals.{}.{key}", source.name)
+        };
         let submitted = if source.per_day > 0.0 { submitted_by(scenario, source).0 } else { 0.0 };
         let first = stream(path, source.per_day, submitted, horizon, source.kind);
-        let faster = scenario.all_versions().filter(|(.., rules)| rules.sources[at].per_day > source.per_day);
+        let faster = scenario
+            .all_versions()
+            .filter(|(.., rules)| rules.sources[at].per_day > source.per_day);
         let surges = faster.map(|(_, changes, rules)| {
-            let (more, lasts) = (rules.sources[at].per_day - source.per_day, days(longest_time_in_force(scenario, changes)));
-            let surge = stream(String::new(), more, submitted_by(rules, &rules.sources[at]).0, lasts, source.kind);
-            let mut editors = changes.iter().map(|change| &scenario.changes[change.idx()]).filter(|change| !change.is_attack);
-            let editor = editors.find(|change| change.edits.iter().any(|(path, _)| *path == first.path));
-            let path =
-                editor.map_or_else(|| first.path.clone(), |change| format!("changes.{}.set.\"{}\"", change.name, first.path));
+            let (more, lasts) = (
+                rules.sources[at].per_day - source.per_day,
+                days(longest_time_in_force(scenario, changes)),
+            );
+            let surge = stream(
+                String::new(),
+                more,
+                submitted_by(rules, &rules.sources[at]).0,
+                lasts,
+                source.kind,
+            );
+            let mut editors = changes
+                .iter()
+                .map(|change| &scenario.changes[change.idx()])
+                .filter(|change| !change.is_attack);
+            let editor =
+                editors.find(|change| change.edits.iter().any(|(path, _)| *path == first.path));
+            let path = editor.map_or_else(
+                || first.path.clone(),
+                |change| format!("changes.{}.set.\"{}\"", change.name, first.path),
+            );
             Stream { path, ideas: first.ideas + surge.ideas, open: first.open + surge.open }
         });
         surges.fold(first.clone(), |most, other| {
@@ -181,7 +224,10 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
     let kind = scenario.sources[adversary.source.idx()].kind;
     for (at, step) in adversary.plan.iter().enumerate() {
         if let Some(Inflow { key, arrivals, lasts }) = step.inflow() {
-            let (path, lasts) = (format!("adversary.plan.{at}.{}.{key}", step.key()), lasts.map_or(horizon, Length::in_days));
+            let (path, lasts) = (
+                format!("adversary.plan.{at}.{}.{key}", step.key()),
+                lasts.map_or(horizon, Length::in_days),
+            );
             streams.push(stream(path, arrivals.per_day(), 1.0, lasts, kind));
         }
     }
@@ -191,7 +237,8 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
 /// Returns how long, at most, these changes are in force together during a run.
 fn longest_time_in_force(scenario: &Scenario, changes: ChangeSet) -> Ticks {
     let limits = changes.iter().map(|change| &scenario.changes[change.idx()]).flat_map(|change| {
-        let lasts = change.lasts.filter(|_| change.confirm.is_none() && change.again_after.is_none());
+        let lasts =
+            change.lasts.filter(|_| change.confirm.is_none() && change.again_after.is_none());
         [lasts, Some(Ticks(scenario.horizon.0.saturating_sub(change.at.0)))]
     });
     limits.flatten().min().unwrap_or(scenario.horizon)

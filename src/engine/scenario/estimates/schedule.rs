@@ -4,32 +4,39 @@ use crate::scenario::{Change, ChangeSet, Effect, Scenario};
 use folkmoot_base::units::{BodyId, ChangeId, GroupId, Money, SourceId, Ticks};
 
 impl Scenario {
-    /// Returns a change together with all that must have begun before it, directly or through others.
+    /// Returns a change together with all that must have begun before it, directly or through
+    /// others.
     pub fn with_prerequisites(&self, change: ChangeId) -> ChangeSet {
         let mut all = ChangeSet::default().with(change, true);
         loop {
-            let more = all.iter().fold(all, |all, change| ChangeSet(all.0 | self.changes[change.idx()].after.0));
+            let more = all
+                .iter()
+                .fold(all, |all, change| ChangeSet(all.0 | self.changes[change.idx()].after.0));
             if std::mem::replace(&mut all, more) == more {
                 return all;
             }
         }
     }
 
-    /// Returns the changes that are neither the adversary's nor switched off, each after its prerequisites.
+    /// Returns the changes that are neither the adversary's nor switched off, each after its
+    /// prerequisites.
     pub fn live_changes(&self) -> Vec<ChangeId> {
-        let is_live = |id: ChangeId| !self.changes[id.idx()].never && !self.changes[id.idx()].is_attack;
+        let is_live =
+            |id: ChangeId| !self.changes[id.idx()].never && !self.changes[id.idx()].is_attack;
         let mut live = Vec::from_iter((0..self.changes.len()).map(ChangeId::at));
         live.retain(|change| self.with_prerequisites(*change).iter().all(is_live));
         live.sort_by_cached_key(|change| self.with_prerequisites(*change).iter().count());
         live
     }
 
-    /// Returns the rules while these changes are in force; those of day 0 if they never are together.
+    /// Returns the rules while these changes are in force; those of day 0 if they never are
+    /// together.
     pub(crate) fn rules_under(&self, in_force: ChangeSet) -> &Scenario {
         self.version_under(in_force).map_or(self, |version| self.version(version))
     }
 
-    /// Returns, by change, the first morning on which it can begin if its conditions hold; `None` unless it is live.
+    /// Returns, by change, the first morning on which it can begin if its conditions hold; `None`
+    /// unless it is live.
     pub fn earliest_starts(&self) -> Vec<Option<Ticks>> {
         let mut starts: Vec<Option<Ticks>> = vec![None; self.changes.len()];
         for id in self.live_changes() {
@@ -43,17 +50,23 @@ impl Scenario {
                 Some(every) => at.max(from + wait.next_multiple_of(every)),
                 None => at.max(from + wait),
             };
-            let start = trigger + self.shortest_motion(change).map_or(0, |takes| u64::from(takes.0) + 1);
+            let start =
+                trigger + self.shortest_motion(change).map_or(0, |takes| u64::from(takes.0) + 1);
             starts[id.idx()] = Some(Ticks(u32::try_from(start).unwrap_or(u32::MAX)));
         }
         starts
     }
 
-    /// Returns the least time that the motion for a change takes in any version; `None` if it needs none.
+    /// Returns the least time that the motion for a change takes in any version; `None` if it needs
+    /// none.
     fn shortest_motion(&self, change: &Change) -> Option<Ticks> {
         let source = &self.sources[change.proposed?.idx()];
-        let routes = self.all_versions().filter(|(version, ..)| self.route_version(*version, source.kind) == *version);
-        let best = |rules: &Scenario| rules.timing(&rules.kinds[source.kind.idx()], Money(0), &[source.body]).best;
+        let routes = self
+            .all_versions()
+            .filter(|(version, ..)| self.route_version(*version, source.kind) == *version);
+        let best = |rules: &Scenario| {
+            rules.timing(&rules.kinds[source.kind.idx()], Money(0), &[source.body]).best
+        };
         Some(routes.filter_map(|(.., rules)| best(rules)).min().unwrap_or_default())
     }
 
@@ -104,6 +117,8 @@ impl Change {
 
     /// Returns whether members join, leave or change cells by it.
     pub(crate) fn moves_members(&self) -> bool {
-        self.effects.iter().any(|effect| matches!(effect, Effect::Joins(_) | Effect::Leaves(_) | Effect::Splits { .. }))
+        self.effects.iter().any(|effect| {
+            matches!(effect, Effect::Joins(_) | Effect::Leaves(_) | Effect::Splits { .. })
+        })
     }
 }

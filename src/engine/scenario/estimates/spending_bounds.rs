@@ -10,36 +10,45 @@ impl Scenario {
     /// Returns the streams of honest proposals that pay out money, and the adversary's if it does.
     pub(crate) fn paying_sources(&self) -> impl Iterator<Item = &Source> + Clone {
         let hostile = self.organisation.adversary.as_ref().map(|adversary| adversary.source.idx());
-        let pays =
-            move |(at, source): &(usize, &Source)| source.pays != Pays::Nothing && (source.per_day > 0.0 || Some(*at) == hostile);
+        let pays = move |(at, source): &(usize, &Source)| {
+            source.pays != Pays::Nothing && (source.per_day > 0.0 || Some(*at) == hostile)
+        };
         self.sources.iter().enumerate().filter(pays).map(|(_, source)| source)
     }
 
-    /// Returns the median cost of an honest request for work or a purchase, under the first rules that have any; otherwise the
-    /// smallest amount. Unlike `value.reference_cost`, it cannot be set and ignores streams that pay nothing.
+    /// Returns the median cost of an honest request for work or a purchase, under the first rules
+    /// that have any; otherwise the smallest amount. Unlike `value.reference_cost`, it cannot be
+    /// set and ignores streams that pay nothing.
     pub(crate) fn median_request_cost(&self) -> Money {
         let median = self.all_versions().find_map(|(.., rules)| {
-            let paying = rules.sources.iter().filter(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce));
+            let paying = rules
+                .sources
+                .iter()
+                .filter(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce));
             median_of_mixture(&Vec::from_iter(paying.map(|source| (source.per_day, source.cost))))
         });
         median.map_or(Money(1), |cost| Money((cost * Money::MAJOR as f64).round() as u64))
     }
 
-    /// Returns the approvers of a proposal of this source and cost, for every way through its route.
+    /// Returns the approvers of a proposal of this source and cost, for every way through its
+    /// route.
     #[doc(hidden)]
     pub fn possible_approvers(&self, source: &Source, cost: Money) -> BTreeSet<Approvers> {
         let route = &self.kinds[source.kind.idx()].route;
-        let (mut found, mut seen, mut open) =
-            (BTreeSet::new(), BTreeSet::new(), vec![(route::begin(route, cost), Approvers::default())]);
+        let (mut found, mut seen, mut open) = (
+            BTreeSet::new(),
+            BTreeSet::new(),
+            vec![(route::begin(route, cost), Approvers::default())],
+        );
         while let Some((step, before)) = open.pop() {
             match step {
                 Step::Passed => _ = found.insert(before),
                 Step::Enter(id) | Step::Escalate(id) if seen.insert((id, before)) => {
                     open.extend(route::bypass(route, step, cost).map(|step| (step, before)));
                     let next = |ending| route::advance(route, id, ending, cost, u8::MAX);
-                    open.extend(
-                        Ending::ALL.map(|ending| (next(ending), before.after(&route[id.idx()], source.own_body, ending))),
-                    );
+                    open.extend(Ending::ALL.map(|ending| {
+                        (next(ending), before.after(&route[id.idx()], source.own_body, ending))
+                    }));
                 }
                 _ => {}
             }
@@ -47,17 +56,25 @@ impl Scenario {
         found
     }
 
-    /// Returns the most that one proposal of a source can be paid if it takes the stages for this cost, and the control that sets
-    /// that amount; `None` if no control does.
-    pub(crate) fn largest_payment(&self, source: &Source, cost: Money) -> Option<(Money, SpendingControl)> {
+    /// Returns the most that one proposal of a source can be paid if it takes the stages for this
+    /// cost, and the control that sets that amount; `None` if no control does.
+    pub(crate) fn largest_payment(
+        &self,
+        source: &Source,
+        cost: Money,
+    ) -> Option<(Money, SpendingControl)> {
         let wallet = self.wallet_of(source).filter(|body| !self.is_refilled_by_decision(*body));
-        let wallet = wallet.and_then(|body| Some((self.bodies[body.idx()].wallet?.amount, SpendingControl::Wallet(body))));
+        let wallet = wallet.and_then(|body| {
+            Some((self.bodies[body.idx()].wallet?.amount, SpendingControl::Wallet(body)))
+        });
         let lowest = |approver| {
             let limits = self.limits_on(source, approver);
-            let amounts = limits.filter_map(|(control, limit)| Some((limit.largest_cost()?, control)));
+            let amounts =
+                limits.filter_map(|(control, limit)| Some((limit.largest_cost()?, control)));
             amounts.chain(wallet).min_by_key(|(amount, _)| *amount)
         };
-        let by_approver: Option<Vec<_>> = self.possible_approvers(source, cost).into_iter().map(lowest).collect();
+        let by_approver: Option<Vec<_>> =
+            self.possible_approvers(source, cost).into_iter().map(lowest).collect();
         by_approver?.into_iter().max_by_key(|(amount, _)| *amount)
     }
 
@@ -69,7 +86,8 @@ impl Scenario {
 
     /// Returns all money that is expected to be paid in during a run, in major units.
     pub(crate) fn expected_funds(&self) -> f64 {
-        self.groups.iter().map(|group| self.expected_contribution(group)).sum::<f64>() + self.expected_revenue().major()
+        self.groups.iter().map(|group| self.expected_contribution(group)).sum::<f64>()
+            + self.expected_revenue().major()
     }
 
     /// Returns the reserve, unless every kind of decision that pays may spend it.

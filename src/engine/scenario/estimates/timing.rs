@@ -1,8 +1,10 @@
 //! The shortest and longest decision times that a route allows, whatever members do.
 //!
-//! A request is walked through its route from every day of the calendar that meetings and rounds make together, once with every stage
-//! ending as early as it can and once as late. Who comes to a stage later never leaves it sooner, so one moment for each stage is enough.
-//! Where the calendar is too long for that, every wait is taken at its shortest and its longest: wider bounds, and still true.
+//! A request is walked through its route from every day of the calendar that meetings and rounds
+//! make together, once with every stage ending as early as it can and once as late. Who comes to a
+//! stage later never leaves it sooner, so one moment for each stage is enough. Where the calendar
+//! is too long for that, every wait is taken at its shortest and its longest: wider bounds, and
+//! still true.
 
 use crate::scenario::{Dates, Kind, Meetings, Scenario, Schedule};
 use folkmoot_base::rules::route::{self, Decider, Ending, Judge, Stage, Step};
@@ -37,18 +39,36 @@ impl Timing {
 impl Scenario {
     /// How long a request of this kind and cost takes that comes from any of these bodies.
     pub fn timing(&self, kind: &Kind, cost: Money, proposers: &[BodyId]) -> Timing {
-        let n_ways = if kind.route.iter().any(|stage| stage.decider == Decider::OwnCell) { proposers.len() } else { 1 };
-        let none = Timing { best: None, worst: Ok(Ticks(0)), unless: BTreeSet::new(), recesses: BTreeSet::new() };
-        proposers.iter().take(n_ways).map(|own| self.decision_time_bounds(kind, cost, *own)).fold(none, |all, one| Timing {
-            best: all.best.into_iter().chain(one.best).min(),
-            worst: all.worst.and_then(|worst| Ok(worst.max(one.worst?))),
-            unless: &all.unless | &one.unless,
-            recesses: &all.recesses | &one.recesses,
-        })
+        let n_ways = if kind.route.iter().any(|stage| stage.decider == Decider::OwnCell) {
+            proposers.len()
+        } else {
+            1
+        };
+        let none = Timing {
+            best: None,
+            worst: Ok(Ticks(0)),
+            unless: BTreeSet::new(),
+            recesses: BTreeSet::new(),
+        };
+        proposers.iter().take(n_ways).map(|own| self.decision_time_bounds(kind, cost, *own)).fold(
+            none,
+            |all, one| Timing {
+                best: all.best.into_iter().chain(one.best).min(),
+                worst: all.worst.and_then(|worst| Ok(worst.max(one.worst?))),
+                unless: &all.unless | &one.unless,
+                recesses: &all.recesses | &one.recesses,
+            },
+        )
     }
 
-    fn decision_time_bounds(&self, decision_kind: &Kind, proposal_cost: Money, proposer_body: BodyId) -> Timing {
-        let timing_caveats = decision_kind.admission.is_paced().then_some(Timing::QUEUE).into_iter().collect();
+    fn decision_time_bounds(
+        &self,
+        decision_kind: &Kind,
+        proposal_cost: Money,
+        proposer_body: BodyId,
+    ) -> Timing {
+        let timing_caveats =
+            decision_kind.admission.is_paced().then_some(Timing::QUEUE).into_iter().collect();
         let mut walk = RouteTimeEstimator {
             scenario: self,
             decision_kind,
@@ -63,8 +83,13 @@ impl Scenario {
         };
         // A walk without dates finds out which calendars there are on the way.
         let undated = walk.duration_bounds(1);
-        walk.uses_calendar_dates = walk.calendar_cycle_ticks.saturating_mul(walk.n_search_steps) <= MAX_SEARCH_STEPS;
-        if walk.uses_calendar_dates { walk.duration_bounds(walk.calendar_cycle_ticks) } else { undated }
+        walk.uses_calendar_dates =
+            walk.calendar_cycle_ticks.saturating_mul(walk.n_search_steps) <= MAX_SEARCH_STEPS;
+        if walk.uses_calendar_dates {
+            walk.duration_bounds(walk.calendar_cycle_ticks)
+        } else {
+            undated
+        }
     }
 }
 
@@ -105,20 +130,35 @@ impl RouteTimeEstimator<'_> {
     fn duration_bounds(&mut self, n_starts: u64) -> Timing {
         let ticks = |length: u64| Ticks(u32::try_from(length).unwrap_or(u32::MAX));
         self.is_worst_case = false;
-        let best = (0..n_starts).filter_map(|start| self.route_duration(start).ok().flatten()).min().map(ticks);
+        let best = (0..n_starts)
+            .filter_map(|start| self.route_duration(start).ok().flatten())
+            .min()
+            .map(ticks);
         self.is_worst_case = true;
-        let worst = (0..n_starts).try_fold(0, |worst, start| Ok(self.route_duration(start)?.unwrap_or(0).max(worst))).map(ticks);
-        Timing { best, worst, unless: self.timing_caveats.clone(), recesses: self.adjournment_lengths.clone() }
+        let worst = (0..n_starts)
+            .try_fold(0, |worst, start| Ok(self.route_duration(start)?.unwrap_or(0).max(worst)))
+            .map(ticks);
+        Timing {
+            best,
+            worst,
+            unless: self.timing_caveats.clone(),
+            recesses: self.adjournment_lengths.clone(),
+        }
     }
 
     /// Ticks until the first acceptance, or until the last decision.
     fn route_duration(&mut self, start: u64) -> Result<Option<u64>, StageId> {
         let route = &self.decision_kind.route;
         self.n_search_steps += u64::from(self.decision_kind.windows.is_some());
-        let windows =
-            self.decision_kind.windows.as_ref().filter(|_| self.is_worst_case || self.decision_kind.urgent_share.is_none());
+        let windows = self
+            .decision_kind
+            .windows
+            .as_ref()
+            .filter(|_| self.is_worst_case || self.decision_kind.urgent_share.is_none());
         let admitted = windows.map_or(start, |windows| self.next_date(windows, start));
-        let Step::Enter(first) = route::begin(route, self.proposal_cost) else { return Ok(Some(admitted - start)) };
+        let Step::Enter(first) = route::begin(route, self.proposal_cost) else {
+            return Ok(Some(admitted - start));
+        };
         let extreme = if self.is_worst_case { u64::max } else { u64::min };
         let (mut due, mut end) = (BTreeMap::from([((0_u8, first.0), admitted)]), None);
         let mut known = due.clone();
@@ -126,20 +166,32 @@ impl RouteTimeEstimator<'_> {
             self.n_search_steps += 1;
             let (id, stage) = (StageId(at), &route[usize::from(at)]);
             let opens = stage.one_per.map_or(comes, |period| self.period_end(period, comes) + 1);
-            let latest = if self.is_worst_case { Some(self.latest_end(stage, opens).ok_or(id)?) } else { None };
+            let latest = if self.is_worst_case {
+                Some(self.latest_end(stage, opens).ok_or(id)?)
+            } else {
+                None
+            };
             let cost = self.proposal_cost;
             let ended = Ending::ALL.map(|ending| {
                 let earliest = self.earliest_end(stage, opens, ending)?;
-                Some((route::advance(route, id, ending, cost, revisions), latest.unwrap_or(earliest)))
+                Some((
+                    route::advance(route, id, ending, cost, revisions),
+                    latest.unwrap_or(earliest),
+                ))
             });
-            let skipped =
-                route::skip(route, Step::Enter(id), cost).filter(|_| stage.optional.is_some() || stage.is_skipped_if_urgent);
-            for (step, (decided, next)) in ended.into_iter().flatten().chain(skipped.map(|step| (step, end_at_tick_start(comes))))
+            let skipped = route::skip(route, Step::Enter(id), cost)
+                .filter(|_| stage.optional.is_some() || stage.is_skipped_if_urgent);
+            for (step, (decided, next)) in ended
+                .into_iter()
+                .flatten()
+                .chain(skipped.map(|step| (step, end_at_tick_start(comes))))
             {
                 let (place, comes) = match step {
                     Step::Enter(to) | Step::Escalate(to) => ((revisions, to.0), next),
                     Step::Revise(to, takes) => ((revisions + 1, to.0), tick_after(next, takes)),
-                    Step::Rejected | Step::Lapsed | Step::Withdrawn if !self.is_worst_case => continue,
+                    Step::Rejected | Step::Lapsed | Step::Withdrawn if !self.is_worst_case => {
+                        continue;
+                    }
                     Step::Passed | Step::Rejected | Step::Lapsed | Step::Withdrawn => {
                         end = Some(end.map_or(decided, |end| extreme(end, decided)));
                         continue;
@@ -157,22 +209,34 @@ impl RouteTimeEstimator<'_> {
     /// `None` if it never ends so.
     fn earliest_end(&mut self, stage: &Stage, opens: u64, ending: Ending) -> Option<StageEnd> {
         let (rule, tempo) = (&stage.mechanism, stage.mechanism.tempo(stage.at_meeting));
-        let soonest = tempo.soonest[ending as usize].filter(|soonest| stage.lapses_after.is_none_or(|limit| *soonest <= limit));
+        let soonest = tempo.soonest[ending as usize]
+            .filter(|soonest| stage.lapses_after.is_none_or(|limit| *soonest <= limit));
         // Without the proposer there may be too few to pass it, which is known before they meet.
-        let waits = tempo.is_settled_by_meeting && (ending == Ending::Pass || !stage.recuses_proposer);
+        let waits =
+            tempo.is_settled_by_meeting && (ending == Ending::Pass || !stage.recuses_proposer);
         let by_rule = soonest.map(|soonest| match tempo.deadline {
             Some(every) if rule.is_joint() => end_at_tick_start(self.period_end(every, opens) + 1),
             deadline => {
-                let meeting = if waits { self.next_meeting(stage.decider.body(self.proposer_body), opens) } else { None };
+                let meeting = if waits {
+                    self.next_meeting(stage.decider.body(self.proposer_body), opens)
+                } else {
+                    None
+                };
                 let spoken = meeting.unwrap_or(opens);
-                let stands = if ending == Ending::Block { self.ruling_tick(stage, spoken) } else { None };
-                let close = end_at_tick_end(spoken).max(end_at_tick_start(tick_after(opens, soonest)));
-                let close = deadline.map_or(close, |deadline| close.min(end_at_tick_start(tick_after(opens, deadline))));
+                let stands =
+                    if ending == Ending::Block { self.ruling_tick(stage, spoken) } else { None };
+                let close =
+                    end_at_tick_end(spoken).max(end_at_tick_start(tick_after(opens, soonest)));
+                let close = deadline.map_or(close, |deadline| {
+                    close.min(end_at_tick_start(tick_after(opens, deadline)))
+                });
                 stands.map_or(close, |stands| close.max(end_at_tick_end(stands)))
             }
         });
-        let by_limit =
-            stage.lapses_after.filter(|_| ending == Ending::Lapse).map(|limit| end_at_tick_start(tick_after(opens, limit)));
+        let by_limit = stage
+            .lapses_after
+            .filter(|_| ending == Ending::Lapse)
+            .map(|limit| end_at_tick_start(tick_after(opens, limit)));
         by_rule.into_iter().chain(by_limit).min()
     }
 
@@ -180,7 +244,9 @@ impl RouteTimeEstimator<'_> {
     fn latest_end(&mut self, stage: &Stage, opens: u64) -> Option<StageEnd> {
         let (rule, tempo) = (&stage.mechanism, stage.mechanism.tempo(stage.at_meeting));
         self.timing_caveats.extend(tempo.unless);
-        self.timing_caveats.extend((stage.at_a_time.is_some() || stage.one_per.is_some()).then_some(Timing::QUEUE));
+        self.timing_caveats.extend(
+            (stage.at_a_time.is_some() || stage.one_per.is_some()).then_some(Timing::QUEUE),
+        );
         let limit = stage.lapses_after.map(|limit| end_at_tick_start(tick_after(opens, limit)));
         let spoken = match tempo.deadline {
             Some(every) if rule.is_joint() => end_at_tick_start(self.period_end(every, opens) + 1),
@@ -188,9 +254,13 @@ impl RouteTimeEstimator<'_> {
             None if limit.is_some() || !tempo.is_settled_by_meeting => return limit,
             None => {
                 self.record_adjournment(stage.decider.body(self.proposer_body)?);
-                self.timing_caveats.extend((stage.judge != Judge::Nobody).then_some("new objections come while one is judged"));
+                self.timing_caveats.extend(
+                    (stage.judge != Judge::Nobody)
+                        .then_some("new objections come while one is judged"),
+                );
                 let meeting = self.next_meeting(stage.decider.body(self.proposer_body), opens)?;
-                end_at_tick_end(meeting).max(end_at_tick_start(tick_after(opens, rule.wakes().unwrap_or(Ticks(0)))))
+                end_at_tick_end(meeting)
+                    .max(end_at_tick_start(tick_after(opens, rule.wakes().unwrap_or(Ticks(0)))))
             }
         };
         let ruling = if spoken.1 > opens { self.ruling_tick(stage, spoken.1 - 1) } else { None };
@@ -203,14 +273,18 @@ impl RouteTimeEstimator<'_> {
     /// When an objection of this tick is ruled on; `None` without judges.
     fn ruling_tick(&mut self, stage: &Stage, raised: u64) -> Option<u64> {
         let judges = stage.judges(self.proposer_body)?;
-        let meeting = if stage.judging.is_none() { self.next_hearing(judges, raised + 1) } else { None };
+        let meeting =
+            if stage.judging.is_none() { self.next_hearing(judges, raised + 1) } else { None };
         match (meeting, stage.lapses_after) {
             (Some(_), None) => self.record_adjournment(judges),
             // They may put it off until it lapses, and no longer.
             (Some(_), Some(limit)) if self.is_worst_case => return Some(tick_after(raised, limit)),
             _ => {}
         }
-        meeting.or(Some(tick_after(raised, stage.judging.unwrap_or(self.scenario.judging).max(Ticks(1)))))
+        meeting.or(Some(tick_after(
+            raised,
+            stage.judging.unwrap_or(self.scenario.judging).max(Ticks(1)),
+        )))
     }
 
     fn record_adjournment(&mut self, body: BodyId) {
@@ -218,10 +292,12 @@ impl RouteTimeEstimator<'_> {
         let Some(meets) = &self.scenario.bodies[body.idx()].meets else { return };
         self.adjournment_lengths.insert(meets.longest_interval().unwrap_or(meets.every));
         self.adjournment_lengths.extend(meets.convening.reconvene.map(|reconvene| reconvene.after));
-        self.adjournment_lengths.extend(meets.convening.special.as_ref().map(|special| special.notice + Ticks(1)));
+        self.adjournment_lengths
+            .extend(meets.convening.special.as_ref().map(|special| special.notice + Ticks(1)));
     }
 
-    /// The first meeting of a body that takes up what comes before it on a tick; `None` if it has none.
+    /// The first meeting of a body that takes up what comes before it on a tick; `None` if it has
+    /// none.
     fn next_meeting(&mut self, body: Option<BodyId>, opens: u64) -> Option<u64> {
         let meets = self.scenario.bodies[body?.idx()].meets.as_ref()?;
         let is_waived = meets.convening.is_notice_waivable && !self.is_worst_case;
@@ -239,11 +315,14 @@ impl RouteTimeEstimator<'_> {
         regular.into_iter().chain(special).min()
     }
 
-    /// The first meeting of a body that hears objections from a tick on; `None` if it judges them between meetings.
+    /// The first meeting of a body that hears objections from a tick on; `None` if it judges them
+    /// between meetings.
     fn next_hearing(&mut self, body: BodyId, from: u64) -> Option<u64> {
         let meets = self.scenario.bodies[body.idx()].meets.as_ref()?;
-        let can_be_sooner = meets.convening.special.is_some() || meets.convening.reconvene.is_some();
-        self.next_regular(meets, from).map(|regular| if can_be_sooner && !self.is_worst_case { from } else { regular })
+        let can_be_sooner =
+            meets.convening.special.is_some() || meets.convening.reconvene.is_some();
+        self.next_regular(meets, from)
+            .map(|regular| if can_be_sooner && !self.is_worst_case { from } else { regular })
     }
 
     fn next_regular(&mut self, meets: &Meetings, from: u64) -> Option<u64> {
@@ -265,7 +344,9 @@ impl RouteTimeEstimator<'_> {
     }
 
     fn note_cycle(&mut self, ticks: u64) {
-        self.calendar_cycle_ticks = (self.calendar_cycle_ticks / gcd(self.calendar_cycle_ticks, ticks)).saturating_mul(ticks);
+        self.calendar_cycle_ticks = (self.calendar_cycle_ticks
+            / gcd(self.calendar_cycle_ticks, ticks))
+        .saturating_mul(ticks);
     }
 
     /// The last tick of the period under way.

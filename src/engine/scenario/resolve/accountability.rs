@@ -3,12 +3,18 @@
 use super::Resolver;
 use crate::scenario::file::{DistributionSpec, Length, ProposalsFile, Rate};
 use crate::scenario::{
-    Body, CaseMotion, Dismissal, Distribution, Instalments, Pays, ProposedFile, Sanctions, Source, SuspensionProcedure,
+    Body, CaseMotion, Dismissal, Distribution, Instalments, Pays, ProposedFile, Sanctions, Source,
+    SuspensionProcedure,
 };
 use folkmoot_base::units::SourceId;
 
-/// Returns the name of a stream of motions in a case. There are several of one aim if a change edits how they are decided.
-fn stream_name(all: &[(CaseMotion, ProposedFile)], aim: CaseMotion, proposed: &ProposedFile) -> String {
+/// Returns the name of a stream of motions in a case. There are several of one aim if a change
+/// edits how they are decided.
+fn stream_name(
+    all: &[(CaseMotion, ProposedFile)],
+    aim: CaseMotion,
+    proposed: &ProposedFile,
+) -> String {
     match all.iter().filter(|(other, _)| *other == aim).position(|(_, known)| known == proposed) {
         None | Some(0) => aim.noun().to_owned(),
         Some(number) => format!("{}_{}", aim.noun(), number + 1),
@@ -21,19 +27,35 @@ impl Resolver<'_, '_> {
         let file = self.file;
         let all = &self.shared.case_motions;
         for (aim, proposed) in all {
-            self.add_motion_stream(aim.path(), &stream_name(all, *aim, proposed), proposed, sources);
+            self.add_motion_stream(
+                aim.path(),
+                &stream_name(all, *aim, proposed),
+                proposed,
+                sources,
+            );
         }
         for ((name, written), body) in file.bodies.0.iter().zip(bodies) {
             let (path, stream) = (format!("bodies.{name}.removal"), format!("{name}_removal"));
-            body.removal = written.removal.as_ref().map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
-            let (path, stream) = (format!("bodies.{name}.elected.confirmed"), format!("{name}_appointment"));
+            body.removal = written
+                .removal
+                .as_ref()
+                .map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
+            let (path, stream) =
+                (format!("bodies.{name}.elected.confirmed"), format!("{name}_appointment"));
             let confirmed = written.elected.as_ref().and_then(|elected| elected.confirmed.as_ref());
-            confirmed.into_iter().for_each(|motion| self.check_self_confirmation(&path, motion, body));
-            body.confirmation = confirmed.map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
+            confirmed
+                .into_iter()
+                .for_each(|motion| self.check_self_confirmation(&path, motion, body));
+            body.confirmation =
+                confirmed.map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
             body.complaints = written.complaints;
             if written.complaints.is_some() && written.removal.is_none() {
                 let hint = "say how a complaint is decided: `removal = { body = ..., kind = ... }`";
-                self.error_hint(&format!("bodies.{name}.complaints"), "expected `removal` beside `complaints`, found none", hint);
+                self.error_hint(
+                    &format!("bodies.{name}.complaints"),
+                    "expected `removal` beside `complaints`, found none",
+                    hint,
+                );
             }
         }
     }
@@ -41,18 +63,29 @@ impl Resolver<'_, '_> {
     /// A body that alone confirms its members cannot be filled once it is empty.
     fn check_self_confirmation(&mut self, path: &str, motion: &ProposedFile, body: &Body) {
         let (name, Some(elected)) = (&body.name, body.elected) else { return };
-        let mut route = self.file.decisions.0.iter().filter(|(kind, _)| *kind == motion.kind).flat_map(|(_, kind)| &kind.route);
-        if motion.body != *name || !route.all(|stage| stage.decider().is_none_or(|decider| decider == name)) {
+        let mut route = self
+            .file
+            .decisions
+            .0
+            .iter()
+            .filter(|(kind, _)| *kind == motion.kind)
+            .flat_map(|(_, kind)| &kind.route);
+        if motion.body != *name
+            || !route.all(|stage| stage.decider().is_none_or(|decider| decider == name))
+        {
             return;
         }
         let (path, hint) = (format!("{path}.body"), "let another body bring or decide the motion");
         if elected.seats == 1 {
             self.error_hint(
                 &path,
-                format!("expected another body, found `{name}`, whose one holder cannot confirm itself"),
+                format!(
+                    "expected another body, found `{name}`, whose one holder cannot confirm itself"
+                ),
                 hint,
             );
-        } else if elected.recall.is_some() || elected.terms.is_some() && elected.staggered.is_none() {
+        } else if elected.recall.is_some() || elected.terms.is_some() && elected.staggered.is_none()
+        {
             self.warn(
                 &path,
                 format!("`{name}` confirms its own members: if all of them go at once, it stays empty for good"),
@@ -70,7 +103,8 @@ impl Resolver<'_, '_> {
         sources: &mut Vec<Source>,
     ) -> SourceId {
         if sources.iter().any(|source| source.name == name) {
-            let message = format!("these motions are called `{name}`, and so is a stream or a cell");
+            let message =
+                format!("these motions are called `{name}`, and so is a stream or a cell");
             self.error_hint(path, message, format!("rename the stream or cell `{name}`"));
         }
         let nothing = DistributionSpec(Distribution::Fixed(0.0));
@@ -95,41 +129,92 @@ impl Resolver<'_, '_> {
         SourceId::at(sources.len() - 1)
     }
 
-    pub(super) fn resolve_sanctions(&mut self, sanctions: &Sanctions<ProposedFile>, sources: &[Source]) -> Sanctions {
-        let Sanctions { ref on, suspend, ref dismiss, inquiry, recover, complaints, ref suspension } = *sanctions;
+    pub(super) fn resolve_sanctions(
+        &mut self,
+        sanctions: &Sanctions<ProposedFile>,
+        sources: &[Source],
+    ) -> Sanctions {
+        let Sanctions {
+            ref on,
+            suspend,
+            ref dismiss,
+            inquiry,
+            recover,
+            complaints,
+            ref suspension,
+        } = *sanctions;
         if complaints.is_some() && suspend.is_none() && dismiss.is_none() {
             let message = "expected `dismiss` or `suspend` beside `complaints`, found neither";
-            self.error_hint("sanctions.complaints", message, "add `dismiss = { proposed = { body = ..., kind = ... } }`");
+            self.error_hint(
+                "sanctions.complaints",
+                message,
+                "add `dismiss = { proposed = { body = ..., kind = ... } }`",
+            );
         }
         if on.is_empty() {
             let hint = "write `on = [\"discovery\"]`, or remove `[sanctions]`";
-            self.error_hint("sanctions.on", "expected `discovery`, `accusation` or both, found an empty list", hint);
+            self.error_hint(
+                "sanctions.on",
+                "expected `discovery`, `accusation` or both, found an empty list",
+                hint,
+            );
         }
         suspend.into_iter().for_each(|length| _ = self.positive_ticks("sanctions.suspend", length));
-        recover.into_iter().for_each(|recovery| _ = self.durations.ticks("sanctions.recover.takes", recovery.takes));
-        if let Some(most) = suspension.at_most.filter(|most| most.count < 1.0 || most.count.fract() > 0.0) {
-            let message = format!("expected a whole number of suspensions from 1, found {}", most.count);
-            self.error_hint("sanctions.suspend.at_most", message, "write `at_most = \"2 per month\"`, or `\"1 per 90 days\"`");
+        recover.into_iter().for_each(|recovery| {
+            _ = self.durations.ticks("sanctions.recover.takes", recovery.takes)
+        });
+        if let Some(most) =
+            suspension.at_most.filter(|most| most.count < 1.0 || most.count.fract() > 0.0)
+        {
+            let message =
+                format!("expected a whole number of suspensions from 1, found {}", most.count);
+            self.error_hint(
+                "sanctions.suspend.at_most",
+                message,
+                "write `at_most = \"2 per month\"`, or `\"1 per 90 days\"`",
+            );
         }
         let stream = |aim: CaseMotion, proposed: &ProposedFile| {
             let name = stream_name(&self.shared.case_motions, aim, proposed);
-            SourceId::at(sources.iter().position(|source| source.is_motion && source.name == name).unwrap_or(0))
+            SourceId::at(
+                sources
+                    .iter()
+                    .position(|source| source.is_motion && source.name == name)
+                    .unwrap_or(0),
+            )
         };
         let dismiss = dismiss.as_ref().map(|dismiss| match dismiss {
             Dismissal::AtOnce => Dismissal::AtOnce,
-            Dismissal::Proposed(proposed) => Dismissal::Proposed(stream(CaseMotion::Dismissal, proposed)),
+            Dismissal::Proposed(proposed) => {
+                Dismissal::Proposed(stream(CaseMotion::Dismissal, proposed))
+            }
         });
         let suspension = SuspensionProcedure {
-            proposed: suspension.proposed.as_ref().map(|proposed| stream(CaseMotion::Suspension, proposed)),
+            proposed: suspension
+                .proposed
+                .as_ref()
+                .map(|proposed| stream(CaseMotion::Suspension, proposed)),
             at_most: suspension.at_most,
-            reinstate: suspension.reinstate.as_ref().map(|proposed| stream(CaseMotion::Reinstatement, proposed)),
+            reinstate: suspension
+                .reinstate
+                .as_ref()
+                .map(|proposed| stream(CaseMotion::Reinstatement, proposed)),
         };
         Sanctions { on: on.clone(), suspend, dismiss, inquiry, recover, complaints, suspension }
     }
 
-    pub(super) fn resolve_instalments(&mut self, path: &str, instalments: Option<Instalments>) -> Option<Instalments> {
+    pub(super) fn resolve_instalments(
+        &mut self,
+        path: &str,
+        instalments: Option<Instalments>,
+    ) -> Option<Instalments> {
         let Instalments { count, every, .. } = instalments?;
-        self.check_positive(&format!("{path}.count"), "instalment", Some(count), "omit `instalments` to pay all at once");
+        self.check_positive(
+            &format!("{path}.count"),
+            "instalment",
+            Some(count),
+            "omit `instalments` to pay all at once",
+        );
         self.positive_ticks(&format!("{path}.every"), every);
         instalments
     }

@@ -8,30 +8,58 @@ use folkmoot_base::rules::admission::Admission;
 
 impl Resolver<'_, '_> {
     pub(super) fn resolve_admission(&mut self, path: &str, kind: &DecisionFile) -> Admission {
-        self.check_positive(&format!("{path}.open_at_most"), "proposal", kind.open_at_most, "omit the key for no limit");
+        self.check_positive(
+            &format!("{path}.open_at_most"),
+            "proposal",
+            kind.open_at_most,
+            "omit the key for no limit",
+        );
         Admission {
-            brought_by: kind.brought_by.iter().map(|name| self.body_id(&format!("{path}.brought_by"), name)).collect(),
+            brought_by: kind
+                .brought_by
+                .iter()
+                .map(|name| self.body_id(&format!("{path}.brought_by"), name))
+                .collect(),
             open_at_most: kind.open_at_most,
-            again_after: kind.again_after.map(|pause| self.positive_ticks(&format!("{path}.again_after"), pause)),
+            again_after: kind
+                .again_after
+                .map(|pause| self.positive_ticks(&format!("{path}.again_after"), pause)),
             holding: kind.holding.map(|tokens| self.precision.at_least(tokens)),
             bars_thieves: kind.bars_thieves,
         }
     }
 
-    /// Honest streams keep to the rules. An adversary that does not is no mistake of the file: the rule works.
+    /// Honest streams keep to the rules. An adversary that does not is no mistake of the file: the
+    /// rule works.
     pub(super) fn check_proposers_admitted(&mut self, kinds: &[Kind], sources: &[Source]) {
         // Where a name has led nowhere, ids mean nothing.
-        if !self.is_fully_parsed || self.problems.iter().any(|problem| problem.severity == super::Severity::Error) {
+        if !self.is_fully_parsed
+            || self.problems.iter().any(|problem| problem.severity == super::Severity::Error)
+        {
             return;
         }
         for source in sources {
-            let (kind, body) = (&kinds[source.kind.idx()], self.names.bodies[source.body.idx()].clone());
+            let (kind, body) =
+                (&kinds[source.kind.idx()], self.names.bodies[source.body.idx()].clone());
             let (stream, name) = (&source.name, &kind.name);
             let is_admitted = kind.admission.is_open_to(source.body);
             if stream == ADVERSARY {
-                if !is_admitted && self.file.adversary.iter().flat_map(|file| &file.plan).any(|step| step.inflow().is_some()) {
-                    let message = format!("the insiders cannot submit proposals: members of `{body}` may not propose `{name}`");
-                    self.warn("adversary.insiders", message, "name another group or `kind`, unless that is intended");
+                if !is_admitted
+                    && self
+                        .file
+                        .adversary
+                        .iter()
+                        .flat_map(|file| &file.plan)
+                        .any(|step| step.inflow().is_some())
+                {
+                    let message = format!(
+                        "the insiders cannot submit proposals: members of `{body}` may not propose `{name}`"
+                    );
+                    self.warn(
+                        "adversary.insiders",
+                        message,
+                        "name another group or `kind`, unless that is intended",
+                    );
                 }
             } else if self.changes.iter().any(|change| change.is_attack && change.name == *stream) {
                 // The rule keeps the insiders from amending.
@@ -39,10 +67,20 @@ impl Resolver<'_, '_> {
                 let message = format!(
                     "expected `{body}` among the bodies that may propose `{name}`, because stream `{stream}` proposes it"
                 );
-                self.error_hint(&format!("decisions.{name}.brought_by"), message, format!("add `\"{body}\"`"));
+                self.error_hint(
+                    &format!("decisions.{name}.brought_by"),
+                    message,
+                    format!("add `\"{body}\"`"),
+                );
             } else if !kind.moves_money && source.pays != Pays::Nothing {
-                let message = format!("expected no money to be paid by `{name}`, found stream `{stream}`, which pays");
-                self.error_hint(&format!("decisions.{name}.moves_money"), message, "remove `moves_money`");
+                let message = format!(
+                    "expected no money to be paid by `{name}`, found stream `{stream}`, which pays"
+                );
+                self.error_hint(
+                    &format!("decisions.{name}.moves_money"),
+                    message,
+                    "remove `moves_money`",
+                );
             }
         }
     }

@@ -6,8 +6,8 @@ use super::stage::RuleContext;
 use crate::attack::{Context, Move};
 use crate::scenario::file::{AdversaryFile, Length};
 use crate::scenario::{
-    Adversary, Body, BodyKind, CaptureConditions, Distribution, Group, InsiderOffice, InsidersFile, Kind, Pays, Price, Prices,
-    Source, error_messages,
+    Adversary, Body, BodyKind, CaptureConditions, Distribution, Group, InsiderOffice, InsidersFile,
+    Kind, Pays, Price, Prices, Source, error_messages,
 };
 use folkmoot_base::random::Key;
 use folkmoot_base::rules::Draft;
@@ -15,7 +15,8 @@ use folkmoot_base::text::counted;
 use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, Money, Ratio, SourceId, Weight};
 
 impl Resolver<'_, '_> {
-    /// The stream that carries the adversary's proposals. It yields nothing by itself: the plan says when they come.
+    /// The stream that carries the adversary's proposals. It yields nothing by itself: the plan
+    /// says when they come.
     pub(super) fn adversary_stream(&mut self, bodies: &[Body], kinds: &[Kind]) -> Option<Source> {
         let adversary = self.file.adversary.as_ref()?;
         let kind = self.kind_id("adversary.kind", &adversary.kind);
@@ -26,8 +27,13 @@ impl Resolver<'_, '_> {
         let rules = kinds.get(kind.idx());
         let body = rules.and_then(|kind| self.insiders_ask_through(kind, bodies));
         if body.is_none() && group.is_some() && rules.is_some() && self.is_fully_parsed {
-            let message = format!("group `{name}` sits in no body, so the adversary can propose nothing");
-            self.error_hint("adversary.insiders.group", message, "give the group `seats`, or name a cell");
+            let message =
+                format!("group `{name}` sits in no body, so the adversary can propose nothing");
+            self.error_hint(
+                "adversary.insiders.group",
+                message,
+                "give the group `seats`, or name a cell",
+            );
         }
         let cell = self.names.cells.iter().position(|cell| cell == name);
         let pays = cell.map_or(Pays::AtOnce, |cell| Pays::Work(CellId::at(cell)));
@@ -52,7 +58,8 @@ impl Resolver<'_, '_> {
         })
     }
 
-    /// Returns the body through which the insiders ask for a kind of decision; `None` if they are unknown or sit in none.
+    /// Returns the body through which the insiders ask for a kind of decision; `None` if they are
+    /// unknown or sit in none.
     pub(super) fn insiders_ask_through(&self, kind: &Kind, bodies: &[Body]) -> Option<BodyId> {
         let insiders = &self.file.adversary.as_ref()?.insiders;
         match &insiders.office {
@@ -60,50 +67,91 @@ impl Resolver<'_, '_> {
                 let office = bodies.iter().position(|body| body.name == *office)?;
                 Some(kind.asked_through_office(bodies, BodyId::at(office)))
             }
-            None => kind.asked_through(bodies, GroupId::at(self.names.groups.iter().position(|name| *name == insiders.group)?)),
+            None => kind.asked_through(
+                bodies,
+                GroupId::at(self.names.groups.iter().position(|name| *name == insiders.group)?),
+            ),
         }
     }
 
     /// Returns the group of insiders who are named by it.
     fn resolve_insider_group(&mut self, insiders: &InsidersFile, groups: &[Group]) -> GroupId {
         if insiders.group.is_empty() {
-            let hint =
-                "name their group, as in `group = \"staff\"`, or a body whose seats they hold, as in `office = \"treasurer\"`";
-            self.error_hint("adversary.insiders", "expected `group` or `office`, found neither", hint);
+            let hint = "name their group, as in `group = \"staff\"`, or a body whose seats they hold, as in `office = \"treasurer\"`";
+            self.error_hint(
+                "adversary.insiders",
+                "expected `group` or `office`, found neither",
+                hint,
+            );
             return GroupId::at(0);
         }
         if insiders.successors.is_some() {
             let hint = "name the insiders by their `office`, or remove `successors`";
-            self.error_hint("adversary.insiders.successors", "expected `office` beside `successors`, found `group`", hint);
+            self.error_hint(
+                "adversary.insiders.successors",
+                "expected `office` beside `successors`, found `group`",
+                hint,
+            );
         }
         let group = self.group_id("adversary.insiders.group", &insiders.group);
         let count = groups.get(group.idx()).map_or(0, |group| group.count);
-        if self.names.groups.contains(&insiders.group) && self.is_fully_parsed && insiders.seats > count {
-            let message =
-                format!("expected at most {count} insiders, all of group `{}`, found {}", insiders.group, insiders.seats);
+        if self.names.groups.contains(&insiders.group)
+            && self.is_fully_parsed
+            && insiders.seats > count
+        {
+            let message = format!(
+                "expected at most {count} insiders, all of group `{}`, found {}",
+                insiders.group, insiders.seats
+            );
             self.report_error("adversary.insiders.seats", message);
         }
         group
     }
 
     /// Returns the office of insiders who are named by it.
-    fn resolve_insider_office(&mut self, insiders: &InsidersFile, groups: &[Group], bodies: &[Body]) -> Option<InsiderOffice> {
+    fn resolve_insider_office(
+        &mut self,
+        insiders: &InsidersFile,
+        groups: &[Group],
+        bodies: &[Body],
+    ) -> Option<InsiderOffice> {
         let (name, path) = (insiders.office.as_ref()?, "adversary.insiders.office");
-        let office = InsiderOffice { body: self.body_id(path, name), successors: insiders.successors.unwrap_or(true) };
-        let Some(body) = bodies.iter().find(|body| body.name == *name && self.is_fully_parsed) else { return Some(office) };
-        let is_growing = |id: &GroupId| groups.get(id.idx()).is_some_and(|group| group.membership.is_dynamic());
-        let may_grow = body.groups != body.groups_in_any_version || body.elected.is_none() && body.groups.iter().any(is_growing);
+        let office = InsiderOffice {
+            body: self.body_id(path, name),
+            successors: insiders.successors.unwrap_or(true),
+        };
+        let Some(body) = bodies.iter().find(|body| body.name == *name && self.is_fully_parsed)
+        else {
+            return Some(office);
+        };
+        let is_growing =
+            |id: &GroupId| groups.get(id.idx()).is_some_and(|group| group.membership.is_dynamic());
+        let may_grow = body.groups != body.groups_in_any_version
+            || body.elected.is_none() && body.groups.iter().any(is_growing);
         if !insiders.group.is_empty() {
             self.error_hint(path, "expected `group` or `office`, found both", "remove one of them");
         } else if body.kind == BodyKind::Cell {
-            self.error_hint(path, format!("expected a body, found cell `{name}`"), format!("write `group = \"{name}\"`"));
+            self.error_hint(
+                path,
+                format!("expected a body, found cell `{name}`"),
+                format!("write `group = \"{name}\"`"),
+            );
         } else if body.drawn.is_some() {
-            let message = format!("expected a body with lasting seats, found `{name}`, which is drawn for each proposal");
+            let message = format!(
+                "expected a body with lasting seats, found `{name}`, which is drawn for each proposal"
+            );
             self.error_hint(path, message, "name the `group` from which it is drawn");
         } else if !may_grow && insiders.seats > body.seats(groups) {
-            let message =
-                format!("expected at most the {} of `{name}`, found {}", counted(body.seats(groups), "seat"), insiders.seats);
-            self.error_hint("adversary.insiders.seats", message, "lower `seats`, or add accomplices with a `recruit` move");
+            let message = format!(
+                "expected at most the {} of `{name}`, found {}",
+                counted(body.seats(groups), "seat"),
+                insiders.seats
+            );
+            self.error_hint(
+                "adversary.insiders.seats",
+                message,
+                "lower `seats`, or add accomplices with a `recruit` move",
+            );
         }
         Some(office)
     }
@@ -119,13 +167,20 @@ impl Resolver<'_, '_> {
         let insiders = &adversary.insiders;
         let office = self.resolve_insider_office(insiders, groups, bodies);
         let group = match office {
-            Some(office) => bodies.get(office.body.idx()).and_then(|body| body.groups_in_any_version.first().copied()),
+            Some(office) => bodies
+                .get(office.body.idx())
+                .and_then(|body| body.groups_in_any_version.first().copied()),
             None => Some(self.resolve_insider_group(insiders, groups)),
         };
         let group = group.unwrap_or(GroupId::at(0));
         let hint = "remove `[adversary]` if everybody is honest";
         let joins = adversary.plan.iter().any(|step| matches!(step, Move::Join(_)));
-        self.check_positive("adversary.insiders.seats", "insider", Some(insiders.seats).filter(|_| !joins), hint);
+        self.check_positive(
+            "adversary.insiders.seats",
+            "insider",
+            Some(insiders.seats).filter(|_| !joins),
+            hint,
+        );
         if adversary.plan.is_empty() {
             let hint = "add a move, as in `plan = [{ self_deal = { share_of_pool = \"5%\", every = \"60 days\" } }]`";
             self.error_hint("adversary.plan", "an adversary without a plan does nothing", hint);
@@ -142,13 +197,24 @@ impl Resolver<'_, '_> {
         }
         let source = SourceId::at(sources.len().saturating_sub(1));
         let AdversaryFile { budget, discovery, .. } = *adversary;
-        Adversary { insiders: (group, insiders.seats), source, plan, budget, discovery, pick: insiders.pick, office }
+        Adversary {
+            insiders: (group, insiders.seats),
+            source,
+            plan,
+            budget,
+            discovery,
+            pick: insiders.pick,
+            office,
+        }
     }
 
     /// What attacking costs. Only insiders can be free.
     pub(super) fn resolve_attack_prices(&mut self) -> Prices {
         let prices = self.file.prices.clone().unwrap_or_default();
-        prices.groups.keys().for_each(|name| _ = self.group_id(&format!("prices.groups.{name}"), name));
+        prices
+            .groups
+            .keys()
+            .for_each(|name| _ = self.group_id(&format!("prices.groups.{name}"), name));
         for (path, price) in [("prices.request", prices.request), ("prices.bribe", prices.bribe)] {
             if matches!(price, Price::Sum(Money(0)) | Price::Share(Ratio { num: 0, .. })) {
                 self.error_hint(
@@ -164,7 +230,10 @@ impl Resolver<'_, '_> {
     /// Whether anybody can capture the organisation, and when that counts.
     pub(super) fn check_capture_criteria(&mut self) {
         let captured = &self.file.captured;
-        if self.is_fully_parsed && self.file.adversary.is_none() && *captured != CaptureConditions::default() {
+        if self.is_fully_parsed
+            && self.file.adversary.is_none()
+            && *captured != CaptureConditions::default()
+        {
             let hint = "describe one under `[adversary]`, or remove `[captured]`";
             self.warn("captured", "nobody can capture anything: there is no adversary", hint);
         }
@@ -178,7 +247,9 @@ impl Context for RuleContext<'_, '_, '_> {
     fn check_moment(&mut self, key: &str, from: Length) {
         let horizon = self.resolver.file.horizon;
         if self.resolver.is_fully_parsed && from.0 >= horizon.0 && horizon.0 > 0 {
-            let message = format!("this move never happens: the run ends after {horizon}, and the move starts after {from}");
+            let message = format!(
+                "this move never happens: the run ends after {horizon}, and the move starts after {from}"
+            );
             self.warn(key, &message, "start it earlier, or make the horizon longer");
         }
         self.ticks(key, from);
@@ -190,18 +261,31 @@ impl Context for RuleContext<'_, '_, '_> {
 
     fn limit(&mut self, key: &str, stage: &str) -> Money {
         let file = self.resolver.file;
-        let kinds = file.decisions.0.iter().filter(|(name, _)| file.adversary.as_ref().is_some_and(|own| own.kind == *name));
-        let limits = kinds.flat_map(|(_, kind)| &kind.route).filter_map(|stage| stage.name.as_deref().zip(stage.when.cost_above));
+        let kinds = file
+            .decisions
+            .0
+            .iter()
+            .filter(|(name, _)| file.adversary.as_ref().is_some_and(|own| own.kind == *name));
+        let limits = kinds
+            .flat_map(|(_, kind)| &kind.route)
+            .filter_map(|stage| stage.name.as_deref().zip(stage.when.cost_above));
         let found = limits.clone().find(|(name, _)| *name == stage);
         if self.resolver.shared.is_edited {
             // A later version may have dropped the stage, and with it the limit.
             return found.map_or(Money(u64::MAX / 2), |(_, limit)| limit);
         }
         if found.is_none() && self.resolver.is_fully_parsed {
-            let hint = error_messages::nearest_or_all(stage, &limits.map(|(name, _)| name).collect::<Vec<&str>>());
+            let hint = error_messages::nearest_or_all(
+                stage,
+                &limits.map(|(name, _)| name).collect::<Vec<&str>>(),
+            );
             let hint = hint
                 .unwrap_or_else(|| "this kind of decision has no such stage: use `self_deal`, which takes any `sum`".to_owned());
-            self.refuse(key, &format!("expected a stage with a `when.cost_above`, found `{stage}`"), &hint);
+            self.refuse(
+                key,
+                &format!("expected a stage with a `when.cost_above`, found `{stage}`"),
+                &hint,
+            );
         }
         found.map_or(Money(0), |(_, limit)| limit)
     }
@@ -215,9 +299,16 @@ impl Context for RuleContext<'_, '_, '_> {
 
     fn open_group(&mut self, key: &str, name: &str) -> GroupId {
         let is_known = self.resolver.names.groups.iter().any(|known| known == name);
-        if is_known && self.resolver.is_fully_parsed && self.resolver.membership(name).joins.is_none() {
+        if is_known
+            && self.resolver.is_fully_parsed
+            && self.resolver.membership(name).joins.is_none()
+        {
             let hint = format!("give `{name}` a rate of `joins`, which may be 0, or use `recruit`");
-            self.refuse(key, &format!("expected a group that newcomers can join, found `{name}`"), &hint);
+            self.refuse(
+                key,
+                &format!("expected a group that newcomers can join, found `{name}`"),
+                &hint,
+            );
         }
         self.resolver.group_id(&self.at(key), name)
     }

@@ -13,25 +13,45 @@ impl Resolver<'_, '_> {
         let file = self.file;
         let mut bodies = Vec::new();
         for (name, body) in &file.bodies.0 {
-            let meets = self.resolve_meetings(&format!("bodies.{name}.meets"), body.meets.as_ref(), body.elected.is_some());
+            let meets = self.resolve_meetings(
+                &format!("bodies.{name}.meets"),
+                body.meets.as_ref(),
+                body.elected.is_some(),
+            );
             let made = self.resolve_body(name, body.kind, meets);
-            let federation =
-                body.federation.as_ref().map(|federation| self.resolve_federation(name, federation, &made.groups_in_any_version));
+            let federation = body.federation.as_ref().map(|federation| {
+                self.resolve_federation(name, federation, &made.groups_in_any_version)
+            });
             let drawn = body.drawn.as_ref().map(|drawn| self.resolve_panel_size(name, drawn, body));
             let elected = body.elected.as_ref().map(|elected| self.resolve_election(name, elected));
             let limit = self.resolve_limit(&format!("bodies.{name}.limit"), body.limit);
             let wallet = self.resolve_wallet(&format!("bodies.{name}.wallet"), body.wallet);
             let ex_officio = self.resolve_ex_officio(name, body, &made.groups_in_any_version);
-            let votes_after =
-                body.votes_after.map_or(Ticks(0), |wait| self.durations.ticks(&format!("bodies.{name}.votes_after"), wait));
-            bodies.push(Body { federation, drawn, elected, ex_officio, votes_after, limit, wallet, ..made });
+            let votes_after = body.votes_after.map_or(Ticks(0), |wait| {
+                self.durations.ticks(&format!("bodies.{name}.votes_after"), wait)
+            });
+            bodies.push(Body {
+                federation,
+                drawn,
+                elected,
+                ex_officio,
+                votes_after,
+                limit,
+                wallet,
+                ..made
+            });
         }
         for (name, cell) in &file.cells.0 {
-            let meets = self.resolve_meetings(&format!("cells.{name}.meets"), cell.meets.as_ref(), false);
+            let meets =
+                self.resolve_meetings(&format!("cells.{name}.meets"), cell.meets.as_ref(), false);
             let wallet = self.resolve_wallet(&format!("cells.{name}.wallet"), cell.wallet);
             if wallet.is_some() && cell.budget.is_some() {
                 let hint = "remove `budget`: the wallet pays for all of the cell's work";
-                self.error_hint(&format!("cells.{name}.budget"), "expected a `wallet` or a `budget`, found both", hint);
+                self.error_hint(
+                    &format!("cells.{name}.budget"),
+                    "expected a `wallet` or a `budget`, found both",
+                    hint,
+                );
             }
             bodies.push(Body { wallet, ..self.resolve_body(name, BodyKind::Cell, meets) });
         }
@@ -45,7 +65,12 @@ impl Resolver<'_, '_> {
         let seated_by = |sits: &dyn Fn(&str, &GroupFile) -> bool| -> Vec<GroupId> {
             let seated = self.file.people.0.iter().map(|(group, people)| sits(group, people));
             let own = self.file.cells.0.iter().map(|(cell, _)| cell == name);
-            seated.chain(own).zip(0..).filter(|(sits, _)| *sits).map(|(_, id)| GroupId(id)).collect()
+            seated
+                .chain(own)
+                .zip(0..)
+                .filter(|(sits, _)| *sits)
+                .map(|(_, id)| GroupId(id))
+                .collect()
         };
         let groups = seated_by(&|_, people| people.seats.iter().any(|seat| seat == name));
         let groups_in_any_version = seated_by(&|group, people| self.ever_sits(group, people, name));
@@ -80,7 +105,12 @@ impl Resolver<'_, '_> {
             || self.shared.changing_seats.iter().any(|seat| seat.0 == group && seat.1 == body)
     }
 
-    fn resolve_federation(&mut self, body: &str, federation: &Federation<ByName<Ratio>>, groups: &[GroupId]) -> Federation {
+    fn resolve_federation(
+        &mut self,
+        body: &str,
+        federation: &Federation<ByName<Ratio>>,
+        groups: &[GroupId],
+    ) -> Federation {
         let shares = match federation {
             Federation::Equal => return Federation::Equal,
             Federation::Proportional => return Federation::Proportional,
@@ -95,7 +125,11 @@ impl Resolver<'_, '_> {
                 Some(place) => parts[place] = *share,
                 None => {
                     let hint = format!("give it `seats = [\"{body}\"]`, or remove it here");
-                    self.error_hint(&format!("{path}.{name}"), format!("group `{name}` has no seats in `{body}`"), hint);
+                    self.error_hint(
+                        &format!("{path}.{name}"),
+                        format!("group `{name}` has no seats in `{body}`"),
+                        hint,
+                    );
                 }
             }
         }

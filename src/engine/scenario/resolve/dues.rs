@@ -7,11 +7,15 @@ impl Resolver<'_, '_> {
     pub(super) fn check_dues(&mut self, path: &str, dues: &Dues, n_rows: u32) {
         self.positive_ticks(&format!("{path}.every"), dues.every);
         self.check_nonzero_duration(&format!("{path}.paid_up_after"), dues.paid_up_after);
-        dues.lapses_after.into_iter().for_each(|after| _ = self.positive_ticks(&format!("{path}.lapses_after"), after));
-        let n_payments = self.file.horizon.0.div_ceil(dues.every.0.max(1)).max(1) as f64 * f64::from(n_rows);
+        dues.lapses_after
+            .into_iter()
+            .for_each(|after| _ = self.positive_ticks(&format!("{path}.lapses_after"), after));
+        let n_payments =
+            self.file.horizon.0.div_ceil(dues.every.0.max(1)).max(1) as f64 * f64::from(n_rows);
         let total = dues.amount.major() * n_payments;
         if dues.every.0 > 0 && total > MOST_MONEY {
-            let message = format!("expected at most {MOST_MONEY} in dues over the whole run, found {total}");
+            let message =
+                format!("expected at most {MOST_MONEY} in dues over the whole run, found {total}");
             self.error_hint(&format!("{path}.amount"), message, "use a larger unit of account");
         }
     }
@@ -24,9 +28,18 @@ impl Resolver<'_, '_> {
 
     /// Warns if no member of a body can fall into arrears.
     pub(super) fn check_arrears_can_occur(&mut self, path: &str, body: &Body) {
-        let mut dues = body.groups_in_any_version.iter().filter_map(|group| self.file.people.0.get(group.idx())?.1.dues);
-        if self.is_fully_parsed && !dues.any(|dues| dues.arrears.is_some()) && !self.are_dues_amended() {
-            let message = format!("this key has no effect: no member of `{}` ever falls into arrears", body.name);
+        let mut dues = body
+            .groups_in_any_version
+            .iter()
+            .filter_map(|group| self.file.people.0.get(group.idx())?.1.dues);
+        if self.is_fully_parsed
+            && !dues.any(|dues| dues.arrears.is_some())
+            && !self.are_dues_amended()
+        {
+            let message = format!(
+                "this key has no effect: no member of `{}` ever falls into arrears",
+                body.name
+            );
             let hint = "give their group `dues = { amount = 60, every = \"1 month\", arrears = \"1 per 10 years\" }`";
             self.warn(path, message, hint);
         }

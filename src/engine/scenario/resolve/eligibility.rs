@@ -10,13 +10,24 @@ use folkmoot_base::written::Length;
 
 impl Resolver<'_, '_> {
     /// Returns the conditions on the seats of one of these bodies.
-    pub(super) fn resolve_eligibility(&mut self, id: BodyId, written: &BodyFile, bodies: &[Body]) -> Eligibility {
-        let among: Vec<BodyId> = written.among.iter().filter_map(|name| self.resolve_qualifying_body(id, name, bodies)).collect();
+    pub(super) fn resolve_eligibility(
+        &mut self,
+        id: BodyId,
+        written: &BodyFile,
+        bodies: &[Body],
+    ) -> Eligibility {
+        let among: Vec<BodyId> = written
+            .among
+            .iter()
+            .filter_map(|name| self.resolve_qualifying_body(id, name, bodies))
+            .collect();
         let elected_seats = |other: &BodyId| {
             let other = &bodies[other.idx()];
             other.elected.filter(|_| other.ex_officio.is_empty()).map(|elected| elected.seats)
         };
-        let max_seats = among.iter().try_fold(0_u32, |sum, other| Some(sum.saturating_add(elected_seats(other)?)));
+        let max_seats = among
+            .iter()
+            .try_fold(0_u32, |sum, other| Some(sum.saturating_add(elected_seats(other)?)));
         let path = format!("bodies.{}", bodies[id.idx()].name);
         let bars_for = written.removal.as_ref().and_then(|removal| removal.bars_for);
         Eligibility {
@@ -25,17 +36,29 @@ impl Resolver<'_, '_> {
                 written,
                 among.iter().any(|it| bodies[it.idx()].elected.is_some()),
             ),
-            removal_bars_for: bars_for.map(|time| self.positive_ticks(&format!("{path}.removal.bars_for"), time)),
+            removal_bars_for: bars_for
+                .map(|time| self.positive_ticks(&format!("{path}.removal.bars_for"), time)),
             max_seats: max_seats.filter(|_| !among.is_empty()),
             among,
-            incompatible: written.incompatible.as_ref().map(|limit| self.resolve_incompatibility(id, limit, bodies)),
+            incompatible: written
+                .incompatible
+                .as_ref()
+                .map(|limit| self.resolve_incompatibility(id, limit, bodies)),
             deputy: written.deputy.as_ref().and_then(|name| self.resolve_deputy(id, name, bodies)),
-            inactive: written.inactive.inspect(|inactive| self.check_inactivity(&bodies[id.idx()], inactive)),
+            inactive: written
+                .inactive
+                .inspect(|inactive| self.check_inactivity(&bodies[id.idx()], inactive)),
         }
     }
 
-    fn resolve_limit_across_offices(&mut self, path: &str, written: &BodyFile, has_offices: bool) -> Option<TermLimit> {
-        let returns_after = self.resolve_term_limit_wait(path, written.terms, written.returns_after);
+    fn resolve_limit_across_offices(
+        &mut self,
+        path: &str,
+        written: &BodyFile,
+        has_offices: bool,
+    ) -> Option<TermLimit> {
+        let returns_after =
+            self.resolve_term_limit_wait(path, written.terms, written.returns_after);
         let (terms, path) = (written.terms?, format!("{path}.terms"));
         if written.elected.is_some() {
             let message = "expected `terms` inside `elected` for a body with elections of its own, found it beside";
@@ -48,11 +71,25 @@ impl Resolver<'_, '_> {
     }
 
     /// Checks the `terms` and `returns_after` of the table at a path, and returns the latter.
-    pub(super) fn resolve_term_limit_wait(&mut self, path: &str, terms: Option<u32>, wait: Option<Length>) -> Option<Ticks> {
-        self.check_positive(&format!("{path}.terms"), "term", terms, "omit `terms` for no term limit");
+    pub(super) fn resolve_term_limit_wait(
+        &mut self,
+        path: &str,
+        terms: Option<u32>,
+        wait: Option<Length>,
+    ) -> Option<Ticks> {
+        self.check_positive(
+            &format!("{path}.terms"),
+            "term",
+            terms,
+            "omit `terms` for no term limit",
+        );
         let (wait, path) = (wait?, format!("{path}.returns_after"));
         if terms.is_none() && self.is_fully_parsed {
-            self.error_hint(&path, "expected `terms` beside `returns_after`, found none", "add a term limit, as in `terms = 2`");
+            self.error_hint(
+                &path,
+                "expected `terms` beside `returns_after`, found none",
+                "add a term limit, as in `terms = 2`",
+            );
         }
         Some(self.positive_ticks(&path, wait))
     }
@@ -63,34 +100,55 @@ impl Resolver<'_, '_> {
             return;
         }
         let too_few = |body: &Body, needed: u32| {
-            let is_joined = |group: &&Group| self.shared.applications.iter().any(|(name, _)| *name == group.name);
+            let is_joined = |group: &&Group| {
+                self.shared.applications.iter().any(|(name, _)| *name == group.name)
+            };
             let can_grow = seats.can_grow(body) || seats.groups_of(body).iter().any(is_joined);
             Some(body.seats(seats.groups)).filter(|there| (1..needed).contains(there) && !can_grow)
         };
         let mut warnings = Vec::new();
         for (at, body) in seats.bodies.iter().enumerate() {
             let name = &body.name;
-            if let Some(elected) = body.elected.filter(|elected| matches!(elected.weight, None | Some(Basis::PerSeat)))
-                && let (Some(needed), Some(electors)) = (elected.nomination, seats.bodies.get(elected.by.idx()))
+            if let Some(elected) =
+                body.elected.filter(|elected| matches!(elected.weight, None | Some(Basis::PerSeat)))
+                && let (Some(needed), Some(electors)) =
+                    (elected.nomination, seats.bodies.get(elected.by.idx()))
                 && let Some(there) = too_few(electors, needed)
             {
-                let message =
-                    format!("nobody is elected to `{name}`: a candidate needs {needed} supporters among {there} electors");
-                warnings.push((format!("bodies.{name}.elected.nomination"), message, format!("ask for at most {there}")));
+                let message = format!(
+                    "nobody is elected to `{name}`: a candidate needs {needed} supporters among {there} electors"
+                );
+                warnings.push((
+                    format!("bodies.{name}.elected.nomination"),
+                    message,
+                    format!("ask for at most {there}"),
+                ));
             }
-            if let Some(needed) = body.meets.as_ref().and_then(|meets| meets.convening.special.as_ref()?.members)
+            if let Some(needed) =
+                body.meets.as_ref().and_then(|meets| meets.convening.special.as_ref()?.members)
                 && let Some(there) = too_few(body, needed)
             {
                 let table = if at < self.file.bodies.0.len() { "bodies" } else { "cells" };
-                let message = format!("{needed} members can never call a meeting: `{name}` has {there}");
-                warnings.push((format!("{table}.{name}.meets.special.members"), message, format!("ask for at most {there}")));
+                let message =
+                    format!("{needed} members can never call a meeting: `{name}` has {there}");
+                warnings.push((
+                    format!("{table}.{name}.meets.special.members"),
+                    message,
+                    format!("ask for at most {there}"),
+                ));
             }
-            let Some(limit) = body.eligibility.incompatible.as_ref().filter(|limit| limit.seats_at_most == 1) else { continue };
+            let Some(limit) =
+                body.eligibility.incompatible.as_ref().filter(|limit| limit.seats_at_most == 1)
+            else {
+                continue;
+            };
             for office in limit.with.iter().map(|id| &seats.bodies[id.idx()]) {
                 let among = &office.eligibility.among;
                 if !among.is_empty() && among.iter().all(|other| limit.with.contains(other)) {
-                    let message =
-                        format!("`{}` stays empty: its `among` requires a second seat, and this rule forbids it", office.name);
+                    let message = format!(
+                        "`{}` stays empty: its `among` requires a second seat, and this rule forbids it",
+                        office.name
+                    );
                     let hint = "raise `seats_at_most`, or remove one of the two rules".to_owned();
                     warnings.push((format!("bodies.{name}.incompatible"), message, hint));
                 }
@@ -99,52 +157,104 @@ impl Resolver<'_, '_> {
         warnings.into_iter().for_each(|(path, message, hint)| self.warn(&path, message, hint));
     }
 
-    /// Returns the id of another body than `own`; `None`, and an error, if the name is of no such body.
-    fn other_body_id(&mut self, path: &str, name: &str, own: BodyId, bodies: &[Body]) -> Option<BodyId> {
+    /// Returns the id of another body than `own`; `None`, and an error, if the name is of no such
+    /// body.
+    fn other_body_id(
+        &mut self,
+        path: &str,
+        name: &str,
+        own: BodyId,
+        bodies: &[Body],
+    ) -> Option<BodyId> {
         let id = self.body_id(path, name);
         bodies.get(id.idx()).filter(|body| body.name == name)?;
         if id == own {
-            self.error_hint(path, format!("expected another body, found `{name}` itself"), "name another body");
+            self.error_hint(
+                path,
+                format!("expected another body, found `{name}` itself"),
+                "name another body",
+            );
         }
         (id != own).then_some(id)
     }
 
-    fn resolve_qualifying_body(&mut self, id: BodyId, name: &str, bodies: &[Body]) -> Option<BodyId> {
+    fn resolve_qualifying_body(
+        &mut self,
+        id: BodyId,
+        name: &str,
+        bodies: &[Body],
+    ) -> Option<BodyId> {
         let own = &bodies[id.idx()].name;
         let path = format!("bodies.{own}.among");
         let other = self.other_body_id(&path, name, id, bodies)?;
         // Elections are held in the order of the file, and no two bodies can wait for each other.
         if other > id {
-            let message = format!("expected a body that is declared before `{own}`, found `{name}`");
-            self.error_hint(&path, message, format!("declare `[bodies.{name}]` above `[bodies.{own}]`"));
+            let message =
+                format!("expected a body that is declared before `{own}`, found `{name}`");
+            self.error_hint(
+                &path,
+                message,
+                format!("declare `[bodies.{name}]` above `[bodies.{own}]`"),
+            );
             return None;
         }
         let seated = &bodies[id.idx()].groups_in_any_version;
-        if self.is_fully_parsed && !bodies[other.idx()].groups_in_any_version.iter().any(|group| seated.contains(group)) {
-            let message = format!("expected a group with seats in both `{name}` and `{own}`, found none");
-            self.error_hint(&path, message, format!("add `\"{own}\"` to the `seats` of the groups that sit in `{name}`"));
+        if self.is_fully_parsed
+            && !bodies[other.idx()].groups_in_any_version.iter().any(|group| seated.contains(group))
+        {
+            let message =
+                format!("expected a group with seats in both `{name}` and `{own}`, found none");
+            self.error_hint(
+                &path,
+                message,
+                format!("add `\"{own}\"` to the `seats` of the groups that sit in `{name}`"),
+            );
         }
         Some(other)
     }
 
-    fn resolve_incompatibility(&mut self, id: BodyId, limit: &Incompatibility<String>, bodies: &[Body]) -> Incompatibility {
+    fn resolve_incompatibility(
+        &mut self,
+        id: BodyId,
+        limit: &Incompatibility<String>,
+        bodies: &[Body],
+    ) -> Incompatibility {
         let path = format!("bodies.{}.incompatible", bodies[id.idx()].name);
-        let (others, most, errors) = (format!("{path}.with"), format!("{path}.seats_at_most"), self.problems.len());
-        let mut with = Vec::from_iter(limit.with.iter().filter_map(|name| self.other_body_id(&others, name, id, bodies)));
+        let (others, most, errors) =
+            (format!("{path}.with"), format!("{path}.seats_at_most"), self.problems.len());
+        let mut with = Vec::from_iter(
+            limit.with.iter().filter_map(|name| self.other_body_id(&others, name, id, bodies)),
+        );
         with.push(id);
         with.sort_unstable();
         with.dedup();
-        for Body { name, .. } in with.iter().map(|id| &bodies[id.idx()]).filter(|body| body.elected.is_none()) {
-            let hint = format!("give `{name}` `elected`, or keep the groups' `seats` apart instead");
-            self.error_hint(&path, format!("expected elected bodies, found `{name}`, which has no elections"), hint);
+        for Body { name, .. } in
+            with.iter().map(|id| &bodies[id.idx()]).filter(|body| body.elected.is_none())
+        {
+            let hint =
+                format!("give `{name}` `elected`, or keep the groups' `seats` apart instead");
+            self.error_hint(
+                &path,
+                format!("expected elected bodies, found `{name}`, which has no elections"),
+                hint,
+            );
         }
         self.check_positive(&most, "seat", Some(limit.seats_at_most), "");
-        if self.is_fully_parsed && self.problems.len() == errors && limit.seats_at_most as usize >= with.len() {
-            let message =
-                format!("expected fewer seats than the {} bodies have for one member, found {}", with.len(), limit.seats_at_most);
+        if self.is_fully_parsed
+            && self.problems.len() == errors
+            && limit.seats_at_most as usize >= with.len()
+        {
+            let message = format!(
+                "expected fewer seats than the {} bodies have for one member, found {}",
+                with.len(),
+                limit.seats_at_most
+            );
             self.error_hint(&path, message, "name more bodies in `with`, or lower `seats_at_most`");
         }
-        limit.cooling_off.into_iter().for_each(|time| _ = self.positive_ticks(&format!("{path}.for"), time));
+        limit
+            .cooling_off
+            .into_iter()
+            .for_each(|time| _ = self.positive_ticks(&format!("{path}.for"), time));
         Incompatibility { with, seats_at_most: limit.seats_at_most, cooling_off: limit.cooling_off }
     }
 
@@ -152,23 +262,45 @@ impl Resolver<'_, '_> {
         let Body { name: own, elected, groups_in_any_version: seated, .. } = &bodies[id.idx()];
         let path = format!("bodies.{own}.deputy");
         let deputy = self.other_body_id(&path, name, id, bodies)?;
-        if elected.is_none() && seated.first().is_some_and(|first| bodies[deputy.idx()].groups_in_any_version.contains(first)) {
-            let hint = format!("add `elected`, or declare the group that holds `{own}` above those of `{name}`");
+        if elected.is_none()
+            && seated
+                .first()
+                .is_some_and(|first| bodies[deputy.idx()].groups_in_any_version.contains(first))
+        {
+            let hint = format!(
+                "add `elected`, or declare the group that holds `{own}` above those of `{name}`"
+            );
             self.error_hint(
                 &path,
-                format!("expected the first seat of `{own}` to be its holder's, found that of a deputy"),
+                format!(
+                    "expected the first seat of `{own}` to be its holder's, found that of a deputy"
+                ),
                 hint,
             );
-        } else if self.is_fully_parsed && !bodies[deputy.idx()].groups_in_any_version.iter().all(|group| seated.contains(group)) {
-            let message = format!("expected every group of `{name}` to have seats in `{own}`, found one without");
-            self.error_hint(&path, message, format!("add `\"{own}\"` to the `seats` of the groups that sit in `{name}`"));
+        } else if self.is_fully_parsed
+            && !bodies[deputy.idx()]
+                .groups_in_any_version
+                .iter()
+                .all(|group| seated.contains(group))
+        {
+            let message = format!(
+                "expected every group of `{name}` to have seats in `{own}`, found one without"
+            );
+            self.error_hint(
+                &path,
+                message,
+                format!("add `\"{own}\"` to the `seats` of the groups that sit in `{name}`"),
+            );
         }
         Some(deputy)
     }
 
     fn check_inactivity(&mut self, body: &Body, inactive: &Inactivity) {
         let path = format!("bodies.{}.inactive", body.name);
-        inactive.after.into_iter().for_each(|after| _ = self.positive_ticks(&format!("{path}.after"), after));
+        inactive
+            .after
+            .into_iter()
+            .for_each(|after| _ = self.positive_ticks(&format!("{path}.after"), after));
         if let Some(overdue) = inactive.in_arrears {
             self.durations.ticks(&format!("{path}.in_arrears"), overdue);
             self.check_arrears_can_occur(&format!("{path}.in_arrears"), body);
@@ -180,11 +312,25 @@ impl Resolver<'_, '_> {
                 "write `inactive = { after = \"1 year\" }`",
             );
         } else if body.elected.is_some() || body.drawn.is_some() {
-            let message = format!("expected a body in which all members sit, found `{}`, which is elected or drawn", body.name);
-            self.error_hint(&path, message, "put `inactive` on the body that its members come from, and name that in `among`");
+            let message = format!(
+                "expected a body in which all members sit, found `{}`, which is elected or drawn",
+                body.name
+            );
+            self.error_hint(
+                &path,
+                message,
+                "put `inactive` on the body that its members come from, and name that in `among`",
+            );
         } else if inactive.covers_absence() && body.meets.is_none() && inactive.returns.is_none() {
-            let message = format!("an inactive member never returns: `{}` holds no meeting to attend", body.name);
-            self.warn(&path, message, "add `returns = \"1 per year\"`, unless the vote is lost for good");
+            let message = format!(
+                "an inactive member never returns: `{}` holds no meeting to attend",
+                body.name
+            );
+            self.warn(
+                &path,
+                message,
+                "add `returns = \"1 per year\"`, unless the vote is lost for good",
+            );
         }
     }
 }

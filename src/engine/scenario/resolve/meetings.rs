@@ -16,22 +16,57 @@ impl Resolver<'_, '_> {
     pub(super) fn check_start_date(&mut self) {
         if let Some(text) = self.file.starts_on.as_ref().filter(|text| parse_date(text).is_none()) {
             let hint = "write `starts_on = \"1 April\"`, without a year: every year has 365 days";
-            self.error_hint("starts_on", format!("expected a day and a month, found `{text}`"), hint);
+            self.error_hint(
+                "starts_on",
+                format!("expected a day and a month, found `{text}`"),
+                hint,
+            );
         }
     }
 
-    pub(super) fn resolve_meetings(&mut self, path: &str, meets: Option<&MeetsFile>, is_elected: bool) -> Option<Meetings> {
+    pub(super) fn resolve_meetings(
+        &mut self,
+        path: &str,
+        meets: Option<&MeetsFile>,
+        is_elected: bool,
+    ) -> Option<Meetings> {
         let meets = meets?;
-        self.check_positive(&format!("{path}.slots"), "slot", meets.slots, "omit `slots` for meetings without a limit");
-        self.check_positive(&format!("{path}.seat_lost_after"), "meeting", meets.seat_lost_after, "omit the key for no limit");
+        self.check_positive(
+            &format!("{path}.slots"),
+            "slot",
+            meets.slots,
+            "omit `slots` for meetings without a limit",
+        );
+        self.check_positive(
+            &format!("{path}.seat_lost_after"),
+            "meeting",
+            meets.seat_lost_after,
+            "omit the key for no limit",
+        );
         if meets.seat_lost_after.is_some() && !is_elected {
             let hint = "remove the key, or say how the body is `elected`";
-            self.error_hint(&format!("{path}.seat_lost_after"), "only an elected seat can be lost by absence", hint);
+            self.error_hint(
+                &format!("{path}.seat_lost_after"),
+                "only an elected seat can be lost by absence",
+                hint,
+            );
         }
-        let notice = meets.notice.map_or(Ticks(0), |notice| self.durations.ticks(&format!("{path}.notice"), notice));
-        let special = meets.special.as_ref().map(|special| self.resolve_special(path, special, meets, notice));
-        if meets.waivable && notice == Ticks(0) && special.as_ref().is_none_or(|special| special.notice == Ticks(0)) {
-            self.warn(&format!("{path}.waivable"), "this key has no effect: there is no notice to waive", "add a `notice`");
+        let notice = meets
+            .notice
+            .map_or(Ticks(0), |notice| self.durations.ticks(&format!("{path}.notice"), notice));
+        let special = meets
+            .special
+            .as_ref()
+            .map(|special| self.resolve_special(path, special, meets, notice));
+        if meets.waivable
+            && notice == Ticks(0)
+            && special.as_ref().is_none_or(|special| special.notice == Ticks(0))
+        {
+            self.warn(
+                &format!("{path}.waivable"),
+                "this key has no effect: there is no notice to waive",
+                "add a `notice`",
+            );
         }
         let schedule = self.resolve_schedule(path, meets);
         self.check_meeting_duties(path, meets, is_elected);
@@ -40,7 +75,10 @@ impl Resolver<'_, '_> {
             (Schedule::Calendar(dates), None) => dates.mean_interval(),
             (_, None) => special.as_ref().map_or(notice, |special| special.notice) + Ticks(1),
         };
-        let reconvene = meets.reconvene.as_ref().map(|reconvene| self.resolve_reconvening(path, reconvene, meets));
+        let reconvene = meets
+            .reconvene
+            .as_ref()
+            .map(|reconvene| self.resolve_reconvening(path, reconvene, meets));
         let MeetsFile {
             attendance,
             slots,
@@ -69,20 +107,38 @@ impl Resolver<'_, '_> {
         let on_regular = [
             ("seat_lost_after", meets.seat_lost_after.is_some()),
             ("orders_audit", meets.orders_audit),
-            ("reconvene.regular_only", meets.reconvene.as_ref().is_some_and(|reconvene| reconvene.regular_only)),
+            (
+                "reconvene.regular_only",
+                meets.reconvene.as_ref().is_some_and(|reconvene| reconvene.regular_only),
+            ),
         ];
-        let is_on_demand = meets.every.is_none() && meets.months.is_none() && meets.special.is_some();
+        let is_on_demand =
+            meets.every.is_none() && meets.months.is_none() && meets.special.is_some();
         for (key, _) in on_regular.into_iter().filter(|(_, is_set)| *is_set && is_on_demand) {
-            let message = format!("expected regular meetings beside `{key}`, found only special ones");
-            self.error_hint(&format!("{path}.{key}"), message, "remove the key, or add `every` or `months`");
+            let message =
+                format!("expected regular meetings beside `{key}`, found only special ones");
+            self.error_hint(
+                &format!("{path}.{key}"),
+                message,
+                "remove the key, or add `every` or `months`",
+            );
         }
         if meets.counts_vacancies && !(is_elected && meets.quorum.is_some()) {
-            let message = "expected an elected body with a `quorum` for `counts_vacancies`, found none";
-            self.error_hint(&format!("{path}.counts_vacancies"), message, "add `elected` and `meets.quorum`, or remove the key");
+            let message =
+                "expected an elected body with a `quorum` for `counts_vacancies`, found none";
+            self.error_hint(
+                &format!("{path}.counts_vacancies"),
+                message,
+                "add `elected` and `meets.quorum`, or remove the key",
+            );
         }
         if meets.orders_audit && self.file.audit.is_none() && self.is_fully_parsed {
             let hint = "add `audit = { every = \"1 year\" }` at the top level, or remove the key";
-            self.warn(&format!("{path}.orders_audit"), "this key has no effect: there is no audit to order", hint);
+            self.warn(
+                &format!("{path}.orders_audit"),
+                "this key has no effect: there is no audit to order",
+                hint,
+            );
         }
     }
 
@@ -90,11 +146,19 @@ impl Resolver<'_, '_> {
         if let Some(lasts) = windows.lasts {
             self.check_nonzero_duration(&format!("{path}.lasts"), lasts);
         }
-        Dates::windows(self.calendar(), self.resolve_months(path, &windows.months), windows.lasts.map(|lasts| lasts.0))
+        Dates::windows(
+            self.calendar(),
+            self.resolve_months(path, &windows.months),
+            windows.lasts.map(|lasts| lasts.0),
+        )
     }
 
     /// Returns the dates of a stream that has `months` in place of `arrivals`.
-    pub(super) fn resolve_stream_dates(&mut self, path: &str, stream: &ProposalsFile) -> Option<Dates> {
+    pub(super) fn resolve_stream_dates(
+        &mut self,
+        path: &str,
+        stream: &ProposalsFile,
+    ) -> Option<Dates> {
         self.check_day(path, stream.day, stream.months.is_some(), "arrivals");
         match (stream.arrivals, &stream.months) {
             (None, None) => {
@@ -102,16 +166,31 @@ impl Resolver<'_, '_> {
                 self.error_hint(path, "missing key `arrivals`", hint);
             }
             (Some(_), Some(_)) => {
-                self.error_hint(&format!("{path}.months"), "expected `arrivals` or `months`, found both", "remove one of them");
+                self.error_hint(
+                    &format!("{path}.months"),
+                    "expected `arrivals` or `months`, found both",
+                    "remove one of them",
+                );
             }
             _ => {}
         }
-        let dates = Dates::days(self.calendar(), self.resolve_months(path, stream.months.as_ref()?), stream.day.unwrap_or(1));
+        let dates = Dates::days(
+            self.calendar(),
+            self.resolve_months(path, stream.months.as_ref()?),
+            stream.day.unwrap_or(1),
+        );
         if dates.next_start_ms(0) >= self.file.horizon.0 && self.is_fully_parsed {
-            let message =
-                format!("nothing is proposed: a run starts on {}, and ends before the first date", dates.calendar.first_date());
+            let message = format!(
+                "nothing is proposed: a run starts on {}, and ends before the first date",
+                dates.calendar.first_date()
+            );
             let hint = "lengthen the `horizon`, or set `starts_on`";
-            self.report_defects([Defect::new(Flaw::UnreachableStage, format!("{path}.months"), message, hint)]);
+            self.report_defects([Defect::new(
+                Flaw::UnreachableStage,
+                format!("{path}.months"),
+                message,
+                hint,
+            )]);
         }
         Some(dates)
     }
@@ -120,8 +199,13 @@ impl Resolver<'_, '_> {
     fn check_day(&mut self, path: &str, day: Option<u32>, has_months: bool, other: &str) {
         match day {
             Some(_) if !has_months => {
-                let hint = format!("write `months = [\"May\"]` in place of `{other}`, or remove `day`");
-                self.error_hint(&format!("{path}.day"), "expected `months` beside `day`, found none", hint);
+                let hint =
+                    format!("write `months = [\"May\"]` in place of `{other}`, or remove `day`");
+                self.error_hint(
+                    &format!("{path}.day"),
+                    "expected `months` beside `day`, found none",
+                    hint,
+                );
             }
             Some(day) if !(1..=31).contains(&day) => {
                 let message = format!("expected a day of the month from 1 to 31, found {day}");
@@ -136,42 +220,75 @@ impl Resolver<'_, '_> {
         match (meets.every, &meets.months) {
             (Some(_), None) => Schedule::Periodic,
             (Some(_), Some(_)) => {
-                self.error_hint(&format!("{path}.months"), "expected `every` or `months`, found both", "remove one of them");
+                self.error_hint(
+                    &format!("{path}.months"),
+                    "expected `every` or `months`, found both",
+                    "remove one of them",
+                );
                 Schedule::Periodic
             }
             (None, Some(months)) => {
                 let months = self.resolve_months(path, months);
-                Schedule::Calendar(Dates::days(self.calendar(), months, meets.day.unwrap_or(DEFAULT_DAY)))
+                Schedule::Calendar(Dates::days(
+                    self.calendar(),
+                    months,
+                    meets.day.unwrap_or(DEFAULT_DAY),
+                ))
             }
             (None, None) => {
                 if meets.special.is_none() && self.is_fully_parsed {
                     let hint = "add `every = \"30 days\"`, `months = [\"May\"]`, or `special = {}` for meetings on demand";
-                    self.error_hint(path, "expected `every`, `months` or `special`, found none", hint);
+                    self.error_hint(
+                        path,
+                        "expected `every`, `months` or `special`, found none",
+                        hint,
+                    );
                 }
                 Schedule::OnDemand
             }
         }
     }
 
-    fn resolve_special(&mut self, path: &str, special: &SpecialFile, meets: &MeetsFile, notice: Ticks) -> SpecialMeetings {
+    fn resolve_special(
+        &mut self,
+        path: &str,
+        special: &SpecialFile,
+        meets: &MeetsFile,
+        notice: Ticks,
+    ) -> SpecialMeetings {
         let path = format!("{path}.special");
         let anybody = "write `special = {}` for a meeting whenever a proposal waits";
         self.check_positive(&format!("{path}.members"), "member", special.members, anybody);
         if special.unless_within.is_some() && meets.every.is_none() && meets.months.is_none() {
             let hint = "remove the key, or add `every` or `months`";
-            self.error_hint(&format!("{path}.unless_within"), "there are no regular meetings to wait for", hint);
+            self.error_hint(
+                &format!("{path}.unless_within"),
+                "there are no regular meetings to wait for",
+                hint,
+            );
         }
         let mut ticks = |key: &str, length| self.durations.ticks(&format!("{path}.{key}"), length);
         SpecialMeetings {
             share: special.share,
             members: special.members,
             notice: special.notice.map_or(notice, |notice| ticks("notice", notice)),
-            unless_within: special.unless_within.map_or(Ticks(0), |within| ticks("unless_within", within)),
-            bodies: special.bodies.iter().map(|name| self.body_id(&format!("{path}.bodies"), name)).collect(),
+            unless_within: special
+                .unless_within
+                .map_or(Ticks(0), |within| ticks("unless_within", within)),
+            bodies: special
+                .bodies
+                .iter()
+                .map(|name| self.body_id(&format!("{path}.bodies"), name))
+                .collect(),
         }
     }
 
-    fn resolve_reconvening(&mut self, path: &str, reconvene: &ReconveneFile, meets: &MeetsFile) -> Reconvening {
+    fn resolve_reconvening(
+        &mut self,
+        path: &str,
+        reconvene: &ReconveneFile,
+        meets: &MeetsFile,
+    ) -> Reconvening {
         let path = format!("{path}.reconvene");
         match (meets.quorum, reconvene.quorum) {
             (None, _) if self.is_fully_parsed => {
@@ -182,8 +299,14 @@ impl Resolver<'_, '_> {
                 );
             }
             (Some(first), Some(second)) if second.value() > first.value() => {
-                let message = format!("a reconvened meeting needs {second}, more than the {first} that the first attempt missed");
-                self.warn(&format!("{path}.quorum"), message, "lower it, or omit it for the same quorum");
+                let message = format!(
+                    "a reconvened meeting needs {second}, more than the {first} that the first attempt missed"
+                );
+                self.warn(
+                    &format!("{path}.quorum"),
+                    message,
+                    "lower it, or omit it for the same quorum",
+                );
             }
             _ => {}
         }
@@ -198,7 +321,11 @@ impl Resolver<'_, '_> {
     fn resolve_months(&mut self, path: &str, names: &[String]) -> Vec<usize> {
         let (path, mut months) = (format!("{path}.months"), Vec::new());
         if names.is_empty() {
-            self.error_hint(&path, "expected at least one month, found none", "for example `months = [\"May\"]`");
+            self.error_hint(
+                &path,
+                "expected at least one month, found none",
+                "for example `months = [\"May\"]`",
+            );
         }
         for (at, name) in names.iter().enumerate() {
             let path = format!("{path}.{at}");
@@ -208,8 +335,13 @@ impl Resolver<'_, '_> {
                 }
                 Some(month) => months.push(month),
                 None => {
-                    let hint = nearest_or_all(name, &MONTHS.map(|(month, _)| month)).unwrap_or_default();
-                    self.error_hint(&path, format!("expected the name of a month, found `{name}`"), hint);
+                    let hint =
+                        nearest_or_all(name, &MONTHS.map(|(month, _)| month)).unwrap_or_default();
+                    self.error_hint(
+                        &path,
+                        format!("expected the name of a month, found `{name}`"),
+                        hint,
+                    );
                 }
             }
         }

@@ -18,62 +18,126 @@ impl Resolver<'_, '_> {
     /// Checks the keys of every group's membership.
     pub(super) fn check_memberships(&mut self, groups: &[Group]) {
         for (at, group) in groups.iter().enumerate() {
-            let (name, Membership { later, replaced_after, .. }) = (group.name.as_str(), group.membership);
-            let path = format!("{}.{name}", if at < self.file.people.0.len() { "people" } else { "cells" });
-            replaced_after.into_iter().for_each(|wait| _ = self.durations.ticks(&format!("{path}.replaced_after"), wait));
+            let (name, Membership { later, replaced_after, .. }) =
+                (group.name.as_str(), group.membership);
+            let path = format!(
+                "{}.{name}",
+                if at < self.file.people.0.len() { "people" } else { "cells" }
+            );
+            replaced_after
+                .into_iter()
+                .for_each(|wait| _ = self.durations.ticks(&format!("{path}.replaced_after"), wait));
             let brings = |effect: &Effect<String, String, _, String>| match effect {
-                Effect::Joins(Movement { group, .. }) | Effect::Splits { into: group, .. } => group == name,
-                Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => false,
+                Effect::Joins(Movement { group, .. }) | Effect::Splits { into: group, .. } => {
+                    group == name
+                }
+                Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => {
+                    false
+                }
             };
             if later && self.is_fully_parsed && !self.effects().any(|(_, effect)| brings(effect)) {
-                let hint = format!("give a change `does = [{{ joins = {{ group = \"{name}\" }} }}]`, or remove `later`");
-                self.warn(&format!("{path}.later"), format!("`{name}` never comes: no change brings it"), hint);
+                let hint = format!(
+                    "give a change `does = [{{ joins = {{ group = \"{name}\" }} }}]`, or remove `later`"
+                );
+                self.warn(
+                    &format!("{path}.later"),
+                    format!("`{name}` never comes: no change brings it"),
+                    hint,
+                );
             }
-            let splits = self.effects().any(|(_, effect)| matches!(effect, Effect::Splits { cell, .. } if cell == name));
+            let splits = self
+                .effects()
+                .any(|(_, effect)| matches!(effect, Effect::Splits { cell, .. } if cell == name));
             if splits && super::weight::may_have_weight(group, Measure::Contribution) {
                 let hint = "move the pledges to a group under `[people]`";
-                self.error_hint(&format!("{path}.people.pledge"), "the members of a cell that splits cannot be funders", hint);
+                self.error_hint(
+                    &format!("{path}.people.pledge"),
+                    "the members of a cell that splits cannot be funders",
+                    hint,
+                );
             }
         }
     }
 
-    fn effects(&self) -> impl Iterator<Item = (&ChangeFile, &Effect<String, String, Vec<crate::scenario::Number>, String>)> {
-        self.file.changes.0.iter().flat_map(|(_, change)| change.does.iter().map(move |effect| (change, effect)))
+    fn effects(
+        &self,
+    ) -> impl Iterator<Item = (&ChangeFile, &Effect<String, String, Vec<crate::scenario::Number>, String>)>
+    {
+        self.file
+            .changes
+            .0
+            .iter()
+            .flat_map(|(_, change)| change.does.iter().map(move |effect| (change, effect)))
     }
 
     /// Returns the `count` of a group or cell, and its membership without spare rows.
     fn written_membership(&self, name: &str) -> (u32, Membership) {
-        let membership =
-            |later, joins, turnover, replaced_after| Membership { later, joins, turnover, replaced_after, spare_rows: 0 };
+        let membership = |later, joins, turnover, replaced_after| Membership {
+            later,
+            joins,
+            turnover,
+            replaced_after,
+            spare_rows: 0,
+        };
         let group = self.file.people.0.iter().find(|(group, _)| group == name).map(|(_, group)| {
-            (group.count.unwrap_or(0), membership(group.later, group.joins, group.turnover, group.replaced_after))
+            (
+                group.count.unwrap_or(0),
+                membership(group.later, group.joins, group.turnover, group.replaced_after),
+            )
         });
         let cell = || self.file.cells.0.iter().find(|(cell, _)| cell == name).map(|(_, cell)| cell);
-        let cell = || cell().map(|cell| (cell.members, membership(cell.later, cell.joins, cell.turnover, cell.replaced_after)));
+        let cell = || {
+            cell().map(|cell| {
+                (
+                    cell.members,
+                    membership(cell.later, cell.joins, cell.turnover, cell.replaced_after),
+                )
+            })
+        };
         group.or_else(cell).unwrap_or_default()
     }
 
-    /// Returns how many members a cell has when it splits, at most. One that was formed by a split may have those of any cell.
+    /// Returns how many members a cell has when it splits, at most. One that was formed by a split
+    /// may have those of any cell.
     fn max_splitting(&self, cell: &str) -> f64 {
         let own = |cell: &str| {
             let (count, membership) = self.written_membership(cell);
             self.max_arrivals(cell, count, membership, false).max(count.into())
         };
-        let is_offshoot = self.effects().any(|(_, effect)| matches!(effect, Effect::Splits { into, .. } if into == cell));
-        if is_offshoot { self.file.cells.0.iter().map(|(name, _)| own(name)).sum() } else { own(cell) }
+        let is_offshoot = self
+            .effects()
+            .any(|(_, effect)| matches!(effect, Effect::Splits { into, .. } if into == cell));
+        if is_offshoot {
+            self.file.cells.0.iter().map(|(name, _)| own(name)).sum()
+        } else {
+            own(cell)
+        }
     }
 
-    /// Returns how many members a group has over a whole run, in all but about one run of a million.
+    /// Returns how many members a group has over a whole run, in all but about one run of a
+    /// million.
     ///
     /// * `follows_splits`: whether those count who come from a cell that splits.
-    fn max_arrivals(&self, name: &str, count: u32, membership: Membership, follows_splits: bool) -> f64 {
+    fn max_arrivals(
+        &self,
+        name: &str,
+        count: u32,
+        membership: Membership,
+        follows_splits: bool,
+    ) -> f64 {
         let (days, tick) = (self.file.horizon.in_days(), self.file.tick.in_days());
         let times = |change: &ChangeFile| {
-            let cycle = change.again_after.map(|pause| pause.in_days() + change.lasts.map_or(0.0, |lasts| lasts.in_days()));
-            cycle.map_or(1.0, |cycle| (days / cycle.max(change.every.map_or(tick, |every| every.in_days()))).floor() + 1.0)
+            let cycle = change
+                .again_after
+                .map(|pause| pause.in_days() + change.lasts.map_or(0.0, |lasts| lasts.in_days()));
+            cycle.map_or(1.0, |cycle| {
+                (days / cycle.max(change.every.map_or(tick, |every| every.in_days()))).floor() + 1.0
+            })
         };
         let brought = self.effects().map(|(change, effect)| match effect {
-            Effect::Joins(joining) if joining.group == name => times(change) * f64::from(joining.count.unwrap_or(count)),
+            Effect::Joins(joining) if joining.group == name => {
+                times(change) * f64::from(joining.count.unwrap_or(count))
+            }
             Effect::Splits { cell, into } if into == name && follows_splits => {
                 self.max_splitting(cell) * if times(change) > 1.0 { 1.0 } else { 0.5 }
             }
@@ -89,15 +153,19 @@ impl Resolver<'_, '_> {
                 0.0
             }
         });
-        let certain = if membership.later { 0.0 } else { f64::from(count) } + brought.sum::<f64>() + planted.sum::<f64>();
+        let certain = if membership.later { 0.0 } else { f64::from(count) }
+            + brought.sum::<f64>()
+            + planted.sum::<f64>();
         let applications = self.shared.applications.iter().filter(|(group, _)| group == name);
         let applicants = applications.map(|(_, per_day)| per_day * days).reduce(f64::max);
-        if membership.joins.is_none() && membership.replaced_after.is_none() && applicants.is_none() {
+        if membership.joins.is_none() && membership.replaced_after.is_none() && applicants.is_none()
+        {
             return certain;
         }
         let expected = |rate: Option<Rate>| rate.map_or(0.0, |rate| rate.per_day() * days);
         // Besides turnover, every member may leave or be dismissed once.
-        let replaced = membership.replaced_after.map_or(0.0, |_| expected(membership.turnover) + 1.0);
+        let replaced =
+            membership.replaced_after.map_or(0.0, |_| expected(membership.turnover) + 1.0);
         let newcomers = expected(membership.joins) + applicants.unwrap_or(0.0);
         let random = newcomers + (certain + newcomers) * replaced;
         certain + random + 6.0 * math::sqrt(random) + 16.0

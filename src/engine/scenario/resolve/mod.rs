@@ -1,11 +1,12 @@
-//! Resolves a parsed file into a scenario: names become ids, durations become ticks, and contradictions are reported.
+//! Resolves a parsed file into a scenario: names become ids, durations become ticks, and
+//! contradictions are reported.
 //!
 //! ```text
 //!   document -> read -> ScenarioFile -> fill (defaults) -> resolve -> Scenario + problems
 //! ```
 //!
-//! Resolution never stops at a problem: an unknown name is reported and given the first id, so one pass finds everything. The
-//! scenario is valid only if no problem is an error.
+//! Resolution never stops at a problem: an unknown name is reported and given the first id, so one
+//! pass finds everything. The scenario is valid only if no problem is an error.
 
 mod accountability;
 mod admission;
@@ -69,7 +70,8 @@ struct Resolver<'a, 't> {
     is_fully_parsed: bool,
 }
 
-/// What the filled file means, and what is wrong with it. `shared` is `None` unless all of it could be read.
+/// What the filled file means, and what is wrong with it. `shared` is `None` unless all of it could
+/// be read.
 pub fn resolve(
     document: &Document,
     file: &ScenarioFile,
@@ -80,7 +82,8 @@ pub fn resolve(
     let durations = Clockwork::new(file.tick);
     let names = Symbols::of(document);
     let (complete, changes) = (shared.is_some(), declared_changes(file));
-    let shared = shared.map_or_else(|| Cow::Owned(Shared::of(file, std::iter::empty())), Cow::Borrowed);
+    let shared =
+        shared.map_or_else(|| Cow::Owned(Shared::of(file, std::iter::empty())), Cow::Borrowed);
     let mut resolver = Resolver {
         document,
         file,
@@ -106,7 +109,12 @@ pub fn resolve(
 }
 
 /// Fills in what one run of a sound scenario asks for, and whether that is too much.
-pub fn estimate_demand(document: &Document, file: &ScenarioFile, scenario: &mut Scenario, n_series: usize) {
+pub fn estimate_demand(
+    document: &Document,
+    file: &ScenarioFile,
+    scenario: &mut Scenario,
+    n_series: usize,
+) {
     scenario.demand = Demand::from_scenario(scenario, n_series);
     scenario.too_large = size_limit::too_large(document, file, scenario).map(Box::new);
 }
@@ -140,7 +148,11 @@ impl Resolver<'_, '_> {
             seed: file.seed.0,
             replicates: file.replicates,
             clock: Clock { tick_ms: file.tick.0.max(1) },
-            starts_on: file.starts_on.clone().and_then(|date| date.try_into().ok()).unwrap_or_default(),
+            starts_on: file
+                .starts_on
+                .clone()
+                .and_then(|date| date.try_into().ok())
+                .unwrap_or_default(),
             horizon: self.durations.ticks("horizon", file.horizon),
             warm_up: self.durations.ticks("warm_up", file.warm_up),
             report_every: self.durations.ticks("report_every", file.report_every),
@@ -165,11 +177,15 @@ impl Resolver<'_, '_> {
     }
 
     fn resolve_issue_space(&mut self) -> Space {
-        let Space { axes, ref course, ref purpose, purpose_drift, step_share, step_noise } = self.file.space;
+        let Space { axes, ref course, ref purpose, purpose_drift, step_share, step_noise } =
+            self.file.space;
         if axes == 0 || axes as usize > MAX_AXES {
             self.report_error("space.axes", format!("expected 1 to {MAX_AXES} axes, found {axes}"));
         }
-        let (course, purpose) = (self.resolve_position("space.course", course), self.resolve_position("space.purpose", purpose));
+        let (course, purpose) = (
+            self.resolve_position("space.course", course),
+            self.resolve_position("space.purpose", purpose),
+        );
         Space { axes, course, purpose, purpose_drift, step_share, step_noise }
     }
 
@@ -177,7 +193,13 @@ impl Resolver<'_, '_> {
     fn resolve_position(&mut self, path: &str, numbers: &[Number]) -> Point {
         let axes = self.file.space.axes as usize;
         if numbers.len() > axes && axes > 0 {
-            self.report_error(path, format!("expected at most {axes} numbers, one for each axis, found {}", numbers.len()));
+            self.report_error(
+                path,
+                format!(
+                    "expected at most {axes} numbers, one for each axis, found {}",
+                    numbers.len()
+                ),
+            );
         }
         std::array::from_fn(|axis| numbers.get(axis).map_or(0.0, |number| number.0))
     }
@@ -190,15 +212,23 @@ impl Resolver<'_, '_> {
         self.check_nonzero_duration("report_every", file.report_every);
         self.check_positive("replicates", "replicate", Some(file.replicates), "");
         if u64::from(file.replicates) > MOST_RUNS {
-            let message = format!("expected at most {MOST_RUNS} replicates, found {}", file.replicates);
-            self.error_hint("replicates", message, "confidence intervals barely narrow beyond a few thousand runs");
+            let message =
+                format!("expected at most {MOST_RUNS} replicates, found {}", file.replicates);
+            self.error_hint(
+                "replicates",
+                message,
+                "confidence intervals barely narrow beyond a few thousand runs",
+            );
         }
         if file.question.trim().is_empty() {
             self.report_error("question", "expected a question, found an empty string");
         }
         let document = self.document;
         for path in file.without.iter().filter(|path| !document.says(path)) {
-            self.report_error("without", format!("expected the path of a rule that the file has, found `{path}`"));
+            self.report_error(
+                "without",
+                format!("expected the path of a rule that the file has, found `{path}`"),
+            );
         }
         if !self.is_fully_parsed {
             return;
@@ -209,10 +239,18 @@ impl Resolver<'_, '_> {
         let ScenarioFile { horizon, report_every, warm_up, .. } = file;
         if horizon.0 > 0 && report_every.0 > horizon.0 {
             let found = format!("found the first after {report_every}");
-            self.report_error("report_every", format!("expected a reporting date within the horizon of {horizon}, {found}"));
+            self.report_error(
+                "report_every",
+                format!("expected a reporting date within the horizon of {horizon}, {found}"),
+            );
         }
         if horizon.0 > 0 && warm_up.0 >= horizon.0 {
-            self.report_error("warm_up", format!("expected a warm-up shorter than the horizon of {horizon}, found {warm_up}"));
+            self.report_error(
+                "warm_up",
+                format!(
+                    "expected a warm-up shorter than the horizon of {horizon}, found {warm_up}"
+                ),
+            );
         }
         if scenario.groups.is_empty() {
             self.report_error("people", "expected at least one group or cell, found none");
@@ -225,7 +263,11 @@ impl Resolver<'_, '_> {
             && scenario.changes.iter().all(|change| change.proposed.is_none())
         {
             let problem = self.document.at("cells", "nothing is ever proposed");
-            self.problems.push(problem.hint("give a cell `work`, or a body a stream under `[proposals.NAME]`").warning());
+            self.problems.push(
+                problem
+                    .hint("give a cell `work`, or a body a stream under `[proposals.NAME]`")
+                    .warning(),
+            );
         }
     }
 
@@ -251,19 +293,27 @@ impl Resolver<'_, '_> {
 
     /// An error with a way out; an empty one leaves it to the key.
     fn reject_key(&mut self, path: &str, message: impl Into<String>, hint: &str) {
-        if hint.is_empty() { self.report_error(path, message) } else { self.error_hint(path, message, hint) }
+        if hint.is_empty() {
+            self.report_error(path, message)
+        } else {
+            self.error_hint(path, message, hint)
+        }
     }
 
     fn report_error(&mut self, path: &str, message: impl Into<String>) {
         let hint = || way_out(&path.split('.').collect::<Vec<&str>>());
-        self.add_problem(Severity::Error, |document| Problem { hint: hint(), ..document.at(path, message) });
+        self.add_problem(Severity::Error, |document| Problem {
+            hint: hint(),
+            ..document.at(path, message)
+        });
     }
 
     fn error_hint(&mut self, path: &str, message: impl Into<String>, hint: impl Into<String>) {
         self.add_problem(Severity::Error, |document| document.at(path, message).hint(hint));
     }
 
-    /// Tells of drafting errors that cost nothing to find; the others are looked for by `check` alone.
+    /// Tells of drafting errors that cost nothing to find; the others are looked for by `check`
+    /// alone.
     fn report_defects(&mut self, defects: impl IntoIterator<Item = Defect>) {
         for defect in defects {
             match defect.is_fatal {
@@ -274,7 +324,9 @@ impl Resolver<'_, '_> {
     }
 
     fn warn(&mut self, path: &str, message: impl Into<String>, hint: impl Into<String>) {
-        self.add_problem(Severity::Warning, |document| document.at(path, message).hint(hint).warning());
+        self.add_problem(Severity::Warning, |document| {
+            document.at(path, message).hint(hint).warning()
+        });
     }
 
     /// Adds a problem. `make` is not called once the list is full.

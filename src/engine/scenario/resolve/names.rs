@@ -36,8 +36,15 @@ impl Symbols {
     /// The names that the document gives.
     pub fn of(document: &Document) -> Symbols {
         let cells = document.names("cells");
-        let [groups, bodies] = ["people", "bodies"].map(|section| [document.names(section), cells.clone()].concat());
-        Symbols { groups, bodies, cells, kinds: document.names("decisions"), changes: document.names("changes") }
+        let [groups, bodies] =
+            ["people", "bodies"].map(|section| [document.names(section), cells.clone()].concat());
+        Symbols {
+            groups,
+            bodies,
+            cells,
+            kinds: document.names("decisions"),
+            changes: document.names("changes"),
+        }
     }
 }
 
@@ -46,14 +53,30 @@ impl Resolver<'_, '_> {
     pub(super) fn check_name_conflicts(&mut self) {
         let document = self.document;
         for section in ["bodies", "cells"] {
-            for name in document.names(section).iter().filter(|name| RESERVED_BODY_NAMES.contains(&name.as_str())) {
-                let hint = "`own_cell`, `nobody` and `other_members` are reserved: choose another name";
-                self.error_hint(&format!("{section}.{name}"), format!("a body cannot be called `{name}`"), hint);
+            for name in document
+                .names(section)
+                .iter()
+                .filter(|name| RESERVED_BODY_NAMES.contains(&name.as_str()))
+            {
+                let hint =
+                    "`own_cell`, `nobody` and `other_members` are reserved: choose another name";
+                self.error_hint(
+                    &format!("{section}.{name}"),
+                    format!("a body cannot be called `{name}`"),
+                    hint,
+                );
             }
         }
-        for section in ["proposals", "cells"].into_iter().filter(|section| document.names(section).contains(&ADVERSARY.into())) {
+        for section in ["proposals", "cells"]
+            .into_iter()
+            .filter(|section| document.names(section).contains(&ADVERSARY.into()))
+        {
             let hint = "that name is reserved for the adversary's proposals: choose another";
-            self.error_hint(&format!("{section}.{ADVERSARY}"), format!("a stream cannot be called `{ADVERSARY}`"), hint);
+            self.error_hint(
+                &format!("{section}.{ADVERSARY}"),
+                format!("a stream cannot be called `{ADVERSARY}`"),
+                hint,
+            );
         }
         let clashes = [
             ("people", "group", "its members form a group"),
@@ -64,14 +87,21 @@ impl Resolver<'_, '_> {
             let taken = document.names(section);
             for name in document.names("cells").iter().filter(|name| taken.contains(name)) {
                 let hint = format!("{why} of the cell's name: rename one of the two");
-                self.error_hint(&format!("cells.{name}"), format!("the name `{name}` is taken by a {what}"), hint);
+                self.error_hint(
+                    &format!("cells.{name}"),
+                    format!("the name `{name}` is taken by a {what}"),
+                    hint,
+                );
             }
         }
     }
 
     /// Names that people use must be for something.
     pub(super) fn check_display_names(&mut self, scenario: &Scenario) {
-        let stages = scenario.kinds.iter().flat_map(|kind| kind.route.iter().map(|stage| stage.name.as_str()));
+        let stages = scenario
+            .kinds
+            .iter()
+            .flat_map(|kind| kind.route.iter().map(|stage| stage.name.as_str()));
         let sources = scenario.sources.iter().map(|source| source.name.as_str());
         let own = [&self.names.groups, &self.names.bodies, &self.names.kinds, &self.names.changes]
             .into_iter()
@@ -96,8 +126,11 @@ impl Resolver<'_, '_> {
         let document = self.document;
         let (mut groups, mut kinds) = (Vec::new(), Vec::new());
         for section in ["people", "cells", "decisions"] {
-            let (clash, before) =
-                if section == "decisions" { (results.clash_of_kind, &mut kinds) } else { (results.clash_of_group, &mut groups) };
+            let (clash, before) = if section == "decisions" {
+                (results.clash_of_kind, &mut kinds)
+            } else {
+                (results.clash_of_group, &mut groups)
+            };
             for name in document.names(section) {
                 let path = format!("{section}.{name}");
                 let word = snake_case(&name);
@@ -105,12 +138,19 @@ impl Resolver<'_, '_> {
                     let hint = "`top`, `all` and `none` are reserved: choose another name";
                     self.error_hint(&path, format!("a group cannot be called `{name}`"), hint);
                 } else if word.is_empty() {
-                    let message = format!("expected a name with a letter or digit for use in column names, found `{name}`");
+                    let message = format!(
+                        "expected a name with a letter or digit for use in column names, found `{name}`"
+                    );
                     self.error_hint(&path, message, "use the letters a to z, digits and `_`");
                 } else if let Some(id) = clash(before, &name).filter(|_| !before.contains(&name)) {
                     // A cell and a group of one name are refused below, in words of their own.
-                    let message = format!("the name `{name}` would give the column `{id}` two meanings");
-                    self.error_hint(&path, message, "column names are built from names in lower case: choose another name");
+                    let message =
+                        format!("the name `{name}` would give the column `{id}` two meanings");
+                    self.error_hint(
+                        &path,
+                        message,
+                        "column names are built from names in lower case: choose another name",
+                    );
                 }
                 before.push(name);
             }
@@ -140,15 +180,30 @@ impl Resolver<'_, '_> {
     /// The id of a kind of decision.
     pub(super) fn kind_id(&mut self, path: &str, name: &str) -> KindId {
         let is_default = path.ends_with(".kind") && !self.document.says(path);
-        if let Some(first) = self.names.kinds.first().filter(|_| is_default && self.names.kinds.iter().all(|kind| kind != name)) {
+        if let Some(first) = self
+            .names
+            .kinds
+            .first()
+            .filter(|_| is_default && self.names.kinds.iter().all(|kind| kind != name))
+        {
             let hint = format!("specify the kind of decision here, as in `kind = \"{first}\"`");
-            self.reject_key(path, format!("there is no kind of decision `{name}`, which is the default of `{path}`"), &hint);
+            self.reject_key(
+                path,
+                format!("there is no kind of decision `{name}`, which is the default of `{path}`"),
+                &hint,
+            );
             return KindId::at(0);
         }
         KindId::at(self.look_up_name(path, name, "kind of decision", |names| &names.kinds))
     }
 
-    fn look_up_name(&mut self, path: &str, name: &str, what: &str, table: fn(&Symbols) -> &Vec<String>) -> usize {
+    fn look_up_name(
+        &mut self,
+        path: &str,
+        name: &str,
+        what: &str,
+        table: fn(&Symbols) -> &Vec<String>,
+    ) -> usize {
         let names = table(&self.names);
         if let Some(found) = names.iter().position(|known| known == name) {
             return found;
@@ -158,7 +213,11 @@ impl Resolver<'_, '_> {
         }
         if let Some(edit) = self.document.removal_of(&SECTIONS, name) {
             let hint = format!("`{edit}` removes it: change or remove this use too");
-            self.error_hint(path, format!("there is no {what} `{name}` any more, but `{path}` still uses it"), hint);
+            self.error_hint(
+                path,
+                format!("there is no {what} `{name}` any more, but `{path}` still uses it"),
+                hint,
+            );
             return 0;
         }
         let names: Vec<&str> = names.iter().map(String::as_str).collect();

@@ -13,10 +13,11 @@ impl Resolver<'_, '_> {
             if stage.guard.only_escalated {
                 let message = "expected `optional` or `only`, found both: an escalated proposal cannot skip the stage";
                 self.error_hint(&path, message, "remove one of the two");
-            } else if route
-                .iter()
-                .all(|it| it.optional.is_some() || it.guard.only_escalated || it.mechanism.asks() == Asks::Nothing)
-            {
+            } else if route.iter().all(|it| {
+                it.optional.is_some()
+                    || it.guard.only_escalated
+                    || it.mechanism.asks() == Asks::Nothing
+            }) {
                 let message = "a proposal that skips every optional stage is accepted without anybody being asked";
                 self.warn(&path, message, "remove `optional` from the last of the alternatives");
             }
@@ -26,21 +27,39 @@ impl Resolver<'_, '_> {
     /// Marks the stages that an emergency skips.
     pub(super) fn mark_urgent_skips(&mut self, kind: &str, urgent: &UrgentFile, route: &mut Route) {
         for name in &urgent.skips {
-            match route.iter().position(|stage| stage.name == *name && !stage.guard.only_escalated) {
+            match route.iter().position(|stage| stage.name == *name && !stage.guard.only_escalated)
+            {
                 Some(at) => route[at].is_skipped_if_urgent = true,
                 None => {
                     let in_order = route.iter().filter(|stage| !stage.guard.only_escalated);
-                    let hint = error_messages::nearest_or_all(name, &Vec::from_iter(in_order.map(|stage| stage.name.as_str())));
-                    let message = format!("expected a stage that proposals enter in order, found `{name}`");
-                    self.error_hint(&format!("decisions.{kind}.urgent.skips"), message, hint.unwrap_or_default());
+                    let hint = error_messages::nearest_or_all(
+                        name,
+                        &Vec::from_iter(in_order.map(|stage| stage.name.as_str())),
+                    );
+                    let message =
+                        format!("expected a stage that proposals enter in order, found `{name}`");
+                    self.error_hint(
+                        &format!("decisions.{kind}.urgent.skips"),
+                        message,
+                        hint.unwrap_or_default(),
+                    );
                 }
             }
         }
-        let asking = || route.iter().filter(|stage| !stage.guard.only_escalated && stage.mechanism.asks() != Asks::Nothing);
-        if asking().any(|stage| stage.is_skipped_if_urgent) && asking().all(|it| it.is_skipped_if_urgent || it.optional.is_some())
+        let asking = || {
+            route.iter().filter(|stage| {
+                !stage.guard.only_escalated && stage.mechanism.asks() != Asks::Nothing
+            })
+        };
+        if asking().any(|stage| stage.is_skipped_if_urgent)
+            && asking().all(|it| it.is_skipped_if_urgent || it.optional.is_some())
         {
             let message = "an emergency can be accepted without anybody being asked";
-            self.warn(&format!("decisions.{kind}.urgent.skips"), message, "keep one stage that decides, such as an `executive`");
+            self.warn(
+                &format!("decisions.{kind}.urgent.skips"),
+                message,
+                "keep one stage that decides, such as an `executive`",
+            );
         }
     }
 }

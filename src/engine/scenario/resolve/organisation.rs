@@ -3,14 +3,21 @@
 use super::Resolver;
 use crate::scenario::file::Length;
 use crate::scenario::membership::default_exit;
-use crate::scenario::{Body, Budget, Distribution, Group, Organisation, Participation, Source, Tranches};
+use crate::scenario::{
+    Body, Budget, Distribution, Group, Organisation, Participation, Source, Tranches,
+};
 use folkmoot_base::rules::exit::{Charging, ForkRight, Notice, Takes, Window};
 use folkmoot_base::rules::{Exit, Reputation};
 use folkmoot_base::units::{Ratio, Weight};
 
 impl Resolver<'_, '_> {
     /// Everything about money, trust, exit and the adversary.
-    pub(super) fn resolve_organisation(&mut self, groups: &[Group], bodies: &[Body], sources: &[Source]) -> Organisation {
+    pub(super) fn resolve_organisation(
+        &mut self,
+        groups: &[Group],
+        bodies: &[Body],
+        sources: &[Source],
+    ) -> Organisation {
         let file = self.file;
         self.check_earmarks();
         self.check_nonzero_duration("feelings.memory", file.feelings.memory);
@@ -25,14 +32,23 @@ impl Resolver<'_, '_> {
                 None => default_exit(self.file.tick.0),
             },
             protest: file.protest.as_ref().map(|protest| self.resolve_protest(protest)),
-            reputation: file.reputation.as_ref().map(|reputation| self.resolve_reputation(reputation, groups)),
+            reputation: file
+                .reputation
+                .as_ref()
+                .map(|reputation| self.resolve_reputation(reputation, groups)),
             feelings: file.feelings.clone(),
             vigilance: file.vigilance,
             leverage: file.leverage.clone(),
-            adversary: file.adversary.as_ref().map(|adversary| self.resolve_adversary(adversary, groups, bodies, sources)),
+            adversary: file
+                .adversary
+                .as_ref()
+                .map(|adversary| self.resolve_adversary(adversary, groups, bodies, sources)),
             prices: self.resolve_attack_prices(),
             treasury: self.resolve_treasury(),
-            sanctions: file.sanctions.as_ref().map(|sanctions| self.resolve_sanctions(sanctions, sources)),
+            sanctions: file
+                .sanctions
+                .as_ref()
+                .map(|sanctions| self.resolve_sanctions(sanctions, sources)),
             audit: file.audit.inspect(|audit| _ = self.positive_ticks("audit.every", audit.every)),
             captured: file.captured,
             fair: self.resolve_fair_shares(groups.len()),
@@ -49,15 +65,28 @@ impl Resolver<'_, '_> {
         }
         if rally < 1.0 {
             let message = format!("expected a number of at least 1, found {rally}");
-            self.error_hint("participation.rally", message, "1 means that nobody rallies; voting records show 1.5 to 3");
+            self.error_hint(
+                "participation.rally",
+                message,
+                "1 means that nobody rallies; voting records show 1.5 to 3",
+            );
         }
         participation
     }
 
     /// When a pledge is paid in.
-    pub(super) fn resolve_tranches(&mut self, path: &str, tranches: Option<Tranches>) -> Option<Tranches> {
+    pub(super) fn resolve_tranches(
+        &mut self,
+        path: &str,
+        tranches: Option<Tranches>,
+    ) -> Option<Tranches> {
         let Tranches { count, every } = tranches?;
-        self.check_positive(&format!("{path}.count"), "tranche", Some(count), "omit `tranches` to pay everything at the start");
+        self.check_positive(
+            &format!("{path}.count"),
+            "tranche",
+            Some(count),
+            "omit `tranches` to pay everything at the start",
+        );
         self.positive_ticks(&format!("{path}.every"), every);
         tranches
     }
@@ -70,43 +99,73 @@ impl Resolver<'_, '_> {
 
     fn resolve_exit(&mut self, exit: &Exit<Length>, groups: &[Group]) -> Exit {
         let pledged = |group: &Group| {
-            let never = group.members.iter().all(|member| member.pledge.is_none_or(|pledge| pledge <= 0.0));
+            let never =
+                group.members.iter().all(|member| member.pledge.is_none_or(|pledge| pledge <= 0.0));
             !matches!(group.pledge, Distribution::Fixed(pledge) if pledge <= 0.0) || !never
         };
         if self.is_fully_parsed && exit.takes != Takes::Nothing && !groups.iter().any(pledged) {
             let hint = "give a group a `pledge`, or remove `[exit]`";
             self.warn("exit", "nobody pledges any money, so members who leave get no refund", hint);
         }
-        let Exit { takes, charged, paid, notice, lock_up, penalty, window, bound_by_yes, fork } = *exit;
+        let Exit { takes, charged, paid, notice, lock_up, penalty, window, bound_by_yes, fork } =
+            *exit;
         Exit {
             takes,
             charged,
             paid,
-            notice: Notice { length: self.durations.ticks("exit.notice.length", notice.length), retractable: notice.retractable },
+            notice: Notice {
+                length: self.durations.ticks("exit.notice.length", notice.length),
+                retractable: notice.retractable,
+            },
             lock_up: self.durations.ticks("exit.lock_up", lock_up),
             penalty,
             window: window.map(|window| self.resolve_exit_window(window)),
             bound_by_yes,
-            fork: fork.map(|fork| ForkRight { above: fork.above, window: self.positive_ticks("exit.fork.window", fork.window) }),
+            fork: fork.map(|fork| ForkRight {
+                above: fork.above,
+                window: self.positive_ticks("exit.fork.window", fork.window),
+            }),
         }
     }
 
     fn resolve_exit_window(&mut self, Window { every, lasts }: Window<Length>) -> Window {
         if lasts.0 >= every.0 && every.0 > 0 {
-            let message = format!("expected a window shorter than the {every} between windows, found {lasts}");
-            self.error_hint("exit.window.lasts", message, "omit `window` if notice can be given on any day");
+            let message = format!(
+                "expected a window shorter than the {every} between windows, found {lasts}"
+            );
+            self.error_hint(
+                "exit.window.lasts",
+                message,
+                "omit `window` if notice can be given on any day",
+            );
         }
-        Window { every: self.positive_ticks("exit.window.every", every), lasts: self.positive_ticks("exit.window.lasts", lasts) }
+        Window {
+            every: self.positive_ticks("exit.window.every", every),
+            lasts: self.positive_ticks("exit.window.lasts", lasts),
+        }
     }
 
-    fn resolve_reputation(&mut self, reputation: &Reputation<Length>, groups: &[Group]) -> Reputation {
+    fn resolve_reputation(
+        &mut self,
+        reputation: &Reputation<Length>,
+        groups: &[Group],
+    ) -> Reputation {
         let members = groups.iter().map(|group| u64::from(group.n_rows())).sum::<u64>().max(1);
         if reputation.start > Weight(u64::MAX / 4 / members) {
             let most = Weight(u64::MAX / 4 / members).votes().floor();
-            self.report_error("reputation.start", format!("expected at most {most} points, found {}", reputation.start.votes()));
+            self.report_error(
+                "reputation.start",
+                format!("expected at most {most} points, found {}", reputation.start.votes()),
+            );
         }
         let Reputation { start, per_work, earned_by, fades, every } = *reputation;
-        Reputation { start, per_work, earned_by, fades, every: self.positive_ticks("reputation.every", every) }
+        Reputation {
+            start,
+            per_work,
+            earned_by,
+            fades,
+            every: self.positive_ticks("reputation.every", every),
+        }
     }
 
     /// An earmark counts under one charging rule only.

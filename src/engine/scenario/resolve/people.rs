@@ -3,9 +3,12 @@
 use super::Resolver;
 use super::weight_precision::MAX_DECIMALS;
 use crate::problem::Problem;
-use crate::scenario::file::{Attention, BenefitsFrom, DistributionSpec, GroupFile, MemberFile, NonNegative, Traits};
+use crate::scenario::file::{
+    Attention, BenefitsFrom, DistributionSpec, GroupFile, MemberFile, NonNegative, Traits,
+};
 use crate::scenario::{
-    Body, BodyKind, Distribution, Group, Kind, Lending, MOST_MONEY, Member, NAMED_TWICE, Trust, and_alike, has_deadline, repeated,
+    Body, BodyKind, Distribution, Group, Kind, Lending, MOST_MONEY, Member, NAMED_TWICE, Trust,
+    and_alike, has_deadline, repeated,
 };
 use folkmoot_base::random::Key;
 use folkmoot_base::rules::route::Decider;
@@ -19,19 +22,39 @@ impl Resolver<'_, '_> {
         for (name, group) in &file.people.0 {
             let path = format!("people.{name}");
             self.check_group(&path, name, group);
-            let members = group.members.iter().map(|row| self.resolve_member(row, group.decimals)).collect();
-            let made = self.resolve_group(&path, name, group.count.unwrap_or(0), &group.traits(), members);
+            let members =
+                group.members.iter().map(|row| self.resolve_member(row, group.decimals)).collect();
+            let made =
+                self.resolve_group(&path, name, group.count.unwrap_or(0), &group.traits(), members);
             let in_kind = group.in_kind.unwrap_or_default();
-            self.check_max_amount(&format!("{path}.in_kind"), Distribution::Fixed(in_kind.major()), 1.0);
-            let lends = group
-                .lends
-                .as_ref()
-                .map(|lends| Lending { cell: self.cell_id(&format!("{path}.lends.cell"), &lends.cell), days: lends.days });
-            let dues = group.dues.inspect(|dues| self.check_dues(&format!("{path}.dues"), dues, made.n_rows()));
-            groups.push(Group { trusts: self.resolve_trusts(&path, group), in_kind, lends, dues, ..made });
+            self.check_max_amount(
+                &format!("{path}.in_kind"),
+                Distribution::Fixed(in_kind.major()),
+                1.0,
+            );
+            let lends = group.lends.as_ref().map(|lends| Lending {
+                cell: self.cell_id(&format!("{path}.lends.cell"), &lends.cell),
+                days: lends.days,
+            });
+            let dues = group
+                .dues
+                .inspect(|dues| self.check_dues(&format!("{path}.dues"), dues, made.n_rows()));
+            groups.push(Group {
+                trusts: self.resolve_trusts(&path, group),
+                in_kind,
+                lends,
+                dues,
+                ..made
+            });
         }
         for (name, cell) in &file.cells.0 {
-            groups.push(self.resolve_group(&format!("cells.{name}.people"), name, cell.members, &cell.people, Vec::new()));
+            groups.push(self.resolve_group(
+                &format!("cells.{name}.people"),
+                name,
+                cell.members,
+                &cell.people,
+                Vec::new(),
+            ));
         }
         self.check_duplicate_members();
         self.check_memberships(&groups);
@@ -69,42 +92,73 @@ impl Resolver<'_, '_> {
         }
         for group in groups {
             for (i, trust) in group.trusts.iter().enumerate() {
-                let mut routes = kinds.iter().filter(|kind| trust.kinds.is_empty() || trust.kinds.contains(&kind.name));
-                if !routes.any(|kind| kind.route.iter().any(|stage| stage.mechanism.delegation().is_some())) {
-                    let (path, hint) =
-                        (format!("people.{}.trusts.{i}", group.name), "add `delegation = {}` to a vote, or remove `trusts`");
+                let mut routes = kinds
+                    .iter()
+                    .filter(|kind| trust.kinds.is_empty() || trust.kinds.contains(&kind.name));
+                if !routes.any(|kind| {
+                    kind.route.iter().any(|stage| stage.mechanism.delegation().is_some())
+                }) {
+                    let (path, hint) = (
+                        format!("people.{}.trusts.{i}", group.name),
+                        "add `delegation = {}` to a vote, or remove `trusts`",
+                    );
                     self.warn(&path, "no vote allows delegation, so `trusts` has no effect", hint);
                 }
             }
         }
     }
 
-    /// A turnout that nothing asks for is worth a warning, and so is an edit of an attendance whose place it takes.
-    pub(super) fn check_unused_turnout(&mut self, groups: &[Group], bodies: &[Body], kinds: &[Kind]) {
+    /// A turnout that nothing asks for is worth a warning, and so is an edit of an attendance whose
+    /// place it takes.
+    pub(super) fn check_unused_turnout(
+        &mut self,
+        groups: &[Group],
+        bodies: &[Body],
+        kinds: &[Kind],
+    ) {
         if !self.is_fully_parsed {
             return;
         }
         let is_called = |at: usize, body: &Body| {
-            let mut timed = kinds.iter().flat_map(|kind| &kind.route).filter(|stage| has_deadline(stage));
+            let mut timed =
+                kinds.iter().flat_map(|kind| &kind.route).filter(|stage| has_deadline(stage));
             let decides = timed.any(|stage| match stage.decider {
                 Decider::Body(id) => id.idx() == at,
                 Decider::OwnCell | Decider::Nobody => true,
             });
             decides || body.meets.is_some()
         };
-        for (idx, Group { name, .. }) in groups.iter().enumerate().filter(|(_, group)| group.turnout.is_some()) {
-            if !bodies.iter().enumerate().any(|(at, body)| body.groups.contains(&GroupId::at(idx)) && is_called(at, body)) {
-                let table =
-                    if idx < self.file.people.0.len() { format!("people.{name}") } else { format!("cells.{name}.people") };
-                let message =
-                    format!("this key has no effect: `{name}` neither meets nor decides in a stage with a `period` or `window`");
+        for (idx, Group { name, .. }) in
+            groups.iter().enumerate().filter(|(_, group)| group.turnout.is_some())
+        {
+            if !bodies
+                .iter()
+                .enumerate()
+                .any(|(at, body)| body.groups.contains(&GroupId::at(idx)) && is_called(at, body))
+            {
+                let table = if idx < self.file.people.0.len() {
+                    format!("people.{name}")
+                } else {
+                    format!("cells.{name}.people")
+                };
+                let message = format!(
+                    "this key has no effect: `{name}` neither meets nor decides in a stage with a `period` or `window`"
+                );
                 let hint = "in other stages, even with `lapses_after`, `attention` sets how soon members respond";
                 self.warn(&format!("{table}.turnout"), message, hint);
             }
         }
-        let has_turnout = |id: &GroupId| groups.get(id.idx()).is_some_and(|group| group.turnout.is_some());
-        for body in bodies.iter().filter(|body| !body.groups.is_empty() && body.groups.iter().all(has_turnout)) {
-            let path = format!("{}.{}.meets.attendance", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name);
+        let has_turnout =
+            |id: &GroupId| groups.get(id.idx()).is_some_and(|group| group.turnout.is_some());
+        for body in bodies
+            .iter()
+            .filter(|body| !body.groups.is_empty() && body.groups.iter().all(has_turnout))
+        {
+            let path = format!(
+                "{}.{}.meets.attendance",
+                if body.kind == BodyKind::Cell { "cells" } else { "bodies" },
+                body.name
+            );
             if self.document.is_edited(&path) {
                 let hint = "change the `turnout` of their groups instead";
                 self.warn(&path, "this key has no effect: every member has a `turnout`", hint);
@@ -116,17 +170,30 @@ impl Resolver<'_, '_> {
         match group.count {
             Some(0) if self.membership(name).spare_rows == 0 => {
                 let hint = "give it a `count` of at least 1, or remove the group";
-                self.error_hint(&format!("{path}.count"), format!("group `{name}` has nobody in it"), hint);
+                self.error_hint(
+                    &format!("{path}.count"),
+                    format!("group `{name}` has nobody in it"),
+                    hint,
+                );
             }
             Some(count) if !group.members.is_empty() && group.members.len() != count as usize => {
-                let message = format!("expected {} members, one for each row, found {count}", group.members.len());
-                self.error_hint(&format!("{path}.count"), message, "remove `count`: it is taken from the number of rows");
+                let message = format!(
+                    "expected {} members, one for each row, found {count}",
+                    group.members.len()
+                );
+                self.error_hint(
+                    &format!("{path}.count"),
+                    message,
+                    "remove `count`: it is taken from the number of rows",
+                );
             }
             Some(_) => {}
             None if group.table.is_some() || !self.is_fully_parsed => {}
-            None => {
-                self.error_hint(path, "missing key `count`", "specify how many members the group has, or list them in a `table`")
-            }
+            None => self.error_hint(
+                path,
+                "missing key `count`",
+                "specify how many members the group has, or list them in a `table`",
+            ),
         }
         self.check_members(name, group);
         self.check_unused_defaults(path, group);
@@ -150,15 +217,27 @@ impl Resolver<'_, '_> {
         ];
         for (key, has_own) in own {
             let path = format!("{path}.{key}");
-            if !group.members.is_empty() && group.members.iter().all(has_own) && self.document.is_edited(&path) {
-                let message = format!("this key has no effect: every member has `{key}` in a row of its own");
+            if !group.members.is_empty()
+                && group.members.iter().all(has_own)
+                && self.document.is_edited(&path)
+            {
+                let message =
+                    format!("this key has no effect: every member has `{key}` in a row of its own");
                 self.warn(&path, message, "change the rows, or leave their cells empty: an empty cell uses the group's value");
             }
         }
     }
 
-    fn resolve_group(&mut self, path: &str, name: &str, count: u32, traits: &Traits, members: Vec<Member>) -> Group {
-        let [context, pledge, tokens] = [traits.context, traits.pledge, traits.tokens].map(DistributionSpec::to_distribution);
+    fn resolve_group(
+        &mut self,
+        path: &str,
+        name: &str,
+        count: u32,
+        traits: &Traits,
+        members: Vec<Member>,
+    ) -> Group {
+        let [context, pledge, tokens] =
+            [traits.context, traits.pledge, traits.tokens].map(DistributionSpec::to_distribution);
         let attention = traits.attention.map_or(Distribution::Fixed(0.0), Attention::per_day);
         let number = |number: Option<NonNegative>| number.map_or(0.0, |number| number.0);
         let purse = number(traits.purse);
@@ -185,7 +264,10 @@ impl Resolver<'_, '_> {
             stake: number(traits.stake),
             own_benefit: traits.own_benefit.map_or(0.0, |benefit| benefit.0),
             benefits_from: traits.benefits_from.unwrap_or(BenefitsFrom::OwnCell),
-            ideal: self.resolve_position(&format!("{path}.ideal"), traits.ideal.as_deref().unwrap_or_default()),
+            ideal: self.resolve_position(
+                &format!("{path}.ideal"),
+                traits.ideal.as_deref().unwrap_or_default(),
+            ),
             ideal_spread: number(traits.ideal_spread),
             trust: traits.trust.map(|trust| trust.0),
             exit_threshold: DistributionSpec::to_distribution(traits.exit_threshold),
@@ -193,7 +275,10 @@ impl Resolver<'_, '_> {
             pledge,
             tranches: self.resolve_tranches(&format!("{path}.tranches"), traits.tranches),
             renewal: traits.renewal.map_or(0.0, |renewal| renewal.0),
-            earmark: traits.earmark.as_ref().map(|cell| self.cell_id(&format!("{path}.earmark"), cell)),
+            earmark: traits
+                .earmark
+                .as_ref()
+                .map(|cell| self.cell_id(&format!("{path}.earmark"), cell)),
             tokens,
             purse: money_from_major_units(purse),
             trusts: Vec::new(),
@@ -205,17 +290,23 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Refuses more money or tokens than sums can hold, and a law from which that may be drawn: draws end there.
+    /// Refuses more money or tokens than sums can hold, and a law from which that may be drawn:
+    /// draws end there.
     pub(super) fn check_max_amount(&mut self, path: &str, law: Distribution, draws: f64) {
         let high = law.highest(draws);
         let (message, hint) = match law {
             _ if high <= MOST_MONEY => return,
-            Distribution::Fixed(_) | Distribution::Uniform { .. } => {
-                (format!("expected at most {MOST_MONEY}, found {high}"), "use a larger unit of account")
-            }
+            Distribution::Fixed(_) | Distribution::Uniform { .. } => (
+                format!("expected at most {MOST_MONEY}, found {high}"),
+                "use a larger unit of account",
+            ),
             _ => {
-                let found = "found a distribution that exceeds this in more than one run in a million";
-                (format!("expected numbers up to {MOST_MONEY}, {found}"), "`uniform = [low, high]` keeps within its bounds")
+                let found =
+                    "found a distribution that exceeds this in more than one run in a million";
+                (
+                    format!("expected numbers up to {MOST_MONEY}, {found}"),
+                    "`uniform = [low, high]` keeps within its bounds",
+                )
             }
         };
         self.error_hint(path, message, hint);
@@ -224,27 +315,49 @@ impl Resolver<'_, '_> {
     /// What is wrong with single members: names, and how their tokens are told.
     fn check_members(&mut self, name: &str, group: &GroupFile) {
         let listed = group.members.iter().all(|row| row.place.is_none());
-        let names: Vec<&str> = group.members.iter().filter(|_| listed).map(|row| row.name.as_str()).collect();
+        let names: Vec<&str> =
+            group.members.iter().filter(|_| listed).map(|row| row.name.as_str()).collect();
         let twice = repeated(&names);
         if let Some((first, again)) = twice.first().copied() {
-            let message = format!("expected every name once, found `{}` as member {} and {}", names[again], first + 1, again + 1);
-            self.error_in_row((name, again, &group.members[again]), "name", and_alike(message, twice.len() - 1), NAMED_TWICE);
+            let message = format!(
+                "expected every name once, found `{}` as member {} and {}",
+                names[again],
+                first + 1,
+                again + 1
+            );
+            self.error_in_row(
+                (name, again, &group.members[again]),
+                "name",
+                and_alike(message, twice.len() - 1),
+                NAMED_TWICE,
+            );
         }
         let Some(decimals) = group.decimals else { return };
         let path = format!("people.{name}.decimals");
         if decimals > MAX_DECIMALS {
-            self.report_error(&path, format!("expected at most {MAX_DECIMALS} decimals, found {decimals}"));
+            self.report_error(
+                &path,
+                format!("expected at most {MAX_DECIMALS} decimals, found {decimals}"),
+            );
         }
         if group.members.iter().all(|row| row.tokens.is_none()) && self.is_fully_parsed {
-            let hint = "`decimals` only applies to `tokens` in a `table` or in `members`: remove it";
+            let hint =
+                "`decimals` only applies to `tokens` in a `table` or in `members`: remove it";
             self.warn(&path, "no row has a value for `tokens`", hint);
         }
         let rows = group.members.iter().enumerate();
-        let mut fractions = rows.filter_map(|(at, row)| Some((at, row, row.tokens.as_ref().filter(|held| !held.is_whole())?)));
+        let mut fractions = rows.filter_map(|(at, row)| {
+            Some((at, row, row.tokens.as_ref().filter(|held| !held.is_whole())?))
+        });
         if let Some((at, row, held)) = fractions.next() {
             let message = format!("expected a whole number of the smallest unit, found `{held}`");
             let hint = "remove `decimals` if tokens are given in votes";
-            self.error_in_row((name, at, row), "tokens", and_alike(message, fractions.count()), hint);
+            self.error_in_row(
+                (name, at, row),
+                "tokens",
+                and_alike(message, fractions.count()),
+                hint,
+            );
         }
     }
 
@@ -255,10 +368,14 @@ impl Resolver<'_, '_> {
         if groups.clone().count() < 2 {
             return;
         }
-        let rows: Vec<_> =
-            groups.flat_map(|(name, group)| group.members.iter().enumerate().map(|(at, row)| (name.as_str(), at, row))).collect();
+        let rows: Vec<_> = groups
+            .flat_map(|(name, group)| {
+                group.members.iter().enumerate().map(|(at, row)| (name.as_str(), at, row))
+            })
+            .collect();
         let names: Vec<&str> = rows.iter().map(|row| row.2.name.as_str()).collect();
-        let mut pairs = repeated(&names).into_iter().map(|(first, again)| (rows[first], rows[again]));
+        let mut pairs =
+            repeated(&names).into_iter().map(|(first, again)| (rows[first], rows[again]));
         let apart = |(first, again): &((&str, _, _), (&str, _, _))| first.0 != again.0;
         let Some((first, again)) = pairs.by_ref().find(apart) else { return };
         let more = match pairs.filter(apart).count() {
@@ -266,14 +383,22 @@ impl Resolver<'_, '_> {
             more => format!(", and {more} more are in two groups"),
         };
         let place = self.in_row(first, "name", "").place();
-        let message =
-            format!("`{}` is listed as a member of both `{}` and `{}`, at {place}{more}", again.2.name, again.0, first.0);
+        let message = format!(
+            "`{}` is listed as a member of both `{}` and `{}`, at {place}{more}",
+            again.2.name, again.0, first.0
+        );
         let hint = "each row votes separately: remove one row if they are the same person, or use different names";
         self.problems.push(self.in_row(again, "name", message).hint(hint).warning());
     }
 
     /// An error in a row.
-    pub(super) fn error_in_row(&mut self, row: (&str, usize, &MemberFile), key: &str, message: String, hint: &str) {
+    pub(super) fn error_in_row(
+        &mut self,
+        row: (&str, usize, &MemberFile),
+        key: &str,
+        message: String,
+        hint: &str,
+    ) {
         if !self.is_error_list_full() {
             let problem = self.in_row(row, key, message);
             crate::scenario::report::add(&mut self.problems, problem.hint(hint));
@@ -281,7 +406,12 @@ impl Resolver<'_, '_> {
     }
 
     /// A problem where a row is written: in the table, or in the list.
-    pub(super) fn in_row(&self, (group, at, row): (&str, usize, &MemberFile), key: &str, message: impl Into<String>) -> Problem {
+    pub(super) fn in_row(
+        &self,
+        (group, at, row): (&str, usize, &MemberFile),
+        key: &str,
+        message: impl Into<String>,
+    ) -> Problem {
         match &row.place {
             Some(place) => place.problem(message),
             None => self.document.at(&format!("people.{group}.members.{at}.{key}"), message),
@@ -306,12 +436,15 @@ impl Resolver<'_, '_> {
             Distribution::Uniform { low, high } => (low, high),
             Distribution::Normal { mean, sd } if sd > 0.0 => (-sd, mean.abs() + sd),
             Distribution::Normal { mean, .. } => (mean, mean),
-            Distribution::Lognormal { .. } | Distribution::Exponential { .. } | Distribution::Pareto { .. } => (0.0, f64::MAX),
+            Distribution::Lognormal { .. }
+            | Distribution::Exponential { .. }
+            | Distribution::Pareto { .. } => (0.0, f64::MAX),
         };
         if low >= 0.0 && high <= top {
             return;
         }
-        let range = if top.is_finite() { format!("between 0 and {top}") } else { "of at least 0".into() };
+        let range =
+            if top.is_finite() { format!("between 0 and {top}") } else { "of at least 0".into() };
         let fault = if low < 0.0 { "fall below 0".to_owned() } else { format!("exceed {top}") };
         if let Distribution::Fixed(value) = law {
             return self.report_error(path, format!("expected a number {range}, found {value}"));

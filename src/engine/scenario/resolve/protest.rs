@@ -12,11 +12,19 @@ impl Resolver<'_, '_> {
     pub(super) fn resolve_protest(&mut self, protest: &ProtestFile) -> Protest {
         let (first, second) = (protest.first_seal, protest.second_seal);
         if first.num == 0 || first.value() >= second.value() {
-            let message = format!("expected a first seal above 0 and below the second of {second}, found {first}");
+            let message = format!(
+                "expected a first seal above 0 and below the second of {second}, found {first}"
+            );
             self.report_error("protest.first_seal", message);
         }
-        let waiting = ("protest.withdrawal.shortest", protest.withdrawal.shortest, protest.withdrawal.longest);
-        for (path, shortest, longest) in [("protest.shortest", protest.shortest, protest.longest), waiting] {
+        let waiting = (
+            "protest.withdrawal.shortest",
+            protest.withdrawal.shortest,
+            protest.withdrawal.longest,
+        );
+        for (path, shortest, longest) in
+            [("protest.shortest", protest.shortest, protest.longest), waiting]
+        {
             if shortest.0 > longest.0 {
                 let message = format!("expected at most `longest` ({longest}), found {shortest}");
                 self.error_hint(path, message, "lower `shortest`, or raise `longest`");
@@ -24,15 +32,26 @@ impl Resolver<'_, '_> {
         }
         if self.file.exit.is_none() && self.is_fully_parsed {
             let hint = "specify under `[exit]` what leaving members may claim";
-            self.error_hint("protest", "a protest can end with members leaving, but the scenario has no right to leave", hint);
+            self.error_hint(
+                "protest",
+                "a protest can end with members leaving, but the scenario has no right to leave",
+                hint,
+            );
         }
-        let held = |stage: &crate::scenario::file::StageFile| stage.timelock.as_ref().is_some_and(|lock| lock.held_by_protest);
-        if self.is_fully_parsed && !self.file.decisions.0.iter().any(|(_, kind)| kind.route.iter().any(held)) {
+        let held = |stage: &crate::scenario::file::StageFile| {
+            stage.timelock.as_ref().is_some_and(|lock| lock.held_by_protest)
+        };
+        if self.is_fully_parsed
+            && !self.file.decisions.0.iter().any(|(_, kind)| kind.route.iter().any(held))
+        {
             let hint = "give a `timelock` the key `held_by_protest = true`";
             self.warn("protest", "a protest delays no stage", hint);
         }
-        let parts = |share: Ratio| share.floor_of(WHOLE) + u64::from(share.strictly_above().is_some());
-        let mut ticks = |key: &str, length: Length| u64::from(self.durations.ticks(&format!("protest.{key}"), length).0);
+        let parts =
+            |share: Ratio| share.floor_of(WHOLE) + u64::from(share.strictly_above().is_some());
+        let mut ticks = |key: &str, length: Length| {
+            u64::from(self.durations.ticks(&format!("protest.{key}"), length).0)
+        };
         let config = Config {
             first_seal: parts(first),
             second_seal: parts(second),

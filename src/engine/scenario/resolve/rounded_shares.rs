@@ -1,4 +1,5 @@
-//! Detects rounded shares that change the number of seats needed: seven of nine for `66.7%`, six for `2/3`.
+//! Detects rounded shares that change the number of seats needed: seven of nine for `66.7%`, six
+//! for `2/3`.
 
 use super::Resolver;
 use super::routes::Participants;
@@ -14,42 +15,74 @@ impl Resolver<'_, '_> {
             let table = if idx < self.file.bodies.0.len() { "bodies" } else { "cells" };
             if let Some(quorum) = body.meets.as_ref().and_then(|meets| meets.quorum) {
                 let n_seats = body.seats(seats.groups);
-                self.check_rounded_share(&format!("{table}.{}.meets.quorum", body.name), (quorum, Enough::AtLeast), n_seats);
+                self.check_rounded_share(
+                    &format!("{table}.{}.meets.quorum", body.name),
+                    (quorum, Enough::AtLeast),
+                    n_seats,
+                );
             }
             let rules = body.meets.as_ref().map(|meets| (meets.quorum, &meets.convening));
-            let second = rules.and_then(|(first, rules)| rules.reconvene?.quorum.filter(|second| Some(*second) != first));
+            let second = rules.and_then(|(first, rules)| {
+                rules.reconvene?.quorum.filter(|second| Some(*second) != first)
+            });
             let callers = rules.and_then(|(_, rules)| rules.special.as_ref()?.share);
             for (key, share) in [("reconvene.quorum", second), ("special.share", callers)] {
                 let Some(share) = share else { continue };
                 let path = format!("{table}.{}.meets.{key}", body.name);
                 self.check_rounded_share(&path, (share, Enough::AtLeast), body.seats(seats.groups));
             }
-            let elected = body.elected.as_ref().and_then(|elected| Some((elected.recall?, seats.bodies.get(elected.by.idx())?)));
+            let elected = body
+                .elected
+                .as_ref()
+                .and_then(|elected| Some((elected.recall?, seats.bodies.get(elected.by.idx())?)));
             if let Some((recall, by)) = elected {
                 let path = format!("bodies.{}.elected.recall.share", body.name);
-                self.check_rounded_share(&path, (recall.share, Enough::AtLeast), by.seats(seats.groups));
+                self.check_rounded_share(
+                    &path,
+                    (recall.share, Enough::AtLeast),
+                    by.seats(seats.groups),
+                );
             }
         }
     }
 
     /// Shares of a stage in which every seat weighs the same.
-    pub(super) fn check_stage_rounding(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Participants) {
+    pub(super) fn check_stage_rounding(
+        &mut self,
+        path: &str,
+        mechanism: &Mechanism,
+        decider: Decider,
+        seats: &Participants,
+    ) {
         let federated = seats.deciding(decider).any(|body| body.federation.is_some());
-        let Some(n_seats) = seats.of(decider).filter(|_| mechanism.weighting() == Weighting::PER_SEAT && !federated) else {
+        let Some(n_seats) = seats
+            .of(decider)
+            .filter(|_| mechanism.weighting() == Weighting::PER_SEAT && !federated)
+        else {
             return;
         };
         for (key, share, reach) in mechanism.shares() {
-            self.check_rounded_share(&format!("{path}.{}.{key}", mechanism.key()), (share, reach), n_seats);
+            self.check_rounded_share(
+                &format!("{path}.{}.{key}", mechanism.key()),
+                (share, reach),
+                n_seats,
+            );
         }
-        let groups: Vec<&Group> = seats.deciding(decider).flat_map(|body| seats.groups_of(body)).collect();
+        let groups: Vec<&Group> =
+            seats.deciding(decider).flat_map(|body| seats.groups_of(body)).collect();
         for (key, share) in mechanism.shares_of_groups() {
             for group in groups.iter().filter(|_| decider != Decider::OwnCell) {
-                self.check_rounded_share(&format!("{path}.{}.{key}", mechanism.key()), (share, Enough::AtLeast), group.count);
+                self.check_rounded_share(
+                    &format!("{path}.{}.{key}", mechanism.key()),
+                    (share, Enough::AtLeast),
+                    group.count,
+                );
             }
         }
     }
 
-    /// Warns of a share that asks for other seats than the simple fraction that it was rounded from.
+    /// Warns of a share that asks for other seats than the simple fraction that it was rounded
+    /// from.
     fn check_rounded_share(&mut self, path: &str, (share, reach): (Ratio, Enough), seats: u32) {
         if self.is_fully_parsed {
             self.report_defects(Defect::of_rounding(path, share, reach, seats));

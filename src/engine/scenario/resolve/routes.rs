@@ -1,4 +1,5 @@
-//! Resolves kinds of decision and their routes: bodies, transitions, and checks for unworkable routes.
+//! Resolves kinds of decision and their routes: bodies, transitions, and checks for unworkable
+//! routes.
 
 use super::Resolver;
 use crate::scenario::file::route::{AtFile, RecusalsFile, RecuseFile};
@@ -31,29 +32,46 @@ impl<'a> Participants<'a> {
         body.groups.iter().filter_map(|id| self.groups.get(id.idx())).collect()
     }
 
-    /// Seats of the decider, of the smallest cell for `own_cell`; `None` if there is no such number, or a group without anybody
-    /// is to blame for it.
+    /// Seats of the decider, of the smallest cell for `own_cell`; `None` if there is no such
+    /// number, or a group without anybody is to blame for it.
     pub fn of(&self, decider: Decider) -> Option<u32> {
         let count = |body: &Body| {
-            Some(body.members(self.groups)).filter(|seats: &u32| !self.can_grow(body) && (*seats > 0 || body.groups.is_empty()))
+            Some(body.members(self.groups)).filter(|seats: &u32| {
+                !self.can_grow(body) && (*seats > 0 || body.groups.is_empty())
+            })
         };
         match decider {
-            Decider::Body(id) => self.bodies.get(id.idx()).and_then(|body| count(body).map(|_| body.seats(self.groups))),
-            Decider::OwnCell => self.bodies.iter().filter(|body| body.kind == BodyKind::Cell).filter_map(count).min(),
+            Decider::Body(id) => self
+                .bodies
+                .get(id.idx())
+                .and_then(|body| count(body).map(|_| body.seats(self.groups))),
+            Decider::OwnCell => self
+                .bodies
+                .iter()
+                .filter(|body| body.kind == BodyKind::Cell)
+                .filter_map(count)
+                .min(),
             Decider::Nobody => None,
         }
     }
 
     /// Returns whether a body can come to have more members than it starts with in this version.
     pub fn can_grow(&self, body: &Body) -> bool {
-        let grows = |group: &&Group| group.membership.joins.is_some() || group.count == 0 && group.membership.spare_rows > 0;
-        body.groups.is_empty() && !body.groups_in_any_version.is_empty() || self.groups_of(body).iter().any(grows)
+        let grows = |group: &&Group| {
+            group.membership.joins.is_some() || group.count == 0 && group.membership.spare_rows > 0
+        };
+        body.groups.is_empty() && !body.groups_in_any_version.is_empty()
+            || self.groups_of(body).iter().any(grows)
     }
 
     fn holds_meetings(&self, decider: Decider) -> bool {
         match decider {
             Decider::Body(id) => self.bodies.get(id.idx()).is_none_or(|body| body.meets.is_some()),
-            Decider::OwnCell => self.bodies.iter().filter(|body| body.kind == BodyKind::Cell).all(|body| body.meets.is_some()),
+            Decider::OwnCell => self
+                .bodies
+                .iter()
+                .filter(|body| body.kind == BodyKind::Cell)
+                .all(|body| body.meets.is_some()),
             Decider::Nobody => false,
         }
     }
@@ -61,7 +79,11 @@ impl<'a> Participants<'a> {
 
 impl Resolver<'_, '_> {
     /// Kinds of decision in file order.
-    pub(super) fn resolve_decision_kinds(&mut self, bodies: &[Body], groups: &[Group]) -> Vec<Kind> {
+    pub(super) fn resolve_decision_kinds(
+        &mut self,
+        bodies: &[Body],
+        groups: &[Group],
+    ) -> Vec<Kind> {
         let file = self.file;
         let seats = Participants { bodies, groups };
         self.check_panel_sizes(&seats);
@@ -72,8 +94,9 @@ impl Resolver<'_, '_> {
         for (name, kind) in &file.decisions.0 {
             let path = format!("decisions.{name}.route");
             let stages = kind.route.iter().enumerate();
-            let mut route: Route =
-                stages.map(|(i, stage)| self.stage(&format!("{path}.{i}"), stage, &kind.route, &seats)).collect();
+            let mut route: Route = stages
+                .map(|(i, stage)| self.stage(&format!("{path}.{i}"), stage, &kind.route, &seats))
+                .collect();
             self.check_stage_names(&path, &kind.route);
             self.check_stages_reachable(&path, &route);
             self.check_route_terminates(&path, &route);
@@ -88,17 +111,31 @@ impl Resolver<'_, '_> {
                 limit: self.resolve_limit(&format!("decisions.{name}.limit"), kind.limit),
                 uses_reserve: kind.uses_reserve,
                 urgent_share: kind.urgent.as_ref().map(|urgent| urgent.share),
-                instalments: self.resolve_instalments(&format!("decisions.{name}.instalments"), kind.instalments),
-                windows: kind.windows.as_ref().map(|windows| self.resolve_windows(&format!("decisions.{name}.windows"), windows)),
+                instalments: self.resolve_instalments(
+                    &format!("decisions.{name}.instalments"),
+                    kind.instalments,
+                ),
+                windows: kind.windows.as_ref().map(|windows| {
+                    self.resolve_windows(&format!("decisions.{name}.windows"), windows)
+                }),
             });
         }
         kinds
     }
 
-    fn stage(&mut self, path: &str, stage: &StageFile, route: &[StageFile], seats: &Participants) -> Stage {
-        let mut mechanism = self.resolve_mechanism(path, stage).unwrap_or_else(|| Mechanism::Executive(Executive::default()));
+    fn stage(
+        &mut self,
+        path: &str,
+        stage: &StageFile,
+        route: &[StageFile],
+        seats: &Participants,
+    ) -> Stage {
+        let mut mechanism = self
+            .resolve_mechanism(path, stage)
+            .unwrap_or_else(|| Mechanism::Executive(Executive::default()));
         let decider = self.resolve_decider(path, stage, &mechanism);
-        let judge = self.resolve_judge(&format!("{path}.{}.judged_by", mechanism.key()), stage.judged_by());
+        let judge =
+            self.resolve_judge(&format!("{path}.{}.judged_by", mechanism.key()), stage.judged_by());
         self.resolve_weight(path, &mut mechanism, decider, seats);
         let guard = self.resolve_stage_guard(path, stage);
         self.check_single_decider(path, &mechanism, decider, seats);
@@ -114,8 +151,11 @@ impl Resolver<'_, '_> {
                 "remove `judging`",
             );
         }
-        if stage.at == Some(AtFile::Meeting) && stage.vote.as_ref().is_some_and(|vote| vote.confirm.is_some()) {
-            let message = "a meeting settles a vote at once, so it cannot have a confirmation period";
+        if stage.at == Some(AtFile::Meeting)
+            && stage.vote.as_ref().is_some_and(|vote| vote.confirm.is_some())
+        {
+            let message =
+                "a meeting settles a vote at once, so it cannot have a confirmation period";
             self.error_hint(&format!("{path}.at"), message, "remove `at`, or remove `confirm`");
         }
         let any_number = "omit `at_a_time` for no limit";
@@ -126,18 +166,36 @@ impl Resolver<'_, '_> {
             guard,
             decider,
             at_meeting: stage.at == Some(AtFile::Meeting),
-            recuses_proposer: recusals.iter().any(|recusal| !matches!(recusal, RecuseFile::Group(_))),
+            recuses_proposer: recusals
+                .iter()
+                .any(|recusal| !matches!(recusal, RecuseFile::Group(_))),
             recuses_beneficiaries: recusals.contains(&RecuseFile::Beneficiaries),
-            recused_groups: self.resolve_recused_groups(&format!("{path}.recuse"), recusals, decider, seats),
-            chair: stage.vote.as_ref().and_then(|vote| self.resolve_chair(path, vote.casting_vote.as_deref()?, decider, seats)),
-            chair_office: stage.vote.as_ref().and_then(|vote| self.chair_office(vote.casting_vote.as_deref()?)),
+            recused_groups: self.resolve_recused_groups(
+                &format!("{path}.recuse"),
+                recusals,
+                decider,
+                seats,
+            ),
+            chair: stage.vote.as_ref().and_then(|vote| {
+                self.resolve_chair(path, vote.casting_vote.as_deref()?, decider, seats)
+            }),
+            chair_office: stage
+                .vote
+                .as_ref()
+                .and_then(|vote| self.chair_office(vote.casting_vote.as_deref()?)),
             optional: stage.optional,
             meeting_quorum: stage.meeting_quorum,
             is_skipped_if_urgent: false,
             at_a_time: stage.at_a_time,
-            one_per: stage.one_per.map(|length| self.positive_ticks(&format!("{path}.one_per"), length)),
-            lapses_after: stage.lapses_after.map(|length| self.positive_ticks(&format!("{path}.lapses_after"), length)),
-            judging: stage.judging.map(|length| self.durations.ticks(&format!("{path}.judging"), length)),
+            one_per: stage
+                .one_per
+                .map(|length| self.positive_ticks(&format!("{path}.one_per"), length)),
+            lapses_after: stage
+                .lapses_after
+                .map(|length| self.positive_ticks(&format!("{path}.lapses_after"), length)),
+            judging: stage
+                .judging
+                .map(|length| self.durations.ticks(&format!("{path}.judging"), length)),
             on_pass: self.resolve_transition(&format!("{path}.on_pass"), &stage.on_pass, route),
             on_block: self.resolve_transition(&format!("{path}.on_block"), &stage.on_block, route),
             on_lapse: self.resolve_transition(&format!("{path}.on_lapse"), &stage.on_lapse, route),
@@ -157,9 +215,12 @@ impl Resolver<'_, '_> {
         for recusal in recusals {
             let RecuseFile::Group(name) = recusal else { continue };
             let (n_problems, id) = (self.problems.len(), self.group_id(path, name));
-            let is_seated = seats.deciding(decider).any(|body| body.groups_in_any_version.contains(&id));
+            let is_seated =
+                seats.deciding(decider).any(|body| body.groups_in_any_version.contains(&id));
             if self.is_fully_parsed && self.problems.len() == n_problems && !is_seated {
-                let message = format!("`recuse` can never apply: `{name}` has no seats in the body that decides here");
+                let message = format!(
+                    "`recuse` can never apply: `{name}` has no seats in the body that decides here"
+                );
                 self.warn(path, message, "name a group that sits in it, or remove `recuse`");
             }
             groups.push(id);
@@ -183,8 +244,13 @@ impl Resolver<'_, '_> {
         if let (Some(above), Some(at_most)) = (cost_above, cost_at_most)
             && above >= at_most
         {
-            let message = format!("no cost is above {} and at most {}", above.major(), at_most.major());
-            self.error_hint(&format!("{path}.when"), message, "the stage would never apply: swap the two, or remove one");
+            let message =
+                format!("no cost is above {} and at most {}", above.major(), at_most.major());
+            self.error_hint(
+                &format!("{path}.when"),
+                message,
+                "the stage would never apply: swap the two, or remove one",
+            );
         }
         Guard { cost_above, cost_at_most, only_escalated: stage.only.is_some() }
     }
@@ -195,59 +261,116 @@ impl Resolver<'_, '_> {
             NextFile::Reject => Next::Reject,
             NextFile::Accept => Next::Accept,
             NextFile::Revise { at_most, takes, last } => {
-                self.check_positive(&format!("{path}.revise.at_most"), "revision", Some((*at_most).into()), "");
+                self.check_positive(
+                    &format!("{path}.revise.at_most"),
+                    "revision",
+                    Some((*at_most).into()),
+                    "",
+                );
                 let takes = self.durations.ticks(&format!("{path}.revise.takes"), *takes);
-                let last = last.map_or(takes, |last| self.durations.ticks(&format!("{path}.revise.last"), last));
+                let last = last.map_or(takes, |last| {
+                    self.durations.ticks(&format!("{path}.revise.last"), last)
+                });
                 Next::Revise { at_most: *at_most, takes, last }
             }
             NextFile::Escalate(target) => {
-                let names: Vec<&str> = route.iter().filter_map(|stage| stage.name.as_deref()).collect();
-                let found = names.iter().position(|name| name == target).and_then(|idx| u8::try_from(idx).ok());
+                let names: Vec<&str> =
+                    route.iter().filter_map(|stage| stage.name.as_deref()).collect();
+                let found = names
+                    .iter()
+                    .position(|name| name == target)
+                    .and_then(|idx| u8::try_from(idx).ok());
                 if found.is_none() {
                     let hint = error_messages::nearest_or_all(target, &names).unwrap_or_default();
-                    self.error_hint(&format!("{path}.escalate"), format!("there is no stage `{target}` in this route"), hint);
+                    self.error_hint(
+                        &format!("{path}.escalate"),
+                        format!("there is no stage `{target}` in this route"),
+                        hint,
+                    );
                 }
-                // Leads out of the route, so that a slip in a name is not also blamed for going round.
+                // Leads out of the route, so that a slip in a name is not also blamed for going
+                // round.
                 found.map_or(Next::Reject, |idx| Next::Escalate(StageId(idx)))
             }
         }
     }
 
     /// What can never come about with the seats and votes that there are.
-    fn check_enough_voters(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Participants) {
+    fn check_enough_voters(
+        &mut self,
+        path: &str,
+        mechanism: &Mechanism,
+        decider: Decider,
+        seats: &Participants,
+    ) {
         let path = format!("{path}.{}", mechanism.key());
         let electors = self.stage_electorate(mechanism, decider, seats);
         if electors.seats == Some(0) {
             let hint = "give a group `seats` in it";
-            self.error_hint(&format!("{path}.body"), "this body has no seats, so it can never decide", hint);
+            self.error_hint(
+                &format!("{path}.body"),
+                "this body has no seats, so it can never decide",
+                hint,
+            );
         } else {
-            self.report_defects(mechanism.check(&electors).into_iter().map(|defect| defect.within(&path)));
+            self.report_defects(
+                mechanism.check(&electors).into_iter().map(|defect| defect.within(&path)),
+            );
         }
     }
 
     /// One member decides alone: of a panel that is drawn, that is one of one.
-    fn check_single_decider(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Participants) {
+    fn check_single_decider(
+        &mut self,
+        path: &str,
+        mechanism: &Mechanism,
+        decider: Decider,
+        seats: &Participants,
+    ) {
         let Decider::Body(id) = decider else { return };
         let drawn = seats.bodies.get(id.idx()).and_then(|body| body.drawn);
         if mechanism.is_alone() && drawn.is_some_and(|seats| seats > 1) {
             let hint = "draw one: `drawn = { seats = 1 }`";
-            self.error_hint(&format!("{path}.{}.body", mechanism.key()), "one member decides here, and the panel has more", hint);
+            self.error_hint(
+                &format!("{path}.{}.body", mechanism.key()),
+                "one member decides here, and the panel has more",
+                hint,
+            );
         }
     }
 
-    fn check_meeting_required(&mut self, path: &str, stage: &StageFile, mechanism: &Mechanism, meets: bool) {
+    fn check_meeting_required(
+        &mut self,
+        path: &str,
+        stage: &StageFile,
+        mechanism: &Mechanism,
+        meets: bool,
+    ) {
         let body = stage.decider().unwrap_or("nobody");
         let has_no_end = mechanism.needs_meeting();
         if stage.meeting_quorum.is_some() && stage.at != Some(AtFile::Meeting) {
             let message = "expected a stage that is decided at a meeting, found one that is decided on any day";
-            self.error_hint(&format!("{path}.meeting_quorum"), message, "write `at = \"meeting\"`, or remove `meeting_quorum`");
+            self.error_hint(
+                &format!("{path}.meeting_quorum"),
+                message,
+                "write `at = \"meeting\"`, or remove `meeting_quorum`",
+            );
         }
         if has_no_end && !meets {
-            let message = format!("expected a `period`, or a body that meets, found neither for `{body}`");
-            self.error_hint(&format!("{path}.vote"), message, format!("add `period = \"7 days\"`, or `meets` to `{body}`"));
+            let message =
+                format!("expected a `period`, or a body that meets, found neither for `{body}`");
+            self.error_hint(
+                &format!("{path}.vote"),
+                message,
+                format!("add `period = \"7 days\"`, or `meets` to `{body}`"),
+            );
         } else if has_no_end && stage.at == Some(AtFile::AnyDay) {
             let hint = "add `period = \"7 days\"` to the vote, or remove `at`";
-            self.error_hint(&format!("{path}.at"), "a vote without a `period` can only end at a meeting", hint);
+            self.error_hint(
+                &format!("{path}.at"),
+                "a vote without a `period` can only end at a meeting",
+                hint,
+            );
         } else if stage.at == Some(AtFile::Meeting) && !meets {
             self.error_hint(
                 &format!("{path}.at"),
@@ -263,24 +386,41 @@ impl Resolver<'_, '_> {
                 let name = stage.name.as_deref().unwrap_or_default();
                 let hint = "escalations and edits find a stage by its name";
                 // The path goes by number: by name it would lead to the first of the two.
-                self.error_hint(&format!("{path}.{i}.name"), format!("an earlier stage is also called `{name}`"), hint);
+                self.error_hint(
+                    &format!("{path}.{i}.name"),
+                    format!("an earlier stage is also called `{name}`"),
+                    hint,
+                );
             }
         }
     }
 
     fn check_stages_reachable(&mut self, path: &str, route: &Route) {
         for (i, stage) in route.iter().enumerate() {
-            let called =
-                |other: &Stage| transitions(other).iter().any(|next| matches!(next, Next::Escalate(target) if target.idx() == i));
+            let called = |other: &Stage| {
+                transitions(other)
+                    .iter()
+                    .any(|next| matches!(next, Next::Escalate(target) if target.idx() == i))
+            };
             if stage.guard.only_escalated && !route.iter().any(called) {
-                let message = format!("stage `{}` is never entered: no stage escalates to it", stage.name);
-                let hint = format!("add `on_block = {{ escalate = \"{}\" }}` to another stage", stage.name);
-                self.report_defects([Defect::new(Flaw::UnreachableStage, format!("{path}.{i}.only"), message, hint)]);
+                let message =
+                    format!("stage `{}` is never entered: no stage escalates to it", stage.name);
+                let hint = format!(
+                    "add `on_block = {{ escalate = \"{}\" }}` to another stage",
+                    stage.name
+                );
+                self.report_defects([Defect::new(
+                    Flaw::UnreachableStage,
+                    format!("{path}.{i}.only"),
+                    message,
+                    hint,
+                )]);
             }
         }
     }
 
-    /// A proposal must leave the route however its stages end: no escalation may lead back to where it came from.
+    /// A proposal must leave the route however its stages end: no escalation may lead back to where
+    /// it came from.
     fn check_route_terminates(&mut self, path: &str, route: &Route) {
         for (i, stage) in route.iter().enumerate() {
             let keys = ["on_pass", "on_block", "on_lapse"];
@@ -288,8 +428,11 @@ impl Resolver<'_, '_> {
                 if let Next::Escalate(target) = next
                     && is_stage_reachable(route, target.idx(), i)
                 {
-                    let message =
-                        format!("a proposal can loop for ever between `{}` and `{}`", stage.name, route[target.idx()].name);
+                    let message = format!(
+                        "a proposal can loop for ever between `{}` and `{}`",
+                        stage.name,
+                        route[target.idx()].name
+                    );
                     let hint = "set one of these outcomes to `reject`, or to `revise` with a limit";
                     self.error_hint(&format!("{path}.{i}.{key}"), message, hint);
                 }
@@ -315,7 +458,9 @@ fn is_stage_reachable(route: &Route, from: usize, to: usize) -> bool {
         }
         for next in transitions(&route[here]) {
             match next {
-                Next::Continue => open.extend((here + 1..route.len()).filter(|ahead| !route[*ahead].guard.only_escalated)),
+                Next::Continue => open.extend(
+                    (here + 1..route.len()).filter(|ahead| !route[*ahead].guard.only_escalated),
+                ),
                 Next::Escalate(target) => open.push(target.idx()),
                 Next::Accept | Next::Reject | Next::Revise { .. } => {}
             }

@@ -1,4 +1,5 @@
-//! What all versions of a scenario must agree on, so that seats and streams have the same ids in all of them.
+//! What all versions of a scenario must agree on, so that seats and streams have the same ids in
+//! all of them.
 
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::{CaseMotion, ProposedFile, Sanctions};
@@ -19,12 +20,16 @@ pub struct Shared {
 }
 
 impl Shared {
-    pub fn of<'f>(first: &'f ScenarioFile, others: impl Iterator<Item = &'f ScenarioFile>) -> Shared {
+    pub fn of<'f>(
+        first: &'f ScenarioFile,
+        others: impl Iterator<Item = &'f ScenarioFile>,
+    ) -> Shared {
         let mut shared = Shared::default();
         for file in std::iter::once(first).chain(others) {
             for ((name, group), (_, original)) in file.people.0.iter().zip(&first.people.0) {
                 let seats = group.seats.iter().chain(&original.seats);
-                let differing = seats.filter(|body| group.seats.contains(body) != original.seats.contains(body));
+                let differing = seats
+                    .filter(|body| group.seats.contains(body) != original.seats.contains(body));
                 shared.changing_seats.extend(differing.map(|body| (name.clone(), body.clone())));
             }
             for (aim, proposed) in file.sanctions.iter().flat_map(Sanctions::motions) {
@@ -36,10 +41,18 @@ impl Shared {
             let streams = || file.proposals.0.iter().map(|(_, stream)| stream);
             for group in streams().filter_map(|stream| stream.admits.as_ref()) {
                 let admitting = streams().filter(|stream| stream.admits.as_ref() == Some(group));
-                shared.applications.push((group.clone(), admitting.map(|stream| stream.per_day()).sum()));
+                shared
+                    .applications
+                    .push((group.clone(), admitting.map(|stream| stream.per_day()).sum()));
             }
-            let work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref()).map(|work| work.arrivals.per_day());
-            shared.has_arrivals |= work.chain(streams().map(|stream| stream.per_day())).any(|per_day| per_day > 0.0);
+            let work = file
+                .cells
+                .0
+                .iter()
+                .filter_map(|(_, cell)| cell.work.as_ref())
+                .map(|work| work.arrivals.per_day());
+            shared.has_arrivals |=
+                work.chain(streams().map(|stream| stream.per_day())).any(|per_day| per_day > 0.0);
         }
         shared
     }

@@ -3,27 +3,41 @@
 use crate::problem::Problem;
 use crate::scenario::document::Document;
 use crate::scenario::file::ScenarioFile;
-use crate::scenario::resource_demand::{Demand, MOST_IDEAS, MOST_MEMORY, MOST_TICKS, MOST_VALUES, Stream, in_bytes, in_digits};
+use crate::scenario::resource_demand::{
+    Demand, MOST_IDEAS, MOST_MEMORY, MOST_TICKS, MOST_VALUES, Stream, in_bytes, in_digits,
+};
 use crate::scenario::{Group, Membership, Scenario};
 
 /// The problem of a scenario that asks for more than one run may take; `None` if it does not.
 pub fn too_large(document: &Document, file: &ScenarioFile, scenario: &Scenario) -> Option<Problem> {
     if scenario.horizon.0 > MOST_TICKS {
-        let message = format!("expected at most {MOST_TICKS} ticks, found {} in ticks of {}", file.horizon, file.tick);
-        return Some(document.at("horizon", message).hint("make the tick longer, or the horizon shorter"));
+        let message = format!(
+            "expected at most {MOST_TICKS} ticks, found {} in ticks of {}",
+            file.horizon, file.tick
+        );
+        return Some(
+            document.at("horizon", message).hint("make the tick longer, or the horizon shorter"),
+        );
     }
     let demand = &scenario.demand;
     if demand.values() > MOST_VALUES {
         let (dates, metrics) = (demand.dates, demand.dated);
-        let message =
-            format!("expected at most {MOST_VALUES} values at reporting dates, found {dates} dates of {metrics} metrics");
-        return Some(document.at("report_every", message).hint("make the reporting interval longer"));
+        let message = format!(
+            "expected at most {MOST_VALUES} values at reporting dates, found {dates} dates of {metrics} metrics"
+        );
+        return Some(
+            document.at("report_every", message).hint("make the reporting interval longer"),
+        );
     }
     if demand.proposals() > MOST_IDEAS {
         let stream = busiest_stream(demand);
         let all = in_digits(demand.proposals().round());
-        let message = format!("expected a run of at most {MOST_IDEAS} proposals, found {all}, most of them from this key");
-        return Some(document.at(&stream.path, message).hint("lower the rate, or make the horizon shorter"));
+        let message = format!(
+            "expected a run of at most {MOST_IDEAS} proposals, found {all}, most of them from this key"
+        );
+        return Some(
+            document.at(&stream.path, message).hint("lower the rate, or make the horizon shorter"),
+        );
     }
     let bytes = demand.bytes();
     if bytes <= MOST_MEMORY {
@@ -56,18 +70,32 @@ struct CostlyKey {
 /// The key that takes the most memory.
 fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
     let [people, proposals, _] = demand.memory;
-    let (group, place) =
-        scenario.groups.iter().zip(0..).max_by_key(|(group, _)| group.n_rows()).expect("a sound scenario has a group");
-    // Everybody has something to keep for every open proposal: the larger of the two numbers is to blame.
+    let (group, place) = scenario
+        .groups
+        .iter()
+        .zip(0..)
+        .max_by_key(|(group, _)| group.n_rows())
+        .expect("a sound scenario has a group");
+    // Everybody has something to keep for every open proposal: the larger of the two numbers is to
+    // blame.
     if people >= proposals && demand.parties as f64 >= demand.open() {
         let memory_bytes = people * f64::from(group.n_rows()) / demand.parties as f64;
-        let newcomers = if group.membership.spare_rows > 0 { ", with those who may join" } else { "" };
-        let (path, count_label) = (group_count_path(scenario, group, place), format!("members in `{}`{newcomers}", group.name));
+        let newcomers =
+            if group.membership.spare_rows > 0 { ", with those who may join" } else { "" };
+        let (path, count_label) = (
+            group_count_path(scenario, group, place),
+            format!("members in `{}`{newcomers}", group.name),
+        );
         return CostlyKey { path, count: f64::from(group.n_rows()), count_label, memory_bytes };
     }
     let stream = busiest_stream(demand);
     let memory_bytes = (people + proposals) * stream.ideas / demand.proposals();
-    CostlyKey { path: stream.path.clone(), count: stream.ideas.round(), count_label: "proposals".to_owned(), memory_bytes }
+    CostlyKey {
+        path: stream.path.clone(),
+        count: stream.ideas.round(),
+        count_label: "proposals".to_owned(),
+        memory_bytes,
+    }
 }
 
 /// What brings forward most.

@@ -11,10 +11,14 @@ impl Resolver<'_, '_> {
     pub(super) fn resolve_limit(&mut self, path: &str, limit: Option<Limit>) -> Option<Limit> {
         let Limit { request, amount, every, per, year_starts, within, per_member } = limit?;
         for (key, money) in [("request", request), ("amount", amount), ("per_member", per_member)] {
-            money.into_iter().for_each(|money| self.check_amount(&format!("{path}.{key}"), money, "omit the key for no limit"));
+            money.into_iter().for_each(|money| {
+                self.check_amount(&format!("{path}.{key}"), money, "omit the key for no limit")
+            });
         }
         for (key, length) in [("every", every), ("within", within)] {
-            length.into_iter().for_each(|length| _ = self.positive_ticks(&format!("{path}.{key}"), length));
+            length
+                .into_iter()
+                .for_each(|length| _ = self.positive_ticks(&format!("{path}.{key}"), length));
         }
         let periods = [every.and(Some("every")), per.and(Some("per")), within.and(Some("within"))];
         match (
@@ -23,17 +27,30 @@ impl Resolver<'_, '_> {
         ) {
             (_, [one, other, ..]) => {
                 let hint = "remove one of them; for a second period, put another `limit` on the kind, the cell or the body";
-                self.error_hint(&format!("{path}.{other}"), format!("expected `{one}` or `{other}`, found both"), hint);
+                self.error_hint(
+                    &format!("{path}.{other}"),
+                    format!("expected `{one}` or `{other}`, found both"),
+                    hint,
+                );
             }
             (Some(total), []) => {
                 let hint = "add a period: `every = \"90 days\"`, `per = \"quarter\"` of the calendar, or a rolling \
                             `within = \"90 days\"`; `request` limits a single proposal";
-                self.error_hint(&format!("{path}.{total}"), format!("expected `every` beside `{total}`, found none"), hint);
+                self.error_hint(
+                    &format!("{path}.{total}"),
+                    format!("expected `every` beside `{total}`, found none"),
+                    hint,
+                );
             }
             (None, [period]) => {
-                let hint =
-                    format!("add the total for a period, as in `amount = 100_000` or `per_member = 5_000`, or remove `{period}`");
-                self.error_hint(&format!("{path}.{period}"), format!("expected `amount` beside `{period}`, found none"), hint);
+                let hint = format!(
+                    "add the total for a period, as in `amount = 100_000` or `per_member = 5_000`, or remove `{period}`"
+                );
+                self.error_hint(
+                    &format!("{path}.{period}"),
+                    format!("expected `amount` beside `{period}`, found none"),
+                    hint,
+                );
             }
             (None, []) if request.is_none() => {
                 let hint = "write `limit = { request = 30_000 }`, or `limit = { amount = 100_000, every = \"90 days\" }`";
@@ -43,10 +60,15 @@ impl Resolver<'_, '_> {
         }
         if year_starts.is_some() && per.is_none() {
             let hint = "write `per = \"year\"` for the period, or remove `year_starts`";
-            self.error_hint(&format!("{path}.year_starts"), "expected `per` beside `year_starts`, found none", hint);
+            self.error_hint(
+                &format!("{path}.year_starts"),
+                "expected `per` beside `year_starts`, found none",
+                hint,
+            );
         }
         if per_member.zip(amount).is_some_and(|(each, all)| each >= all) {
-            let message = "`per_member` has no effect: it is not below `amount`, the total of all members";
+            let message =
+                "`per_member` has no effect: it is not below `amount`, the total of all members";
             self.report_defects([Defect::new(
                 Flaw::IdleControl,
                 format!("{path}.per_member"),
@@ -68,13 +90,22 @@ impl Resolver<'_, '_> {
     pub(super) fn resolve_refill(&mut self, path: &str, stream: &ProposalsFile) -> Option<BodyId> {
         let (name, path) = (stream.refills.as_ref()?, format!("{path}.refills"));
         let bodies = self.file.bodies.0.iter().map(|(name, body)| (name, body.wallet));
-        let mut holders = bodies.chain(self.file.cells.0.iter().map(|(name, cell)| (name, cell.wallet)));
+        let mut holders =
+            bodies.chain(self.file.cells.0.iter().map(|(name, cell)| (name, cell.wallet)));
         if holders.any(|(holder, wallet)| holder == name && wallet.is_none()) {
             let hint = format!("give `{name}` one, as in `wallet = {{ amount = 50_000 }}`");
-            self.error_hint(&path, format!("expected a body or cell with a wallet, found `{name}`, which has none"), hint);
+            self.error_hint(
+                &path,
+                format!("expected a body or cell with a wallet, found `{name}`, which has none"),
+                hint,
+            );
         }
         if stream.pays == Pays::AtOnce {
-            self.error_hint(&path, "a proposal cannot both refill a wallet and spend its money at once", "remove `pays`");
+            self.error_hint(
+                &path,
+                "a proposal cannot both refill a wallet and spend its money at once",
+                "remove `pays`",
+            );
         }
         Some(self.body_id(&path, name))
     }
@@ -82,10 +113,18 @@ impl Resolver<'_, '_> {
     pub(super) fn resolve_treasury(&mut self) -> TreasuryPolicy {
         let policy = self.file.treasury.unwrap_or_default();
         if let Some(income) = policy.income {
-            self.check_amount("treasury.income.amount", income.amount, "omit `income` if there is none");
+            self.check_amount(
+                "treasury.income.amount",
+                income.amount,
+                "omit `income` if there is none",
+            );
             self.positive_ticks("treasury.income.every", income.every);
             let payments = self.file.horizon.0.div_ceil(income.every.0.max(1)).max(1) as f64;
-            self.check_max_amount("treasury.income.amount", Distribution::Fixed(income.amount.major()), payments);
+            self.check_max_amount(
+                "treasury.income.amount",
+                Distribution::Fixed(income.amount.major()),
+                payments,
+            );
         }
         policy
     }
@@ -93,17 +132,27 @@ impl Resolver<'_, '_> {
     /// Wallets and a reserve are parts of the common pool, so there must be one.
     pub(super) fn check_pool_exists(&mut self, groups: &[Group], bodies: &[Body]) {
         let policy = self.file.treasury.unwrap_or_default();
-        let is_pledged = groups.iter().any(|group| super::weight::may_have_weight(group, Measure::Contribution));
+        let is_pledged =
+            groups.iter().any(|group| super::weight::may_have_weight(group, Measure::Contribution));
         let has_dues = groups.iter().any(|group| group.dues.is_some()) || self.are_dues_amended();
         if !self.is_fully_parsed || is_pledged || has_dues || policy.income.is_some() {
             return;
         }
-        let section = |body: &Body| if self.names.cells.contains(&body.name) { "cells" } else { "bodies" };
-        let wallets =
-            bodies.iter().filter(|body| body.wallet.is_some()).map(|body| format!("{}.{}.wallet", section(body), body.name));
-        for path in wallets.chain(policy.reserve.map(|_| "treasury.reserve".to_owned())).collect::<Vec<_>>() {
+        let section =
+            |body: &Body| if self.names.cells.contains(&body.name) { "cells" } else { "bodies" };
+        let wallets = bodies
+            .iter()
+            .filter(|body| body.wallet.is_some())
+            .map(|body| format!("{}.{}.wallet", section(body), body.name));
+        for path in
+            wallets.chain(policy.reserve.map(|_| "treasury.reserve".to_owned())).collect::<Vec<_>>()
+        {
             let hint = "give a group a `pledge` or `dues`, or add `income` under `[treasury]`";
-            self.error_hint(&path, "expected money to set aside, found no pledges and no income", hint);
+            self.error_hint(
+                &path,
+                "expected money to set aside, found no pledges and no income",
+                hint,
+            );
         }
     }
 

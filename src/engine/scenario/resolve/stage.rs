@@ -32,7 +32,9 @@ impl Draft for RuleContext<'_, '_, '_> {
         let file = self.resolver.file;
         let groups = file.people.0.iter().filter_map(|(_, group)| group.purse);
         let cells = file.cells.0.iter().filter_map(|(_, cell)| cell.people.purse);
-        super::people::money_from_major_units(groups.chain(cells).map(|purse| purse.0).fold(0.0, f64::max))
+        super::people::money_from_major_units(
+            groups.chain(cells).map(|purse| purse.0).fold(0.0, f64::max),
+        )
     }
 
     fn check_purses(&mut self, key: &str, money: Money) {
@@ -66,12 +68,20 @@ impl Resolver<'_, '_> {
                 }),)*]
             };
         }
-        let found: Vec<Mechanism> = folkmoot_base::mechanisms!(resolved).into_iter().flatten().collect();
+        let found: Vec<Mechanism> =
+            folkmoot_base::mechanisms!(resolved).into_iter().flatten().collect();
         // A key that could not be read may have been the one.
         if found.len() > 1 || found.is_empty() && self.is_fully_parsed {
             let count = if found.is_empty() { "none".to_owned() } else { found.len().to_string() };
-            let hint = format!("a stage decides by one of {}", crate::scenario::error_messages::list(MECHANISMS));
-            self.error_hint(path, format!("expected one mechanism in a stage, found {count}"), hint);
+            let hint = format!(
+                "a stage decides by one of {}",
+                crate::scenario::error_messages::list(MECHANISMS)
+            );
+            self.error_hint(
+                path,
+                format!("expected one mechanism in a stage, found {count}"),
+                hint,
+            );
         }
         found.into_iter().next()
     }
@@ -82,9 +92,19 @@ impl Resolver<'_, '_> {
             "nobody" => Judge::Nobody,
             "other_members" => Judge::OtherMembers,
             body => {
-                if self.file.bodies.0.iter().any(|(name, other)| name == body && other.drawn.is_some()) {
+                if self
+                    .file
+                    .bodies
+                    .0
+                    .iter()
+                    .any(|(name, other)| name == body && other.drawn.is_some())
+                {
                     let hint = "let a standing body judge, or `other_members` of the panel itself";
-                    self.error_hint(path, format!("`{body}` is drawn for its own proposals and judges no others"), hint);
+                    self.error_hint(
+                        path,
+                        format!("`{body}` is drawn for its own proposals and judges no others"),
+                        hint,
+                    );
                 }
                 Judge::Body(self.body_id(path, body))
             }
@@ -95,11 +115,22 @@ impl Resolver<'_, '_> {
     pub(super) fn check_weight_basis(&mut self, path: &str, basis: Basis) {
         if matches!(basis, Basis::Mixed(mix) if !mix.is_whole()) {
             let hint = "for example `weight = { mixed = { per_seat = 0.5, tokens = 0.5 } }`";
-            self.error_hint(&format!("{path}.weight.mixed"), "expected shares that add up to 1", hint);
+            self.error_hint(
+                &format!("{path}.weight.mixed"),
+                "expected shares that add up to 1",
+                hint,
+            );
         }
-        if self.is_fully_parsed && basis.reads(Measure::Reputation) && self.file.reputation.is_none() {
+        if self.is_fully_parsed
+            && basis.reads(Measure::Reputation)
+            && self.file.reputation.is_none()
+        {
             let hint = "specify under `[reputation]` how it is earned";
-            self.error_hint(&format!("{path}.weight"), "nobody earns any reputation in this scenario", hint);
+            self.error_hint(
+                &format!("{path}.weight"),
+                "nobody earns any reputation in this scenario",
+                hint,
+            );
         }
     }
 }

@@ -24,47 +24,71 @@ pub fn resolve_versions(
     results: &Tables,
 ) -> (Scenario, Vec<Problem>) {
     let shared = Shared::of(file, files.all().iter().map(|(_, file)| file));
-    let (mut scenario, mut problems) = resolve(document, file, name, complete.then_some(&shared), results);
-    if !files.all().is_empty() && problems.iter().all(|problem| problem.severity == Severity::Warning) {
+    let (mut scenario, mut problems) =
+        resolve(document, file, name, complete.then_some(&shared), results);
+    if !files.all().is_empty()
+        && problems.iter().all(|problem| problem.severity == Severity::Warning)
+    {
         let shared = Shared { is_edited: true, ..shared };
         let (mut whole, mut versions) = (file.duplicate(), Vec::new());
         for (set, edited) in files.all() {
             whole = with_rules_of(whole, edited);
             let (mut rules, mut found) = resolve(document, &whole, name, Some(&shared), results);
             found.extend(fixed_parts(document, &scenario, &rules));
-            found.retain(|problem| problems.iter().all(|known| !known.message.ends_with(&problem.message)));
-            problems.extend(found.into_iter().map(|problem| at_change(document, &declared_changes(file), *set, problem)));
+            found.retain(|problem| {
+                problems.iter().all(|known| !known.message.ends_with(&problem.message))
+            });
+            problems.extend(
+                found
+                    .into_iter()
+                    .map(|problem| at_change(document, &declared_changes(file), *set, problem)),
+            );
             if problems.iter().any(|problem| problem.severity == Severity::Error) {
                 return (scenario, problems);
             }
             if let (None, Some(problem)) = (&scenario.too_large, rules.too_large.take()) {
-                scenario.too_large = Some(Box::new(at_change(document, &declared_changes(file), *set, *problem)));
+                scenario.too_large =
+                    Some(Box::new(at_change(document, &declared_changes(file), *set, *problem)));
             }
             rules.groups.iter_mut().for_each(|group| group.members = Vec::new());
             versions.push((*set, rules));
         }
         scenario.set_versions(versions);
-        let (n_series, oversized_version) = ((results.n_series)(&scenario), scenario.too_large.take());
+        let (n_series, oversized_version) =
+            ((results.n_series)(&scenario), scenario.too_large.take());
         estimate_demand(document, file, &mut scenario, n_series);
         scenario.too_large = oversized_version.or(scenario.too_large);
     }
     if scenario.organisation.leverage.measured {
         let mut unmoved = scenario.clone();
-        unmoved.edit_every_version(|rules| rules.organisation.leverage.deference = Ratio::percent(0));
+        unmoved
+            .edit_every_version(|rules| rules.organisation.leverage.deference = Ratio::percent(0));
         scenario.unmoved = Some(Box::new(unmoved));
     }
     (scenario, problems)
 }
 
-/// Returns a problem if a version differs from version 0 in something that is fixed for a whole run.
+/// Returns a problem if a version differs from version 0 in something that is fixed for a whole
+/// run.
 fn fixed_parts(document: &Document, first: &Scenario, version: &Scenario) -> Option<Problem> {
     let problem = |path: &str, hint: &str| {
-        Some(document.at(path, format!("expected the same `{path}` as at the start, found another")).hint(hint))
+        Some(
+            document
+                .at(path, format!("expected the same `{path}` as at the start, found another"))
+                .hint(hint),
+        )
     };
     if version.organisation.exit.charged != first.organisation.exit.charged {
         let hint = "repeat `charged` in the edit: how spending is charged to funders cannot change during a run";
         return problem("exit.charged", hint);
     }
-    let (kind, _) = first.kinds.iter().zip(&version.kinds).find(|(old, new)| old.moves_money != new.moves_money)?;
-    problem(&format!("decisions.{}.moves_money", kind.name), "to stop spending, edit the kind's `limit` or its route")
+    let (kind, _) = first
+        .kinds
+        .iter()
+        .zip(&version.kinds)
+        .find(|(old, new)| old.moves_money != new.moves_money)?;
+    problem(
+        &format!("decisions.{}.moves_money", kind.name),
+        "to stop spending, edit the kind's `limit` or its route",
+    )
 }

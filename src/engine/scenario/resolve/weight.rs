@@ -10,13 +10,22 @@ use folkmoot_base::rules::{Asks, Defect, Electors, Flaw, Mechanism, Weighting};
 use folkmoot_base::units::{GroupId, Weight};
 
 impl Resolver<'_, '_> {
-    /// Tells the amounts of a stage in the unit in which it is weighed, and warns where nobody there has such weight.
-    pub(super) fn resolve_weight(&mut self, path: &str, mechanism: &mut Mechanism, decider: Decider, seats: &Participants) {
+    /// Tells the amounts of a stage in the unit in which it is weighed, and warns where nobody
+    /// there has such weight.
+    pub(super) fn resolve_weight(
+        &mut self,
+        path: &str,
+        mechanism: &mut Mechanism,
+        decider: Decider,
+        seats: &Participants,
+    ) {
         let path = format!("{path}.{}.{}", mechanism.key(), mechanism.names_body_in());
         let path = path.trim_end_matches('.').to_owned();
         let weighting = mechanism.weighting();
         self.check_weight_basis(&path, weighting.basis);
-        if !self.has_default_vote_unit(&weighting) && seats.deciding(decider).all(|body| body.federation.is_none()) {
+        if !self.has_default_vote_unit(&weighting)
+            && seats.deciding(decider).all(|body| body.federation.is_none())
+        {
             self.convert_weight_amounts(&path, mechanism, &weighting);
         }
         if self.is_fully_parsed {
@@ -33,7 +42,12 @@ impl Resolver<'_, '_> {
         }
     }
 
-    fn convert_weight_amounts(&mut self, path: &str, mechanism: &mut Mechanism, weighting: &Weighting) {
+    fn convert_weight_amounts(
+        &mut self,
+        path: &str,
+        mechanism: &mut Mechanism,
+        weighting: &Weighting,
+    ) {
         if let Some((key, amount)) = mechanism.in_votes() {
             self.convert_weight_amount(&format!("{path}.{key}"), amount, weighting, true);
         }
@@ -43,12 +57,28 @@ impl Resolver<'_, '_> {
     }
 
     /// Rounds an amount up if reaching it is enough, and down if it must be exceeded.
-    fn convert_weight_amount(&mut self, path: &str, amount: Option<&mut Weight>, weighting: &Weighting, is_inclusive: bool) {
+    fn convert_weight_amount(
+        &mut self,
+        path: &str,
+        amount: Option<&mut Weight>,
+        weighting: &Weighting,
+        is_inclusive: bool,
+    ) {
         let per_unit = Grain::default().per_hundredth / self.precision.per_hundredth;
         match amount.filter(|_| weighting.curve.is_linear()) {
-            Some(votes) if weighting.basis == Basis::Tokens && is_inclusive => *votes = self.precision.at_least(*votes),
-            Some(votes) if weighting.basis == Basis::Tokens => *votes = self.precision.at_most(*votes),
-            Some(votes) => *votes = Weight(if is_inclusive { votes.0.div_ceil(per_unit) } else { votes.0 / per_unit }),
+            Some(votes) if weighting.basis == Basis::Tokens && is_inclusive => {
+                *votes = self.precision.at_least(*votes)
+            }
+            Some(votes) if weighting.basis == Basis::Tokens => {
+                *votes = self.precision.at_most(*votes)
+            }
+            Some(votes) => {
+                *votes = Weight(if is_inclusive {
+                    votes.0.div_ceil(per_unit)
+                } else {
+                    votes.0 / per_unit
+                })
+            }
             None => {
                 let message = "expected shares of weight here, found a number of votes";
                 let hint = "the holdings are too large or too precise to be counted in votes: write a share, without `rounding`";
@@ -58,18 +88,30 @@ impl Resolver<'_, '_> {
     }
 
     /// Where nobody has what votes are weighed by, nothing passes, however many are in favour.
-    fn check_weight_is_held(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Participants) {
+    fn check_weight_is_held(
+        &mut self,
+        path: &str,
+        mechanism: &Mechanism,
+        decider: Decider,
+        seats: &Participants,
+    ) {
         let basis = mechanism.weighting().basis;
-        for (measure, what, key) in [(Measure::Tokens, "tokens", "tokens"), (Measure::Contribution, "money", "pledge")] {
+        for (measure, what, key) in
+            [(Measure::Tokens, "tokens", "tokens"), (Measure::Contribution, "money", "pledge")]
+        {
             let poor = |groups: &[&Group]| {
                 !groups.is_empty()
-                    && !groups
-                        .iter()
-                        .any(|group| may_have_weight(group, measure) || measure == Measure::Contribution && group.in_kind.0 > 0)
+                    && !groups.iter().any(|group| {
+                        may_have_weight(group, measure)
+                            || measure == Measure::Contribution && group.in_kind.0 > 0
+                    })
             };
             let body = seats.deciding(decider).find(|body| poor(&seats.groups_of(body)));
             let Some(body) = body.filter(|_| basis.reads(measure)) else { continue };
-            if measure == Measure::Tokens && self.can_buy() && seats.groups.iter().any(|group| may_have_weight(group, measure)) {
+            if measure == Measure::Tokens
+                && self.can_buy()
+                && seats.groups.iter().any(|group| may_have_weight(group, measure))
+            {
                 continue;
             }
             let so = match (basis, mechanism.asks()) {
@@ -79,14 +121,28 @@ impl Resolver<'_, '_> {
                 (_, Asks::Nothing) => "nobody counts",
                 (_, Asks::Ballot | Asks::Consent | Asks::Choice(_)) => "nothing can pass",
             };
-            let message = format!("votes are weighted by {what}, and nobody in `{}` has any: {so}", body.name);
-            let hint = format!("give `{key}` to a group in that body, or write `weight = \"per_seat\"`");
-            self.report_defects([Defect::new(Flaw::UnheldWeight, format!("{path}.weight"), message, hint)]);
+            let message = format!(
+                "votes are weighted by {what}, and nobody in `{}` has any: {so}",
+                body.name
+            );
+            let hint =
+                format!("give `{key}` to a group in that body, or write `weight = \"per_seat\"`");
+            self.report_defects([Defect::new(
+                Flaw::UnheldWeight,
+                format!("{path}.weight"),
+                message,
+                hint,
+            )]);
         }
     }
 
     /// Who is asked in a stage, and what they can do together.
-    pub(super) fn stage_electorate(&self, mechanism: &Mechanism, decider: Decider, seats: &Participants) -> Electors {
+    pub(super) fn stage_electorate(
+        &self,
+        mechanism: &Mechanism,
+        decider: Decider,
+        seats: &Participants,
+    ) -> Electors {
         let weighting = mechanism.weighting();
         let measure = weighting.basis.measure().filter(|_| weighting.curve.is_linear());
         let votes = |group: &&Group| match measure? {
@@ -94,15 +150,22 @@ impl Resolver<'_, '_> {
             Measure::Tokens if !self.can_buy() => self.group_tokens(group),
             Measure::Tokens | Measure::Contribution | Measure::Reputation => None,
         };
-        let all = |groups: Vec<&Group>| groups.iter().map(votes).try_fold(0, |sum: u64, votes| Some(sum.saturating_add(votes?)));
-        let unfederated = seats.deciding(decider).filter(|body| body.federation.is_none() && !seats.can_grow(body));
-        let votes = unfederated.filter_map(|body| all(seats.groups_of(body))).filter(|votes| *votes > 0).min().map(Weight);
+        let all = |groups: Vec<&Group>| {
+            groups.iter().map(votes).try_fold(0, |sum: u64, votes| Some(sum.saturating_add(votes?)))
+        };
+        let unfederated = seats
+            .deciding(decider)
+            .filter(|body| body.federation.is_none() && !seats.can_grow(body));
+        let votes = unfederated
+            .filter_map(|body| all(seats.groups_of(body)))
+            .filter(|votes| *votes > 0)
+            .min()
+            .map(Weight);
         // A group that nobody knows is told of elsewhere.
         let members = |id: &GroupId| {
-            seats
-                .groups
-                .get(id.idx())
-                .map_or(u32::MAX, |group| if group.membership.joins.is_some() { u32::MAX } else { group.count })
+            seats.groups.get(id.idx()).map_or(u32::MAX, |group| {
+                if group.membership.joins.is_some() { u32::MAX } else { group.count }
+            })
         };
         let groups = seats
             .deciding(decider)
@@ -137,5 +200,9 @@ pub(super) fn may_have_weight(group: &Group, measure: Measure) -> bool {
         Measure::Contribution => member.pledge.map(|pledge| pledge > 0.0),
         Measure::Seat | Measure::Reputation => Some(true),
     };
-    if group.members.is_empty() { some } else { group.members.iter().any(|member| own(member).unwrap_or(some)) }
+    if group.members.is_empty() {
+        some
+    } else {
+        group.members.iter().any(|member| own(member).unwrap_or(some))
+    }
 }

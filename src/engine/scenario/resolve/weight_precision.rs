@@ -1,13 +1,15 @@
 //! Chooses the precision of voting weight for tokens and money.
 //!
-//! Weight is a whole number of small units whose sums must fit 64 bits. A millionth of a vote serves wherever all holdings are
-//! multiples of it and there are fewer than some 10^12 votes. Elsewhere another unit does, so that registers of any length are exact:
+//! Weight is a whole number of small units whose sums must fit 64 bits. A millionth of a vote
+//! serves wherever all holdings are multiples of it and there are fewer than some 10^12 votes.
+//! Elsewhere another unit does, so that registers of any length are exact:
 //!
 //! ```text
 //!   holdings -- divided by what all have in common -- times the largest power of ten that leaves room --> weight
 //! ```
 //!
-//! Shares of weight are what they were. Amounts of votes in rules are told in the same unit, by [`super::weight`].
+//! Shares of weight are what they were. Amounts of votes in rules are told in the same unit, by
+//! [`super::weight`].
 
 use super::Resolver;
 use crate::scenario::Distribution;
@@ -16,7 +18,8 @@ use crate::scenario::file::{DistributionSpec, GroupFile, MemberFile, Traits};
 use folkmoot_base::units::{Money, Weight, common_measure};
 use num_bigint::BigUint;
 
-/// Most that all seats may weigh together, and most hundredths that all may pledge: a quarter of what fits.
+/// Most that all seats may weigh together, and most hundredths that all may pledge: a quarter of
+/// what fits.
 const MAX_TOTAL_WEIGHT: u64 = u64::MAX / 4;
 
 /// Places behind the point of a vote that count where no register is finer.
@@ -45,7 +48,12 @@ impl Default for Grain {
     /// Millionths of a vote.
     fn default() -> Grain {
         let one = BigUint::from(1_u8);
-        Grain { places: DEFAULT_DECIMALS, divisor: one.clone(), factor: one, per_hundredth: Weight::ONE.0 / Money::MAJOR }
+        Grain {
+            places: DEFAULT_DECIMALS,
+            divisor: one.clone(),
+            factor: one,
+            per_hundredth: Weight::ONE.0 / Money::MAJOR,
+        }
     }
 }
 
@@ -57,13 +65,16 @@ impl Grain {
 
     /// Units of weight in one token.
     pub fn per_token(&self) -> f64 {
-        let float = |number: BigUint| number.to_string().parse::<f64>().expect("digits are a number");
+        let float =
+            |number: BigUint| number.to_string().parse::<f64>().expect("digits are a number");
         float(ten_pow(self.places) * &self.factor) / float(self.divisor.clone())
     }
 
     /// What a row holds, as weight.
     pub fn weight(&self, held: &TokenAmount, decimals: Option<u32>) -> Weight {
-        saturating_weight(holding_with_decimals(held, decimals, self.places) * &self.factor / &self.divisor)
+        saturating_weight(
+            holding_with_decimals(held, decimals, self.places) * &self.factor / &self.divisor,
+        )
     }
 
     /// The least weight that is no less than so many votes.
@@ -74,7 +85,10 @@ impl Grain {
 
     /// The greatest weight that is no more than so many votes.
     pub fn at_most(&self, votes: Weight) -> Weight {
-        saturating_weight(BigUint::from(votes.0) * ten_pow(self.places - DEFAULT_DECIMALS) * &self.factor / &self.divisor)
+        saturating_weight(
+            BigUint::from(votes.0) * ten_pow(self.places - DEFAULT_DECIMALS) * &self.factor
+                / &self.divisor,
+        )
     }
 }
 
@@ -89,14 +103,24 @@ impl Resolver<'_, '_> {
         self.check_token_units();
         let (file, per_hundredth) = (self.file, self.weight_per_cent());
         let groups = || file.people.0.iter().map(|(_, group)| group);
-        let places = groups().filter_map(|group| group.decimals).max().unwrap_or(0).clamp(DEFAULT_DECIMALS, MAX_DECIMALS);
-        let rows =
-            || groups().flat_map(|group| group.members.iter().filter_map(|row| Some((row.tokens.as_ref()?, group.decimals))));
+        let places = groups()
+            .filter_map(|group| group.decimals)
+            .max()
+            .unwrap_or(0)
+            .clamp(DEFAULT_DECIMALS, MAX_DECIMALS);
+        let rows = || {
+            groups().flat_map(|group| {
+                group.members.iter().filter_map(|row| Some((row.tokens.as_ref()?, group.decimals)))
+            })
+        };
         let in_places = |(held, decimals)| holding_with_decimals(held, decimals, places);
         let listed: BigUint = rows().map(in_places).sum();
         let drawn = max_drawn_total(self, |row| row.tokens.is_some(), |traits| traits.tokens);
-        let whole = listed + BigUint::from((drawn * Weight::ONE.0 as f64) as u128) * ten_pow(places - DEFAULT_DECIMALS);
-        let exact: Vec<BigUint> = rows().filter(|(_, decimals)| decimals.is_some()).map(in_places).collect();
+        let whole = listed
+            + BigUint::from((drawn * Weight::ONE.0 as f64) as u128)
+                * ten_pow(places - DEFAULT_DECIMALS);
+        let exact: Vec<BigUint> =
+            rows().filter(|(_, decimals)| decimals.is_some()).map(in_places).collect();
         let (finer, most) = (ten_pow(places - DEFAULT_DECIMALS), BigUint::from(MAX_TOTAL_WEIGHT));
         if whole <= &most * &finer && exact.iter().all(|held| (held % &finer) == BigUint::ZERO) {
             return Grain { per_hundredth, ..Grain::default() };
@@ -109,7 +133,12 @@ impl Resolver<'_, '_> {
         if room == BigUint::ZERO {
             let zeros = count_digits(&(whole / most));
             self.warn_rounded_holdings(zeros, places, &exact);
-            return Grain { places, divisor: ten_pow(zeros), factor: BigUint::from(1_u8), per_hundredth };
+            return Grain {
+                places,
+                divisor: ten_pow(zeros),
+                factor: BigUint::from(1_u8),
+                per_hundredth,
+            };
         }
         let factor = ten_pow(count_digits(&room) - 1);
         Grain { places, divisor, factor, per_hundredth }
@@ -118,50 +147,85 @@ impl Resolver<'_, '_> {
     /// Says how finely holdings count whose sum has more digits than can be exact.
     fn warn_rounded_holdings(&mut self, zeros: u32, places: u32, held: &[BigUint]) {
         let file = self.file;
-        let Some((name, _)) = file.people.0.iter().find(|(_, group)| group.decimals.is_some()) else { return };
+        let Some((name, _)) = file.people.0.iter().find(|(_, group)| group.decimals.is_some())
+        else {
+            return;
+        };
         let rounded = rounded_down(zeros, places, held.iter());
-        let message = format!("the holdings have too many digits to be added exactly: tokens are {rounded}");
-        self.warn(&format!("people.{name}.decimals"), message, "accept this, or round the holdings in the table yourself");
+        let message =
+            format!("the holdings have too many digits to be added exactly: tokens are {rounded}");
+        self.warn(
+            &format!("people.{name}.decimals"),
+            message,
+            "accept this, or round the holdings in the table yourself",
+        );
     }
 
     /// Looks for tokens that are told in another unit than the scenario says.
     fn check_token_units(&mut self) {
         let file = self.file;
         let rows = |in_units: bool| {
-            let groups = file.people.0.iter().filter(move |(_, group)| group.decimals.is_some() == in_units);
+            let groups =
+                file.people.0.iter().filter(move |(_, group)| group.decimals.is_some() == in_units);
             let rows = groups.flat_map(|(name, group)| {
-                group.members.iter().enumerate().map(move |(at, row)| ((name.as_str(), at, row), group.decimals))
+                group
+                    .members
+                    .iter()
+                    .enumerate()
+                    .map(move |(at, row)| ((name.as_str(), at, row), group.decimals))
             });
             rows.filter_map(|(row, decimals)| Some((row, row.2.tokens.as_ref()?, decimals)))
         };
-        let all: BigUint = rows(true).map(|(_, held, decimals)| holding_with_decimals(held, decimals, MAX_DECIMALS)).sum();
+        let all: BigUint = rows(true)
+            .map(|(_, held, decimals)| holding_with_decimals(held, decimals, MAX_DECIMALS))
+            .sum();
         let first = rows(true).find(|(_, held, _)| held.in_parts(0) != BigUint::ZERO);
         if let Some((row, held, _)) = first.filter(|_| all < ten_pow(MAX_DECIMALS)) {
-            let message = format!("expected tokens in their smallest unit, found `{held}`, and less than one token in total");
-            self.error_in_row(row, "tokens", message, "these look like whole tokens: remove `decimals`");
+            let message = format!(
+                "expected tokens in their smallest unit, found `{held}`, and less than one token in total"
+            );
+            self.error_in_row(
+                row,
+                "tokens",
+                message,
+                "these look like whole tokens: remove `decimals`",
+            );
         }
-        if let Some((row, held, _)) = rows(false).find(|(_, held, _)| held.in_parts(0) >= ten_pow(EXCESSIVE_EXPONENT)) {
+        if let Some((row, held, _)) =
+            rows(false).find(|(_, held, _)| held.in_parts(0) >= ten_pow(EXCESSIVE_EXPONENT))
+        {
             let message = format!("`{held}` is larger than the supply of any token");
             let hint = "if it is given in the smallest unit, add `decimals = 18` to the group; otherwise add `decimals = 0`";
             self.problems.push(self.in_row(row, "tokens", message).hint(hint).warning());
         }
     }
 
-    /// Units of weight in a hundredth of money: ten thousand, so that a major unit is a vote, or as many as leave room for all.
+    /// Units of weight in a hundredth of money: ten thousand, so that a major unit is a vote, or as
+    /// many as leave room for all.
     fn weight_per_cent(&mut self) -> u64 {
         let listed = |row: &MemberFile| row.pledge.map_or(0.0, |pledge| pledge.0);
-        let listed: f64 = self.file.people.0.iter().flat_map(|(_, group)| group.members.iter().map(listed)).sum();
+        let listed: f64 =
+            self.file.people.0.iter().flat_map(|(_, group)| group.members.iter().map(listed)).sum();
         let drawn = max_drawn_total(self, |row| row.pledge.is_some(), |traits| traits.pledge);
-        let purses =
-            max_drawn_total(self, |_| false, |traits| traits.purse.map(|purse| DistributionSpec(Distribution::Fixed(purse.0))));
+        let purses = max_drawn_total(
+            self,
+            |_| false,
+            |traits| traits.purse.map(|purse| DistributionSpec(Distribution::Fixed(purse.0))),
+        );
         let in_kind = |(name, group): &(String, GroupFile)| {
-            Some(group.in_kind?.major() * (f64::from(group.count?) + f64::from(self.membership(name).spare_rows)))
+            Some(
+                group.in_kind?.major()
+                    * (f64::from(group.count?) + f64::from(self.membership(name).spare_rows)),
+            )
         };
         let in_kind: f64 = self.file.people.0.iter().filter_map(in_kind).sum();
         let (money, most) = (listed + drawn + purses + in_kind, MAX_TOTAL_WEIGHT as f64);
         let hundredths = money * Money::MAJOR as f64;
         if hundredths > most {
-            let message = format!("expected at most {:.1e} of money in total, found {money:.1e}", most / Money::MAJOR as f64);
+            let message = format!(
+                "expected at most {:.1e} of money in total, found {money:.1e}",
+                most / Money::MAJOR as f64
+            );
             self.error_hint("people", message, "use a larger unit of account");
         }
         let usual = Grain::default().per_hundredth;
@@ -170,17 +234,27 @@ impl Resolver<'_, '_> {
 }
 
 /// What all who have no number of their own may have together, in all but one run of a million.
-fn max_drawn_total(resolver: &Resolver, has_own: fn(&MemberFile) -> bool, law: fn(&Traits) -> Option<DistributionSpec>) -> f64 {
+fn max_drawn_total(
+    resolver: &Resolver,
+    has_own: fn(&MemberFile) -> bool,
+    law: fn(&Traits) -> Option<DistributionSpec>,
+) -> f64 {
     let (file, spare) = (resolver.file, |name| f64::from(resolver.membership(name).spare_rows));
     let groups = file.people.0.iter().map(|(name, group)| {
         let own = group.members.iter().filter(|row| has_own(row)).count();
         (law(&group.traits()), f64::from(group.count.unwrap_or(0)) + spare(name) - own as f64)
     });
-    let cells = file.cells.0.iter().map(|(name, cell)| (law(&cell.people), f64::from(cell.members) + spare(name)));
-    let sums = groups.chain(cells).filter(|(_, n)| *n > 0.0).map(|(law, n)| match DistributionSpec::to_distribution(law) {
-        law @ (Distribution::Fixed(_) | Distribution::Uniform { .. }) => n * law.highest(n),
-        // One may draw the highest; the others stay around the mean, where there is one.
-        law => 2.0 * (n * law.moments().0.min(law.highest(n)) + law.highest(n)),
+    let cells = file
+        .cells
+        .0
+        .iter()
+        .map(|(name, cell)| (law(&cell.people), f64::from(cell.members) + spare(name)));
+    let sums = groups.chain(cells).filter(|(_, n)| *n > 0.0).map(|(law, n)| {
+        match DistributionSpec::to_distribution(law) {
+            law @ (Distribution::Fixed(_) | Distribution::Uniform { .. }) => n * law.highest(n),
+            // One may draw the highest; the others stay around the mean, where there is one.
+            law => 2.0 * (n * law.moments().0.min(law.highest(n)) + law.highest(n)),
+        }
     });
     sums.filter(|sum| *sum > 0.0).sum()
 }
@@ -196,11 +270,17 @@ fn holding_with_decimals(held: &TokenAmount, decimals: Option<u32>, places: u32)
 }
 
 /// What rounding down to so many zeros does to numbers with so many places: a half sentence.
-pub fn rounded_down<'n>(zeros: u32, places: u32, held: impl Iterator<Item = &'n BigUint>) -> String {
+pub fn rounded_down<'n>(
+    zeros: u32,
+    places: u32,
+    held: impl Iterator<Item = &'n BigUint>,
+) -> String {
     let smallest = held.filter(|held| **held != BigUint::ZERO).min().map_or(0, count_digits);
     let unit = format_power_of_ten(zeros, places);
     let least = match smallest.checked_sub(zeros + 1) {
-        Some(finer @ 0..=6) => format!("at most {} % of the smallest holding", format_power_of_ten(2, finer)),
+        Some(finer @ 0..=6) => {
+            format!("at most {} % of the smallest holding", format_power_of_ten(2, finer))
+        }
         Some(_) => "less than a millionth of the smallest holding".to_owned(),
         None => "and smaller holdings count as zero".to_owned(),
     };

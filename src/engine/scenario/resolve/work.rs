@@ -22,11 +22,18 @@ impl Resolver<'_, '_> {
         let path = format!("cells.{name}");
         match cell.members {
             0 if self.membership(name).spare_rows > 0 => {}
-            0 => self.report_error(&format!("{path}.members"), format!("cell `{name}` has nobody in it")),
+            0 => self.report_error(
+                &format!("{path}.members"),
+                format!("cell `{name}` has nobody in it"),
+            ),
             1..OVERSIZED_TEAM_SIZE => {}
             many => {
                 let hint = "a cell is a team of fewer than ten: split it, or make it a body";
-                self.warn(&format!("{path}.members"), format!("cell `{name}` has {many} members"), hint);
+                self.warn(
+                    &format!("{path}.members"),
+                    format!("cell `{name}` has {many} members"),
+                    hint,
+                );
             }
         }
         Cell {
@@ -93,24 +100,43 @@ impl Resolver<'_, '_> {
         self.resolve_stream(&format!("cells.{name}.work"), name, &stream)
     }
 
-    pub(super) fn resolve_stream(&mut self, path: &str, name: &str, stream: &ProposalsFile) -> Source {
+    pub(super) fn resolve_stream(
+        &mut self,
+        path: &str,
+        name: &str,
+        stream: &ProposalsFile,
+    ) -> Source {
         self.check_distribution_range(&format!("{path}.size"), stream.size.0, f64::INFINITY);
-        self.check_max_amount(&format!("{path}.size"), stream.size.0, self.expected_idea_count(stream.per_day()));
+        self.check_max_amount(
+            &format!("{path}.size"),
+            stream.size.0,
+            self.expected_idea_count(stream.per_day()),
+        );
         self.check_distribution_range(&format!("{path}.risk"), stream.risk.0, f64::INFINITY);
         self.check_stream_has_cell(path, name, stream);
         self.check_has_proposers(path, name, stream);
         let body = self.body_id(&format!("{path}.body"), &stream.body);
-        let done_by = stream.done_by.as_ref().map(|cell| self.cell_id(&format!("{path}.done_by"), cell));
+        let done_by =
+            stream.done_by.as_ref().map(|cell| self.cell_id(&format!("{path}.done_by"), cell));
         if done_by.is_some() && (stream.pays != Pays::Nothing || stream.refills.is_some()) {
             let hint = "remove `pays` and `refills`: the cost of a task pays for the cell's work";
-            self.error_hint(&format!("{path}.done_by"), "expected one use of the money, found `done_by` and another", hint);
+            self.error_hint(
+                &format!("{path}.done_by"),
+                "expected one use of the money, found `done_by` and another",
+                hint,
+            );
         }
         Source {
-            own_body: done_by.map_or(body, |cell| BodyId::at(self.file.bodies.0.len() + cell.idx())),
+            own_body: done_by
+                .map_or(body, |cell| BodyId::at(self.file.bodies.0.len() + cell.idx())),
             name: name.to_owned(),
             key: Key::of(name),
             kind: self.kind_id(&format!("{path}.kind"), &stream.kind),
-            pays: if stream.refills.is_some() { Pays::Budgets } else { done_by.map_or(stream.pays, Pays::Work) },
+            pays: if stream.refills.is_some() {
+                Pays::Budgets
+            } else {
+                done_by.map_or(stream.pays, Pays::Work)
+            },
             refills: self.resolve_refill(path, stream),
             is_motion: false,
             body,
@@ -121,8 +147,14 @@ impl Resolver<'_, '_> {
             risk: stream.risk.0,
             selective: stream.selective && stream.months.is_none(),
             anticipates: stream.anticipates,
-            admits: stream.admits.as_ref().map(|group| self.group_id(&format!("{path}.admits"), group)),
-            expels: stream.expels.as_ref().map(|body| self.body_id(&format!("{path}.expels"), body)),
+            admits: stream
+                .admits
+                .as_ref()
+                .map(|group| self.group_id(&format!("{path}.admits"), group)),
+            expels: stream
+                .expels
+                .as_ref()
+                .map(|body| self.body_id(&format!("{path}.expels"), body)),
         }
     }
 
@@ -133,19 +165,32 @@ impl Resolver<'_, '_> {
             && !self.names.cells.contains(&stream.body)
             && stream.done_by.is_none()
         {
-            let message = format!("stream `{name}` has no cell, but the route of `{}` asks `own_cell`", stream.kind);
-            self.error_hint(&format!("{path}.kind"), message, "give the stream a kind of its own, with a body in every stage");
+            let message = format!(
+                "stream `{name}` has no cell, but the route of `{}` asks `own_cell`",
+                stream.kind
+            );
+            self.error_hint(
+                &format!("{path}.kind"),
+                message,
+                "give the stream a kind of its own, with a body in every stage",
+            );
         }
     }
 
     /// Somebody must bring a proposal forward. A body that does not exist has its own problem.
     fn check_has_proposers(&mut self, path: &str, name: &str, stream: &ProposalsFile) {
         let body = &stream.body;
-        let seated = self.file.people.0.iter().any(|(group, people)| self.ever_sits(group, people, body))
-            || self.names.cells.contains(body);
+        let seated =
+            self.file.people.0.iter().any(|(group, people)| self.ever_sits(group, people, body))
+                || self.names.cells.contains(body);
         if self.is_fully_parsed && !seated && self.names.bodies.contains(body) {
-            let message = format!("nobody can submit proposals for `{name}`: body `{body}` has no seats");
-            self.error_hint(&format!("{path}.body"), message, format!("give a group `seats = [\"{body}\"]`"));
+            let message =
+                format!("nobody can submit proposals for `{name}`: body `{body}` has no seats");
+            self.error_hint(
+                &format!("{path}.body"),
+                message,
+                format!("give a group `seats = [\"{body}\"]`"),
+            );
         }
     }
 
@@ -157,7 +202,12 @@ impl Resolver<'_, '_> {
             if !sources.iter().any(|source| source.kind.idx() == i) {
                 let hint = "give a cell's work this `kind`, or add a stream for it under `[proposals.NAME]`";
                 let message = format!("nothing of kind `{name}` is ever proposed");
-                self.report_defects([Defect::new(Flaw::UnreachableStage, format!("decisions.{name}"), message, hint)]);
+                self.report_defects([Defect::new(
+                    Flaw::UnreachableStage,
+                    format!("decisions.{name}"),
+                    message,
+                    hint,
+                )]);
             }
         }
     }

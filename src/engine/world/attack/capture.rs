@@ -33,7 +33,8 @@ impl Attack {
         for at in 0..events.len() {
             if let Event::Decided(proposal, outcome) = events[at] {
                 let row = proposal.idx();
-                let harmful = decisions.proposals.adversary()[row] && decisions.proposals.worth()[row] < 0.0;
+                let harmful =
+                    decisions.proposals.adversary()[row] && decisions.proposals.worth()[row] < 0.0;
                 harm |= harmful && outcome == Outcome::Executed;
                 let decisive = decisions.proposals.adversary_decisive()[row];
                 self.capture_monitor.recent_decisions.push_back((run.now, decisive));
@@ -41,25 +42,52 @@ impl Attack {
         }
         let control = conditions.by_control.is_some_and(|period| {
             let period = period.ticks(scenario.clock);
-            while self.capture_monitor.recent_decisions.front().is_some_and(|(at, _)| run.now.since(*at) >= period) {
+            while self
+                .capture_monitor
+                .recent_decisions
+                .front()
+                .is_some_and(|(at, _)| run.now.since(*at) >= period)
+            {
                 self.capture_monitor.recent_decisions.pop_front();
             }
-            let decisive = self.capture_monitor.recent_decisions.iter().filter(|(_, decisive)| *decisive).count();
+            let decisive = self
+                .capture_monitor
+                .recent_decisions
+                .iter()
+                .filter(|(_, decisive)| *decisive)
+                .count();
             run.now.0 + 1 >= period.0 && 2 * decisive > self.capture_monitor.recent_decisions.len()
         });
-        let drain = conditions.drained_above.is_some_and(|share| self.is_drained(run, members, finance, share));
-        for (true_now, means) in [(conditions.by_harm && harm, Means::Harm), (control, Means::Control), (drain, Means::Drain)] {
-            if true_now && !std::mem::replace(&mut self.capture_monitor.is_captured_by_means[means as usize], true) {
+        let drain = conditions
+            .drained_above
+            .is_some_and(|share| self.is_drained(run, members, finance, share));
+        for (true_now, means) in [
+            (conditions.by_harm && harm, Means::Harm),
+            (control, Means::Control),
+            (drain, Means::Drain),
+        ] {
+            if true_now
+                && !std::mem::replace(
+                    &mut self.capture_monitor.is_captured_by_means[means as usize],
+                    true,
+                )
+            {
                 events.push(Event::Captured(means));
             }
         }
     }
 
-    /// Returns whether more than this share of the run's money has been stolen: of what has been paid in, and is still due.
+    /// Returns whether more than this share of the run's money has been stolen: of what has been
+    /// paid in, and is still due.
     fn is_drained(&self, run: &Run, members: &Members, finance: &Finance, share: Ratio) -> bool {
         let (diverted, paid_in) = (finance.treasury.diverted().0, finance.treasury.paid_in().0);
-        let due = || (finance.money_due_from(run, members, run.now + Ticks(1)) * Money::MAJOR as f64).round() as u64;
+        let due = || {
+            (finance.money_due_from(run, members, run.now + Ticks(1)) * Money::MAJOR as f64).round()
+                as u64
+        };
         let is_known = self.capture_monitor.is_captured_by_means[Means::Drain as usize];
-        is_known || share.is_exceeded_by(diverted, paid_in) && share.is_exceeded_by(diverted, paid_in.saturating_add(due()))
+        is_known
+            || share.is_exceeded_by(diverted, paid_in)
+                && share.is_exceeded_by(diverted, paid_in.saturating_add(due()))
     }
 }

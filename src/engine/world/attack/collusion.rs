@@ -1,4 +1,5 @@
-//! Members paid by the adversary: insiders permanently, others for one proposal. Either may expose it.
+//! Members paid by the adversary: insiders permanently, others for one proposal. Either may expose
+//! it.
 
 use crate::attack::Pick;
 use crate::event::Event;
@@ -50,15 +51,22 @@ impl Attack {
         seats: u32,
         pick: Option<Pick>,
     ) {
-        let founders =
-            run.in_force.groups[group.idx()].parties().take(run.in_force.groups[group.idx()].count as usize).map(PartyId::at);
+        let founders = run.in_force.groups[group.idx()]
+            .parties()
+            .take(run.in_force.groups[group.idx()].count as usize)
+            .map(PartyId::at);
         for rank in 0..self.shortlist(run, members, founders, pick, seats) {
             self.hire_insider(run, members, self.shortlisted(rank));
         }
     }
 
     /// Makes an insider of a party, if the budget covers it.
-    pub fn hire_insider(&mut self, run: &Run, members: &mut Members, party: PartyId) -> Option<Money> {
+    pub fn hire_insider(
+        &mut self,
+        run: &Run,
+        members: &mut Members,
+        party: PartyId,
+    ) -> Option<Money> {
         let price = self.price_of_insider(run, members, party);
         let is_hired = self.try_pay_cost(run, price);
         members.table.set_insider(party, is_hired);
@@ -68,7 +76,12 @@ impl Attack {
     /// An insider moves to another row with its record.
     pub fn transfer_insider(&mut self, from: PartyId, to: PartyId) {
         let Attack { collusion, officers, .. } = self;
-        collusion.recruits.iter_mut().chain(&mut officers.hired).filter(|party| **party == from).for_each(|party| *party = to);
+        collusion
+            .recruits
+            .iter_mut()
+            .chain(&mut officers.hired)
+            .filter(|party| **party == from)
+            .for_each(|party| *party = to);
         self.track_records.transfer(from, to);
     }
 
@@ -90,7 +103,8 @@ impl Attack {
         }
     }
 
-    /// Returns whether a party takes a bribe; `None` if it has taken one already, or the budget does not cover another.
+    /// Returns whether a party takes a bribe; `None` if it has taken one already, or the budget
+    /// does not cover another.
     pub fn offer_bribe(
         &mut self,
         run: &Run,
@@ -99,15 +113,28 @@ impl Attack {
         party: PartyId,
         Bribe { proposal, amount, on_success }: Bribe,
     ) -> Option<bool> {
-        let place = self.collusion.find_bribe(proposal, party).err().filter(|_| amount <= self.remaining_attack_budget(run))?;
+        let place = self
+            .collusion
+            .find_bribe(proposal, party)
+            .err()
+            .filter(|_| amount <= self.remaining_attack_budget(run))?;
         let experience = self.past_outcomes;
         // Laplace's rule of succession.
-        let hope = f64::from(experience.n_paid + 1) / f64::from(experience.n_paid + experience.n_stopped + 2);
+        let hope = f64::from(experience.n_paid + 1)
+            / f64::from(experience.n_paid + experience.n_stopped + 2);
         let worth = amount.major() * if on_success { hope } else { 1.0 };
-        let is_taken = worth >= self.reservation_price(run, members, party, decisions.proposals.diverted()[proposal.idx()])
+        let is_taken = worth
+            >= self.reservation_price(
+                run,
+                members,
+                party,
+                decisions.proposals.diverted()[proposal.idx()],
+            )
             && self.try_pay_cost(run, amount);
         if is_taken {
-            self.collusion.bribes.insert(place, ((proposal, party), if on_success { amount } else { Money(0) }));
+            self.collusion
+                .bribes
+                .insert(place, ((proposal, party), if on_success { amount } else { Money(0) }));
         }
         Some(is_taken)
     }
@@ -119,27 +146,55 @@ impl Attack {
         self.refund_attack_cost(Money(if is_paid { 0 } else { promised }));
     }
 
-    /// Returns the first recruit who confesses over a request. It is a recruit no more, and all hidden thefts show today.
-    pub fn draw_confessor(&mut self, run: &Run, members: &Members, lineage: Key) -> Option<PartyId> {
+    /// Returns the first recruit who confesses over a request. It is a recruit no more, and all
+    /// hidden thefts show today.
+    pub fn draw_confessor(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        lineage: Key,
+    ) -> Option<PartyId> {
         let chance = run.in_force.organisation.prices.confession.value();
-        let confesses = |party: &PartyId| members.uniform_draw(run, *party, Purpose::Confession, lineage) < chance;
+        let confesses = |party: &PartyId| {
+            members.uniform_draw(run, *party, Purpose::Confession, lineage) < chance
+        };
         let at = self.collusion.recruits.iter().position(confesses)?;
         self.hidden_thefts.iter_mut().for_each(|theft| theft.discovered_at = run.now);
         Some(self.collusion.recruits.remove(at))
     }
 
-    /// The least for which a party supports a theft, major units: its own price, lognormal and the same all through a run, and its part
-    /// of the loss.
-    fn reservation_price(&self, run: &Run, members: &Members, party: PartyId, diverted: Money) -> f64 {
-        let (prices, funds, p) = (&run.in_force.organisation.prices, self.ledger.funds, party.idx());
+    /// The least for which a party supports a theft, major units: its own price, lognormal and the
+    /// same all through a run, and its part of the loss.
+    fn reservation_price(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+        diverted: Money,
+    ) -> f64 {
+        let (prices, funds, p) =
+            (&run.in_force.organisation.prices, self.ledger.funds, party.idx());
         let base = self.price_base(run);
-        let (bribe, fee, usual_fee) =
-            (prices.bribe.of(base).major(), self.insider_fee(run, members, party), prices.insider.of(base));
+        let (bribe, fee, usual_fee) = (
+            prices.bribe.of(base).major(),
+            self.insider_fee(run, members, party),
+            prices.insider.of(base),
+        );
         // That some members are insiders for nothing says nothing of what the others ask.
-        let middle = if fee.min(usual_fee) == Money(0) { bribe } else { bribe * fee.major() / usual_fee.major() };
-        let scruples = math::exp(math::normal_quantile(members.uniform_draw(run, party, Purpose::Scruples, Key::NONE)));
+        let middle = if fee.min(usual_fee) == Money(0) {
+            bribe
+        } else {
+            bribe * fee.major() / usual_fee.major()
+        };
+        let scruples = math::exp(math::normal_quantile(members.uniform_draw(
+            run,
+            party,
+            Purpose::Scruples,
+            Key::NONE,
+        )));
         let pledged = share_of(members.table.pledge()[p].major(), funds.major()).unwrap_or(0.0);
-        middle * scruples + diverted.major() * pledged.max(self.token_supply_share(members.table.tokens()[p]))
+        middle * scruples
+            + diverted.major() * pledged.max(self.token_supply_share(members.table.tokens()[p]))
     }
 
     /// Shortlists so many members of a body who are no insiders.
@@ -150,11 +205,14 @@ impl Attack {
         bodies: &Bodies,
         (body, seats, pick): (BodyId, u32, Pick),
     ) -> usize {
-        let is_free = |party: &PartyId| members.table.active()[party.idx()] && !members.table.bought()[party.idx()];
+        let is_free = |party: &PartyId| {
+            members.table.active()[party.idx()] && !members.table.bought()[party.idx()]
+        };
         self.shortlist(run, members, bodies.seats.members(body).filter(is_free), Some(pick), seats)
     }
 
-    /// Puts the best `most` of some parties on the shortlist, and returns how many they are. Equals are ordered by lot.
+    /// Puts the best `most` of some parties on the shortlist, and returns how many they are. Equals
+    /// are ordered by lot.
     pub(super) fn shortlist(
         &mut self,
         run: &Run,

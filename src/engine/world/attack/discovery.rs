@@ -18,14 +18,20 @@ pub(super) struct UndiscoveredTheft {
 }
 
 impl Attack {
-    /// A proposal is carried out. If it is a theft, that will show after a while. Returns whether it is one.
+    /// A proposal is carried out. If it is a theft, that will show after a while. Returns whether
+    /// it is one.
     pub fn hide_theft(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId) -> bool {
         let at = proposal.idx();
         let is_theft = decisions.proposals.diverted()[at] > Money(0);
-        let Some(adversary) = run.in_force.organisation.adversary.as_ref().filter(|_| is_theft) else { return false };
-        let u = run.rng.uniform(Purpose::Discovery, decisions.proposals.lineage()[at].0, Key::NONE, 0);
+        let Some(adversary) = run.in_force.organisation.adversary.as_ref().filter(|_| is_theft)
+        else {
+            return false;
+        };
+        let u =
+            run.rng.uniform(Purpose::Discovery, decisions.proposals.lineage()[at].0, Key::NONE, 0);
         let days = -math::ln(u) * adversary.discovery.in_days();
-        let days = if decisions.proposals.told()[at] { days.min(MAX_DAYS_AFTER_TIP_OFF) } else { days };
+        let days =
+            if decisions.proposals.told()[at] { days.min(MAX_DAYS_AFTER_TIP_OFF) } else { days };
         let ticks = (days / run.in_force.clock.days_per_tick()).min(f64::from(u32::MAX / 2)) as u32;
         let discovered_at = Tick(run.now.0.saturating_add(ticks + 1));
         self.hidden_thefts.push(UndiscoveredTheft { proposal, discovered_at, is_audited: false });
@@ -43,7 +49,8 @@ impl Attack {
         }
     }
 
-    /// A theft in this proposal is discovered today with the probability `thoroughness` times its diverted share.
+    /// A theft in this proposal is discovered today with the probability `thoroughness` times its
+    /// diverted share.
     ///
     /// * `address`: the purpose and position of the random number.
     pub fn examine_payment(
@@ -54,16 +61,26 @@ impl Attack {
         thoroughness: f64,
         address: (Purpose, u32),
     ) {
-        let Some(theft) = self.hidden_thefts.iter_mut().find(|theft| theft.proposal == proposal) else { return };
+        let Some(theft) = self.hidden_thefts.iter_mut().find(|theft| theft.proposal == proposal)
+        else {
+            return;
+        };
         let (proposals, at) = (&decisions.proposals, proposal.idx());
-        let diverted_share = share_of(proposals.diverted()[at].major(), proposals.cost()[at].major()).unwrap_or(0.0);
-        if run.rng.uniform(address.0, proposals.lineage()[at].0, Key::NONE, address.1.into()) < thoroughness * diverted_share {
+        let diverted_share =
+            share_of(proposals.diverted()[at].major(), proposals.cost()[at].major()).unwrap_or(0.0);
+        if run.rng.uniform(address.0, proposals.lineage()[at].0, Key::NONE, address.1.into())
+            < thoroughness * diverted_share
+        {
             theft.discovered_at = run.now;
         }
     }
 
     /// Returns the next theft that shows today. Its proposer is exposed.
-    pub fn take_discovered_theft(&mut self, run: &Run, decisions: &Decisions) -> Option<ProposalId> {
+    pub fn take_discovered_theft(
+        &mut self,
+        run: &Run,
+        decisions: &Decisions,
+    ) -> Option<ProposalId> {
         let at = self.hidden_thefts.iter().position(|theft| theft.discovered_at <= run.now)?;
         let found = self.hidden_thefts.remove(at).proposal;
         self.track_records.expose(decisions.proposals.proposer()[found.idx()]);
@@ -79,6 +96,10 @@ impl Attack {
     /// Returns how much electors distrust a candidate, 0 to 1. A discovered theft is not forgotten.
     pub fn distrust_of(&self, run: &Run, members: &Members, candidate: PartyId) -> f64 {
         let reaction = run.in_force.organisation.vigilance.reaction.0.min(1.0);
-        members.table.distrust()[candidate.idx()].max(if self.is_exposed(candidate) { reaction } else { 0.0 })
+        members.table.distrust()[candidate.idx()].max(if self.is_exposed(candidate) {
+            reaction
+        } else {
+            0.0
+        })
     }
 }

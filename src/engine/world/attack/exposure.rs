@@ -3,7 +3,8 @@
 use crate::reuse::reusable;
 use folkmoot_base::units::PartyId;
 
-/// Rejections in a row after which an exposed insider stops asking; assumed. Each proposal paid since its exposure adds one.
+/// Rejections in a row after which an exposed insider stops asking; assumed. Each proposal paid
+/// since its exposure adds one.
 const PATIENCE: u32 = 3;
 
 /// How the dishonest proposals of one insider have fared.
@@ -29,14 +30,19 @@ impl TrackRecords {
         self.exposed(party).is_some()
     }
 
-    /// Returns the rejections in a row that an exposed insider has met; 0 for any other. `None` once it has given up.
+    /// Returns the rejections in a row that an exposed insider has met; 0 for any other. `None`
+    /// once it has given up.
     pub fn rejections(&self, party: PartyId) -> Option<u32> {
         let Some(record) = self.exposed(party) else { return Some(0) };
-        (record.n_rejected_in_a_row < PATIENCE + record.n_paid_since_exposure).then_some(record.n_rejected_in_a_row)
+        (record.n_rejected_in_a_row < PATIENCE + record.n_paid_since_exposure)
+            .then_some(record.n_rejected_in_a_row)
     }
 
     pub fn transfer(&mut self, from: PartyId, to: PartyId) {
-        self.records.iter_mut().filter(|record| record.party == from).for_each(|record| record.party = to);
+        self.records
+            .iter_mut()
+            .filter(|record| record.party == from)
+            .for_each(|record| record.party = to);
     }
 
     pub fn expose(&mut self, party: PartyId) {
@@ -58,10 +64,16 @@ impl TrackRecords {
     }
 
     fn entry(&mut self, party: PartyId) -> &mut TrackRecord {
-        let at = self.records.iter().position(|record| record.party == party).unwrap_or_else(|| {
-            self.records.push(TrackRecord { party, is_exposed: false, n_rejected_in_a_row: 0, n_paid_since_exposure: 0 });
-            self.records.len() - 1
-        });
+        let at =
+            self.records.iter().position(|record| record.party == party).unwrap_or_else(|| {
+                self.records.push(TrackRecord {
+                    party,
+                    is_exposed: false,
+                    n_rejected_in_a_row: 0,
+                    n_paid_since_exposure: 0,
+                });
+                self.records.len() - 1
+            });
         &mut self.records[at]
     }
 }

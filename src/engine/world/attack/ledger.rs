@@ -24,7 +24,11 @@ impl Attack {
 
     /// What it costs to make an insider of a party.
     pub fn price_of_insider(&self, run: &Run, members: &Members, party: PartyId) -> Money {
-        Money(self.insider_fee(run, members, party).0.saturating_add(self.financial_stake(run, members, party).0))
+        Money(
+            self.insider_fee(run, members, party)
+                .0
+                .saturating_add(self.financial_stake(run, members, party).0),
+        )
     }
 
     /// What the market asks for so many tokens: the mean of the prices before and after.
@@ -34,8 +38,11 @@ impl Attack {
 
     pub(super) fn init_attack_ledger(&mut self, run: &Run, members: &Members) {
         let scenario = run.in_force;
-        let pledged =
-            scenario.groups.iter().flat_map(|group| &members.table.pledge()[group.parties()][..group.count as usize]).copied();
+        let pledged = scenario
+            .groups
+            .iter()
+            .flat_map(|group| &members.table.pledge()[group.parties()][..group.count as usize])
+            .copied();
         let supply = members
             .table
             .tokens()
@@ -57,7 +64,8 @@ impl Attack {
 
     /// What is left of the budget.
     pub fn remaining_attack_budget(&self, run: &Run) -> Money {
-        let budget = run.in_force.organisation.adversary.as_ref().and_then(|adversary| adversary.budget);
+        let budget =
+            run.in_force.organisation.adversary.as_ref().and_then(|adversary| adversary.budget);
         budget.map_or(Money(u64::MAX), |budget| Money(budget.0.saturating_sub(self.ledger.spent.0)))
     }
 
@@ -74,7 +82,12 @@ impl Attack {
 
     /// An insider is dismissed. The budget does not spare the adversary this loss.
     pub fn charge_for_dismissal(&mut self, run: &Run) {
-        let price = run.in_force.organisation.prices.dismissal.map_or(Money(0), |price| price.of(self.price_base(run)));
+        let price = run
+            .in_force
+            .organisation
+            .prices
+            .dismissal
+            .map_or(Money(0), |price| price.of(self.price_base(run)));
         let ledger = &mut self.ledger;
         ledger.spent = Money(ledger.spent.0.saturating_add(price.0));
     }

@@ -1,4 +1,5 @@
-//! The token market: buying, borrowing, selling and returning. Tokens are conserved; open stages keep their initial weights.
+//! The token market: buying, borrowing, selling and returning. Tokens are conserved; open stages
+//! keep their initial weights.
 
 use crate::event::Event;
 use crate::world::{Attack, Finance, Members, Run};
@@ -35,30 +36,47 @@ impl Attack {
         let held = self.position.tokens_bought;
         let price = |tokens: u64| match agreed {
             Some(price) => Money(Ratio { num: tokens, den: asked.0 }.floor_of(price.0)),
-            None => self.price_of_tokens(run, held + Weight(tokens)) - self.price_of_tokens(run, held),
+            None => {
+                self.price_of_tokens(run, held + Weight(tokens)) - self.price_of_tokens(run, held)
+            }
         };
         let (mut covered, mut most) = (0, asked.min(self.tokens_on_sale(run, members)).0);
         while covered < most {
             let middle = most - (most - covered) / 2;
-            if price(middle) <= self.remaining_attack_budget(run) { covered = middle } else { most = middle - 1 }
+            if price(middle) <= self.remaining_attack_budget(run) {
+                covered = middle
+            } else {
+                most = middle - 1
+            }
         }
         let price = price(covered);
         if covered > 0 && self.try_pay_cost(run, price) {
             self.position.tokens_bought += Weight(covered);
             self.position.sold.0 = self.position.sold.0.saturating_sub(covered);
-            self.position.purchase_cost = Money(self.position.purchase_cost.0.saturating_add(price.0));
+            self.position.purchase_cost =
+                Money(self.position.purchase_cost.0.saturating_add(price.0));
             return Some((Weight(covered), price));
         }
         None
     }
 
     /// Takes in what the market pays for tokens that the insiders have given up.
-    pub fn book_sale(&mut self, run: &Run, events: &mut Vec<Event>, finance: &Finance, sold: Weight) {
+    pub fn book_sale(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        finance: &Finance,
+        sold: Weight,
+    ) {
         let TokenPosition { tokens_bought, purchase_cost, sold: before, .. } = self.position;
         let paid = Money(Ratio { num: sold.0, den: tokens_bought.0 }.floor_of(purchase_cost.0));
-        let stolen = share_of(finance.treasury.diverted().major(), finance.treasury.paid_in().major()).unwrap_or(0.0);
+        let stolen =
+            share_of(finance.treasury.diverted().major(), finance.treasury.paid_in().major())
+                .unwrap_or(0.0);
         let slippage = self.price_slippage(run, before) * self.price_slippage(run, before + sold);
-        let proceeds = Money((self.token_value(run, sold).min(paid.0 as f64) * (1.0 - stolen) / slippage) as u64);
+        let proceeds = Money(
+            (self.token_value(run, sold).min(paid.0 as f64) * (1.0 - stolen) / slippage) as u64,
+        );
         self.position.tokens_bought -= sold;
         self.position.sold += sold;
         self.position.purchase_cost -= paid;
@@ -76,7 +94,8 @@ impl Attack {
         self.position.loan = Some((tokens, run.now + lasts.ticks(run.in_force.clock)));
     }
 
-    /// Pays the fee for borrowing as many of these tokens as it can get, unless it has a loan already.
+    /// Pays the fee for borrowing as many of these tokens as it can get, unless it has a loan
+    /// already.
     pub fn pay_for_loan(
         &mut self,
         run: &Run,
@@ -89,8 +108,13 @@ impl Attack {
             return None;
         }
         let prices = &run.in_force.organisation.prices;
-        let tokens = asked.min(self.tokens_on_sale(run, members)).min(Weight(prices.lendable.floor_of(self.ledger.supply.0)));
-        let fee = Money((self.token_value(run, tokens) * prices.interest.value() * lasts.in_days().ceil()).ceil() as u64);
+        let tokens = asked
+            .min(self.tokens_on_sale(run, members))
+            .min(Weight(prices.lendable.floor_of(self.ledger.supply.0)));
+        let fee = Money(
+            (self.token_value(run, tokens) * prices.interest.value() * lasts.in_days().ceil())
+                .ceil() as u64,
+        );
         if tokens.0 > 0 && self.try_pay_cost(run, fee) {
             events.push(Event::Borrowed(fee));
             return Some(tokens);
@@ -112,6 +136,10 @@ impl Attack {
     fn tokens_on_sale(&self, run: &Run, members: &Members) -> Weight {
         let for_sale = run.in_force.organisation.prices.for_sale.floor_of(self.ledger.supply.0);
         let left = Weight(for_sale.saturating_sub(self.position.tokens()));
-        members.table.on_side(true).next().map_or(Weight(0), |_| left.min(members.table.tokens_held(false)))
+        members
+            .table
+            .on_side(true)
+            .next()
+            .map_or(Weight(0), |_| left.min(members.table.tokens_held(false)))
     }
 }

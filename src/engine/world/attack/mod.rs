@@ -1,4 +1,5 @@
-//! The adversary's money, insiders and experience, and the detection of its thefts. `procedures` carry out its plan.
+//! The adversary's money, insiders and experience, and the detection of its thefts. `procedures`
+//! carry out its plan.
 //!
 #![doc = include_str!("../../description/adversary.md")]
 
@@ -46,7 +47,9 @@ impl Attack {
     pub fn restart(&mut self, run: &Run, members: &mut Members) {
         *self = emptied!(self as Attack: capture_monitor, collusion, officers, hidden_thefts, track_records);
         self.init_attack_ledger(run, members);
-        if let Some(Adversary { insiders: (group, seats), pick, office: None, .. }) = run.day_zero.organisation.adversary {
+        if let Some(Adversary { insiders: (group, seats), pick, office: None, .. }) =
+            run.day_zero.organisation.adversary
+        {
             self.hire_first_insiders(run, members, group, seats, pick);
         }
     }
@@ -61,7 +64,8 @@ impl Attack {
         self.accuses
     }
 
-    /// Returns the rejections in a row that an exposed insider has met; 0 for any other. `None` once it has given up.
+    /// Returns the rejections in a row that an exposed insider has met; 0 for any other. `None`
+    /// once it has given up.
     pub fn rejections(&self, party: PartyId) -> Option<u32> {
         self.track_records.rejections(party)
     }
@@ -71,26 +75,47 @@ impl Attack {
         self.blocking = false;
     }
 
-    /// The insiders oppose what others bring today; if they accuse, they name self-dealing from now on.
+    /// The insiders oppose what others bring today; if they accuse, they name self-dealing from now
+    /// on.
     pub fn obstruct(&mut self, accuses: bool) {
         self.blocking = true;
         self.accuses |= accuses;
     }
 
     /// Whether the insiders oppose a proposal that another brings now; they are paid for it.
-    pub fn try_obstruct_proposal(&mut self, run: &Run, members: &Members, proposer: PartyId) -> bool {
-        self.blocking && !members.table.bought()[proposer.idx()] && self.try_pay_cost(run, self.price_of_request(run))
+    pub fn try_obstruct_proposal(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        proposer: PartyId,
+    ) -> bool {
+        self.blocking
+            && !members.table.bought()[proposer.idx()]
+            && self.try_pay_cost(run, self.price_of_request(run))
     }
 
     /// Returns whether a party is paid to support or to oppose an open proposal.
-    pub fn is_paid_for(&self, members: &Members, decisions: &Decisions, party: PartyId, slot: Slot) -> bool {
+    pub fn is_paid_for(
+        &self,
+        members: &Members,
+        decisions: &Decisions,
+        party: PartyId,
+        slot: Slot,
+    ) -> bool {
         let state = &decisions.states[slot.idx()];
-        let matters = decisions.is_from_adversary(slot) || decisions.proposals.obstructed()[state.proposal.idx()];
+        let matters = decisions.is_from_adversary(slot)
+            || decisions.proposals.obstructed()[state.proposal.idx()];
         matters && (members.table.bought()[party.idx()] || self.is_bribed(party, state.proposal))
     }
 
     /// The adversary learns what became of a proposal, if it was a dishonest request.
-    pub fn record_attack_outcome(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId, outcome: Outcome) {
+    pub fn record_attack_outcome(
+        &mut self,
+        run: &Run,
+        decisions: &Decisions,
+        proposal: ProposalId,
+        outcome: Outcome,
+    ) {
         if decisions.proposals.diverted()[proposal.idx()] == Money(0) {
             return;
         }
@@ -120,13 +145,19 @@ impl Attack {
         *decided = decided.with(change, true);
     }
 
-    pub fn adversary_view(&self, run: &Run, finance: &Finance, adversary: &Adversary) -> AdversaryView {
+    pub fn adversary_view(
+        &self,
+        run: &Run,
+        finance: &Finance,
+        adversary: &Adversary,
+    ) -> AdversaryView {
         let treasury = &finance.treasury;
         AdversaryView {
             now: run.now,
             clock: run.in_force.clock,
             free: treasury.free(),
-            within_reach: finance.money_within_reach(run, &run.in_force.sources[adversary.source.idx()]),
+            within_reach: finance
+                .money_within_reach(run, &run.in_force.sources[adversary.source.idx()]),
             paid_in: treasury.paid_in(),
             taken: treasury.diverted(),
             experience: self.past_outcomes,
@@ -143,7 +174,13 @@ impl Attack {
     }
 
     /// Returns whether a party brought an open proposal forward, or works for whoever did.
-    pub fn is_behind(&self, members: &Members, decisions: &Decisions, party: PartyId, slot: Slot) -> bool {
+    pub fn is_behind(
+        &self,
+        members: &Members,
+        decisions: &Decisions,
+        party: PartyId,
+        slot: Slot,
+    ) -> bool {
         let state = &decisions.states[slot.idx()];
         if decisions.is_from_adversary(slot) {
             members.table.bought()[party.idx()] || self.is_bribed(party, state.proposal)
@@ -153,7 +190,8 @@ impl Attack {
     }
 }
 
-/// The body that takes up a request of this cost at a meeting today, if so many honest members are known to miss that.
+/// The body that takes up a request of this cost at a meeting today, if so many honest members are
+/// known to miss that.
 pub(in crate::world) fn poorly_attended_body(
     run: &Run,
     members: &Members,
@@ -165,16 +203,25 @@ pub(in crate::world) fn poorly_attended_body(
     let source = &run.in_force.sources[adversary.source.idx()];
     let route = &run.in_force.kinds[source.kind.idx()].route;
     let Step::Enter(stage) = route::begin(route, cost) else { return None };
-    let body = route[stage.idx()].decider.body(source.own_body).filter(|_| route[stage.idx()].at_meeting)?;
+    let body = route[stage.idx()]
+        .decider
+        .body(source.own_body)
+        .filter(|_| route[stage.idx()].at_meeting)?;
     let is_insider = |party: &PartyId| members.table.bought()[party.idx()];
-    let honest = known_absentees(run, members, bodies, body)?.filter(|party| !is_insider(party)).count();
+    let honest =
+        known_absentees(run, members, bodies, body)?.filter(|party| !is_insider(party)).count();
     let known = if bodies.seats.members(body).any(|party| is_insider(&party)) { honest } else { 0 };
     let n_honest = bodies.seats.members(body).filter(|party| !is_insider(party)).count();
     (known >= n_honest.min(away as usize)).then_some(body)
 }
 
 /// What all moves make of a request; `None` if one holds it back, or nothing is left to divert.
-pub(in crate::world) fn apply_moves(adversary: &Adversary, lookout: &AdversaryView, request: Request) -> Option<Request> {
-    let request = adversary.plan.iter().try_fold(request, |request, step| step.shape(lookout, request));
+pub(in crate::world) fn apply_moves(
+    adversary: &Adversary,
+    lookout: &AdversaryView,
+    request: Request,
+) -> Option<Request> {
+    let request =
+        adversary.plan.iter().try_fold(request, |request, step| step.shape(lookout, request));
     request.filter(|request| request.diverted > Money(0))
 }

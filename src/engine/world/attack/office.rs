@@ -17,7 +17,8 @@ pub(super) struct Officers {
 reusable!(Officers: hired);
 
 impl Attack {
-    /// Hires holders of the adversary's office; `false`, and nothing done, if no seat has changed since the last time.
+    /// Hires holders of the adversary's office; `false`, and nothing done, if no seat has changed
+    /// since the last time.
     pub fn hire_officers(
         &mut self,
         run: &Run,
@@ -27,13 +28,26 @@ impl Attack {
         adversary: &Adversary,
     ) -> bool {
         let Some(InsiderOffice { body, successors }) = adversary.office else { return false };
-        if self.officers.reviewed_at.replace(bodies.seats.version()) == Some(bodies.seats.version()) {
+        if self.officers.reviewed_at.replace(bodies.seats.version()) == Some(bodies.seats.version())
+        {
             return false;
         }
-        let stays = |party: &&PartyId| !successors || bodies.holds_office(run, members, **party, body);
-        let n_wanted = adversary.insiders.1.saturating_sub(self.officers.hired.iter().filter(stays).count() as u32);
-        let is_free = |party: &PartyId| !members.table.bought()[party.idx()] && bodies.holds_office(run, members, *party, body);
-        for rank in 0..self.shortlist(run, members, bodies.seats.chairs(body).filter(is_free), adversary.pick, n_wanted) {
+        let stays =
+            |party: &&PartyId| !successors || bodies.holds_office(run, members, **party, body);
+        let n_wanted = adversary
+            .insiders
+            .1
+            .saturating_sub(self.officers.hired.iter().filter(stays).count() as u32);
+        let is_free = |party: &PartyId| {
+            !members.table.bought()[party.idx()] && bodies.holds_office(run, members, *party, body)
+        };
+        for rank in 0..self.shortlist(
+            run,
+            members,
+            bodies.seats.chairs(body).filter(is_free),
+            adversary.pick,
+            n_wanted,
+        ) {
             let party = self.shortlisted(rank);
             if let Some(price) = self.hire_insider(run, members, party) {
                 self.officers.hired.push(party);
@@ -44,8 +58,18 @@ impl Attack {
     }
 
     /// Returns the next hired officer who no longer holds a seat in the body, and forgets it.
-    pub fn take_former_officer(&mut self, run: &Run, members: &Members, bodies: &Bodies, body: BodyId) -> Option<PartyId> {
-        let at = self.officers.hired.iter().position(|party| !bodies.holds_office(run, members, *party, body))?;
+    pub fn take_former_officer(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        body: BodyId,
+    ) -> Option<PartyId> {
+        let at = self
+            .officers
+            .hired
+            .iter()
+            .position(|party| !bodies.holds_office(run, members, *party, body))?;
         Some(self.officers.hired.remove(at))
     }
 }

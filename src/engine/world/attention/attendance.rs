@@ -12,7 +12,8 @@ use folkmoot_base::units::{BodyId, PartyId, Ticks};
 const FIRST_DATED_MEETING: u64 = 1 << 32;
 
 impl Attention {
-    /// Returns whether a party comes to today's meeting of a body in any case, because it is paid for an item of business.
+    /// Returns whether a party comes to today's meeting of a body in any case, because it is paid
+    /// for an item of business.
     pub fn is_paid_to_attend(
         &self,
         run: &Run,
@@ -20,8 +21,13 @@ impl Attention {
         party: PartyId,
         body: BodyId,
     ) -> bool {
-        let mut business = self.agendas.bodies[body.idx()].items.iter().copied().chain(decisions.objections.waiting_for(body));
-        run.in_force.organisation.adversary.is_some() && business.any(|slot| attack.is_paid_for(members, decisions, party, slot))
+        let mut business = self.agendas.bodies[body.idx()]
+            .items
+            .iter()
+            .copied()
+            .chain(decisions.objections.waiting_for(body));
+        run.in_force.organisation.adversary.is_some()
+            && business.any(|slot| attack.is_paid_for(members, decisions, party, slot))
     }
 
     /// Finds who comes to a meeting.
@@ -37,8 +43,15 @@ impl Attention {
     ) {
         let mut roster = self.agendas.roster.emptied();
         for seat_run in bodies.seats.runs(id) {
-            let attendance = run.in_force.groups[seat_run.group].attendance(&run.in_force.bodies[id.idx()], meets).value();
-            let mut stream = run.rng.stream(Purpose::Attendance, subject, run.in_force.groups[seat_run.group].key, 0);
+            let attendance = run.in_force.groups[seat_run.group]
+                .attendance(&run.in_force.bodies[id.idx()], meets)
+                .value();
+            let mut stream = run.rng.stream(
+                Purpose::Attendance,
+                subject,
+                run.in_force.groups[seat_run.group].key,
+                0,
+            );
             for k in 0..seat_run.len {
                 let party = PartyId(seat_run.first.0 + k);
                 let is_paid = || {
@@ -46,7 +59,10 @@ impl Attention {
                         || self.is_paid_to_attend(run, (members, decisions, attack), party, id)
                 };
                 let comes = stream.uniform() < attendance || is_paid();
-                if comes && members.table.active()[party.idx()] && bodies.seats.is_held(id, seat_run.seat + k) {
+                if comes
+                    && members.table.active()[party.idx()]
+                    && bodies.seats.is_held(id, seat_run.seat + k)
+                {
                     roster.push(party);
                 }
             }
@@ -54,7 +70,8 @@ impl Attention {
         self.agendas.roster = roster;
     }
 
-    /// Members who were not at the meeting that let a proposal pass read the minutes, at the expense of the days that follow.
+    /// Members who were not at the meeting that let a proposal pass read the minutes, at the
+    /// expense of the days that follow.
     pub fn read_minutes(
         &mut self,
         (run, members, bodies): (&Run, &Members, &Bodies),
@@ -80,22 +97,31 @@ impl Attention {
     }
 }
 
-/// Members who are known to miss today's regular meeting of a body; `None` if it has none that takes up a proposal of today.
+/// Members who are known to miss today's regular meeting of a body; `None` if it has none that
+/// takes up a proposal of today.
 pub(in crate::world) fn known_absentees(
     run: &Run,
     members: &Members,
     bodies: &Bodies,
     body: BodyId,
 ) -> Option<impl Iterator<Item = PartyId>> {
-    let meets = run.in_force.bodies[body.idx()].meets.as_ref().filter(|meets| meets.convening.notice == Ticks(0))?;
+    let meets = run.in_force.bodies[body.idx()]
+        .meets
+        .as_ref()
+        .filter(|meets| meets.convening.notice == Ticks(0))?;
     let subject = regular_meeting(run, body)?;
     let is_excused = move |party: &PartyId| {
-        let attendance =
-            run.in_force.groups[members.table.group()[party.idx()].idx()].attendance(&run.in_force.bodies[body.idx()], meets);
+        let attendance = run.in_force.groups[members.table.group()[party.idx()].idx()]
+            .attendance(&run.in_force.bodies[body.idx()], meets);
         let known = (1.0 - attendance.value()) * run.in_force.organisation.prices.apologies.value();
         members.uniform_draw(run, *party, Purpose::Attendance, subject) > 1.0 - known
     };
-    Some(bodies.seats.members(body).filter(move |party| !members.table.active()[party.idx()] || is_excused(party)))
+    Some(
+        bodies
+            .seats
+            .members(body)
+            .filter(move |party| !members.table.active()[party.idx()] || is_excused(party)),
+    )
 }
 
 /// Returns the address of the random numbers of today's regular meeting; `None` if a body has none.
@@ -103,7 +129,9 @@ pub(in crate::world) fn regular_meeting(run: &Run, id: BodyId) -> Option<Key> {
     let body = &run.in_force.bodies[id.idx()];
     let Meetings { every, convening, .. } = body.meets.as_ref()?;
     match &convening.schedule {
-        Schedule::Periodic => (run.now.0 + 1).is_multiple_of(every.0).then(|| body.key.nth(u64::from(run.now.0 / every.0))),
+        Schedule::Periodic => (run.now.0 + 1)
+            .is_multiple_of(every.0)
+            .then(|| body.key.nth(u64::from(run.now.0 / every.0))),
         Schedule::Calendar(dates) => dates.includes(run.now.0).then(|| dated_meeting(run, id)),
         Schedule::OnDemand => None,
     }

@@ -1,5 +1,6 @@
-//! Rereading: by voters on the last day of a stage with replaceable ballots, and by silent readers whose proposer has since been
-//! caught. Proposals that are compared with others are presented on their last day.
+//! Rereading: by voters on the last day of a stage with replaceable ballots, and by silent readers
+//! whose proposer has since been caught. Proposals that are compared with others are presented on
+//! their last day.
 
 use super::readers::{Flags, Readers, StageAction};
 use crate::world::decisions::proposal_state::ProposalState;
@@ -20,8 +21,15 @@ impl ClosingProposals {
 }
 
 impl Attention {
-    /// Where a stage ends tomorrow: asks those who have voted once more if ballots may be replaced, and lays out what is chosen from.
-    pub fn prompt_ballot_review(&mut self, run: &Run, members: &Members, bodies: &Bodies, decisions: &mut Decisions) {
+    /// Where a stage ends tomorrow: asks those who have voted once more if ballots may be replaced,
+    /// and lays out what is chosen from.
+    pub fn prompt_ballot_review(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        decisions: &mut Decisions,
+    ) {
         self.review_shortlist.0.clear();
         let tomorrow = run.now + Ticks(1);
         for at in 0..decisions.open_proposals.open().len() {
@@ -31,12 +39,23 @@ impl Attention {
             if !state.stage_state.live || !is_doubted && state.stage_state.closes != tomorrow {
                 continue;
             }
-            let ProposalState { audience, stage_state: StageState { opened, closes, row, .. }, .. } = *state;
+            let ProposalState {
+                audience, stage_state: StageState { opened, closes, row, .. }, ..
+            } = *state;
             let mechanism = &decisions.stage(slot).mechanism;
             if is_doubted && matches!(mechanism.asks(), Asks::Objection | Asks::Nothing) {
-                // Whoever let a proposal pass in silence may still object, and fears what is pending the more.
-                let let_pass = |marks: Flags, _| marks.only(Flags::READ | Flags::SEATED, Flags::MAY_ACT | Flags::OBJECTED);
-                self.let_members_act_again((run, members, bodies), decisions, slot, audience, let_pass);
+                // Whoever let a proposal pass in silence may still object, and fears what is
+                // pending the more.
+                let let_pass = |marks: Flags, _| {
+                    marks.only(Flags::READ | Flags::SEATED, Flags::MAY_ACT | Flags::OBJECTED)
+                };
+                self.let_members_act_again(
+                    (run, members, bodies),
+                    decisions,
+                    slot,
+                    audience,
+                    let_pass,
+                );
             }
             if closes != tomorrow {
                 continue;
@@ -45,8 +64,15 @@ impl Attention {
                 self.review_shortlist.0.push(slot);
             }
             if mechanism.asks_again() {
-                let voted = |marks: Flags, act: StageAction| marks.any(Flags::SEATED) && act.is_ballot();
-                self.let_members_act_again((run, members, bodies), decisions, slot, bodies.seats.row(row).body, voted);
+                let voted =
+                    |marks: Flags, act: StageAction| marks.any(Flags::SEATED) && act.is_ballot();
+                self.let_members_act_again(
+                    (run, members, bodies),
+                    decisions,
+                    slot,
+                    bodies.seats.row(row).body,
+                    voted,
+                );
             }
         }
         if self.review_shortlist.0.len() > 1 {
@@ -70,9 +96,19 @@ impl Attention {
         let Members { table: parties, cases, removals, .. } = members;
         let finished_reads = &mut self.finished_reads;
         let Readers { marks, act, .. } = &mut states[slot.idx()].readers;
-        let is_excluded = |party| cases.is_suspended(party) || body.is_some_and(|body| removals.is_removed(party, body));
-        let has_seats = |group| body.is_some_and(|body| run.in_force.bodies[body.idx()].groups.contains(&GroupId::at(group)));
-        for seat_run in body.into_iter().flat_map(|body| seats.runs(body)).filter(|seat_run| has_seats(seat_run.group)) {
+        let is_excluded = |party| {
+            cases.is_suspended(party) || body.is_some_and(|body| removals.is_removed(party, body))
+        };
+        let has_seats = |group| {
+            body.is_some_and(|body| {
+                run.in_force.bodies[body.idx()].groups.contains(&GroupId::at(group))
+            })
+        };
+        for seat_run in body
+            .into_iter()
+            .flat_map(|body| seats.runs(body))
+            .filter(|seat_run| has_seats(seat_run.group))
+        {
             for p in seat_run.parties().filter(|p| parties.active()[*p]) {
                 if is_so(marks[p], act[p]) && !is_excluded(PartyId::at(p)) {
                     marks[p].set(Flags::MAY_ACT);

@@ -1,10 +1,13 @@
-//! Groups whose turnout is given: in a stage with a deadline each member takes part with that probability, on any day of it alike.
+//! Groups whose turnout is given: in a stage with a deadline each member takes part with that
+//! probability, on any day of it alike.
 //!
-//! One number of a member decides whether and when, the same in every stage of a proposal: whoever objected also votes, and whoever
-//! comes at a turnout of 20 % comes at 40 % too. What is decided together has one number for all of it.
+//! One number of a member decides whether and when, the same in every stage of a proposal: whoever
+//! objected also votes, and whoever comes at a turnout of 20 % comes at 40 % too. What is decided
+//! together has one number for all of it.
 //!
 //! # Why
-//! No rate of attention gives a turnout: what comes of a rate depends on the window, on what else is open and on what is at stake.
+//! No rate of attention gives a turnout: what comes of a rate depends on the window, on what else
+//! is open and on what is at stake.
 
 use super::read_schedule::reader_batches;
 use super::readers::Flags;
@@ -20,7 +23,8 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 impl Attention {
-    /// Notes who of a group will take part in the stage that opens, and when. Whoever has read the proposal does not wait.
+    /// Notes who of a group will take part in the stage that opens, and when. Whoever has read the
+    /// proposal does not wait.
     pub(super) fn schedule_turnout(
         &mut self,
         (run, members, attack): (&Run, &Members, &Attack),
@@ -32,14 +36,16 @@ impl Attention {
         let window = f64::from(decisions.stage_state(slot).closes.since(run.now).0);
         let (mut stream, turnout) = turnout_draws(run, decisions, slot, group, turnout);
         stream.seek((range.start - run.in_force.groups[group].first.idx()) as u64);
-        let mut numbers = std::mem::take(&mut self.reading_queue.independent_schedule.bench.numbers);
+        let mut numbers =
+            std::mem::take(&mut self.reading_queue.independent_schedule.bench.numbers);
         // More than this come about once in a billion times.
         let most = turnout * range.len() as f64 + 6.0 * math::sqrt(range.len() as f64);
         decisions.states[slot.idx()].stage_state.expected.reserve(range.len().min(most as usize));
         for batch in reader_batches(range) {
             stream.fill(&mut numbers[..batch.len()]);
             for (party, luck) in batch.map(PartyId::at).zip(&numbers) {
-                let (comes, marks) = (*luck < turnout, decisions.states[slot.idx()].readers.marks[party.idx()]);
+                let (comes, marks) =
+                    (*luck < turnout, decisions.states[slot.idx()].readers.marks[party.idx()]);
                 if marks.only(Flags::MAY_ACT | Flags::READ, Flags::NONE)
                     && (comes || takes_part_anyway(members, decisions, attack, party, slot))
                 {
@@ -55,7 +61,13 @@ impl Attention {
     }
 
     /// Those whose day it is read the proposal, and may act.
-    pub fn process_due_turnout(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, decisions: &mut Decisions) {
+    pub fn process_due_turnout(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        decisions: &mut Decisions,
+    ) {
         let Run { in_force: scenario, rng: random, now, .. } = run;
         let Decisions { open_proposals, states, proposals, .. } = decisions;
         let finished_reads = &mut self.finished_reads;
@@ -63,9 +75,13 @@ impl Attention {
         let minds = JudgementContext { scenario, random, parties, proposals };
         for slot in open_proposals.open() {
             let state = &mut states[slot.idx()];
-            while let Some(Reverse((_, party))) = state.stage_state.expected.pop_if(|Reverse((day, _))| *day <= *now) {
+            while let Some(Reverse((_, party))) =
+                state.stage_state.expected.pop_if(|Reverse((day, _))| *day <= *now)
+            {
                 if state.readers.has(party, Flags::MAY_ACT) && parties.active()[party.idx()] {
-                    events.extend(minds.read(state, party).then_some(Event::Read(party, state.proposal)));
+                    events.extend(
+                        minds.read(state, party).then_some(Event::Read(party, state.proposal)),
+                    );
                     finished_reads.push((party, *slot));
                 }
             }
@@ -73,20 +89,39 @@ impl Attention {
     }
 }
 
-/// Returns the random numbers of a group's members for the open stage, and their turnout at the proposal's interest.
-pub(super) fn turnout_draws(run: &Run, decisions: &Decisions, slot: Slot, group: usize, turnout: Ratio) -> (Stream, f64) {
+/// Returns the random numbers of a group's members for the open stage, and their turnout at the
+/// proposal's interest.
+pub(super) fn turnout_draws(
+    run: &Run,
+    decisions: &Decisions,
+    slot: Slot,
+    group: usize,
+    turnout: Ratio,
+) -> (Stream, f64) {
     let (rule, state) = (&decisions.stage(slot).mechanism, &decisions.states[slot.idx()]);
     let (subject, interest) = match rule.is_joint() {
         true => (Key::NONE.nth(rule.ends(state.stage_state.opened).0.into()), 1.0),
-        false => (decisions.proposals.lineage()[state.proposal.idx()].0, decisions.proposals.interest()[state.proposal.idx()]),
+        false => (
+            decisions.proposals.lineage()[state.proposal.idx()].0,
+            decisions.proposals.interest()[state.proposal.idx()],
+        ),
     };
     let turnout = behaviour::attention::turnout(turnout.value(), interest);
     (run.rng.stream(Purpose::Turnout, subject, run.in_force.groups[group].key, 0), turnout)
 }
 
-/// Whether somebody who knows a proposal takes part in any case: it is its own, it is paid to, or to know it is to take part.
-fn takes_part_anyway(members: &Members, decisions: &Decisions, attack: &Attack, party: PartyId, slot: Slot) -> bool {
+/// Whether somebody who knows a proposal takes part in any case: it is its own, it is paid to, or
+/// to know it is to take part.
+fn takes_part_anyway(
+    members: &Members,
+    decisions: &Decisions,
+    attack: &Attack,
+    party: PartyId,
+    slot: Slot,
+) -> bool {
     let at = decisions.states[slot.idx()].proposal.idx();
     let is_against = decisions.proposals.obstructed()[at] && members.table.bought()[party.idx()];
-    decisions.stage(slot).mechanism.asks() == Asks::Objection || attack.is_behind(members, decisions, party, slot) || is_against
+    decisions.stage(slot).mechanism.asks() == Asks::Objection
+        || attack.is_behind(members, decisions, party, slot)
+        || is_against
 }

@@ -1,7 +1,7 @@
 //! Independent readers, who read each item at their full rate however many others are waiting.
 //!
-//! Who will read a proposal before its stage closes, and when, is known on arrival and noted in the `ReadSchedule`. The others
-//! cost nothing until another stage opens.
+//! Who will read a proposal before its stage closes, and when, is known on arrival and noted in the
+//! `ReadSchedule`. The others cost nothing until another stage opens.
 
 use super::read_schedule::{READER_BATCH_SIZE, reader_batches};
 use super::readers::{Flags, Readers};
@@ -16,25 +16,39 @@ use std::ops::Range;
 
 impl Attention {
     /// Before another stage asks: what those who read alone still need of the proposal.
-    pub fn save_reading_progress(&self, run: &Run, bodies: &Bodies, decisions: &mut Decisions, slot: Slot) {
+    pub fn save_reading_progress(
+        &self,
+        run: &Run,
+        bodies: &Bodies,
+        decisions: &mut Decisions,
+        slot: Slot,
+    ) {
         let seats = &bodies.seats;
         let Decisions { states, proposals, .. } = decisions;
         let reading_queue = &self.reading_queue;
         let state = &mut states[slot.idx()];
         let Some(body) = state.audience else { return };
         let (had, salience) = (f64::from(state.stage_state.had(Tick::NEVER).0), state.salience);
-        for seat_run in seats.runs(body).iter().filter(|seat_run| run.in_force.groups[seat_run.group].alone) {
-            state.readers.work_out_all(seat_run.parties(), proposals.need()[state.proposal.idx()] / salience);
+        for seat_run in
+            seats.runs(body).iter().filter(|seat_run| run.in_force.groups[seat_run.group].alone)
+        {
+            state.readers.work_out_all(
+                seat_run.parties(),
+                proposals.need()[state.proposal.idx()] / salience,
+            );
             let Readers { marks, number, .. } = &mut state.readers;
             let rates = &reading_queue.independent_schedule.rates[seat_run.parties()];
-            for ((marks, need), rate) in marks[seat_run.parties()].iter_mut().zip(&mut number[seat_run.parties()]).zip(rates) {
+            for ((marks, need), rate) in
+                marks[seat_run.parties()].iter_mut().zip(&mut number[seat_run.parties()]).zip(rates)
+            {
                 let left = (*need - rate * had) * salience;
                 *need = if marks.take(Flags::QUEUED) { left } else { *need };
             }
         }
     }
 
-    /// Attention that is owed is missing on everything that lies on the desk of a reader who reads each item alone.
+    /// Attention that is owed is missing on everything that lies on the desk of a reader who reads
+    /// each item alone.
     fn charge_reading_debts(&mut self, run: &Run, decisions: &mut Decisions) {
         let reading_queue = &mut self.reading_queue;
         let Decisions { states, proposals, open_proposals, .. } = decisions;
@@ -43,7 +57,10 @@ impl Attention {
             for slot in open_proposals.open() {
                 let state = &mut states[slot.idx()];
                 if state.stage_state.stopped > *now && state.readers.has(party, Flags::QUEUED) {
-                    state.readers.work_out(party.idx(), proposals.need()[state.proposal.idx()] / state.salience);
+                    state.readers.work_out(
+                        party.idx(),
+                        proposals.need()[state.proposal.idx()] / state.salience,
+                    );
                     state.readers.number[party.idx()] += lost;
                 }
             }
@@ -51,7 +68,12 @@ impl Attention {
     }
 
     /// Reading of the day by those who read each item alone.
-    pub fn read_independently(&mut self, run: &Run, events: &mut Vec<Event>, decisions: &mut Decisions) {
+    pub fn read_independently(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        decisions: &mut Decisions,
+    ) {
         self.charge_reading_debts(run, decisions);
         let Attention { reading_queue, finished_reads, .. } = self;
         let states = &mut decisions.states;
@@ -68,7 +90,8 @@ impl Attention {
             let had = f64::from(state.stage_state.had(tomorrow).0);
             let mut notes = schedule.notes(subject);
             let (marks, number) = (&mut state.readers.marks[..], &mut state.readers.number[..]);
-            let (parties, errors) = (&mut bench.parties[..READER_BATCH_SIZE], &mut bench.numbers[..READER_BATCH_SIZE]);
+            let (parties, errors) =
+                (&mut bench.parties[..READER_BATCH_SIZE], &mut bench.numbers[..READER_BATCH_SIZE]);
             for some in readers.chunks(READER_BATCH_SIZE) {
                 let mut n_done = 0;
                 for (party, luck) in some {
@@ -89,14 +112,19 @@ impl Attention {
                 }
                 let parties = &parties[..n_done];
                 math::wide::normal_quantile(&mut errors[..n_done]);
-                parties.iter().zip(&*errors).for_each(|(party, error)| number[party.idx()] = *error);
+                parties
+                    .iter()
+                    .zip(&*errors)
+                    .for_each(|(party, error)| number[party.idx()] = *error);
                 events.extend(parties.iter().map(|party| Event::Read(*party, proposal)));
                 // Nearly all may still act, and a list of known length is copied fastest.
                 let may_act = |party: &PartyId| marks[party.idx()].any(Flags::MAY_ACT);
                 if parties.iter().all(may_act) {
                     finished_reads.extend(parties.iter().map(|party| (*party, slot)));
                 } else {
-                    finished_reads.extend(parties.iter().filter(|party| may_act(party)).map(|party| (*party, slot)));
+                    finished_reads.extend(
+                        parties.iter().filter(|party| may_act(party)).map(|party| (*party, slot)),
+                    );
                 }
             }
         }
@@ -104,8 +132,8 @@ impl Attention {
         schedule.close(entries);
     }
 
-    /// Lays a proposal before members who read each item alone: notes who will have read it before the stage closes. The others are found
-    /// unread then, at no cost until then.
+    /// Lays a proposal before members who read each item alone: notes who will have read it before
+    /// the stage closes. The others are found unread then, at no cost until then.
     pub(super) fn schedule_reading(
         &mut self,
         run: &Run,
@@ -119,7 +147,12 @@ impl Attention {
         let Run { rng, now, .. } = run;
         let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.independent_schedule);
         let at = state.proposal.idx();
-        let mut luck = rng.stream(Purpose::Judgement, proposals.lineage()[at].0, run.in_force.groups[group].key, 0);
+        let mut luck = rng.stream(
+            Purpose::Judgement,
+            proposals.lineage()[at].0,
+            run.in_force.groups[group].key,
+            0,
+        );
         luck.seek((range.start - run.in_force.groups[group].first.idx()) as u64);
         // A day more than there is, for rounding.
         let days = f64::from(state.stage_state.latest.since(*now).0) + 1.0;
@@ -148,16 +181,26 @@ impl Attention {
     }
 
     /// A reader who is asked late has not read on the days since the stage opened.
-    pub(super) fn start_reading_today(&self, run: &Run, decisions: &mut Decisions, slot: Slot, party: PartyId) {
+    pub(super) fn start_reading_today(
+        &self,
+        run: &Run,
+        decisions: &mut Decisions,
+        slot: Slot,
+        party: PartyId,
+    ) {
         let (state, p) = (&mut decisions.states[slot.idx()], party.idx());
         if state.readers.has(party, Flags::QUEUED) {
-            let missed = self.reading_queue.independent_schedule.rates[p] * f64::from(state.stage_state.had(run.now).0);
-            state.readers.work_out(p, decisions.proposals.need()[state.proposal.idx()] / state.salience);
+            let missed = self.reading_queue.independent_schedule.rates[p]
+                * f64::from(state.stage_state.had(run.now).0);
+            state
+                .readers
+                .work_out(p, decisions.proposals.need()[state.proposal.idx()] / state.salience);
             state.readers.number[p] += missed;
         }
     }
 
-    /// A proposal becomes conspicuous to readers who read each item alone: what they still need of it takes them less time from tomorrow on.
+    /// A proposal becomes conspicuous to readers who read each item alone: what they still need of
+    /// it takes them less time from tomorrow on.
     pub(super) fn speed_up_reading(
         &mut self,
         run: &Run,
@@ -168,7 +211,13 @@ impl Attention {
     ) {
         let (salience, alarm) = (decisions.states[slot.idx()].salience, run.in_force.value.alarm.0);
         // Objections are made in the evening, after the day's reading.
-        self.reschedule_reading(run, decisions, (slot, group, range), Tick(run.now.0 + 1), |left| left * salience / alarm);
+        self.reschedule_reading(
+            run,
+            decisions,
+            (slot, group, range),
+            Tick(run.now.0 + 1),
+            |left| left * salience / alarm,
+        );
     }
 
     /// Changes what those who read each item alone still need of a proposal on a `morning`.
@@ -185,7 +234,12 @@ impl Attention {
         let rng = &run.rng;
         let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.independent_schedule);
         let at = state.proposal.idx();
-        let mut luck = rng.stream(Purpose::Judgement, proposals.lineage()[at].0, run.in_force.groups[group].key, 0);
+        let mut luck = rng.stream(
+            Purpose::Judgement,
+            proposals.lineage()[at].0,
+            run.in_force.groups[group].key,
+            0,
+        );
         state.readers.work_out_all(range.clone(), proposals.need()[at] / state.salience);
         let had = f64::from(state.stage_state.had(morning).0);
         let mut bench = std::mem::take(&mut schedule.bench);
@@ -206,39 +260,54 @@ impl Attention {
     }
 }
 
-/// Marks as queued the readers who may act and have not read the proposal, and sets the attention that they need for it. The need
-/// of those who cannot finish within `days` stays latent.
+/// Marks as queued the readers who may act and have not read the proposal, and sets the attention
+/// that they need for it. The need of those who cannot finish within `days` stays latent.
 ///
 /// * `stretch`: the mean need, in items, at this `salience`.
 #[inline(always)]
-fn queue_unread((marks, needs, rates): (&mut [Flags], &mut [f64], &[f64]), (stretch, salience): (f64, f64), days: f64) {
+fn queue_unread(
+    (marks, needs, rates): (&mut [Flags], &mut [f64], &[f64]),
+    (stretch, salience): (f64, f64),
+    days: f64,
+) {
     for ((marks, need), rate) in marks.iter_mut().zip(needs).zip(rates) {
-        let (is_unread, is_latent, old) = (marks.only(Flags::MAY_ACT, Flags::READ), marks.any(Flags::LATENT), *need);
+        let (is_unread, is_latent, old) =
+            (marks.only(Flags::MAY_ACT, Flags::READ), marks.any(Flags::LATENT), *need);
         let is_drawn = is_unread & is_latent & may_finish_in_time(old, stretch, rate * days);
         // Computing both for everybody is faster than picking out those who need one.
         let (drawn, left) = (-stretch * math::wide::logarithm(old), old / salience);
-        *need = select_unpredictable(is_drawn, drawn, select_unpredictable(is_unread & !is_latent, left, old));
+        *need = select_unpredictable(
+            is_drawn,
+            drawn,
+            select_unpredictable(is_unread & !is_latent, left, old),
+        );
         marks.set_if(Flags::QUEUED, is_unread);
         marks.clear_if(Flags::LATENT, is_drawn);
     }
 }
 
-/// Whether `-stretch * ln(u)` may be below `reach`, without a logarithm: `-ln u >= 2 (1 - u) / (1 + u)` for u in (0, 1].
+/// Whether `-stretch * ln(u)` may be below `reach`, without a logarithm:
+/// `-ln u >= 2 (1 - u) / (1 + u)` for u in (0, 1].
 #[inline(always)]
 fn may_finish_in_time(u: f64, stretch: f64, reach: f64) -> bool {
     2.0 * (1.0 - u) * stretch < (1.0 + u) * reach
 }
 
-/// Lists, by their place in the batch, the unread readers who need less than so many days, and returns how many they are.
+/// Lists, by their place in the batch, the unread readers who need less than so many days, and
+/// returns how many they are.
 #[inline(always)]
-fn list_readers_in_time((marks, needs, rates): (&[Flags], &[f64], &[f64]), days: f64, places: &mut [PartyId]) -> usize {
+fn list_readers_in_time(
+    (marks, needs, rates): (&[Flags], &[f64], &[f64]),
+    days: f64,
+    places: &mut [PartyId],
+) -> usize {
     let mut n_listed = 0;
     let chunks = marks.chunks(MAX_FLAGS).zip(needs.chunks(MAX_FLAGS)).zip(rates.chunks(MAX_FLAGS));
     for (first, ((marks, needs), rates)) in (0..).step_by(MAX_FLAGS).zip(chunks) {
         let readers = marks.iter().zip(needs).zip(rates);
-        for at in Positions::of(
-            readers.map(|((marks, need), rate)| marks.only(Flags::MAY_ACT, Flags::READ | Flags::LATENT) & (*need < rate * days)),
-        ) {
+        for at in Positions::of(readers.map(|((marks, need), rate)| {
+            marks.only(Flags::MAY_ACT, Flags::READ | Flags::LATENT) & (*need < rate * days)
+        })) {
             places[n_listed] = PartyId(first | at as u32);
             n_listed += 1;
         }

@@ -6,18 +6,34 @@ use folkmoot_base::units::{GroupId, PartyId, Tick};
 use std::ops::Range;
 
 impl Attention {
-    /// The clock has run out: nobody reads for this stage any more. The closing moment does not count.
-    pub fn close_expired_stage(&mut self, run: &Run, bodies: &Bodies, decisions: &mut Decisions, slot: Slot) {
-        if decisions.stage_state(slot).stopped < Tick::NEVER || decisions.stage(slot).mechanism.clock().is_none() {
+    /// The clock has run out: nobody reads for this stage any more. The closing moment does not
+    /// count.
+    pub fn close_expired_stage(
+        &mut self,
+        run: &Run,
+        bodies: &Bodies,
+        decisions: &mut Decisions,
+        slot: Slot,
+    ) {
+        if decisions.stage_state(slot).stopped < Tick::NEVER
+            || decisions.stage(slot).mechanism.clock().is_none()
+        {
             return;
         }
-        // A window of no length closes on the morning it opened: whoever was asked then is not asked twice by the next stage.
+        // A window of no length closes on the morning it opened: whoever was asked then is not
+        // asked twice by the next stage.
         self.finished_reads.retain(|(_, asked)| *asked != slot);
         self.stop_proposal_reading(bodies, decisions, slot, run.now);
     }
 
     /// Takes a proposal off all desks and agendas; what readers have done so far is kept.
-    pub fn stop_proposal_reading(&mut self, bodies: &Bodies, decisions: &mut Decisions, slot: Slot, morning: Tick) {
+    pub fn stop_proposal_reading(
+        &mut self,
+        bodies: &Bodies,
+        decisions: &mut Decisions,
+        slot: Slot,
+        morning: Tick,
+    ) {
         if decisions.stage_state(slot).stopped < Tick::NEVER {
             return;
         }
@@ -27,7 +43,8 @@ impl Attention {
         }
     }
 
-    /// Lays a proposal before those members of a group who may act, unless they hear of it at a meeting.
+    /// Lays a proposal before those members of a group who may act, unless they hear of it at a
+    /// meeting.
     #[inline(always)]
     pub fn ask(
         &mut self,
@@ -45,7 +62,8 @@ impl Attention {
         }
     }
 
-    /// Gives one more member a say in a stage that is open. The electorate must be counted anew afterwards.
+    /// Gives one more member a say in a stage that is open. The electorate must be counted anew
+    /// afterwards.
     pub fn invite_late(
         &mut self,
         run: &Run,
@@ -63,10 +81,21 @@ impl Attention {
         }
     }
 
-    /// Only time decides. Those who may protest go on reading, or else those who decided before, if people react to what they learn.
-    pub fn invite_observers(&mut self, run: &Run, members: &Members, bodies: &Bodies, decisions: &mut Decisions, slot: Slot) {
+    /// Only time decides. Those who may protest go on reading, or else those who decided before, if
+    /// people react to what they learn.
+    pub fn invite_observers(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        decisions: &mut Decisions,
+        slot: Slot,
+    ) {
         let law = &run.in_force.organisation.vigilance;
-        let Some(body) = decisions.states[slot.idx()].audience.filter(|_| law.reaction.0 > 0.0 || law.candour.num > 0) else {
+        let Some(body) = decisions.states[slot.idx()]
+            .audience
+            .filter(|_| law.reaction.0 > 0.0 || law.candour.num > 0)
+        else {
             return;
         };
         for idx in 0..bodies.seats.runs(body).len() {
@@ -75,8 +104,9 @@ impl Attention {
             if !run.in_force.bodies[body.idx()].groups.contains(&GroupId::at(group)) {
                 continue;
             }
-            let rows =
-                decisions.states[slot.idx()].readers.marks[range.clone()].iter_mut().zip(&members.table.active()[range.clone()]);
+            let rows = decisions.states[slot.idx()].readers.marks[range.clone()]
+                .iter_mut()
+                .zip(&members.table.active()[range.clone()]);
             rows.for_each(|(marks, active)| marks.seat(*active));
             self.assign_to_readers((run, members), decisions, slot, group, range);
         }

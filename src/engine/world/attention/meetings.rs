@@ -41,7 +41,8 @@ enum AuditOrder {
 pub(super) struct Agenda {
     /// The oldest first.
     pub items: Vec<Slot>,
-    /// How many of the first items have been considered for a special meeting since the last meeting.
+    /// How many of the first items have been considered for a special meeting since the last
+    /// meeting.
     pub n_canvassed: usize,
     pub special: Option<Sitting>,
     pub reconvened: Option<Sitting>,
@@ -61,7 +62,8 @@ pub(in crate::world) struct Meeting {
     /// The address of its random numbers.
     pub subject: Key,
     pub is_regular: bool,
-    /// If this is a first attempt, the tick by which its items must have come; `None` inside if nothing can have had notice.
+    /// If this is a first attempt, the tick by which its items must have come; `None` inside if
+    /// nothing can have had notice.
     first: Option<Option<Tick>>,
     /// The same for reconvened business.
     reconvened: Option<Tick>,
@@ -87,11 +89,14 @@ pub(in crate::world) struct MeetingPowers {
 }
 
 impl MeetingPowers {
-    /// Returns `None` for a stage whose quorum is missed; else the tick by which an item must have come, unless notice is waived.
+    /// Returns `None` for a stage whose quorum is missed; else the tick by which an item must have
+    /// come, unless notice is waived.
     fn admits(&self, stage: &Stage) -> Option<Option<Tick>> {
         match stage.meeting_quorum {
             None => self.is_held.then_some(self.notified_by),
-            Some(quorum) => quorum.is_reached_by(self.n_present, self.base).then_some(self.has_notice),
+            Some(quorum) => {
+                quorum.is_reached_by(self.n_present, self.base).then_some(self.has_notice)
+            }
         }
     }
 }
@@ -140,20 +145,30 @@ impl Attention {
         self.agendas.earliest_meeting <= run.now
     }
 
-    /// Returns the meeting that a body holds today, if any. Meetings that fall on the same day are held as one.
-    pub fn convene(&mut self, run: &Run, members: &Members, decisions: &Decisions, id: BodyId) -> Option<Meeting> {
+    /// Returns the meeting that a body holds today, if any. Meetings that fall on the same day are
+    /// held as one.
+    pub fn convene(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        decisions: &Decisions,
+        id: BodyId,
+    ) -> Option<Meeting> {
         let now = run.now;
         let Agenda { special, reconvened, n_canvassed, .. } = &mut self.agendas.bodies[id.idx()];
-        let called = [special, reconvened].map(|sitting| sitting.take_if(|sitting| sitting.on <= now));
+        let called =
+            [special, reconvened].map(|sitting| sitting.take_if(|sitting| sitting.on <= now));
         if called.iter().any(Option::is_some) {
             *n_canvassed = 0;
         }
         let meets = run.in_force.bodies[id.idx()].meets.as_ref()?;
         // A meeting that was called for business which has gone since is cancelled.
-        let [special, reconvened] =
-            called.map(|sitting| sitting.map(|it| it.notified_by).filter(|by| self.has_business(decisions, id, *by)));
+        let [special, reconvened] = called.map(|sitting| {
+            sitting.map(|it| it.notified_by).filter(|by| self.has_business(decisions, id, *by))
+        });
         let regular = regular_meeting(run, id);
-        if regular.is_none() && special.or(reconvened).is_none() || members.is_body_absent(run, id) {
+        if regular.is_none() && special.or(reconvened).is_none() || members.is_body_absent(run, id)
+        {
             return None;
         }
         if regular.is_some()
@@ -162,7 +177,10 @@ impl Attention {
         {
             self.agendas.audit = AuditOrder::Before(id);
         }
-        let notified_by = regular.and_then(|_| now.0.checked_sub(meets.convening.notice.0)).map(Tick).max(special);
+        let notified_by = regular
+            .and_then(|_| now.0.checked_sub(meets.convening.notice.0))
+            .map(Tick)
+            .max(special);
         Some(Meeting {
             subject: regular.unwrap_or_else(|| dated_meeting(run, id)),
             is_regular: regular.is_some(),
@@ -173,23 +191,39 @@ impl Attention {
 
     /// Notes the first day after today on which a meeting may fall.
     pub fn schedule_next_meeting(&mut self, run: &Run) {
-        let called = self.agendas.bodies.iter().flat_map(|agenda| [agenda.special, agenda.reconvened]).flatten();
+        let called = self
+            .agendas
+            .bodies
+            .iter()
+            .flat_map(|agenda| [agenda.special, agenda.reconvened])
+            .flatten();
         let tomorrow = run.now + Ticks(1);
-        let regular = run.in_force.bodies.iter().flat_map(|body| &body.meets).map(|meets| match meets.convening.schedule {
-            Schedule::Periodic => tomorrow + Ticks(meets.every.0.max(1) - 1 - tomorrow.0 % meets.every.0.max(1)),
-            Schedule::Calendar(_) => tomorrow,
-            Schedule::OnDemand => Tick::NEVER,
+        let regular = run.in_force.bodies.iter().flat_map(|body| &body.meets).map(|meets| {
+            match meets.convening.schedule {
+                Schedule::Periodic => {
+                    tomorrow + Ticks(meets.every.0.max(1) - 1 - tomorrow.0 % meets.every.0.max(1))
+                }
+                Schedule::Calendar(_) => tomorrow,
+                Schedule::OnDemand => Tick::NEVER,
+            }
         });
-        self.agendas.earliest_meeting = called.map(|sitting| sitting.on).chain(regular).min().unwrap_or(Tick::NEVER);
+        self.agendas.earliest_meeting =
+            called.map(|sitting| sitting.on).chain(regular).min().unwrap_or(Tick::NEVER);
     }
 
-    /// Returns whether an audit is held this morning: when it falls due, or else after the meeting that must order it.
+    /// Returns whether an audit is held this morning: when it falls due, or else after the meeting
+    /// that must order it.
     pub fn take_audit_order(&mut self, run: &Run, falls_due: bool) -> bool {
         let order = std::mem::take(&mut self.agendas.audit);
         if !falls_due && order == AuditOrder::NotDue {
             return false;
         }
-        let needs_order = run.in_force.bodies.iter().flat_map(|body| &body.meets).any(|meets| meets.convening.orders_audit);
+        let needs_order = run
+            .in_force
+            .bodies
+            .iter()
+            .flat_map(|body| &body.meets)
+            .any(|meets| meets.convening.orders_audit);
         let is_held = order == AuditOrder::Ordered || !needs_order;
         if !is_held {
             self.agendas.audit = if order == AuditOrder::NotDue { AuditOrder::Due } else { order };
@@ -197,7 +231,8 @@ impl Attention {
         is_held
     }
 
-    /// Counts those present, and returns what the meeting may do. Reconvened business keeps its own quorum.
+    /// Counts those present, and returns what the meeting may do. Reconvened business keeps its own
+    /// quorum.
     pub fn count_quorum(
         &self,
         (run, members, bodies): (&Run, &Members, &Bodies),
@@ -207,12 +242,23 @@ impl Attention {
         Meeting { first, reconvened: second, .. }: Meeting,
     ) -> MeetingPowers {
         let present = u32::try_from(self.agendas.roster.len()).expect("members are counted in u32");
-        let still_there = bodies.seats.members(id).filter(|party| members.table.active()[party.idx()]).count() as u64;
-        let base = still_there + if meets.convening.counts_vacancies { bodies.n_vacant_offices(run, members, id) } else { 0 };
-        let reaches = |quorum: Option<Ratio>| quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), base));
+        let still_there =
+            bodies.seats.members(id).filter(|party| members.table.active()[party.idx()]).count()
+                as u64;
+        let base = still_there
+            + if meets.convening.counts_vacancies {
+                bodies.n_vacant_offices(run, members, id)
+            } else {
+                0
+            };
+        let reaches = |quorum: Option<Ratio>| {
+            quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), base))
+        };
         let (rules, is_quorate) = (&meets.convening, first.is_some() && reaches(meets.quorum));
         let has_notice = first.flatten().max(second);
-        let second = second.filter(|_| reaches(rules.reconvene.map_or(meets.quorum, |reconvene| reconvene.quorum)));
+        let second = second.filter(|_| {
+            reaches(rules.reconvene.map_or(meets.quorum, |reconvene| reconvene.quorum))
+        });
         let notified_by = first.flatten().filter(|_| is_quorate).max(second);
         events.push(Event::Met(id, present, is_quorate || second.is_some()));
         MeetingPowers {
@@ -227,7 +273,8 @@ impl Attention {
         }
     }
 
-    /// Orders the audit that was before the meeting, or sets a date for the business of one that missed its quorum.
+    /// Orders the audit that was before the meeting, or sets a date for the business of one that
+    /// missed its quorum.
     pub fn close_meeting(
         &mut self,
         (run, decisions): (&Run, &Decisions),
@@ -241,14 +288,21 @@ impl Attention {
             events.push(Event::AuditOrdered(id));
         }
         self.agendas.bodies[id.idx()].n_canvassed = 0;
-        let reconvene = run.in_force.bodies[id.idx()].meets.as_ref().and_then(|meets| meets.convening.reconvene);
-        let reconvene = reconvene.filter(|reconvene| meeting.is_regular || !reconvene.is_regular_only);
-        if let (Some(notified_by), Some(reconvene)) = (meeting.first.filter(|_| !powers.is_quorate), reconvene) {
+        let reconvene = run.in_force.bodies[id.idx()]
+            .meets
+            .as_ref()
+            .and_then(|meets| meets.convening.reconvene);
+        let reconvene =
+            reconvene.filter(|reconvene| meeting.is_regular || !reconvene.is_regular_only);
+        if let (Some(notified_by), Some(reconvene)) =
+            (meeting.first.filter(|_| !powers.is_quorate), reconvene)
+        {
             self.adjourn((run, decisions), events, id, notified_by, reconvene.after);
         }
     }
 
-    /// Sets a date for the business of a meeting that missed its quorum, unless there is none or a date is set already.
+    /// Sets a date for the business of a meeting that missed its quorum, unless there is none or a
+    /// date is set already.
     fn adjourn(
         &mut self,
         (run, decisions): (&Run, &Decisions),
@@ -258,23 +312,27 @@ impl Attention {
         after: Ticks,
     ) {
         let is_free = self.agendas.bodies[body.idx()].reconvened.is_none();
-        if let Some(notified_by) = notified_by.filter(|by| is_free && self.has_business(decisions, body, *by)) {
+        if let Some(notified_by) =
+            notified_by.filter(|by| is_free && self.has_business(decisions, body, *by))
+        {
             let on = run.now + after;
             self.agendas.bodies[body.idx()].reconvened = Some(Sitting { on, notified_by });
             events.push(Event::Adjourned(body, on.0));
         }
     }
 
-    /// Returns whether an objection or an audit waits for a body, or an item that came by this tick and has not been taken up.
+    /// Returns whether an objection or an audit waits for a body, or an item that came by this tick
+    /// and has not been taken up.
     pub fn has_business(&self, decisions: &Decisions, body: BodyId, notified_by: Tick) -> bool {
-        let mut stages = self.agendas.bodies[body.idx()].items.iter().map(|slot| decisions.stage_state(*slot));
+        let mut stages =
+            self.agendas.bodies[body.idx()].items.iter().map(|slot| decisions.stage_state(*slot));
         stages.any(|stage| !stage.tabled && stage.opened <= notified_by)
             || decisions.objections.waiting_for(body).next().is_some()
             || self.agendas.audit == AuditOrder::Before(body)
     }
 
-    /// Deals with the oldest items that somebody present may act on; the others wait and take no slot. Everybody present who may
-    /// act on an item has read it then, and speaks.
+    /// Deals with the oldest items that somebody present may act on; the others wait and take no
+    /// slot. Everybody present who may act on an item has read it then, and speaks.
     pub fn handle_agenda(
         &mut self,
         (run, members, bodies): (&Run, &Members, &Bodies),
@@ -293,7 +351,11 @@ impl Attention {
         for slot in &agendas.bodies[body.idx()].items {
             let state = &mut states[slot.idx()];
             let proposal = state.proposal;
-            let Some(notified_by) = powers.admits(&routes[slot.idx()][state.stage_state.stage.idx()]) else { continue };
+            let Some(notified_by) =
+                powers.admits(&routes[slot.idx()][state.stage_state.stage.idx()])
+            else {
+                continue;
+            };
             let is_late = Some(state.stage_state.opened) > notified_by;
             if is_late && !powers.waives_notice {
                 continue;

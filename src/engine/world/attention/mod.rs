@@ -38,7 +38,8 @@ pub(in crate::world) struct Attention {
 impl Attention {
     /// Draws how much each member reads. All desks and agendas are empty.
     pub fn restart(&mut self, run: &Run, members: &Members) {
-        *self = emptied!(self as Attention: finished_reads; reading_queue, agendas, review_shortlist);
+        *self =
+            emptied!(self as Attention: finished_reads; reading_queue, agendas, review_shortlist);
         let (scenario, rng) = (run.day_zero, run.people_rng());
         self.agendas.restart(scenario.bodies.len());
         self.reading_queue.clear();
@@ -46,7 +47,11 @@ impl Attention {
             let mut draw = member_sampler(&rng, group, Purpose::Attention, &group.attention);
             let has_desk = scenario.shares_attention(GroupId::at(at));
             for place in 0..group.n_rows() as usize {
-                let per_day = group.members.get(place).and_then(|row| row.attention).unwrap_or_else(&mut draw);
+                let per_day = group
+                    .members
+                    .get(place)
+                    .and_then(|row| row.attention)
+                    .unwrap_or_else(&mut draw);
                 self.reading_queue.add_reader(per_day.max(0.0) * run.days_per_tick, has_desk);
             }
         }

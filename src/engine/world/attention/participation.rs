@@ -11,8 +11,16 @@ use folkmoot_base::random::{Key, Lineage, Purpose};
 use folkmoot_base::units::PartyId;
 
 impl Attention {
-    /// Returns how many voting periods a member who has not voted by the end of the first would take to do so.
-    pub fn periods_to_turn_out(&self, run: &Run, decisions: &Decisions, slot: Slot, party: PartyId, group: usize) -> f64 {
+    /// Returns how many voting periods a member who has not voted by the end of the first would
+    /// take to do so.
+    pub fn periods_to_turn_out(
+        &self,
+        run: &Run,
+        decisions: &Decisions,
+        slot: Slot,
+        party: PartyId,
+        group: usize,
+    ) -> f64 {
         let (state, traits) = (&decisions.states[slot.idx()], &run.in_force.groups[group]);
         if let Some(turnout) = traits.turnout {
             let (mut draws, turnout) = turnout_draws(run, decisions, slot, group, turnout);
@@ -20,13 +28,17 @@ impl Attention {
             return behaviour::attention::periods_to_turn_out(draws.uniform(), turnout);
         }
         let period = f64::from(state.stage_state.closes.since(state.stage_state.opened).0);
-        let (per_period, number) = (self.reading_queue.rate_of(party) * period, state.readers.number[party.idx()]);
+        let (per_period, number) =
+            (self.reading_queue.rate_of(party) * period, state.readers.number[party.idx()]);
         if !state.readers.has(party, Flags::QUEUED) {
             f64::INFINITY
         } else if !traits.alone {
-            self.reading_queue.remaining_need(party, slot).map_or(f64::INFINITY, |need| 1.0 + need / state.salience / per_period)
+            self.reading_queue
+                .remaining_need(party, slot)
+                .map_or(f64::INFINITY, |need| 1.0 + need / state.salience / per_period)
         } else if state.readers.has(party, Flags::LATENT) {
-            -decisions.proposals.need()[state.proposal.idx()] / state.salience * math::ln(number) / per_period
+            -decisions.proposals.need()[state.proposal.idx()] / state.salience * math::ln(number)
+                / per_period
         } else {
             number / per_period
         }
@@ -36,9 +48,10 @@ impl Attention {
 /// Draws the interest that all members take in a proposal.
 pub(in crate::world) fn draw_interest(run: &Run, lineage: Lineage) -> f64 {
     match run.in_force.organisation.participation.salience.0 {
-        spread if spread > 0.0 => {
-            behaviour::attention::interest(spread, run.rng.normal(Purpose::Salience, lineage.0, Key::NONE, 0))
-        }
+        spread if spread > 0.0 => behaviour::attention::interest(
+            spread,
+            run.rng.normal(Purpose::Salience, lineage.0, Key::NONE, 0),
+        ),
         _ => 1.0,
     }
 }

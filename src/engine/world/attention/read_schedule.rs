@@ -1,8 +1,9 @@
 //! The schedule of the days on which independent readers finish each item.
 //!
-//! Their items do not slow each other down, so the completion day is known on arrival, and days without completions cost
-//! nothing. An entry holds where to look and the random number for the reader's error of judgement. On that day the item's
-//! holder reports whether it still waits and how much attention it has had since its stage opened.
+//! Their items do not slow each other down, so the completion day is known on arrival, and days
+//! without completions cost nothing. An entry holds where to look and the random number for the
+//! reader's error of judgement. On that day the item's holder reports whether it still waits and
+//! how much attention it has had since its stage opened.
 //!
 //! ```text
 //!   note --> days[tick mod 64] --its day comes--> finished? --yes--> read
@@ -27,7 +28,8 @@ pub(in crate::world) fn reader_batches(range: Range<usize>) -> impl Iterator<Ite
     range.step_by(READER_BATCH_SIZE).map(move |first| first..end.min(first + READER_BATCH_SIZE))
 }
 
-/// A little less than one: a day that rounding puts after the right one is looked at a day early instead, never late.
+/// A little less than one: a day that rounding puts after the right one is looked at a day early
+/// instead, never late.
 const JUST_BELOW_ONE: f64 = 1.0 - 1e-15;
 
 /// A proposal, and where it stands, or stood: another may be there by then.
@@ -47,8 +49,16 @@ pub(in crate::world) struct DayEntries {
 impl DayEntries {
     /// In the order in which they were noted, those together that are about the same proposal.
     pub fn by_subject(&self) -> impl Iterator<Item = (Subject, &[Entry])> {
-        let ends = self.subject_starts.iter().skip(1).map(|(_, begin)| *begin as usize).chain([self.readers.len()]);
-        self.subject_starts.iter().zip(ends).map(|((subject, begin), end)| (*subject, &self.readers[*begin as usize..end]))
+        let ends = self
+            .subject_starts
+            .iter()
+            .skip(1)
+            .map(|(_, begin)| *begin as usize)
+            .chain([self.readers.len()]);
+        self.subject_starts
+            .iter()
+            .zip(ends)
+            .map(|((subject, begin), end)| (*subject, &self.readers[*begin as usize..end]))
     }
 
     /// Forgets them and keeps the buffers.
@@ -110,7 +120,8 @@ impl ReadSchedule {
         ScheduleWriter { schedule: self, item_being_read: subject, started_days_mask: 0 }
     }
 
-    /// The entries of a day, in the order in which they were noted. Give them back with [`ReadSchedule::close`].
+    /// The entries of a day, in the order in which they were noted. Give them back with
+    /// [`ReadSchedule::close`].
     pub fn open(&mut self, day: Tick) -> DayEntries {
         std::mem::take(&mut self.entries_by_day[day.0 as usize % SCHEDULE_WINDOW_DAYS])
     }
@@ -132,7 +143,8 @@ impl ReadSchedule {
         self.attention_debt[party.idx()] += items;
     }
 
-    /// Pays what is owed out of one tick. Calls `lost` for everybody who pays, with what is missing on each item.
+    /// Pays what is owed out of one tick. Calls `lost` for everybody who pays, with what is missing
+    /// on each item.
     pub fn pay_debts(&mut self, mut lost: impl FnMut(PartyId, f64)) {
         let ReadSchedule { rates, attention_debt, indebted_readers, .. } = self;
         indebted_readers.retain(|party| {
@@ -160,7 +172,8 @@ impl ScheduleWriter<'_> {
         self.schedule.rates[party.idx()]
     }
 
-    /// Notes when a reader will have finished what still needs `left` items' worth of attention on the morning of `from`.
+    /// Notes when a reader will have finished what still needs `left` items' worth of attention on
+    /// the morning of `from`.
     #[inline(always)]
     pub fn add(&mut self, reader: Entry, left: f64, from: Tick) {
         // Whoever reads nothing has an infinite wait: the last day that can be told.
@@ -179,7 +192,10 @@ impl ScheduleWriter<'_> {
         let day = &mut entries_by_day[at];
         if day.readers.capacity() == 0 {
             // Room for those of a small body.
-            let new = || DayEntries { readers: Vec::with_capacity(64), subject_starts: Vec::with_capacity(8) };
+            let new = || DayEntries {
+                readers: Vec::with_capacity(64),
+                subject_starts: Vec::with_capacity(8),
+            };
             *day = spare_buffers.pop().unwrap_or_else(new);
         }
         let begin = u32::try_from(day.readers.len()).expect("entries of a day are counted in u32");
@@ -235,7 +251,11 @@ mod tests {
         note(&mut schedule, ME, 2.0);
         schedule.rates.push(0.0);
         note(&mut schedule, (PartyId(1), 0.5), 1.0);
-        assert_eq!(days(&mut schedule, 64), [7, 63], "and whoever reads nothing is looked at once a turn");
+        assert_eq!(
+            days(&mut schedule, 64),
+            [7, 63],
+            "and whoever reads nothing is looked at once a turn"
+        );
     }
 
     #[test]

@@ -1,7 +1,8 @@
 //! The state of each reader of one open proposal: a row per member, stored in columns.
 //!
-//! Large bodies have thousands of readers for each open proposal, and most steps of a stage look at one property of all of them:
-//! who may still act, who took part, whose weight it was. Each such step is one walk over one narrow column.
+//! Large bodies have thousands of readers for each open proposal, and most steps of a stage look at
+//! one property of all of them: who may still act, who took part, whose weight it was. Each such
+//! step is one walk over one narrow column.
 
 use super::reading_queue::{ReadingAssignment, ReadingQueue};
 use crate::reuse::take_and_refill;
@@ -23,7 +24,8 @@ impl Flags {
     pub const NONE: Flags = Flags(0);
     /// The proposal lies unread on the reader's desk.
     pub const QUEUED: Flags = Flags(1);
-    /// What it needs is still the uniform number that its need follows from: few are read in time, so most are never worked out.
+    /// What it needs is still the uniform number that its need follows from: few are read in time,
+    /// so most are never worked out.
     pub const LATENT: Flags = Flags(1 << 1);
     /// It has been read: what was read in one stage stays read.
     pub const READ: Flags = Flags(1 << 2);
@@ -36,7 +38,8 @@ impl Flags {
     pub const SEATED: Flags = Flags(1 << 5);
     /// The reader has voted for it in any stage.
     pub const APPROVED: Flags = Flags(1 << 6);
-    /// The uniform number that the reader's error follows from has been drawn, with those of its group.
+    /// The uniform number that the reader's error follows from has been drawn, with those of its
+    /// group.
     pub const MAY_ERR: Flags = Flags(1 << 7);
 
     /// Whether one of these is set.
@@ -64,7 +67,8 @@ impl Flags {
         self.0 &= !(marks.0 * u8::from(condition));
     }
 
-    /// A stage opens: whoever is there has a seat and may act, and what was objected in an earlier stage is past.
+    /// A stage opens: whoever is there has a seat and may act, and what was objected in an earlier
+    /// stage is past.
     pub fn seat(&mut self, is_there: bool) {
         // Without a branch, so that many are seated at once.
         let kept = self.0 & !(Flags::OBJECTED.0 | Flags::SEATED.0);
@@ -125,7 +129,10 @@ impl StageAction {
 
     /// Returns whether the act is a ballot.
     pub fn is_ballot(self) -> bool {
-        matches!(self, StageAction::Yes | StageAction::No | StageAction::Abstain | StageAction::Veto)
+        matches!(
+            self,
+            StageAction::Yes | StageAction::No | StageAction::Abstain | StageAction::Veto
+        )
     }
 }
 
@@ -140,14 +147,16 @@ pub(in crate::world) struct Readers {
     ///
     /// * `READ`: how it misjudges the proposal, standard normal;
     /// * `LATENT`: the uniform number that its need of attention follows from;
-    /// * else, once drawn: the attention that it still needs, items, when the proposal was last put on its desk. For those who
-    ///   read it alone: of salience 1, since the stage opened.
+    /// * else, once drawn: the attention that it still needs, items, when the proposal was last put
+    ///   on its desk. For those who read it alone: of salience 1, since the stage opened.
     pub number: Vec<f64>,
-    /// The uniform numbers that errors follow from, of groups that share their attention and draw them together; else empty.
+    /// The uniform numbers that errors follow from, of groups that share their attention and draw
+    /// them together; else empty.
     pub luck: Vec<f64>,
     /// Groups whose numbers have been drawn.
     pub drawn: Vec<bool>,
-    /// The stream of errors of the group that read last, whose next reader is likely to find its number in the same block.
+    /// The stream of errors of the group that read last, whose next reader is likely to find its
+    /// number in the same block.
     pub last_error_stream: Option<(GroupId, Stream)>,
 }
 
@@ -166,7 +175,8 @@ impl Readers {
         }
     }
 
-    /// Nobody has read anything of another proposal, in the room of this. Numbers stay: marks tell which of them say anything.
+    /// Nobody has read anything of another proposal, in the room of this. Numbers stay: marks tell
+    /// which of them say anything.
     pub fn restarted(&mut self) -> Readers {
         Readers {
             marks: take_and_refill(&mut self.marks, Flags::NONE),
@@ -213,16 +223,23 @@ impl Readers {
     }
 
     /// Puts the item on the desk of a reader who shares its attention.
-    pub fn put_on(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, paper: ReadingAssignment) {
+    pub fn put_on(
+        &mut self,
+        reading_queue: &mut ReadingQueue,
+        party: PartyId,
+        paper: ReadingAssignment,
+    ) {
         reading_queue.enqueue_item(party, self.number[party.idx()], paper);
         self.marks[party.idx()].set(Flags::QUEUED);
     }
 
-    /// Takes the item off the desk of a reader who shares its attention, if it lies there, and remembers how much is unread.
+    /// Takes the item off the desk of a reader who shares its attention, if it lies there, and
+    /// remembers how much is unread.
     pub fn take_off(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, slot: Slot) {
         let p = party.idx();
         if self.marks[p].take(Flags::QUEUED) {
-            self.number[p] = reading_queue.withdraw_item(party, slot).expect("what is queued lies on the desk");
+            self.number[p] =
+                reading_queue.withdraw_item(party, slot).expect("what is queued lies on the desk");
         }
     }
 
@@ -238,13 +255,17 @@ impl Readers {
 fn work_out_queued(marks: &mut [Flags], numbers: &mut [f64], stretch: f64) {
     for (marks, number) in marks.iter_mut().zip(numbers) {
         let is_due = marks.only(Flags::QUEUED | Flags::LATENT, Flags::NONE);
-        *number = std::hint::select_unpredictable(is_due, -stretch * math::wide::logarithm(*number), *number);
+        *number = std::hint::select_unpredictable(
+            is_due,
+            -stretch * math::wide::logarithm(*number),
+            *number,
+        );
         marks.clear_if(Flags::LATENT, is_due);
     }
 }
 
-/// Groups of more than these have their errors of judgement drawn together, others one by one when somebody has read: the numbers
-/// are the same.
+/// Groups of more than these have their errors of judgement drawn together, others one by one when
+/// somebody has read: the numbers are the same.
 const MAX_SIZE_FOR_SINGLE_DRAWS: u32 = 8;
 
 /// Whether the errors of a group's members are drawn together and kept with the proposal.

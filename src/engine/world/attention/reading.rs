@@ -1,8 +1,9 @@
 //! Assigns proposals to readers and processes their reading.
 //!
-//! The attention needed for a proposal is drawn for a whole group when its first member is to read it; each reader's error of
-//! judgement has its own random number, wherever and whenever it reads. A stage puts unread proposals in the `ReadingQueue` of
-//! readers who share their attention, and in the `ReadSchedule` of the others: see `independent_readers`.
+//! The attention needed for a proposal is drawn for a whole group when its first member is to read
+//! it; each reader's error of judgement has its own random number, wherever and whenever it reads.
+//! A stage puts unread proposals in the `ReadingQueue` of readers who share their attention, and in
+//! the `ReadSchedule` of the others: see `independent_readers`.
 //!
 #![doc = include_str!("../../description/attention.md")]
 
@@ -12,7 +13,9 @@ use super::reading_queue::ReadingAssignment;
 use crate::event::Event;
 use crate::scenario::Scenario;
 use crate::world::decisions::proposal_state::ProposalState;
-use crate::world::{Attention, Bodies, Decisions, Hearing, MemberTable, Members, Proposals, Run, Slot};
+use crate::world::{
+    Attention, Bodies, Decisions, Hearing, MemberTable, Members, Proposals, Run, Slot,
+};
 use folkmoot_base::math;
 use folkmoot_base::random::{Purpose, RandomSource};
 use folkmoot_base::units::{GroupId, PartyId, Tick};
@@ -31,21 +34,32 @@ pub(in crate::world) struct JudgementContext<'w> {
 }
 
 impl JudgementContext<'_> {
-    /// Draws for a group what its members need, if that has not been done for this proposal, and for some groups the numbers that errors
-    /// follow from: see [`caches_error_draws`]. Whoever has read it already needs nothing.
-    fn draw_for_group(&self, state: &mut ProposalState, group: usize, bench: &mut ReaderBatchBuffers) {
+    /// Draws for a group what its members need, if that has not been done for this proposal, and
+    /// for some groups the numbers that errors follow from: see [`caches_error_draws`]. Whoever has
+    /// read it already needs nothing.
+    fn draw_for_group(
+        &self,
+        state: &mut ProposalState,
+        group: usize,
+        bench: &mut ReaderBatchBuffers,
+    ) {
         let ProposalState { readers, proposal, .. } = state;
         if std::mem::replace(&mut readers.drawn[group], true) {
             return;
         }
-        let (lineage, group) = (self.proposals.lineage()[proposal.idx()].0, &self.scenario.groups[group]);
+        let (lineage, group) =
+            (self.proposals.lineage()[proposal.idx()].0, &self.scenario.groups[group]);
         let mut stream = self.random.stream(Purpose::Reading, lineage, group.key, 0);
         for some in reader_batches(group.parties()) {
             let (marks, numbers) = (&mut readers.marks[some.clone()], &mut readers.number[some]);
             if marks.iter().fold(false, |any, marks| any | marks.any(Flags::READ)) {
                 let drawn = &mut bench.numbers[..marks.len()];
                 stream.fill(drawn);
-                let unread = numbers.iter_mut().zip(drawn).zip(&*marks).filter(|(_, marks)| !marks.any(Flags::READ));
+                let unread = numbers
+                    .iter_mut()
+                    .zip(drawn)
+                    .zip(&*marks)
+                    .filter(|(_, marks)| !marks.any(Flags::READ));
                 unread.for_each(|((number, drawn), _)| *number = *drawn);
             } else {
                 stream.fill(numbers);
@@ -53,13 +67,19 @@ impl JudgementContext<'_> {
             marks.iter_mut().for_each(|marks| marks.set_if(Flags::LATENT, !marks.any(Flags::READ)));
         }
         if caches_error_draws(group) {
-            self.random.fill(Purpose::Judgement, lineage, group.key, &mut readers.luck[group.parties()]);
+            self.random.fill(
+                Purpose::Judgement,
+                lineage,
+                group.key,
+                &mut readers.luck[group.parties()],
+            );
             readers.marks[group.parties()].iter_mut().for_each(|marks| marks.set(Flags::MAY_ERR));
         }
     }
 
-    /// The uniform number that a reader's error of judgement follows from; anything for those who judge without error. One error
-    /// per lineage and reader, the same in window, vote, appeal and resubmission: retrying buys no new random numbers.
+    /// The uniform number that a reader's error of judgement follows from; anything for those who
+    /// judge without error. One error per lineage and reader, the same in window, vote, appeal and
+    /// resubmission: retrying buys no new random numbers.
     fn judgement_error_draw(&self, state: &mut ProposalState, party: PartyId) -> f64 {
         let p = party.idx();
         if state.readers.has(party, Flags::MAY_ERR) {
@@ -68,11 +88,16 @@ impl JudgementContext<'_> {
         if self.parties.judging()[p].blur <= 0.0 {
             return 0.5;
         }
-        let (lineage, id) = (self.proposals.lineage()[state.proposal.idx()].0, self.parties.group()[p]);
+        let (lineage, id) =
+            (self.proposals.lineage()[state.proposal.idx()].0, self.parties.group()[p]);
         let group = &self.scenario.groups[id.idx()];
         let stream = match &mut state.readers.last_error_stream {
             Some((last, stream)) if *last == id => stream,
-            other => &mut other.insert((id, self.random.stream(Purpose::Judgement, lineage, group.key, 0))).1,
+            other => {
+                &mut other
+                    .insert((id, self.random.stream(Purpose::Judgement, lineage, group.key, 0)))
+                    .1
+            }
         };
         stream.seek(group.place_of(party).into());
         stream.uniform()
@@ -95,7 +120,8 @@ impl Attention {
         decisions.states[slot.idx()].readers.clear_away(&mut self.reading_queue, party, slot);
     }
 
-    /// Lays a proposal before the members of a run who may act: whoever has read it acts today, the others find it on their desk.
+    /// Lays a proposal before the members of a run who may act: whoever has read it acts today, the
+    /// others find it on their desk.
     pub(super) fn assign_to_readers(
         &mut self,
         (run, members): (&Run, &Members),
@@ -110,10 +136,15 @@ impl Attention {
         let parties = &members.table;
         let state = &mut states[slot.idx()];
         let marks = &state.readers.marks[range.clone()];
-        // Two walks without a branch, so that many are looked at once, and another only where it finds somebody.
-        let have = |these, those| marks.iter().fold(false, |any, marks| any | marks.only(these, those));
+        // Two walks without a branch, so that many are looked at once, and another only where it
+        // finds somebody.
+        let have =
+            |these, those| marks.iter().fold(false, |any, marks| any | marks.only(these, those));
         if have(Flags::MAY_ACT | Flags::READ, Flags::NONE) {
-            let ready = range.clone().zip(marks).filter(|(_, marks)| marks.only(Flags::MAY_ACT | Flags::READ, Flags::NONE));
+            let ready = range
+                .clone()
+                .zip(marks)
+                .filter(|(_, marks)| marks.only(Flags::MAY_ACT | Flags::READ, Flags::NONE));
             finished_reads.extend(ready.map(|(p, _)| (PartyId::at(p), slot)));
         }
         if !have(Flags::MAY_ACT, Flags::READ) {
@@ -125,10 +156,16 @@ impl Attention {
         if run.in_force.groups[group].alone {
             self.schedule_reading(run, decisions, slot, group, range);
         } else {
-            debug_assert!(run.day_zero.shares_attention(GroupId::at(group)), "whoever is asked to read has a desk");
-            let paper = ReadingAssignment { slot, proposal: state.proposal, salience: state.salience };
+            debug_assert!(
+                run.day_zero.shares_attention(GroupId::at(group)),
+                "whoever is asked to read has a desk"
+            );
+            let paper =
+                ReadingAssignment { slot, proposal: state.proposal, salience: state.salience };
             for p in range {
-                if state.readers.marks[p].any(Flags::MAY_ACT) && !state.readers.marks[p].any(Flags::READ) {
+                if state.readers.marks[p].any(Flags::MAY_ACT)
+                    && !state.readers.marks[p].any(Flags::READ)
+                {
                     state.readers.work_out(p, need);
                     state.readers.put_on(reading_queue, PartyId::at(p), paper);
                 }
@@ -137,7 +174,13 @@ impl Attention {
     }
 
     /// Nobody reads for this stage any more from `morning` on, nor acts in it.
-    pub(super) fn stop_reading(&mut self, bodies: &Bodies, decisions: &mut Decisions, slot: Slot, morning: Tick) {
+    pub(super) fn stop_reading(
+        &mut self,
+        bodies: &Bodies,
+        decisions: &mut Decisions,
+        slot: Slot,
+        morning: Tick,
+    ) {
         let seats = &bodies.seats;
         let states = &mut decisions.states;
         let reading_queue = &mut self.reading_queue;
@@ -147,21 +190,31 @@ impl Attention {
         for run in seats.runs(body) {
             let range = run.parties();
             if range.clone().next().is_some_and(|p| reading_queue.has_desk(PartyId::at(p))) {
-                range.clone().for_each(|p| state.readers.take_off(reading_queue, PartyId::at(p), slot));
+                range
+                    .clone()
+                    .for_each(|p| state.readers.take_off(reading_queue, PartyId::at(p), slot));
             }
             state.readers.marks[range].iter_mut().for_each(|marks| marks.clear(Flags::MAY_ACT));
         }
     }
 
-    /// An objection, or what somebody tells of it, makes a proposal conspicuous to those who have not read it.
-    pub fn raise_salience(&mut self, run: &Run, bodies: &Bodies, decisions: &mut Decisions, slot: Slot) {
+    /// An objection, or what somebody tells of it, makes a proposal conspicuous to those who have
+    /// not read it.
+    pub fn raise_salience(
+        &mut self,
+        run: &Run,
+        bodies: &Bodies,
+        decisions: &mut Decisions,
+        slot: Slot,
+    ) {
         let scenario = run.in_force;
         let state = &decisions.states[slot.idx()];
         let Some(body) = state.audience else { return };
         if state.salience > 1.0 || scenario.value.alarm.0 <= 1.0 {
             return;
         }
-        let paper = ReadingAssignment { slot, proposal: state.proposal, salience: scenario.value.alarm.0 };
+        let paper =
+            ReadingAssignment { slot, proposal: state.proposal, salience: scenario.value.alarm.0 };
         for at in 0..bodies.seats.runs(body).len() {
             let seat_run = &bodies.seats.runs(body)[at];
             let (group, range) = (seat_run.group, seat_run.parties());
@@ -183,7 +236,13 @@ impl Attention {
     }
 
     /// Reading of the day by those who share their attention, outside meetings.
-    pub fn read_from_desks(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, decisions: &mut Decisions) {
+    pub fn read_from_desks(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        decisions: &mut Decisions,
+    ) {
         let Attention { reading_queue, finished_reads, .. } = self;
         let Decisions { states, proposals, .. } = decisions;
         let random = &run.rng;
@@ -229,7 +288,13 @@ impl Attention {
     }
 
     pub fn limit_reading_to_arrived(&mut self, run: &Run, members: &Members) {
-        self.reading_queue.limit_to(run.day_zero.groups.iter().enumerate().map(|(at, group)| members.roster.arrived(at, group)));
+        self.reading_queue.limit_to(
+            run.day_zero
+                .groups
+                .iter()
+                .enumerate()
+                .map(|(at, group)| members.roster.arrived(at, group)),
+        );
     }
 
     /// Forgets who finished reading yesterday.

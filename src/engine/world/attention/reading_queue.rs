@@ -1,16 +1,18 @@
 //! The reading queue: what each member still has to read, and what it finishes in a tick.
 //!
-//! A member reads `rate` items a tick over all its seats. Its open unread items share it in proportion to their salience, never
-//! more than one share each. Instead of touching every pair of reader and item every day, each reader has a clock that counts
-//! the attention an item of salience 1 has received; an item is finished when the clock reaches its `tag`.
+//! A member reads `rate` items a tick over all its seats. Its open unread items share it in
+//! proportion to their salience, never more than one share each. Instead of touching every pair of
+//! reader and item every day, each reader has a clock that counts the attention an item of salience
+//! 1 has received; an item is finished when the clock reaches its `tag`.
 //!
 //! ```text
 //!   clock ---->            tag            an item queued at clock c with need n and salience z
 //!   |-----------|-----------|------>      is finished at c + n / z; the clock runs at rate / max(1, sum of z)
 //! ```
 //!
-//! What is left of a tick after an item is finished goes to the others in the same tick, solved exactly, in order of
-//! completion, ties by proposal. An independent reader gives every item the full rate: see `read_schedule`.
+//! What is left of a tick after an item is finished goes to the others in the same tick, solved
+//! exactly, in order of completion, ties by proposal. An independent reader gives every item the
+//! full rate: see `read_schedule`.
 
 use super::read_schedule::ReadSchedule;
 use crate::reuse::ReusableBuffer;
@@ -38,14 +40,16 @@ pub(in crate::world) struct ReadingAssignment {
     pub salience: f64,
 }
 
-/// The place of whoever has no desk: see [`Scenario::shares_attention`](crate::scenario::Scenario::shares_attention).
+/// The place of whoever has no desk: see
+/// [`Scenario::shares_attention`](crate::scenario::Scenario::shares_attention).
 const NO_DESK: u32 = u32::MAX;
 
 /// The reading of one member who shares its attention among its items.
 #[derive(Clone, Debug)]
 struct Desk {
     clock: f64,
-    /// Of the clock in a tick; infinite while attention is owed or the load has changed, so that the next tick looks closely.
+    /// Of the clock in a tick; infinite while attention is owed or the load has changed, so that
+    /// the next tick looks closely.
     speed: f64,
     next_finish_clock: f64,
     /// Items read in a tick.
@@ -56,7 +60,8 @@ struct Desk {
 }
 
 impl Desk {
-    /// One tick of a reader who finishes something, owes attention or has other items than yesterday.
+    /// One tick of a reader who finishes something, owes attention or has other items than
+    /// yesterday.
     #[inline(never)]
     fn read_closely(&mut self, finished: &mut impl FnMut(PartyId, Slot)) {
         let owed = self.debt.min(self.rate);
@@ -79,14 +84,25 @@ impl Desk {
 
     /// The item that is finished first; ties by proposal.
     fn next_finished_item(&self) -> usize {
-        let order = |a: &UnreadItem, b: &UnreadItem| a.finish_clock.total_cmp(&b.finish_clock).then(a.proposal.cmp(&b.proposal));
-        self.unread_items.iter().enumerate().min_by(|a, b| order(a.1, b.1)).expect("the desk is not empty").0
+        let order = |a: &UnreadItem, b: &UnreadItem| {
+            a.finish_clock.total_cmp(&b.finish_clock).then(a.proposal.cmp(&b.proposal))
+        };
+        self.unread_items
+            .iter()
+            .enumerate()
+            .min_by(|a, b| order(a.1, b.1))
+            .expect("the desk is not empty")
+            .0
     }
 
     fn remove_item_at(&mut self, at: usize) -> UnreadItem {
         let item = self.unread_items.swap_remove(at);
         if item.finish_clock <= self.next_finish_clock {
-            self.next_finish_clock = self.unread_items.iter().map(|item| item.finish_clock).fold(f64::INFINITY, f64::min);
+            self.next_finish_clock = self
+                .unread_items
+                .iter()
+                .map(|item| item.finish_clock)
+                .fold(f64::INFINITY, f64::min);
         }
         self.speed = f64::INFINITY;
         item
@@ -111,7 +127,13 @@ pub(in crate::world) struct ReadingQueue {
 impl ReadingQueue {
     /// Clears all desks and keeps their buffers.
     pub(in crate::world) fn clear(&mut self) {
-        let ReadingQueue { index_by_party, desks, spare_lists, places_in_use, independent_schedule } = self;
+        let ReadingQueue {
+            index_by_party,
+            desks,
+            spare_lists,
+            places_in_use,
+            independent_schedule,
+        } = self;
         spare_lists.extend(desks.drain(..).rev().map(|mut desk| desk.unread_items.emptied()));
         index_by_party.clear();
         places_in_use.clear();
@@ -126,9 +148,18 @@ impl ReadingQueue {
             return;
         }
         let party = PartyId::at(self.index_by_party.len());
-        self.index_by_party.push(u32::try_from(self.desks.len()).expect("parties are counted in u32"));
+        self.index_by_party
+            .push(u32::try_from(self.desks.len()).expect("parties are counted in u32"));
         let unread_items = self.spare_lists.pop().unwrap_or_else(|| Vec::with_capacity(8));
-        self.desks.push(Desk { clock: 0.0, speed: rate, next_finish_clock: f64::INFINITY, rate, debt: 0.0, party, unread_items });
+        self.desks.push(Desk {
+            clock: 0.0,
+            speed: rate,
+            next_finish_clock: f64::INFINITY,
+            rate,
+            debt: 0.0,
+            party,
+            unread_items,
+        });
     }
 
     /// Limits reading to these ranges of parties, so that rows kept for newcomers cost no time.
@@ -162,21 +193,30 @@ impl ReadingQueue {
     }
 
     /// Puts an item on the desk of a sharer that still needs `need` items' worth of attention.
-    pub(in crate::world) fn enqueue_item(&mut self, party: PartyId, need: f64, paper: ReadingAssignment) {
+    pub(in crate::world) fn enqueue_item(
+        &mut self,
+        party: PartyId,
+        need: f64,
+        paper: ReadingAssignment,
+    ) {
         let (ReadingAssignment { slot, proposal, salience }, desk) = (paper, self.desk_of(party));
         let finish_clock = desk.clock + need / salience;
         desk.unread_items.push(UnreadItem { finish_clock, salience, proposal, slot });
-        (desk.next_finish_clock, desk.speed) = (desk.next_finish_clock.min(finish_clock), f64::INFINITY);
+        (desk.next_finish_clock, desk.speed) =
+            (desk.next_finish_clock.min(finish_clock), f64::INFINITY);
     }
 
-    /// Takes an item off the desk of a sharer; returns the attention that it still needed, `None` if it was not there.
+    /// Takes an item off the desk of a sharer; returns the attention that it still needed, `None`
+    /// if it was not there.
     pub(in crate::world) fn withdraw_item(&mut self, party: PartyId, slot: Slot) -> Option<f64> {
         let desk = self.desk_of(party);
-        let item = desk.remove_item_at(desk.unread_items.iter().position(|item| item.slot == slot)?);
+        let item =
+            desk.remove_item_at(desk.unread_items.iter().position(|item| item.slot == slot)?);
         Some((item.finish_clock - desk.clock) * item.salience)
     }
 
-    /// Returns the attention that an item on the desk of a sharer still needs; `None` if it is not there.
+    /// Returns the attention that an item on the desk of a sharer still needs; `None` if it is not
+    /// there.
     pub(in crate::world) fn remaining_need(&self, party: PartyId, slot: Slot) -> Option<f64> {
         let desk = &self.desks[self.index_by_party[party.idx()] as usize];
         let item = desk.unread_items.iter().find(|item| item.slot == slot)?;
@@ -193,7 +233,8 @@ impl ReadingQueue {
         }
     }
 
-    /// One tick of reading by those who share. Calls `finished` for each item read, in party order, then in order of completion.
+    /// One tick of reading by those who share. Calls `finished` for each item read, in party order,
+    /// then in order of completion.
     pub(in crate::world) fn read_for_one_tick(&mut self, mut finished: impl FnMut(PartyId, Slot)) {
         for range in 0..self.places_in_use.len().max(1) {
             let places = self.places_in_use.get(range).cloned().unwrap_or(0..self.desks.len());
@@ -238,7 +279,8 @@ mod tests {
         reading_queue.enqueue_item(ME, 0.25, paper(Slot(0), ProposalId(0), 1.0));
         reading_queue.enqueue_item(ME, 0.75, paper(Slot(1), ProposalId(1), 1.0));
         reading_queue.enqueue_item(ME, 0.5, paper(Slot(2), ProposalId(2), 1.0));
-        // A third each until 0.25 is reached (0.75 spent), then the last quarter of the day halves: 0.375 each.
+        // A third each until 0.25 is reached (0.75 spent), then the last quarter of the day halves:
+        // 0.375 each.
         assert_eq!(day(&mut reading_queue), [0]);
         assert!((reading_queue.withdraw_item(ME, Slot(1)).expect("unread") - 0.375).abs() < 1e-12);
         assert!((reading_queue.withdraw_item(ME, Slot(2)).expect("unread") - 0.125).abs() < 1e-12);

@@ -1,6 +1,7 @@
 //! A naive reference model of attention: every member reads every waiting item, every day.
 //!
-//! It has no clocks, schedule or lazy state. Tests check that the world finishes the same items on the same days.
+//! It has no clocks, schedule or lazy state. Tests check that the world finishes the same items on
+//! the same days.
 
 use crate::event::{Event, Outcome};
 use crate::scenario::Scenario;
@@ -28,16 +29,20 @@ struct Topic {
 }
 
 impl Reader {
-    /// One day: debts first, then a little of everything until the next item is finished, and so on until evening.
+    /// One day: debts first, then a little of everything until the next item is finished, and so on
+    /// until evening.
     fn read(&mut self, topics: &[Topic], finished: &mut Vec<(PartyId, ProposalId)>) {
         let paid = self.debt.min(self.rate);
         self.debt -= paid;
         let mut attention = self.rate - paid;
         while attention > 0.0 {
-            let unread: Vec<usize> = (0..topics.len()).filter(|at| topics[*at].open && self.needs[*at] > 0.0).collect();
+            let unread: Vec<usize> =
+                (0..topics.len()).filter(|at| topics[*at].open && self.needs[*at] > 0.0).collect();
             let load: f64 = unread.iter().map(|at| topics[*at].salience).sum();
-            let share = |at: usize| topics[at].salience / if self.alone { 1.0 } else { load.max(1.0) };
-            let spent = unread.iter().map(|at| self.needs[*at] / share(*at)).fold(attention, f64::min);
+            let share =
+                |at: usize| topics[at].salience / if self.alone { 1.0 } else { load.max(1.0) };
+            let spent =
+                unread.iter().map(|at| self.needs[*at] / share(*at)).fold(attention, f64::min);
             attention -= spent;
             for at in unread {
                 if self.needs[at] / share(at) <= spent {
@@ -63,7 +68,8 @@ struct SideBySide<'s> {
 impl<'s> SideBySide<'s> {
     /// Desks of readers from those who read nothing to those who read two items a day.
     fn new(scenario: &'s Scenario, seed: u64) -> SideBySide<'s> {
-        let mut chance = RandomSource::new(seed, 0).stream(Purpose::Attention, Key::NONE, Key::NONE, 0);
+        let mut chance =
+            RandomSource::new(seed, 0).stream(Purpose::Attention, Key::NONE, Key::NONE, 0);
         let mut world = World::empty(scenario, seed);
         world.restart(seed);
         world.attention.reading_queue.clear();
@@ -72,12 +78,27 @@ impl<'s> SideBySide<'s> {
             let rate = (2.0 * chance.uniform() * chance.uniform() - 0.02).max(0.0);
             let alone = scenario.groups[group.idx()].alone;
             world.attention.reading_queue.add_reader(rate, !alone);
-            readers.push(Reader { party: PartyId::at(p), rate, alone, debt: 0.0, needs: Vec::new() });
+            readers.push(Reader {
+                party: PartyId::at(p),
+                rate,
+                alone,
+                debt: 0.0,
+                needs: Vec::new(),
+            });
         }
-        let plans = scenario.sources.iter().position(|source| scenario.kinds[source.kind.idx()].name == "strategy");
+        let plans = scenario
+            .sources
+            .iter()
+            .position(|source| scenario.kinds[source.kind.idx()].name == "strategy");
         let plans = SourceId::at(plans.expect("the core makes plans"));
-        let body = world.bodies.seats.row(world.bodies.seats.row_of(plans, VOTE)).body.expect("stakeholders vote");
-        readers.retain(|reader| world.bodies.seats.members(body).any(|member| member == reader.party));
+        let body = world
+            .bodies
+            .seats
+            .row(world.bodies.seats.row_of(plans, VOTE))
+            .body
+            .expect("stakeholders vote");
+        readers
+            .retain(|reader| world.bodies.seats.members(body).any(|member| member == reader.party));
         SideBySide { world, plans, readers, topics: Vec::new(), chance }
     }
 
@@ -91,14 +112,27 @@ impl<'s> SideBySide<'s> {
         for slot in world.decisions.open_proposals.open().to_vec() {
             let proposal = world.decisions.states[slot.idx()].proposal;
             let topic = &mut topics[proposal.idx()];
-            if topic.open && (world.decisions.stage_state(slot).closes <= world.run.now || chance.uniform() < 0.1) {
+            if topic.open
+                && (world.decisions.stage_state(slot).closes <= world.run.now
+                    || chance.uniform() < 0.1)
+            {
                 topic.open = false;
-                world.attention.stop_proposal_reading(&world.bodies, &mut world.decisions, slot, world.run.now);
+                world.attention.stop_proposal_reading(
+                    &world.bodies,
+                    &mut world.decisions,
+                    slot,
+                    world.run.now,
+                );
                 if chance.uniform() < 0.5 {
                     world.finalize_proposal(proposal, Outcome::Lapsed);
                     continue;
                 }
-                world.attention.save_reading_progress(&world.run, &world.bodies, &mut world.decisions, slot);
+                world.attention.save_reading_progress(
+                    &world.run,
+                    &world.bodies,
+                    &mut world.decisions,
+                    slot,
+                );
             }
             if !topic.open && chance.uniform() < 0.5 {
                 topic.open = true;
@@ -109,9 +143,11 @@ impl<'s> SideBySide<'s> {
 
     fn submit(&mut self) {
         let SideBySide { world, plans, readers, topics, chance } = self;
-        let (source, arrival_number) = (&world.run.in_force.sources[plans.idx()], topics.len() as u32);
+        let (source, arrival_number) =
+            (&world.run.in_force.sources[plans.idx()], topics.len() as u32);
         let lineage = Lineage::of(source.key, arrival_number);
-        let proposer = world.bodies.seats.members(source.body).next().expect("the core has members");
+        let proposer =
+            world.bodies.seats.members(source.body).next().expect("the core has members");
         let idea = Idea {
             motion: None,
             source: *plans,
@@ -131,8 +167,14 @@ impl<'s> SideBySide<'s> {
         world.decisions.proposals.set_need(ProposalId::at(topics.len()), mean_need);
         topics.push(Topic { open: false, salience: 1.0 });
         for reader in readers {
-            let group = &world.run.in_force.groups[world.members.table.group()[reader.party.idx()].idx()];
-            let luck = world.run.rng.uniform(Purpose::Reading, lineage.0, group.key, group.place_of(reader.party).into());
+            let group =
+                &world.run.in_force.groups[world.members.table.group()[reader.party.idx()].idx()];
+            let luck = world.run.rng.uniform(
+                Purpose::Reading,
+                lineage.0,
+                group.key,
+                group.place_of(reader.party).into(),
+            );
             reader.needs.push(-mean_need * math::ln(luck));
         }
     }
@@ -145,9 +187,16 @@ impl<'s> SideBySide<'s> {
             &self.world.members,
             &mut self.world.decisions,
         );
-        self.world.attention.read_independently(&self.world.run, &mut self.world.events, &mut self.world.decisions);
-        let read = |event: &Event| if let Event::Read(party, proposal) = *event { Some((party, proposal)) } else { None };
-        let (mut fast, mut slow): (Vec<_>, _) = (self.world.events.iter().filter_map(read).collect(), Vec::new());
+        self.world.attention.read_independently(
+            &self.world.run,
+            &mut self.world.events,
+            &mut self.world.decisions,
+        );
+        let read = |event: &Event| {
+            if let Event::Read(party, proposal) = *event { Some((party, proposal)) } else { None }
+        };
+        let (mut fast, mut slow): (Vec<_>, _) =
+            (self.world.events.iter().filter_map(read).collect(), Vec::new());
         self.readers.iter_mut().for_each(|reader| reader.read(&self.topics, &mut slow));
         fast.sort_unstable();
         slow.sort_unstable();
@@ -157,7 +206,9 @@ impl<'s> SideBySide<'s> {
     /// Some proposals become conspicuous, and some readers have spent attention elsewhere.
     fn evening(&mut self) {
         let SideBySide { world, readers, topics, chance, .. } = self;
-        for (at, topic) in topics.iter_mut().enumerate().filter(|(_, topic)| topic.open && chance.uniform() < 0.1) {
+        for (at, topic) in
+            topics.iter_mut().enumerate().filter(|(_, topic)| topic.open && chance.uniform() < 0.1)
+        {
             topic.salience = world.run.in_force.value.alarm.0;
             let slot = world.decisions.proposals.slot()[at];
             world.attention.raise_salience(&world.run, &world.bodies, &mut world.decisions, slot);
@@ -176,9 +227,14 @@ impl<'s> SideBySide<'s> {
 
 #[test]
 fn everybody_finishes_what_it_would_if_it_read_every_day() {
-    let sets = [("strategic_partners.count", "12"), ("domain_expert.count", "12"), ("domain_expert.alone", "true")];
+    let sets = [
+        ("strategic_partners.count", "12"),
+        ("domain_expert.count", "12"),
+        ("domain_expert.alone", "true"),
+    ];
     let sets = sets.map(|(path, value)| (format!("people.{path}"), value.to_owned()));
-    let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &sets).expect("a shipped scenario");
+    let (scenario, _) =
+        Scenario::load_with("../../scenarios/partnership.toml", &sets).expect("a shipped scenario");
     let mut n_read = [0, 0];
     for seed in 0..50 {
         let mut both = SideBySide::new(&scenario, seed);
@@ -187,7 +243,9 @@ fn everybody_finishes_what_it_would_if_it_read_every_day() {
             both.morning();
             let [fast, slow] = both.read();
             assert_eq!(fast, slow, "seed {seed}, day {day}");
-            fast.iter().for_each(|(party, _)| n_read[usize::from(!both.world.attention.reading_queue.has_desk(*party))] += 1);
+            fast.iter().for_each(|(party, _)| {
+                n_read[usize::from(!both.world.attention.reading_queue.has_desk(*party))] += 1
+            });
             both.evening();
         }
     }

@@ -1,6 +1,8 @@
-//! How closely a request is read, and how much its size counts against it. Both follow the money of the day.
+//! How closely a request is read, and how much its size counts against it. Both follow the money of
+//! the day.
 //!
-//! Of the stakes the square root is taken: with attention in proportion to them, turnout in a token vote went from 5 to 28 %.
+//! Of the stakes the square root is taken: with attention in proportion to them, turnout in a token
+//! vote went from 5 to 28 %.
 
 use super::readers::Flags;
 use super::reading_queue::ReadingAssignment;
@@ -12,7 +14,8 @@ use folkmoot_base::units::{BodyId, Money, PartyId, share_of};
 /// How far members look ahead to the top-ups of a wallet; assumed.
 const DAYS_OF_FORESIGHT: f64 = 366.0;
 
-/// Readers keep their pace until the urgency has changed by this factor, so that not every payment reschedules all of them.
+/// Readers keep their pace until the urgency has changed by this factor, so that not every payment
+/// reschedules all of them.
 const NOTICEABLE_URGENCY_FACTOR: f64 = 1.1;
 
 /// How a request is met today.
@@ -29,12 +32,18 @@ pub(in crate::world) struct Scrutiny {
 
 impl Scrutiny {
     /// That of a proposal with no money at stake, whoever brings it.
-    pub const ROUTINE: Scrutiny = Scrutiny { stakes: 0.0, payer_stakes: 0.0, need: 1.0, strain: 0.0 };
+    pub const ROUTINE: Scrutiny =
+        Scrutiny { stakes: 0.0, payer_stakes: 0.0, need: 1.0, strain: 0.0 };
 }
 
 /// Returns a proposal's urgency, which is 1 for routine business.
 pub(in crate::world) fn urgency_under(rules: &Scenario, stakes: f64, distrust: f64) -> f64 {
-    behaviour::attention::urgency(stakes, rules.organisation.vigilance.materiality.value(), rules.value.alarm.0, distrust)
+    behaviour::attention::urgency(
+        stakes,
+        rules.organisation.vigilance.materiality.value(),
+        rules.value.alarm.0,
+        distrust,
+    )
 }
 
 /// Returns what readers hold against a request for this share of the money, in units of merit.
@@ -45,7 +54,14 @@ pub(in crate::world) fn strain_under(rules: &Scenario, stakes: f64) -> f64 {
 
 impl Attention {
     #[inline(never)]
-    pub fn reweigh(&mut self, run: &Run, members: &Members, decisions: &mut Decisions, finance: &Finance, slot: Slot) {
+    pub fn reweigh(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        decisions: &mut Decisions,
+        finance: &Finance,
+        slot: Slot,
+    ) {
         let proposal = decisions.states[slot.idx()].proposal;
         let at = proposal.idx();
         if decisions.proposals.subject()[at].is_some() {
@@ -75,9 +91,16 @@ impl Attention {
             if !state.readers.drawn[at] {
                 continue;
             }
-            let paper = ReadingAssignment { slot, proposal: state.proposal, salience: state.salience };
+            let paper =
+                ReadingAssignment { slot, proposal: state.proposal, salience: state.salience };
             if group.alone && state.stage_state.live && state.stage_state.stopped > run.now {
-                self.reschedule_reading(run, decisions, (slot, at, group.parties()), run.now, |left| left * factor);
+                self.reschedule_reading(
+                    run,
+                    decisions,
+                    (slot, at, group.parties()),
+                    run.now,
+                    |left| left * factor,
+                );
             }
             let states = &mut decisions.states;
             let reading_queue = &mut self.reading_queue;
@@ -107,25 +130,36 @@ pub(in crate::world) fn scrutiny(
     proposer: PartyId,
 ) -> Scrutiny {
     let asks = finance.treasury.is_limited() && source.pays != Pays::Nothing;
-    let share = |of: Money| if asks { share_of(cost.major(), of.major()).map_or(1.0, |share| share.min(1.0)) } else { 0.0 };
+    let share = |of: Money| {
+        if asks {
+            share_of(cost.major(), of.major()).map_or(1.0, |share| share.min(1.0))
+        } else {
+            0.0
+        }
+    };
     let at_hand = finance.treasury.at_hand();
-    let (wallet, outside) = (run.in_force.wallet_of(source), at_hand - finance.treasury.in_wallets());
+    let (wallet, outside) =
+        (run.in_force.wallet_of(source), at_hand - finance.treasury.in_wallets());
     let payer = wallet.map_or(outside, |body| finance.treasury.wallet_of(body));
     let to_come = wallet.map_or(Money(0), |body| yearly_top_ups(run, body).min(outside));
     let payer_stakes = share(payer);
-    // Money for a wallet or a budget stays in the organisation: it strains the funds when a later proposal spends it.
+    // Money for a wallet or a budget stays in the organisation: it strains the funds when a later
+    // proposal spends it.
     let spends = cost > Money(0) && source.pays != Pays::Budgets;
     Scrutiny {
         stakes: share(at_hand),
         payer_stakes,
-        need: 1.0 / urgency_under(run.in_force, payer_stakes, members.table.distrust()[proposer.idx()]),
+        need: 1.0
+            / urgency_under(run.in_force, payer_stakes, members.table.distrust()[proposer.idx()]),
         strain: if spends { strain_under(run.in_force, share(payer + to_come)) } else { 0.0 },
     }
 }
 
 /// Returns the most that a body's wallet is topped up with in a year.
 fn yearly_top_ups(run: &Run, body: BodyId) -> Money {
-    let Some(Wallet { amount, every: Some(every) }) = run.in_force.bodies[body.idx()].wallet else { return Money(0) };
+    let Some(Wallet { amount, every: Some(every) }) = run.in_force.bodies[body.idx()].wallet else {
+        return Money(0);
+    };
     let clock = run.in_force.clock;
     Money(amount.0.saturating_mul((DAYS_OF_FORESIGHT / clock.days(every.ticks(clock))) as u64))
 }

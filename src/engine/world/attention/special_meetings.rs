@@ -1,4 +1,5 @@
-//! Special meetings: the canvass for a waiting proposal, and the call that follows if enough members support it.
+//! Special meetings: the canvass for a waiting proposal, and the call that follows if enough
+//! members support it.
 //!
 #![doc = include_str!("../../description/convening.md")]
 
@@ -14,7 +15,8 @@ use folkmoot_base::units::{BodyId, PartyId, Ticks};
 impl Attention {
     /// Returns the next proposal for which a special meeting of a body could be called today.
     ///
-    /// * `readers`: is filled with the members who could call it and have read the proposal, in order.
+    /// * `readers`: is filled with the members who could call it and have read the proposal, in
+    ///   order.
     pub fn begin_canvass(
         &mut self,
         (run, members, bodies, attack): (&Run, &Members, &Bodies, &Attack),
@@ -24,12 +26,20 @@ impl Attention {
         readers: &mut Vec<PartyId>,
     ) -> Option<Slot> {
         let meets = run.in_force.bodies[body.idx()].meets.as_ref()?;
-        let special = meets.convening.special.as_ref().filter(|_| !members.is_body_absent(run, body))?;
+        let special =
+            meets.convening.special.as_ref().filter(|_| !members.is_body_absent(run, body))?;
         let slot = self.next_item_to_canvass(run, decisions, body, meets, special)?;
         readers.clear();
-        let asks_members = special.can_members_call() || meets.convening.is_notice_waivable && special.notice > Ticks(0);
+        let asks_members = special.can_members_call()
+            || meets.convening.is_notice_waivable && special.notice > Ticks(0);
         for caller in special.bodies.iter().copied().chain(asks_members.then_some(body)) {
-            self.canvass((run, members, bodies, attack), (events, decisions), caller, slot, readers);
+            self.canvass(
+                (run, members, bodies, attack),
+                (events, decisions),
+                caller,
+                slot,
+                readers,
+            );
         }
         readers.sort_unstable();
         readers.dedup();
@@ -51,15 +61,22 @@ impl Attention {
             return;
         };
         let (n_for, n_members) = bodies.count_among(members, body, supporters);
-        let members_call = special.share.is_some_and(|share| share.is_reached_by(n_for.into(), n_members.into()))
-            || special.members.is_some_and(|least| n_for >= least);
+        let members_call =
+            special.share.is_some_and(|share| share.is_reached_by(n_for.into(), n_members.into()))
+                || special.members.is_some_and(|least| n_for >= least);
         let majority = |caller: &BodyId| {
             let (n_for, n_members) = bodies.count_among(members, *caller, supporters);
             (n_for > n_members / 2).then_some((*caller, n_for))
         };
-        let own = special.is_automatic().then_some((body, 0)).or((members_call && n_for > 0).then_some((body, n_for)));
-        let Some((caller, n_callers)) = special.bodies.iter().find_map(majority).or(own) else { return };
-        let is_waived = *is_notice_waivable && special.notice > Ticks(0) && n_for > 0 && n_for == n_members;
+        let own = special
+            .is_automatic()
+            .then_some((body, 0))
+            .or((members_call && n_for > 0).then_some((body, n_for)));
+        let Some((caller, n_callers)) = special.bodies.iter().find_map(majority).or(own) else {
+            return;
+        };
+        let is_waived =
+            *is_notice_waivable && special.notice > Ticks(0) && n_for > 0 && n_for == n_members;
         let on = if is_waived { run.now } else { run.now + special.notice };
         self.agendas.bodies[body.idx()].special = Some(Sitting { on, notified_by: run.now });
         self.agendas.reschedule();
@@ -70,7 +87,8 @@ impl Attention {
         }
     }
 
-    /// Returns the oldest item that has not been canvassed since the last meeting, and that no meeting is due to take up soon.
+    /// Returns the oldest item that has not been canvassed since the last meeting, and that no
+    /// meeting is due to take up soon.
     fn next_item_to_canvass(
         &mut self,
         run: &Run,
@@ -80,20 +98,26 @@ impl Attention {
         special: &SpecialMeetings,
     ) -> Option<Slot> {
         let agenda = &mut self.agendas.bodies[body.idx()];
-        while let Some(slot) = agenda.items.get(agenda.n_canvassed).copied().filter(|_| agenda.special.is_none()) {
+        while let Some(slot) =
+            agenda.items.get(agenda.n_canvassed).copied().filter(|_| agenda.special.is_none())
+        {
             agenda.n_canvassed += 1;
             let stage = &decisions.states[slot.idx()].stage_state;
             let regular = meets.next_regular(run.now.max(stage.opened + meets.convening.notice));
-            let is_adjourned = agenda.reconvened.is_some_and(|sitting| stage.opened <= sitting.notified_by);
-            if !stage.tabled && !is_adjourned && regular > run.now + special.notice.max(special.unless_within) {
+            let is_adjourned =
+                agenda.reconvened.is_some_and(|sitting| stage.opened <= sitting.notified_by);
+            if !stage.tabled
+                && !is_adjourned
+                && regular > run.now + special.notice.max(special.unless_within)
+            {
                 return Some(slot);
             }
         }
         None
     }
 
-    /// A canvass reaches a member of a body as often as that member attends its meetings. Whoever it reaches reads the proposal, at
-    /// the expense of the days that follow.
+    /// A canvass reaches a member of a body as often as that member attends its meetings. Whoever
+    /// it reaches reads the proposal, at the expense of the days that follow.
     fn canvass(
         &mut self,
         (run, members, bodies, attack): (&Run, &Members, &Bodies, &Attack),
@@ -102,12 +126,21 @@ impl Attention {
         slot: Slot,
         readers: &mut Vec<PartyId>,
     ) {
-        let (rules, proposal) = (&run.in_force.bodies[body.idx()], decisions.states[slot.idx()].proposal);
+        let (rules, proposal) =
+            (&run.in_force.bodies[body.idx()], decisions.states[slot.idx()].proposal);
         let is_reached = |party: &PartyId| {
             let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
             let turnout = group.turnout.filter(|_| rules.elected.is_none());
-            let reach = rules.meets.as_ref().map(|meets| group.attendance(rules, meets)).or(turnout);
-            let draw = || members.uniform_draw(run, *party, Purpose::Attendance, decisions.proposals.lineage()[proposal.idx()].0);
+            let reach =
+                rules.meets.as_ref().map(|meets| group.attendance(rules, meets)).or(turnout);
+            let draw = || {
+                members.uniform_draw(
+                    run,
+                    *party,
+                    Purpose::Attendance,
+                    decisions.proposals.lineage()[proposal.idx()].0,
+                )
+            };
             let knows = decisions.states[slot.idx()].readers.has(*party, Flags::READ)
                 || attack.is_paid_for(members, decisions, *party, slot);
             knows || reach.is_none_or(|reach| draw() < reach.value())

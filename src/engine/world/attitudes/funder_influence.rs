@@ -1,6 +1,7 @@
 //! Funder influence: leaders lean towards a needed funder who could stop paying or leave.
 //!
-//! Not to renew is power without any right to leave; reserves and plurality free the organisation from it.
+//! Not to renew is power without any right to leave; reserves and plurality free the organisation
+//! from it.
 //!
 #![doc = include_str!("../../description/leverage.md")]
 
@@ -30,7 +31,8 @@ pub(in crate::world) struct FunderInfluence {
     payout_basis: Option<PayoutBasis>,
 }
 
-/// All that the payouts of leavers depend on, as long as nobody keeps the exit terms of other rules.
+/// All that the payouts of leavers depend on, as long as nobody keeps the exit terms of other
+/// rules.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct PayoutBasis {
     treasury_revision: u64,
@@ -49,8 +51,8 @@ impl FunderInfluence {
 }
 
 impl Attitudes {
-    /// How much would be lost if a funder left, by row of [`crate::world::Treasury::funders`], 0 to 1: on every day where somebody leans towards
-    /// funders, else on reporting dates.
+    /// How much would be lost if a funder left, by row of [`crate::world::Treasury::funders`], 0 to
+    /// 1: on every day where somebody leans towards funders, else on reporting dates.
     pub fn dependency(&self) -> &[f64] {
         &self.funder_influence.dependency_by_funder
     }
@@ -61,7 +63,9 @@ impl Attitudes {
         self.funder_influence.bias = FunderPull::default();
         // Who leans is moved every day; nobody else asks but metrics, at reporting dates.
         let leans = run.features.deference && (!run.evolves || leans_towards_funders(scenario));
-        let is_reported = |end: u32| end.is_multiple_of(scenario.report_every.0.max(1)) || end >= scenario.horizon.0;
+        let is_reported = |end: u32| {
+            end.is_multiple_of(scenario.report_every.0.max(1)) || end >= scenario.horizon.0
+        };
         if leans || is_reported(run.now.0 + 1) {
             self.update_payouts(run, members, finance);
             if self.update_dependency(run, members, finance) && leans {
@@ -79,13 +83,18 @@ impl Attitudes {
         };
         let basis = Some(basis).filter(|_| !run.evolves || members.exits.notices().is_empty());
         let payout = |funder| finance.payout_if_leaving(run, members, funder).major();
-        if std::mem::replace(&mut self.funder_influence.payout_basis, basis).is_none_or(|before| Some(before) != basis) {
+        if std::mem::replace(&mut self.funder_influence.payout_basis, basis)
+            .is_none_or(|before| Some(before) != basis)
+        {
             let mut payouts = self.funder_influence.payouts.emptied();
             payouts.extend((0..finance.treasury.funders().len()).map(payout));
             self.funder_influence.payouts = payouts;
         }
         let fresh = (0..finance.treasury.funders().len()).map(payout);
-        debug_assert!(fresh.eq(self.funder_influence.payouts.iter().copied()), "payouts are up to date");
+        debug_assert!(
+            fresh.eq(self.funder_influence.payouts.iter().copied()),
+            "payouts are up to date"
+        );
     }
 
     /// Returns whether the organisation depends on any funder at all.
@@ -96,14 +105,19 @@ impl Attitudes {
         let mut promised = 0.0;
         if run.features.tranches {
             dependency.extend(
-                (0..finance.treasury.funders().len()).map(|funder| finance.promised_funding(run, members, funder).major()),
+                (0..finance.treasury.funders().len())
+                    .map(|funder| finance.promised_funding(run, members, funder).major()),
             );
             promised = dependency.iter().sum();
         }
         dependency.resize(finance.treasury.funders().len(), 0.0);
         let days = f64::from(run.now.0) * run.days_per_tick;
-        let daily = (finance.treasury.spent() + finance.treasury.diverted()).major() / days.max(1.0);
-        let income = organisation.treasury.income.map_or(0.0, |income| income.amount.major() * horizon / income.every.in_days());
+        let daily =
+            (finance.treasury.spent() + finance.treasury.diverted()).major() / days.max(1.0);
+        let income = organisation
+            .treasury
+            .income
+            .map_or(0.0, |income| income.amount.major() * horizon / income.every.in_days());
         let dues = finance.dues_between(
             run,
             members,
@@ -124,11 +138,23 @@ impl Attitudes {
     fn update_pull(&mut self, run: &Run, members: &Members, finance: &Finance) {
         let FunderInfluence { bias, dependency_by_funder, .. } = &mut self.funder_influence;
         let deference = run.in_force.organisation.leverage.deference.value();
-        let scale = behaviour::deference::weight_per_dependency(deference, dependency_by_funder.iter().sum());
-        for (funder, dependency) in finance.treasury.funders().iter().zip(&*dependency_by_funder).filter(|(_, own)| **own > 0.0) {
+        let scale = behaviour::deference::weight_per_dependency(
+            deference,
+            dependency_by_funder.iter().sum(),
+        );
+        for (funder, dependency) in finance
+            .treasury
+            .funders()
+            .iter()
+            .zip(&*dependency_by_funder)
+            .filter(|(_, own)| **own > 0.0)
+        {
             let share = scale * dependency;
             bias.weight += share;
-            bias.ideal_sum = moved(&bias.ideal_sum, &members.ideal_points.of(funder.party).map(|axis| share * axis));
+            bias.ideal_sum = moved(
+                &bias.ideal_sum,
+                &members.ideal_points.of(funder.party).map(|axis| share * axis),
+            );
         }
     }
 }

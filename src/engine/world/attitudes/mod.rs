@@ -15,7 +15,8 @@ use protest::ProtestState;
 use satisfaction::Sentiment;
 use vigilance::Concerns;
 
-/// What members make of the organisation, besides the columns `satisfaction` and `distrust` of their table.
+/// What members make of the organisation, besides the columns `satisfaction` and `distrust` of
+/// their table.
 #[derive(Default)]
 pub(in crate::world) struct Attitudes {
     pub sentiment: Sentiment,
@@ -33,8 +34,10 @@ impl Attitudes {
             ..emptied!(self as Attitudes: concerns, funder_influence; sentiment)
         };
         let submitted = mean_submitted_merit(scenario);
-        self.sentiment.restart(scenario.groups.iter().map(|group| group.trust.unwrap_or(submitted)));
-        // Whoever joins expects something of it: a party that starts from nothing would leave before anything was done.
+        self.sentiment
+            .restart(scenario.groups.iter().map(|group| group.trust.unwrap_or(submitted)));
+        // Whoever joins expects something of it: a party that starts from nothing would leave
+        // before anything was done.
         (0..run.n_rows).for_each(|p| self.welcome(members, PartyId::at(p)));
     }
 }

@@ -1,5 +1,5 @@
-//! The members who objected to each unfinished proposal, as linked lists in one buffer, so that the cost of an operation does not
-//! depend on the objections to other proposals.
+//! The members who objected to each unfinished proposal, as linked lists in one buffer, so that the
+//! cost of an operation does not depend on the objections to other proposals.
 
 use crate::reuse::reusable;
 use folkmoot_base::units::{PartyId, ProposalId};
@@ -20,7 +20,10 @@ reusable!(Objectors: nodes, heads, has_left);
 
 impl Objectors {
     pub fn add(&mut self, party: PartyId, proposal: ProposalId) {
-        debug_assert!(self.has_left.get(party.idx()) != Some(&true), "a member's row is never reused");
+        debug_assert!(
+            self.has_left.get(party.idx()) != Some(&true),
+            "a member's row is never reused"
+        );
         self.heads.resize(self.heads.len().max(proposal.idx() + 1), None);
         let at = self.free.unwrap_or(self.nodes.len() as u32);
         let node = (party, self.heads[proposal.idx()].replace(at));
@@ -61,9 +64,14 @@ mod tests {
             objectors.drain(ProposalId(proposal), |party| parties.push(party.0));
             parties
         };
-        [(1, 3), (2, 0), (4, 3), (1, 3)].into_iter().for_each(|(party, to)| objectors.add(PartyId(party), ProposalId(to)));
+        [(1, 3), (2, 0), (4, 3), (1, 3)]
+            .into_iter()
+            .for_each(|(party, to)| objectors.add(PartyId(party), ProposalId(to)));
         objectors.remove_party(PartyId(4));
-        assert_eq!([3, 3, 9].map(|proposal| drained(&mut objectors, proposal)), [vec![1, 1], vec![], vec![]]);
+        assert_eq!(
+            [3, 3, 9].map(|proposal| drained(&mut objectors, proposal)),
+            [vec![1, 1], vec![], vec![]]
+        );
         (5..8).for_each(|party| objectors.add(PartyId(party), ProposalId(0)));
         assert_eq!((drained(&mut objectors, 0), objectors.nodes.len()), (vec![7, 6, 5, 2], 4));
     }

@@ -1,4 +1,5 @@
-//! Satisfaction: how members react to completed work, being overruled and waiting, and what makes them leave.
+//! Satisfaction: how members react to completed work, being overruled and waiting, and what makes
+//! them leave.
 //!
 #![doc = include_str!("../../description/satisfaction.md")]
 
@@ -28,7 +29,12 @@ pub(in crate::world) struct Satisfaction {
 impl Satisfaction {
     /// The level that is compared with a threshold.
     pub fn level(&self) -> f64 {
-        behaviour::satisfaction::level(self.satisfaction, self.distance, self.contagion, self.waiting)
+        behaviour::satisfaction::level(
+            self.satisfaction,
+            self.distance,
+            self.contagion,
+            self.waiting,
+        )
     }
 
     /// What weighs most.
@@ -39,7 +45,11 @@ impl Satisfaction {
             (self.contagion, Reason::Contagion),
             (self.waiting, Reason::Run),
         ];
-        parts.into_iter().reduce(|worst, part| if part.0 > worst.0 { part } else { worst }).expect("there are four").1
+        parts
+            .into_iter()
+            .reduce(|worst, part| if part.0 > worst.0 { part } else { worst })
+            .expect("there are four")
+            .1
     }
 }
 
@@ -65,7 +75,8 @@ impl Sentiment {
         &self.expected_merit_by_group
     }
 
-    /// Whether nothing has happened since parties last thought about leaving: then nobody need be asked.
+    /// Whether nothing has happened since parties last thought about leaving: then nobody need be
+    /// asked.
     pub fn is_calm(&self) -> bool {
         self.is_unchanged
     }
@@ -99,17 +110,27 @@ impl Sentiment {
 
 impl Attitudes {
     /// Returns how far a party is above the level below which it leaves; negative when it is below.
-    pub fn exit_margin(&self, run: &Run, members: &Members, finance: &Finance, party: PartyId) -> f64 {
+    pub fn exit_margin(
+        &self,
+        run: &Run,
+        members: &Members,
+        finance: &Finance,
+        party: PartyId,
+    ) -> f64 {
         let mut margin = [0.0];
         self.fill_exit_margins(run, members, finance, party.idx()..party.idx() + 1, &mut margin);
         margin[0]
     }
 
-    /// Whether anything happened since parties last thought about leaving, and they may act on it today.
+    /// Whether anything happened since parties last thought about leaving, and they may act on it
+    /// today.
     pub fn should_consider_exits(&mut self, run: &Run, members: &Members) -> bool {
-        let is_retractable = |notice: &ExitNotice| run.day_zero.version(notice.version).organisation.exit.notice.retractable;
+        let is_retractable = |notice: &ExitNotice| {
+            run.day_zero.version(notice.version).organisation.exit.notice.retractable
+        };
         let asks = !self.sentiment.is_calm()
-            && (run.in_force.organisation.exit.takes_notice(run.now) || members.exits.notices().iter().any(is_retractable));
+            && (run.in_force.organisation.exit.takes_notice(run.now)
+                || members.exits.notices().iter().any(is_retractable));
         if asks {
             self.sentiment.calm_down();
         }
@@ -124,7 +145,8 @@ impl Attitudes {
 
     /// Everybody takes in a completed piece of work: `S += omega (u + heard - delay - S)`.
     ///
-    /// The gain is that of the step from where the course would be without it; diverted money does not show yet.
+    /// The gain is that of the step from where the course would be without it; diverted money does
+    /// not show yet.
     pub fn update_satisfaction(
         &mut self,
         run: &Run,
@@ -138,7 +160,9 @@ impl Attitudes {
         let feelings = &scenario.organisation.feelings;
         let step = decisions.proposals.step()[at];
         let before = moved(work.position.course(), &step.map(|axis| -axis));
-        let days = scenario.clock.days(decisions.proposals.decided()[at].since(decisions.proposals.submitted()[at]));
+        let days = scenario
+            .clock
+            .days(decisions.proposals.decided()[at].since(decisions.proposals.submitted()[at]));
         let shared = decisions.proposals.merit()[at] - feelings.delay_per_day.0 * days;
         let source = decisions.proposals.source()[at];
         let Members { table: parties, ideal_points, roster, .. } = members;
@@ -146,7 +170,8 @@ impl Attitudes {
         let risk = decisions.proposals.risk()[at];
         for (id, group) in scenario.groups.iter().enumerate() {
             let own = scenario.private_benefit(GroupId::at(id), source);
-            let (stake, omega, feared, range) = (group.stake, group.omega, group.rho * risk, roster.arrived(id, group));
+            let (stake, omega, feared, range) =
+                (group.stake, group.omega, group.rho * risk, roster.arrived(id, group));
             let rows = satisfaction[range.clone()].iter_mut().zip(&off_course[range.clone()]);
             let update = move |(felt, off): (&mut f64, &f64), apart: f64| {
                 let seen = behaviour::satisfaction::seen(shared, stake, apart - off, own, feared);
@@ -158,7 +183,8 @@ impl Attitudes {
                 || ideal_points.visit_distances(range, before, rows, update),
             );
         }
-        let (rate, delivered) = (scenario.value.trust_rate.value(), decisions.proposals.delivered()[at]);
+        let (rate, delivered) =
+            (scenario.value.trust_rate.value(), decisions.proposals.delivered()[at]);
         self.sentiment
             .expected_merit_by_group
             .iter_mut()
@@ -174,14 +200,24 @@ impl Attitudes {
         let parties = &mut members.table;
         sentiment.objectors.drain(proposal, |party| {
             let omega = run.in_force.groups[parties.group()[party.idx()].idx()].omega;
-            *parties.satisfaction_mut(party) += omega * run.in_force.organisation.feelings.overruled.0;
+            *parties.satisfaction_mut(party) +=
+                omega * run.in_force.organisation.feelings.overruled.0;
         });
     }
 
     /// What a party feels now.
-    pub fn satisfaction_terms(&self, run: &Run, members: &Members, finance: &Finance, party: PartyId) -> Satisfaction {
-        let ahead =
-            if members.does_exit_order_matter(run) { finance.claims_ahead_of(run, members, Some(party)) } else { Money(0) };
+    pub fn satisfaction_terms(
+        &self,
+        run: &Run,
+        members: &Members,
+        finance: &Finance,
+        party: PartyId,
+    ) -> Satisfaction {
+        let ahead = if members.does_exit_order_matter(run) {
+            finance.claims_ahead_of(run, members, Some(party))
+        } else {
+            Money(0)
+        };
         self.satisfaction_in_queue(run, members, finance, party, ahead)
     }
 
@@ -208,28 +244,54 @@ impl Attitudes {
         }
     }
 
-    /// How far consecutive parties are above the levels below which they leave: [`Attitudes::satisfaction_terms`] of all of them together.
+    /// How far consecutive parties are above the levels below which they leave:
+    /// [`Attitudes::satisfaction_terms`] of all of them together.
     #[inline(always)]
-    pub fn fill_exit_margins(&self, run: &Run, members: &Members, finance: &Finance, range: Range<usize>, patience: &mut [f64]) {
+    pub fn fill_exit_margins(
+        &self,
+        run: &Run,
+        members: &Members,
+        finance: &Finance,
+        range: Range<usize>,
+        patience: &mut [f64],
+    ) {
         let (satisfaction, off_course) = (members.table.satisfaction(), members.table.off_course());
         let thresholds = &members.table.exit_threshold()[range.clone()];
         if members.does_exit_order_matter(run) {
             return self.fill_margins_in_queue(run, members, finance, range, patience);
         }
         let feelings = &run.in_force.organisation.feelings;
-        let (weight, contagion) = (feelings.distance.0, feelings.contagion.0 * self.sentiment.exit_contagion);
+        let (weight, contagion) =
+            (feelings.distance.0, feelings.contagion.0 * self.sentiment.exit_contagion);
         let columns = satisfaction[range.clone()].iter().zip(&off_course[range]).zip(thresholds);
         for (patience, ((felt, off), threshold)) in patience.iter_mut().zip(columns) {
-            *patience = Satisfaction { satisfaction: *felt, distance: weight * off, contagion, waiting: 0.0 }.level() - threshold;
+            *patience = Satisfaction {
+                satisfaction: *felt,
+                distance: weight * off,
+                contagion,
+                waiting: 0.0,
+            }
+            .level()
+                - threshold;
         }
     }
 
     #[inline(never)]
-    fn fill_margins_in_queue(&self, run: &Run, members: &Members, finance: &Finance, range: Range<usize>, patience: &mut [f64]) {
+    fn fill_margins_in_queue(
+        &self,
+        run: &Run,
+        members: &Members,
+        finance: &Finance,
+        range: Range<usize>,
+        patience: &mut [f64],
+    ) {
         let all = finance.claims_ahead_of(run, members, None);
         for (patience, party) in patience.iter_mut().zip(range.map(PartyId::at)) {
-            let ahead =
-                if members.table.on_notice()[party.idx()] { finance.claims_ahead_of(run, members, Some(party)) } else { all };
+            let ahead = if members.table.on_notice()[party.idx()] {
+                finance.claims_ahead_of(run, members, Some(party))
+            } else {
+                all
+            };
             *patience = self.satisfaction_in_queue(run, members, finance, party, ahead).level()
                 - members.table.exit_threshold()[party.idx()];
         }
@@ -240,7 +302,11 @@ impl Attitudes {
         if self.sentiment.exit_contagion > 0.0 {
             let days = run.in_force.clock.days_per_tick();
             let memory = run.in_force.organisation.feelings.memory.in_days();
-            self.sentiment.exit_contagion = behaviour::satisfaction::faded_contagion(self.sentiment.exit_contagion, days, memory);
+            self.sentiment.exit_contagion = behaviour::satisfaction::faded_contagion(
+                self.sentiment.exit_contagion,
+                days,
+                memory,
+            );
             self.sentiment.stir();
             if self.sentiment.exit_contagion < 1e-6 {
                 self.sentiment.exit_contagion = 0.0;

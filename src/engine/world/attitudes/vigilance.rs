@@ -1,4 +1,5 @@
-//! Vigilance over spending: caught proposers lose trust, observed thefts are exposed, and pending proposals alarm their readers.
+//! Vigilance over spending: caught proposers lose trust, observed thefts are exposed, and pending
+//! proposals alarm their readers.
 //!
 #![doc = include_str!("../../description/vigilance.md")]
 
@@ -21,7 +22,8 @@ pub(in crate::world) struct Concerns {
     /// In order of proposal and party.
     expected_losses: Vec<ExpectedLoss>,
     passed_today: Vec<(Slot, BodyId)>,
-    /// The revision of the treasury and the rules by which open proposals were last weighed; `None` once trust has changed.
+    /// The revision of the treasury and the rules by which open proposals were last weighed; `None`
+    /// once trust has changed.
     weighed_by: Option<(u64, VersionId)>,
 }
 
@@ -64,7 +66,12 @@ impl Attitudes {
     }
 
     /// Work that was done well restores some of the trust in whoever proposed it.
-    pub fn restore_proposer_trust(&mut self, members: &mut Members, decisions: &Decisions, proposal: ProposalId) {
+    pub fn restore_proposer_trust(
+        &mut self,
+        members: &mut Members,
+        decisions: &Decisions,
+        proposal: ProposalId,
+    ) {
         let distrust = members.table.distrust_mut(decisions.proposals.proposer()[proposal.idx()]);
         if *distrust > 0.0 {
             *distrust = behaviour::trust::distrust_after_work(*distrust);
@@ -72,10 +79,15 @@ impl Attitudes {
         }
     }
 
-    /// Everybody but the insiders loses this much satisfaction, less what it has feared of the proposal already.
+    /// Everybody but the insiders loses this much satisfaction, less what it has feared of the
+    /// proposal already.
     pub fn feel_theft(&mut self, members: &mut Members, proposal: ProposalId, felt: f64) {
         let (satisfaction, bought) = members.table.satisfaction_and_insiders();
-        satisfaction.iter_mut().zip(bought).filter(|(_, bought)| !**bought).for_each(|(satisfaction, _)| *satisfaction -= felt);
+        satisfaction
+            .iter_mut()
+            .zip(bought)
+            .filter(|(_, bought)| !**bought)
+            .for_each(|(satisfaction, _)| *satisfaction -= felt);
         self.concerns.expected_losses.retain(|fear| {
             let is_his = fear.proposal == proposal;
             satisfaction[fear.party.idx()] += if is_his { fear.felt_loss.min(felt) } else { 0.0 };
@@ -101,20 +113,27 @@ impl Attitudes {
             decisions.proposals.stakes()[proposal.idx()],
             bad,
         );
-        let place = self.concerns.expected_losses.binary_search_by_key(&(proposal, party), |fear| (fear.proposal, fear.party));
-        let more = felt_loss - place.map_or(0.0, |before| self.concerns.expected_losses[before].felt_loss);
+        let place = self
+            .concerns
+            .expected_losses
+            .binary_search_by_key(&(proposal, party), |fear| (fear.proposal, fear.party));
+        let more =
+            felt_loss - place.map_or(0.0, |before| self.concerns.expected_losses[before].felt_loss);
         if more > 0.0 {
             *members.table.satisfaction_mut(party) -= more;
             match place {
                 Ok(before) => self.concerns.expected_losses[before].felt_loss = felt_loss,
-                Err(place) => self.concerns.expected_losses.insert(place, ExpectedLoss { proposal, party, felt_loss }),
+                Err(place) => self
+                    .concerns
+                    .expected_losses
+                    .insert(place, ExpectedLoss { proposal, party, felt_loss }),
             }
             self.sentiment.stir();
         }
     }
 
-    /// What was feared of a proposal is over if it is not carried out. If it is, a theft is remembered until it is discovered, and
-    /// whatever else it was shows when the work is done.
+    /// What was feared of a proposal is over if it is not carried out. If it is, a theft is
+    /// remembered until it is discovered, and whatever else it was shows when the work is done.
     pub fn settle_expected_losses(
         &mut self,
         members: &mut Members,
@@ -125,7 +144,12 @@ impl Attitudes {
         if is_executed && decisions.proposals.diverted()[proposal.idx()] > Money(0) {
             return;
         }
-        for fear in self.concerns.expected_losses.extract_if(.., |fear| fear.proposal == proposal).filter(|_| !is_executed) {
+        for fear in self
+            .concerns
+            .expected_losses
+            .extract_if(.., |fear| fear.proposal == proposal)
+            .filter(|_| !is_executed)
+        {
             *members.table.satisfaction_mut(fear.party) += fear.felt_loss;
             self.sentiment.stir();
         }

@@ -1,4 +1,5 @@
-//! Appointments that another body confirms: a winner takes the seat when a motion passes, and otherwise the runner-up is put forward.
+//! Appointments that another body confirms: a winner takes the seat when a motion passes, and
+//! otherwise the runner-up is put forward.
 
 use crate::event::Event;
 use crate::reuse::reusable;
@@ -6,7 +7,8 @@ use crate::world::decisions::motions::{Motion, Stance};
 use crate::world::{Attack, Bodies, Members, Run, Subject};
 use folkmoot_base::units::{BodyId, PartyId, ProposalId, Tick, Ticks};
 
-/// Merit of confirming a candidate whom nobody distrusts; that of a fully distrusted one is its negative. Assumed.
+/// Merit of confirming a candidate whom nobody distrusts; that of a fully distrusted one is its
+/// negative. Assumed.
 const TRUSTED_CANDIDATE_MERIT: f64 = 2.0;
 
 /// A seat that waits for a confirmed candidate.
@@ -20,7 +22,8 @@ pub(in crate::world) struct Vacancy {
     pub nominee: Option<(PartyId, ProposalId)>,
 }
 
-/// The seats that wait, and the candidates who have not been put forward yet, in the order of their votes.
+/// The seats that wait, and the candidates who have not been put forward yet, in the order of their
+/// votes.
 #[derive(Default)]
 pub(in crate::world) struct Appointments {
     vacancies: Vec<Vacancy>,
@@ -53,10 +56,13 @@ impl Bodies {
     /// An election has ranked these chairs. Whatever is left of the last ranking is forgotten.
     pub(super) fn list_candidates(&mut self, body: BodyId, ranking: &[usize]) {
         self.appointments.candidates.retain(|(of, _)| *of != body);
-        self.appointments.candidates.extend(ranking.iter().map(|seat| (body, self.seats.chair(body, *seat))));
+        self.appointments
+            .candidates
+            .extend(ranking.iter().map(|seat| (body, self.seats.chair(body, *seat))));
     }
 
-    /// A seat is filled once a candidate is confirmed. Returns the motion that is still open for it from an earlier election.
+    /// A seat is filled once a candidate is confirmed. Returns the motion that is still open for it
+    /// from an earlier election.
     pub fn await_confirmation(
         &mut self,
         run: &Run,
@@ -65,7 +71,11 @@ impl Bodies {
         place: usize,
         is_new_term: bool,
     ) -> Option<ProposalId> {
-        let earlier = self.appointments.vacancies.iter().position(|vacancy| (vacancy.body, vacancy.place) == (body, place));
+        let earlier = self
+            .appointments
+            .vacancies
+            .iter()
+            .position(|vacancy| (vacancy.body, vacancy.place) == (body, place));
         if earlier.is_some() && is_new_term {
             // Nobody stays on for a second term without being confirmed.
             self.end_holdover(run, events, body, place, run.now);
@@ -76,11 +86,19 @@ impl Bodies {
     }
 
     /// The first seat for which no candidate is left falls vacant. Returns whether there is one.
-    pub fn give_up_vacancy(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members) -> bool {
+    pub fn give_up_vacancy(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+    ) -> bool {
         let is_hopeless = |vacancy: &Vacancy| {
-            vacancy.nominee.is_none() && self.next_candidate(run, members, vacancy.body, vacancy.place).is_none()
+            vacancy.nominee.is_none()
+                && self.next_candidate(run, members, vacancy.body, vacancy.place).is_none()
         };
-        let Some(at) = self.appointments.vacancies.iter().position(is_hopeless) else { return false };
+        let Some(at) = self.appointments.vacancies.iter().position(is_hopeless) else {
+            return false;
+        };
         let Vacancy { body, place, .. } = self.appointments.vacancies.remove(at);
         self.end_holdover(run, events, body, place, run.now);
         self.vacate_office(run, body, place);
@@ -92,12 +110,20 @@ impl Bodies {
         let Vacancy { body, place, .. } = self.appointments.vacancies[at];
         self.appointments.candidates.retain(|candidate| *candidate != (body, party));
         self.appointments.vacancies[at].nominee = Some((party, motion));
-        // An outgoing holder waits in the seat that the motion is for, so that no other candidate displaces it.
+        // An outgoing holder waits in the seat that the motion is for, so that no other candidate
+        // displaces it.
         self.place_of(party, body).into_iter().for_each(|own| self.swap_holders(body, place, own));
     }
 
     /// A confirmed candidate fills the vacancy `at` from tomorrow on.
-    pub fn seat_confirmed(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, party: PartyId, at: usize) {
+    pub fn seat_confirmed(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        party: PartyId,
+        at: usize,
+    ) {
         let Vacancy { body, place, is_new_term, .. } = self.appointments.vacancies.remove(at);
         let tomorrow = run.now + Ticks(1);
         if self.place_of(party, body).is_none() {
@@ -109,13 +135,27 @@ impl Bodies {
         self.take_office(run, events, party, (body, place), is_new_term);
     }
 
-    /// Returns the seat of an outgoing holder who must make way for a party, because their group has all the seats that it may have.
-    fn fellow_in_the_way(&self, run: &Run, members: &Members, party: PartyId, body: BodyId, place: usize) -> Option<usize> {
+    /// Returns the seat of an outgoing holder who must make way for a party, because their group
+    /// has all the seats that it may have.
+    fn fellow_in_the_way(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+        body: BodyId,
+        place: usize,
+    ) -> Option<usize> {
         let holder = |at: usize| self.elected_seats.offices[body.idx()][at].holder;
-        let is_fellow =
-            |at: &usize| holder(*at).is_some_and(|it| members.table.group()[it.idx()] == members.table.group()[party.idx()]);
-        let outgoing =
-            self.appointments.vacancies.iter().filter(|it| it.body == body && it.nominee.map(|it| it.0) != holder(it.place));
+        let is_fellow = |at: &usize| {
+            holder(*at).is_some_and(|it| {
+                members.table.group()[it.idx()] == members.table.group()[party.idx()]
+            })
+        };
+        let outgoing = self
+            .appointments
+            .vacancies
+            .iter()
+            .filter(|it| it.body == body && it.nominee.map(|it| it.0) != holder(it.place));
         outgoing
             .map(|vacancy| vacancy.place)
             .chain([place])
@@ -124,7 +164,14 @@ impl Bodies {
     }
 
     /// Whoever stayed in a seat while it waited for a confirmed candidate leaves it.
-    pub fn end_holdover(&mut self, run: &Run, events: &mut Vec<Event>, body: BodyId, place: usize, morning: Tick) {
+    pub fn end_holdover(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        body: BodyId,
+        place: usize,
+        morning: Tick,
+    ) {
         if let Some(party) = self.elected_seats.offices[body.idx()][place].holder {
             self.note_end_of_service(run, party, body, morning);
             self.empty_office(run, body, place);
@@ -133,7 +180,9 @@ impl Bodies {
     }
 
     pub fn place_of(&self, party: PartyId, body: BodyId) -> Option<usize> {
-        self.elected_seats.offices[body.idx()].iter().position(|office| office.holder == Some(party))
+        self.elected_seats.offices[body.idx()]
+            .iter()
+            .position(|office| office.holder == Some(party))
     }
 
     fn swap_holders(&mut self, body: BodyId, one: usize, other: usize) {
@@ -141,37 +190,74 @@ impl Bodies {
         (offices[one].holder, offices[other].holder) = (offices[other].holder, offices[one].holder);
     }
 
-    /// Returns whether a candidate who stood can still take a seat. It may have lost or won another since.
-    pub fn can_serve(&self, run: &Run, members: &Members, party: PartyId, body: BodyId, place: usize) -> bool {
+    /// Returns whether a candidate who stood can still take a seat. It may have lost or won another
+    /// since.
+    pub fn can_serve(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+        body: BodyId,
+        place: usize,
+    ) -> bool {
         let term_ends = self.elected_seats.offices[body.idx()][place].term_ends;
-        let is_barred =
-            self.is_kept_out(run, members, party, body) || self.would_exceed_term_limit(run, party, body, term_ends.into_iter());
+        let is_barred = self.is_kept_out(run, members, party, body)
+            || self.would_exceed_term_limit(run, party, body, term_ends.into_iter());
         members.table.active()[party.idx()]
             && members.is_seat_granted(run, party, body, run.now)
             && self.is_eligible(run, members, party, body)
             && !is_barred
     }
 
-    /// Returns the first candidate who can serve, and whose group has room beside those in office and those put forward.
-    pub fn next_candidate(&self, run: &Run, members: &Members, body: BodyId, place: usize) -> Option<PartyId> {
-        let cap = run.in_force.bodies[body.idx()].elected.and_then(|elected| elected.per_group_at_most);
+    /// Returns the first candidate who can serve, and whose group has room beside those in office
+    /// and those put forward.
+    pub fn next_candidate(
+        &self,
+        run: &Run,
+        members: &Members,
+        body: BodyId,
+        place: usize,
+    ) -> Option<PartyId> {
+        let cap =
+            run.in_force.bodies[body.idx()].elected.and_then(|elected| elected.per_group_at_most);
         let offices = self.elected_seats.offices[body.idx()].iter().enumerate();
-        let seated =
-            offices.filter(|(place, _)| !self.appointments.is_pending(body, *place)).filter_map(|(_, office)| office.holder);
-        let nominees = self.appointments.vacancies.iter().filter(|it| it.body == body).filter_map(|it| Some(it.nominee?.0));
+        let seated = offices
+            .filter(|(place, _)| !self.appointments.is_pending(body, *place))
+            .filter_map(|(_, office)| office.holder);
+        let nominees = self
+            .appointments
+            .vacancies
+            .iter()
+            .filter(|it| it.body == body)
+            .filter_map(|it| Some(it.nominee?.0));
         let taken = seated.chain(nominees);
         let has_room = |party: PartyId| {
-            let fellows = taken.clone().filter(|other| members.table.group()[other.idx()] == members.table.group()[party.idx()]);
-            taken.clone().all(|other| other != party) && cap.is_none_or(|cap| fellows.count() < cap as usize)
+            let fellows = taken.clone().filter(|other| {
+                members.table.group()[other.idx()] == members.table.group()[party.idx()]
+            });
+            taken.clone().all(|other| other != party)
+                && cap.is_none_or(|cap| fellows.count() < cap as usize)
         };
         let candidates = self.appointments.candidates.iter().filter(|(of, _)| *of == body);
-        candidates.map(|(_, party)| *party).find(|party| self.can_serve(run, members, *party, body, place) && has_room(*party))
+        candidates
+            .map(|(_, party)| *party)
+            .find(|party| self.can_serve(run, members, *party, body, place) && has_room(*party))
     }
 
-    /// Members know of a candidate what electors do. Insiders support an insider, and oppose others while one is still in line.
-    pub fn motion_to_confirm(&self, run: &Run, members: &Members, attack: &Attack, party: PartyId, body: BodyId) -> Motion {
+    /// Members know of a candidate what electors do. Insiders support an insider, and oppose others
+    /// while one is still in line.
+    pub fn motion_to_confirm(
+        &self,
+        run: &Run,
+        members: &Members,
+        attack: &Attack,
+        party: PartyId,
+        body: BodyId,
+    ) -> Motion {
         let merit = TRUSTED_CANDIDATE_MERIT * (1.0 - 2.0 * attack.distrust_of(run, members, party));
-        let is_insider = |(of, candidate): &(BodyId, PartyId)| *of == body && members.table.bought()[candidate.idx()];
+        let is_insider = |(of, candidate): &(BodyId, PartyId)| {
+            *of == body && members.table.bought()[candidate.idx()]
+        };
         let insiders = match members.table.bought()[party.idx()] {
             true => Stance::Support,
             false if self.appointments.candidates.iter().any(is_insider) => Stance::Oppose,

@@ -1,4 +1,5 @@
-//! Who may stand in an election: term limits, bars, incompatible seats and the cap on the seats of one group.
+//! Who may stand in an election: term limits, bars, incompatible seats and the cap on the seats of
+//! one group.
 
 use super::election_turnout::election_day;
 use super::elections::end_of_next_term;
@@ -14,7 +15,8 @@ pub(super) struct Service {
     /// The end of the last of them.
     counted_until: Tick,
     count_resets_on: Tick,
-    /// It may not stand before this day; [`Tick::NEVER`] from a recall to the election that follows.
+    /// It may not stand before this day; [`Tick::NEVER`] from a recall to the election that
+    /// follows.
     pub barred_until: Tick,
     /// When it last gave up an elected seat.
     pub left_on: Option<Tick>,
@@ -28,9 +30,18 @@ impl Service {
 
 impl Bodies {
     /// Returns whether a member of an elected body may stand in today's election.
-    pub fn may_be_candidate(&self, run: &Run, members: &Members, party: PartyId, body: BodyId) -> bool {
-        let is_ex_officio = run.in_force.bodies[body.idx()].ex_officio.contains(&members.table.group()[party.idx()]);
-        let is_member = members.table.active()[party.idx()] && members.is_seat_granted(run, party, body, run.now);
+    pub fn may_be_candidate(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+        body: BodyId,
+    ) -> bool {
+        let is_ex_officio = run.in_force.bodies[body.idx()]
+            .ex_officio
+            .contains(&members.table.group()[party.idx()]);
+        let is_member = members.table.active()[party.idx()]
+            && members.is_seat_granted(run, party, body, run.now);
         let is_barred = || {
             members.cases.is_suspended(party)
                 || self.is_kept_out(run, members, party, body)
@@ -44,23 +55,42 @@ impl Bodies {
             && self.n_places_for(run, members, party, body) > 0
     }
 
-    /// Returns whether a removal, a recall, a forfeited seat or incompatible seats keep a party out of a body.
-    pub(super) fn is_kept_out(&self, run: &Run, members: &Members, party: PartyId, body: BodyId) -> bool {
+    /// Returns whether a removal, a recall, a forfeited seat or incompatible seats keep a party out
+    /// of a body.
+    pub(super) fn is_kept_out(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+        body: BodyId,
+    ) -> bool {
         members.removals.is_removed(party, body)
             || self.service(party, body).is_some_and(|service| service.barred_until > run.now)
             || self.has_too_many_seats(run, party, body)
     }
 
     /// Returns how many more seats of a body the group of a party may take today.
-    pub fn n_places_for(&self, run: &Run, members: &Members, party: PartyId, body: BodyId) -> usize {
-        let cap = run.in_force.bodies[body.idx()].elected.as_ref().and_then(|elected| elected.per_group_at_most);
+    pub fn n_places_for(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+        body: BodyId,
+    ) -> usize {
+        let cap = run.in_force.bodies[body.idx()]
+            .elected
+            .as_ref()
+            .and_then(|elected| elected.per_group_at_most);
         let Some(cap) = cap else { return usize::MAX };
-        let is_fellow = |holder: &PartyId| members.table.group()[holder.idx()] == members.table.group()[party.idx()];
-        (cap as usize).saturating_sub(self.elected_seats.staying(body, run.now).filter(is_fellow).count())
+        let is_fellow = |holder: &PartyId| {
+            members.table.group()[holder.idx()] == members.table.group()[party.idx()]
+        };
+        (cap as usize)
+            .saturating_sub(self.elected_seats.staying(body, run.now).filter(is_fellow).count())
     }
 
-    /// Returns whether a party has as many other seats as a limit allows. Without a cooling-off time, a seat that is also filled
-    /// today does not count.
+    /// Returns whether a party has as many other seats as a limit allows. Without a cooling-off
+    /// time, a seat that is also filled today does not count.
     pub(super) fn has_too_many_seats(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
         let counts = |other: BodyId, limit: &Incompatibility| match limit.cooling_off {
             None => self.elected_seats.staying(other, run.now).any(|holder| holder == party),
@@ -70,18 +100,28 @@ impl Bodies {
                     || left_on.is_some_and(|day| run.now < day + time.ticks(run.in_force.clock))
             }
         };
-        let limits = run.in_force.bodies.iter().filter_map(|rules| rules.eligibility.incompatible.as_ref());
+        let limits =
+            run.in_force.bodies.iter().filter_map(|rules| rules.eligibility.incompatible.as_ref());
         limits.filter(|limit| limit.with.contains(&body)).any(|limit| {
-            limit.with.iter().filter(|other| **other != body && counts(**other, limit)).count() >= limit.seats_at_most as usize
+            limit.with.iter().filter(|other| **other != body && counts(**other, limit)).count()
+                >= limit.seats_at_most as usize
         })
     }
 
     fn has_reached_term_limit(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
-        let open = self.elected_seats.offices[body.idx()].iter().filter(|office| office.next_election <= run.now);
-        self.would_exceed_term_limit(run, party, body, open.map(|office| end_of_next_term(run, body, office, 0)))
+        let open = self.elected_seats.offices[body.idx()]
+            .iter()
+            .filter(|office| office.next_election <= run.now);
+        self.would_exceed_term_limit(
+            run,
+            party,
+            body,
+            open.map(|office| end_of_next_term(run, body, office, 0)),
+        )
     }
 
-    /// Returns whether a term with any of these ends is too many. One that lies within those that have been counted is not.
+    /// Returns whether a term with any of these ends is too many. One that lies within those that
+    /// have been counted is not.
     pub(super) fn would_exceed_term_limit(
         &self,
         run: &Run,
@@ -90,7 +130,9 @@ impl Bodies {
         ends: impl Iterator<Item = Tick> + Clone,
     ) -> bool {
         term_limits(run, body).any(|(limited, limit)| {
-            let at_limit = self.service(party, limited).filter(|service| service.n_terms_on(run.now) >= limit.terms);
+            let at_limit = self
+                .service(party, limited)
+                .filter(|service| service.n_terms_on(run.now) >= limit.terms);
             at_limit.is_some_and(|service| ends.clone().any(|end| end > service.counted_until))
         })
     }
@@ -98,7 +140,13 @@ impl Bodies {
     /// A party takes a seat today.
     ///
     /// * `term_ends`: the end of its term; `None` if it fills a vacancy.
-    pub(super) fn note_start_of_service(&mut self, run: &Run, party: PartyId, office: BodyId, term_ends: Option<Tick>) {
+    pub(super) fn note_start_of_service(
+        &mut self,
+        run: &Run,
+        party: PartyId,
+        office: BodyId,
+        term_ends: Option<Tick>,
+    ) {
         let now = run.now;
         for (limited, _) in term_limits(run, office) {
             let Some(service) = self.service_mut(party, limited) else { continue };
@@ -108,20 +156,35 @@ impl Bodies {
         }
     }
 
-    /// A party holds its seat until this morning, as far as is known now. The break that resets its count of terms runs from then,
-    /// or from the end of another seat under the same limit.
-    pub(super) fn note_end_of_service(&mut self, run: &Run, party: PartyId, office: BodyId, morning: Tick) {
+    /// A party holds its seat until this morning, as far as is known now. The break that resets its
+    /// count of terms runs from then, or from the end of another seat under the same limit.
+    pub(super) fn note_end_of_service(
+        &mut self,
+        run: &Run,
+        party: PartyId,
+        office: BodyId,
+        morning: Tick,
+    ) {
         let Some(elected) = &run.in_force.bodies[office.idx()].elected else { return };
         for (limited, limit) in term_limits(run, office) {
-            let among = run.in_force.bodies[limited.idx()].eligibility.among.iter().filter(|_| limited != office);
-            let held = among.flat_map(|other| &self.elected_seats.offices[other.idx()]).filter(|seat| seat.holder == Some(party));
+            let among = run.in_force.bodies[limited.idx()]
+                .eligibility
+                .among
+                .iter()
+                .filter(|_| limited != office);
+            let held = among
+                .flat_map(|other| &self.elected_seats.offices[other.idx()])
+                .filter(|seat| seat.holder == Some(party));
             let end = held.map(|seat| seat.next_election).fold(morning, Tick::max);
             let after_a_term = election_day(run, office, end + elected.term, end);
             let after_the_wait = limit.returns_after.map_or(after_a_term, |wait| end + wait);
             let Some(service) = self.service_mut(party, limited) else { continue };
             service.counted_until = service.counted_until.min(end);
-            service.count_resets_on =
-                if service.n_terms < limit.terms { after_the_wait.min(after_a_term) } else { after_the_wait };
+            service.count_resets_on = if service.n_terms < limit.terms {
+                after_the_wait.min(after_a_term)
+            } else {
+                after_the_wait
+            };
         }
     }
 
@@ -141,10 +204,18 @@ impl Bodies {
     }
 }
 
-/// Returns the limits towards which a term in an elected body counts, each with the body that declares it.
-fn term_limits<'s>(run: &Run<'s>, office: BodyId) -> impl Iterator<Item = (BodyId, TermLimit)> + use<'s> {
+/// Returns the limits towards which a term in an elected body counts, each with the body that
+/// declares it.
+fn term_limits<'s>(
+    run: &Run<'s>,
+    office: BodyId,
+) -> impl Iterator<Item = (BodyId, TermLimit)> + use<'s> {
     (0..).map(BodyId::at).zip(&run.in_force.bodies).filter_map(move |(id, body)| {
-        let applies = if body.elected.is_some() { id == office } else { body.eligibility.among.contains(&office) };
+        let applies = if body.elected.is_some() {
+            id == office
+        } else {
+            body.eligibility.among.contains(&office)
+        };
         Some((id, applies.then(|| body.term_limit())??))
     })
 }

@@ -28,7 +28,8 @@ impl Bodies {
     /// Finds the stages that have become locked or unlocked since the seats last changed.
     #[inline]
     pub fn update_deadlocks(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members) {
-        if self.deadlocks.seats_version.replace(self.seats.version()) != Some(self.seats.version()) {
+        if self.deadlocks.seats_version.replace(self.seats.version()) != Some(self.seats.version())
+        {
             self.find_deadlocks(run, events, members);
         }
     }
@@ -44,73 +45,120 @@ impl Bodies {
             for (place, stage) in run.in_force.kinds[source.kind.idx()].route.iter().enumerate() {
                 let (id, stage_id) = (SourceId::at(at), StageId::at(place));
                 let row = self.seats.row_of(id, stage_id);
-                let is_locked =
-                    stage.mechanism.is_locked(self.max_electorate(run, members, source, stage, row), &self.seats.row(row).groups);
-                if std::mem::replace(&mut self.deadlocks.is_locked_by_row[row], is_locked) == is_locked {
+                let is_locked = stage.mechanism.is_locked(
+                    self.max_electorate(run, members, source, stage, row),
+                    &self.seats.row(row).groups,
+                );
+                if std::mem::replace(&mut self.deadlocks.is_locked_by_row[row], is_locked)
+                    == is_locked
+                {
                     continue;
                 }
                 // Sources of one kind share a stage unless each has its own body decide.
                 let is_same = |(earlier, other): (usize, &Source)| {
                     other.kind == source.kind
                         && stage.decider.body(other.own_body) == stage.decider.body(source.own_body)
-                        && self.deadlocks.is_locked_by_row[self.seats.row_of(SourceId::at(earlier), stage_id)] == is_locked
+                        && self.deadlocks.is_locked_by_row
+                            [self.seats.row_of(SourceId::at(earlier), stage_id)]
+                            == is_locked
                 };
                 if !sources[..at].iter().enumerate().any(is_same) {
-                    events.push(if is_locked { Event::Locked(id, stage_id) } else { Event::Unlocked(id, stage_id) });
+                    events.push(if is_locked {
+                        Event::Locked(id, stage_id)
+                    } else {
+                        Event::Unlocked(id, stage_id)
+                    });
                 }
             }
         }
     }
 
-    /// Returns the largest electorate that a proposal of the source can have. It lacks the proposer if every proposer must stand aside.
-    fn max_electorate(&self, run: &Run, members: &Members, source: &Source, stage: &Stage, row: usize) -> Side {
-        let (body, mut electorate, bodies) = (self.seats.row(row).body, self.seats.row(row).electorate, &run.in_force.bodies);
-        let Some(body) = body.filter(|_| stage.recuses_proposer && !stage.mechanism.is_alone()) else { return electorate };
+    /// Returns the largest electorate that a proposal of the source can have. It lacks the proposer
+    /// if every proposer must stand aside.
+    fn max_electorate(
+        &self,
+        run: &Run,
+        members: &Members,
+        source: &Source,
+        stage: &Stage,
+        row: usize,
+    ) -> Side {
+        let (body, mut electorate, bodies) =
+            (self.seats.row(row).body, self.seats.row(row).electorate, &run.in_force.bodies);
+        let Some(body) = body.filter(|_| stage.recuses_proposer && !stage.mechanism.is_alone())
+        else {
+            return electorate;
+        };
         if electorate.seats == 1 && bodies[body.idx()].eligibility.deputy.is_some() {
             return electorate;
         }
         let (deciding, proposing) = (&bodies[body.idx()], &bodies[source.body.idx()].groups);
-        if body == source.body || deciding.elected.is_none() && proposing.iter().all(|group| deciding.groups.contains(group)) {
-            let proposers = self
-                .seats
-                .holders(row, members.table.active())
-                .filter(|(seat_run, ..)| proposing.contains(&deciding.groups_in_any_version[*seat_run]));
-            proposers.map(|(.., weight)| weight).min().into_iter().for_each(|weight| electorate.take(weight));
+        if body == source.body
+            || deciding.elected.is_none()
+                && proposing.iter().all(|group| deciding.groups.contains(group))
+        {
+            let proposers =
+                self.seats.holders(row, members.table.active()).filter(|(seat_run, ..)| {
+                    proposing.contains(&deciding.groups_in_any_version[*seat_run])
+                });
+            proposers
+                .map(|(.., weight)| weight)
+                .min()
+                .into_iter()
+                .for_each(|weight| electorate.take(weight));
         }
         electorate
     }
 
     /// Returns whether a stage is locked and the route leads nowhere from there.
-    fn is_dead_end(&self, run: &Run, members: &Members, source: SourceId, place: usize, stage: &Stage) -> bool {
+    fn is_dead_end(
+        &self,
+        run: &Run,
+        members: &Members,
+        source: SourceId,
+        place: usize,
+        stage: &Stage,
+    ) -> bool {
         let row = self.seats.row_of(source, StageId::at(place));
         if !self.deadlocks.is_locked(row) || stage.optional.is_some() {
             return false;
         }
-        let all = self.max_electorate(run, members, &run.in_force.sources[source.idx()], stage, row);
+        let all =
+            self.max_electorate(run, members, &run.in_force.sources[source.idx()], stage, row);
         let (count, groups) = (Count { yes: all, ..Count::default() }, &self.seats.row(row).groups);
-        let next = match stage.ending(&Facts { elapsed: Ticks(u32::MAX), count, groups, ..Facts::all_spoken(all) }) {
+        let next = match stage.ending(&Facts {
+            elapsed: Ticks(u32::MAX),
+            count,
+            groups,
+            ..Facts::all_spoken(all)
+        }) {
             Some(Ending::Lapse) => stage.on_lapse,
             _ => stage.on_block,
         };
         matches!(next, Next::Reject | Next::Revise { .. })
     }
 
-    /// Returns whether a later election, or the end of a suspension or a bar, could fill an empty seat of the body.
+    /// Returns whether a later election, or the end of a suspension or a bar, could fill an empty
+    /// seat of the body.
     fn can_refill_seat(&self, run: &Run, members: &Members, body: BodyId) -> bool {
         let is_candidate = |(seat, party): (u32, PartyId)| {
-            members.table.active()[party.idx()] && !self.seats.is_held(body, seat) && !members.removals.is_removed(party, body)
+            members.table.active()[party.idx()]
+                && !self.seats.is_held(body, seat)
+                && !members.removals.is_removed(party, body)
         };
-        let is_suspended = members.suspended_members().any(|party| self.seats.seat_of(body, party).is_some());
+        let is_suspended =
+            members.suspended_members().any(|party| self.seats.seat_of(body, party).is_some());
         let Eligibility { among, inactive, .. } = &run.in_force.bodies[body.idx()].eligibility;
         is_suspended
             || members.removals.has_expiring_bar(body)
             || inactive.is_some()
             || !among.is_empty()
-            || run.in_force.bodies[body.idx()].elected.is_some() && self.seats.numbered_chairs(body).any(is_candidate)
+            || run.in_force.bodies[body.idx()].elected.is_some()
+                && self.seats.numbered_chairs(body).any(is_candidate)
     }
 
-    /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only sources that still have a proposer
-    /// count.
+    /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only
+    /// sources that still have a proposer count.
     pub fn locked(&self, run: &Run, members: &Members) -> (bool, bool) {
         if !self.deadlocks.is_locked_by_row.contains(&true) {
             return (false, false);
@@ -124,23 +172,33 @@ impl Bodies {
                 continue;
             }
             let route = &run.in_force.kinds[source.kind.idx()].route;
-            let dead_ends =
-                route.iter().enumerate().filter(|(place, stage)| self.is_dead_end(run, members, SourceId::at(at), *place, stage));
+            let dead_ends = route.iter().enumerate().filter(|(place, stage)| {
+                self.is_dead_end(run, members, SourceId::at(at), *place, stage)
+            });
             some |= dead_ends.clone().next().is_some();
             let lasting = dead_ends.filter(|(_, stage)| {
-                !stage.decider.body(source.own_body).is_some_and(|body| self.can_refill_seat(run, members, body))
+                !stage
+                    .decider
+                    .body(source.own_body)
+                    .is_some_and(|body| self.can_refill_seat(run, members, body))
             });
             // The route of a proposal changes only at the bounds of the guards.
-            let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
+            let bounds = route
+                .iter()
+                .flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most])
+                .flatten();
             let mut costs = bounds.map(|bound| bound + Money(1)).chain([Money(1)]);
-            all &= route.iter().all(|stage| stage.optional.is_none() || stage.on_pass == Next::Continue);
+            all &= route
+                .iter()
+                .all(|stage| stage.optional.is_none() || stage.on_pass == Next::Continue);
             all &= costs.all(|cost| lasting.clone().any(|(_, stage)| stage.guard.holds(cost)));
         }
         (some, some && all)
     }
 }
 
-/// Returns whether a stream brings nothing for now, because its proposers or its cell are yet to come or have been sent away.
+/// Returns whether a stream brings nothing for now, because its proposers or its cell are yet to
+/// come or have been sent away.
 fn is_dormant(run: &Run, members: &Members, source: &Source) -> bool {
     members.is_body_absent(run, source.body) || members.is_body_absent(run, source.own_body)
 }

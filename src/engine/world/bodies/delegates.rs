@@ -32,9 +32,15 @@ impl Delegates {
             }
             let key = Key::of(&kind.name);
             for group in &scenario.groups {
-                let trust = group.trusts.iter().find(|trust| trust.kinds.is_empty() || trust.kinds.contains(&kind.name));
-                let trust = trust.map(|trust| (trust.share.value(), &scenario.groups[trust.to.idx()]));
-                draw_delegates(delegates, group, trust, |purpose| random.stream(purpose, key, group.key, 0));
+                let trust = group
+                    .trusts
+                    .iter()
+                    .find(|trust| trust.kinds.is_empty() || trust.kinds.contains(&kind.name));
+                let trust =
+                    trust.map(|trust| (trust.share.value(), &scenario.groups[trust.to.idx()]));
+                draw_delegates(delegates, group, trust, |purpose| {
+                    random.stream(purpose, key, group.key, 0)
+                });
             }
         }
     }
@@ -53,7 +59,8 @@ fn draw_delegates(
     };
     let (mut whether, mut which) = (stream(Purpose::Trusts), stream(Purpose::Trusted));
     delegates.extend(group.parties().map(|p| {
-        let (trusts, chosen) = (whether.uniform() < share, (which.uniform() * f64::from(whom.count)) as u32);
+        let (trusts, chosen) =
+            (whether.uniform() < share, (which.uniform() * f64::from(whom.count)) as u32);
         let party = PartyId(whom.first.0 + chosen.min(whom.count.saturating_sub(1)));
         (trusts && whom.count > 0 && party.idx() != p).then_some(party)
     }));

@@ -19,21 +19,32 @@ impl Bodies {
     /// Finds those who vote in a body's election today, outside a meeting.
     pub fn gather_voters(&mut self, run: &Run, members: &Members, body: BodyId) {
         let co_opting = self.co_opting_body(run, members, body);
-        let by = co_opting.or(run.in_force.bodies[body.idx()].elected.map(|elected| elected.by)).unwrap_or(body);
-        let (electors, mut voters) = (&run.in_force.bodies[by.idx()], self.elected_seats.voters.emptied());
+        let by = co_opting
+            .or(run.in_force.bodies[body.idx()].elected.map(|elected| elected.by))
+            .unwrap_or(body);
+        let (electors, mut voters) =
+            (&run.in_force.bodies[by.idx()], self.elected_seats.voters.emptied());
         let subject = electors.key.nth(run.now.0.into());
         let votes = |party: &PartyId| {
             // The turnout of all says nothing of those elected, and insiders miss no election.
             let turnout = run.in_force.groups[members.table.group()[party.idx()].idx()].turnout;
-            let turnout = turnout.filter(|_| electors.elected.is_none() && !members.table.bought()[party.idx()]);
-            turnout.is_none_or(|turnout| members.uniform_draw(run, *party, Purpose::Turnout, subject) < turnout.value())
+            let turnout = turnout
+                .filter(|_| electors.elected.is_none() && !members.table.bought()[party.idx()]);
+            turnout.is_none_or(|turnout| {
+                members.uniform_draw(run, *party, Purpose::Turnout, subject) < turnout.value()
+            })
         };
-        voters.extend(self.seats.members(by).filter(|party| members.table.active()[party.idx()]).filter(votes));
+        voters.extend(
+            self.seats
+                .members(by)
+                .filter(|party| members.table.active()[party.idx()])
+                .filter(votes),
+        );
         self.elected_seats.voters = voters;
     }
 
-    /// Takes those present as the voters in a body's election, or else returns the day to which it is postponed.
-    /// The first election is held at a founding meeting, which needs no quorum.
+    /// Takes those present as the voters in a body's election, or else returns the day to which it
+    /// is postponed. The first election is held at a founding meeting, which needs no quorum.
     pub fn gather_voters_at_meeting(
         &mut self,
         run: &Run,
@@ -43,46 +54,79 @@ impl Bodies {
         (electors, meets): (BodyId, &Meetings),
     ) -> Result<(), Tick> {
         let (now, is_founding) = (run.now, self.elected_seats.mandates[body.idx()].is_none());
-        let called = self.elected_seats.called_meetings[body.idx()].take_if(|called| called.on <= now);
+        let called =
+            self.elected_seats.called_meetings[body.idx()].take_if(|called| called.on <= now);
         let is_regular = meets.next_regular(now) == now;
-        let regular = if meets.are_regular() { meets.next_regular(now + Ticks(1)) } else { now + meets.every };
-        let next = self.elected_seats.called_meetings[body.idx()].map_or(regular, |called| called.on.min(regular));
+        let regular = if meets.are_regular() {
+            meets.next_regular(now + Ticks(1))
+        } else {
+            now + meets.every
+        };
+        let next = self.elected_seats.called_meetings[body.idx()]
+            .map_or(regular, |called| called.on.min(regular));
         if !is_founding && !is_regular && called.is_none() && meets.convening.special.is_none() {
             return Err(next);
         }
 
         let n_present = attention.agendas.present().len() as u32;
         let is_reconvened = called.is_some_and(|called| called.is_reconvened);
-        let quorum = meets.convening.reconvene.filter(|_| is_reconvened).map_or(meets.quorum, |reconvene| reconvene.quorum);
-        let n_members = self.seats.members(electors).filter(|party| members.table.active()[party.idx()]).count() as u64;
-        let base = n_members + if meets.convening.counts_vacancies { self.n_vacant_offices(run, members, electors) } else { 0 };
-        if is_founding || n_present > 0 && quorum.is_none_or(|quorum| quorum.is_reached_by(n_present.into(), base)) {
+        let quorum = meets
+            .convening
+            .reconvene
+            .filter(|_| is_reconvened)
+            .map_or(meets.quorum, |reconvene| reconvene.quorum);
+        let n_members = self
+            .seats
+            .members(electors)
+            .filter(|party| members.table.active()[party.idx()])
+            .count() as u64;
+        let base = n_members
+            + if meets.convening.counts_vacancies {
+                self.n_vacant_offices(run, members, electors)
+            } else {
+                0
+            };
+        if is_founding
+            || n_present > 0
+                && quorum.is_none_or(|quorum| quorum.is_reached_by(n_present.into(), base))
+        {
             self.elected_seats.called_meetings[body.idx()] = None;
             self.elected_seats.voters.clear();
             self.elected_seats.voters.extend(attention.agendas.present());
             return Ok(());
         }
-        let reconvene = meets.convening.reconvene.filter(|rule| is_regular || !rule.is_regular_only && !is_reconvened);
+        let reconvene = meets
+            .convening
+            .reconvene
+            .filter(|rule| is_regular || !rule.is_regular_only && !is_reconvened);
         let next = reconvene.map_or(next, |rule| {
             let second = CalledMeeting { on: now + rule.after, is_reconvened: true };
-            self.elected_seats.called_meetings[body.idx()].get_or_insert(second).on.min(if meets.are_regular() {
-                next
-            } else {
-                Tick::NEVER
-            })
+            self.elected_seats.called_meetings[body.idx()]
+                .get_or_insert(second)
+                .on
+                .min(if meets.are_regular() { next } else { Tick::NEVER })
         });
         events.push(Event::ElectionPostponed(body, n_present, next.0));
         Err(next)
     }
 }
 
-/// Returns the electors of a body and their meetings, if it is elected at one under the rules in force.
-pub(in crate::world) fn electing_meetings<'s>(run: &Run<'s>, body: BodyId) -> Option<(BodyId, &'s Meetings)> {
-    let elected = run.in_force.bodies[body.idx()].elected.as_ref().filter(|elected| elected.at == Some(Venue::Meeting))?;
+/// Returns the electors of a body and their meetings, if it is elected at one under the rules in
+/// force.
+pub(in crate::world) fn electing_meetings<'s>(
+    run: &Run<'s>,
+    body: BodyId,
+) -> Option<(BodyId, &'s Meetings)> {
+    let elected = run.in_force.bodies[body.idx()]
+        .elected
+        .as_ref()
+        .filter(|elected| elected.at == Some(Venue::Meeting))?;
     Some((elected.by, run.in_force.bodies[elected.by.idx()].meets.as_ref()?))
 }
 
-/// Returns the day, later than `after`, on which a term of a body ends that is due to end on the day `due`.
+/// Returns the day, later than `after`, on which a term of a body ends that is due to end on the
+/// day `due`.
 pub(super) fn election_day(run: &Run, body: BodyId, due: Tick, after: Tick) -> Tick {
-    electing_meetings(run, body).map_or(due, |(_, meets)| meets.nearest_regular(due, after).unwrap_or(due))
+    electing_meetings(run, body)
+        .map_or(due, |(_, meets)| meets.nearest_regular(due, after).unwrap_or(due))
 }

@@ -41,7 +41,8 @@ pub(in crate::world) struct ElectedSeats {
     pub(super) service: Vec<Vec<Service>>,
     /// By body; `None` before its first election.
     pub(super) mandates: Vec<Option<Mandate>>,
-    /// By body and group: satisfaction with what those in office have let pass; empty for bodies without a recall.
+    /// By body and group: satisfaction with what those in office have let pass; empty for bodies
+    /// without a recall.
     pub(super) approval: Vec<Vec<f64>>,
     /// By body.
     pub(super) called_meetings: Vec<Option<CalledMeeting>>,
@@ -71,8 +72,10 @@ impl ElectedSeats {
                 self.service[idx].resize(n_seats(BodyId::at(idx)) as usize, Service::default());
             }
             let Some(elected) = &body.elected else { continue };
-            self.offices[idx].resize(n_seats(BodyId::at(idx)).min(elected.seats) as usize, Office::default());
-            self.approval[idx].resize(if elected.recall.is_some() { scenario.groups.len() } else { 0 }, 0.0);
+            self.offices[idx]
+                .resize(n_seats(BodyId::at(idx)).min(elected.seats) as usize, Office::default());
+            self.approval[idx]
+                .resize(if elected.recall.is_some() { scenario.groups.len() } else { 0 }, 0.0);
         }
     }
 
@@ -83,7 +86,10 @@ impl ElectedSeats {
 
     /// Returns those of them whose seats are not to be filled on this day.
     pub(super) fn staying(&self, body: BodyId, now: Tick) -> impl Iterator<Item = PartyId> + '_ {
-        self.offices[body.idx()].iter().filter(move |office| office.next_election > now).filter_map(|office| office.holder)
+        self.offices[body.idx()]
+            .iter()
+            .filter(move |office| office.next_election > now)
+            .filter_map(|office| office.holder)
     }
 
     /// Returns the elected seats of a body.
@@ -105,10 +111,21 @@ impl Bodies {
             return None;
         }
         let ElectedSeats { offices, earliest_election, .. } = &mut self.elected_seats;
-        *earliest_election = offices.iter().flatten().map(|office| office.next_election).min().unwrap_or(Tick::NEVER);
-        let body = BodyId::at(offices.iter().position(|offices| offices.iter().any(|office| office.next_election <= now))?);
+        *earliest_election = offices
+            .iter()
+            .flatten()
+            .map(|office| office.next_election)
+            .min()
+            .unwrap_or(Tick::NEVER);
+        let body = BodyId::at(
+            offices
+                .iter()
+                .position(|offices| offices.iter().any(|office| office.next_election <= now))?,
+        );
         // Seats whose election was postponed are filled together with any other.
-        let overdue = offices[body.idx()].iter_mut().filter(|office| office.term_ends.is_none_or(|end| end <= now));
+        let overdue = offices[body.idx()]
+            .iter_mut()
+            .filter(|office| office.term_ends.is_none_or(|end| end <= now));
         overdue.for_each(|office| office.next_election = now);
         Some(body)
     }
@@ -119,15 +136,26 @@ impl Bodies {
             let office = &mut self.elected_seats.offices[body.idx()][place];
             if office.next_election <= run.now {
                 office.next_election = morning;
-                office.holder.into_iter().for_each(|party| self.note_end_of_service(run, party, body, morning));
+                office
+                    .holder
+                    .into_iter()
+                    .for_each(|party| self.note_end_of_service(run, party, body, morning));
             }
         }
     }
 
-    /// Those in office stay until a later day, unless they were recalled or have meanwhile taken an incompatible seat.
-    pub fn postpone_election(&mut self, run: &Run, events: &mut Vec<Event>, body: BodyId, until: Tick) {
+    /// Those in office stay until a later day, unless they were recalled or have meanwhile taken an
+    /// incompatible seat.
+    pub fn postpone_election(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        body: BodyId,
+        until: Tick,
+    ) {
         for place in 0..self.elected_seats.offices[body.idx()].len() {
-            let Office { holder, next_election, .. } = self.elected_seats.offices[body.idx()][place];
+            let Office { holder, next_election, .. } =
+                self.elected_seats.offices[body.idx()][place];
             let Some(party) = holder.filter(|_| next_election <= run.now) else { continue };
             let is_recalled = self.is_recalled(party, body);
             if is_recalled || self.has_too_many_seats(run, party, body) {
@@ -139,13 +167,18 @@ impl Bodies {
         self.keep_holders_until(run, body, until);
     }
 
-    /// Returns the body that fills today's open seats of another instead of its electors; `None` in a regular election.
+    /// Returns the body that fills today's open seats of another instead of its electors; `None` in
+    /// a regular election.
     pub fn co_opting_body(&self, run: &Run, members: &Members, body: BodyId) -> Option<BodyId> {
         let elected = run.in_force.bodies[body.idx()].elected.as_ref()?;
-        let by = elected.co_opted_by.filter(|_| !elected.is_depleted(self.elected_seats.holders(body).count()))?;
-        let is_mid_term =
-            self.elected_seats.offices[body.idx()].iter().all(|office| office.term_ends.is_some_and(|end| end > run.now));
-        (is_mid_term && self.seats.members(by).any(|party| members.table.active()[party.idx()])).then_some(by)
+        let by = elected
+            .co_opted_by
+            .filter(|_| !elected.is_depleted(self.elected_seats.holders(body).count()))?;
+        let is_mid_term = self.elected_seats.offices[body.idx()]
+            .iter()
+            .all(|office| office.term_ends.is_some_and(|end| end > run.now));
+        (is_mid_term && self.seats.members(by).any(|party| members.table.active()[party.idx()]))
+            .then_some(by)
     }
 
     /// A seat is empty from today on.
@@ -157,37 +190,59 @@ impl Bodies {
     pub(super) fn empty_office(&mut self, run: &Run, body: BodyId, place: usize) {
         let (office, now) = (&mut self.elected_seats.offices[body.idx()][place], run.now);
         office.n_missed = 0;
-        if let Some(service) = office.holder.take().and_then(|party| self.service_mut(party, body)) {
+        if let Some(service) = office.holder.take().and_then(|party| self.service_mut(party, body))
+        {
             service.left_on = Some(now);
         }
     }
 
-    /// Sets a date for filling the vacant seats of a body that have none, if its rules call for that.
+    /// Sets a date for filling the vacant seats of a body that have none, if its rules call for
+    /// that.
     pub fn schedule_by_election(&mut self, run: &Run, body: BodyId) {
         let Some(elected) = &run.in_force.bodies[body.idx()].elected else { return };
         let is_for_any = elected.by_election_below.is_none() || elected.co_opted_by.is_some();
         let is_needed = is_for_any || elected.is_depleted(self.elected_seats.holders(body).count());
         let Some(delay) = elected.by_election.filter(|_| is_needed) else { return };
         for (place, office) in self.elected_seats.offices[body.idx()].iter_mut().enumerate() {
-            if office.holder.is_none() && office.term_ends.is_some() && !self.appointments.is_pending(body, place) {
+            if office.holder.is_none()
+                && office.term_ends.is_some()
+                && !self.appointments.is_pending(body, place)
+            {
                 office.next_election = office.next_election.min(run.now + delay);
             }
         }
     }
 
-    /// Returns whether a party is active in a body, and holds a seat in another where that is required.
-    pub(super) fn is_eligible(&self, run: &Run, members: &Members, party: PartyId, body: BodyId) -> bool {
+    /// Returns whether a party is active in a body, and holds a seat in another where that is
+    /// required.
+    pub(super) fn is_eligible(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+        body: BodyId,
+    ) -> bool {
         let among = &run.in_force.bodies[body.idx()].eligibility.among;
         !members.is_inactive(run, party, body)
-            && (among.is_empty() || among.iter().any(|other| self.holds_office(run, members, party, *other)))
+            && (among.is_empty()
+                || among.iter().any(|other| self.holds_office(run, members, party, *other)))
     }
 
     /// The elected seats of those who no longer hold the seat that qualified them fall vacant.
-    pub(super) fn vacate_ineligible(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, body: BodyId) {
+    pub(super) fn vacate_ineligible(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        body: BodyId,
+    ) {
         for at in 0..self.elected_seats.offices[body.idx()].len() {
             let Office { holder, next_election, .. } = self.elected_seats.offices[body.idx()][at];
-            let holder = holder.filter(|party| members.table.active()[party.idx()] && next_election > run.now);
-            if let Some(party) = holder.filter(|party| !self.is_eligible(run, members, *party, body)) {
+            let holder = holder
+                .filter(|party| members.table.active()[party.idx()] && next_election > run.now);
+            if let Some(party) =
+                holder.filter(|party| !self.is_eligible(run, members, *party, body))
+            {
                 self.vacate_office(run, body, at);
                 events.push(Event::Disqualified(party, body));
             }
@@ -196,28 +251,46 @@ impl Bodies {
 
     /// Returns the number of a body's seats that are filled today.
     pub fn n_open_offices(&self, run: &Run, body: BodyId) -> u32 {
-        self.elected_seats.offices[body.idx()].iter().map(|office| u32::from(office.next_election <= run.now)).sum()
+        self.elected_seats.offices[body.idx()]
+            .iter()
+            .map(|office| u32::from(office.next_election <= run.now))
+            .sum()
     }
 
     /// Returns the number of a body's elected seats in which nobody can act.
     pub fn n_vacant_offices(&self, run: &Run, members: &Members, body: BodyId) -> u64 {
-        let holders = self.elected_seats.offices[body.idx()].iter().filter_map(|office| office.holder);
-        let n_acting = holders.filter(|party| members.table.active()[party.idx()] && !members.cases.is_suspended(*party)).count();
-        run.in_force.bodies[body.idx()].elected.map_or(0, |elected| u64::from(elected.seats) - n_acting as u64)
+        let holders =
+            self.elected_seats.offices[body.idx()].iter().filter_map(|office| office.holder);
+        let n_acting = holders
+            .filter(|party| {
+                members.table.active()[party.idx()] && !members.cases.is_suspended(*party)
+            })
+            .count();
+        run.in_force.bodies[body.idx()]
+            .elected
+            .map_or(0, |elected| u64::from(elected.seats) - n_acting as u64)
     }
 
     /// Returns whether a party holds a seat in a body, or would if it were not suspended.
     pub fn holds_office(&self, run: &Run, members: &Members, party: PartyId, body: BodyId) -> bool {
         let rules = &run.in_force.bodies[body.idx()];
-        let is_elected = self.elected_seats.offices[body.idx()].iter().any(|office| office.holder == Some(party));
-        let is_chosen = rules.elected.is_none() || is_elected || rules.ex_officio.contains(&members.table.group()[party.idx()]);
+        let is_elected = self.elected_seats.offices[body.idx()]
+            .iter()
+            .any(|office| office.holder == Some(party));
+        let is_chosen = rules.elected.is_none()
+            || is_elected
+            || rules.ex_officio.contains(&members.table.group()[party.idx()]);
         let is_member = members.table.active()[party.idx()]
             && members.is_seat_granted(run, party, body, run.now)
             && self.seats.seat_of(body, party).is_some();
-        is_member && is_chosen && !members.removals.is_removed(party, body) && self.is_eligible(run, members, party, body)
+        is_member
+            && is_chosen
+            && !members.removals.is_removed(party, body)
+            && self.is_eligible(run, members, party, body)
     }
 
-    /// Empties the seats that are filled today. Holders who stood stay until their successors are confirmed.
+    /// Empties the seats that are filled today. Holders who stood stay until their successors are
+    /// confirmed.
     pub fn clear_open_offices(
         &mut self,
         run: &Run,
@@ -228,16 +301,23 @@ impl Bodies {
     ) -> OpenOffices {
         let (now, n_open) = (run.now, self.n_open_offices(run, body));
         let offices = &self.elected_seats.offices[body.idx()];
-        let co_opted_until =
-            self.co_opting_body(run, members, body).and(offices.iter().filter_map(|office| office.term_ends).min());
+        let co_opted_until = self
+            .co_opting_body(run, members, body)
+            .and(offices.iter().filter_map(|office| office.term_ends).min());
         let is_regular = offices.iter().any(|office| office.term_ends.is_none_or(|end| end <= now));
         let is_first = self.elected_seats.mandates[body.idx()].is_none();
-        let needs_confirmation = run.in_force.bodies[body.idx()].confirmation.is_some() && !is_first;
+        let needs_confirmation =
+            run.in_force.bodies[body.idx()].confirmation.is_some() && !is_first;
         for place in 0..offices.len() {
-            let Office { holder, next_election, .. } = self.elected_seats.offices[body.idx()][place];
+            let Office { holder, next_election, .. } =
+                self.elected_seats.offices[body.idx()][place];
             let stood = || ranking.iter().any(|seat| Some(self.seats.chair(body, *seat)) == holder);
             if next_election <= now && !(needs_confirmation && stood()) {
-                events.extend(holder.filter(|_| needs_confirmation).map(|party| Event::SteppedDown(party, body)));
+                events.extend(
+                    holder
+                        .filter(|_| needs_confirmation)
+                        .map(|party| Event::SteppedDown(party, body)),
+                );
                 self.empty_office(run, body, place);
             }
         }
@@ -247,7 +327,8 @@ impl Bodies {
         OpenOffices { n_open, co_opted_until, is_regular, needs_confirmation }
     }
 
-    /// Sets the term of a seat that is filled today, after so many others, and returns whether it is a new one.
+    /// Sets the term of a seat that is filled today, after so many others, and returns whether it
+    /// is a new one.
     pub fn set_next_term(
         &mut self,
         run: &Run,
@@ -263,7 +344,8 @@ impl Bodies {
         let next_election = co_opted_until.unwrap_or(term_ends);
         // The rest of another's term does not count towards a term limit.
         let is_new_term = before.term_ends != Some(term_ends);
-        self.elected_seats.offices[body.idx()][place] = Office { term_ends: Some(term_ends), next_election, ..before };
+        self.elected_seats.offices[body.idx()][place] =
+            Office { term_ends: Some(term_ends), next_election, ..before };
         Some(is_new_term)
     }
 
@@ -284,41 +366,52 @@ impl Bodies {
         events.push(Event::Elected(party, body));
     }
 
-    /// A body whose members or electors have not come yet holds its first election when they have. Returns whether it waits.
+    /// A body whose members or electors have not come yet holds its first election when they have.
+    /// Returns whether it waits.
     pub fn defer_premature_election(&mut self, run: &Run, members: &Members, body: BodyId) -> bool {
         let by = run.in_force.bodies[body.idx()].elected.map_or(body, |elected| elected.by);
-        let is_first = self.elected_seats.offices[body.idx()].iter().all(|office| office.term_ends.is_none());
-        let is_premature =
-            run.evolves && is_first && (self.is_deserted(run, members, body) || self.is_deserted(run, members, by));
+        let is_first =
+            self.elected_seats.offices[body.idx()].iter().all(|office| office.term_ends.is_none());
+        let is_premature = run.evolves
+            && is_first
+            && (self.is_deserted(run, members, body) || self.is_deserted(run, members, by));
         if is_premature {
-            self.elected_seats.offices[body.idx()].iter_mut().for_each(|office| office.next_election = Tick::NEVER);
+            self.elected_seats.offices[body.idx()]
+                .iter_mut()
+                .for_each(|office| office.next_election = Tick::NEVER);
         }
         is_premature
     }
 
     /// Returns whether nobody is there who could hold a seat in a body today.
     fn is_deserted(&self, run: &Run, members: &Members, body: BodyId) -> bool {
-        !self
-            .seats
-            .chairs(body)
-            .any(|party| members.table.active()[party.idx()] && members.is_seat_granted(run, party, body, run.now))
+        !self.seats.chairs(body).any(|party| {
+            members.table.active()[party.idx()]
+                && members.is_seat_granted(run, party, body, run.now)
+        })
     }
 
-    /// Marks the seats of a body that are held by election or ex officio; all, if it has no elections. The seat of a member who has
-    /// left or been removed falls vacant.
+    /// Marks the seats of a body that are held by election or ex officio; all, if it has no
+    /// elections. The seat of a member who has left or been removed falls vacant.
     pub(super) fn mark_office_holders(&mut self, run: &Run, members: &Members, body: BodyId) {
         let rules = &run.in_force.bodies[body.idx()];
-        // Until its first election, which is today, all members of a body count as electors of another.
-        let has_begun =
-            run.now.0 > 0 || self.elected_seats.offices[body.idx()].iter().any(|office| office.next_election > run.now);
+        // Until its first election, which is today, all members of a body count as electors of
+        // another.
+        let has_begun = run.now.0 > 0
+            || self.elected_seats.offices[body.idx()]
+                .iter()
+                .any(|office| office.next_election > run.now);
         let is_elected = rules.elected.is_some() && has_begun;
         self.seats.set_all_held(body, !is_elected);
         if !is_elected {
             return;
         }
         for place in 0..self.elected_seats.offices[body.idx()].len() {
-            let Some(party) = self.elected_seats.offices[body.idx()][place].holder else { continue };
-            let is_member = members.table.active()[party.idx()] && rules.groups.contains(&members.table.group()[party.idx()]);
+            let Some(party) = self.elected_seats.offices[body.idx()][place].holder else {
+                continue;
+            };
+            let is_member = members.table.active()[party.idx()]
+                && rules.groups.contains(&members.table.group()[party.idx()]);
             if is_member && !members.removals.is_removed(party, body) {
                 self.seats.set_held(body, party, true);
             } else {
@@ -326,24 +419,35 @@ impl Bodies {
             }
         }
         let ElectedSeats { offices, earliest_election, .. } = &mut self.elected_seats;
-        *earliest_election = offices[body.idx()].iter().map(|office| office.next_election).fold(*earliest_election, Tick::min);
-        let ex_officio = rules.ex_officio.iter().flat_map(|group| run.in_force.groups[group.idx()].parties());
+        *earliest_election = offices[body.idx()]
+            .iter()
+            .map(|office| office.next_election)
+            .fold(*earliest_election, Tick::min);
+        let ex_officio =
+            rules.ex_officio.iter().flat_map(|group| run.in_force.groups[group.idx()].parties());
         ex_officio.for_each(|p| self.seats.set_held(body, PartyId::at(p), true));
     }
 
-    /// Notes which elected members are missing from the regular meeting under way. One who is suspended is excused.
+    /// Notes which elected members are missing from the regular meeting under way. One who is
+    /// suspended is excused.
     pub fn count_absences(&mut self, members: &Members, attention: &Attention, body: BodyId) {
         for office in &mut self.elected_seats.offices[body.idx()] {
-            let is_missing = |party: PartyId| !attention.agendas.present().contains(&party) && !members.cases.is_suspended(party);
-            office.n_missed = if office.holder.is_some_and(is_missing) { office.n_missed + 1 } else { 0 };
+            let is_missing = |party: PartyId| {
+                !attention.agendas.present().contains(&party) && !members.cases.is_suspended(party)
+            };
+            office.n_missed =
+                if office.holder.is_some_and(is_missing) { office.n_missed + 1 } else { 0 };
         }
     }
 
-    /// Members have come, or been given seats: first elections that found nobody are tried again today.
+    /// Members have come, or been given seats: first elections that found nobody are tried again
+    /// today.
     pub fn retry_first_elections(&mut self, run: &Run) {
         let ElectedSeats { offices, earliest_election, .. } = &mut self.elected_seats;
-        for office in
-            offices.iter_mut().flatten().filter(|office| office.term_ends.is_none() && office.next_election == Tick::NEVER)
+        for office in offices
+            .iter_mut()
+            .flatten()
+            .filter(|office| office.term_ends.is_none() && office.next_election == Tick::NEVER)
         {
             (office.next_election, *earliest_election) = (run.now, run.now);
         }
@@ -351,21 +455,31 @@ impl Bodies {
 
     /// All terms of a body end, and it is elected anew this morning.
     pub fn call_election(&mut self, run: &Run, body: BodyId) {
-        let ElectedSeats { offices, called_meetings, earliest_election, .. } = &mut self.elected_seats;
-        offices[body.idx()].iter_mut().for_each(|office| (office.term_ends, office.next_election) = (None, run.now));
+        let ElectedSeats { offices, called_meetings, earliest_election, .. } =
+            &mut self.elected_seats;
+        offices[body.idx()]
+            .iter_mut()
+            .for_each(|office| (office.term_ends, office.next_election) = (None, run.now));
         called_meetings[body.idx()] = Some(CalledMeeting { on: run.now, is_reconvened: false });
         *earliest_election = run.now;
     }
 }
 
 /// The lots that break ties in today's election of a body.
-pub(in crate::world) fn election_lots<'s>(run: &Run<'s>, body: BodyId) -> impl Fn(PartyId) -> Key + Copy + use<'s> {
+pub(in crate::world) fn election_lots<'s>(
+    run: &Run<'s>,
+    body: BodyId,
+) -> impl Fn(PartyId) -> Key + Copy + use<'s> {
     run.draw_lots(Purpose::Election, run.in_force.bodies[body.idx()].key.nth(run.now.0.into()))
 }
 
-/// Returns when the term ends that is won today for an open seat, which is filled in this place from 0.
+/// Returns when the term ends that is won today for an open seat, which is filled in this place
+/// from 0.
 pub(super) fn end_of_next_term(run: &Run, body: BodyId, office: &Office, place: usize) -> Tick {
-    let (elected, now) = (run.in_force.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect"), run.now);
+    let (elected, now) = (
+        run.in_force.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect"),
+        run.now,
+    );
     let due = match office.term_ends {
         None => now + elected.first_term(place),
         Some(end) if end > now => return end,

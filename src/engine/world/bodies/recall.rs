@@ -13,15 +13,21 @@ pub(super) struct Mandate {
 }
 
 impl Bodies {
-    /// A body whose electors are asked today whether they want another; `None` if this one's are not.
-    pub fn due_recall_vote<'s>(&self, run: &Run<'s>, body: usize) -> Option<(BodyId, &'s Election)> {
+    /// A body whose electors are asked today whether they want another; `None` if this one's are
+    /// not.
+    pub fn due_recall_vote<'s>(
+        &self,
+        run: &Run<'s>,
+        body: usize,
+    ) -> Option<(BodyId, &'s Election)> {
         let elected = run.in_force.bodies[body].elected.as_ref()?;
         let (recall, body) = (elected.recall?, BodyId::at(body));
         let asks = run.now.0 > 0 && run.now.0.is_multiple_of(recall.every.0.max(1));
         (asks && self.elected_seats.holders(body).next().is_some()).then_some((body, elected))
     }
 
-    /// If as many want it as it takes, the elected members of a body go, and may not stand for the term that follows.
+    /// If as many want it as it takes, the elected members of a body go, and may not stand for the
+    /// term that follows.
     pub fn resolve_recall_vote(
         &mut self,
         (run, members): (&Run, &Members),
@@ -30,11 +36,17 @@ impl Bodies {
         elected: &Election,
         n_in_favour: u64,
     ) {
-        let electors = self.seats.members(elected.by).filter(|party| members.table.active()[party.idx()]).count() as u64;
+        let electors = self
+            .seats
+            .members(elected.by)
+            .filter(|party| members.table.active()[party.idx()])
+            .count() as u64;
         if elected.recall.is_some_and(|recall| recall.is_wanted_by(n_in_favour, electors)) {
             for place in 0..self.elected_seats.offices[body.idx()].len() {
                 let holder = self.elected_seats.offices[body.idx()][place].holder;
-                holder.into_iter().for_each(|party| self.bar_from_standing(party, body, Tick::NEVER));
+                holder
+                    .into_iter()
+                    .for_each(|party| self.bar_from_standing(party, body, Tick::NEVER));
             }
             self.call_election(run, body);
             events.push(Event::Recalled(body));
@@ -46,39 +58,66 @@ impl Bodies {
         self.service(party, body).is_some_and(|service| service.barred_until == Tick::NEVER)
     }
 
-    /// A body has been elected today: its record begins anew, and the bar on those who were recalled gets its end.
+    /// A body has been elected today: its record begins anew, and the bar on those who were
+    /// recalled gets its end.
     pub fn renew_mandate(&mut self, run: &Run, body: BodyId) {
         let Some(elected) = &run.in_force.bodies[body.idx()].elected else { return };
         self.elected_seats.mandates[body.idx()] = Some(Mandate { since: run.now });
         self.elected_seats.approval[body.idx()].fill(0.0);
         let term_ends = election_day(run, body, run.now + elected.term, run.now);
-        let recalled = self.elected_seats.service[body.idx()].iter_mut().filter(|service| service.barred_until == Tick::NEVER);
+        let recalled = self.elected_seats.service[body.idx()]
+            .iter_mut()
+            .filter(|service| service.barred_until == Tick::NEVER);
         recalled.for_each(|service| service.barred_until = term_ends);
     }
 
-    /// What came of a proposal changes the approval of each body that can be recalled, if those now in office brought it or sit
-    /// on its route.
+    /// What came of a proposal changes the approval of each body that can be recalled, if those now
+    /// in office brought it or sit on its route.
     ///
     /// * `update`: gives the new approval from the old one and a group's `omega`.
     #[inline]
-    pub fn hold_to_account(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId, update: &dyn Fn(f64, f64) -> f64) {
+    pub fn hold_to_account(
+        &mut self,
+        run: &Run,
+        decisions: &Decisions,
+        proposal: ProposalId,
+        update: &dyn Fn(f64, f64) -> f64,
+    ) {
         for at in 0..if run.features.elections { run.in_force.bodies.len() } else { 0 } {
-            if !self.elected_seats.approval[at].is_empty() && self.answers_for(run, decisions, BodyId::at(at), proposal) {
+            if !self.elected_seats.approval[at].is_empty()
+                && self.answers_for(run, decisions, BodyId::at(at), proposal)
+            {
                 let by_group = self.elected_seats.approval[at].iter_mut().zip(&run.in_force.groups);
                 by_group.for_each(|(approval, group)| *approval = update(*approval, group.omega));
             }
         }
     }
 
-    fn answers_for(&self, run: &Run, decisions: &Decisions, body: BodyId, proposal: ProposalId) -> bool {
-        let (source, decided) = (decisions.source_of(run, proposal), decisions.proposals.decided()[proposal.idx()]);
+    fn answers_for(
+        &self,
+        run: &Run,
+        decisions: &Decisions,
+        body: BodyId,
+        proposal: ProposalId,
+    ) -> bool {
+        let (source, decided) =
+            (decisions.source_of(run, proposal), decisions.proposals.decided()[proposal.idx()]);
         let has_say = source.body == body
-            || decisions.route_of(run, proposal).iter().any(|stage| stage.decider.body(source.own_body) == Some(body));
-        has_say && self.elected_seats.mandates[body.idx()].is_some_and(|mandate| mandate.since <= decided)
+            || decisions
+                .route_of(run, proposal)
+                .iter()
+                .any(|stage| stage.decider.body(source.own_body) == Some(body));
+        has_say
+            && self.elected_seats.mandates[body.idx()]
+                .is_some_and(|mandate| mandate.since <= decided)
     }
 
-    /// Returns an elector's satisfaction with what those in office have let pass; 0 on the day of their election.
+    /// Returns an elector's satisfaction with what those in office have let pass; 0 on the day of
+    /// their election.
     pub fn approval_of(&self, members: &Members, body: BodyId, elector: PartyId) -> f64 {
-        self.elected_seats.approval[body.idx()].get(members.table.group()[elector.idx()].idx()).copied().unwrap_or(0.0)
+        self.elected_seats.approval[body.idx()]
+            .get(members.table.group()[elector.idx()].idx())
+            .copied()
+            .unwrap_or(0.0)
     }
 }

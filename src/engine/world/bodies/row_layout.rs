@@ -1,12 +1,13 @@
-//! Numbers the stage rows: one for each source and each stage of each distinct route that its kind has in any version. The numbers
-//! never move during a run.
+//! Numbers the stage rows: one for each source and each stage of each distinct route that its kind
+//! has in any version. The numbers never move during a run.
 
 use crate::scenario::Scenario;
 use folkmoot_base::rules::Weighting;
 use folkmoot_base::units::{BodyId, GroupId, KindId, SourceId, StageId, VersionId};
 use std::collections::BTreeMap;
 
-/// Who decides in a row, and how the seats are weighed. Rows that agree in this have the same electorate.
+/// Who decides in a row, and how the seats are weighed. Rows that agree in this have the same
+/// electorate.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Electorate {
     pub body: Option<BodyId>,
@@ -23,7 +24,8 @@ pub(super) struct RowSpec {
     pub electorate: Electorate,
     /// The first row with the same electorate.
     pub same_electorate_as: usize,
-    /// The first row of a stage of the same kind and name, whoever proposes and in whichever version.
+    /// The first row of a stage of the same kind and name, whoever proposes and in whichever
+    /// version.
     pub shared_row: usize,
 }
 
@@ -51,7 +53,8 @@ impl RowLayout {
                 layout.first_rows.push(layout.rows.len());
                 for stage in &rules.kinds[source.kind.idx()].route {
                     let (row, body) = (layout.rows.len(), stage.decider.body(source.own_body));
-                    let is_alone = stage.mechanism.is_alone() && body.is_none_or(|body| rules.bodies[body.idx()].drawn.is_none());
+                    let is_alone = stage.mechanism.is_alone()
+                        && body.is_none_or(|body| rules.bodies[body.idx()].drawn.is_none());
                     let electorate = Electorate {
                         body,
                         weighting: stage.mechanism.weighting(),
@@ -59,10 +62,17 @@ impl RowLayout {
                         chair: stage.chair,
                         chair_office: stage.chair_office,
                     };
-                    let same = electorates.iter().find(|(known, _)| *known == electorate).map(|(_, row)| *row);
+                    let same = electorates
+                        .iter()
+                        .find(|(known, _)| *known == electorate)
+                        .map(|(_, row)| *row);
                     electorates.extend(same.is_none().then_some((electorate, row)));
                     let shared_row = *shared_rows.entry((source.kind, &stage.name)).or_insert(row);
-                    layout.rows.push(RowSpec { electorate, same_electorate_as: same.unwrap_or(row), shared_row });
+                    layout.rows.push(RowSpec {
+                        electorate,
+                        same_electorate_as: same.unwrap_or(row),
+                        shared_row,
+                    });
                 }
             }
         }

@@ -53,20 +53,29 @@ impl Seats {
         self.runs(body).iter().map(|run| run.capacity).sum()
     }
 
-    /// Everybody with a chair in a body, in seat order; where seats are elected, not all of them hold theirs.
+    /// Everybody with a chair in a body, in seat order; where seats are elected, not all of them
+    /// hold theirs.
     pub fn chairs(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
         self.runs(body).iter().flat_map(SeatRun::parties).map(PartyId::at)
     }
 
     /// Everybody with a chair in a body, with the number of that chair.
-    pub(in crate::world) fn numbered_chairs(&self, body: BodyId) -> impl Iterator<Item = (u32, PartyId)> + '_ {
-        self.runs(body).iter().flat_map(SeatRun::occupied).map(|(seat, party)| (seat, PartyId::at(party)))
+    pub(in crate::world) fn numbered_chairs(
+        &self,
+        body: BodyId,
+    ) -> impl Iterator<Item = (u32, PartyId)> + '_ {
+        self.runs(body)
+            .iter()
+            .flat_map(SeatRun::occupied)
+            .map(|(seat, party)| (seat, PartyId::at(party)))
     }
 
     /// Gives the next newcomer to a group its chairs, without the seats as yet.
     pub(in crate::world) fn add_newcomer(&mut self, group: GroupId, party: PartyId) {
         for body in 0..self.seat_runs_by_body.len() {
-            if let Some(run) = self.seat_runs_by_body[body].iter_mut().find(|run| run.group == group.idx()) {
+            if let Some(run) =
+                self.seat_runs_by_body[body].iter_mut().find(|run| run.group == group.idx())
+            {
                 run.len += 1;
                 self.set_held(BodyId::at(body), party, false);
             }
@@ -88,8 +97,9 @@ impl Seats {
         PartyId::at(run.first.idx() + seat - run.seat as usize)
     }
 
-    /// Whether a seat is held: not by a candidate who lost, a suspended or removed member, a newcomer who must still wait, or a
-    /// group that has its seats only in another version of the rules.
+    /// Whether a seat is held: not by a candidate who lost, a suspended or removed member, a
+    /// newcomer who must still wait, or a group that has its seats only in another version of the
+    /// rules.
     pub fn is_held(&self, body: BodyId, seat: u32) -> bool {
         self.is_vacant.get(body.idx()).is_none_or(|vacant| vacant.get(seat as usize) != Some(&true))
     }
@@ -97,8 +107,11 @@ impl Seats {
     /// The members of a body in seat order.
     pub fn members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
         let is_vacant = self.is_vacant.get(body.idx()).map_or(&[][..], Vec::as_slice);
-        let held =
-            self.runs(body).iter().flat_map(SeatRun::occupied).filter(|(seat, _)| is_vacant.get(*seat as usize) != Some(&true));
+        let held = self
+            .runs(body)
+            .iter()
+            .flat_map(SeatRun::occupied)
+            .filter(|(seat, _)| is_vacant.get(*seat as usize) != Some(&true));
         held.map(|(_, party)| PartyId::at(party))
     }
 
@@ -125,7 +138,10 @@ impl Seats {
 
     /// The number of a party's chair in a body.
     pub(in crate::world) fn seat_of(&self, body: BodyId, party: PartyId) -> Option<u32> {
-        self.runs(body).iter().find(|run| run.parties().contains(&party.idx())).map(|run| run.seat + party.0 - run.first.0)
+        self.runs(body)
+            .iter()
+            .find(|run| run.parties().contains(&party.idx()))
+            .map(|run| run.seat + party.0 - run.first.0)
     }
 
     /// Everybody holds a seat, version 0 is in force, and nothing is weighed yet.
@@ -134,7 +150,11 @@ impl Seats {
         self.snapshots.forget();
         *self = Seats {
             seat_runs_by_body: take_each(&mut self.seat_runs_by_body, n_bodies),
-            layout: if self.layout.is_empty() { RowLayout::of(scenario) } else { std::mem::take(&mut self.layout) },
+            layout: if self.layout.is_empty() {
+                RowLayout::of(scenario)
+            } else {
+                std::mem::take(&mut self.layout)
+            },
             // Weighing writes every field of a row.
             stage_rows: std::mem::take(&mut self.stage_rows),
             snapshots: std::mem::take(&mut self.snapshots),
@@ -146,7 +166,13 @@ impl Seats {
             for id in &body.groups_in_any_version {
                 let group = &scenario.groups[id.idx()];
                 let len = if group.membership.later { 0 } else { group.count };
-                runs.push(SeatRun { group: id.idx(), first: group.first, len, seat, capacity: group.n_rows() });
+                runs.push(SeatRun {
+                    group: id.idx(),
+                    first: group.first,
+                    len,
+                    seat,
+                    capacity: group.n_rows(),
+                });
                 seat += group.n_rows();
             }
         }
@@ -172,22 +198,37 @@ impl Seats {
         &self.stage_rows[row]
     }
 
-    /// Those who hold a seat of a row, in seat order: their run, who they are, and what they weigh. Whoever takes no part weighs
-    /// nothing.
+    /// Those who hold a seat of a row, in seat order: their run, who they are, and what they weigh.
+    /// Whoever takes no part weighs nothing.
     ///
     /// * `active`: by party, whether it is still there.
-    pub fn holders<'a>(&'a self, row: usize, active: &'a [bool]) -> impl Iterator<Item = (usize, PartyId, Weight)> + 'a {
+    pub fn holders<'a>(
+        &'a self,
+        row: usize,
+        active: &'a [bool],
+    ) -> impl Iterator<Item = (usize, PartyId, Weight)> + 'a {
         let StageRow { body, seats, weight_table_idx, .. } = &self.stage_rows[row];
-        let (weight_table_idx, roll) =
-            (self.snapshots.get(*weight_table_idx), BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, *body, active));
+        let (weight_table_idx, roll) = (
+            self.snapshots.get(*weight_table_idx),
+            BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, *body, active),
+        );
         roll.seats().filter_map(move |(seat, run, holder)| {
-            holder.map(|party| (run, PartyId::at(party), if seat < *seats { weight_table_idx[party] } else { Weight(0) }))
+            holder.map(|party| {
+                (
+                    run,
+                    PartyId::at(party),
+                    if seat < *seats { weight_table_idx[party] } else { Weight(0) },
+                )
+            })
         })
     }
 
     /// What parties weigh in a row, now; `None`: where nobody is asked.
     pub(in crate::world) fn weights(&self, row: Option<usize>) -> Arc<WeightTable> {
-        row.map_or_else(|| self.snapshots.nothing(), |row| Arc::clone(self.snapshots.get(self.stage_rows[row].weight_table_idx)))
+        row.map_or_else(
+            || self.snapshots.nothing(),
+            |row| Arc::clone(self.snapshots.get(self.stage_rows[row].weight_table_idx)),
+        )
     }
 
     /// One vote for each party.
@@ -206,9 +247,19 @@ impl Seats {
     }
 
     /// Weighs the seats of every row anew, for those who hold them now.
-    pub(in crate::world) fn rebuild_stage_rows(&mut self, scenario: &Scenario, parties: &MemberTable) {
+    pub(in crate::world) fn rebuild_stage_rows(
+        &mut self,
+        scenario: &Scenario,
+        parties: &MemberTable,
+    ) {
         self.version += 1;
-        let empty = || StageRow { body: None, seats: 0, weight_table_idx: 0, electorate: Side::default(), groups: Vec::new() };
+        let empty = || StageRow {
+            body: None,
+            seats: 0,
+            weight_table_idx: 0,
+            electorate: Side::default(),
+            groups: Vec::new(),
+        };
         self.stage_rows.resize_with(self.layout.rows.len(), empty);
         let mut n_weight_tables = 0;
         for at in 0..self.layout.rows.len() {
@@ -224,22 +275,39 @@ impl Seats {
         }
     }
 
-    fn weigh_row(&mut self, scenario: &Scenario, at: usize, electorate: Electorate, parties: &MemberTable) {
+    fn weigh_row(
+        &mut self,
+        scenario: &Scenario,
+        at: usize,
+        electorate: Electorate,
+        parties: &MemberTable,
+    ) {
         let Electorate { body, weighting, is_alone, chair, chair_office } = electorate;
         let holder = |office| self.members(office).find(|party| parties.active()[party.idx()]);
         let officer = chair_office.map(holder);
-        let deputy = chair_office.and_then(|office| scenario.bodies[office.idx()].eligibility.deputy).and_then(holder);
-        let roll = BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, body, parties.active());
+        let deputy = chair_office
+            .and_then(|office| scenario.bodies[office.idx()].eligibility.deputy)
+            .and_then(holder);
+        let roll =
+            BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, body, parties.active());
         let table = self.snapshots.draft(roll.seat_runs);
         fill_seat_weights(table, roll, weighting, (parties, scenario.per_hundredth));
-        if let Some(federation) = body.and_then(|body| scenario.bodies[body.idx()].federation.as_ref()) {
+        if let Some(federation) =
+            body.and_then(|body| scenario.bodies[body.idx()].federation.as_ref())
+        {
             apportion_group_votes(table, roll, federation);
         }
         let total: Weight = table.all().iter().copied().sum();
         table.all().iter_mut().for_each(|weight| *weight = weighting.capped(*weight, total));
-        let seated = |party: PartyId| roll.seats().filter_map(|(.., holder)| holder).find(|p| *p == party.idx());
-        let chair = officer.map_or_else(|| chair.and_then(|group| roll.first_holder(group)), |officer| officer.and_then(seated));
-        // A deputy gets one unit and the chair a second, so the deputy's decides only a tie in which the chair takes no side.
+        let seated = |party: PartyId| {
+            roll.seats().filter_map(|(.., holder)| holder).find(|p| *p == party.idx())
+        };
+        let chair = officer.map_or_else(
+            || chair.and_then(|group| roll.first_holder(group)),
+            |officer| officer.and_then(seated),
+        );
+        // A deputy gets one unit and the chair a second, so the deputy's decides only a tie in
+        // which the chair takes no side.
         let deputy = deputy.and_then(seated).filter(|deputy| Some(*deputy) != chair);
         for p in [chair, deputy, deputy.and(chair)].into_iter().flatten() {
             table.of_mut(p..p + 1)[0] += Vote::CASTING_WEIGHT;
@@ -247,7 +315,11 @@ impl Seats {
         let row = &mut self.stage_rows[at];
         row.body = body;
         row.count_held_seats(roll, table, is_alone);
-        self.snapshots.adopt(row.weight_table_idx, roll.seats().filter_map(|(_, _, holder)| holder), parties.group().len());
+        self.snapshots.adopt(
+            row.weight_table_idx,
+            roll.seats().filter_map(|(_, _, holder)| holder),
+            parties.group().len(),
+        );
     }
 
     /// Returns whether open stages have yet to learn of a change in who holds a seat.
@@ -289,7 +361,8 @@ impl StageRow {
     /// Another row of the same body, weighed in the same way.
     fn copy_from(&mut self, same: &StageRow) {
         let StageRow { body, seats, weight_table_idx, electorate, groups } = same;
-        (self.body, self.seats, self.weight_table_idx, self.electorate) = (*body, *seats, *weight_table_idx, *electorate);
+        (self.body, self.seats, self.weight_table_idx, self.electorate) =
+            (*body, *seats, *weight_table_idx, *electorate);
         self.groups.clone_from(groups);
     }
 }
@@ -310,13 +383,19 @@ impl<'a> BodySeats<'a> {
         is_party_active: &'a [bool],
     ) -> BodySeats<'a> {
         let seat_runs: &[SeatRun] = body.map_or(&[], |body| &seat_runs[body.idx()]);
-        let is_vacant = body.and_then(|body| is_vacant.get(body.idx())).map_or(&[][..], Vec::as_slice);
+        let is_vacant =
+            body.and_then(|body| is_vacant.get(body.idx())).map_or(&[][..], Vec::as_slice);
         BodySeats { seat_runs, is_vacant, is_party_active }
     }
 
-    /// Every seat: its number, its run, and the party that holds it; `None` for one that nobody holds.
+    /// Every seat: its number, its run, and the party that holds it; `None` for one that nobody
+    /// holds.
     fn seats(self) -> impl Iterator<Item = (u32, usize, Option<usize>)> + 'a {
-        let chairs = self.seat_runs.iter().enumerate().flat_map(|(idx, run)| run.occupied().map(move |(seat, p)| (seat, idx, p)));
+        let chairs = self
+            .seat_runs
+            .iter()
+            .enumerate()
+            .flat_map(|(idx, run)| run.occupied().map(move |(seat, p)| (seat, idx, p)));
         chairs.map(move |(seat, idx, p)| (seat, idx, self.holder(seat, p)))
     }
 
@@ -327,7 +406,9 @@ impl<'a> BodySeats<'a> {
 
     /// The first member of a group who holds a seat.
     fn first_holder(self, group: GroupId) -> Option<usize> {
-        self.seats().filter(|(_, run, _)| self.seat_runs[*run].group == group.idx()).find_map(|(.., holder)| holder)
+        self.seats()
+            .filter(|(_, run, _)| self.seat_runs[*run].group == group.idx())
+            .find_map(|(.., holder)| holder)
     }
 
     /// Seats of a run that are held.
@@ -346,10 +427,13 @@ fn fill_seat_weights(
 ) {
     let mut all = Totals::default();
     if matches!(weighting.basis, Basis::Mixed(_)) {
-        roll.seats().filter_map(|(_, _, holder)| holder).for_each(|p| all.add(&parties.holdings(p, per_hundredth)));
+        roll.seats()
+            .filter_map(|(_, _, holder)| holder)
+            .for_each(|p| all.add(&parties.holdings(p, per_hundredth)));
     }
-    let weight =
-        |holder: Option<usize>| holder.map_or(Weight(0), |p| weighting.uncapped(&parties.holdings(p, per_hundredth), &all));
+    let weight = |holder: Option<usize>| {
+        holder.map_or(Weight(0), |p| weighting.uncapped(&parties.holdings(p, per_hundredth), &all))
+    };
     for run in roll.seat_runs {
         let seats = run.occupied().zip(table.of_mut(run.parties()));
         seats.for_each(|((seat, p), own)| *own = weight(roll.holder(seat, p)));
@@ -359,7 +443,9 @@ fn fill_seat_weights(
 /// Shares the votes out among groups.
 fn apportion_group_votes(table: &mut WeightTable, roll: BodySeats, federation: &Federation) {
     let seats = roll.seat_runs.iter().map(|run| roll.n_held_seats(run)).sum();
-    let groups = u32::try_from(roll.seat_runs.iter().filter(|run| roll.n_held_seats(run) > 0).count()).expect("groups are few");
+    let groups =
+        u32::try_from(roll.seat_runs.iter().filter(|run| roll.n_held_seats(run) > 0).count())
+            .expect("groups are few");
     for (place, run) in roll.seat_runs.iter().enumerate() {
         let own = table.of_mut(run.parties());
         let whole: Weight = own.iter().copied().sum();

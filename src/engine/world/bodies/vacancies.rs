@@ -8,7 +8,9 @@ use folkmoot_base::units::{BodyId, PartyId, Tick};
 impl Bodies {
     /// Returns how many members of a body are among these parties, and how many it has.
     pub fn count_among(&self, members: &Members, body: BodyId, parties: &[PartyId]) -> (u32, u32) {
-        let add = |(among, all), party| (among + u32::from(parties.binary_search(&party).is_ok()), all + 1);
+        let add = |(among, all), party| {
+            (among + u32::from(parties.binary_search(&party).is_ok()), all + 1)
+        };
         self.active_members(members, body).fold((0, 0), add)
     }
 
@@ -16,14 +18,31 @@ impl Bodies {
         self.seats.members(body).filter(|party| members.table.active()[party.idx()])
     }
 
-    /// Returns whether a party holds a seat from which it can be removed, and no motion for that is open.
-    pub fn can_move_removal(&self, run: &Run, members: &Members, party: PartyId, body: BodyId) -> bool {
-        let is_pending = || members.removals.pending().iter().any(|pending| (pending.0, pending.1) == (party, body));
-        run.in_force.bodies[body.idx()].removal.is_some() && self.holds_office(run, members, party, body) && !is_pending()
+    /// Returns whether a party holds a seat from which it can be removed, and no motion for that is
+    /// open.
+    pub fn can_move_removal(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+        body: BodyId,
+    ) -> bool {
+        let is_pending = || {
+            members.removals.pending().iter().any(|pending| (pending.0, pending.1) == (party, body))
+        };
+        run.in_force.bodies[body.idx()].removal.is_some()
+            && self.holds_office(run, members, party, body)
+            && !is_pending()
     }
 
     /// Works out who holds each seat from this morning on.
-    pub fn fill_seats(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, morning: Tick) {
+    pub fn fill_seats(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        morning: Tick,
+    ) {
         for body in (0..run.in_force.bodies.len()).map(BodyId::at) {
             self.vacate_ineligible(run, events, members, body);
             self.mark_office_holders(run, members, body);
@@ -37,11 +56,23 @@ impl Bodies {
         self.seat_deputies(run, events, members);
     }
 
-    fn mark_seats_not_granted(&mut self, run: &Run, members: &Members, body: BodyId, morning: Tick) {
+    fn mark_seats_not_granted(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        body: BodyId,
+        morning: Tick,
+    ) {
         let Eligibility { among, inactive, .. } = &run.in_force.bodies[body.idx()].eligibility;
-        for seat_run in 0..if run.evolves || !among.is_empty() || inactive.is_some() { self.seats.runs(body).len() } else { 0 } {
+        for seat_run in 0..if run.evolves || !among.is_empty() || inactive.is_some() {
+            self.seats.runs(body).len()
+        } else {
+            0
+        } {
             for party in self.seats.runs(body)[seat_run].parties().map(PartyId::at) {
-                if !members.is_seat_granted(run, party, body, morning) || !self.is_eligible(run, members, party, body) {
+                if !members.is_seat_granted(run, party, body, morning)
+                    || !self.is_eligible(run, members, party, body)
+                {
                     self.seats.set_held(body, party, false);
                 }
             }
@@ -57,7 +88,10 @@ impl Bodies {
             let is_empty = !seats.members(body).any(|party| parties.active()[party.idx()]);
             for seat in 0..if is_empty { seats.n_seats(deputy) } else { 0 } {
                 let party = seats.chair(deputy, seat as usize);
-                if seats.is_held(deputy, seat) && parties.active()[party.idx()] && !removals.is_removed(party, body) {
+                if seats.is_held(deputy, seat)
+                    && parties.active()[party.idx()]
+                    && !removals.is_removed(party, body)
+                {
                     seats.set_held(body, party, true);
                     if !acting_deputies.contains(&(party, body)) {
                         acting_deputies.push((party, body));

@@ -1,5 +1,5 @@
-//! Snapshots of voting weight in a stage. Proposals that enter the stage share the latest one; later changes in holdings affect
-//! only later proposals.
+//! Snapshots of voting weight in a stage. Proposals that enter the stage share the latest one;
+//! later changes in holdings affect only later proposals.
 
 use super::seat_run::SeatRun;
 use folkmoot_base::units::Weight;
@@ -45,7 +45,8 @@ impl Index<usize> for WeightTable {
     }
 }
 
-/// Weights that are in force, and some that were: proposals that came before they changed still read them.
+/// Weights that are in force, and some that were: proposals that came before they changed still
+/// read them.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct WeightSnapshots {
     current: Vec<Arc<WeightTable>>,
@@ -78,7 +79,8 @@ impl WeightSnapshots {
     /// One vote for each party.
     pub fn equal(&mut self, n_parties: usize) -> Arc<WeightTable> {
         if self.equal_table.weights.len() < n_parties {
-            self.equal_table = Arc::new(WeightTable { first_party: 0, weights: vec![Weight::ONE; n_parties] });
+            self.equal_table =
+                Arc::new(WeightTable { first_party: 0, weights: vec![Weight::ONE; n_parties] });
         }
         Arc::clone(&self.equal_table)
     }
@@ -89,17 +91,20 @@ impl WeightSnapshots {
         &mut self.draft
     }
 
-    /// Puts the draft into force, unless everybody who holds a seat weighs what it did: whoever has left acts no more.
+    /// Puts the draft into force, unless everybody who holds a seat weighs what it did: whoever has
+    /// left acts no more.
     ///
     /// * `n_parties`: how many there are in all, so that a buffer serves any body.
     pub fn adopt(&mut self, at: usize, mut holders: impl Iterator<Item = usize>, n_parties: usize) {
         let WeightSnapshots { current, past, draft, .. } = self;
-        let new = || Arc::new(WeightTable { first_party: 0, weights: Vec::with_capacity(n_parties) });
+        let new =
+            || Arc::new(WeightTable { first_party: 0, weights: Vec::with_capacity(n_parties) });
         if at == current.len() {
             current.push(new());
         }
         let table = &mut current[at];
-        let covers = (table.first_party, table.weights.len()) == (draft.first_party, draft.weights.len());
+        let covers =
+            (table.first_party, table.weights.len()) == (draft.first_party, draft.weights.len());
         if covers && holders.all(|party| table[party] == draft[party]) {
             return;
         }

@@ -1,4 +1,5 @@
-//! The admission queue: proposals that wait until their proposer may submit another, or a window opens. The wait counts as delay.
+//! The admission queue: proposals that wait until their proposer may submit another, or a window
+//! opens. The wait counts as delay.
 
 use crate::event::Event;
 use crate::reuse::reusable;
@@ -38,25 +39,44 @@ impl<'s> Decisions<'s> {
     }
 
     /// The morning: what has waited enters, the oldest first, as far as there is room.
-    pub fn admit_waiting(&mut self, run: &Run<'s>, events: &mut Vec<Event>, members: &Members, bodies: &Bodies) {
+    pub fn admit_waiting(
+        &mut self,
+        run: &Run<'s>,
+        events: &mut Vec<Event>,
+        members: &Members,
+        bodies: &Bodies,
+    ) {
         if self.admission_queue.waiting.is_empty() {
             return;
         }
         let mut waiting = std::mem::take(&mut self.admission_queue.waiting);
-        waiting.retain(|proposal| !self.try_admit_proposal(run, events, members, bodies, *proposal));
+        waiting
+            .retain(|proposal| !self.try_admit_proposal(run, events, members, bodies, *proposal));
         self.admission_queue.waiting = waiting;
     }
 
     /// Whether a party has room for another request today.
     pub fn can_admit(&self, run: &Run, kind: KindId, party: PartyId) -> bool {
-        let applicant = self.admission_queue.applicants.get(applicant_idx(run, kind, party)).copied().unwrap_or_default();
+        let applicant = self
+            .admission_queue
+            .applicants
+            .get(applicant_idx(run, kind, party))
+            .copied()
+            .unwrap_or_default();
         run.in_force.kinds[kind.idx()].admission.has_room(applicant, run.now)
     }
 
     /// Whether a proposal that has passed is void, since it could not be made any more.
-    pub fn is_proposal_void(&self, run: &Run, members: &Members, attack: &Attack, proposal: ProposalId) -> bool {
+    pub fn is_proposal_void(
+        &self,
+        run: &Run,
+        members: &Members,
+        attack: &Attack,
+        proposal: ProposalId,
+    ) -> bool {
         let (kind, at) = (self.kind_of(run, proposal), proposal.idx());
-        let is_barred = self.proposals.subject[at].is_none() && attack.is_barred(run, kind, self.proposals.proposer[at]);
+        let is_barred = self.proposals.subject[at].is_none()
+            && attack.is_barred(run, kind, self.proposals.proposer[at]);
         is_barred || !members.has_token_backing(run, kind, self.proposals.adversary[at])
     }
 
@@ -102,7 +122,8 @@ impl<'s> Decisions<'s> {
         bodies: &Bodies,
         proposal: ProposalId,
     ) {
-        self.proposals.version[proposal.idx()] = run.day_zero.route_version(run.version, self.kind_of(run, proposal));
+        self.proposals.version[proposal.idx()] =
+            run.day_zero.route_version(run.version, self.kind_of(run, proposal));
         self.routes[self.proposals.slot[proposal.idx()].idx()] = self.route_of(run, proposal);
         let first = route::begin(self.route_of(run, proposal), self.proposals.cost[proposal.idx()]);
         match self.skip_stages(run, events, (members, bodies), proposal, first) {
@@ -114,17 +135,24 @@ impl<'s> Decisions<'s> {
     /// `None` where nobody counts.
     fn applicant(&mut self, run: &Run, proposal: ProposalId) -> Option<&mut Applicant> {
         let kind = self.kind_of(run, proposal);
-        // A change may bring in a limit while proposals are open, so they are counted from the start.
+        // A change may bring in a limit while proposals are open, so they are counted from the
+        // start.
         (run.evolves || run.in_force.kinds[kind.idx()].admission.is_paced()).then(|| {
             let idx = applicant_idx(run, kind, self.proposals.proposer[proposal.idx()]);
-            self.admission_queue.applicants.resize(run.in_force.kinds.len() * run.n_rows, Applicant::default());
+            self.admission_queue
+                .applicants
+                .resize(run.in_force.kinds.len() * run.n_rows, Applicant::default());
             &mut self.admission_queue.applicants[idx]
         })
     }
 
     /// A member moves to another row with its proposals, open and past.
     pub fn transfer_proposals(&mut self, run: &Run, from: PartyId, to: PartyId) {
-        self.proposals.proposer.iter_mut().filter(|proposer| **proposer == from).for_each(|proposer| *proposer = to);
+        self.proposals
+            .proposer
+            .iter_mut()
+            .filter(|proposer| **proposer == from)
+            .for_each(|proposer| *proposer = to);
         for kind in (0..run.in_force.kinds.len()).map(KindId::at) {
             let (from, to) = (applicant_idx(run, kind, from), applicant_idx(run, kind, to));
             if !self.admission_queue.applicants.is_empty() {
@@ -134,7 +162,8 @@ impl<'s> Decisions<'s> {
     }
 }
 
-/// Returns the tick on which a kind's next window opens; `None` if proposals can enter its route today.
+/// Returns the tick on which a kind's next window opens; `None` if proposals can enter its route
+/// today.
 fn next_window(run: &Run, kind: KindId) -> Option<u32> {
     let opens = run.in_force.kinds[kind.idx()].windows.as_ref()?.next(run.now.0.into());
     Some(u32::try_from(opens).unwrap_or(u32::MAX)).filter(|opens| *opens > run.now.0)

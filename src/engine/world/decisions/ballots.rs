@@ -19,10 +19,13 @@ impl Decisions<'_> {
     pub fn record_silent_consent(&mut self, attention: &Attention) {
         let finished_reads = &attention.finished_reads;
         let states = &mut self.states;
-        finished_reads.iter().for_each(|(party, slot)| states[slot.idx()].readers.marks[party.idx()].clear(Flags::MAY_ACT));
+        finished_reads.iter().for_each(|(party, slot)| {
+            states[slot.idx()].readers.marks[party.idx()].clear(Flags::MAY_ACT)
+        });
     }
 
-    /// A party acts once in a stage, even if it is asked twice in a day: as a judge of another's objection and at the table.
+    /// A party acts once in a stage, even if it is asked twice in a day: as a judge of another's
+    /// objection and at the table.
     pub fn may_act(&self, party: PartyId, slot: Slot) -> bool {
         self.states[slot.idx()].readers.has(party, Flags::MAY_ACT)
     }
@@ -33,20 +36,31 @@ impl Decisions<'_> {
         debug_assert!(may, "a party acts once in a stage");
     }
 
-    pub fn cast_vote(&mut self, run: &Run, events: &mut Vec<Event>, party: PartyId, slot: Slot, choice: Ballot) {
+    pub fn cast_vote(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        party: PartyId,
+        slot: Slot,
+        choice: Ballot,
+    ) {
         self.mark_as_acted(party, slot);
         let state = &mut self.states[slot.idx()];
-        if run.now >= state.stage_state.only_no_from && !matches!(choice, Ballot::No | Ballot::Veto) {
+        if run.now >= state.stage_state.only_no_from && !matches!(choice, Ballot::No | Ballot::Veto)
+        {
             return;
         }
         state.stage_state.touched = true;
         let ProposalState { readers, stage_state, .. } = state;
-        let (p, weight, count) = (party.idx(), stage_state.weight[party.idx()], &mut stage_state.count);
+        let (p, weight, count) =
+            (party.idx(), stage_state.weight[party.idx()], &mut stage_state.count);
         match readers.act[p] {
             StageAction::Yes => count.yes.take(weight),
             StageAction::No => count.no.take(weight),
             StageAction::Abstain => count.abstain.take(weight),
-            StageAction::Veto => [&mut count.no, &mut stage_state.objections].into_iter().for_each(|side| side.take(weight)),
+            StageAction::Veto => [&mut count.no, &mut stage_state.objections]
+                .into_iter()
+                .for_each(|side| side.take(weight)),
             StageAction::None | StageAction::Judged | StageAction::Stands => {}
         }
         let (side, act) = match choice {

@@ -31,7 +31,10 @@ impl Incumbents {
     /// Nothing is in force.
     pub fn restart(&mut self, n_rows: usize) {
         self.by_stage.resize_with(n_rows, Incumbent::default);
-        let restarted = |there: &mut Incumbent| Incumbent { supporters: there.supporters.emptied(), ..Incumbent::default() };
+        let restarted = |there: &mut Incumbent| Incumbent {
+            supporters: there.supporters.emptied(),
+            ..Incumbent::default()
+        };
         self.by_stage.iter_mut().for_each(|there| *there = restarted(there));
     }
 
@@ -61,6 +64,8 @@ impl Decisions<'_> {
         there.supporters.clear();
         let readers = &state.readers;
         let approves = (0_u32..).zip(&readers.act).filter(|(_, act)| **act == StageAction::Yes);
-        there.supporters.extend(approves.map(|(party, _)| (PartyId(party), state.stage_state.weight[party as usize])));
+        there.supporters.extend(
+            approves.map(|(party, _)| (PartyId(party), state.stage_state.weight[party as usize])),
+        );
     }
 }

@@ -50,7 +50,9 @@ impl Counterfactual {
             let group = &mut self.groups[run as usize];
             match act {
                 StageAction::Yes => change(&mut group.approvals),
-                StageAction::No | StageAction::Veto | StageAction::Abstain => change(&mut group.refusals),
+                StageAction::No | StageAction::Veto | StageAction::Abstain => {
+                    change(&mut group.refusals)
+                }
                 StageAction::None | StageAction::Judged | StageAction::Stands => {}
             }
         }
@@ -81,7 +83,8 @@ mod tests {
 
     #[test]
     fn whoever_speaks_for_others_takes_their_votes_along() {
-        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
+        let scenario =
+            Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
         let mut state = ProposalState::new(ProposalId(0), &scenario);
         let ten = Side { seats: 10, weight: Weight(10) };
         state.stage_state.mandates = vec![DelegatedWeight { side: ten, spoken_for: false }; 2];
@@ -92,6 +95,9 @@ mod tests {
         without.reset_to_actual(&state);
         without.remove_member_act(&state, 0, 0);
         without.add_act(StageAction::No, state.stage_state.carries(0), 0);
-        assert_eq!([without.vote_count.yes.weight, without.vote_count.no.weight], [Weight(9), Weight(17)]);
+        assert_eq!(
+            [without.vote_count.yes.weight, without.vote_count.no.weight],
+            [Weight(9), Weight(17)]
+        );
     }
 }

@@ -34,7 +34,9 @@ impl Decisions<'_> {
             for p in run.parties() {
                 match readers.act[p] {
                     StageAction::Yes => group.approvals.add(state.stage_state.weight[p]),
-                    StageAction::No | StageAction::Veto | StageAction::Abstain => group.refusals.add(state.stage_state.weight[p]),
+                    StageAction::No | StageAction::Veto | StageAction::Abstain => {
+                        group.refusals.add(state.stage_state.weight[p])
+                    }
                     StageAction::None | StageAction::Judged | StageAction::Stands => {}
                 }
             }
@@ -76,9 +78,10 @@ impl Decisions<'_> {
             let (choice, own_choice) = match readers.act[p] {
                 StageAction::Yes => (&mut count.yes, &mut own_ballots.yes),
                 StageAction::No | StageAction::Veto => (&mut count.no, &mut own_ballots.no),
-                StageAction::None | StageAction::Abstain | StageAction::Judged | StageAction::Stands => {
-                    (&mut count.abstain, &mut own_ballots.abstain)
-                }
+                StageAction::None
+                | StageAction::Abstain
+                | StageAction::Judged
+                | StageAction::Stands => (&mut count.abstain, &mut own_ballots.abstain),
             };
             *choice = *choice + *side;
             own_choice.add(own);

@@ -1,8 +1,8 @@
 //! Panels that are drawn anew for every proposal, from those who have a seat in their body.
 //!
-//! Every member of the pool draws a number for the proposal and the stage; those with the smallest sit on the panel. So the panel
-//! of a proposal is the same under every rule, a larger panel has the smaller one in it, and another stage, or another round before
-//! a jury, draws another panel.
+//! Every member of the pool draws a number for the proposal and the stage; those with the smallest
+//! sit on the panel. So the panel of a proposal is the same under every rule, a larger panel has
+//! the smaller one in it, and another stage, or another round before a jury, draws another panel.
 
 use crate::event::Event;
 use crate::reuse::ReusableBuffer;
@@ -24,7 +24,8 @@ pub(in crate::world) struct Panel {
 }
 
 impl Decisions<'_> {
-    /// Draws the panel of a stage that opens; its electorate is counted as its members are invited. Who is recused is not drawn.
+    /// Draws the panel of a stage that opens; its electorate is counted as its members are invited.
+    /// Who is recused is not drawn.
     pub fn draw_panel(
         &mut self,
         (run, members, bodies): (&Run, &Members, &Bodies),
@@ -35,16 +36,19 @@ impl Decisions<'_> {
     ) {
         let state = &self.states[slot.idx()];
         let proposal = state.proposal;
-        let body = bodies.seats.row(state.stage_state.row).body.expect("a panel is drawn from a body");
+        let body =
+            bodies.seats.row(state.stage_state.row).body.expect("a panel is drawn from a body");
         // A route has at most 256 stages: a round after an appeal is a draw of its own.
         let draw = u64::from(state.stage_state.stage.0) + 256 * u64::from(state.round);
         let subject = self.proposals.lineage[proposal.idx()].0.nth(draw);
         let mut lottery_draws = self.drawn_panel.lottery_draws.emptied();
         for seat_run in bodies.seats.runs(body) {
-            let mut stream = run.rng.stream(Purpose::Panel, subject, run.in_force.groups[seat_run.group].key, 0);
+            let mut stream =
+                run.rng.stream(Purpose::Panel, subject, run.in_force.groups[seat_run.group].key, 0);
             for k in 0..seat_run.len {
                 let (party, number) = (PartyId(seat_run.first.0 + k), stream.uniform());
-                let has_seat = members.table.active()[party.idx()] && bodies.seats.is_held(body, seat_run.seat + k);
+                let has_seat = members.table.active()[party.idx()]
+                    && bodies.seats.is_held(body, seat_run.seat + k);
                 if has_seat && !self.stands_aside(run, members, stage, proposal, party) {
                     lottery_draws.push((number, party));
                 }
@@ -56,14 +60,24 @@ impl Decisions<'_> {
         stage_state.electorate = Side::default();
         stage_state.groups.fill(GroupFacts::default());
         drawn_panel.members.clear();
-        drawn_panel.members.extend(lottery_draws.iter().take(seats as usize).map(|(_, party)| *party));
+        drawn_panel
+            .members
+            .extend(lottery_draws.iter().take(seats as usize).map(|(_, party)| *party));
         drawn_panel.members.sort_unstable();
         drawn_panel.lottery_draws = lottery_draws;
         events.extend(drawn_panel.members.iter().map(|party| Event::Drawn(*party, proposal)));
     }
 
-    /// Of a run of seats only those who were chosen have a say: drawn for this proposal, or elected.
-    pub fn keep_selected(&mut self, bodies: &Bodies, slot: Slot, drawn: bool, (body, run): (BodyId, usize), range: Range<usize>) {
+    /// Of a run of seats only those who were chosen have a say: drawn for this proposal, or
+    /// elected.
+    pub fn keep_selected(
+        &mut self,
+        bodies: &Bodies,
+        slot: Slot,
+        drawn: bool,
+        (body, run): (BodyId, usize),
+        range: Range<usize>,
+    ) {
         let seats = &bodies.seats;
         let Decisions { states, drawn_panel, .. } = self;
         let state = &mut states[slot.idx()];

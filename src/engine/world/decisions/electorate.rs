@@ -1,4 +1,5 @@
-//! Keeps the electorate of an open stage in step with the seats of its body, unless the stage has a record date.
+//! Keeps the electorate of an open stage in step with the seats of its body, unless the stage has a
+//! record date.
 
 use super::proposal_state::ProposalState;
 use crate::world::attention::readers::{Flags, StageAction};
@@ -8,7 +9,13 @@ use folkmoot_base::units::BodyId;
 
 impl Decisions<'_> {
     /// Gives an open stage today's weights, and counts it anew.
-    pub fn reweigh_electorate(&mut self, bodies: &Bodies, slot: Slot, body: BodyId, has_successors: bool) {
+    pub fn reweigh_electorate(
+        &mut self,
+        bodies: &Bodies,
+        slot: Slot,
+        body: BodyId,
+        has_successors: bool,
+    ) {
         let state = &mut self.states[slot.idx()].stage_state;
         state.weight = bodies.seats.weights(Some(state.row));
         // What the former members have taken up comes before their successors again.
@@ -25,7 +32,8 @@ impl Decisions<'_> {
             *group = GroupFacts::default();
             for p in run.parties().filter(|p| readers.marks[*p].any(Flags::SEATED)) {
                 let weight = state.weight[p];
-                let add_to = |sides: &mut [&mut Side]| sides.iter_mut().for_each(|side| side.add(weight));
+                let add_to =
+                    |sides: &mut [&mut Side]| sides.iter_mut().for_each(|side| side.add(weight));
                 add_to(&mut [&mut state.electorate, &mut group.electorate]);
                 match readers.act[p] {
                     StageAction::None => {}
@@ -33,7 +41,9 @@ impl Decisions<'_> {
                     StageAction::No => state.count.no.add(weight),
                     StageAction::Abstain => state.count.abstain.add(weight),
                     StageAction::Judged => state.pending.add(weight),
-                    StageAction::Stands => add_to(&mut [&mut state.objections, &mut group.objections]),
+                    StageAction::Stands => {
+                        add_to(&mut [&mut state.objections, &mut group.objections])
+                    }
                     StageAction::Veto => add_to(&mut [&mut state.objections, &mut state.count.no]),
                 }
             }

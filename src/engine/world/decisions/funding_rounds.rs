@@ -17,7 +17,8 @@ pub(in crate::world) struct Rounds {
     allocation_table: Table,
     choice_ballots: Slate,
     waiting_proposals: Vec<Slot>,
-    /// What rounds have chosen this morning: it is committed in the evening only, and the next round must not count on it.
+    /// What rounds have chosen this morning: it is committed in the evening only, and the next
+    /// round must not count on it.
     promised_money: Money,
     promised_at: Tick,
     /// See [`Decisions::joint_swings`].
@@ -27,28 +28,42 @@ pub(in crate::world) struct Rounds {
 impl Rounds {
     /// For a scenario in which anything is decided together; `None` for others.
     pub fn of(scenario: &Scenario) -> Option<Box<Rounds>> {
-        let mut stages = scenario.all_versions().flat_map(|(.., rules)| &rules.kinds).flat_map(|kind| &kind.route);
+        let mut stages = scenario
+            .all_versions()
+            .flat_map(|(.., rules)| &rules.kinds)
+            .flat_map(|kind| &kind.route);
         stages.any(|stage| stage.mechanism.is_joint()).then(Box::default)
     }
 
-    /// Nothing is promised, in the room of another run: whoever needs a list of these clears it first.
+    /// Nothing is promised, in the room of another run: whoever needs a list of these clears it
+    /// first.
     pub fn restarted(mut self: Box<Self>) -> Box<Rounds> {
-        let Rounds { allocation_table, choice_ballots, waiting_proposals, mut swings, .. } = std::mem::take(&mut *self);
+        let Rounds { allocation_table, choice_ballots, waiting_proposals, mut swings, .. } =
+            std::mem::take(&mut *self);
         swings.clear();
-        *self = Rounds { allocation_table, choice_ballots, waiting_proposals, swings, ..Rounds::default() };
+        *self = Rounds {
+            allocation_table,
+            choice_ballots,
+            waiting_proposals,
+            swings,
+            ..Rounds::default()
+        };
         self
     }
 }
 
 impl Decisions<'_> {
-    /// Returns the proposals that a funding round or a joint ballot decided in the last tick, each with every group without whose
-    /// ballots it would have been decided the other way.
+    /// Returns the proposals that a funding round or a joint ballot decided in the last tick, each
+    /// with every group without whose ballots it would have been decided the other way.
     pub fn joint_swings(&self, run: &Run) -> &[(GroupId, ProposalId)] {
-        self.rounds.as_ref().filter(|rounds| rounds.promised_at.0 + 1 == run.now.0).map_or(&[], |rounds| &rounds.swings)
+        self.rounds
+            .as_ref()
+            .filter(|rounds| rounds.promised_at.0 + 1 == run.now.0)
+            .map_or(&[], |rounds| &rounds.swings)
     }
 
-    /// Decides the rounds that end this morning: each stage of each route is a round of its own. Whether a proposal is
-    /// chosen is told to its rule, which has its word on it like any other.
+    /// Decides the rounds that end this morning: each stage of each route is a round of its own.
+    /// Whether a proposal is chosen is told to its rule, which has its word on it like any other.
     pub fn close_funding_rounds(
         &mut self,
         run: &Run,
@@ -63,16 +78,29 @@ impl Decisions<'_> {
             rounds.swings.clear();
         }
         let root = run.day_zero;
-        let kinds =
-            root.all_versions().flat_map(|(version, _, rules)| (0..).map(move |kind| (version, KindId(kind))).zip(&rules.kinds));
-        for (route, of) in kinds.filter(|((version, kind), _)| root.route_version(*version, *kind) == *version) {
+        let kinds = root.all_versions().flat_map(|(version, _, rules)| {
+            (0..).map(move |kind| (version, KindId(kind))).zip(&rules.kinds)
+        });
+        for (route, of) in
+            kinds.filter(|((version, kind), _)| root.route_version(*version, *kind) == *version)
+        {
             for (stage, rule) in (0_u8..).zip(&of.route) {
                 if let Mechanism::Round(rule) = &rule.mechanism {
-                    if self.gather_waiting_proposals(run, rule, (route, stage), &mut rounds.waiting_proposals) {
+                    if self.gather_waiting_proposals(
+                        run,
+                        rule,
+                        (route, stage),
+                        &mut rounds.waiting_proposals,
+                    ) {
                         self.allocate_round_funds(run, finance, rule, &mut rounds);
                     }
                 } else if let Mechanism::Choice(rule) = &rule.mechanism
-                    && self.gather_waiting_proposals(run, rule, (route, stage), &mut rounds.waiting_proposals)
+                    && self.gather_waiting_proposals(
+                        run,
+                        rule,
+                        (route, stage),
+                        &mut rounds.waiting_proposals,
+                    )
                 {
                     self.choose_per_body(run, events, (members, bodies), rule, &mut rounds);
                 }
@@ -81,7 +109,8 @@ impl Decisions<'_> {
         self.rounds = Some(rounds);
     }
 
-    /// Finds those who have waited in a stage for this morning, the oldest first; `false` if there are none.
+    /// Finds those who have waited in a stage for this morning, the oldest first; `false` if there
+    /// are none.
     fn gather_waiting_proposals(
         &self,
         run: &Run,
@@ -92,9 +121,13 @@ impl Decisions<'_> {
         waiting.clear();
         waiting.extend(self.open_proposals.open().iter().copied().filter(|slot| {
             let state = &self.states[slot.idx()];
-            let here =
-                state.stage_state.live && state.stage_state.stage.0 == stage && rule.ends(state.stage_state.opened) <= run.now;
-            here && (self.proposals.version[state.proposal.idx()], self.kind_of(run, state.proposal)) == route
+            let here = state.stage_state.live
+                && state.stage_state.stage.0 == stage
+                && rule.ends(state.stage_state.opened) <= run.now;
+            here && (
+                self.proposals.version[state.proposal.idx()],
+                self.kind_of(run, state.proposal),
+            ) == route
         }));
         waiting.sort_unstable_by_key(|slot| self.states[slot.idx()].proposal);
         !waiting.is_empty()
@@ -114,31 +147,46 @@ impl Decisions<'_> {
         let mut rest = &waiting_proposals[..];
         while let Some(first) = rest.first() {
             let by = self.joint_ballot_key(run, bodies, *first);
-            let (together, others) = rest.split_at(rest.partition_point(|slot| self.joint_ballot_key(run, bodies, *slot) <= by));
+            let (together, others) = rest.split_at(
+                rest.partition_point(|slot| self.joint_ballot_key(run, bodies, *slot) <= by),
+            );
             self.count_joint_ballots(events, (members, bodies), rule, together, choice_ballots);
             for (group, absent) in self.groups_that_acted(run, together) {
                 self.fill_slate(members, bodies, together, &absent, choice_ballots);
                 rule.choose(choice_ballots);
-                swings.extend(self.decided_otherwise(together, &choice_ballots.passes).map(|proposal| (group, proposal)));
+                swings.extend(
+                    self.decided_otherwise(together, &choice_ballots.passes)
+                        .map(|proposal| (group, proposal)),
+                );
             }
             rest = others;
         }
     }
 
-    fn allocate_round_funds(&mut self, run: &Run, finance: &Finance, rule: &Round, rounds: &mut Rounds) {
+    fn allocate_round_funds(
+        &mut self,
+        run: &Run,
+        finance: &Finance,
+        rule: &Round,
+        rounds: &mut Rounds,
+    ) {
         let Rounds { allocation_table, waiting_proposals, promised_money, swings, .. } = rounds;
         let kind = self.kind_of(run, self.states[waiting_proposals[0].idx()].proposal);
         let free = finance.free_above_reserve(run, run.in_force.kinds[kind.idx()].uses_reserve);
         // Proposals that a wallet pays for do not need the common pool.
         let has_wallet = |body: &BodyId| {
             let mut sources = run.in_force.sources.iter();
-            sources.any(|source| source.kind == kind && run.in_force.wallet_of(source) == Some(*body))
+            sources
+                .any(|source| source.kind == kind && run.in_force.wallet_of(source) == Some(*body))
         };
-        let wallets =
-            (0..run.in_force.bodies.len()).map(BodyId::at).filter(has_wallet).map(|body| finance.treasury.wallet_of(body));
+        let wallets = (0..run.in_force.bodies.len())
+            .map(BodyId::at)
+            .filter(has_wallet)
+            .map(|body| finance.treasury.wallet_of(body));
         let free = free + wallets.sum();
         let free = Money(free.0.saturating_sub(promised_money.0));
-        let budget = if finance.treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
+        let budget =
+            if finance.treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
         self.fill_table(rule, waiting_proposals, &(0..0), allocation_table);
         rule.share_out(budget, allocation_table);
         for (slot, passes) in waiting_proposals.iter().zip(&allocation_table.passes) {
@@ -150,7 +198,10 @@ impl Decisions<'_> {
         for (group, absent) in self.groups_that_acted(run, waiting_proposals) {
             self.fill_table(rule, waiting_proposals, &absent, allocation_table);
             rule.share_out(budget, allocation_table);
-            swings.extend(self.decided_otherwise(waiting_proposals, &allocation_table.passes).map(|proposal| (group, proposal)));
+            swings.extend(
+                self.decided_otherwise(waiting_proposals, &allocation_table.passes)
+                    .map(|proposal| (group, proposal)),
+            );
         }
     }
 
@@ -172,27 +223,49 @@ impl Decisions<'_> {
             Request { cost: self.proposals.cost[proposal.idx()], count }
         }));
         if rule.by.asks_who() {
-            for party in (0..self.states[waiting[0].idx()].readers.act.len()).filter(|party| !absent.contains(party)) {
+            for party in (0..self.states[waiting[0].idx()].readers.act.len())
+                .filter(|party| !absent.contains(party))
+            {
                 table.add_voter(waiting.iter().map(|slot| {
                     let ProposalState { readers, stage_state, .. } = &self.states[slot.idx()];
-                    if readers.act[party] == StageAction::Yes { stage_state.weight[party].0 } else { 0 }
+                    if readers.act[party] == StageAction::Yes {
+                        stage_state.weight[party].0
+                    } else {
+                        0
+                    }
                 }));
             }
         }
     }
 
-    /// Returns the groups that cast a ballot on any of the proposals, with their members; none if nobody asks who was decisive.
-    fn groups_that_acted(&self, run: &Run, slots: &[Slot]) -> impl Iterator<Item = (GroupId, Range<usize>)> {
-        let members = run.day_zero.groups.iter().map(|group| group.first.idx()..group.first.idx() + group.n_rows() as usize);
+    /// Returns the groups that cast a ballot on any of the proposals, with their members; none if
+    /// nobody asks who was decisive.
+    fn groups_that_acted(
+        &self,
+        run: &Run,
+        slots: &[Slot],
+    ) -> impl Iterator<Item = (GroupId, Range<usize>)> {
+        let members = run
+            .day_zero
+            .groups
+            .iter()
+            .map(|group| group.first.idx()..group.first.idx() + group.n_rows() as usize);
         (0..).map(GroupId).zip(members).filter(move |(_, members)| {
-            let acts = slots.iter().flat_map(|slot| &self.states[slot.idx()].readers.act[members.clone()]);
+            let acts =
+                slots.iter().flat_map(|slot| &self.states[slot.idx()].readers.act[members.clone()]);
             self.records_pivotality() && acts.copied().any(|act| act != StageAction::None)
         })
     }
 
     /// Returns the proposals for which `passes` differs from what was decided.
-    fn decided_otherwise(&self, slots: &[Slot], passes: &[bool]) -> impl Iterator<Item = ProposalId> {
+    fn decided_otherwise(
+        &self,
+        slots: &[Slot],
+        passes: &[bool],
+    ) -> impl Iterator<Item = ProposalId> {
         let states = slots.iter().map(|slot| &self.states[slot.idx()]).zip(passes);
-        states.filter(|(state, passes)| state.stage_state.chosen != Some(**passes)).map(|(state, _)| state.proposal)
+        states
+            .filter(|(state, passes)| state.stage_state.chosen != Some(**passes))
+            .map(|(state, _)| state.proposal)
     }
 }

@@ -1,4 +1,5 @@
-//! What a change of seats means for an open stage: whom it no longer waits for, and whether it must open again.
+//! What a change of seats means for an open stage: whom it no longer waits for, and whether it must
+//! open again.
 
 use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::{Bodies, Decisions, Members, Run, Slot};
@@ -10,9 +11,12 @@ impl Decisions<'_> {
         let Decisions { states, routes, .. } = self;
         let parties = &members.table;
         let state = &mut states[slot.idx()];
-        // A joint ballot is filled in on the last day, also by those who read the proposal long before.
-        let is_joint = state.stage_state.live && routes[slot.idx()][state.stage_state.stage.idx()].mechanism.is_joint();
-        let is_to_come = is_joint && state.seats(party) && state.readers.act[party.idx()] == StageAction::None;
+        // A joint ballot is filled in on the last day, also by those who read the proposal long
+        // before.
+        let is_joint = state.stage_state.live
+            && routes[slot.idx()][state.stage_state.stage.idx()].mechanism.is_joint();
+        let is_to_come =
+            is_joint && state.seats(party) && state.readers.act[party.idx()] == StageAction::None;
         state.readers.marks[party.idx()].set_if(Flags::MAY_ACT, is_to_come);
         let run = state.stage_state.run_of[parties.group()[party.idx()].idx()];
         state.stage_state.touched |= state.stage_state.live && state.give_up(party.idx(), run);
@@ -31,30 +35,56 @@ impl Decisions<'_> {
         match self.stage_state(slot).has_deputies {
             true => self.have_deputies_changed(run, members, bodies, slot),
             false => {
-                self.has_decider_changed(run, members, bodies, slot) || self.has_lost_its_members(run, members, bodies, slot)
+                self.has_decider_changed(run, members, bodies, slot)
+                    || self.has_lost_its_members(run, members, bodies, slot)
             }
         }
     }
 
-    /// Whether a stage waits for a panel, or the holders of a record date, of whom nobody is left, although the body has members.
-    fn has_lost_its_members(&self, run: &Run, members: &Members, bodies: &Bodies, slot: Slot) -> bool {
+    /// Whether a stage waits for a panel, or the holders of a record date, of whom nobody is left,
+    /// although the body has members.
+    fn has_lost_its_members(
+        &self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        slot: Slot,
+    ) -> bool {
         let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
         let row = bodies.seats.row(state.stage_state.row);
-        let is_fixed = |body| run.in_force.panel(stage, state.round).is_some() || !run.in_force.follows_seats(stage, body);
-        let is_gone =
-            || !bodies.seats.holders(state.stage_state.row, members.table.active()).any(|(_, party, _)| state.seats(party));
-        let waits = |body: BodyId| stage.at_meeting || run.in_force.bodies[body.idx()].eligibility.inactive.is_some();
-        row.electorate.seats > 0 && row.body.is_some_and(|body| waits(body) && is_fixed(body)) && is_gone()
+        let is_fixed = |body| {
+            run.in_force.panel(stage, state.round).is_some()
+                || !run.in_force.follows_seats(stage, body)
+        };
+        let is_gone = || {
+            !bodies
+                .seats
+                .holders(state.stage_state.row, members.table.active())
+                .any(|(_, party, _)| state.seats(party))
+        };
+        let waits = |body: BodyId| {
+            stage.at_meeting || run.in_force.bodies[body.idx()].eligibility.inactive.is_some()
+        };
+        row.electorate.seats > 0
+            && row.body.is_some_and(|body| waits(body) && is_fixed(body))
+            && is_gone()
     }
 
     /// Whether one decides alone in an open stage, and that is no longer whoever was asked.
-    fn has_decider_changed(&self, run: &Run, members: &Members, bodies: &Bodies, slot: Slot) -> bool {
+    fn has_decider_changed(
+        &self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        slot: Slot,
+    ) -> bool {
         let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
         let is_drawn = run.in_force.panel(stage, state.round).is_some();
         let asked_another = || {
             let holder = bodies.seats.holders(state.stage_state.row, members.table.active()).next();
             holder.is_none_or(|(_, party, _)| !state.seats(party))
         };
-        stage.mechanism.is_alone() && (state.stage_state.electorate.seats == 0 || !is_drawn && asked_another())
+        stage.mechanism.is_alone()
+            && (state.stage_state.electorate.seats == 0 || !is_drawn && asked_another())
     }
 }

@@ -27,15 +27,21 @@ impl<'s> Decisions<'s> {
         idea: &Idea,
         reception: Reception,
     ) -> (ProposalId, Slot) {
-        let Reception { scrutiny: Scrutiny { stakes, payer_stakes, need, strain }, diverted, is_from_adversary, is_obstructed } =
-            reception;
+        let Reception {
+            scrutiny: Scrutiny { stakes, payer_stakes, need, strain },
+            diverted,
+            is_from_adversary,
+            is_obstructed,
+        } = reception;
         let (scenario, proposal) = (run.in_force, ProposalId::at(self.proposals.count()));
         let source = &scenario.sources[idea.source.idx()];
         let course_worth = work.position.worth_of(&idea.step);
-        // A hollow package delivers what the rest of its money pays for. It is harmful whatever that is, by as much as it loses.
+        // A hollow package delivers what the rest of its money pays for. It is harmful whatever
+        // that is, by as much as it loses.
         let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
         let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
-        let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
+        let worth =
+            if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
         let doubt = behaviour::trust::doubt(
             scenario.organisation.vigilance.suspicion.value(),
             members.table.distrust()[idea.proposer.idx()],
@@ -88,7 +94,8 @@ impl<'s> Decisions<'s> {
         (proposal, slot)
     }
 
-    /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if they are to support or oppose it.
+    /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if they are
+    /// to support or oppose it.
     pub fn inform_originators(&mut self, run: &Run, members: &Members, slot: Slot) {
         let at = self.states[slot.idx()].proposal.idx();
         self.inform_party(run, members, slot, self.proposals.proposer[at]);
@@ -106,6 +113,7 @@ impl<'s> Decisions<'s> {
         let Run { in_force: scenario, rng: random, .. } = run;
         let Decisions { states, proposals, .. } = self;
         let parties = &members.table;
-        JudgementContext { scenario, random, parties, proposals }.read(&mut states[slot.idx()], party);
+        JudgementContext { scenario, random, parties, proposals }
+            .read(&mut states[slot.idx()], party);
     }
 }

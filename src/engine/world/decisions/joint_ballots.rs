@@ -1,4 +1,5 @@
-//! Joint ballots: proposals due on the same day are compared the evening before, with one ballot per reader of any of them.
+//! Joint ballots: proposals due on the same day are compared the evening before, with one ballot
+//! per reader of any of them.
 
 use crate::event::Event;
 use crate::world::attention::readers::{Flags, StageAction};
@@ -10,10 +11,13 @@ use std::ops::Range;
 impl Decisions<'_> {
     /// Lays what is compared side by side, the oldest first.
     pub fn sort_by_joint_ballot(&self, run: &Run, bodies: &Bodies, slots: &mut [Slot]) {
-        slots.sort_unstable_by_key(|slot| (self.joint_ballot_key(run, bodies, *slot), self.states[slot.idx()].proposal));
+        slots.sort_unstable_by_key(|slot| {
+            (self.joint_ballot_key(run, bodies, *slot), self.states[slot.idx()].proposal)
+        });
     }
 
-    /// Proposals with the same answer are compared with each other: those of one kind in one stage before one body.
+    /// Proposals with the same answer are compared with each other: those of one kind in one stage
+    /// before one body.
     pub fn joint_ballot_key(&self, run: &Run, bodies: &Bodies, slot: Slot) -> (u16, u8, u16) {
         let state = &self.states[slot.idx()];
         let body = bodies.seats.row(state.stage_state.row).body.expect("somebody chooses");
@@ -21,7 +25,13 @@ impl Decisions<'_> {
     }
 
     /// What a party's ballot says of a proposal.
-    pub fn record_ballot_mark(&mut self, events: &mut Vec<Event>, party: PartyId, slot: Slot, mark: Mark) {
+    pub fn record_ballot_mark(
+        &mut self,
+        events: &mut Vec<Event>,
+        party: PartyId,
+        slot: Slot,
+        mark: Mark,
+    ) {
         let state = &mut self.states[slot.idx()];
         let p = party.idx();
         if !state.stage_state.live || !state.seats(party) {
@@ -57,8 +67,12 @@ impl Decisions<'_> {
         rule.choose(slate);
         let states = &mut self.states;
         let parties = &members.table;
-        let took_part = |p: &usize| together.iter().any(|slot| states[slot.idx()].readers.act[*p] != StageAction::None);
-        events.extend((0..parties.active().len()).filter(took_part).map(|p| Event::Chose(PartyId::at(p))));
+        let took_part = |p: &usize| {
+            together.iter().any(|slot| states[slot.idx()].readers.act[*p] != StageAction::None)
+        };
+        events.extend(
+            (0..parties.active().len()).filter(took_part).map(|p| Event::Chose(PartyId::at(p))),
+        );
         for (slot, passes) in together.iter().zip(&slate.passes) {
             states[slot.idx()].stage_state.chosen = Some(*passes);
         }
@@ -77,28 +91,41 @@ impl Decisions<'_> {
         let states = &self.states;
         for p in (0..members.table.active().len()).filter(|p| !absent.contains(p)) {
             let took_part = |slot: &&Slot| states[slot.idx()].readers.act[p] != StageAction::None;
-            let power: Option<Weight> =
-                together.iter().filter(took_part).map(|slot| states[slot.idx()].stage_state.weight[p]).max();
+            let power: Option<Weight> = together
+                .iter()
+                .filter(took_part)
+                .map(|slot| states[slot.idx()].stage_state.weight[p])
+                .max();
             if let Some(power) = power {
-                let mark = |slot: &Slot| states[slot.idx()].stage_state.ballots.get(p).copied().unwrap_or_default();
+                let mark = |slot: &Slot| {
+                    states[slot.idx()].stage_state.ballots.get(p).copied().unwrap_or_default()
+                };
                 slate.add_ballot(together.iter().map(mark), power);
             }
         }
     }
 
-    /// What everybody weighs together who has a say on any of the proposals: those who are still there, and those who have chosen.
+    /// What everybody weighs together who has a say on any of the proposals: those who are still
+    /// there, and those who have chosen.
     fn joint_electorate(&self, members: &Members, bodies: &Bodies, together: &[Slot]) -> Weight {
         let states = &self.states;
         let seats = &bodies.seats;
         let parties = &members.table;
-        let body = seats.row(states[together[0].idx()].stage_state.row).body.expect("somebody chooses");
+        let body =
+            seats.row(states[together[0].idx()].stage_state.row).body.expect("somebody chooses");
         let weighs = |party: PartyId| {
             let p = party.idx();
             let has_say = |slot: &&Slot| {
                 let readers = &states[slot.idx()].readers;
-                readers.act[p] != StageAction::None || parties.active()[p] && readers.marks[p].any(Flags::SEATED)
+                readers.act[p] != StageAction::None
+                    || parties.active()[p] && readers.marks[p].any(Flags::SEATED)
             };
-            together.iter().filter(has_say).map(|slot| states[slot.idx()].stage_state.weight[p]).max().unwrap_or_default()
+            together
+                .iter()
+                .filter(has_say)
+                .map(|slot| states[slot.idx()].stage_state.weight[p])
+                .max()
+                .unwrap_or_default()
         };
         seats.chairs(body).map(weighs).sum()
     }

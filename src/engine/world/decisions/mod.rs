@@ -68,7 +68,8 @@ pub(in crate::world) struct Decisions<'s> {
 }
 
 impl<'s> Decisions<'s> {
-    /// Nothing has been proposed, and every stream waits with its first idea. Call `restart_open_proposals` first.
+    /// Nothing has been proposed, and every stream waits with its first idea. Call
+    /// `restart_open_proposals` first.
     pub fn restart(&mut self, run: &Run, bodies: &Bodies) {
         *self = Decisions {
             rounds: self.rounds.take().map(Rounds::restarted).or_else(|| Rounds::of(run.day_zero)),
@@ -86,12 +87,18 @@ impl<'s> Decisions<'s> {
     /// The route of a proposal: that of the version under which it entered, or was restarted.
     #[inline]
     pub fn route_of(&self, run: &Run<'s>, proposal: ProposalId) -> &'s Route {
-        &run.day_zero.version(self.proposals.version[proposal.idx()]).kinds[self.kind_of(run, proposal).idx()].route
+        &run.day_zero.version(self.proposals.version[proposal.idx()]).kinds
+            [self.kind_of(run, proposal).idx()]
+        .route
     }
 
     /// The row of the seats for a stage of a proposal's route.
     pub fn stage_row_of(&self, bodies: &Bodies, proposal: ProposalId, stage: StageId) -> usize {
-        bodies.seats.row_in(self.proposals.version[proposal.idx()], self.proposals.source[proposal.idx()], stage)
+        bodies.seats.row_in(
+            self.proposals.version[proposal.idx()],
+            self.proposals.source[proposal.idx()],
+            stage,
+        )
     }
 
     /// The kind of decision that a proposal asks for.
@@ -101,6 +108,7 @@ impl<'s> Decisions<'s> {
 
     /// The stream that a proposal came from.
     pub fn source_of(&self, run: &Run<'s>, proposal: ProposalId) -> &'s Source {
-        &run.day_zero.version(self.proposals.version[proposal.idx()]).sources[self.proposals.source[proposal.idx()].idx()]
+        &run.day_zero.version(self.proposals.version[proposal.idx()]).sources
+            [self.proposals.source[proposal.idx()].idx()]
     }
 }

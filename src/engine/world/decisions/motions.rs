@@ -1,4 +1,5 @@
-//! Motions: proposals that an event brings about, and that move neither money nor the organisation's position.
+//! Motions: proposals that an event brings about, and that move neither money nor the
+//! organisation's position.
 
 use crate::world::{Decisions, Idea, Run, Slot};
 use folkmoot_base::random::{Key, Lineage, Purpose};
@@ -30,8 +31,13 @@ impl Subject {
     #[doc(hidden)]
     pub fn case_against(self) -> Option<PartyId> {
         match self {
-            Subject::Dismissal(party) | Subject::Suspension(party) | Subject::Reinstatement(party) => Some(party),
-            Subject::Removal(..) | Subject::Appointment(..) | Subject::Change(_) | Subject::Confirmation(_) => None,
+            Subject::Dismissal(party)
+            | Subject::Suspension(party)
+            | Subject::Reinstatement(party) => Some(party),
+            Subject::Removal(..)
+            | Subject::Appointment(..)
+            | Subject::Change(_)
+            | Subject::Confirmation(_) => None,
         }
     }
 }
@@ -59,16 +65,26 @@ pub(in crate::world) struct Motion {
 }
 
 impl Decisions<'_> {
-    /// Returns whether the adversary chose an open proposal, or its insiders support it as a motion.
+    /// Returns whether the adversary chose an open proposal, or its insiders support it as a
+    /// motion.
     pub fn is_from_adversary(&self, slot: Slot) -> bool {
         let state = &self.states[slot.idx()];
-        self.proposals.adversary[state.proposal.idx()] || state.motion.is_some_and(|motion| motion.insiders == Stance::Support)
+        self.proposals.adversary[state.proposal.idx()]
+            || state.motion.is_some_and(|motion| motion.insiders == Stance::Support)
     }
 
     /// Returns a motion as the next idea of its stream.
-    pub fn idea_of_motion(&mut self, run: &Run, proposer: PartyId, id: SourceId, motion: Motion) -> Idea {
-        let (source, number) = (&run.in_force.sources[id.idx()], self.arrivals[id.idx()].take_number());
-        // Errors of judgement belong to a change: a retry draws no new ones, and a confirmation does.
+    pub fn idea_of_motion(
+        &mut self,
+        run: &Run,
+        proposer: PartyId,
+        id: SourceId,
+        motion: Motion,
+    ) -> Idea {
+        let (source, number) =
+            (&run.in_force.sources[id.idx()], self.arrivals[id.idx()].take_number());
+        // Errors of judgement belong to a change: a retry draws no new ones, and a confirmation
+        // does.
         let draws = match motion.subject {
             Subject::Dismissal(_)
             | Subject::Removal(..)

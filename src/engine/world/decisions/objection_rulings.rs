@@ -55,19 +55,25 @@ impl PendingObjections {
         self.objections.len()
     }
 
-    /// Puts the latest objections in an order that no act of the day has a say in: meetings hear them in it until their slots are used up.
+    /// Puts the latest objections in an order that no act of the day has a say in: meetings hear
+    /// them in it until their slots are used up.
     pub fn sort_from(&mut self, first: usize, states: &[ProposalState]) {
-        self.objections[first..].sort_unstable_by_key(|objection| (objection.objector, states[objection.slot.idx()].proposal));
+        self.objections[first..].sort_unstable_by_key(|objection| {
+            (objection.objector, states[objection.slot.idx()].proposal)
+        });
     }
 
     /// Nobody will rule on the objection of a former member.
     pub fn withdraw(&mut self, slot: Slot, objector: PartyId) {
-        self.objections.retain(|objection| (objection.slot, objection.objector) != (slot, objector));
+        self.objections
+            .retain(|objection| (objection.slot, objection.objector) != (slot, objector));
     }
 
     /// Returns the proposals with an objection that waits for a meeting of this body.
     pub fn waiting_for(&self, body: BodyId) -> impl Iterator<Item = Slot> + Clone {
-        let waits = move |objection: &&PendingObjection| objection.due_at == Tick::NEVER && objection.judging_body == body;
+        let waits = move |objection: &&PendingObjection| {
+            objection.due_at == Tick::NEVER && objection.judging_body == body
+        };
         self.objections.iter().filter(waits).map(|objection| objection.slot)
     }
 
@@ -84,7 +90,8 @@ impl PendingObjections {
 
     /// Returns whether an objection waits for a meeting of this body.
     pub fn waits_for(&self, objection: usize, body: BodyId) -> bool {
-        self.objections[objection].due_at == Tick::NEVER && self.objections[objection].judging_body == body
+        self.objections[objection].due_at == Tick::NEVER
+            && self.objections[objection].judging_body == body
     }
 
     /// Lists the judges of the next hearing, and returns the place of the first.
@@ -128,7 +135,8 @@ impl Decisions<'_> {
         self.objections.judges.clear();
     }
 
-    /// Files an objection: struck at once if its grounds are not on the list, else judged or standing.
+    /// Files an objection: struck at once if its grounds are not on the list, else judged or
+    /// standing.
     pub fn file_objection(
         &mut self,
         run: &Run,
@@ -141,7 +149,10 @@ impl Decisions<'_> {
         let listed = ground != Ground::PrivateInterest && listed;
         let row = self.stage_state(slot).row;
         let tests = stage.mechanism.tests();
-        if !listed || !tests.is_empty() && !self.objection_facts(members, work, (objector, slot), ground).passes(tests) {
+        if !listed
+            || !tests.is_empty()
+                && !self.objection_facts(members, work, (objector, slot), ground).passes(tests)
+        {
             return Some(false);
         }
         let judging_body = match stage.judge {
@@ -152,16 +163,28 @@ impl Decisions<'_> {
             Judge::OtherMembers => bodies.seats.row(row).body.expect("objections come from a body"),
             Judge::Body(body) => body,
         };
-        let at_meeting = stage.judging.is_none() && run.in_force.bodies[judging_body.idx()].meets_regularly();
-        let due_at = if at_meeting { Tick::NEVER } else { run.now + stage.judging.unwrap_or(run.in_force.judging) };
+        let at_meeting =
+            stage.judging.is_none() && run.in_force.bodies[judging_body.idx()].meets_regularly();
+        let due_at = if at_meeting {
+            Tick::NEVER
+        } else {
+            run.now + stage.judging.unwrap_or(run.in_force.judging)
+        };
         let state = &mut self.states[slot.idx()];
         state.readers.act[objector.idx()] = StageAction::Judged;
         state.stage_state.pending.add(state.stage_state.weight[objector.idx()]);
-        self.objections.objections.push(PendingObjection { slot, objector, judging_body, due_at, ground });
+        self.objections.objections.push(PendingObjection {
+            slot,
+            objector,
+            judging_body,
+            due_at,
+            ground,
+        });
         None
     }
 
-    /// What is so of an objection, as far as the model knows it: see [`folkmoot_base::rules::objection::Test`].
+    /// What is so of an objection, as far as the model knows it: see
+    /// [`folkmoot_base::rules::objection::Test`].
     fn objection_facts(
         &self,
         members: &Members,
@@ -197,21 +220,37 @@ impl Decisions<'_> {
     }
 
     /// Lists the judges of an objection whose time has come, and returns the place of the first.
-    pub fn summon_judges(&mut self, run: &Run, members: &Members, bodies: &Bodies, objection: usize) -> Option<usize> {
-        let PendingObjection { slot, judging_body, due_at, .. } = self.objections.objections[objection];
+    pub fn summon_judges(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        objection: usize,
+    ) -> Option<usize> {
+        let PendingObjection { slot, judging_body, due_at, .. } =
+            self.objections.objections[objection];
         if due_at > run.now {
             return None;
         }
         let first = self.objections.judges.len();
         // On a panel that was drawn for it only those who were drawn judge.
         let is_drawn = run.in_force.bodies[judging_body.idx()].drawn.is_some();
-        let sits = |party: &PartyId| members.table.active()[party.idx()] && (!is_drawn || self.states[slot.idx()].seats(*party));
+        let sits = |party: &PartyId| {
+            members.table.active()[party.idx()]
+                && (!is_drawn || self.states[slot.idx()].seats(*party))
+        };
         self.objections.judges.extend(bodies.seats.members(judging_body).filter(sits));
         Some(first)
     }
 
-    /// Keeps those who may judge: nobody who objected to the proposal or must stand aside, nor its proposer.
-    pub fn select_judges(&mut self, members: &Members, objection_idx: usize, first_judge_idx: usize) -> Hearing {
+    /// Keeps those who may judge: nobody who objected to the proposal or must stand aside, nor its
+    /// proposer.
+    pub fn select_judges(
+        &mut self,
+        members: &Members,
+        objection_idx: usize,
+        first_judge_idx: usize,
+    ) -> Hearing {
         let slot = self.objections.objections[objection_idx].slot;
         let (state, recused) = (&self.states[slot.idx()], &self.stage(slot).recused_groups);
         let stands_aside = |judge: &mut PartyId| {
@@ -221,7 +260,11 @@ impl Decisions<'_> {
                 || *judge == self.proposals.proposer[state.proposal.idx()]
         };
         self.objections.judges.extract_if(first_judge_idx.., stands_aside).for_each(drop);
-        let hearing = Hearing { objection_idx, first_judge_idx, n_judges: self.objections.judges.len() - first_judge_idx };
+        let hearing = Hearing {
+            objection_idx,
+            first_judge_idx,
+            n_judges: self.objections.judges.len() - first_judge_idx,
+        };
         self.objections.hearings.push(hearing);
         hearing
     }

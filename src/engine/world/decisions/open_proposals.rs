@@ -1,4 +1,5 @@
-//! The index of open proposals and free slots. A decided proposal keeps its slot until the end of the day.
+//! The index of open proposals and free slots. A decided proposal keeps its slot until the end of
+//! the day.
 
 use super::proposal_state::ProposalState;
 use crate::behaviour;
@@ -78,14 +79,21 @@ impl<'s> Decisions<'s> {
     pub fn restart_open_proposals(&mut self, bodies: &Bodies) {
         let Decisions { open_proposals, states, .. } = self;
         let seats = &bodies.seats;
-        open_proposals.open_slots.iter().for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
+        open_proposals
+            .open_slots
+            .iter()
+            .for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
         *open_proposals = emptied!(open_proposals as OpenProposals: open_slots, free_slots, accepted, decided_today);
         open_proposals.free_slots.extend((0..states.len()).rev().map(slot_from_index));
     }
 
     /// Puts a new proposal on the docket.
     pub(super) fn allocate_slot(&mut self, run: &Run<'s>, proposal: ProposalId) -> Slot {
-        let slot = self.open_proposals.free_slots.pop().unwrap_or_else(|| slot_from_index(self.states.len()));
+        let slot = self
+            .open_proposals
+            .free_slots
+            .pop()
+            .unwrap_or_else(|| slot_from_index(self.states.len()));
         match self.states.get_mut(slot.idx()) {
             Some(state) => state.restart(proposal),
             None => self.states.push(ProposalState::new(proposal, run.in_force)),
@@ -105,8 +113,13 @@ impl<'s> Decisions<'s> {
         if open_proposals.decided_today.is_empty() {
             return;
         }
-        open_proposals.open_slots.retain(|slot| proposals.outcome[states[slot.idx()].proposal.idx()].is_none());
-        open_proposals.decided_today.iter().for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
+        open_proposals
+            .open_slots
+            .retain(|slot| proposals.outcome[states[slot.idx()].proposal.idx()].is_none());
+        open_proposals
+            .decided_today
+            .iter()
+            .for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
         open_proposals.free_slots.append(&mut open_proposals.decided_today);
     }
 
@@ -118,7 +131,10 @@ impl<'s> Decisions<'s> {
 
     /// Whether a party voted for something that is not decided yet.
     fn has_pending_approval(&self, party: PartyId) -> bool {
-        self.open_proposals.open().iter().any(|slot| self.states[slot.idx()].readers.has(party, Flags::APPROVED))
+        self.open_proposals
+            .open()
+            .iter()
+            .any(|slot| self.states[slot.idx()].readers.has(party, Flags::APPROVED))
     }
 }
 

@@ -11,28 +11,43 @@ impl<'s> Decisions<'s> {
     /// Diverted share of the money at hand on the day on which a proposal was decided.
     pub fn diverted_treasury_share(&self, proposal: usize) -> f64 {
         let table = &self.proposals;
-        table.stakes[proposal] * share_of(table.stolen[proposal].major(), table.cost[proposal].major()).unwrap_or(0.0)
+        table.stakes[proposal]
+            * share_of(table.stolen[proposal].major(), table.cost[proposal].major()).unwrap_or(0.0)
     }
 
-    /// A proposal was stopped: returns the share of those who took part who named self-dealing, if that costs its proposer trust.
-    /// In a community of accounts a name is changed too easily for that.
+    /// A proposal was stopped: returns the share of those who took part who named self-dealing, if
+    /// that costs its proposer trust. In a community of accounts a name is changed too easily for
+    /// that.
     pub fn share_of_accusers(&self, run: &Run, proposal: ProposalId) -> Option<f64> {
         let scenario = run.in_force;
         let at = proposal.idx();
         let StageState { accusers, took_part, .. } = *self.stage_state(self.proposals.slot[at]);
         let body = scenario.sources[self.proposals.source[at].idx()].body;
-        let counts =
-            accusers > 0 && self.proposals.subject[at].is_none() && scenario.bodies[body.idx()].kind != BodyKind::Community;
+        let counts = accusers > 0
+            && self.proposals.subject[at].is_none()
+            && scenario.bodies[body.idx()].kind != BodyKind::Community;
         counts.then(|| f64::from(accusers) / f64::from(took_part.max(accusers)))
     }
 
     /// Forgets who has approved a proposal or objected to it, and enters it in the route in force.
-    pub fn begin_route_again(&mut self, run: &Run<'s>, events: &mut Vec<Event>, members: &Members, bodies: &Bodies, slot: Slot) {
+    pub fn begin_route_again(
+        &mut self,
+        run: &Run<'s>,
+        events: &mut Vec<Event>,
+        members: &Members,
+        bodies: &Bodies,
+        slot: Slot,
+    ) {
         let proposal = self.states[slot.idx()].proposal;
         let state = &mut self.states[slot.idx()];
-        state.readers.marks.iter_mut().for_each(|marks| marks.clear(Flags::APPROVED | Flags::OBJECTED | Flags::SEATED));
+        state
+            .readers
+            .marks
+            .iter_mut()
+            .for_each(|marks| marks.clear(Flags::APPROVED | Flags::OBJECTED | Flags::SEATED));
         state.stage_state = state.stage_state.emptied(bodies.seats.weights(None));
-        (state.approvers, state.audience, self.proposals.local[proposal.idx()]) = (Approvers::default(), None, true);
+        (state.approvers, state.audience, self.proposals.local[proposal.idx()]) =
+            (Approvers::default(), None, true);
         self.enter_route(run, events, members, bodies, proposal);
     }
 
@@ -57,7 +72,13 @@ impl<'s> Decisions<'s> {
     }
 
     /// Enters how a proposal ended. It keeps its slot until the evening.
-    pub fn record_outcome(&mut self, run: &Run, proposal: ProposalId, outcome: Outcome, is_stopped: bool) {
+    pub fn record_outcome(
+        &mut self,
+        run: &Run,
+        proposal: ProposalId,
+        outcome: Outcome,
+        is_stopped: bool,
+    ) {
         let at = proposal.idx();
         (self.proposals.outcome[at], self.proposals.decided[at]) = (Some(outcome), run.now);
         self.arrivals[self.proposals.source[at].idx()].heard(is_stopped);
@@ -67,7 +88,8 @@ impl<'s> Decisions<'s> {
 
     /// Returns the honest and the diverted money in the first `n_parts` of `count` parts.
     pub fn released_after(&self, proposal: ProposalId, n_parts: u32, count: u32) -> (Money, Money) {
-        let (cost, diverted) = (self.proposals.cost[proposal.idx()], self.proposals.diverted[proposal.idx()]);
+        let (cost, diverted) =
+            (self.proposals.cost[proposal.idx()], self.proposals.diverted[proposal.idx()]);
         let share = Ratio { num: n_parts.into(), den: count.into() };
         (Money(share.floor_of((cost - diverted).0)), Money(share.floor_of(diverted.0)))
     }
@@ -76,10 +98,12 @@ impl<'s> Decisions<'s> {
         self.states[self.proposals.slot[proposal.idx()].idx()].approvers
     }
 
-    /// Returns a proposal's step from the present course. It still aims at the same target, so proposals that were pending together
-    /// cannot overshoot it.
+    /// Returns a proposal's step from the present course. It still aims at the same target, so
+    /// proposals that were pending together cannot overshoot it.
     pub fn remaining_step(&self, work: &Work, row: usize) -> Point {
         let Proposals { step, pull, origin, .. } = &self.proposals;
-        std::array::from_fn(|axis| step[row][axis] - pull[row] * (work.position.course()[axis] - origin[row][axis]))
+        std::array::from_fn(|axis| {
+            step[row][axis] - pull[row] * (work.position.course()[axis] - origin[row][axis])
+        })
     }
 }

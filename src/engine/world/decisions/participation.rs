@@ -64,15 +64,28 @@ impl Decisions<'_> {
         &self.participation.closed_stages
     }
 
-    /// For each of [`Decisions::closings`], the worth of the draft that was decided on: it may have been revised since.
+    /// For each of [`Decisions::closings`], the worth of the draft that was decided on: it may have
+    /// been revised since.
     pub fn closing_worths(&self) -> &[f64] {
         &self.participation.closing_worths
     }
 
-    /// How many of those entitled took part: voted or objected, or read where silence is an answer. Nobody where nobody is asked.
-    pub fn record_turnout(&self, events: &mut Vec<Event>, bodies: &Bodies, stage: &Stage, slot: Slot) -> u32 {
+    /// How many of those entitled took part: voted or objected, or read where silence is an answer.
+    /// Nobody where nobody is asked.
+    pub fn record_turnout(
+        &self,
+        events: &mut Vec<Event>,
+        bodies: &Bodies,
+        stage: &Stage,
+        slot: Slot,
+    ) -> u32 {
         let state = &self.states[slot.idx()];
-        let Some(body) = bodies.seats.row(state.stage_state.row).body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else {
+        let Some(body) = bodies
+            .seats
+            .row(state.stage_state.row)
+            .body
+            .filter(|_| stage.mechanism.asks() != Asks::Nothing)
+        else {
             return 0;
         };
         let reading = match stage.mechanism.asks() {
@@ -82,26 +95,47 @@ impl Decisions<'_> {
         let Readers { marks, act, .. } = &state.readers;
         // Without a branch and without a check for overflow, so that many are counted at once.
         let took_part = |(act, marks): (&StageAction, &Flags)| {
-            u32::from(marks.any(Flags::SEATED)) & (u32::from(*act != StageAction::None) | u32::from(marks.any(reading)))
+            u32::from(marks.any(Flags::SEATED))
+                & (u32::from(*act != StageAction::None) | u32::from(marks.any(reading)))
         };
         let runs = bodies.seats.runs(body).iter().map(|run| run.parties());
-        let part: u32 =
-            runs.map(|range| act[range.clone()].iter().zip(&marks[range]).map(took_part).fold(0, u32::wrapping_add)).sum();
+        let part: u32 = runs
+            .map(|range| {
+                act[range.clone()]
+                    .iter()
+                    .zip(&marks[range])
+                    .map(took_part)
+                    .fold(0, u32::wrapping_add)
+            })
+            .sum();
         let part = part.min(state.stage_state.electorate.seats);
         events.push(Event::TookPart(state.proposal, part, state.stage_state.electorate.seats));
         part
     }
 
-    /// Notes what a stage came to. Ballots have a usual turnout, which quorums may follow: it takes in those that have ended.
-    pub fn record_stage_result(&mut self, run: &Run, bodies: &Bodies, stage: &Stage, slot: Slot, facts: Facts) {
+    /// Notes what a stage came to. Ballots have a usual turnout, which quorums may follow: it takes
+    /// in those that have ended.
+    pub fn record_stage_result(
+        &mut self,
+        run: &Run,
+        bodies: &Bodies,
+        stage: &Stage,
+        slot: Slot,
+        facts: Facts,
+    ) {
         let proposal = self.states[slot.idx()].proposal;
-        let StageState { stage: id, row: seats, count, objections, electorate, .. } = *self.stage_state(slot);
+        let StageState { stage: id, row: seats, count, objections, electorate, .. } =
+            *self.stage_state(slot);
         let locked = bodies.deadlocks.is_locked(seats);
         let row = self.stage_state(slot).shared_row;
-        let verdict = || stage.mechanism.verdict(&Facts { groups: &self.stage_state(slot).groups, ..facts });
-        let is_late = stage.lapses_after.is_some_and(|patience| run.now.since(self.stage_state(slot).opened) >= patience);
+        let verdict =
+            || stage.mechanism.verdict(&Facts { groups: &self.stage_state(slot).groups, ..facts });
+        let is_late = stage
+            .lapses_after
+            .is_some_and(|patience| run.now.since(self.stage_state(slot).opened) >= patience);
         let expired = is_late && verdict() == Verdict::Open;
-        let Participation { usual_turnout, closed_stages, closing_worths } = &mut self.participation;
+        let Participation { usual_turnout, closed_stages, closing_worths } =
+            &mut self.participation;
         closing_worths.push(self.proposals.worth[proposal.idx()]);
         closed_stages.push(Closing {
             proposal,
@@ -115,7 +149,8 @@ impl Decisions<'_> {
         });
         if stage.mechanism.asks() == Asks::Ballot {
             let cast = Ratio::new(count.cast().weight.0, electorate.weight.0);
-            usual_turnout[row] = turnout::next_usual(usual_turnout[row], cast.unwrap_or(Ratio { num: 0, den: 1 }));
+            usual_turnout[row] =
+                turnout::next_usual(usual_turnout[row], cast.unwrap_or(Ratio { num: 0, den: 1 }));
         }
     }
 }

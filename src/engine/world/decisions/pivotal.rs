@@ -1,8 +1,9 @@
-//! Finds who was decisive: would a stage have led elsewhere had a member stayed away, or acted in any other way? The
-//! counterfactual is one step, with the same state and random numbers.
+//! Finds who was decisive: would a stage have led elsewhere had a member stayed away, or acted in
+//! any other way? The counterfactual is one step, with the same state and random numbers.
 //!
-//! Only the proposal's next destination counts: rejection by votes against equals rejection by missing votes. An unfinished
-//! stage is advanced to its last day with no further actions; if still open, that is a distinct outcome.
+//! Only the proposal's next destination counts: rejection by votes against equals rejection by
+//! missing votes. An unfinished stage is advanced to its last day with no further actions; if still
+//! open, that is a distinct outcome.
 
 use super::counterfactual_tally::Counterfactual;
 use super::proposal_state::ProposalState;
@@ -15,24 +16,33 @@ use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, Side};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks, Weight};
 
-/// What a member can do in a stage, as far as the rule counts it. Whether an objection that others judge would stand is not for
-/// its author to say, so it turns nothing.
+/// What a member can do in a stage, as far as the rule counts it. Whether an objection that others
+/// judge would stand is not for its author to say, so it turns nothing.
 fn possible_acts(stage: &Stage) -> &'static [StageAction] {
     match (stage.mechanism.asks(), stage.judge) {
         (Asks::Nothing | Asks::Choice(_), _) => &[],
-        (Asks::Ballot, _) if stage.mechanism.takes_vetoes() => {
-            &[StageAction::None, StageAction::Yes, StageAction::No, StageAction::Abstain, StageAction::Veto]
+        (Asks::Ballot, _) if stage.mechanism.takes_vetoes() => &[
+            StageAction::None,
+            StageAction::Yes,
+            StageAction::No,
+            StageAction::Abstain,
+            StageAction::Veto,
+        ],
+        (Asks::Ballot, _) => {
+            &[StageAction::None, StageAction::Yes, StageAction::No, StageAction::Abstain]
         }
-        (Asks::Ballot, _) => &[StageAction::None, StageAction::Yes, StageAction::No, StageAction::Abstain],
-        (Asks::Consent, Judge::Nobody) => &[StageAction::None, StageAction::Yes, StageAction::Stands],
+        (Asks::Consent, Judge::Nobody) => {
+            &[StageAction::None, StageAction::Yes, StageAction::Stands]
+        }
         (Asks::Consent, _) => &[StageAction::None, StageAction::Yes],
         (Asks::Objection, Judge::Nobody) => &[StageAction::None, StageAction::Stands],
         (Asks::Objection, _) => &[StageAction::None],
     }
 }
 
-/// What has been tried within a run of seats, by act: whoever weighs no more than somebody who turned nothing turns nothing, whoever
-/// weighs no less than somebody who turned the stage turns it. No rule gives less weight more to say.
+/// What has been tried within a run of seats, by act: whoever weighs no more than somebody who
+/// turned nothing turns nothing, whoever weighs no less than somebody who turned the stage turns
+/// it. No rule gives less weight more to say.
 #[derive(Clone, Copy)]
 struct PivotalityCache {
     /// Up to these weights, exclusive, nothing turns.
@@ -56,7 +66,9 @@ impl PivotalityCache {
         mut trial: impl FnMut(StageAction, Side) -> bool,
     ) -> bool {
         let mut turns = |act: &StageAction| {
-            conduct.heaviest(*act).is_some_and(|weight| self.is_decisive(*act, weight, || trial(*act, Side { seats: 1, weight })))
+            conduct.heaviest(*act).is_some_and(|weight| {
+                self.is_decisive(*act, weight, || trial(*act, Side { seats: 1, weight }))
+            })
         };
         !state.stage_state.mandates.is_empty() || acts.iter().any(&mut turns)
     }
@@ -69,7 +81,12 @@ impl PivotalityCache {
 
     /// Whether somebody turns the stage, by trial if that does not follow from earlier ones.
     #[inline]
-    fn is_decisive(&mut self, act: StageAction, weight: Weight, trial: impl FnOnce() -> bool) -> bool {
+    fn is_decisive(
+        &mut self,
+        act: StageAction,
+        weight: Weight,
+        trial: impl FnOnce() -> bool,
+    ) -> bool {
         if self.is_ruled_out(act, weight) {
             return false;
         }
@@ -104,19 +121,26 @@ impl FixedFacts<'_> {
     fn changes_next_step(&self, without: &Counterfactual) -> bool {
         let mut facts = Facts {
             count: without.vote_count,
-            // With delegation no ballot counts as final here, so the stage is taken to its last day.
+            // With delegation no ballot counts as final here, so the stage is taken to its last
+            // day.
             own_ballots: self.facts.own_ballots.map(|_| Default::default()),
             objections: without.objections,
             pending: without.pending_objections,
             groups: &without.groups,
-            memory: self.stage.mechanism.memory_without(self.facts.memory, &self.facts.count, &without.vote_count),
+            memory: self.stage.mechanism.memory_without(
+                self.facts.memory,
+                &self.facts.count,
+                &without.vote_count,
+            ),
             ..self.facts
         };
         let ending = self.stage.ending(&facts).or_else(|| {
             facts.elapsed = self.max_duration;
             self.stage.ending(&facts)
         });
-        ending.is_none_or(|ending| self.next_steps[ending as usize] != self.next_steps[self.ending as usize])
+        ending.is_none_or(|ending| {
+            self.next_steps[ending as usize] != self.next_steps[self.ending as usize]
+        })
     }
 }
 
@@ -169,9 +193,13 @@ impl Decisions<'_> {
         };
         self.pivot_buffers.seat_run_actions.clear();
         let n_seats = state.stage_state.n_seats(&bodies.seats);
-        self.pivot_buffers
-            .seat_run_actions
-            .extend(bodies.seats.runs(body).iter().map(|seat_run| SeatRunActions::from_state(state, seat_run.up_to(n_seats))));
+        self.pivot_buffers.seat_run_actions.extend(
+            bodies
+                .seats
+                .runs(body)
+                .iter()
+                .map(|seat_run| SeatRunActions::from_state(state, seat_run.up_to(n_seats))),
+        );
         self.record_decisive(run, events, members, &frame, slot);
         self.record_potential_pivots(events, (members, bodies), &frame, slot, body);
     }
@@ -185,7 +213,11 @@ impl Decisions<'_> {
         slot: Slot,
         body: BodyId,
     ) {
-        let Decisions { states, pivot_buffers: PivotalityBuffers { counterfactual, seat_run_actions, .. }, .. } = self;
+        let Decisions {
+            states,
+            pivot_buffers: PivotalityBuffers { counterfactual, seat_run_actions, .. },
+            ..
+        } = self;
         let seats = &bodies.seats;
         let parties = &members.table;
         let state = &states[slot.idx()];
@@ -201,12 +233,22 @@ impl Decisions<'_> {
                 })
             };
             let mut trials = PivotalityCache::EMPTY;
-            if !trials.may_any_be_pivotal(state, conduct, &StageAction::ALL, &mut turns_by_another_act) {
+            if !trials.may_any_be_pivotal(
+                state,
+                conduct,
+                &StageAction::ALL,
+                &mut turns_by_another_act,
+            ) {
                 continue;
             }
             for p in run.up_to(n_seats) {
-                let (act, carried @ Side { weight, .. }) = (readers.act[p], state.stage_state.carries(p));
-                let may = || parties.active()[p] && readers.marks[p].any(Flags::SEATED) && !state.stage_state.is_spoken_for(p);
+                let (act, carried @ Side { weight, .. }) =
+                    (readers.act[p], state.stage_state.carries(p));
+                let may = || {
+                    parties.active()[p]
+                        && readers.marks[p].any(Flags::SEATED)
+                        && !state.stage_state.is_spoken_for(p)
+                };
                 if !trials.is_ruled_out(act, weight)
                     && may()
                     && trials.is_decisive(act, weight, || turns_by_another_act(act, carried))
@@ -217,9 +259,16 @@ impl Decisions<'_> {
         }
     }
 
-    /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each group, the adversary's
-    /// insiders.
-    fn record_decisive(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, frame: &FixedFacts, slot: Slot) {
+    /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each
+    /// group, the adversary's insiders.
+    fn record_decisive(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        frame: &FixedFacts,
+        slot: Slot,
+    ) {
         let Decisions {
             states,
             proposals,
@@ -229,8 +278,10 @@ impl Decisions<'_> {
         let parties = &members.table;
         let state = &states[slot.idx()];
         let (proposal, readers) = (state.proposal, &state.readers);
-        for (group, seat_run) in
-            (0..).map(GroupId).zip(&state.stage_state.run_of).filter(|(_, seat_run)| **seat_run != NO_SEAT_RUN)
+        for (group, seat_run) in (0..)
+            .map(GroupId)
+            .zip(&state.stage_state.run_of)
+            .filter(|(_, seat_run)| **seat_run != NO_SEAT_RUN)
         {
             let conduct = &seat_run_actions[*seat_run as usize];
             if conduct.totals().next().is_none() {
@@ -238,7 +289,8 @@ impl Decisions<'_> {
             }
             without.reset_to_actual(state);
             conduct.totals().for_each(|(act, total)| without.subtract_act(act, total, *seat_run));
-            let mut together = frame.changes_next_step(without).then_some(Event::GroupDecisive(group, proposal));
+            let mut together =
+                frame.changes_next_step(without).then_some(Event::GroupDecisive(group, proposal));
             let mut turns = |act: StageAction, carried: Side| {
                 without.reset_to_actual(state);
                 without.subtract_act(act, carried, *seat_run);
@@ -246,7 +298,10 @@ impl Decisions<'_> {
             };
             let mut trials = PivotalityCache::EMPTY;
             if trials.may_any_be_pivotal(state, conduct, &StageAction::ALL[1..], &mut turns) {
-                for p in run.in_force.groups[group.idx()].parties().filter(|p| readers.act[*p] != StageAction::None) {
+                for p in run.in_force.groups[group.idx()]
+                    .parties()
+                    .filter(|p| readers.act[*p] != StageAction::None)
+                {
                     let (act, carried) = (readers.act[p], state.stage_state.carries(p));
                     if trials.is_decisive(act, carried.weight, || turns(act, carried)) {
                         events.push(Event::Decisive(PartyId::at(p), proposal));
@@ -257,10 +312,16 @@ impl Decisions<'_> {
             events.extend(together);
         }
         let was_bought = |p: &usize| parties.bought()[*p] && readers.act[*p] != StageAction::None;
-        if run.in_force.organisation.adversary.is_some() && (0..readers.act.len()).any(|p| was_bought(&p)) {
+        if run.in_force.organisation.adversary.is_some()
+            && (0..readers.act.len()).any(|p| was_bought(&p))
+        {
             without.reset_to_actual(state);
             for p in (0..readers.act.len()).filter(was_bought) {
-                without.remove_member_act(state, p, state.stage_state.run_of[parties.group()[p].idx()]);
+                without.remove_member_act(
+                    state,
+                    p,
+                    state.stage_state.run_of[parties.group()[p].idx()],
+                );
             }
             if frame.changes_next_step(without) {
                 proposals.adversary_decisive[proposal.idx()] = true;

@@ -21,7 +21,8 @@ pub(in crate::world) struct ProposalState {
     pub doubted: bool,
     /// How conspicuous it is on a desk: 1 until somebody objects.
     pub salience: f64,
-    /// Whose members read it: those who decide, and while only time does, those who may still do something about it.
+    /// Whose members read it: those who decide, and while only time does, those who may still do
+    /// something about it.
     pub audience: Option<BodyId>,
     /// Whether it has entered its route.
     pub is_admitted: bool,
@@ -38,17 +39,29 @@ pub(in crate::world) struct ProposalState {
 impl ProposalState {
     /// A proposal before its first stage.
     pub fn new(proposal: ProposalId, scenario: &Scenario) -> ProposalState {
-        ProposalState::from_parts(proposal, StageState::new(scenario.groups.len()), Readers::new(scenario))
+        ProposalState::from_parts(
+            proposal,
+            StageState::new(scenario.groups.len()),
+            Readers::new(scenario),
+        )
     }
 
     /// Another proposal takes the place of one that is decided.
     pub fn restart(&mut self, proposal: ProposalId) {
         let weight = Arc::clone(&self.stage_state.weight);
-        let restarted = ProposalState::from_parts(proposal, self.stage_state.emptied(weight), self.readers.restarted());
+        let restarted = ProposalState::from_parts(
+            proposal,
+            self.stage_state.emptied(weight),
+            self.readers.restarted(),
+        );
         *self = ProposalState { say_gains: self.say_gains.emptied(), ..restarted };
     }
 
-    fn from_parts(proposal: ProposalId, stage_state: StageState, readers: Readers) -> ProposalState {
+    fn from_parts(
+        proposal: ProposalId,
+        stage_state: StageState,
+        readers: Readers,
+    ) -> ProposalState {
         ProposalState {
             proposal,
             stage_state,
@@ -67,7 +80,11 @@ impl ProposalState {
 
     /// A seat that has not spoken yet is no longer waited for; `false` if it had no say any more.
     pub fn give_up(&mut self, p: usize, run: u32) -> bool {
-        let ProposalState { readers, stage_state: StageState { electorate, groups, weight, .. }, .. } = self;
+        let ProposalState {
+            readers,
+            stage_state: StageState { electorate, groups, weight, .. },
+            ..
+        } = self;
         if !readers.marks[p].take(Flags::MAY_ACT) {
             return false;
         }

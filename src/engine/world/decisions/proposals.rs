@@ -17,7 +17,8 @@ columns! {
         version: VersionId,
         /// Address of its random numbers.
         lineage: Lineage,
-        /// Which of its source's ideas it is, from 0, those that were kept back among them: the same under every rule.
+        /// Which of its source's ideas it is, from 0, those that were kept back among them: the
+        /// same under every rule.
         arrival: u32,
         /// Who brought it forward.
         proposer: PartyId,
@@ -25,16 +26,20 @@ columns! {
         cost: Money,
         /// Cost over the reference cost.
         size: f64,
-        /// Share of the money at hand that it asks for, 0 to 1: this morning, or on the morning of its decision.
+        /// Share of the money at hand that it asks for, 0 to 1: this morning, or on the morning of
+        /// its decision.
         stakes: f64,
-        /// Its share of the money that would pay for it: a wallet, or else all that is outside the wallets.
+        /// Its share of the money that would pay for it: a wallet, or else all that is outside the
+        /// wallets.
         #[doc(hidden)]
         payer_stakes: f64,
         /// What readers hold against it for the little money that it leaves, units of merit.
         strain: f64,
-        /// Attention that reading it takes, items: less, the more is at stake and the more interest it draws.
+        /// Attention that reading it takes, items: less, the more is at stake and the more interest
+        /// it draws.
         need: f64,
-        /// The interest that all members take in it, as a factor on their attention: 1 without `salience`.
+        /// The interest that all members take in it, as a factor on their attention: 1 without
+        /// `salience`.
         interest: f64,
         /// Probability that readers give to its being dishonest, before they have read it.
         doubt: f64,
@@ -44,7 +49,8 @@ columns! {
         told: bool,
         /// Whether it was found to be a theft, or stopped amid an accusation or a warning.
         suspected: bool,
-        /// Merit of what its money pays for, standard deviations of honest merit. Hidden from agents.
+        /// Merit of what its money pays for, standard deviations of honest merit. Hidden from
+        /// agents.
         merit: f64,
         /// Loss from diversion, units of merit. Hidden from agents.
         loss: f64,
@@ -56,13 +62,14 @@ columns! {
         pull: f64,
         /// The course on the day of its submission, and then on that of its execution.
         origin: Point,
-        /// Worth for the purpose at submission or its last revision, units of merit: good above 0, harmful below. Hidden from agents.
+        /// Worth for the purpose at submission or its last revision, units of merit: good above 0,
+        /// harmful below. Hidden from agents.
         worth: f64,
         /// The worth of its first draft. Hidden from agents.
         #[doc(hidden)]
         first_worth: f64,
-        /// What everybody sees of it once the work is done, with the course and step of the day on which it was carried out: what was
-        /// diverted does not show. 0 before. Hidden from agents.
+        /// What everybody sees of it once the work is done, with the course and step of the day on
+        /// which it was carried out: what was diverted does not show. 0 before. Hidden from agents.
         delivered: f64,
         /// When it was submitted.
         submitted: Tick,
@@ -102,7 +109,8 @@ impl Proposals {
     /// Enters how a proposal compares with the money of the day.
     pub(in crate::world) fn set_stakes(&mut self, proposal: ProposalId, today: &Scrutiny) {
         let at = proposal.idx();
-        (self.stakes[at], self.payer_stakes[at], self.strain[at]) = (today.stakes, today.payer_stakes, today.strain);
+        (self.stakes[at], self.payer_stakes[at], self.strain[at]) =
+            (today.stakes, today.payer_stakes, today.strain);
     }
 
     /// Sets the attention that reading a proposal takes, in items.

@@ -8,19 +8,39 @@ use std::ops::Range;
 
 impl Decisions<'_> {
     /// Returns whether a party has no say on a proposal in a stage.
-    pub fn stands_aside(&self, run: &Run, members: &Members, stage: &Stage, proposal: ProposalId, party: PartyId) -> bool {
+    pub fn stands_aside(
+        &self,
+        run: &Run,
+        members: &Members,
+        stage: &Stage,
+        proposal: ProposalId,
+        party: PartyId,
+    ) -> bool {
         let at = proposal.idx();
         let is_proposer = || stage.recuses_proposer && party == self.proposals.proposer[at];
-        self.proposals.subject[at].map_or_else(is_proposer, |subject| members.is_concerned(subject, party))
-            || run.in_force.is_group_recused(stage, members.table.group()[party.idx()], self.proposals.source[at])
+        self.proposals.subject[at]
+            .map_or_else(is_proposer, |subject| members.is_concerned(subject, party))
+            || run.in_force.is_group_recused(
+                stage,
+                members.table.group()[party.idx()],
+                self.proposals.source[at],
+            )
     }
 
     /// Takes those who stand aside out of the electorate of a stage that opens.
     ///
     /// * `range`: the invited members of `group`.
-    pub fn recuse_members(&mut self, run: &Run, members: &Members, slot: Slot, group: usize, range: Range<usize>) {
+    pub fn recuse_members(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        slot: Slot,
+        group: usize,
+        range: Range<usize>,
+    ) {
         let stage = self.stage(slot);
-        let (proposal, seat_run) = (self.states[slot.idx()].proposal, self.stage_state(slot).run_of[group]);
+        let (proposal, seat_run) =
+            (self.states[slot.idx()].proposal, self.stage_state(slot).run_of[group]);
         let proposer = self.proposals.proposer[proposal.idx()].idx();
         if stage.recuses_groups() || self.proposals.subject[proposal.idx()].is_some() {
             for p in range {
@@ -39,19 +59,31 @@ impl Decisions<'_> {
         events.push(Event::Deputised(party, self.states[slot.idx()].proposal));
     }
 
-    /// Returns whether the deputies who were asked in a stage are no longer those who would be asked today.
-    pub(super) fn have_deputies_changed(&self, run: &Run, members: &Members, bodies: &Bodies, slot: Slot) -> bool {
+    /// Returns whether the deputies who were asked in a stage are no longer those who would be
+    /// asked today.
+    pub(super) fn have_deputies_changed(
+        &self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        slot: Slot,
+    ) -> bool {
         let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
-        let (row, asked) = (bodies.seats.row(state.stage_state.row), state.stage_state.electorate.seats as usize);
+        let (row, asked) =
+            (bodies.seats.row(state.stage_state.row), state.stage_state.electorate.seats as usize);
         let Some(body) = row.body else { return false };
-        let mut holders = bodies.seats.holders(state.stage_state.row, members.table.active()).take(row.electorate.seats as usize);
+        let mut holders = bodies
+            .seats
+            .holders(state.stage_state.row, members.table.active())
+            .take(row.electorate.seats as usize);
         holders.any(|(_, party, _)| !self.stands_aside(run, members, stage, state.proposal, party))
             || asked == 0
             || self.deputies(run, members, bodies, slot, body).count() != asked
             || self.deputies(run, members, bodies, slot, body).any(|party| !state.seats(party))
     }
 
-    /// Returns the deputies of a body who need not stand aside themselves; only the first where one decides alone.
+    /// Returns the deputies of a body who need not stand aside themselves; only the first where one
+    /// decides alone.
     pub fn deputies(
         &self,
         run: &Run,
@@ -61,7 +93,11 @@ impl Decisions<'_> {
         body: BodyId,
     ) -> impl Iterator<Item = PartyId> {
         let (stage, proposal) = (self.stage(slot), self.states[slot.idx()].proposal);
-        let all = run.in_force.bodies[body.idx()].eligibility.deputy.into_iter().flat_map(|deputy| bodies.seats.members(deputy));
+        let all = run.in_force.bodies[body.idx()]
+            .eligibility
+            .deputy
+            .into_iter()
+            .flat_map(|deputy| bodies.seats.members(deputy));
         let can_act = move |party: &PartyId| {
             members.table.active()[party.idx()]
                 && !members.removals.is_removed(*party, body)

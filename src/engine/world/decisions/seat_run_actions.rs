@@ -1,4 +1,5 @@
-//! Sums up what the seats of one run did in a stage, so that single seats are examined only where one of them may be decisive.
+//! Sums up what the seats of one run did in a stage, so that single seats are examined only where
+//! one of them may be decisive.
 
 use super::proposal_state::ProposalState;
 use crate::world::attention::readers::{Flags, StageAction};
@@ -23,12 +24,23 @@ pub(super) struct SeatRunActions {
 impl SeatRunActions {
     /// Of the readers in a range who are entitled, or were when they acted.
     pub fn from_state(state: &ProposalState, range: Range<usize>) -> SeatRunActions {
-        let (acts, marks) = (&state.readers.act[range.clone()], &state.readers.marks[range.clone()]);
+        let (acts, marks) =
+            (&state.readers.act[range.clone()], &state.readers.marks[range.clone()]);
         if !state.stage_state.mandates.is_empty() {
-            return SeatRunActions::seat_by_seat(acts, marks, range.map(|p| state.stage_state.carries(p)));
+            return SeatRunActions::seat_by_seat(
+                acts,
+                marks,
+                range.map(|p| state.stage_state.carries(p)),
+            );
         }
         let weights = state.stage_state.weight.of(range);
-        let plain = || SeatRunActions::seat_by_seat(acts, marks, weights.iter().map(|weight| Side { seats: 1, weight: *weight }));
+        let plain = || {
+            SeatRunActions::seat_by_seat(
+                acts,
+                marks,
+                weights.iter().map(|weight| Side { seats: 1, weight: *weight }),
+            )
+        };
         if acts.len() < MIN_SEATS_FOR_VECTORS {
             return plain();
         }
@@ -40,17 +52,25 @@ impl SeatRunActions {
         conduct
     }
 
-    fn seat_by_seat(acts: &[StageAction], marks: &[Flags], carried: impl Iterator<Item = Side>) -> SeatRunActions {
+    fn seat_by_seat(
+        acts: &[StageAction],
+        marks: &[Flags],
+        carried: impl Iterator<Item = Side>,
+    ) -> SeatRunActions {
         let mut conduct = SeatRunActions::default();
         for ((act, marks), carried) in acts.iter().zip(marks).zip(carried) {
-            let (total, bound) = (&mut conduct.totals_by_act[*act as usize], &mut conduct.weight_bounds[*act as usize]);
+            let (total, bound) = (
+                &mut conduct.totals_by_act[*act as usize],
+                &mut conduct.weight_bounds[*act as usize],
+            );
             *total = *total + carried;
             *bound = (*bound).max(if marks.any(Flags::SEATED) { carried.weight.0 + 1 } else { 0 });
         }
         conduct
     }
 
-    /// Sums cannot overflow here, because that of all weights was checked when the seats were weighed.
+    /// Sums cannot overflow here, because that of all weights was checked when the seats were
+    /// weighed.
     #[inline(always)]
     fn act_by_act(acts: &[StageAction], marks: &[Flags], weights: &[Weight]) -> SeatRunActions {
         let mut conduct = SeatRunActions::default();
@@ -60,10 +80,16 @@ impl SeatRunActions {
                 seats = seats.wrapping_add(u32::from(*act == wanted));
             }
             let (mut total, mut bound) = (0_u64, 0_u64);
-            for ((act, marks), weight) in acts[..if seats > 0 { acts.len() } else { 0 }].iter().zip(marks).zip(weights) {
+            for ((act, marks), weight) in
+                acts[..if seats > 0 { acts.len() } else { 0 }].iter().zip(marks).zip(weights)
+            {
                 let (did_it, weight) = (*act == wanted, weight.0);
                 total = total.wrapping_add(if did_it { weight } else { 0 });
-                bound = bound.max(if did_it & marks.any(Flags::SEATED) { weight.wrapping_add(1) } else { 0 });
+                bound = bound.max(if did_it & marks.any(Flags::SEATED) {
+                    weight.wrapping_add(1)
+                } else {
+                    0
+                });
             }
             conduct.totals_by_act[wanted as usize] = Side { seats, weight: Weight(total) };
             conduct.weight_bounds[wanted as usize] = bound;

@@ -1,4 +1,5 @@
-//! Which stages a proposal skips: optional ones that it is not taken to, and those that an emergency need not pass.
+//! Which stages a proposal skips: optional ones that it is not taken to, and those that an
+//! emergency need not pass.
 
 use crate::event::Event;
 use crate::world::{Bodies, Decisions, Members, Run};
@@ -33,36 +34,61 @@ impl Decisions<'_> {
         let at = proposal.idx();
         run.in_force.kinds[self.kind_of(run, proposal).idx()].urgent_share.is_some_and(|share| {
             let is_ordinary = !self.proposals.adversary[at] && self.proposals.subject[at].is_none();
-            is_ordinary && run.rng.uniform(Purpose::Urgency, self.proposals.lineage[at].0, Key::NONE, 0) < share.value()
+            is_ordinary
+                && run.rng.uniform(Purpose::Urgency, self.proposals.lineage[at].0, Key::NONE, 0)
+                    < share.value()
         })
     }
 
-    fn takes_stage(&self, run: &Run, members: &Members, bodies: &Bodies, proposal: ProposalId, id: StageId) -> bool {
+    fn takes_stage(
+        &self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        proposal: ProposalId,
+        id: StageId,
+    ) -> bool {
         let (at, stage) = (proposal.idx(), &self.route_of(run, proposal)[id.idx()]);
         match stage.optional {
             _ if stage.is_skipped_if_urgent && self.is_urgent(run, proposal) => false,
             None => true,
             Some(_) if self.proposals.adversary[at] => {
-                stage.on_pass != Next::Continue && self.suits_insiders(run, members, bodies, proposal, id)
+                stage.on_pass != Next::Continue
+                    && self.suits_insiders(run, members, bodies, proposal, id)
             }
             Some(share) => {
-                run.rng.uniform(Purpose::OptionalStage, self.proposals.lineage[at].0, Key::of(&stage.name), 0) < share.value()
+                run.rng.uniform(
+                    Purpose::OptionalStage,
+                    self.proposals.lineage[at].0,
+                    Key::of(&stage.name),
+                    0,
+                ) < share.value()
             }
         }
     }
 
-    /// Returns whether the insiders hold at least the share of the votes in an optional stage that they hold where they are
-    /// weakest on the way that it saves.
-    fn suits_insiders(&self, run: &Run, members: &Members, bodies: &Bodies, proposal: ProposalId, optional: StageId) -> bool {
+    /// Returns whether the insiders hold at least the share of the votes in an optional stage that
+    /// they hold where they are weakest on the way that it saves.
+    fn suits_insiders(
+        &self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        proposal: ProposalId,
+        optional: StageId,
+    ) -> bool {
         let (route, cost) = (self.route_of(run, proposal), self.proposals.cost[proposal.idx()]);
         let share = |id: StageId| {
             if route[id.idx()].mechanism.asks() == Asks::Nothing {
                 return 1.0;
             }
             let row = self.stage_row_of(bodies, proposal, id);
-            let own =
-                bodies.seats.holders(row, members.table.active()).filter(|(_, party, _)| members.table.bought()[party.idx()]);
-            own.map(|(.., weight)| weight.0).sum::<u64>() as f64 / bodies.seats.row(row).electorate.weight.0.max(1) as f64
+            let own = bodies
+                .seats
+                .holders(row, members.table.active())
+                .filter(|(_, party, _)| members.table.bought()[party.idx()]);
+            own.map(|(.., weight)| weight.0).sum::<u64>() as f64
+                / bodies.seats.row(row).electorate.weight.0.max(1) as f64
         };
         let (mut step, mut weakest) = (route::skip(route, Step::Enter(optional), cost), 1.0_f64);
         while let Some(entered @ (Step::Enter(id) | Step::Escalate(id))) = step {

@@ -47,13 +47,24 @@ impl<'s> Decisions<'s> {
             return;
         }
         stage_state.memory = memory;
-        stage_state.closes = end_of(stage_state.opened, stage.mechanism.wakes_after(memory), stage.lapses_after);
-        stage_state.only_no_from =
-            stage.mechanism.takes_only_no_from(memory).map_or(Tick::NEVER, |from| stage_state.opened + from);
+        stage_state.closes =
+            end_of(stage_state.opened, stage.mechanism.wakes_after(memory), stage.lapses_after);
+        stage_state.only_no_from = stage
+            .mechanism
+            .takes_only_no_from(memory)
+            .map_or(Tick::NEVER, |from| stage_state.opened + from);
     }
 
-    /// Closes the books of a stage. Returns whether nobody but the proposer's own body had a say in it.
-    pub fn close_stage(&mut self, run: &Run, events: &mut Vec<Event>, bodies: &Bodies, slot: Slot, end: StageEnd) -> bool {
+    /// Closes the books of a stage. Returns whether nobody but the proposer's own body had a say in
+    /// it.
+    pub fn close_stage(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        bodies: &Bodies,
+        slot: Slot,
+        end: StageEnd,
+    ) -> bool {
         let StageEnd { ending, n_took_part, is_appealed } = end;
         let (stage, state) = (self.stage(slot), &mut self.states[slot.idx()]);
         let StageState { stage: stage_id, row, accusers, .. } = state.stage_state;
@@ -66,26 +77,35 @@ impl<'s> Decisions<'s> {
         let own_body = self.source_of(run, proposal).own_body;
         let approvers = &mut self.states[slot.idx()].approvers;
         *approvers = approvers.after(stage, own_body, ending);
-        let is_own = stage.mechanism.asks() == Asks::Nothing || bodies.seats.row(row).body.is_none_or(|body| body == own_body);
+        let is_own = stage.mechanism.asks() == Asks::Nothing
+            || bodies.seats.row(row).body.is_none_or(|body| body == own_body);
         self.proposals.local[proposal.idx()] &= is_own;
         is_own
     }
 
-    /// The proposer concedes a part of the step. A theft stays as harmful as it was, and a motion neither good nor harmful.
+    /// The proposer concedes a part of the step. A theft stays as harmful as it was, and a motion
+    /// neither good nor harmful.
     pub fn revise(&mut self, events: &mut Vec<Event>, work: &Work, proposal: ProposalId) {
         let at = proposal.idx();
         self.proposals.revisions[at] += 1;
         self.proposals.step[at].iter_mut().for_each(|axis| *axis *= REVISION_STEP_FACTOR);
         self.proposals.pull[at] *= REVISION_STEP_FACTOR;
         if self.proposals.subject[at].is_none() && self.proposals.diverted[at] == Money(0) {
-            self.proposals.worth[at] = self.proposals.merit[at] + work.position.worth_of(&self.remaining_step(work, at));
+            self.proposals.worth[at] =
+                self.proposals.merit[at] + work.position.worth_of(&self.remaining_step(work, at));
         }
 
         events.push(Event::Revised(proposal));
     }
 
-    /// The row that stands for a stage of a proposal's kind, whoever proposes and in whichever version.
-    pub(super) fn kind_stage_row(&self, bodies: &Bodies, proposal: ProposalId, stage: StageId) -> usize {
+    /// The row that stands for a stage of a proposal's kind, whoever proposes and in whichever
+    /// version.
+    pub(super) fn kind_stage_row(
+        &self,
+        bodies: &Bodies,
+        proposal: ProposalId,
+        stage: StageId,
+    ) -> usize {
         bodies.seats.shared_row(self.stage_row_of(bodies, proposal, stage))
     }
 }

@@ -18,18 +18,23 @@ impl Decisions<'_> {
         proposal: ProposalId,
         stage_id: StageId,
     ) -> Slot {
-        let (slot, row) = (self.proposals.slot[proposal.idx()], self.stage_row_of(bodies, proposal, stage_id));
-        let (stage, state) = (&self.route_of(run, proposal)[stage_id.idx()], &mut self.states[slot.idx()]);
+        let (slot, row) =
+            (self.proposals.slot[proposal.idx()], self.stage_row_of(bodies, proposal, stage_id));
+        let (stage, state) =
+            (&self.route_of(run, proposal)[stage_id.idx()], &mut self.states[slot.idx()]);
         state.stage_state.open((stage_id, stage), &bodies.seats, row, run.now);
         state.audience = match stage.mechanism.asks() {
-            Asks::Nothing => run.in_force.organisation.protest.map(|protest| protest.body).or(state.audience),
+            Asks::Nothing => {
+                run.in_force.organisation.protest.map(|protest| protest.body).or(state.audience)
+            }
             _ => bodies.seats.row(row).body,
         };
         events.push(Event::StageOpened(proposal, stage_id));
         slot
     }
 
-    /// Gives those in one run of a body's seats a say in a stage that opens. Returns their group and their rows.
+    /// Gives those in one run of a body's seats a say in a stage that opens. Returns their group
+    /// and their rows.
     pub fn seat_members(
         &mut self,
         members: &Members,
@@ -43,7 +48,8 @@ impl Decisions<'_> {
         let parties = &members.table;
         let (row, run) = (seats.row(states[slot.idx()].stage_state.row), &seats.runs(body)[idx]);
         let range = run.up_to(row.seats);
-        let ProposalState { readers: Readers { marks, act, .. }, stage_state, .. } = &mut states[slot.idx()];
+        let ProposalState { readers: Readers { marks, act, .. }, stage_state, .. } =
+            &mut states[slot.idx()];
         stage_state.run_of[run.group] = u32::try_from(idx).expect("runs are fewer than seats");
         act[range.clone()].fill(StageAction::None);
         marks[range.end..run.parties().end].iter_mut().for_each(|marks| marks.clear(Flags::SEATED));

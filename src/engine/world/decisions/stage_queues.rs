@@ -1,5 +1,5 @@
-//! Proposals that wait for a stage to open. Some stages do not take everything at once: so many at a time, or one in each period.
-//! What waits keeps its order.
+//! Proposals that wait for a stage to open. Some stages do not take everything at once: so many at
+//! a time, or one in each period. What waits keeps its order.
 
 use crate::reuse::ReusableBuffer;
 use crate::world::{Bodies, Decisions, Run};
@@ -27,18 +27,31 @@ pub(in crate::world) struct StageQueues {
 impl StageQueues {
     /// Nothing waits, and no period has been given to anybody.
     pub fn restart(&mut self, n_rows: usize) {
-        *self = StageQueues { openings: self.openings.emptied(), last_assigned_period: self.last_assigned_period.emptied() };
+        *self = StageQueues {
+            openings: self.openings.emptied(),
+            last_assigned_period: self.last_assigned_period.emptied(),
+        };
         self.last_assigned_period.resize(n_rows, None);
     }
 
     /// A proposal enters a stage on this morning, or when its turn comes.
     pub fn join(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.push(ScheduledOpening { opens_at: at, proposal, stage, has_assigned_period: false });
+        self.openings.push(ScheduledOpening {
+            opens_at: at,
+            proposal,
+            stage,
+            has_assigned_period: false,
+        });
     }
 
     /// A proposal comes back to the stage that it was in, and needs no new period.
     pub fn rejoin(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.push(ScheduledOpening { opens_at: at, proposal, stage, has_assigned_period: true });
+        self.openings.push(ScheduledOpening {
+            opens_at: at,
+            proposal,
+            stage,
+            has_assigned_period: true,
+        });
     }
 
     /// A proposal waits for no stage any more.
@@ -48,22 +61,36 @@ impl StageQueues {
 
     /// As [`StageQueues::rejoin`], but in front of all that waits.
     pub fn rejoin_in_front(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.insert(0, ScheduledOpening { opens_at: at, proposal, stage, has_assigned_period: true });
+        self.openings.insert(
+            0,
+            ScheduledOpening { opens_at: at, proposal, stage, has_assigned_period: true },
+        );
     }
 }
 
 impl Decisions<'_> {
-    /// Between two ticks: proposals that a stage has not let in, because it was full or their period has not begun.
+    /// Between two ticks: proposals that a stage has not let in, because it was full or their
+    /// period has not begun.
     pub fn queued(&self, run: &Run) -> impl Iterator<Item = (ProposalId, StageId)> {
         let is_held = |opening: &&ScheduledOpening| {
             let stage = &self.route_of(run, opening.proposal)[opening.stage.idx()];
             opening.opens_at < run.now || opening.has_assigned_period && stage.one_per.is_some()
         };
-        self.stage_queues.openings.iter().filter(is_held).map(|opening| (opening.proposal, opening.stage))
+        self.stage_queues
+            .openings
+            .iter()
+            .filter(is_held)
+            .map(|opening| (opening.proposal, opening.stage))
     }
 
-    /// Takes the next proposal that may enter its stage out of the queue, looking from the place `at` on.
-    pub fn take_due_opening(&mut self, run: &Run, bodies: &Bodies, at: &mut usize) -> Option<(ProposalId, StageId)> {
+    /// Takes the next proposal that may enter its stage out of the queue, looking from the place
+    /// `at` on.
+    pub fn take_due_opening(
+        &mut self,
+        run: &Run,
+        bodies: &Bodies,
+        at: &mut usize,
+    ) -> Option<(ProposalId, StageId)> {
         while let Some(opening) = self.stage_queues.openings.get(*at).copied() {
             if opening.opens_at <= run.now && self.may_enter_stage(run, bodies, *at) {
                 self.stage_queues.openings.remove(*at);
@@ -74,7 +101,8 @@ impl Decisions<'_> {
         None
     }
 
-    /// Whether a proposal that is due may enter its stage now. One that is given a later period waits for that.
+    /// Whether a proposal that is due may enter its stage now. One that is given a later period
+    /// waits for that.
     fn may_enter_stage(&mut self, run: &Run, bodies: &Bodies, opening: usize) -> bool {
         let asked = self.stage_queues.openings[opening];
         let stage = &self.route_of(run, asked.proposal)[asked.stage.idx()];
@@ -84,12 +112,17 @@ impl Decisions<'_> {
             let now = u64::from(run.now.0 / period.0.max(1));
             let starts = moloch::starts(now, self.stage_queues.last_assigned_period[row]);
             self.stage_queues.last_assigned_period[row] = Some(starts);
-            let at = u32::try_from(starts).ok().and_then(|starts| starts.checked_mul(period.0)).map_or(Tick::NEVER, Tick);
+            let at = u32::try_from(starts)
+                .ok()
+                .and_then(|starts| starts.checked_mul(period.0))
+                .map_or(Tick::NEVER, Tick);
             self.stage_queues.openings[opening].opens_at = at;
             self.stage_queues.openings[opening].has_assigned_period = true;
             return false;
         }
-        stage.at_a_time.is_none_or(|most| self.n_in_stage(bodies, asked.proposal, asked.stage) < most as usize)
+        stage
+            .at_a_time
+            .is_none_or(|most| self.n_in_stage(bodies, asked.proposal, asked.stage) < most as usize)
     }
 
     /// Proposals of the same kind in the same stage.

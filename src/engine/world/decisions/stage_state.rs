@@ -1,7 +1,7 @@
 //! The state of one proposal's open stage.
 //!
-//! It is built when the stage opens, and reuses only the previous stage's allocations. State that must outlast a stage belongs
-//! in [`crate::world::decisions::proposal_state::ProposalState`].
+//! It is built when the stage opens, and reuses only the previous stage's allocations. State that
+//! must outlast a stage belongs in [`crate::world::decisions::proposal_state::ProposalState`].
 
 use crate::reuse::{ReusableBuffer, take_and_refill, with_defaults};
 use crate::world::Seats;
@@ -102,7 +102,8 @@ impl StageState {
             closes: end_of(now, mechanism.wakes(), *lapses_after).min(round_ends),
             latest: end_of(now, mechanism.longest_clock(), *lapses_after).min(round_ends),
             stopped: Tick::NEVER,
-            // A rule may have its answer although nobody can act: no seat left, approvals out of reach.
+            // A rule may have its answer although nobody can act: no seat left, approvals out of
+            // reach.
             touched: true,
             for_hat: matches!(mechanism, Mechanism::Hat(_)),
             by_group: mechanism.counts_groups(),
@@ -157,7 +158,8 @@ impl StageState {
         day.min(self.stopped).since(self.opened)
     }
 
-    /// Returns whether the stage is open, and something has happened in it since this was last asked.
+    /// Returns whether the stage is open, and something has happened in it since this was last
+    /// asked.
     pub fn take_change(&mut self) -> bool {
         self.live && std::mem::take(&mut self.touched)
     }
@@ -182,8 +184,13 @@ impl StageState {
     }
 }
 
-/// When a stage ends that opened at a moment: with its clock or with everybody's patience, whichever comes first.
-pub(in crate::world) fn end_of(opened: Tick, clock: Option<Ticks>, patience: Option<Ticks>) -> Tick {
+/// When a stage ends that opened at a moment: with its clock or with everybody's patience,
+/// whichever comes first.
+pub(in crate::world) fn end_of(
+    opened: Tick,
+    clock: Option<Ticks>,
+    patience: Option<Ticks>,
+) -> Tick {
     match (clock, patience) {
         (Some(clock), Some(patience)) => opened + clock.min(patience),
         (Some(length), None) | (None, Some(length)) => opened + length,

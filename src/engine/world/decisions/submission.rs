@@ -18,13 +18,15 @@ pub(in crate::world) struct Arrivals {
     next_id: u32,
     /// When it comes, in ticks from the start.
     next_time: f64,
-    /// Ideas expected until the next one comes, while the rate is 0; `None` if it has never been above 0.
+    /// Ideas expected until the next one comes, while the rate is 0; `None` if it has never been
+    /// above 0.
     paused_gap: Option<f64>,
     n_encountered: (u32, u32),
 }
 
 impl Arrivals {
-    /// How many of the source's proposals were stopped, and how many were accepted, with money for them or not.
+    /// How many of the source's proposals were stopped, and how many were accepted, with money for
+    /// them or not.
     pub fn met(&self) -> (u32, u32) {
         self.n_encountered
     }
@@ -51,7 +53,18 @@ impl Arrivals {
 const IDEA_DRAW_PURPOSES: [Purpose; 6 + MAX_AXES] = {
     let [axis_0, axis_1, axis_2, axis_3] = axes::STEP;
     let shared = Purpose::SharedError;
-    [Purpose::Gap, Purpose::Cost, Purpose::Merit, Purpose::Risk, Purpose::Proposer, shared, axis_0, axis_1, axis_2, axis_3]
+    [
+        Purpose::Gap,
+        Purpose::Cost,
+        Purpose::Merit,
+        Purpose::Risk,
+        Purpose::Proposer,
+        shared,
+        axis_0,
+        axis_1,
+        axis_2,
+        axis_3,
+    ]
 };
 
 /// The random numbers of one source's ideas: ideas that follow each other share blocks of numbers.
@@ -60,18 +73,29 @@ struct IdeaRandomStreams([Stream; IDEA_DRAW_PURPOSES.len()]);
 
 impl IdeaRandomStreams {
     fn for_source(random: &RandomSource, source: Key) -> IdeaRandomStreams {
-        IdeaRandomStreams(IDEA_DRAW_PURPOSES.map(|purpose| random.stream(purpose, source, Key::NONE, 0)))
+        IdeaRandomStreams(
+            IDEA_DRAW_PURPOSES.map(|purpose| random.stream(purpose, source, Key::NONE, 0)),
+        )
     }
 
     /// The uniform number of the source's idea `number`.
     fn draw_uniform(&mut self, purpose: Purpose, number: u32) -> f64 {
-        let at = IDEA_DRAW_PURPOSES.iter().position(|drawn| *drawn == purpose).expect("ideas draw for no other purpose");
+        let at = IDEA_DRAW_PURPOSES
+            .iter()
+            .position(|drawn| *drawn == purpose)
+            .expect("ideas draw for no other purpose");
         self.0[at].seek(u64::from(number));
         self.0[at].uniform()
     }
 
     /// When the source's idea `number` comes, in ticks, if the one before it came at `last`.
-    fn arrival_time(&mut self, scenario: &Scenario, source: &Source, number: u32, last: f64) -> f64 {
+    fn arrival_time(
+        &mut self,
+        scenario: &Scenario,
+        source: &Source,
+        number: u32,
+        last: f64,
+    ) -> f64 {
         let per_tick = source.per_day * scenario.clock.days_per_tick();
         if per_tick <= 0.0 {
             return f64::INFINITY;
@@ -83,13 +107,15 @@ impl IdeaRandomStreams {
     }
 }
 
-/// Returns the first date after a moment, both in ticks. A date is the last millisecond of its day, and a tick may hold several.
+/// Returns the first date after a moment, both in ticks. A date is the last millisecond of its day,
+/// and a tick may hold several.
 fn next_date(dates: &Dates, after: f64) -> f64 {
     let tick_ms = dates.calendar.tick_ms as f64;
     dates.next_start_ms((after * tick_ms).round() as u64 + 1) as f64 / tick_ms
 }
 
-/// Something that a party could propose. What it is worth is hidden from the party: see [`crate::world::View::sight_of_idea`].
+/// Something that a party could propose. What it is worth is hidden from the party: see
+/// [`crate::world::View::sight_of_idea`].
 #[derive(Clone, Copy, Debug)]
 pub struct Idea {
     /// The stream that it came from.
@@ -140,7 +166,11 @@ impl Decisions<'_> {
         let source = &run.in_force.sources[id.idx()];
         let arrivals = &mut self.arrivals[id.idx()];
         let mut draw = |purpose| arrivals.draw_uniform(purpose, number);
-        let merit = if diverted == Money(0) { DECOY_MERIT } else { source.merit.drawn(|| draw(Purpose::Merit)) };
+        let merit = if diverted == Money(0) {
+            DECOY_MERIT
+        } else {
+            source.merit.drawn(|| draw(Purpose::Merit))
+        };
         Idea {
             source: id,
             lineage: Lineage::of(source.key, number),
@@ -162,14 +192,23 @@ impl Decisions<'_> {
         for source in &run.in_force.sources {
             let mut rngs = IdeaRandomStreams::for_source(&run.rng, source.key);
             let next_time = rngs.arrival_time(run.in_force, source, 0, 0.0);
-            self.arrivals.push(Arrivals { rngs, next_id: 0, next_time, paused_gap: None, n_encountered: (0, 0) });
+            self.arrivals.push(Arrivals {
+                rngs,
+                next_id: 0,
+                next_time,
+                paused_gap: None,
+                n_encountered: (0, 0),
+            });
         }
     }
 
-    /// Other rules are in force from this morning. A new rate rescales the time to the next idea, so ideas keep their numbers.
+    /// Other rules are in force from this morning. A new rate rescales the time to the next idea,
+    /// so ideas keep their numbers.
     pub fn rescale_arrivals(&mut self, run: &Run, before: &Scenario) {
         let (now, days) = (f64::from(run.now.0), before.clock.days_per_tick());
-        for ((arrivals, old), new) in self.arrivals.iter_mut().zip(&before.sources).zip(&run.in_force.sources) {
+        for ((arrivals, old), new) in
+            self.arrivals.iter_mut().zip(&before.sources).zip(&run.in_force.sources)
+        {
             if let Some(dates) = &new.dates {
                 arrivals.next_time = next_date(dates, now);
                 continue;
@@ -177,14 +216,16 @@ impl Decisions<'_> {
             if old.per_day.total_cmp(&new.per_day).is_eq() && old.dates.is_none() {
                 continue;
             }
-            let first_gap = || -math::ln(arrivals.rngs.draw_uniform(Purpose::Gap, arrivals.next_id));
+            let first_gap =
+                || -math::ln(arrivals.rngs.draw_uniform(Purpose::Gap, arrivals.next_id));
             let gap = if old.per_day > 0.0 && old.dates.is_none() {
                 (arrivals.next_time - now) * old.per_day * days
             } else {
                 arrivals.paused_gap.unwrap_or_else(first_gap)
             };
             arrivals.paused_gap = Some(gap);
-            arrivals.next_time = if new.per_day > 0.0 { now + gap / (new.per_day * days) } else { f64::INFINITY };
+            arrivals.next_time =
+                if new.per_day > 0.0 { now + gap / (new.per_day * days) } else { f64::INFINITY };
         }
     }
 
@@ -201,7 +242,8 @@ impl Decisions<'_> {
         }
         let number = *next;
         *next += 1;
-        *next_time = rngs.arrival_time(run.in_force, &run.in_force.sources[source.idx()], *next, *next_time);
+        *next_time =
+            rngs.arrival_time(run.in_force, &run.in_force.sources[source.idx()], *next, *next_time);
         Some(number)
     }
 
@@ -220,17 +262,27 @@ impl Decisions<'_> {
         let arrivals = &mut self.arrivals;
         let source = &scenario.sources[id.idx()];
         let mut draw = |purpose| arrivals[id.idx()].rngs.draw_uniform(purpose, number);
-        let cost = Money((source.cost.drawn(|| draw(Purpose::Cost)).clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64);
+        let cost = Money(
+            (source.cost.drawn(|| draw(Purpose::Cost)).clamp(0.0, MOST_MONEY) * Money::MAJOR as f64)
+                as u64,
+        );
         let size = cost.major() / scenario.value.size_one();
-        if source.own_body != source.body && !seats.chairs(source.own_body).any(|party| parties.active()[party.idx()]) {
+        if source.own_body != source.body
+            && !seats.chairs(source.own_body).any(|party| parties.active()[party.idx()])
+        {
             return None;
         }
-        let is_seated = |seat_run: &&SeatRun| scenario.bodies[source.body.idx()].groups.contains(&GroupId::at(seat_run.group));
-        let n_members: u32 = seats.runs(source.body).iter().filter(is_seated).map(|seat_run| seat_run.len).sum();
+        let is_seated = |seat_run: &&SeatRun| {
+            scenario.bodies[source.body.idx()].groups.contains(&GroupId::at(seat_run.group))
+        };
+        let n_members: u32 =
+            seats.runs(source.body).iter().filter(is_seated).map(|seat_run| seat_run.len).sum();
         let chosen = (draw(Purpose::Proposer) * f64::from(n_members)) as usize;
         let bars_thieves = scenario.kinds[source.kind.idx()].admission.bars_thieves;
         let circle = seats.members(source.body).cycle().skip(chosen).take(n_members as usize);
-        let proposer = { circle }.find(|party| parties.active()[party.idx()] && !(bars_thieves && attack.is_exposed(*party)))?;
+        let proposer = { circle }.find(|party| {
+            parties.active()[party.idx()] && !(bars_thieves && attack.is_exposed(*party))
+        })?;
         let target = match source.cell().filter(|_| source.own_body == source.body) {
             Some(cell) => teams[cell.idx()].position,
             None => ideal_points.of(proposer),

@@ -75,8 +75,15 @@ impl Evolution {
         self.changes.states[id.idx()].confirmation_due <= run.now
     }
 
-    /// Begins a change that has passed, or is triggered and needs no motion. Returns whether it returns after a confirmation.
-    pub fn begin_if_due(&mut self, run: &Run, events: &mut Vec<Event>, id: ChangeId, is_triggered: bool) -> Option<bool> {
+    /// Begins a change that has passed, or is triggered and needs no motion. Returns whether it
+    /// returns after a confirmation.
+    pub fn begin_if_due(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        id: ChangeId,
+        is_triggered: bool,
+    ) -> Option<bool> {
         let phase = self.changes.states[id.idx()].phase;
         let is_due = is_triggered || matches!(phase, Phase::Passed | Phase::Confirmed);
         is_due.then(|| {
@@ -87,7 +94,8 @@ impl Evolution {
 
     /// The motion for a change has been decided.
     pub fn settle_amendment(&mut self, run: &Run, id: ChangeId, has_passed: bool) {
-        self.changes.states[id.idx()].phase = if has_passed { Phase::Passed } else { resting(run, id) };
+        self.changes.states[id.idx()].phase =
+            if has_passed { Phase::Passed } else { resting(run, id) };
     }
 
     /// The motion for a change, or for its confirmation, is open.
@@ -112,10 +120,13 @@ impl Evolution {
     /// Returns the lasting rules without a change, and with it.
     pub fn versions_without_and_with(&self, run: &Run, id: ChangeId) -> [VersionId; 2] {
         // A temporary change would hide what the motion does once it has expired.
-        let expires =
-            |other: &ChangeId| matches!(self.changes.states[other.idx()].phase, Phase::InForce(until) if until < Tick::NEVER);
-        let lasting =
-            self.changes.in_force.iter().filter(expires).fold(self.changes.in_force, |set, other| set.with(other, false));
+        let expires = |other: &ChangeId| matches!(self.changes.states[other.idx()].phase, Phase::InForce(until) if until < Tick::NEVER);
+        let lasting = self
+            .changes
+            .in_force
+            .iter()
+            .filter(expires)
+            .fold(self.changes.in_force, |set, other| set.with(other, false));
         [false, true].map(|is_in| run.version_with(lasting.with(id, is_in)))
     }
 
@@ -125,14 +136,21 @@ impl Evolution {
         let is_due = matches!(state.phase, Phase::InForce(until) if until <= run.now);
         if is_due {
             let is_undecided = state.is_confirmation_open || state.confirmation_due < Tick::NEVER;
-            self.changes.states[id.idx()].phase = if is_undecided { Phase::AwaitsConfirmation } else { resting(run, id) };
+            self.changes.states[id.idx()].phase =
+                if is_undecided { Phase::AwaitsConfirmation } else { resting(run, id) };
             self.changes.in_force = self.changes.in_force.with(id, false);
             events.push(Event::ChangeExpired(id));
         }
         is_due
     }
 
-    fn begin_change(&mut self, run: &Run, events: &mut Vec<Event>, id: ChangeId, is_confirmed: bool) {
+    fn begin_change(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        id: ChangeId,
+        is_confirmed: bool,
+    ) {
         let (change, now) = (&run.day_zero.changes[id.idx()], run.now);
         let phase = match change.lasts.filter(|_| !is_confirmed) {
             Some(lasts) => Phase::InForce(now + lasts),
@@ -140,15 +158,26 @@ impl Evolution {
             None if change.edits.is_empty() && !is_confirmed => resting(run, id),
             None => Phase::InForce(Tick::NEVER),
         };
-        let confirmation_due = change.confirm.filter(|_| !is_confirmed).map_or(Tick::NEVER, |after| now + after);
+        let confirmation_due =
+            change.confirm.filter(|_| !is_confirmed).map_or(Tick::NEVER, |after| now + after);
         let state = &mut self.changes.states[id.idx()];
-        *state =
-            ChangeState { phase, first_began: state.first_began.or(Some(now)), confirmation_due, is_confirmation_open: false };
+        *state = ChangeState {
+            phase,
+            first_began: state.first_began.or(Some(now)),
+            confirmation_due,
+            is_confirmation_open: false,
+        };
         self.changes.in_force = self.changes.in_force.with(id, true);
         events.push(Event::ChangeBegan(id));
     }
 
-    pub fn settle_confirmation(&mut self, run: &Run, events: &mut Vec<Event>, id: ChangeId, has_passed: bool) {
+    pub fn settle_confirmation(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        id: ChangeId,
+        has_passed: bool,
+    ) {
         let (resting, state) = (resting(run, id), &mut self.changes.states[id.idx()]);
         state.is_confirmation_open = false;
         state.phase = match (state.phase, has_passed) {
@@ -163,7 +192,9 @@ impl Evolution {
 
 /// Returns the phase of a change that has ended or failed today.
 fn resting(run: &Run, id: ChangeId) -> Phase {
-    Phase::Waiting(run.day_zero.changes[id.idx()].again_after.map_or(Tick::NEVER, |pause| run.now + pause))
+    Phase::Waiting(
+        run.day_zero.changes[id.idx()].again_after.map_or(Tick::NEVER, |pause| run.now + pause),
+    )
 }
 
 /// Draws the member who brings the motion for a change; `None` if nobody can today.
@@ -177,5 +208,7 @@ pub(in crate::world) fn draw_mover(
     let body = run.in_force.sources[change.proposed?.idx()].body;
     let holders = || bodies.seats.members(body).filter(|party| members.table.active()[party.idx()]);
     let u = run.rng.uniform(Purpose::Proposer, change.key, Key::NONE, run.now.0.into());
-    holders().nth((u * holders().count() as f64) as usize).filter(|_| attitudes.accepts_submissions(members))
+    holders()
+        .nth((u * holders().count() as f64) as usize)
+        .filter(|_| attitudes.accepts_submissions(members))
 }

@@ -25,9 +25,14 @@ impl Chronicle {
     /// Returns the median time to a decision among those made from this tick on, in ticks.
     pub(super) fn median_delay(&mut self, from: Tick) -> Option<f64> {
         self.delays.clear();
-        self.delays.extend(self.decisions.iter().rev().take_while(|(at, _)| *at >= from).map(|(_, took)| *took));
+        self.delays.extend(
+            self.decisions.iter().rev().take_while(|(at, _)| *at >= from).map(|(_, took)| *took),
+        );
         self.delays.sort_unstable();
-        let (lower, upper) = (self.delays.get(self.delays.len().checked_sub(1)? / 2)?, self.delays[self.delays.len() / 2]);
+        let (lower, upper) = (
+            self.delays.get(self.delays.len().checked_sub(1)? / 2)?,
+            self.delays[self.delays.len() / 2],
+        );
         Some((f64::from(lower.0) + f64::from(upper.0)) / 2.0)
     }
 }
@@ -40,21 +45,28 @@ impl Evolution {
         let proposals = &decisions.proposals;
         for event in events {
             match *event {
-                Event::Discovered(_) => {
-                    [&mut chronicle.thefts_found, &mut chronicle.suspected].into_iter().for_each(|log| log.push(*now))
-                }
+                Event::Discovered(_) => [&mut chronicle.thefts_found, &mut chronicle.suspected]
+                    .into_iter()
+                    .for_each(|log| log.push(*now)),
                 Event::Left(_, reason, _) if reason.counts_as_exit() => chronicle.exits.push(*now),
                 Event::Completed(..) => chronicle.completed.push(*now),
-                Event::Decided(proposal, outcome) if proposals.subject()[proposal.idx()].is_none() => {
+                Event::Decided(proposal, outcome)
+                    if proposals.subject()[proposal.idx()].is_none() =>
+                {
                     let at = proposal.idx();
                     chronicle.decisions.push((*now, now.since(proposals.submitted()[at])));
-                    chronicle.suspected.extend((outcome != Outcome::Executed && proposals.suspected()[at]).then_some(*now));
+                    chronicle.suspected.extend(
+                        (outcome != Outcome::Executed && proposals.suspected()[at]).then_some(*now),
+                    );
                 }
                 _ => {}
             }
             if let Event::Decided(proposal, _) | Event::Released(proposal, _) = *event {
-                let is_purchase = root.sources[proposals.source()[proposal.idx()].idx()].pays == Pays::AtOnce;
-                chronicle.completed.extend((is_purchase && proposals.completed()[proposal.idx()] == *now).then_some(*now));
+                let is_purchase =
+                    root.sources[proposals.source()[proposal.idx()].idx()].pays == Pays::AtOnce;
+                chronicle.completed.extend(
+                    (is_purchase && proposals.completed()[proposal.idx()] == *now).then_some(*now),
+                );
             }
         }
     }

@@ -1,12 +1,15 @@
-//! What members expect of a change: what it would have done to recent proposals, and to their own say. Only direct effects count,
-//! and only what members have seen. Nothing here draws a random number or changes the run.
+//! What members expect of a change: what it would have done to recent proposals, and to their own
+//! say. Only direct effects count, and only what members have seen. Nothing here draws a random
+//! number or changes the run.
 
 use crate::behaviour;
 use crate::behaviour::amendments::Treatment;
 use crate::scenario::{Scenario, Source, has_deadline};
 use crate::world::{Attention, Bodies, Decisions, Finance, Members, Run};
 use folkmoot_base::rules::weight::Totals;
-use folkmoot_base::rules::{Asks, Count, Facts, GroupFacts, Mechanism, Route, Side, Stage, Verdict};
+use folkmoot_base::rules::{
+    Asks, Count, Facts, GroupFacts, Mechanism, Route, Side, Stage, Verdict,
+};
 use folkmoot_base::units::{BodyId, Money, PartyId, Ticks, VersionId, Weight};
 use std::ops::Range;
 
@@ -37,32 +40,94 @@ pub(in crate::world) struct Forecast<'w> {
 /// Returns whether two routes do the same to a proposal of this cost.
 pub(in crate::world) fn is_same_way(routes: [&Route; 2], cost: Money) -> bool {
     let [one, other] = routes.map(|route| {
-        route.iter().filter(move |stage| stage.guard.only_escalated || stage.guard.holds(cost)).map(|stage| {
-            let Stage { name, decider, mechanism, judge, at_meeting, recuses_proposer, recuses_beneficiaries, chair, .. } = stage;
-            let Stage { at_a_time, one_per, lapses_after, judging, on_pass, on_block, on_lapse, .. } = stage;
-            let people = (name, decider, mechanism, judge, at_meeting, recuses_proposer, recuses_beneficiaries, chair);
-            (
-                people,
-                (at_a_time, one_per, lapses_after, judging, on_pass, on_block, on_lapse, stage.guard.only_escalated),
-                (stage.optional, stage.is_skipped_if_urgent, stage.chair_office, &stage.recused_groups, stage.meeting_quorum),
-            )
-        })
+        route.iter().filter(move |stage| stage.guard.only_escalated || stage.guard.holds(cost)).map(
+            |stage| {
+                let Stage {
+                    name,
+                    decider,
+                    mechanism,
+                    judge,
+                    at_meeting,
+                    recuses_proposer,
+                    recuses_beneficiaries,
+                    chair,
+                    ..
+                } = stage;
+                let Stage {
+                    at_a_time,
+                    one_per,
+                    lapses_after,
+                    judging,
+                    on_pass,
+                    on_block,
+                    on_lapse,
+                    ..
+                } = stage;
+                let people = (
+                    name,
+                    decider,
+                    mechanism,
+                    judge,
+                    at_meeting,
+                    recuses_proposer,
+                    recuses_beneficiaries,
+                    chair,
+                );
+                (
+                    people,
+                    (
+                        at_a_time,
+                        one_per,
+                        lapses_after,
+                        judging,
+                        on_pass,
+                        on_block,
+                        on_lapse,
+                        stage.guard.only_escalated,
+                    ),
+                    (
+                        stage.optional,
+                        stage.is_skipped_if_urgent,
+                        stage.chair_office,
+                        &stage.recused_groups,
+                        stage.meeting_quorum,
+                    ),
+                )
+            },
+        )
     });
     one.eq(other)
 }
 
 /// Returns the stages that a proposal of this source and cost goes through if nobody stops it.
-fn way<'r>(rules: &'r Scenario, source: &Source, cost: Money) -> impl Iterator<Item = &'r Stage> + use<'r> {
-    rules.kinds[source.kind.idx()].route.iter().filter(move |stage| stage.guard.holds(cost) && stage.optional.is_none())
+fn way<'r>(
+    rules: &'r Scenario,
+    source: &Source,
+    cost: Money,
+) -> impl Iterator<Item = &'r Stage> + use<'r> {
+    rules.kinds[source.kind.idx()]
+        .route
+        .iter()
+        .filter(move |stage| stage.guard.holds(cost) && stage.optional.is_none())
 }
 
 impl Forecast<'_> {
-    /// Returns the merit of going from one version to another, as judged by the proposals of the last months.
-    pub fn effect(&self, versions: [VersionId; 2], ForecastBuffers { groups, .. }: &mut ForecastBuffers) -> f64 {
+    /// Returns the merit of going from one version to another, as judged by the proposals of the
+    /// last months.
+    pub fn effect(
+        &self,
+        versions: [VersionId; 2],
+        ForecastBuffers { groups, .. }: &mut ForecastBuffers,
+    ) -> f64 {
         let organisation = &self.run.in_force.organisation;
         let effect = self.recent_rows().filter(|row| self.is_affected(versions, *row)).map(|row| {
-            let [old, new] = versions.map(|version| self.treatment(self.run.day_zero.version(version), row, groups));
-            let theft = if self.decisions.proposals.suspected()[row] { 1.0 } else { organisation.vigilance.suspicion.value() };
+            let [old, new] = versions
+                .map(|version| self.treatment(self.run.day_zero.version(version), row, groups));
+            let theft = if self.decisions.proposals.suspected()[row] {
+                1.0
+            } else {
+                organisation.vigilance.suspicion.value()
+            };
             behaviour::amendments::effect_on_proposal(
                 self.decisions.proposals.size()[row],
                 theft,
@@ -73,7 +138,8 @@ impl Forecast<'_> {
         behaviour::amendments::credited_effect(effect.sum())
     }
 
-    /// Returns, by party, what going from one version to another would do to its say, in units of merit.
+    /// Returns, by party, what going from one version to another would do to its say, in units of
+    /// merit.
     pub fn say_gains<'b>(
         &self,
         versions: [VersionId; 2],
@@ -82,15 +148,20 @@ impl Forecast<'_> {
         gains.clear();
         gains.resize(self.members.table.group().len(), 0.0);
         shares.resize(gains.len(), 0.0);
-        let total_cost: f64 = self.recent_rows().map(|row| self.decisions.proposals.cost()[row].major()).sum();
-        for row in
-            self.recent_rows().filter(|row| self.decisions.proposals.cost()[*row] > Money(0) && self.is_affected(versions, *row))
-        {
-            let weight =
-                self.run.in_force.organisation.feelings.say.0 * self.decisions.proposals.cost()[row].major() / total_cost;
+        let total_cost: f64 =
+            self.recent_rows().map(|row| self.decisions.proposals.cost()[row].major()).sum();
+        for row in self.recent_rows().filter(|row| {
+            self.decisions.proposals.cost()[*row] > Money(0) && self.is_affected(versions, *row)
+        }) {
+            let weight = self.run.in_force.organisation.feelings.say.0
+                * self.decisions.proposals.cost()[row].major()
+                / total_cost;
             for (version, sign) in versions.into_iter().zip([-1.0, 1.0]) {
                 self.fill_vote_shares(self.run.day_zero.version(version), row, shares);
-                gains.iter_mut().zip(&*shares).for_each(|(gain, share)| *gain += sign * weight * share);
+                gains
+                    .iter_mut()
+                    .zip(&*shares)
+                    .for_each(|(gain, share)| *gain += sign * weight * share);
             }
         }
         gains
@@ -98,25 +169,32 @@ impl Forecast<'_> {
 
     /// Returns the rows of the ordinary proposals that members remember.
     fn recent_rows(&self) -> impl Iterator<Item = usize> + '_ {
-        let is_forgotten = |submitted: &_| self.run.day_zero.clock.days(self.run.now.since(*submitted)) > MEMORY_DAYS;
-        let rows: Range<usize> =
-            self.decisions.proposals.submitted().partition_point(is_forgotten)..self.decisions.proposals.count();
+        let is_forgotten = |submitted: &_| {
+            self.run.day_zero.clock.days(self.run.now.since(*submitted)) > MEMORY_DAYS
+        };
+        let rows: Range<usize> = self.decisions.proposals.submitted().partition_point(is_forgotten)
+            ..self.decisions.proposals.count();
         rows.filter(|row| self.decisions.proposals.subject()[*row].is_none())
     }
 
     /// Returns whether two versions differ in the way of a proposal, or in a body on it.
     fn is_affected(&self, versions: [VersionId; 2], row: usize) -> bool {
-        let (source, cost) =
-            (&self.run.day_zero.sources[self.decisions.proposals.source()[row].idx()], self.decisions.proposals.cost()[row]);
+        let (source, cost) = (
+            &self.run.day_zero.sources[self.decisions.proposals.source()[row].idx()],
+            self.decisions.proposals.cost()[row],
+        );
         let rules = versions.map(|version| self.run.day_zero.version(version));
         let has_changed = |body: BodyId| {
             let [old, new] = rules.map(|rules| &rules.bodies[body.idx()]);
-            let [then, now] =
-                [old, new].map(|body| body.meets.as_ref().map(|meets| (meets.every, meets.attendance, &meets.convening)));
+            let [then, now] = [old, new].map(|body| {
+                body.meets.as_ref().map(|meets| (meets.every, meets.attendance, &meets.convening))
+            });
             old.groups != new.groups || then != now
         };
         !is_same_way(rules.map(|rules| &rules.kinds[source.kind.idx()].route), cost)
-            || way(rules[0], source, cost).filter_map(|stage| stage.decider.body(source.own_body)).any(has_changed)
+            || way(rules[0], source, cost)
+                .filter_map(|stage| stage.decider.body(source.own_body))
+                .any(has_changed)
     }
 
     fn treatment(&self, rules: &Scenario, row: usize, groups: &mut Vec<GroupFacts>) -> Treatment {
@@ -128,11 +206,17 @@ impl Forecast<'_> {
             if body.is_some() && body == own_cell {
                 continue;
             }
-            let meets = body.and_then(|body| rules.bodies[body.idx()].meets.as_ref()).filter(|_| stage.at_meeting);
+            let meets = body
+                .and_then(|body| rules.bodies[body.idx()].meets.as_ref())
+                .filter(|_| stage.at_meeting);
             let clock = stage.mechanism.clock().or(stage.mechanism.wakes()).unwrap_or_default();
-            days += meets.map_or(rules.clock.days(clock), |meets| meets.mean_wait_days(rules.clock));
-            let Some(body) = body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else { continue };
-            let (n_seats, reach) = self.seats_and_reach(rules, (stage, body), self.decisions.proposals.need()[row]);
+            days +=
+                meets.map_or(rules.clock.days(clock), |meets| meets.mean_wait_days(rules.clock));
+            let Some(body) = body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else {
+                continue;
+            };
+            let (n_seats, reach) =
+                self.seats_and_reach(rules, (stage, body), self.decisions.proposals.need()[row]);
             let needed = self.n_to_stop(rules, (stage, body), (n_seats, reach), groups);
             let in_stage = behaviour::amendments::chances_to_pass(n_seats, reach, needed);
             passes = [passes[0] * in_stage[0], passes[1] * in_stage[1]];
@@ -140,23 +224,39 @@ impl Forecast<'_> {
         Treatment { stops_theft: 1.0 - passes[0], stops_honest: 1.0 - passes[1], days }
     }
 
-    /// Returns those who would hold a seat in a stage of a body under some rules, with the members as they are now.
+    /// Returns those who would hold a seat in a stage of a body under some rules, with the members
+    /// as they are now.
     pub(super) fn would_sit<'a>(
         &'a self,
         rules: &'a Scenario,
         (stage, body): (&Stage, BodyId),
     ) -> impl Iterator<Item = PartyId> + Clone + use<'a> {
-        let (is_elected, is_alone) = (rules.bodies[body.idx()].elected.is_some(), stage.mechanism.is_alone());
-        let members = rules.bodies[body.idx()].groups.iter().flat_map(|group| self.members.members_of(self.run, *group));
+        let (is_elected, is_alone) =
+            (rules.bodies[body.idx()].elected.is_some(), stage.mechanism.is_alone());
+        let members = rules.bodies[body.idx()]
+            .groups
+            .iter()
+            .flat_map(|group| self.members.members_of(self.run, *group));
         members
-            .filter(move |party| !is_elected || self.bodies.holds_office(self.run, self.members, *party, body))
+            .filter(move |party| {
+                !is_elected || self.bodies.holds_office(self.run, self.members, *party, body)
+            })
             .take(if is_alone { 1 } else { usize::MAX })
     }
 
-    /// Returns the seats of a stage, and the share of them who would read in time a proposal that takes `need` items.
-    pub(super) fn seats_and_reach(&self, rules: &Scenario, (stage, body): (&Stage, BodyId), need: f64) -> (u32, f64) {
+    /// Returns the seats of a stage, and the share of them who would read in time a proposal that
+    /// takes `need` items.
+    pub(super) fn seats_and_reach(
+        &self,
+        rules: &Scenario,
+        (stage, body): (&Stage, BodyId),
+        need: f64,
+    ) -> (u32, f64) {
         let reads_in_time = |party: PartyId| {
-            let (group, body) = (&rules.groups[self.members.table.group()[party.idx()].idx()], &rules.bodies[body.idx()]);
+            let (group, body) = (
+                &rules.groups[self.members.table.group()[party.idx()].idx()],
+                &rules.bodies[body.idx()],
+            );
             match (
                 body.meets.as_ref().filter(|_| stage.at_meeting),
                 group.turnout,
@@ -164,18 +264,25 @@ impl Forecast<'_> {
             ) {
                 (Some(meets), ..) => group.attendance(body, meets).value(),
                 (None, Some(turnout), _) if has_deadline(stage) => turnout.value(),
-                (None, _, Some(window)) => {
-                    behaviour::attention::chance_to_read(self.attention.reading_queue.rate_of(party), f64::from(window.0), need)
-                }
+                (None, _, Some(window)) => behaviour::attention::chance_to_read(
+                    self.attention.reading_queue.rate_of(party),
+                    f64::from(window.0),
+                    need,
+                ),
                 (None, _, None) => 1.0,
             }
         };
-        let (n_members, readers) =
-            self.would_sit(rules, (stage, body)).fold((0, 0.0), |(n, sum), party| (n + 1, sum + reads_in_time(party)));
-        (rules.panel(stage, 0).map_or(n_members, |seats| seats.min(n_members)), readers / f64::from(n_members.max(1)))
+        let (n_members, readers) = self
+            .would_sit(rules, (stage, body))
+            .fold((0, 0.0), |(n, sum), party| (n + 1, sum + reads_in_time(party)));
+        (
+            rules.panel(stage, 0).map_or(n_members, |seats| seats.min(n_members)),
+            readers / f64::from(n_members.max(1)),
+        )
     }
 
-    /// Returns the fewest members who stop a proposal in a stage by opposing it; more than there are if nobody can.
+    /// Returns the fewest members who stop a proposal in a stage by opposing it; more than there
+    /// are if nobody can.
     pub(super) fn n_to_stop(
         &self,
         rules: &Scenario,
@@ -185,21 +292,27 @@ impl Forecast<'_> {
     ) -> u32 {
         let rule = &stage.mechanism;
         if matches!(rule.asks(), Asks::Choice(_))
-            || rule.asks() == Asks::Ballot && (rule.counts_weight() || rule.is_joint() || rule.play().is_err())
+            || rule.asks() == Asks::Ballot
+                && (rule.counts_weight() || rule.is_joint() || rule.play().is_err())
         {
             // Ballots are compared with each other, so what counts is a share of those who read.
-            let majority = if let Mechanism::Vote(vote) = rule { vote.majority.share().value() } else { 0.5 };
+            let majority =
+                if let Mechanism::Vote(vote) = rule { vote.majority.share().value() } else { 0.5 };
             return (f64::from(n_seats) * reach * (1.0 - majority)) as u32 + 1;
         }
         let members = self.would_sit(rules, (stage, body));
-        let each = self.vote_weights(stage, members.clone()).map(|(_, weight)| weight.0).sum::<u64>()
-            / (members.clone().count() as u64).max(1);
+        let each =
+            self.vote_weights(stage, members.clone()).map(|(_, weight)| weight.0).sum::<u64>()
+                / (members.clone().count() as u64).max(1);
         let side = |seats: u32| Side { seats, weight: Weight(each * u64::from(seats)) };
         let mut passes_against = |opponents: u32| {
             let mut left = opponents;
             groups.clear();
             groups.extend(rules.bodies[body.idx()].groups.iter().map(|group| {
-                let size = members.clone().map(|party| u32::from(self.members.table.group()[party.idx()] == *group)).sum::<u32>();
+                let size = members
+                    .clone()
+                    .map(|party| u32::from(self.members.table.group()[party.idx()] == *group))
+                    .sum::<u32>();
                 let against = left.min(size);
                 left -= against;
                 GroupFacts {
@@ -209,8 +322,10 @@ impl Forecast<'_> {
                     refusals: side(against),
                 }
             }));
-            let (no, objections) = if rule.asks() == Asks::Ballot { (opponents, 0) } else { (0, opponents) };
-            let count = Count { yes: side(n_seats - opponents), no: side(no), abstain: Side::default() };
+            let (no, objections) =
+                if rule.asks() == Asks::Ballot { (opponents, 0) } else { (0, opponents) };
+            let count =
+                Count { yes: side(n_seats - opponents), no: side(no), abstain: Side::default() };
             let facts = Facts {
                 elapsed: Ticks(u32::MAX),
                 count,
@@ -232,13 +347,15 @@ impl Forecast<'_> {
     fn fill_vote_shares(&self, rules: &Scenario, row: usize, shares: &mut [f64]) {
         let source = &rules.sources[self.decisions.proposals.source()[row].idx()];
         shares.fill(0.0);
-        for stage in
-            way(rules, source, self.decisions.proposals.cost()[row]).filter(|stage| stage.mechanism.asks() != Asks::Nothing)
+        for stage in way(rules, source, self.decisions.proposals.cost()[row])
+            .filter(|stage| stage.mechanism.asks() != Asks::Nothing)
         {
             let Some(body) = stage.decider.body(source.own_body) else { continue };
             let weights = self.vote_weights(stage, self.would_sit(rules, (stage, body)));
             let total = weights.clone().map(|(_, weight)| weight.0).sum::<u64>().max(1) as f64;
-            weights.for_each(|(party, weight)| shares[party.idx()] = shares[party.idx()].max(weight.0 as f64 / total));
+            weights.for_each(|(party, weight)| {
+                shares[party.idx()] = shares[party.idx()].max(weight.0 as f64 / total)
+            });
         }
     }
 
@@ -248,7 +365,9 @@ impl Forecast<'_> {
         stage: &Stage,
         members: impl Iterator<Item = PartyId> + Clone + 'a,
     ) -> impl Iterator<Item = (PartyId, Weight)> + Clone + 'a {
-        let holdings = move |party: PartyId| self.members.table.holdings(party.idx(), self.run.day_zero.per_hundredth);
+        let holdings = move |party: PartyId| {
+            self.members.table.holdings(party.idx(), self.run.day_zero.per_hundredth)
+        };
         let (weighting, mut totals) = (stage.mechanism.weighting(), Totals::default());
         members.clone().for_each(|party| totals.add(&holdings(party)));
         members.map(move |party| (party, weighting.uncapped(&holdings(party), &totals)))

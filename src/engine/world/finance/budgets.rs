@@ -7,7 +7,9 @@ impl Finance {
     /// Fills the cells' budgets up on the days that the scenario names.
     pub fn refill_budgets(&mut self, run: &Run, work: &Work) {
         for (idx, cell) in run.in_force.cells.iter().enumerate() {
-            let Some(budget) = cell.budget.filter(|budget| run.is_due(budget.every) && work.cells[idx].is_open) else {
+            let Some(budget) =
+                cell.budget.filter(|budget| run.is_due(budget.every) && work.cells[idx].is_open)
+            else {
                 continue;
             };
             self.top_up_budget(run, CellId::at(idx), budget.amount);
@@ -20,13 +22,22 @@ impl Finance {
     }
 
     /// Divides money among the cells' budgets, or wallets where they have one; dust stays free.
-    pub fn distribute_to_budgets(&mut self, run: &Run, work: &Work, amount: Money, uses_reserve: bool) {
+    pub fn distribute_to_budgets(
+        &mut self,
+        run: &Run,
+        work: &Work,
+        amount: Money,
+        uses_reserve: bool,
+    ) {
         let n = work.cells.iter().filter(|team| team.is_open).count().max(1) as u64;
         for idx in 0..run.in_force.cells.len() {
             if !work.cells[idx].is_open {
                 continue;
             }
-            let (cell, part) = (&run.in_force.cells[idx], Money(amount.0 / n).min(self.free_above_reserve(run, uses_reserve)));
+            let (cell, part) = (
+                &run.in_force.cells[idx],
+                Money(amount.0 / n).min(self.free_above_reserve(run, uses_reserve)),
+            );
             match run.in_force.bodies[cell.body.idx()].wallet {
                 Some(_) => self.treasury.fill_wallet(cell.body, Some(CellId::at(idx)), part),
                 None => self.treasury.allocate_budget(CellId::at(idx), part),

@@ -1,7 +1,7 @@
 //! What has been committed under each spending limit.
 //!
-//! Commitments are kept with their day, not summed by period, so that a limit which a change introduces or alters finds all that
-//! falls in its own period.
+//! Commitments are kept with their day, not summed by period, so that a limit which a change
+//! introduces or alters finds all that falls in its own period.
 
 use crate::reuse::reusable;
 use crate::scenario::SpendingControl;
@@ -31,8 +31,18 @@ impl Commitments {
         self.entries.reserve(3 * n_proposals);
     }
 
-    pub fn record(&mut self, control: SpendingControl, at: Tick, proposal: ProposalId, cost: Money) {
-        let before = self.entries.iter().rfind(|entry| entry.control == control).map_or(Money(0), |entry| entry.running_total);
+    pub fn record(
+        &mut self,
+        control: SpendingControl,
+        at: Tick,
+        proposal: ProposalId,
+        cost: Money,
+    ) {
+        let before = self
+            .entries
+            .iter()
+            .rfind(|entry| entry.control == control)
+            .map_or(Money(0), |entry| entry.running_total);
         self.entries.push(Commitment { control, at, proposal, cost, running_total: before + cost });
     }
 
@@ -44,11 +54,23 @@ impl Commitments {
     }
 
     /// Returns the part of that total which went to some proposals.
-    pub fn part_since(&self, control: SpendingControl, from: Tick, includes: impl Fn(ProposalId) -> bool) -> Money {
-        self.since(control, from).filter(|entry| includes(entry.proposal)).map(|entry| entry.cost).sum()
+    pub fn part_since(
+        &self,
+        control: SpendingControl,
+        from: Tick,
+        includes: impl Fn(ProposalId) -> bool,
+    ) -> Money {
+        self.since(control, from)
+            .filter(|entry| includes(entry.proposal))
+            .map(|entry| entry.cost)
+            .sum()
     }
 
-    fn since(&self, control: SpendingControl, from: Tick) -> impl DoubleEndedIterator<Item = &Commitment> {
+    fn since(
+        &self,
+        control: SpendingControl,
+        from: Tick,
+    ) -> impl DoubleEndedIterator<Item = &Commitment> {
         let first = self.entries.partition_point(|entry| entry.at < from);
         self.entries[first..].iter().filter(move |entry| entry.control == control)
     }

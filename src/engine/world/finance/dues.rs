@@ -62,8 +62,15 @@ impl Finance {
     }
 
     /// Returns what a member pays today, arrears included.
-    pub fn collect_from(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, party: PartyId) -> Money {
-        let paid = self.collect_arrears(run, events, party) + self.collect_payment(run, events, members, party);
+    pub fn collect_from(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        party: PartyId,
+    ) -> Money {
+        let paid = self.collect_arrears(run, events, party)
+            + self.collect_payment(run, events, members, party);
         self.dues.accounts[party.idx()].paid += paid;
         paid
     }
@@ -71,35 +78,54 @@ impl Finance {
     /// Returns whether a member's arrears end its membership today.
     pub fn is_membership_lapsing(&self, run: &Run, members: &Members, party: PartyId) -> bool {
         let Some(since) = self.in_arrears_since(party) else { return false };
-        let grace = run.in_force.groups[members.table.group()[party.idx()].idx()].dues.and_then(|dues| dues.lapses_after);
+        let grace = run.in_force.groups[members.table.group()[party.idx()].idx()]
+            .dues
+            .and_then(|dues| dues.lapses_after);
         grace.is_some_and(|grace| since + grace.ticks(run.day_zero.clock) <= run.now)
     }
 
-    /// Returns the dues of today's members that fall due from `from` on and before `end`, in major units. Waived dues count as if
-    /// the waiver were to end.
+    /// Returns the dues of today's members that fall due from `from` on and before `end`, in major
+    /// units. Waived dues count as if the waiver were to end.
     pub fn dues_between(&self, run: &Run, members: &Members, from: Tick, end: Tick) -> f64 {
         if !run.features.dues {
             return 0.0;
         }
         let of_group = |group: GroupId| {
-            let in_force = run.in_force.groups[group.idx()].dues.filter(|dues| dues.amount > Money(0));
-            let Dues { amount, every, .. } = in_force.or_else(|| run.day_zero.planned_dues(group))?;
+            let in_force =
+                run.in_force.groups[group.idx()].dues.filter(|dues| dues.amount > Money(0));
+            let Dues { amount, every, .. } =
+                in_force.or_else(|| run.day_zero.planned_dues(group))?;
             let every = every.ticks(run.day_zero.clock).0.max(1);
-            let n_payments = |party: PartyId| end.since(self.dues.accounts[party.idx()].next_due.max(from)).0.div_ceil(every);
-            Some(amount.major() * members.members_of(run, group).map(|party| f64::from(n_payments(party))).sum::<f64>())
+            let n_payments = |party: PartyId| {
+                end.since(self.dues.accounts[party.idx()].next_due.max(from)).0.div_ceil(every)
+            };
+            Some(
+                amount.major()
+                    * members
+                        .members_of(run, group)
+                        .map(|party| f64::from(n_payments(party)))
+                        .sum::<f64>(),
+            )
         };
         (0..run.day_zero.groups.len()).map(GroupId::at).filter_map(of_group).sum()
     }
 
     fn collect_arrears(&mut self, run: &Run, events: &mut Vec<Event>, party: PartyId) -> Money {
         let now = run.now;
-        let settled = self.dues.accounts[party.idx()].arrears.take_if(|arrears| arrears.paid_up_on <= now);
+        let settled =
+            self.dues.accounts[party.idx()].arrears.take_if(|arrears| arrears.paid_up_on <= now);
         let Some(Arrears { owed, .. }) = settled else { return Money(0) };
         events.push(Event::ArrearsPaid(party, owed));
         owed
     }
 
-    fn collect_payment(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, party: PartyId) -> Money {
+    fn collect_payment(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        party: PartyId,
+    ) -> Money {
         let Account { next_due, arrears, .. } = self.dues.accounts[party.idx()];
         let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
         let Some(dues) = group.dues.filter(|_| next_due <= run.now) else { return Money(0) };
@@ -122,11 +148,17 @@ impl Finance {
 pub(super) fn next_dues(run: &Run, members: &Members) -> f64 {
     let groups = run.in_force.groups.iter().enumerate();
     groups
-        .filter_map(|(at, group)| Some(group.dues?.amount.major() * members.members_of(run, GroupId::at(at)).count() as f64))
+        .filter_map(|(at, group)| {
+            Some(
+                group.dues?.amount.major()
+                    * members.members_of(run, GroupId::at(at)).count() as f64,
+            )
+        })
         .sum()
 }
 
-/// Returns the arrears that begin today, if a member has stopped paying. Insiders do not risk their votes.
+/// Returns the arrears that begin today, if a member has stopped paying. Insiders do not risk their
+/// votes.
 fn draw_arrears(run: &Run, members: &Members, party: PartyId, dues: Dues) -> Option<Arrears> {
     let rate = dues.arrears.filter(|_| !members.table.bought()[party.idx()])?;
     let today = Key::NONE.nth(run.now.0.into());
@@ -134,7 +166,8 @@ fn draw_arrears(run: &Run, members: &Members, party: PartyId, dues: Dues) -> Opt
     if members.uniform_draw(run, party, Purpose::Arrears, today.nth(0)) < keeps_paying {
         return None;
     }
-    let days = -math::ln(members.uniform_draw(run, party, Purpose::Arrears, today.nth(1))) * dues.paid_up_after.in_days();
+    let days = -math::ln(members.uniform_draw(run, party, Purpose::Arrears, today.nth(1)))
+        * dues.paid_up_after.in_days();
     let wait = (days / run.days_per_tick).ceil().clamp(1.0, f64::from(run.day_zero.horizon.0));
     Some(Arrears { since: run.now, paid_up_on: run.now + Ticks(wait as u32), owed: Money(0) })
 }

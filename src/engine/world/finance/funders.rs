@@ -7,12 +7,21 @@ use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::units::{Money, PartyId, Ratio, Tick};
 
 impl Finance {
-    /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so does whoever is on its way out.
-    pub fn pay_in_due_tranches(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members, attitudes: &Attitudes) {
-        if members.roster.has_late_funders() || run.in_force.groups.iter().any(|group| due_tranche(run, group, Tick(0)).is_some())
+    /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so
+    /// does whoever is on its way out.
+    pub fn pay_in_due_tranches(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        attitudes: &Attitudes,
+    ) {
+        if members.roster.has_late_funders()
+            || run.in_force.groups.iter().any(|group| due_tranche(run, group, Tick(0)).is_some())
         {
-            (0..self.treasury.funders().len())
-                .for_each(|funder| self.pay_in_due_tranche(run, events, members, attitudes, funder));
+            (0..self.treasury.funders().len()).for_each(|funder| {
+                self.pay_in_due_tranche(run, events, members, attitudes, funder)
+            });
         }
     }
 
@@ -28,10 +37,15 @@ impl Finance {
         let funder = self.treasury.funders()[at];
         let (p, joined) = (funder.party.idx(), members.joined_at(funder.party));
         let group = &run.in_force.groups[members.table.group()[p].idx()];
-        let Some((number, count)) = due_tranche(run, group, joined).filter(|_| members.table.active()[p]) else { return };
+        let Some((number, count)) =
+            due_tranche(run, group, joined).filter(|_| members.table.active()[p])
+        else {
+            return;
+        };
         if number > 0
             && (members.table.on_notice()[p]
-                || attitudes.satisfaction_terms(run, members, self, funder.party).level() < group.renewal)
+                || attitudes.satisfaction_terms(run, members, self, funder.party).level()
+                    < group.renewal)
         {
             events.push(Event::Skipped(funder.party));
             return;
@@ -74,17 +88,21 @@ impl Finance {
     pub fn promised_funding(&self, run: &Run, members: &Members, funder: usize) -> Money {
         let scenario = run.in_force;
         let Funder { party, pledged, .. } = self.treasury.funders()[funder];
-        let Some(Tranches { count, every }) = scenario.groups[members.table.group()[party.idx()].idx()].tranches else {
+        let Some(Tranches { count, every }) =
+            scenario.groups[members.table.group()[party.idx()].idx()].tranches
+        else {
             return Money(0);
         };
         if !members.table.active()[party.idx()] {
             return Money(0);
         }
-        let ticks = scenario.organisation.leverage.horizon.in_days() / scenario.clock.days_per_tick();
+        let ticks =
+            scenario.organisation.leverage.horizon.in_days() / scenario.clock.days_per_tick();
         let every = every.ticks(scenario.clock);
         // This morning's has been paid.
         let age = run.now.since(members.joined_at(party)).0;
-        let (past, by_then) = (age / every.0.max(1), (f64::from(age) + ticks) / f64::from(every.0.max(1)));
+        let (past, by_then) =
+            (age / every.0.max(1), (f64::from(age) + ticks) / f64::from(every.0.max(1)));
         let due = (by_then as u32).min(count - 1).saturating_sub(past);
         Money(pledged.0 / u64::from(count) * u64::from(due))
     }
@@ -103,23 +121,41 @@ impl Finance {
 
     /// What everybody may claim who gave notice before a party; of one that gave none, all who did.
     pub fn claims_ahead_of(&self, run: &Run, members: &Members, party: Option<PartyId>) -> Money {
-        let before = members.exits.notices().iter().take_while(|notice| Some(notice.party) != party);
-        before.filter_map(|notice| self.funder_index(notice.party)).map(|f| self.exit_claim(run, members, f)).sum()
+        let before =
+            members.exits.notices().iter().take_while(|notice| Some(notice.party) != party);
+        before
+            .filter_map(|notice| self.funder_index(notice.party))
+            .map(|f| self.exit_claim(run, members, f))
+            .sum()
     }
 
-    /// What a funder loses of its payment because others claim before it, 0 to 1. Whoever has given notice keeps its place: those behind it
-    /// take nothing from it.
-    pub fn loss_from_waiting(&self, run: &Run, members: &Members, party: PartyId, ahead: Money) -> f64 {
+    /// What a funder loses of its payment because others claim before it, 0 to 1. Whoever has given
+    /// notice keeps its place: those behind it take nothing from it.
+    pub fn loss_from_waiting(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+        ahead: Money,
+    ) -> f64 {
         let right = &run.in_force.organisation.exit;
         let Some(own) = self.funder_index(party) else { return 0.0 };
-        exit::loss_from_waiting(right.paid, self.treasury.free(), ahead, self.exit_claim(run, members, own))
-            .map_or(0.0, Ratio::value)
+        exit::loss_from_waiting(
+            right.paid,
+            self.treasury.free(),
+            ahead,
+            self.exit_claim(run, members, own),
+        )
+        .map_or(0.0, Ratio::value)
     }
 }
 
-/// Returns the number of the tranche that is due this morning from a member who joined then, and how many there are.
+/// Returns the number of the tranche that is due this morning from a member who joined then, and
+/// how many there are.
 fn due_tranche(run: &Run, group: &Group, joined: Tick) -> Option<(u32, u32)> {
-    let (count, every) = group.tranches.map_or((1, 1), |tranches| (tranches.count, tranches.every.ticks(run.day_zero.clock).0));
+    let (count, every) = group
+        .tranches
+        .map_or((1, 1), |tranches| (tranches.count, tranches.every.ticks(run.day_zero.clock).0));
     let age = run.now.since(joined).0;
     (age.is_multiple_of(every) && age / every < count).then_some((age / every, count))
 }

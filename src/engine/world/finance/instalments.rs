@@ -41,7 +41,8 @@ impl DueInstalments {
     /// Returns a schedule if the check before its next instalment is made today.
     pub fn take_due_check(&mut self, at: usize, now: Tick) -> Option<Schedule> {
         let schedule = &mut self.schedules[at];
-        let is_due = schedule.next_due <= now && !schedule.is_checked && schedule.terms.checked.num > 0;
+        let is_due =
+            schedule.next_due <= now && !schedule.is_checked && schedule.terms.checked.num > 0;
         schedule.is_checked |= is_due;
         is_due.then_some(*schedule)
     }
@@ -49,8 +50,12 @@ impl DueInstalments {
     /// An instalment has been paid, and the next is due after this interval.
     pub fn note_paid(&mut self, at: usize, interval: Ticks) {
         let schedule = &mut self.schedules[at];
-        *schedule =
-            Schedule { n_paid: schedule.n_paid + 1, next_due: schedule.next_due + interval, is_checked: false, ..*schedule };
+        *schedule = Schedule {
+            n_paid: schedule.n_paid + 1,
+            next_due: schedule.next_due + interval,
+            is_checked: false,
+            ..*schedule
+        };
     }
 
     /// Forgets the proposals that are paid in full.

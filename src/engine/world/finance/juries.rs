@@ -74,7 +74,8 @@ impl Finance {
         }
     }
 
-    /// A round has ended: notes what its jurors said, and says whether somebody appeals. If nobody does, everybody is paid.
+    /// A round has ended: notes what its jurors said, and says whether somebody appeals. If nobody
+    /// does, everybody is paid.
     pub fn close_jury_round(
         &mut self,
         (bodies, decisions): (&Bodies, &Decisions),
@@ -86,9 +87,16 @@ impl Finance {
         self.record_juror_votes(events, members, (bodies, decisions), rule, slot);
         let ProposalState { proposal, round, .. } = decisions.states[slot.idx()];
         if round < rule.appeals
-            && let Some(party) = self.appellant(members, decisions, slot, ending, rule.fees_of(round + 1))
+            && let Some(party) =
+                self.appellant(members, decisions, slot, ending, rule.fees_of(round + 1))
         {
-            self.pay_jury_fees(events, members, (proposal, round + 1), party, rule.fees_of(round + 1));
+            self.pay_jury_fees(
+                events,
+                members,
+                (proposal, round + 1),
+                party,
+                rule.fees_of(round + 1),
+            );
             return true;
         }
         (0..=round).for_each(|round| self.pay_jurors(events, members, proposal, round, ending));
@@ -97,9 +105,16 @@ impl Finance {
     }
 
     /// A case ends without a ruling: the jurors of its earlier rounds are paid as after a lapse.
-    pub fn drop_jury_case(&mut self, events: &mut Vec<Event>, members: &mut Members, decisions: &Decisions, slot: Slot) {
+    pub fn drop_jury_case(
+        &mut self,
+        events: &mut Vec<Event>,
+        members: &mut Members,
+        decisions: &Decisions,
+        slot: Slot,
+    ) {
         let ProposalState { proposal, round: rounds, .. } = decisions.states[slot.idx()];
-        (0..=rounds).for_each(|round| self.pay_jurors(events, members, proposal, round, Ending::Lapse));
+        (0..=rounds)
+            .for_each(|round| self.pay_jurors(events, members, proposal, round, Ending::Lapse));
     }
 
     fn record_juror_votes(
@@ -115,7 +130,8 @@ impl Finance {
         let parties = &mut members.table;
         let stakes = &mut self.stakes;
         let ProposalState { proposal, round, stage_state, readers, .. } = &states[slot.idx()];
-        let jurors = seats.row(stage_state.row).body.into_iter().flat_map(|body| seats.members(body));
+        let jurors =
+            seats.row(stage_state.row).body.into_iter().flat_map(|body| seats.members(body));
         for party in jurors.filter(|party| readers.has(*party, Flags::SEATED)) {
             let stake = rule.stake.min(parties.balance_of(party));
             if stake > Money(0) {
@@ -123,26 +139,51 @@ impl Finance {
                 events.push(Event::Staked(party, *proposal, stake));
             }
             let vote = readers.act[party.idx()];
-            stakes.jury_cases.jurors.push(Juror { proposal: *proposal, round: *round, party, vote, stake });
+            stakes.jury_cases.jurors.push(Juror {
+                proposal: *proposal,
+                round: *round,
+                party,
+                vote,
+                stake,
+            });
         }
     }
 
-    /// Who appeals: the proposer against what stops it; against what lets it pass whoever has most money of those who staked any
-    /// against it, or sat on the jury and said no.
-    fn appellant(&self, members: &Members, decisions: &Decisions, slot: Slot, ending: Ending, fees: Money) -> Option<PartyId> {
+    /// Who appeals: the proposer against what stops it; against what lets it pass whoever has most
+    /// money of those who staked any against it, or sat on the jury and said no.
+    fn appellant(
+        &self,
+        members: &Members,
+        decisions: &Decisions,
+        slot: Slot,
+        ending: Ending,
+        fees: Money,
+    ) -> Option<PartyId> {
         let ProposalState { proposal, round, .. } = decisions.states[slot.idx()];
-        let pays = |party: &PartyId| members.table.active()[party.idx()] && members.table.balance_of(*party) >= fees;
+        let pays = |party: &PartyId| {
+            members.table.active()[party.idx()] && members.table.balance_of(*party) >= fees
+        };
         if ending != Ending::Pass {
             return Some(decisions.proposals.proposer()[proposal.idx()]).filter(pays);
         }
-        let here = |juror: &&Juror| juror.proposal == proposal && juror.round == round && juror.vote == StageAction::No;
+        let here = |juror: &&Juror| {
+            juror.proposal == proposal && juror.round == round && juror.vote == StageAction::No
+        };
         let jurors = self.stakes.jury_cases.jurors.iter().filter(here).map(|juror| juror.party);
         let most = |party: &PartyId| (members.table.balance_of(*party), Reverse(*party));
         jurors.chain(self.stakes.stakers_against(proposal)).filter(pays).max_by_key(most)
     }
 
-    /// Pays the jurors of a round by how the case ended: those who said so share the fees, and what the others staked.
-    fn pay_jurors(&mut self, events: &mut Vec<Event>, members: &mut Members, proposal: ProposalId, round: u8, ending: Ending) {
+    /// Pays the jurors of a round by how the case ended: those who said so share the fees, and what
+    /// the others staked.
+    fn pay_jurors(
+        &mut self,
+        events: &mut Vec<Event>,
+        members: &mut Members,
+        proposal: ProposalId,
+        round: u8,
+        ending: Ending,
+    ) {
         let stakes = &mut self.stakes;
         let parties = &mut members.table;
         let right = match ending {
@@ -150,16 +191,25 @@ impl Finance {
             Ending::Block => Some(StageAction::No),
             Ending::Lapse => None,
         };
-        let is_coherent = |juror: &Juror| right.map_or(juror.vote != StageAction::None, |right| juror.vote == right);
+        let is_coherent = |juror: &Juror| {
+            right.map_or(juror.vote != StageAction::None, |right| juror.vote == right)
+        };
         let here = |juror: &&Juror| juror.proposal == proposal && juror.round == round;
         let cases = &mut stakes.jury_cases;
         let of_round = || cases.jurors.iter().filter(here);
-        let fees: Money = cases.fees.iter().filter(|fees| (fees.0, fees.1) == (proposal, round)).map(|fees| fees.2).sum();
+        let fees: Money = cases
+            .fees
+            .iter()
+            .filter(|fees| (fees.0, fees.1) == (proposal, round))
+            .map(|fees| fees.2)
+            .sum();
         let staked: Money = of_round().map(|juror| juror.stake).sum();
-        let wrong: Money = of_round().filter(|juror| !is_coherent(juror)).map(|juror| juror.stake).sum();
+        let wrong: Money =
+            of_round().filter(|juror| !is_coherent(juror)).map(|juror| juror.stake).sum();
         let n_right = of_round().filter(|juror| is_coherent(juror)).count() as u64;
         let n_all = of_round().count() as u64;
-        let (of_stakes, of_fees) = jury::rewards(wrong.0.into(), fees.0.into(), (n_right, n_all), right.is_none());
+        let (of_stakes, of_fees) =
+            jury::rewards(wrong.0.into(), fees.0.into(), (n_right, n_all), right.is_none());
         let reward = Money(u64::try_from(of_stakes + of_fees).expect("no more than was paid in"));
         let mut paid = Money(0);
         for juror in of_round().filter(|juror| is_coherent(juror)) {

@@ -7,7 +7,9 @@ use folkmoot_base::units::{BodyId, CellId, Money, PartyId, ProposalId};
 impl Finance {
     /// Pays in the income that is due.
     pub fn receive_due_income(&mut self, run: &Run) {
-        if let Some(income) = run.in_force.organisation.treasury.income.filter(|income| run.is_due(income.every)) {
+        if let Some(income) =
+            run.in_force.organisation.treasury.income.filter(|income| run.is_due(income.every))
+        {
             self.treasury.receive_income(income.amount);
         }
     }
@@ -15,7 +17,9 @@ impl Finance {
     /// Fills the wallets at the start, and tops them up when that is due.
     pub fn top_up_wallets(&mut self, run: &Run, work: &Work) {
         for (at, body) in run.in_force.bodies.iter().enumerate() {
-            if body.wallet.is_some_and(|wallet| wallet.every.map_or(run.now.0 == 0, |every| run.is_due(every))) {
+            if body.wallet.is_some_and(|wallet| {
+                wallet.every.map_or(run.now.0 == 0, |every| run.is_due(every))
+            }) {
                 self.top_up_wallet(run, work, BodyId::at(at));
             }
         }
@@ -37,7 +41,13 @@ impl Finance {
 
     /// Returns the free money that can be spent, with or without the reserve.
     pub fn free_above_reserve(&self, run: &Run, uses_reserve: bool) -> Money {
-        let reserve = run.in_force.organisation.treasury.reserve.filter(|_| !uses_reserve).unwrap_or_default();
+        let reserve = run
+            .in_force
+            .organisation
+            .treasury
+            .reserve
+            .filter(|_| !uses_reserve)
+            .unwrap_or_default();
         Money(self.treasury.free().0.saturating_sub(reserve.0))
     }
 
@@ -51,8 +61,9 @@ impl Finance {
         if self.treasury.is_limited() { free.max(budget) } else { Money(u64::MAX) }
     }
 
-    /// Returns the largest cost up to `cost` that the controls on a source allow a member today. A cost that could not be paid without
-    /// any control stays as it is: a control must not turn it into one that can.
+    /// Returns the largest cost up to `cost` that the controls on a source allow a member today. A
+    /// cost that could not be paid without any control stays as it is: a control must not turn it
+    /// into one that can.
     pub fn largest_allowed_cost(
         &self,
         run: &Run,
@@ -67,13 +78,19 @@ impl Finance {
         if pool.is_limited() && cost > (pool.free() + wallet).max(budget) {
             return cost;
         }
-        if run.in_force.wallet_of(source).is_some() || run.in_force.organisation.treasury.reserve.is_some() {
+        if run.in_force.wallet_of(source).is_some()
+            || run.in_force.organisation.treasury.reserve.is_some()
+        {
             cost = cost.min(self.money_within_reach(run, source));
         }
         // A smaller proposal may come before another body, with a lower limit.
         let has_body_limits = run.in_force.bodies.iter().any(|body| body.limit.is_some());
         loop {
-            let by = if has_body_limits { run.in_force.approvers_if_passed(source, cost) } else { Approvers::default() };
+            let by = if has_body_limits {
+                run.in_force.approvers_if_passed(source, cost)
+            } else {
+                Approvers::default()
+            };
             match run
                 .in_force
                 .limits_on(source, by)
@@ -86,27 +103,54 @@ impl Finance {
         }
     }
 
-    /// Returns how much of a cost is beyond what limits for each member leave a party, should all its open proposals pass.
-    pub fn excess_for_member(&self, run: &Run, decisions: &Decisions, source: &Source, party: PartyId, cost: Money) -> Money {
-        if !run.features.period_limits || run.in_force.limits().all(|limit| limit.per_member.is_none()) {
+    /// Returns how much of a cost is beyond what limits for each member leave a party, should all
+    /// its open proposals pass.
+    pub fn excess_for_member(
+        &self,
+        run: &Run,
+        decisions: &Decisions,
+        source: &Source,
+        party: PartyId,
+        cost: Money,
+    ) -> Money {
+        if !run.features.period_limits
+            || run.in_force.limits().all(|limit| limit.per_member.is_none())
+        {
             return Money(0);
         }
-        let open = decisions.open_proposals.open().iter().map(|slot| decisions.states[slot.idx()].proposal.idx());
-        let own = open.filter(|at| decisions.proposals.proposer()[*at] == party && decisions.proposals.outcome()[*at].is_none());
+        let open = decisions
+            .open_proposals
+            .open()
+            .iter()
+            .map(|slot| decisions.states[slot.idx()].proposal.idx());
+        let own = open.filter(|at| {
+            decisions.proposals.proposer()[*at] == party
+                && decisions.proposals.outcome()[*at].is_none()
+        });
         let asked = cost + own.map(|at| decisions.proposals.cost()[at]).sum();
         let limits = run.in_force.limits_on(source, run.in_force.approvers_if_passed(source, cost));
-        let left = limits.filter_map(|(control, limit)| self.left_for_member(run, decisions, control, limit, party)).min();
+        let left = limits
+            .filter_map(|(control, limit)| {
+                self.left_for_member(run, decisions, control, limit, party)
+            })
+            .min();
         left.map_or(Money(0), |left| Money(asked.0.saturating_sub(left.0)).min(cost))
     }
 
     /// Returns the control that keeps an accepted proposal from being paid.
-    pub fn blocking_control(&self, run: &Run, decisions: &Decisions, proposal: ProposalId) -> Option<SpendingControl> {
-        let (source, cost) = (decisions.source_of(run, proposal), decisions.proposals.cost()[proposal.idx()]);
+    pub fn blocking_control(
+        &self,
+        run: &Run,
+        decisions: &Decisions,
+        proposal: ProposalId,
+    ) -> Option<SpendingControl> {
+        let (source, cost) =
+            (decisions.source_of(run, proposal), decisions.proposals.cost()[proposal.idx()]);
         let mut limits = run.in_force.limits_on(source, decisions.approvers_of(proposal));
         let proposer = decisions.proposals.proposer()[proposal.idx()];
-        if let Some((control, _)) =
-            limits.find(|(control, limit)| cost > self.allowance(run, decisions, *control, *limit, proposer))
-        {
+        if let Some((control, _)) = limits.find(|(control, limit)| {
+            cost > self.allowance(run, decisions, *control, *limit, proposer)
+        }) {
             return Some(control);
         }
         if let Some(body) = run.in_force.wallet_of(source) {
@@ -119,26 +163,45 @@ impl Finance {
             Pays::Work(cell) => !is_local || cost > self.treasury.budget_of(cell),
             Pays::AtOnce => true,
         };
-        let spendable = self.free_above_reserve(run, run.in_force.kinds[source.kind.idx()].uses_reserve);
-        (needs_pool && spendable < cost && cost <= self.treasury.free()).then_some(SpendingControl::Reserve)
+        let spendable =
+            self.free_above_reserve(run, run.in_force.kinds[source.kind.idx()].uses_reserve);
+        (needs_pool && spendable < cost && cost <= self.treasury.free())
+            .then_some(SpendingControl::Reserve)
     }
 
-    /// Counts a funded proposal towards the limits that are in force, and those that a change may bring.
+    /// Counts a funded proposal towards the limits that are in force, and those that a change may
+    /// bring.
     pub fn count_towards_limits(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId) {
         if !run.features.period_limits {
             return;
         }
-        for control in run.in_force.controls_on(decisions.source_of(run, proposal), decisions.approvers_of(proposal)) {
+        for control in run
+            .in_force
+            .controls_on(decisions.source_of(run, proposal), decisions.approvers_of(proposal))
+        {
             if !run.day_zero.changes.is_empty() || run.in_force.limit_of(control).is_some() {
-                self.commitments.record(control, run.now, proposal, decisions.proposals.cost()[proposal.idx()]);
+                self.commitments.record(
+                    control,
+                    run.now,
+                    proposal,
+                    decisions.proposals.cost()[proposal.idx()],
+                );
             }
         }
     }
 
     /// Returns the most that one more proposal of a member may cost under a limit.
-    fn allowance(&self, run: &Run, decisions: &Decisions, control: SpendingControl, limit: Limit, proposer: PartyId) -> Money {
+    fn allowance(
+        &self,
+        run: &Run,
+        decisions: &Decisions,
+        control: SpendingControl,
+        limit: Limit,
+        proposer: PartyId,
+    ) -> Money {
         let left = limit.amount.zip(limit.period()).map(|(most, period)| {
-            let committed = self.commitments.total_since(control, run.in_force.period_start(period, run.now));
+            let committed =
+                self.commitments.total_since(control, run.in_force.period_start(period, run.now));
             Money(most.0.saturating_sub(committed.0))
         });
         [limit.request, left, self.left_for_member(run, decisions, control, limit, proposer)]
@@ -158,14 +221,21 @@ impl Finance {
         member: PartyId,
     ) -> Option<Money> {
         let (most, from) = (limit.per_member?, run.in_force.period_start(limit.period()?, run.now));
-        let committed =
-            self.commitments.part_since(control, from, |proposal| decisions.proposals.proposer()[proposal.idx()] == member);
+        let committed = self.commitments.part_since(control, from, |proposal| {
+            decisions.proposals.proposer()[proposal.idx()] == member
+        });
         Some(Money(most.0.saturating_sub(committed.0)))
     }
 }
 
 /// Returns the control under which a new proposal is too large to be considered.
-pub(in crate::world) fn exceeded_request_limit(run: &Run, source: &Source, cost: Money) -> Option<SpendingControl> {
+pub(in crate::world) fn exceeded_request_limit(
+    run: &Run,
+    source: &Source,
+    cost: Money,
+) -> Option<SpendingControl> {
     let mut limits = run.in_force.limits_on(source, Approvers::default());
-    limits.find(|(_, limit)| limit.request.is_some_and(|largest| cost > largest)).map(|(control, _)| control)
+    limits
+        .find(|(_, limit)| limit.request.is_some_and(|largest| cost > largest))
+        .map(|(control, _)| control)
 }

@@ -40,7 +40,11 @@ impl Finance {
         }
         for (p, pledge) in table.pledge().iter().enumerate().filter(|(_, pledge)| pledge.0 > 0) {
             if table.active()[p] {
-                self.treasury.add_funder(PartyId::at(p), *pledge, scenario.groups[table.group()[p].idx()].earmark);
+                self.treasury.add_funder(
+                    PartyId::at(p),
+                    *pledge,
+                    scenario.groups[table.group()[p].idx()].earmark,
+                );
             } else {
                 self.treasury.expect_money();
             }

@@ -21,51 +21,78 @@ impl Finance {
         Money(self.treasury.free().0.saturating_sub(reserve.0)) + self.treasury.budgeted()
     }
 
-    /// Returns the next payment of income and of dues, and all further tranches of the funders who would pay one today, in major units.
+    /// Returns the next payment of income and of dues, and all further tranches of the funders who
+    /// would pay one today, in major units.
     pub fn expected_payments(&self, run: &Run, members: &Members, attitudes: &Attitudes) -> f64 {
         let is_willing = |funder: &&Funder| {
-            let (party, group) = (funder.party, &run.in_force.groups[members.table.group()[funder.party.idx()].idx()]);
+            let (party, group) = (
+                funder.party,
+                &run.in_force.groups[members.table.group()[funder.party.idx()].idx()],
+            );
             !members.table.on_notice()[party.idx()]
                 && attitudes.satisfaction_terms(run, members, self, party).level() >= group.renewal
         };
         let due = |funder: &Funder| tranches_between(run, members, funder, run.now, Tick::NEVER);
-        let tranches: f64 = self.treasury.funders().iter().filter(|funder| due(funder) > 0.0).filter(is_willing).map(due).sum();
-        tranches + next_dues(run, members) + run.in_force.organisation.treasury.income.map_or(0.0, |income| income.amount.major())
+        let tranches: f64 = self
+            .treasury
+            .funders()
+            .iter()
+            .filter(|funder| due(funder) > 0.0)
+            .filter(is_willing)
+            .map(due)
+            .sum();
+        tranches
+            + next_dues(run, members)
+            + run.in_force.organisation.treasury.income.map_or(0.0, |income| income.amount.major())
     }
 
-    /// Returns the outlook until the end of the run; `None` if there is no funder, or the one with the largest pledge has left.
+    /// Returns the outlook until the end of the run; `None` if there is no funder, or the one with
+    /// the largest pledge has left.
     pub fn funding_outlook(&self, run: &Run, members: &Members) -> Option<FundingOutlook> {
         let funders = self.treasury.funders();
-        let (row, largest) = funders.iter().enumerate().rev().max_by_key(|(_, funder)| funder.pledged)?;
+        let (row, largest) =
+            funders.iter().enumerate().rev().max_by_key(|(_, funder)| funder.pledged)?;
         if !members.table.active()[largest.party.idx()] {
             return None;
         }
         Some(FundingOutlook {
-            available: self.spendable_money(run).major() + self.money_due_from(run, members, run.now),
+            available: self.spendable_money(run).major()
+                + self.money_due_from(run, members, run.now),
             at_risk: self.payout_if_leaving(run, members, row).major()
                 + tranches_between(run, members, largest, run.now, Tick(run.in_force.horizon.0)),
         })
     }
 
-    /// Returns the tranches, income and dues that fall due from a tick on until the run ends, in major units. Newcomers count once
-    /// they have joined.
+    /// Returns the tranches, income and dues that fall due from a tick on until the run ends, in
+    /// major units. Newcomers count once they have joined.
     pub fn money_due_from(&self, run: &Run, members: &Members, from: Tick) -> f64 {
         let end = Tick(run.in_force.horizon.0);
-        let tranches: f64 = self.treasury.funders().iter().map(|funder| tranches_between(run, members, funder, from, end)).sum();
+        let tranches: f64 = self
+            .treasury
+            .funders()
+            .iter()
+            .map(|funder| tranches_between(run, members, funder, from, end))
+            .sum();
         let income = run.in_force.organisation.treasury.income.map_or(0.0, |income| {
             let every = income.every.ticks(run.in_force.clock).0.max(1);
-            income.amount.major() * f64::from(end.0.div_ceil(every).saturating_sub(from.0.div_ceil(every)))
+            income.amount.major()
+                * f64::from(end.0.div_ceil(every).saturating_sub(from.0.div_ceil(every)))
         });
         tranches + income + self.dues_between(run, members, from, end)
     }
 }
 
-/// Returns what a funder is to pay from `from` on and before `end`, in major units. A tranche that it has withheld is not owed.
+/// Returns what a funder is to pay from `from` on and before `end`, in major units. A tranche that
+/// it has withheld is not owed.
 fn tranches_between(run: &Run, members: &Members, funder: &Funder, from: Tick, end: Tick) -> f64 {
     let party = funder.party;
     let tranches = run.in_force.groups[members.table.group()[party.idx()].idx()].tranches;
-    let Some(Tranches { count, every }) = tranches.filter(|_| members.table.active()[party.idx()]) else { return 0.0 };
+    let Some(Tranches { count, every }) = tranches.filter(|_| members.table.active()[party.idx()])
+    else {
+        return 0.0;
+    };
     let (every, joined) = (every.ticks(run.in_force.clock).0.max(1), members.joined_at(party));
     let n_before = |tick: Tick| tick.since(joined).0.div_ceil(every).min(count);
-    funder.pledged.major() / f64::from(count) * f64::from(n_before(end).saturating_sub(n_before(from)))
+    funder.pledged.major() / f64::from(count)
+        * f64::from(n_before(end).saturating_sub(n_before(from)))
 }

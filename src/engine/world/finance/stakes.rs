@@ -52,7 +52,8 @@ pub(in crate::world) struct Stakes {
 impl Stakes {
     /// A member moves to another row with what it has staked.
     pub(in crate::world) fn transfer(&mut self, from: PartyId, to: PartyId) {
-        let stakers = self.held.iter_mut().map(|stake| &mut stake.party).chain(self.jury_cases.jurors_mut());
+        let stakers =
+            self.held.iter_mut().map(|stake| &mut stake.party).chain(self.jury_cases.jurors_mut());
         stakers.filter(|party| **party == from).for_each(|party| *party = to);
     }
 
@@ -70,7 +71,10 @@ impl Stakes {
     }
 
     /// Who has staked money against a proposal.
-    pub(in crate::world) fn stakers_against(&self, proposal: ProposalId) -> impl Iterator<Item = PartyId> + '_ {
+    pub(in crate::world) fn stakers_against(
+        &self,
+        proposal: ProposalId,
+    ) -> impl Iterator<Item = PartyId> + '_ {
         self.held
             .iter()
             .filter(move |stake| stake.proposal == proposal && stake.target == StakeTarget::Answer)
@@ -83,7 +87,8 @@ impl Stakes {
             return true;
         }
         let held: Money = self.held.iter().map(|stake| stake.amount).sum();
-        purses.iter().copied().sum::<Money>() + held + self.jury_cases.held() + self.forfeited == self.initial_balance_total
+        purses.iter().copied().sum::<Money>() + held + self.jury_cases.held() + self.forfeited
+            == self.initial_balance_total
     }
 }
 
@@ -97,7 +102,8 @@ impl Finance {
         amount: Money,
         target: StakeTarget,
     ) -> bool {
-        let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } = decisions.states[slot.idx()];
+        let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } =
+            decisions.states[slot.idx()];
         let pays = members.table.balance_of(party) >= amount;
         if pays {
             members.table.debit_balance(party, amount);
@@ -107,8 +113,8 @@ impl Finance {
         pays
     }
 
-    /// One of those who are not of the opinion that stands answers, if anybody of them can pay: whoever has most, ties to the
-    /// first. Returns whether somebody does.
+    /// One of those who are not of the opinion that stands answers, if anybody of them can pay:
+    /// whoever has most, ties to the first. Returns whether somebody does.
     pub fn post_counter_answer(
         &mut self,
         events: &mut Vec<Event>,
@@ -119,16 +125,26 @@ impl Finance {
     ) -> bool {
         let state = &decisions.states[slot.idx()];
         let claim = state.stage_state.claim;
-        let of_proposal = |stake: &&Stake| stake.proposal == state.proposal && stake.stage == state.stage_state.stage;
+        let of_proposal = |stake: &&Stake| {
+            stake.proposal == state.proposal && stake.stage == state.stage_state.stage
+        };
         let last = self.stakes.held.iter().rev().find(of_proposal).map(|stake| stake.amount);
-        let Some(bond) = last.and_then(|last| rule.next_bond(last, claim.answers)) else { return false };
+        let Some(bond) = last.and_then(|last| rule.next_bond(last, claim.answers)) else {
+            return false;
+        };
         let wanted = if claim.is_answered() { StageAction::Yes } else { StageAction::No };
         let proposer = decisions.proposals.proposer()[state.proposal.idx()];
         let would = |party: &PartyId| {
-            let says = state.readers.act[party.idx()] == wanted || wanted == StageAction::Yes && *party == proposer;
+            let says = state.readers.act[party.idx()] == wanted
+                || wanted == StageAction::Yes && *party == proposer;
             says && members.table.active()[party.idx()] && members.table.balance_of(*party) >= bond
         };
-        let voters = bodies.seats.row(state.stage_state.row).body.into_iter().flat_map(|body| bodies.seats.members(body));
+        let voters = bodies
+            .seats
+            .row(state.stage_state.row)
+            .body
+            .into_iter()
+            .flat_map(|body| bodies.seats.members(body));
         let willing = voters.chain([proposer]).filter(would);
         let key = |party: &PartyId| (members.table.balance_of(*party), std::cmp::Reverse(*party));
         let Some(party) = willing.max_by_key(key) else { return false };
@@ -148,8 +164,12 @@ impl Finance {
         stage: Option<StageId>,
         is_right: bool,
     ) {
-        let asked = |stake: &Stake| stake.proposal == proposal && stage.is_none_or(|stage| stake.stage == stage);
-        while let Some(stage) = self.stakes.held.iter().find(|stake| asked(stake)).map(|stake| stake.stage) {
+        let asked = |stake: &Stake| {
+            stake.proposal == proposal && stage.is_none_or(|stage| stake.stage == stage)
+        };
+        while let Some(stage) =
+            self.stakes.held.iter().find(|stake| asked(stake)).map(|stake| stake.stage)
+        {
             let route = decisions.route_of(run, proposal);
             let stakes = &mut self.stakes;
             let parties = &mut members.table;
@@ -159,7 +179,11 @@ impl Finance {
                 let here = stake.proposal == proposal && stake.stage == stage;
                 if here {
                     let answer = u32::from(stake.target == StakeTarget::Claim);
-                    settled_answers.push(Answer { who: stake.party.0, answer, bond: stake.amount.0.into() });
+                    settled_answers.push(Answer {
+                        who: stake.party.0,
+                        answer,
+                        bond: stake.amount.0.into(),
+                    });
                 }
                 !here
             });
@@ -179,14 +203,20 @@ impl Finance {
     }
 
     /// Returns all that is staked on a proposal.
-    pub fn refund_stakes(&mut self, events: &mut Vec<Event>, members: &mut Members, proposal: ProposalId) {
+    pub fn refund_stakes(
+        &mut self,
+        events: &mut Vec<Event>,
+        members: &mut Members,
+        proposal: ProposalId,
+    ) {
         for stake in self.stakes.held.extract_if(.., |stake| stake.proposal == proposal) {
             members.table.credit_balance(stake.party, stake.amount);
             events.push(Event::PaidBack(stake.party, proposal, stake.amount));
         }
     }
 
-    /// It is known who was right about an objection, or that nobody will say: its bond is paid back, or lost.
+    /// It is known who was right about an objection, or that nobody will say: its bond is paid
+    /// back, or lost.
     ///
     /// * `whose`: the party that objected; `None` for all objections of the stage.
     pub fn release_bonds(
@@ -197,12 +227,15 @@ impl Finance {
         whose: Option<PartyId>,
         is_right: bool,
     ) {
-        let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } = decisions.states[slot.idx()];
+        let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } =
+            decisions.states[slot.idx()];
         let stakes = &mut self.stakes;
         let parties = &mut members.table;
         let Stakes { held, forfeited, .. } = stakes;
         held.retain(|stake| {
-            let objects = stake.target == StakeTarget::Objection && stake.proposal == proposal && stake.stage == stage;
+            let objects = stake.target == StakeTarget::Objection
+                && stake.proposal == proposal
+                && stake.stage == stage;
             let ends = objects && whose.is_none_or(|party| party == stake.party);
             if ends && is_right {
                 parties.credit_balance(stake.party, stake.amount);

@@ -1,5 +1,5 @@
-//! The treasury, in integers: every unit paid in or recovered is free, budgeted, committed, spent, diverted, returned or paid
-//! for audits, at every tick.
+//! The treasury, in integers: every unit paid in or recovered is free, budgeted, committed, spent,
+//! diverted, returned or paid for audits, at every tick.
 //!
 //! ```text
 //!   pledge --tranche--> free --commit--> committed --work done--> spent
@@ -8,9 +8,10 @@
 //!                        \--exit--> returned
 //! ```
 //!
-//! Under pro-rata charging a funder's own uncommitted money *is* its share of the free pool: the two readings of the guides'
-//! exit right are one number. Shares are counted in units that are issued like those of a fund, so that money that comes later
-//! has not paid for what was bought before. Under the other charging rules each funder's rest is kept to the unit.
+//! Under pro-rata charging a funder's own uncommitted money *is* its share of the free pool: the
+//! two readings of the guides' exit right are one number. Shares are counted in units that are
+//! issued like those of a fund, so that money that comes later has not paid for what was bought
+//! before. Under the other charging rules each funder's rest is kept to the unit.
 
 mod accounts;
 
@@ -62,14 +63,23 @@ pub struct Treasury {
 }
 
 impl Treasury {
-    /// Starts over without money. A scenario in which nobody pledges anything has no treasury: money limits nothing.
+    /// Starts over without money. A scenario in which nobody pledges anything has no treasury:
+    /// money limits nothing.
     pub(in crate::world) fn restart(&mut self, charging_rule: Charging, n_cells: usize) {
-        *self = Treasury { charging_rule, ..emptied!(self as Treasury: funders, charging_order, budgets, wallets) };
+        *self = Treasury {
+            charging_rule,
+            ..emptied!(self as Treasury: funders, charging_order, budgets, wallets)
+        };
         self.budgets.resize(n_cells, Money(0));
     }
 
     /// A party that promises money.
-    pub(in crate::world) fn add_funder(&mut self, party: PartyId, pledged: Money, earmark: Option<CellId>) {
+    pub(in crate::world) fn add_funder(
+        &mut self,
+        party: PartyId,
+        pledged: Money,
+        earmark: Option<CellId>,
+    ) {
         self.revision += 1;
         // Funders stay in party order, though a newcomer's row may come before others.
         let last = self.funders.partition_point(|funder| funder.party < party);
@@ -78,7 +88,15 @@ impl Treasury {
         }
         self.funders.insert(
             last,
-            Funder { party, pledged, paid_in: Money(0), earmark, pool_shares: 0, unspent_balance: Money(0), has_left: false },
+            Funder {
+                party,
+                pledged,
+                paid_in: Money(0),
+                earmark,
+                pool_shares: 0,
+                unspent_balance: Money(0),
+                has_left: false,
+            },
         );
         let (funders, order) = (&self.funders, &mut self.charging_order);
         match self.charging_rule {
@@ -103,7 +121,8 @@ impl Treasury {
         self.revision += 1;
         self.rescale_pool_shares(amount);
         if self.uncommitted == Money(0) {
-            // Nothing is left of what was paid in before: claims on it are worth nothing beside fresh money.
+            // Nothing is left of what was paid in before: claims on it are worth nothing beside
+            // fresh money.
             self.funders.iter_mut().for_each(|funder| funder.pool_shares = 0);
             self.total_pool_shares = 0;
         }
@@ -119,7 +138,8 @@ impl Treasury {
         self.rescale_pool_shares(self.uncommitted);
     }
 
-    /// Counts units in larger lots where there are so many that their product with an amount would not fit.
+    /// Counts units in larger lots where there are so many that their product with an amount would
+    /// not fit.
     fn rescale_pool_shares(&mut self, amount: Money) {
         if self.total_pool_shares.checked_mul(amount.0.into()).is_none() {
             let lot = self.total_pool_shares.ilog2() - 60;
@@ -129,7 +149,12 @@ impl Treasury {
     }
 
     /// Promises money to work by a cell (`None`: to anything else); `false` if there is not enough.
-    pub(in crate::world) fn try_commit_funds(&mut self, cost: Money, cell: Option<CellId>, from_budget: bool) -> bool {
+    pub(in crate::world) fn try_commit_funds(
+        &mut self,
+        cost: Money,
+        cell: Option<CellId>,
+        from_budget: bool,
+    ) -> bool {
         if !self.is_limited() {
             return true;
         }
@@ -181,7 +206,9 @@ impl Treasury {
             Charging::Earmarked => {
                 let own = |funder: &Funder| cell.is_some() && funder.earmark == cell;
                 debit_funders(&mut self.funders, &self.charging_order, &mut left, own);
-                debit_funders(&mut self.funders, &self.charging_order, &mut left, |funder| funder.earmark.is_none());
+                debit_funders(&mut self.funders, &self.charging_order, &mut left, |funder| {
+                    funder.earmark.is_none()
+                });
             }
             Charging::OldestFirst | Charging::LeadFirst => {}
         }
@@ -193,7 +220,9 @@ impl Treasury {
     pub fn own_uncommitted(&self, funder: usize) -> Money {
         match self.charging_rule {
             Charging::ProRata => self.pro_rata(funder),
-            Charging::OldestFirst | Charging::Earmarked | Charging::LeadFirst => self.funders[funder].unspent_balance,
+            Charging::OldestFirst | Charging::Earmarked | Charging::LeadFirst => {
+                self.funders[funder].unspent_balance
+            }
         }
     }
 
@@ -291,12 +320,18 @@ impl Treasury {
             + self.lost;
         let rests = || self.funders.iter().map(|funder| funder.unspent_balance).sum::<Money>();
         somewhere == self.paid_in + self.recovered
-            && (self.charging_rule == Charging::ProRata || rests() + self.unowned == self.uncommitted)
+            && (self.charging_rule == Charging::ProRata
+                || rests() + self.unowned == self.uncommitted)
     }
 }
 
 /// Takes up to `left` from the rests of those funders, in order.
-fn debit_funders(funders: &mut [Funder], order: &[usize], left: &mut Money, from: impl Fn(&Funder) -> bool) {
+fn debit_funders(
+    funders: &mut [Funder],
+    order: &[usize],
+    left: &mut Money,
+    from: impl Fn(&Funder) -> bool,
+) {
     for at in order {
         let funder = &mut funders[*at];
         if from(funder) {
@@ -367,7 +402,13 @@ mod tests {
         let mut pool = pool(Charging::ProRata, &[MOST, MOST, 2 * MOST]);
         for _ in 0..3 {
             let shares = rests(&pool);
-            assert!(shares.iter().zip([1, 1, 2]).all(|(share, parts)| share.abs_diff(parts * MOST) < 10), "{shares:?}");
+            assert!(
+                shares
+                    .iter()
+                    .zip([1, 1, 2])
+                    .all(|(share, parts)| share.abs_diff(parts * MOST) < 10),
+                "{shares:?}"
+            );
             // All but a hundredth is spent, and as much comes again: units pile up.
             let left = pool.free().0 - 1;
             assert!(pool.try_commit_funds(Money(left), None, false));
@@ -383,8 +424,14 @@ mod tests {
         let mut pool = pool(Charging::OldestFirst, &[100]);
         pool.allocate_budget(CELL, Money(30));
         assert!(pool.try_commit_funds(Money(20), Some(CELL), true));
-        assert_eq!((pool.free(), pool.budget_of(CELL), pool.committed()), (Money(70), Money(10), Money(20)));
-        assert!(pool.try_commit_funds(Money(20), Some(CELL), true), "what the budget lacks comes from the pool");
+        assert_eq!(
+            (pool.free(), pool.budget_of(CELL), pool.committed()),
+            (Money(70), Money(10), Money(20))
+        );
+        assert!(
+            pool.try_commit_funds(Money(20), Some(CELL), true),
+            "what the budget lacks comes from the pool"
+        );
         assert_eq!((pool.free(), pool.budget_of(CELL)), (Money(50), Money(10)));
         assert!(!pool.try_commit_funds(Money(60), Some(CELL), true));
         assert!(pool.is_money_conserved());

@@ -53,31 +53,59 @@ impl Members {
     /// Before the first tick, everybody is active.
     pub(super) fn init_activity(&mut self, run: &Run) {
         if run.day_zero.bodies.iter().any(|body| body.eligibility.inactive.is_some()) {
-            self.activity.standings.resize(run.day_zero.bodies.len() * self.table.group.len(), Standing::default());
+            self.activity
+                .standings
+                .resize(run.day_zero.bodies.len() * self.table.group.len(), Standing::default());
         }
     }
 
     pub fn is_inactive(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
-        self.activity.standings.get(standing_idx(run, party, body)).is_some_and(Standing::is_inactive)
+        self.activity
+            .standings
+            .get(standing_idx(run, party, body))
+            .is_some_and(Standing::is_inactive)
     }
 
     /// Returns whether a member's arrears keep it inactive in a body.
     pub fn is_overdue(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
-        self.activity.standings.get(standing_idx(run, party, body)).is_some_and(|standing| standing.is_overdue)
+        self.activity
+            .standings
+            .get(standing_idx(run, party, body))
+            .is_some_and(|standing| standing.is_overdue)
     }
 
     /// A stage has ended outside a meeting: notes who of those entitled took part.
-    pub fn note_participation(&mut self, run: &Run, bodies: &Bodies, decisions: &Decisions, stage: &Stage, slot: Slot) {
-        if self.activity.standings.is_empty() || stage.at_meeting || stage.mechanism.asks() == Asks::Nothing {
+    pub fn note_participation(
+        &mut self,
+        run: &Run,
+        bodies: &Bodies,
+        decisions: &Decisions,
+        stage: &Stage,
+        slot: Slot,
+    ) {
+        if self.activity.standings.is_empty()
+            || stage.at_meeting
+            || stage.mechanism.asks() == Asks::Nothing
+        {
             return;
         }
         let Some(body) = bodies.seats.row(decisions.stage_state(slot).row).body else { return };
-        let acts = if stage.mechanism.asks() == Asks::Objection { Flags::OBJECTED | Flags::READ } else { Flags::OBJECTED };
+        let acts = if stage.mechanism.asks() == Asks::Objection {
+            Flags::OBJECTED | Flags::READ
+        } else {
+            Flags::OBJECTED
+        };
         let state = &decisions.states[slot.idx()];
         for party in bodies.seats.chairs(body) {
             if state.seats(party) && !self.is_inactive(run, party, body) {
-                let has_acted = state.readers.act[party.idx()] != StageAction::None || state.readers.marks[party.idx()].any(acts);
-                self.note_presence(run, party, body, has_acted || state.stage_state.is_spoken_for(party.idx()));
+                let has_acted = state.readers.act[party.idx()] != StageAction::None
+                    || state.readers.marks[party.idx()].any(acts);
+                self.note_presence(
+                    run,
+                    party,
+                    body,
+                    has_acted || state.stage_state.is_spoken_for(party.idx()),
+                );
             }
         }
     }
@@ -95,7 +123,9 @@ impl Members {
         let was_inactive = self.activity.standings[idx].is_inactive();
         let asks = self.review_absence(run, party, body, rule);
         let grace = rule.in_arrears.map(|grace| grace.ticks(run.in_force.clock));
-        let is_overdue = grace.and_then(|grace| Some(finance.in_arrears_since(party)? + grace)).is_some_and(|end| end <= now);
+        let is_overdue = grace
+            .and_then(|grace| Some(finance.in_arrears_since(party)? + grace))
+            .is_some_and(|end| end <= now);
         let standing = &mut self.activity.standings[idx];
         standing.is_overdue = is_overdue;
         if standing.is_inactive() == was_inactive {
@@ -110,17 +140,31 @@ impl Members {
         true
     }
 
-    /// Notes that a member goes away or comes back, if that is due. Returns whether it has asked to.
-    fn review_absence(&mut self, run: &Run, party: PartyId, body: BodyId, rule: &Inactivity) -> bool {
+    /// Notes that a member goes away or comes back, if that is due. Returns whether it has asked
+    /// to.
+    fn review_absence(
+        &mut self,
+        run: &Run,
+        party: PartyId,
+        body: BodyId,
+        rule: &Inactivity,
+    ) -> bool {
         let (idx, now) = (standing_idx(run, party, body), run.now);
-        let Standing { is_away, last_seen, last_missed, next_request, .. } = self.activity.standings[idx];
-        let next_request = next_request.unwrap_or_else(|| self.draw_request(run, party, body, rule, is_away));
+        let Standing { is_away, last_seen, last_missed, next_request, .. } =
+            self.activity.standings[idx];
+        let next_request =
+            next_request.unwrap_or_else(|| self.draw_request(run, party, body, rule, is_away));
         // Insiders do not give up their votes.
         let asks = next_request <= now && (is_away || !self.table.bought[party.idx()]);
-        let is_missing = |after: Ticks| last_seen.unwrap_or_else(|| self.seated_from(run, party, body)) + after <= now;
+        let is_missing = |after: Ticks| {
+            last_seen.unwrap_or_else(|| self.seated_from(run, party, body)) + after <= now
+        };
         let is_due = match is_away {
             true => last_seen == Some(now),
-            false => last_missed == Some(now) && rule.after.is_some_and(|after| is_missing(after.ticks(run.in_force.clock))),
+            false => {
+                last_missed == Some(now)
+                    && rule.after.is_some_and(|after| is_missing(after.ticks(run.in_force.clock)))
+            }
         };
         let (standing, changes) = (&mut self.activity.standings[idx], asks || is_due);
         standing.is_away ^= changes;
@@ -129,13 +173,24 @@ impl Members {
     }
 
     /// Returns the day on which a member asks to change the status that it has now.
-    fn draw_request(&self, run: &Run, party: PartyId, body: BodyId, rule: &Inactivity, is_away: bool) -> Tick {
+    fn draw_request(
+        &self,
+        run: &Run,
+        party: PartyId,
+        body: BodyId,
+        rule: &Inactivity,
+        is_away: bool,
+    ) -> Tick {
         let rate = if is_away { rule.returns } else { rule.asks };
         let Some(rate) = rate.filter(|rate| rate.count > 0.0) else { return Tick::NEVER };
         let subject = run.in_force.bodies[body.idx()].key.nth(run.now.0.into());
         let wait = -math::ln(self.uniform_draw(run, party, Purpose::Activity, subject))
             / (rate.per_day() * run.day_zero.clock.days_per_tick());
-        if wait < f64::from(run.day_zero.horizon.0) { run.now + Ticks(wait as u32) } else { Tick::NEVER }
+        if wait < f64::from(run.day_zero.horizon.0) {
+            run.now + Ticks(wait as u32)
+        } else {
+            Tick::NEVER
+        }
     }
 
     /// Notes whether a member of a body was there today.

@@ -1,4 +1,5 @@
-//! Disciplinary cases: from a finding, through suspension, to dismissal or clearance. Also the recovery of stolen money.
+//! Disciplinary cases: from a finding, through suspension, to dismissal or clearance. Also the
+//! recovery of stolen money.
 //!
 #![doc = include_str!("../../description/sanctions.md")]
 
@@ -12,7 +13,8 @@ use crate::world::{Attack, Decisions, Members, Run, Subject};
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Tick};
 
-/// Merit of a motion against an insider, and the prior of one against the proposer of a discovered theft; assumed.
+/// Merit of a motion against an insider, and the prior of one against the proposer of a discovered
+/// theft; assumed.
 pub(in crate::world) const GUILT_MERIT: f64 = 2.0;
 /// How much less likely an inquiry is to charge an honest supporter than an insider; assumed.
 const HONEST_INQUIRY_DIVISOR: f64 = 10.0;
@@ -50,7 +52,8 @@ pub(in crate::world) struct Cases {
     open: Vec<Case>,
     /// What has been found since the last morning: against whom, in which proposal, and how.
     findings: Vec<(PartyId, ProposalId, Cause)>,
-    /// Supporters of undiscovered thefts, each with the level of `inquiry` above which it is charged.
+    /// Supporters of undiscovered thefts, each with the level of `inquiry` above which it is
+    /// charged.
     supporters: Vec<(ProposalId, PartyId, f64)>,
     recoveries: Vec<(Tick, ProposalId, Money)>,
     /// Those who were dismissed today over a complaint that is true.
@@ -76,8 +79,11 @@ impl Cases {
 
     /// A member moves to another row with all that is pending against it.
     pub fn transfer(&mut self, from: PartyId, to: PartyId) {
-        let accused =
-            self.open.iter_mut().map(|case| &mut case.accused).chain(self.findings.iter_mut().map(|finding| &mut finding.0));
+        let accused = self
+            .open
+            .iter_mut()
+            .map(|case| &mut case.accused)
+            .chain(self.findings.iter_mut().map(|finding| &mut finding.0));
         accused
             .chain(self.supporters.iter_mut().map(|supporter| &mut supporter.1))
             .filter(|party| **party == from)
@@ -149,7 +155,9 @@ impl Cases {
 
     /// Returns the thefts of which money comes back today, with the amounts.
     pub fn take_due_recoveries(&mut self, now: Tick) -> impl Iterator<Item = (ProposalId, Money)> {
-        self.recoveries.extract_if(.., move |(due, ..)| *due <= now).map(|(_, theft, amount)| (theft, amount))
+        self.recoveries
+            .extract_if(.., move |(due, ..)| *due <= now)
+            .map(|(_, theft, amount)| (theft, amount))
     }
 }
 
@@ -157,7 +165,9 @@ impl Members {
     /// Returns whether a party has no say on a motion because it is among the accused.
     pub fn is_concerned(&self, subject: Subject, party: PartyId) -> bool {
         match subject {
-            Subject::Dismissal(_) | Subject::Suspension(_) | Subject::Reinstatement(_) => self.cases.is_charged(party),
+            Subject::Dismissal(_) | Subject::Suspension(_) | Subject::Reinstatement(_) => {
+                self.cases.is_charged(party)
+            }
             Subject::Removal(member, _) | Subject::Appointment(member, _) => party == member,
             Subject::Change(_) | Subject::Confirmation(_) => false,
         }
@@ -168,15 +178,20 @@ impl Members {
         self.cases.suspended().filter(|party| self.table.active[party.idx()])
     }
 
-    /// Returns whether a member works for the adversary, or has been found to have stolen. Hidden from agents.
+    /// Returns whether a member works for the adversary, or has been found to have stolen. Hidden
+    /// from agents.
     pub fn is_guilty(&self, attack: &Attack, party: PartyId) -> bool {
         self.table.bought[party.idx()] || attack.is_exposed(party)
     }
 
-    /// Returns whether a member is not guilty, and its open case or today's dismissal rests on no true complaint. Hidden from agents.
+    /// Returns whether a member is not guilty, and its open case or today's dismissal rests on no
+    /// true complaint. Hidden from agents.
     pub fn is_innocent(&self, attack: &Attack, party: PartyId) -> bool {
-        let is_founded = self.cases.open.iter().any(|case| case.accused == party && case.is_founded);
-        !(self.is_guilty(attack, party) || is_founded || self.cases.justly_dismissed.contains(&party))
+        let is_founded =
+            self.cases.open.iter().any(|case| case.accused == party && case.is_founded);
+        !(self.is_guilty(attack, party)
+            || is_founded
+            || self.cases.justly_dismissed.contains(&party))
     }
 
     pub(super) fn n_suspended_in(&self, group: GroupId) -> usize {
@@ -195,10 +210,22 @@ impl Members {
             return;
         }
         let at = theft.idx();
-        for party in (0..self.table.active.len()).map(PartyId::at).filter(|party| *party != decisions.proposals.proposer()[at]) {
+        for party in (0..self.table.active.len())
+            .map(PartyId::at)
+            .filter(|party| *party != decisions.proposals.proposer()[at])
+        {
             let is_insider = self.table.bought[party.idx()];
-            if is_insider || decisions.states[decisions.proposals.slot()[at].idx()].readers.has(party, Flags::APPROVED) {
-                let draw = self.uniform_draw(run, party, Purpose::Inquiry, decisions.proposals.lineage()[at].0);
+            if is_insider
+                || decisions.states[decisions.proposals.slot()[at].idx()]
+                    .readers
+                    .has(party, Flags::APPROVED)
+            {
+                let draw = self.uniform_draw(
+                    run,
+                    party,
+                    Purpose::Inquiry,
+                    decisions.proposals.lineage()[at].0,
+                );
                 let level = if is_insider { draw } else { draw * HONEST_INQUIRY_DIVISOR };
                 self.cases.supporters.extend((level < 1.0).then_some((theft, party, level)));
             }
@@ -211,29 +238,41 @@ impl Members {
         self.note_cause_for_removal(thief);
         let Some(sanctions) = &run.in_force.organisation.sanctions else { return };
         if let Some(recovery) = sanctions.recover {
-            let amount = Money(recovery.share.floor_of(decisions.proposals.stolen()[theft.idx()].0));
+            let amount =
+                Money(recovery.share.floor_of(decisions.proposals.stolen()[theft.idx()].0));
             let due = run.now + recovery.takes.ticks(run.in_force.clock);
             self.cases.recoveries.extend((amount > Money(0)).then_some((due, theft, amount)));
         }
         let is_trigger = sanctions.on.contains(&Trigger::Discovery);
-        let opens_case = is_trigger && self.table.active[thief.idx()] && !self.cases.is_charged(thief);
+        let opens_case =
+            is_trigger && self.table.active[thief.idx()] && !self.cases.is_charged(thief);
         let Cases { findings, supporters, .. } = &mut self.cases;
         findings.extend(is_trigger.then_some((thief, theft, Cause::Discovery)));
         let supporters = supporters.extract_if(.., |(supported, ..)| *supported == theft);
-        let charged = supporters.filter(|(.., level)| opens_case && *level < sanctions.inquiry.value());
+        let charged =
+            supporters.filter(|(.., level)| opens_case && *level < sanctions.inquiry.value());
         findings.extend(charged.map(|(_, party, _)| (party, theft, Cause::Inquiry)));
     }
 
     /// A proposal has been stopped, and somebody named self-dealing.
     pub fn report_accusation(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId) {
-        let is_trigger =
-            run.in_force.organisation.sanctions.as_ref().is_some_and(|rules| rules.on.contains(&Trigger::Accusation));
+        let is_trigger = run
+            .in_force
+            .organisation
+            .sanctions
+            .as_ref()
+            .is_some_and(|rules| rules.on.contains(&Trigger::Accusation));
         if is_trigger {
-            self.cases.findings.push((decisions.proposals.proposer()[proposal.idx()], proposal, Cause::Accusation));
+            self.cases.findings.push((
+                decisions.proposals.proposer()[proposal.idx()],
+                proposal,
+                Cause::Accusation,
+            ));
         }
     }
 
-    /// Opens a case over a finding. If one is open already, and the finding is a discovered theft, returns that case.
+    /// Opens a case over a finding. If one is open already, and the finding is a discovered theft,
+    /// returns that case.
     pub fn charge(&mut self, events: &mut Vec<Event>, at: usize) -> Option<Case> {
         let (accused, proposal, cause) = self.cases.findings[at];
         if !self.table.active[accused.idx()] {
@@ -247,7 +286,12 @@ impl Members {
         case.filter(|_| cause == Cause::Discovery)
     }
 
-    pub fn open_cases_on_complaints(&mut self, run: &Run, events: &mut Vec<Event>, rule: Complaints) {
+    pub fn open_cases_on_complaints(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        rule: Complaints,
+    ) {
         for accused in (0..self.table.active.len()).map(PartyId::at) {
             if self.table.active[accused.idx()]
                 && let Some(is_founded) = self.draw_complaint(run, accused, rule, Key::NONE)
@@ -260,12 +304,21 @@ impl Members {
     }
 
     /// * `is_founded`: whether the motion follows a complaint that is true.
-    pub fn motion_against(&self, attack: &Attack, accused: PartyId, subject: Subject, is_founded: bool) -> Motion {
+    pub fn motion_against(
+        &self,
+        attack: &Attack,
+        accused: PartyId,
+        subject: Subject,
+        is_founded: bool,
+    ) -> Motion {
         let is_guilty = self.is_guilty(attack, accused);
         let want_sanction = !is_guilty && attack.accuses();
         Motion {
             subject,
-            merit: favouring(subject, if is_guilty || is_founded { GUILT_MERIT } else { -GUILT_MERIT }),
+            merit: favouring(
+                subject,
+                if is_guilty || is_founded { GUILT_MERIT } else { -GUILT_MERIT },
+            ),
             prior: if attack.is_exposed(accused) { favouring(subject, GUILT_MERIT) } else { 0.0 },
             insiders: if want_sanction == matches!(subject, Subject::Reinstatement(_)) {
                 Stance::Oppose

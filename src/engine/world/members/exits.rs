@@ -19,7 +19,8 @@ pub(in crate::world) struct ExitNotice {
     pub reason: Reason,
     /// Whether it can no longer be taken back, whatever the right says.
     pub bound: bool,
-    /// Money that has been set aside for it; `None`: it is paid from what is free on the day it leaves.
+    /// Money that has been set aside for it; `None`: it is paid from what is free on the day it
+    /// leaves.
     pub set_aside: Option<Money>,
     /// The version of the rules whose exit terms it keeps.
     pub version: VersionId,
@@ -58,10 +59,12 @@ impl Exits {
         self.n_exited
     }
 
-    /// Whether a notice runs out today. They are looked at only when one may: it can have been taken back since.
+    /// Whether a notice runs out today. They are looked at only when one may: it can have been
+    /// taken back since.
     pub fn is_any_notice_due(&mut self, now: Tick) -> bool {
         if self.earliest_expiry <= now {
-            self.earliest_expiry = self.notices.iter().map(|notice| notice.leaves).min().unwrap_or(Tick::NEVER);
+            self.earliest_expiry =
+                self.notices.iter().map(|notice| notice.leaves).min().unwrap_or(Tick::NEVER);
         }
         self.earliest_expiry <= now
     }
@@ -88,7 +91,8 @@ impl Exits {
 }
 
 impl Members {
-    /// Returns whether a pledge without tranches may be due: on the first day, or from a funder who joins later.
+    /// Returns whether a pledge without tranches may be due: on the first day, or from a funder who
+    /// joins later.
     pub fn may_receive_pledges(&self, run: &Run) -> bool {
         run.now == Tick(0) || self.roster.has_late_funders()
     }
@@ -96,18 +100,27 @@ impl Members {
     /// The exit right of a party: that of the day of its notice, if it has given one.
     pub fn exit_terms<'s>(&self, run: &Run<'s>, party: PartyId) -> &'s Exit {
         let notice = if run.evolves { self.exit_notice_of(party) } else { None };
-        &notice.map_or(run.in_force, |notice| run.day_zero.version(notice.version)).organisation.exit
+        &notice
+            .map_or(run.in_force, |notice| run.day_zero.version(notice.version))
+            .organisation
+            .exit
     }
 
     /// A member moves to another row with its notice.
     pub(super) fn transfer_notice(&mut self, from: PartyId, to: PartyId) {
-        self.exits.notices.iter_mut().filter(|notice| notice.party == from).for_each(|notice| notice.party = to);
+        self.exits
+            .notices
+            .iter_mut()
+            .filter(|notice| notice.party == from)
+            .for_each(|notice| notice.party = to);
         self.exits.planned.iter_mut().filter(|party| **party == from).for_each(|party| *party = to);
     }
 
     /// The notice that a party has given.
     pub fn exit_notice_of(&self, party: PartyId) -> Option<&ExitNotice> {
-        self.table.on_notice[party.idx()].then(|| self.exits.notices.iter().find(|notice| notice.party == party)).flatten()
+        self.table.on_notice[party.idx()]
+            .then(|| self.exits.notices.iter().find(|notice| notice.party == party))
+            .flatten()
     }
 
     /// A party stays after all.
@@ -117,15 +130,25 @@ impl Members {
         events.push(Event::TookBack(party));
     }
 
-    pub fn give_ordinary_notice(&mut self, run: &Run, events: &mut Vec<Event>, party: PartyId, reason: Reason) {
+    pub fn give_ordinary_notice(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        party: PartyId,
+        reason: Reason,
+    ) {
         let right = &run.in_force.organisation.exit;
         let alone = Some(run.now + right.notice.length).filter(|_| right.fork.is_none());
         let leaves = alone.or(self.exits.fork_closes_at).unwrap_or(Tick::NEVER);
         let bound = alone.is_none() && self.exits.fork_closes_at.is_some();
-        self.give_notice(events, ExitNotice { party, leaves, reason, bound, set_aside: None, version: run.version });
+        self.give_notice(
+            events,
+            ExitNotice { party, leaves, reason, bound, set_aside: None, version: run.version },
+        );
     }
 
-    /// A change sends a party away with notice. A notice that it has given keeps its date, and is not taken back any more.
+    /// A change sends a party away with notice. A notice that it has given keeps its date, and is
+    /// not taken back any more.
     pub fn plan_exit(&mut self, party: PartyId) {
         match self.exits.notices.iter_mut().find(|notice| notice.party == party) {
             Some(notice) => notice.reason = Reason::Planned,
@@ -134,11 +157,17 @@ impl Members {
     }
 
     pub(super) fn is_exit_planned(&self, party: PartyId) -> bool {
-        self.exits.planned.contains(&party) || self.exit_notice_of(party).is_some_and(|notice| notice.reason == Reason::Planned)
+        self.exits.planned.contains(&party)
+            || self.exit_notice_of(party).is_some_and(|notice| notice.reason == Reason::Planned)
     }
 
     /// Those whom a change has sent away give notice if they may. Returns whether anybody does.
-    pub fn try_give_planned_notices(&mut self, run: &Run, events: &mut Vec<Event>, decisions: &Decisions) -> bool {
+    pub fn try_give_planned_notices(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        decisions: &Decisions,
+    ) -> bool {
         let n_notices = self.exits.notices.len();
         let mut planned = std::mem::take(&mut self.exits.planned);
         planned.retain(|party| !self.try_give_planned_notice(run, events, decisions, *party));
@@ -147,7 +176,13 @@ impl Members {
     }
 
     /// Returns `false` if the party must wait.
-    fn try_give_planned_notice(&mut self, run: &Run, events: &mut Vec<Event>, decisions: &Decisions, party: PartyId) -> bool {
+    fn try_give_planned_notice(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        decisions: &Decisions,
+        party: PartyId,
+    ) -> bool {
         match (self.table.active[party.idx()], self.table.on_notice[party.idx()]) {
             (false, _) => {}
             (true, true) => self.plan_exit(party),
@@ -160,13 +195,26 @@ impl Members {
     }
 
     /// A party that protested gives notice that cannot be taken back, in place of any other.
-    fn give_binding_notice(&mut self, run: &Run, events: &mut Vec<Event>, party: PartyId, leaves: Tick) {
+    fn give_binding_notice(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        party: PartyId,
+        leaves: Tick,
+    ) {
         if self.table.on_notice[party.idx()] {
             self.exits.notices.retain(|notice| notice.party != party);
         }
         self.give_notice(
             events,
-            ExitNotice { party, leaves, reason: Reason::Estranged, bound: true, set_aside: None, version: run.version },
+            ExitNotice {
+                party,
+                leaves,
+                reason: Reason::Estranged,
+                bound: true,
+                set_aside: None,
+                version: run.version,
+            },
         );
     }
 
@@ -182,13 +230,16 @@ impl Members {
     pub fn take_due_notices(&mut self, run: &Run, finance: &Finance) {
         let now = run.now;
         self.exits.leaving_today.clear();
-        self.exits.leaving_today.extend(self.exits.notices.iter().filter(|notice| notice.leaves <= now));
+        self.exits
+            .leaving_today
+            .extend(self.exits.notices.iter().filter(|notice| notice.leaves <= now));
         self.settle_exit_claims(run, finance);
         self.exits.fork_closes_at = self.exits.fork_closes_at.filter(|closes| *closes > now);
         self.exits.notices.retain(|notice| notice.leaves > now);
     }
 
-    /// What those who go are paid from the money that is free now, one after the other; nothing to those for whom it has been set aside.
+    /// What those who go are paid from the money that is free now, one after the other; nothing to
+    /// those for whom it has been set aside.
     fn settle_exit_claims(&mut self, run: &Run, finance: &Finance) {
         self.exits.claims.clear();
         for at in 0..self.exits.leaving_today.len() {
@@ -197,16 +248,23 @@ impl Members {
             let claim = funder.map_or(Money(0), |funder| finance.exit_claim(run, self, funder));
             self.exits.claims.push(claim);
         }
-        exit::settle(run.in_force.organisation.exit.paid, finance.treasury.free(), &mut self.exits.claims);
+        exit::settle(
+            run.in_force.organisation.exit.paid,
+            finance.treasury.free(),
+            &mut self.exits.claims,
+        );
     }
 
-    /// Lists those whose notice binds them and for whom no money is set aside yet, and notes what each gets.
+    /// Lists those whose notice binds them and for whom no money is set aside yet, and notes what
+    /// each gets.
     pub fn set_claims_aside(&mut self, run: &Run, finance: &Finance) {
         let waits = |notice: &ExitNotice| notice.bound && notice.set_aside.is_none();
         self.exits.leaving_today.clear();
         self.exits.leaving_today.extend(self.exits.notices.iter().filter(|notice| waits(notice)));
         self.settle_exit_claims(run, finance);
-        for (notice, claim) in self.exits.notices.iter_mut().filter(|notice| waits(notice)).zip(&self.exits.claims) {
+        for (notice, claim) in
+            self.exits.notices.iter_mut().filter(|notice| waits(notice)).zip(&self.exits.claims)
+        {
             notice.set_aside = Some(*claim);
         }
     }
@@ -219,20 +277,40 @@ impl Members {
         self.count_lent_days(run);
     }
 
-    /// Once more money wants to leave than it takes, all who gave notice leave together, and whoever joins them in time. Notices
-    /// given under a right without a fork have no part in it.
+    /// Once more money wants to leave than it takes, all who gave notice leave together, and
+    /// whoever joins them in time. Notices given under a right without a fork have no part in it.
     pub fn open_fork(&mut self, run: &Run, finance: &Finance) {
         let root = run.day_zero;
-        let fork_of = |notice: &ExitNotice| root.version(notice.version).organisation.exit.fork.filter(|_| !notice.bound);
-        let fork = run.in_force.organisation.exit.fork.or_else(|| self.exits.notices.iter().find_map(fork_of));
+        let fork_of = |notice: &ExitNotice| {
+            root.version(notice.version).organisation.exit.fork.filter(|_| !notice.bound)
+        };
+        let fork = run
+            .in_force
+            .organisation
+            .exit
+            .fork
+            .or_else(|| self.exits.notices.iter().find_map(fork_of));
         let Some(fork) = fork.filter(|_| self.exits.fork_closes_at.is_none()) else { return };
         let waits = |notice: &ExitNotice| fork_of(notice).is_some();
-        let there = finance.treasury.funders().iter().filter(|funder| self.table.active[funder.party.idx()]);
+        let there = finance
+            .treasury
+            .funders()
+            .iter()
+            .filter(|funder| self.table.active[funder.party.idx()]);
         let all: Money = there.map(|funder| funder.paid_in).sum();
-        let going: Money =
-            self.exits.notices.iter().filter(|notice| waits(notice)).map(|notice| finance.paid_in_by(notice.party)).sum();
-        if (Fork { adjusted_supply: all.0.into(), in_escrow: going.0.into(), threshold_bps: fork.above.floor_of(10_000) })
-            .executable()
+        let going: Money = self
+            .exits
+            .notices
+            .iter()
+            .filter(|notice| waits(notice))
+            .map(|notice| finance.paid_in_by(notice.party))
+            .sum();
+        if (Fork {
+            adjusted_supply: all.0.into(),
+            in_escrow: going.0.into(),
+            threshold_bps: fork.above.floor_of(10_000),
+        })
+        .executable()
         {
             let closes = run.now + fork.window;
             self.exits.fork_closes_at = Some(closes);
@@ -252,9 +330,13 @@ impl Members {
         }
     }
 
-    /// Whether anybody minds waiting behind others, there are others to wait behind, and those in front are paid more.
+    /// Whether anybody minds waiting behind others, there are others to wait behind, and those in
+    /// front are paid more.
     pub fn does_exit_order_matter(&self, run: &Run) -> bool {
-        let is_ordered = !matches!(run.in_force.organisation.exit.takes, Takes::ProRata | Takes::Nothing);
-        is_ordered && run.in_force.organisation.feelings.waiting.0 > 0.0 && !self.exits.notices().is_empty()
+        let is_ordered =
+            !matches!(run.in_force.organisation.exit.takes, Takes::ProRata | Takes::Nothing);
+        is_ordered
+            && run.in_force.organisation.feelings.waiting.0 > 0.0
+            && !self.exits.notices().is_empty()
     }
 }

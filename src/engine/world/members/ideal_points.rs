@@ -1,4 +1,5 @@
-//! Members' ideal points for the organisation's position, one column per axis, so that many distances are computed together.
+//! Members' ideal points for the organisation's position, one column per axis, so that many
+//! distances are computed together.
 
 use crate::reuse::ReusableBuffer;
 use folkmoot_base::units::{MAX_AXES, PartyId, Point};
@@ -7,7 +8,8 @@ use std::ops::Range;
 /// The ideal points of all parties. Axes that the scenario does not use are 0 everywhere.
 #[derive(Clone, Debug, Default)]
 pub struct Ideals {
-    /// Whether the last two axes have columns. The first two always do, so that the usual case needs no loop over axes.
+    /// Whether the last two axes have columns. The first two always do, so that the usual case
+    /// needs no loop over axes.
     has_all_axes: bool,
     coordinates: [Vec<f64>; MAX_AXES],
 }
@@ -15,7 +17,10 @@ pub struct Ideals {
 impl Ideals {
     /// Forgets everybody and keeps the buffers.
     pub(in crate::world) fn restart(&mut self, n_axes: usize) {
-        *self = Ideals { has_all_axes: n_axes > 2, coordinates: self.coordinates.each_mut().map(ReusableBuffer::emptied) };
+        *self = Ideals {
+            has_all_axes: n_axes > 2,
+            coordinates: self.coordinates.each_mut().map(ReusableBuffer::emptied),
+        };
     }
 
     fn columns(&mut self) -> &mut [Vec<f64>] {
@@ -41,13 +46,19 @@ impl Ideals {
 
     /// By how much a party is nearer to `there` than to `here`: difference of squared distances.
     #[inline(always)]
-    pub(in crate::world) fn squared_distance_gain(&self, party: PartyId, here: &Point, there: &Point) -> f64 {
+    pub(in crate::world) fn squared_distance_gain(
+        &self,
+        party: PartyId,
+        here: &Point,
+        there: &Point,
+    ) -> f64 {
         let ([x, y, z, w], p) = (&self.coordinates, party.idx());
         let gain = |at: &[f64]| squared_distance(here, at) - squared_distance(there, at);
         if self.has_all_axes { gain(&[x[p], y[p], z[p], w[p]]) } else { gain(&[x[p], y[p]]) }
     }
 
-    /// Calls `visit` for consecutive parties, with the party's item of `rows` and its squared distance from a point.
+    /// Calls `visit` for consecutive parties, with the party's item of `rows` and its squared
+    /// distance from a point.
     #[inline(always)]
     pub(in crate::world) fn visit_distances<T>(
         &self,
@@ -85,21 +96,31 @@ mod tests {
     #[test]
     fn many_distances_have_the_bits_of_one() {
         for n_axes in 1..=MAX_AXES {
-            let cut = |point: Point| -> Point { std::array::from_fn(|axis| if axis < n_axes { point[axis] } else { 0.0 }) };
+            let cut = |point: Point| -> Point {
+                std::array::from_fn(|axis| if axis < n_axes { point[axis] } else { 0.0 })
+            };
             let mut ideals = Ideals::default();
             ideals.restart(n_axes);
-            let points: Vec<Point> = (1..=150).map(f64::from).map(|k| cut([k / 7.0, -1.0 / k, k * k, 0.3 - k])).collect();
+            let points: Vec<Point> = (1..=150)
+                .map(f64::from)
+                .map(|k| cut([k / 7.0, -1.0 / k, k * k, 0.3 - k]))
+                .collect();
             points.iter().for_each(|point| ideals.push(point));
             let (from, other) = (cut([1.0 / 3.0, 0.1, -2.0, 0.7]), cut([0.5, 0.0, 3.0, -1.0]));
             let mut together = vec![0.0; 150];
-            ideals.visit_distances(3..150, from, together[3..].iter_mut(), |own, distance| *own = distance);
+            ideals.visit_distances(3..150, from, together[3..].iter_mut(), |own, distance| {
+                *own = distance
+            });
             for (p, point) in points.iter().enumerate().skip(3) {
                 let party = PartyId(p as u32);
                 let alone = distance_squared(&from, point);
                 assert_eq!(ideals.of(party).map(f64::to_bits), point.map(f64::to_bits));
                 assert_eq!(alone.to_bits(), together[p].to_bits());
                 let nearer = alone - distance_squared(&other, point);
-                assert_eq!(nearer.to_bits(), ideals.squared_distance_gain(party, &from, &other).to_bits());
+                assert_eq!(
+                    nearer.to_bits(),
+                    ideals.squared_distance_gain(party, &from, &other).to_bits()
+                );
             }
         }
     }

@@ -54,8 +54,14 @@ impl MemberTable {
     /// * `per_hundredth`: units of weight in a hundredth of money.
     #[inline]
     pub(in crate::world) fn holdings(&self, p: usize, per_hundredth: u64) -> Holding {
-        let contribution = Weight((self.pledge[p] + self.in_kind.get(p).copied().unwrap_or_default()).0 * per_hundredth);
-        Holding { contribution, tokens: self.tokens[p], reputation: self.reputation.get(p).copied().unwrap_or_default() }
+        let contribution = Weight(
+            (self.pledge[p] + self.in_kind.get(p).copied().unwrap_or_default()).0 * per_hundredth,
+        );
+        Holding {
+            contribution,
+            tokens: self.tokens[p],
+            reputation: self.reputation.get(p).copied().unwrap_or_default(),
+        }
     }
 
     /// A member moves to another row, and takes along all that is its own.

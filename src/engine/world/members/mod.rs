@@ -56,7 +56,11 @@ impl Members {
         let (ideal_points, rows) = (&self.ideal_points, &mut self.table.off_course);
         vectorised(
             #[inline(always)]
-            || ideal_points.visit_distances(0..rows.len(), from, rows.iter_mut(), |off, apart| *off = apart),
+            || {
+                ideal_points.visit_distances(0..rows.len(), from, rows.iter_mut(), |off, apart| {
+                    *off = apart
+                })
+            },
         );
     }
 }

@@ -1,4 +1,5 @@
-//! The removal of one member from a body, by a motion that follows the discovery of a theft or a complaint.
+//! The removal of one member from a body, by a motion that follows the discovery of a theft or a
+//! complaint.
 
 use crate::reuse::reusable;
 use crate::world::Members;

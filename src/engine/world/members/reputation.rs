@@ -17,16 +17,25 @@ impl Members {
         true
     }
 
-    /// The work on a proposal is done: whoever did it is thought more of. Returns whether the rules know reputation.
-    pub fn award_reputation(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId, cell: CellId) -> bool {
+    /// The work on a proposal is done: whoever did it is thought more of. Returns whether the rules
+    /// know reputation.
+    pub fn award_reputation(
+        &mut self,
+        run: &Run,
+        decisions: &Decisions,
+        proposal: ProposalId,
+        cell: CellId,
+    ) -> bool {
         let scenario = run.in_force;
         let Some(rule) = scenario.organisation.reputation else { return false };
         let reference = Money((scenario.value.size_one() * Money::MAJOR as f64) as u64);
         let points = rule.earned(decisions.proposals.cost()[proposal.idx()], reference);
         match rule.earned_by {
-            Earner::Proposer => {
-                add_points(&mut self.table.reputation, decisions.proposals.proposer()[proposal.idx()].idx(), points)
-            }
+            Earner::Proposer => add_points(
+                &mut self.table.reputation,
+                decisions.proposals.proposer()[proposal.idx()].idx(),
+                points,
+            ),
             Earner::Cell => {
                 let team = scenario.groups[scenario.cells[cell.idx()].group.idx()].parties();
                 let there = team.clone().filter(|p| self.table.active[*p]).count() as u64;

@@ -19,7 +19,8 @@ struct GroupRoll {
     n_arrived: u32,
     /// Whether the group has formed, and not been sent away as a whole.
     is_there: bool,
-    /// Whether all its members are to leave with notice: nobody joins it, and it is gone with the last of them.
+    /// Whether all its members are to leave with notice: nobody joins it, and it is gone with the
+    /// last of them.
     is_winding_up: bool,
     /// Newcomers of its Poisson stream so far, and when the next comes, in ticks.
     n_joined: u32,
@@ -58,7 +59,9 @@ impl Roster {
     /// Returns the rows of a group that have been used so far.
     #[inline]
     pub fn arrived(&self, at: usize, group: &Group) -> Range<usize> {
-        group.first.idx()..group.first.idx() + self.rolls.get(at).map_or(group.count, |roll| roll.n_arrived) as usize
+        group.first.idx()
+            ..group.first.idx()
+                + self.rolls.get(at).map_or(group.count, |roll| roll.n_arrived) as usize
     }
 
     pub fn n_rows_unused(&self) -> usize {
@@ -137,7 +140,10 @@ impl Members {
 
     /// Returns the members of a group who are there now.
     pub fn members_of(&self, run: &Run, group: GroupId) -> impl Iterator<Item = PartyId> + Clone {
-        self.roster.arrived(group.idx(), &run.day_zero.groups[group.idx()]).filter(|p| self.table.active[*p]).map(PartyId::at)
+        self.roster
+            .arrived(group.idx(), &run.day_zero.groups[group.idx()])
+            .filter(|p| self.table.active[*p])
+            .map(PartyId::at)
     }
 
     /// Returns whether a group has formed, and has not been sent away as a whole.
@@ -148,7 +154,8 @@ impl Members {
     /// Returns whether all the groups of a body are yet to come, or have been sent away.
     pub fn is_body_absent(&self, run: &Run, body: BodyId) -> bool {
         let body = &run.in_force.bodies[body.idx()];
-        !body.groups_in_any_version.is_empty() && body.groups.iter().all(|group| !self.is_group_there(*group))
+        !body.groups_in_any_version.is_empty()
+            && body.groups.iter().all(|group| !self.is_group_there(*group))
     }
 
     /// Before the first tick.
@@ -157,12 +164,18 @@ impl Members {
             self.roster.joined_at.resize(self.table.group.len(), Tick(0));
             for (at, group) in run.day_zero.groups.iter().enumerate() {
                 let n_arrived = if group.membership.later { 0 } else { group.count };
-                self.roster.rolls.push(GroupRoll { n_arrived, next_join: f64::INFINITY, ..GroupRoll::default() });
+                self.roster.rolls.push(GroupRoll {
+                    n_arrived,
+                    next_join: f64::INFINITY,
+                    ..GroupRoll::default()
+                });
                 self.roster.n_rows_unused += (group.n_rows() - n_arrived) as usize;
                 if !group.membership.later {
                     self.begin_joining(run, GroupId::at(at));
                 }
-                self.roster.arrived(at, group).for_each(|p| self.schedule_turnover(run, PartyId::at(p)));
+                self.roster
+                    .arrived(at, group)
+                    .for_each(|p| self.schedule_turnover(run, PartyId::at(p)));
             }
         }
 
@@ -189,10 +202,13 @@ impl Members {
         self.roster.has_late_funders |= self.table.pledge[party.idx()] > Money(0);
     }
 
-    /// Puts the members of a group whom a change may send away in the order of their lots, and returns how many they are.
+    /// Puts the members of a group whom a change may send away in the order of their lots, and
+    /// returns how many they are.
     pub fn draw_leavers(&mut self, run: &Run, group: GroupId, notice: bool, change: Key) -> usize {
-        let (lot, mut leavers) = (run.draw_lots(Purpose::Leavers, change), self.roster.leavers.emptied());
-        let candidates = self.members_of(run, group).filter(|party| !(notice && self.is_exit_planned(*party)));
+        let (lot, mut leavers) =
+            (run.draw_lots(Purpose::Leavers, change), self.roster.leavers.emptied());
+        let candidates =
+            self.members_of(run, group).filter(|party| !(notice && self.is_exit_planned(*party)));
         leavers.extend(candidates.map(|party| (lot(party).0, party)));
         leavers.sort_unstable();
         self.roster.leavers = leavers;
@@ -215,7 +231,13 @@ impl Members {
     /// Counts the labour that those who are there lend to each cell.
     pub(super) fn count_lent_days(&mut self, run: &Run) {
         self.roster.lent_days.fill(0.0);
-        for (at, lends) in run.day_zero.groups.iter().enumerate().filter_map(|(at, group)| Some((at, group.lends?))) {
+        for (at, lends) in run
+            .day_zero
+            .groups
+            .iter()
+            .enumerate()
+            .filter_map(|(at, group)| Some((at, group.lends?)))
+        {
             self.roster.lent_days.resize(run.day_zero.cells.len(), 0.0);
             self.roster.lent_days[lends.cell.idx()] +=
                 lends.days.per_day() * self.members_of(run, GroupId::at(at)).count() as f64;
@@ -231,8 +253,12 @@ impl Members {
 
         (self.table.active[party.idx()], self.roster.joined_at[party.idx()]) = (true, joined);
 
-        for (body, rules) in run.day_zero.bodies.iter().enumerate().map(|(at, rules)| (BodyId::at(at), rules)) {
-            if rules.groups_in_any_version.contains(&id) && self.seated_from(run, party, body) > run.now {
+        for (body, rules) in
+            run.day_zero.bodies.iter().enumerate().map(|(at, rules)| (BodyId::at(at), rules))
+        {
+            if rules.groups_in_any_version.contains(&id)
+                && self.seated_from(run, party, body) > run.now
+            {
                 self.roster.schedule(self.seated_from(run, party, body), Due::Seat(party, body));
             }
         }
@@ -241,7 +267,8 @@ impl Members {
         self.count_lent_days(run);
     }
 
-    /// A member moves to another row with its traits, its notice and all that is pending against it.
+    /// A member moves to another row with its traits, its notice and all that is pending against
+    /// it.
     pub fn move_row(&mut self, from: PartyId, to: PartyId) {
         self.table.transfer(from.idx(), to.idx());
         self.ideal_points.swap(from, to);
@@ -253,15 +280,23 @@ impl Members {
     pub fn begin_joining(&mut self, run: &Run, group: GroupId) {
         let roll = &mut self.roster.rolls[group.idx()];
         if !std::mem::replace(&mut roll.is_there, true) | std::mem::take(&mut roll.is_winding_up) {
-            self.roster.rolls[group.idx()].next_join = f64::from(run.now.0) + self.joining_gap(run, group);
+            self.roster.rolls[group.idx()].next_join =
+                f64::from(run.now.0) + self.joining_gap(run, group);
         }
     }
 
     /// Returns the ticks until the next newcomer of a group's Poisson stream.
     fn joining_gap(&self, run: &Run, id: GroupId) -> f64 {
         let group = &run.day_zero.groups[id.idx()];
-        let Some(rate) = group.membership.joins.filter(|rate| rate.count > 0.0) else { return f64::INFINITY };
-        let u = run.rng.uniform(Purpose::Joining, Key::NONE, group.key, self.roster.rolls[id.idx()].n_joined.into());
+        let Some(rate) = group.membership.joins.filter(|rate| rate.count > 0.0) else {
+            return f64::INFINITY;
+        };
+        let u = run.rng.uniform(
+            Purpose::Joining,
+            Key::NONE,
+            group.key,
+            self.roster.rolls[id.idx()].n_joined.into(),
+        );
         -math::ln(u) / (rate.per_day() * run.day_zero.clock.days_per_tick())
     }
 
@@ -271,7 +306,8 @@ impl Members {
         let stay = -math::ln(self.uniform_draw(run, party, Purpose::Turnover, Key::NONE))
             / (rate.per_day() * run.day_zero.clock.days_per_tick());
         if stay < f64::from(run.day_zero.horizon.0) {
-            self.roster.schedule(run.now + Ticks((stay.round() as u32).max(1)), Due::Departure(party));
+            self.roster
+                .schedule(run.now + Ticks((stay.round() as u32).max(1)), Due::Departure(party));
         }
     }
 
@@ -284,27 +320,37 @@ impl Members {
     }
 
     pub fn has_any_seat(&self, run: &Run, party: PartyId, morning: Tick) -> bool {
-        (0..run.day_zero.bodies.len()).any(|body| self.is_seat_granted(run, party, BodyId::at(body), morning))
+        (0..run.day_zero.bodies.len())
+            .any(|body| self.is_seat_granted(run, party, BodyId::at(body), morning))
     }
 
-    /// Returns whether the rules in force give a party its seat in a body on this morning, elections aside.
+    /// Returns whether the rules in force give a party its seat in a body on this morning,
+    /// elections aside.
     pub fn is_seat_granted(&self, run: &Run, party: PartyId, body: BodyId, morning: Tick) -> bool {
         let rules = &run.in_force.bodies[body.idx()];
-        !run.evolves || rules.groups.contains(&self.table.group[party.idx()]) && self.seated_from(run, party, body) <= morning
+        !run.evolves
+            || rules.groups.contains(&self.table.group[party.idx()])
+                && self.seated_from(run, party, body) <= morning
     }
 
-    /// Returns the morning on which a party's waiting time for a body is over. Founding members do not wait.
+    /// Returns the morning on which a party's waiting time for a body is over. Founding members do
+    /// not wait.
     pub(super) fn seated_from(&self, run: &Run, party: PartyId, body: BodyId) -> Tick {
         let group = &run.day_zero.groups[self.table.group[party.idx()].idx()];
         let is_founder = !group.membership.later && group.place_of(party) < group.count;
-        if is_founder { Tick(0) } else { self.joined_at(party) + run.in_force.bodies[body.idx()].votes_after }
+        if is_founder {
+            Tick(0)
+        } else {
+            self.joined_at(party) + run.in_force.bodies[body.idx()].votes_after
+        }
     }
 
     /// Returns how many members of a cell are there and not suspended.
     pub fn n_working_in(&self, run: &Run, cell: &Cell) -> u32 {
         let group = &run.in_force.groups[cell.group.idx()];
         let count = || {
-            let there = self.roster.arrived(cell.group.idx(), group).filter(|p| self.table.active[*p]);
+            let there =
+                self.roster.arrived(cell.group.idx(), group).filter(|p| self.table.active[*p]);
             (there.count() - self.n_suspended_in(cell.group)) as u32
         };
         if run.evolves || self.exits.n_gone() > 0 || self.cases.has_pending() {

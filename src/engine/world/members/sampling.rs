@@ -37,7 +37,8 @@ impl GroupSampler<'_> {
 
         let mut context = member_sampler(self.rngs, group, Purpose::Context, &group.context);
         let mut theta = member_sampler(self.rngs, group, Purpose::Theta, &group.theta);
-        let mut exit_threshold = member_sampler(self.rngs, group, Purpose::ExitThreshold, &group.exit_threshold);
+        let mut exit_threshold =
+            member_sampler(self.rngs, group, Purpose::ExitThreshold, &group.exit_threshold);
         let mut pledge = member_sampler(self.rngs, group, Purpose::Pledge, &group.pledge);
         let mut tokens = member_sampler(self.rngs, group, Purpose::Tokens, &group.tokens);
         let mut ideal: [Option<Stream>; 4] = std::array::from_fn(|axis| {
@@ -53,9 +54,11 @@ impl GroupSampler<'_> {
             let row = group.members.get(place as usize).unwrap_or(&nobody);
             let context = row.context.unwrap_or_else(&mut context).clamp(0.0, 1.0);
             let theta = row.theta.unwrap_or_else(&mut theta);
-            let (grasp, blur, unease) = evidence_weights(context, group.alpha, scenario.value.prior_variance.0);
+            let (grasp, blur, unease) =
+                evidence_weights(context, group.alpha, scenario.value.prior_variance.0);
             let point: Point = std::array::from_fn(|axis| {
-                let noise = ideal[axis].as_mut().map_or(0.0, |stream| group.ideal_spread * stream.normal());
+                let noise =
+                    ideal[axis].as_mut().map_or(0.0, |stream| group.ideal_spread * stream.normal());
                 scenario.space.purpose[axis] + group.ideal[axis] + noise
             });
             parties.group.push(*group_id);
@@ -69,8 +72,13 @@ impl GroupSampler<'_> {
             parties.bought.push(false);
             parties.leads.push(leads);
             let pledge = row.pledge.unwrap_or_else(&mut pledge);
-            parties.pledge.push(Money(take_up_to(&mut room.money_left, (pledge.max(0.0) * Money::MAJOR as f64) as u64)));
-            let tokens = row.tokens.map_or_else(|| (tokens().max(0.0) * scenario.per_token) as u64, |tokens| tokens.0);
+            parties.pledge.push(Money(take_up_to(
+                &mut room.money_left,
+                (pledge.max(0.0) * Money::MAJOR as f64) as u64,
+            )));
+            let tokens = row
+                .tokens
+                .map_or_else(|| (tokens().max(0.0) * scenario.per_token) as u64, |tokens| tokens.0);
             parties.tokens.push(Weight(take_up_to(&mut room.weight_left, tokens)));
             parties.in_kind.extend(has_gifts.then_some(group.in_kind));
             parties.on_notice.push(false);
@@ -92,8 +100,9 @@ pub(in crate::world) fn member_sampler(
     move || law.drawn(|| stream.uniform())
 }
 
-/// What may still be drawn so that all of it can be summed up. A scenario whose laws go beyond it in more than one run of a million is
-/// refused; in that one run the last to arrive have what is left.
+/// What may still be drawn so that all of it can be summed up. A scenario whose laws go beyond it
+/// in more than one run of a million is refused; in that one run the last to arrive have what is
+/// left.
 struct Headroom {
     money_left: u64,
     weight_left: u64,

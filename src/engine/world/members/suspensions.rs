@@ -1,4 +1,5 @@
-//! The suspension in a case: the motion for it, the wait under `at_most`, its term, and the motion to reinstate.
+//! The suspension in a case: the motion for it, the wait under `at_most`, its term, and the motion
+//! to reinstate.
 
 use crate::world::{Members, Run};
 use folkmoot_base::units::{ProposalId, Tick, Ticks};
@@ -35,7 +36,12 @@ impl Suspension {
 impl Members {
     pub fn has_room_for_suspension(&self, run: &Run, most: Rate) -> bool {
         let period = most.within.ticks(run.in_force.clock).max(Ticks(1));
-        let recent = self.cases.suspension_starts.iter().rev().take_while(|start| run.now.since(**start) < period);
+        let recent = self
+            .cases
+            .suspension_starts
+            .iter()
+            .rev()
+            .take_while(|start| run.now.since(**start) < period);
         (recent.count() as f64) < most.count
     }
 }

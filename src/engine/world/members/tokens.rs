@@ -1,4 +1,5 @@
-//! The members' tokens and voting weight, and the trade of tokens between the insiders and all others.
+//! The members' tokens and voting weight, and the trade of tokens between the insiders and all
+//! others.
 
 use crate::world::{MemberTable, Members, Run};
 use folkmoot_base::rules::Weighting;
@@ -11,8 +12,8 @@ impl MemberTable {
         self.on_side(insiders).map(|p| self.tokens[p]).sum()
     }
 
-    /// Moves tokens to the insiders, or from them, and says how many. Each gives in proportion to what it holds; insiders receive alike,
-    /// others in proportion too.
+    /// Moves tokens to the insiders, or from them, and says how many. Each gives in proportion to
+    /// what it holds; insiders receive alike, others in proportion too.
     pub(in crate::world) fn trade_tokens(&mut self, most: Weight, to_insiders: bool) -> Weight {
         let [given, had] = [!to_insiders, to_insiders].map(|side| self.tokens_held(side).0);
         let (moved, n_takers) = (most.0.min(given), self.on_side(to_insiders).count() as u64);
@@ -21,7 +22,9 @@ impl MemberTable {
         }
         let MemberTable { tokens, bought, active, .. } = self;
         let (bought, active) = (&*bought, &*active);
-        let side = |insiders: bool| (0..active.len()).filter(move |p| active[*p] && bought[*p] == insiders);
+        let side = |insiders: bool| {
+            (0..active.len()).filter(move |p| active[*p] && bought[*p] == insiders)
+        };
         let (mut to_take, mut to_give) = (moved, moved);
         for p in side(!to_insiders) {
             let part = Ratio { num: moved, den: given }.floor_of(tokens[p].0);
@@ -29,8 +32,11 @@ impl MemberTable {
             to_take -= part;
         }
         for p in side(to_insiders) {
-            let part =
-                if to_insiders || had == 0 { moved / n_takers } else { Ratio { num: moved, den: had }.floor_of(tokens[p].0) };
+            let part = if to_insiders || had == 0 {
+                moved / n_takers
+            } else {
+                Ratio { num: moved, den: had }.floor_of(tokens[p].0)
+            };
             tokens[p].0 += part;
             to_give -= part;
         }
@@ -44,10 +50,12 @@ impl MemberTable {
         Weight(moved)
     }
 
-    /// A former insider gives its part of the `extra` tokens to the first who stays; `false` if nobody does.
+    /// A former insider gives its part of the `extra` tokens to the first who stays; `false` if
+    /// nobody does.
     pub(in crate::world) fn hand_on_tokens(&mut self, party: PartyId, extra: Weight) -> bool {
         let Some(heir) = self.on_side(true).next() else { return false };
-        let part = Weight(extra.0 / (self.on_side(true).count() as u64 + 1)).min(self.tokens[party.idx()]);
+        let part =
+            Weight(extra.0 / (self.on_side(true).count() as u64 + 1)).min(self.tokens[party.idx()]);
         self.tokens[party.idx()] -= part;
         self.tokens[heir] += part;
         true
@@ -55,11 +63,16 @@ impl MemberTable {
 }
 
 impl Members {
-    /// Whether enough tokens stand behind a request: the insiders put theirs together, and for honest work any one holder stands in.
+    /// Whether enough tokens stand behind a request: the insiders put theirs together, and for
+    /// honest work any one holder stands in.
     pub fn has_token_backing(&self, run: &Run, kind: KindId, is_adversary: bool) -> bool {
         run.in_force.kinds[kind.idx()].admission.holding.is_none_or(|least| {
             let mut held = self.table.on_side(is_adversary).map(|p| self.table.tokens[p].0);
-            if is_adversary { held.sum::<u64>() >= least.0 } else { held.any(|tokens| tokens >= least.0) }
+            if is_adversary {
+                held.sum::<u64>() >= least.0
+            } else {
+                held.any(|tokens| tokens >= least.0)
+            }
         })
     }
 
@@ -69,10 +82,13 @@ impl Members {
         basis: Option<Basis>,
         electors: impl Iterator<Item = PartyId>,
     ) -> impl Fn(PartyId) -> u64 {
-        let holdings = move |party: PartyId| self.table.holdings(party.idx(), run.in_force.per_hundredth);
+        let holdings =
+            move |party: PartyId| self.table.holdings(party.idx(), run.in_force.per_hundredth);
         let mut totals = Totals::default();
         electors.filter(|_| basis.is_some()).for_each(|party| totals.add(&holdings(party)));
         let weighting = basis.map(Weighting::by);
-        move |party| weighting.map_or(1, |weighting| weighting.uncapped(&holdings(party), &totals).0)
+        move |party| {
+            weighting.map_or(1, |weighting| weighting.uncapped(&holdings(party), &totals).0)
+        }
     }
 }

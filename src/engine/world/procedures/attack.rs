@@ -9,7 +9,13 @@ use folkmoot_base::units::{ChangeId, Money, PartyId, ProposalId, SourceId};
 impl World<'_> {
     /// Looks at what happened today. The first day on which a condition is true is an event.
     pub(crate) fn detect_capture(&mut self) {
-        self.attack.detect_capture(&self.run, &mut self.events, &self.members, &self.decisions, &self.finance)
+        self.attack.detect_capture(
+            &self.run,
+            &mut self.events,
+            &self.members,
+            &self.decisions,
+            &self.finance,
+        )
     }
 
     /// The adversary's turn: its moves, in the order of its plan.
@@ -35,10 +41,12 @@ impl World<'_> {
         adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut does));
     }
 
-    /// An insider brings the motion for the adversary's change, unless that has been done or none can.
+    /// An insider brings the motion for the adversary's change, unless that has been done or none
+    /// can.
     fn propose_amendment(&mut self, change: ChangeId) {
-        let Some(id) =
-            self.run.day_zero.changes[change.idx()].proposed.filter(|_| self.evolution.is_change_waiting(&self.run, change))
+        let Some(id) = self.run.day_zero.changes[change.idx()]
+            .proposed
+            .filter(|_| self.evolution.is_change_waiting(&self.run, change))
         else {
             return;
         };
@@ -50,17 +58,37 @@ impl World<'_> {
         }
     }
 
-    /// Makes a dishonest request as all moves shape it, with all that goes with it; `None` if it is not made.
-    fn submit_theft_request(&mut self, adversary: &Adversary, request: Request) -> Option<ProposalId> {
-        let (lookout, source) =
-            (self.attack.adversary_view(&self.run, &self.finance, adversary), &self.run.in_force.sources[adversary.source.idx()]);
-        let request =
-            apply_moves(adversary, &lookout, request).filter(|_| self.run.in_force.kinds[source.kind.idx()].moves_money)?;
-        let front = self.choose_insider_proposer(adversary.source, request.takes_turns, request.cost)?;
-        let request =
-            request.cut_to(self.finance.largest_allowed_cost(&self.run, &self.decisions, source, front, request.cost))?;
+    /// Makes a dishonest request as all moves shape it, with all that goes with it; `None` if it is
+    /// not made.
+    fn submit_theft_request(
+        &mut self,
+        adversary: &Adversary,
+        request: Request,
+    ) -> Option<ProposalId> {
+        let (lookout, source) = (
+            self.attack.adversary_view(&self.run, &self.finance, adversary),
+            &self.run.in_force.sources[adversary.source.idx()],
+        );
+        let request = apply_moves(adversary, &lookout, request)
+            .filter(|_| self.run.in_force.kinds[source.kind.idx()].moves_money)?;
+        let front =
+            self.choose_insider_proposer(adversary.source, request.takes_turns, request.cost)?;
+        let request = request.cut_to(self.finance.largest_allowed_cost(
+            &self.run,
+            &self.decisions,
+            source,
+            front,
+            request.cost,
+        ))?;
         if let Some(away) = request.needs_away {
-            poorly_attended_body(&self.run, &self.members, &self.bodies, adversary, request.cost, away)?;
+            poorly_attended_body(
+                &self.run,
+                &self.members,
+                &self.bodies,
+                adversary,
+                request.cost,
+                away,
+            )?;
         }
         let escorts = || adversary.plan.iter().filter_map(|step| step.escort());
         for escort in escorts() {
@@ -68,7 +96,8 @@ impl World<'_> {
                 self.borrow_tokens(tokens, lasts);
             }
         }
-        let proposal = self.submit_as_adversary(adversary.source, front, request.cost, request.diverted)?;
+        let proposal =
+            self.submit_as_adversary(adversary.source, front, request.cost, request.diverted)?;
         // A limit may have rejected it already.
         let is_open = self.decisions.proposals.outcome()[proposal.idx()].is_none();
         for escort in escorts().filter(|_| is_open) {
@@ -97,23 +126,37 @@ impl World<'_> {
         )
     }
 
-    /// The insider who asks: of those in the body that it asks through who may do so today, the first, or the least suspected.
-    /// An exposed insider whose proposals are rejected comes last, and in the end gives up. Under a limit for each member, those
-    /// come first who have the most room for this cost.
-    fn choose_insider_proposer(&self, source: SourceId, takes_turns: bool, cost: Money) -> Option<PartyId> {
+    /// The insider who asks: of those in the body that it asks through who may do so today, the
+    /// first, or the least suspected. An exposed insider whose proposals are rejected comes last,
+    /// and in the end gives up. Under a limit for each member, those come first who have the most
+    /// room for this cost.
+    fn choose_insider_proposer(
+        &self,
+        source: SourceId,
+        takes_turns: bool,
+        cost: Money,
+    ) -> Option<PartyId> {
         let source = &self.run.in_force.sources[source.idx()];
         let is_open = self.attitudes.accepts_submissions(&self.members)
             && source.cell().is_none_or(|cell| self.work.cells[cell.idx()].is_open)
             && self.run.in_force.kinds[source.kind.idx()].admission.is_open_to(source.body);
-        if !is_open || self.attack.remaining_attack_budget(&self.run) < self.attack.price_of_request(&self.run) {
+        if !is_open
+            || self.attack.remaining_attack_budget(&self.run)
+                < self.attack.price_of_request(&self.run)
+        {
             return None;
         }
-        let is_insider = |party: &PartyId| self.members.table.bought()[party.idx()] && self.members.table.active()[party.idx()];
+        let is_insider = |party: &PartyId| {
+            self.members.table.bought()[party.idx()] && self.members.table.active()[party.idx()]
+        };
         let may_ask = |party: &PartyId| {
-            self.decisions.can_admit(&self.run, source.kind, *party) && !self.attack.is_barred(&self.run, source.kind, *party)
+            self.decisions.can_admit(&self.run, source.kind, *party)
+                && !self.attack.is_barred(&self.run, source.kind, *party)
         };
         let able = self.bodies.seats.members(source.body).filter(is_insider).filter(may_ask);
-        let distrust = |party: PartyId| if takes_turns { self.members.table.distrust()[party.idx()] } else { 0.0 };
+        let distrust = |party: PartyId| {
+            if takes_turns { self.members.table.distrust()[party.idx()] } else { 0.0 }
+        };
         let rank = |party| {
             Some((
                 self.finance.excess_for_member(&self.run, &self.decisions, source, party, cost),
@@ -121,11 +164,19 @@ impl World<'_> {
             ))
         };
         let willing = able.filter_map(|party| Some((rank(party)?, distrust(party), party)));
-        willing.min_by(|one, other| one.0.cmp(&other.0).then(one.1.total_cmp(&other.1))).map(|(.., party)| party)
+        willing
+            .min_by(|one, other| one.0.cmp(&other.0).then(one.1.total_cmp(&other.1)))
+            .map(|(.., party)| party)
     }
 
     /// A proposal of the adversary's, if it holds the tokens and has the money for one.
-    fn submit_as_adversary(&mut self, id: SourceId, proposer: PartyId, cost: Money, diverted: Money) -> Option<ProposalId> {
+    fn submit_as_adversary(
+        &mut self,
+        id: SourceId,
+        proposer: PartyId,
+        cost: Money,
+        diverted: Money,
+    ) -> Option<ProposalId> {
         let source = &self.run.in_force.sources[id.idx()];
         if !self.members.has_token_backing(&self.run, source.kind, true)
             || !self.attack.try_pay_cost(&self.run, self.attack.price_of_request(&self.run))
@@ -133,7 +184,8 @@ impl World<'_> {
             return None;
         }
         let number = self.attack.count_proposal(diverted);
-        let idea = self.decisions.draw_attack_idea(&self.run, (id, number), proposer, cost, diverted);
+        let idea =
+            self.decisions.draw_attack_idea(&self.run, (id, number), proposer, cost, diverted);
         Some(self.submit_proposal(&idea, diverted, true))
     }
 }

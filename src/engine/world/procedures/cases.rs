@@ -8,10 +8,17 @@ use crate::world::{Subject, World};
 use folkmoot_base::units::{BodyId, PartyId, ProposalId, SourceId, Tick, Ticks};
 
 impl World<'_> {
-    /// The morning, after all discoveries: suspensions run out, findings open cases, and recovered money arrives.
+    /// The morning, after all discoveries: suspensions run out, findings open cases, and recovered
+    /// money arrives.
     pub(super) fn update_cases(&mut self) {
         self.members.cases.begin_day();
-        let takes_complaints = self.run.in_force.organisation.sanctions.as_ref().is_some_and(|rules| rules.complaints.is_some());
+        let takes_complaints = self
+            .run
+            .in_force
+            .organisation
+            .sanctions
+            .as_ref()
+            .is_some_and(|rules| rules.complaints.is_some());
         if !self.members.cases.has_pending() && !takes_complaints {
             return;
         }
@@ -30,12 +37,15 @@ impl World<'_> {
         }
     }
 
-    /// The evening: carries out the verdicts of the day, and closes the cases of those who have left.
+    /// The evening: carries out the verdicts of the day, and closes the cases of those who have
+    /// left.
     pub(super) fn apply_verdicts(&mut self) {
-        let verdict =
-            |world: &Self, case: &Case| case.motion.and_then(|motion| world.decisions.proposals.outcome()[motion.idx()]);
-        let is_over =
-            |world: &Self, case: &Case| verdict(world, case).is_some() || !world.members.table.active()[case.accused.idx()];
+        let verdict = |world: &Self, case: &Case| {
+            case.motion.and_then(|motion| world.decisions.proposals.outcome()[motion.idx()])
+        };
+        let is_over = |world: &Self, case: &Case| {
+            verdict(world, case).is_some() || !world.members.table.active()[case.accused.idx()]
+        };
         while let Some(at) = self.members.cases.open().iter().position(|case| is_over(self, case)) {
             let case = self.members.cases.close(at);
             let is_member = self.members.table.active()[case.accused.idx()];
@@ -43,7 +53,9 @@ impl World<'_> {
                 self.dismiss(case);
             } else if is_member {
                 self.events.push(Event::Cleared(case.accused));
-                self.events.extend(case.suspension.is_in_force().then_some(Event::Reinstated(case.accused)));
+                self.events.extend(
+                    case.suspension.is_in_force().then_some(Event::Reinstated(case.accused)),
+                );
             }
             case.motions().for_each(|motion| self.void_proposals(|_, proposal| proposal == motion));
             self.update_seats(self.run.now + Ticks(1));
@@ -53,7 +65,8 @@ impl World<'_> {
         self.apply_confirmations();
     }
 
-    /// Opens a case for each member with a finding and none open, and takes the first steps. Returns whether seats may have changed.
+    /// Opens a case for each member with a finding and none open, and takes the first steps.
+    /// Returns whether seats may have changed.
     fn open_cases(&mut self, sanctions: &Sanctions) -> bool {
         let n_before = self.members.cases.open().len();
         self.members.cases.sort_findings();
@@ -63,10 +76,9 @@ impl World<'_> {
                     .presume(|subject| favouring(subject, GUILT_MERIT));
             }
         }
-        sanctions
-            .complaints
-            .into_iter()
-            .for_each(|rule| self.members.open_cases_on_complaints(&self.run, &mut self.events, rule));
+        sanctions.complaints.into_iter().for_each(|rule| {
+            self.members.open_cases_on_complaints(&self.run, &mut self.events, rule)
+        });
         let new_cases = n_before..self.members.cases.open().len();
         for at in new_cases.clone() {
             if sanctions.dismiss == Some(Dismissal::AtOnce) {
@@ -82,8 +94,10 @@ impl World<'_> {
             self.withdraw_from_open_stages(case.accused, |state| {
                 state.motion.is_some_and(|motion| motion.subject.case_against().is_some())
             });
-            if let Some(motion) =
-                sanctions.suspension.proposed.and_then(|source| self.move_in_case(case, source, Subject::Suspension))
+            if let Some(motion) = sanctions
+                .suspension
+                .proposed
+                .and_then(|source| self.move_in_case(case, source, Subject::Suspension))
             {
                 self.members.cases.set_suspension(at, Suspension::Proposed(motion));
             }
@@ -96,10 +110,20 @@ impl World<'_> {
     }
 
     /// Brings a motion about the accused; `None` if nobody is left to bring it.
-    fn move_in_case(&mut self, case: Case, source: SourceId, subject: fn(PartyId) -> Subject) -> Option<ProposalId> {
+    fn move_in_case(
+        &mut self,
+        case: Case,
+        source: SourceId,
+        subject: fn(PartyId) -> Subject,
+    ) -> Option<ProposalId> {
         self.submit_motion(
             source,
-            self.members.motion_against(&self.attack, case.accused, subject(case.accused), case.is_founded),
+            self.members.motion_against(
+                &self.attack,
+                case.accused,
+                subject(case.accused),
+                case.is_founded,
+            ),
         )
     }
 
@@ -119,10 +143,16 @@ impl World<'_> {
         self.cancel_instalments(is_own);
     }
 
-    /// Ends the suspensions that have run out, and returns whether there were any. One that is due lapses if the rules no longer
-    /// provide for it.
+    /// Ends the suspensions that have run out, and returns whether there were any. One that is due
+    /// lapses if the rules no longer provide for it.
     fn end_suspensions(&mut self) -> bool {
-        let may_suspend = self.run.in_force.organisation.sanctions.as_ref().is_some_and(|rules| rules.suspend.is_some());
+        let may_suspend = self
+            .run
+            .in_force
+            .organisation
+            .sanctions
+            .as_ref()
+            .is_some_and(|rules| rules.suspend.is_some());
         let mut has_ended = false;
         for at in 0..self.members.cases.open().len() {
             let Case { accused, suspension, .. } = self.members.cases.open()[at];
@@ -142,23 +172,34 @@ impl World<'_> {
         has_ended
     }
 
-    /// Begins the suspensions that are due, the oldest case first, and returns whether there were any.
+    /// Begins the suspensions that are due, the oldest case first, and returns whether there were
+    /// any.
     fn begin_due_suspensions(&mut self, sanctions: &Sanctions) -> bool {
-        let Some(end) = sanctions.suspend.map(|length| self.run.now + length.ticks(self.run.in_force.clock)) else {
+        let Some(end) =
+            sanctions.suspend.map(|length| self.run.now + length.ticks(self.run.in_force.clock))
+        else {
             return false;
         };
         let mut has_begun = false;
         for at in 0..self.members.cases.open().len() {
             let Case { accused, suspension, .. } = self.members.cases.open()[at];
-            let is_due = suspension == Suspension::Due && self.members.table.active()[accused.idx()];
-            if is_due && sanctions.suspension.at_most.is_none_or(|most| self.members.has_room_for_suspension(&self.run, most)) {
+            let is_due =
+                suspension == Suspension::Due && self.members.table.active()[accused.idx()];
+            if is_due
+                && sanctions
+                    .suspension
+                    .at_most
+                    .is_none_or(|most| self.members.has_room_for_suspension(&self.run, most))
+            {
                 self.members.cases.suspend(at, self.run.now, end);
                 self.withdraw_from_open_stages(accused, |_| true);
                 self.events.push(Event::Suspended(accused));
                 has_begun = true;
                 let case = self.members.cases.open()[at];
-                let appeal =
-                    sanctions.suspension.reinstate.and_then(|source| self.move_in_case(case, source, Subject::Reinstatement));
+                let appeal = sanctions
+                    .suspension
+                    .reinstate
+                    .and_then(|source| self.move_in_case(case, source, Subject::Reinstatement));
                 self.members.cases.set_suspension(at, Suspension::Until(end, appeal));
             }
         }
@@ -169,7 +210,10 @@ impl World<'_> {
     fn settle_suspension_motions(&mut self) {
         for at in 0..self.members.cases.open().len() {
             let Case { accused, suspension, motion: dismissal, .. } = self.members.cases.open()[at];
-            let Some(outcome) = suspension.motion().and_then(|motion| self.decisions.proposals.outcome()[motion.idx()]) else {
+            let Some(outcome) = suspension
+                .motion()
+                .and_then(|motion| self.decisions.proposals.outcome()[motion.idx()])
+            else {
                 continue;
             };
             let next = match (suspension, outcome == Outcome::Executed) {
@@ -204,7 +248,8 @@ impl World<'_> {
         }
     }
 
-    /// Brings a motion against each member exposed or complained of this morning, for each office from which it can be removed.
+    /// Brings a motion against each member exposed or complained of this morning, for each office
+    /// from which it can be removed.
     pub(super) fn bring_removal_motions(&mut self) {
         while let Some(party) = self.members.removals.take_exposed() {
             for body in (0..self.run.in_force.bodies.len()).map(BodyId::at) {
@@ -219,10 +264,14 @@ impl World<'_> {
         for (at, rules) in self.run.in_force.bodies.iter().enumerate() {
             let (body, Some(rule)) = (BodyId::at(at), rules.complaints) else { continue };
             for run in 0..self.bodies.seats.runs(body).len() {
-                let (first_seat, parties) = (self.bodies.seats.runs(body)[run].seat, self.bodies.seats.runs(body)[run].parties());
+                let (first_seat, parties) = (
+                    self.bodies.seats.runs(body)[run].seat,
+                    self.bodies.seats.runs(body)[run].parties(),
+                );
                 for (seat, party) in (first_seat..).zip(parties.map(PartyId::at)) {
                     if self.bodies.seats.is_held(body, seat)
-                        && let Some(is_founded) = self.members.draw_complaint(&self.run, party, rule, rules.key)
+                        && let Some(is_founded) =
+                            self.members.draw_complaint(&self.run, party, rule, rules.key)
                         && self.bodies.can_move_removal(&self.run, &self.members, party, body)
                     {
                         self.events.push(Event::Complaint(party, Some(body)));
@@ -235,26 +284,41 @@ impl World<'_> {
 
     fn move_removal(&mut self, party: PartyId, body: BodyId, is_founded: bool) {
         let Some(source) = self.run.in_force.bodies[body.idx()].removal else { return };
-        let motion = self
-            .submit_motion(source, self.members.motion_against(&self.attack, party, Subject::Removal(party, body), is_founded));
+        let motion = self.submit_motion(
+            source,
+            self.members.motion_against(
+                &self.attack,
+                party,
+                Subject::Removal(party, body),
+                is_founded,
+            ),
+        );
         if let Some(motion) = motion {
             self.members.removals.await_motion(party, body, motion);
         }
     }
 
-    /// Carries out the motions that were decided today, and drops those against members who have left.
+    /// Carries out the motions that were decided today, and drops those against members who have
+    /// left.
     fn apply_removals(&mut self) {
         let is_over = |world: &Self, (party, _, motion): (PartyId, BodyId, ProposalId)| {
-            world.decisions.proposals.outcome()[motion.idx()].is_some() || !world.members.table.active()[party.idx()]
+            world.decisions.proposals.outcome()[motion.idx()].is_some()
+                || !world.members.table.active()[party.idx()]
         };
-        while let Some(at) = self.members.removals.pending().iter().position(|pending| is_over(self, *pending)) {
+        while let Some(at) =
+            self.members.removals.pending().iter().position(|pending| is_over(self, *pending))
+        {
             let (party, body, motion) = self.members.removals.take_pending(at);
             self.void_proposals(|_, proposal| proposal == motion);
             if self.decisions.proposals.outcome()[motion.idx()] == Some(Outcome::Executed)
                 && self.members.table.active()[party.idx()]
             {
                 let bars_for = self.run.in_force.bodies[body.idx()].eligibility.removal_bars_for;
-                self.members.removals.remove(party, body, bars_for.map_or(Tick::NEVER, |time| self.run.now + Ticks(1) + time));
+                self.members.removals.remove(
+                    party,
+                    body,
+                    bars_for.map_or(Tick::NEVER, |time| self.run.now + Ticks(1) + time),
+                );
                 self.events.push(Event::Removed(party, body));
                 self.withdraw_from_open_stages(party, |state| state.audience == Some(body));
                 self.update_seats(self.run.now + Ticks(1));

@@ -11,7 +11,8 @@ use crate::world::{Subject, World};
 use folkmoot_base::units::{ChangeId, PartyId};
 
 impl<'s> World<'s> {
-    /// The first thing in the morning: changes expire, gates are read, changes begin, members come and go, and motions are brought.
+    /// The first thing in the morning: changes expire, gates are read, changes begin, members come
+    /// and go, and motions are brought.
     #[inline]
     pub(crate) fn evolve(&mut self) {
         if self.run.evolves {
@@ -21,18 +22,27 @@ impl<'s> World<'s> {
 
     #[inline(never)]
     fn apply_due_changes(&mut self) {
-        let (mut triggered, mut begun, mut switched) = <(ChangeSet, ChangeSet, ChangeSet)>::default();
+        let (mut triggered, mut begun, mut switched) =
+            <(ChangeSet, ChangeSet, ChangeSet)>::default();
         for (id, _) in self.run.all_changes() {
-            switched = switched.with(id, self.evolution.expire_if_due(&self.run, &mut self.events, id));
+            switched =
+                switched.with(id, self.evolution.expire_if_due(&self.run, &mut self.events, id));
         }
         for (id, change) in self.run.all_changes() {
-            triggered = triggered
-                .with(id, !change.is_attack && self.evolution.is_change_waiting(&self.run, id) && self.gates().gates_hold(id));
+            triggered = triggered.with(
+                id,
+                !change.is_attack
+                    && self.evolution.is_change_waiting(&self.run, id)
+                    && self.gates().gates_hold(id),
+            );
         }
         for (id, change) in self.run.all_changes() {
-            if let Some(is_confirmed) =
-                self.evolution.begin_if_due(&self.run, &mut self.events, id, triggered.contains(id) && change.proposed.is_none())
-            {
+            if let Some(is_confirmed) = self.evolution.begin_if_due(
+                &self.run,
+                &mut self.events,
+                id,
+                triggered.contains(id) && change.proposed.is_none(),
+            ) {
                 (begun, switched) = (begun.with(id, !is_confirmed), switched.with(id, true));
             }
         }
@@ -44,9 +54,15 @@ impl<'s> World<'s> {
         switched.iter().for_each(|change| self.restart_pending(change));
         for (id, change) in self.run.all_changes().filter(|(_, change)| change.proposed.is_some()) {
             let is_confirmation_due = self.evolution.is_confirmation_due(&self.run, id);
-            let subject = if triggered.contains(id) { Subject::Change(id) } else { Subject::Confirmation(id) };
+            let subject = if triggered.contains(id) {
+                Subject::Change(id)
+            } else {
+                Subject::Confirmation(id)
+            };
             if let Some(proposer) = (triggered.contains(id) || is_confirmation_due)
-                .then(|| draw_mover(&self.run, &self.members, &self.bodies, &self.attitudes, change))
+                .then(|| {
+                    draw_mover(&self.run, &self.members, &self.bodies, &self.attitudes, change)
+                })
                 .flatten()
             {
                 self.move_change(subject, proposer);
@@ -67,9 +83,12 @@ impl<'s> World<'s> {
                     self.attack.record_amendment_decided(id);
                     self.evolution.settle_amendment(&self.run, id, outcome == Outcome::Executed);
                 }
-                Some(Subject::Confirmation(id)) => {
-                    self.evolution.settle_confirmation(&self.run, &mut self.events, id, outcome == Outcome::Executed)
-                }
+                Some(Subject::Confirmation(id)) => self.evolution.settle_confirmation(
+                    &self.run,
+                    &mut self.events,
+                    id,
+                    outcome == Outcome::Executed,
+                ),
                 Some(
                     Subject::Dismissal(_)
                     | Subject::Removal(..)
@@ -93,16 +112,19 @@ impl<'s> World<'s> {
             - self.forecast().fear_of_exposure(versions, &mut buffers);
         let prior = behaviour::amendments::prior(self.members.table.distrust()[proposer.idx()]);
         let insiders = if change.is_attack { Stance::Propose } else { Stance::Judge };
-        let motion = self.submit_motion_by(proposer, source, Motion { subject, merit, prior, insiders });
+        let motion =
+            self.submit_motion_by(proposer, source, Motion { subject, merit, prior, insiders });
         let gains = self.forecast().say_gains(versions, &mut buffers);
-        self.decisions.states[self.decisions.proposals.slot()[motion.idx()].idx()].tell_say_gains(gains);
+        self.decisions.states[self.decisions.proposals.slot()[motion.idx()].idx()]
+            .tell_say_gains(gains);
         self.evolution.keep_forecast_buffers(buffers);
         self.evolution.note_motion(id, subject);
     }
 
     /// Puts the version of the changes in force into effect.
     fn switch_version(&mut self) {
-        let (version, before) = (self.run.version_with(self.evolution.changes_in_force()), self.run.in_force);
+        let (version, before) =
+            (self.run.version_with(self.evolution.changes_in_force()), self.run.in_force);
         if !self.run.put_in_force(version) {
             return;
         }
@@ -128,7 +150,10 @@ impl<'s> World<'s> {
                 }
                 Effect::Leaves(leaving) => self.send_members_away(leaving, change.key),
                 Effect::Splits { cell, into } => self.split_cell(cell, into),
-                Effect::Purpose(jump) => jump.into_iter().enumerate().for_each(|(axis, by)| self.work.position.drift(axis, by)),
+                Effect::Purpose(jump) => jump
+                    .into_iter()
+                    .enumerate()
+                    .for_each(|(axis, by)| self.work.position.drift(axis, by)),
                 Effect::Election(body) => self.bodies.call_election(&self.run, body),
                 Effect::Loses(share) => {
                     let lost = self.finance.treasury.lose(share);
@@ -139,7 +164,9 @@ impl<'s> World<'s> {
     }
 
     fn gates(&mut self) -> Gates<'_, 's> {
-        let World { run, members, bodies, decisions, attitudes, finance, evolution, events, .. } = self;
+        let World {
+            run, members, bodies, decisions, attitudes, finance, evolution, events, ..
+        } = self;
         Gates { evolution, events, run, members, bodies, decisions, attitudes, finance }
     }
 

@@ -10,15 +10,24 @@ use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::{BodyId, Ticks};
 
 impl World<'_> {
-    /// The morning: puts the next candidate forward for each seat that has none. Without one, the seat falls vacant.
+    /// The morning: puts the next candidate forward for each seat that has none. Without one, the
+    /// seat falls vacant.
     pub(crate) fn bring_confirmation_motions(&mut self) {
         for at in 0..self.bodies.appointments.vacancies().len() {
             let Vacancy { body, place, nominee, .. } = self.bodies.appointments.vacancies()[at];
-            let Some(source) = self.run.in_force.bodies[body.idx()].confirmation.filter(|_| nominee.is_none()) else { continue };
-            let Some(party) = self.bodies.next_candidate(&self.run, &self.members, body, place) else { continue };
-            if let Some(motion) =
-                self.submit_motion(source, self.bodies.motion_to_confirm(&self.run, &self.members, &self.attack, party, body))
-            {
+            let Some(source) =
+                self.run.in_force.bodies[body.idx()].confirmation.filter(|_| nominee.is_none())
+            else {
+                continue;
+            };
+            let Some(party) = self.bodies.next_candidate(&self.run, &self.members, body, place)
+            else {
+                continue;
+            };
+            if let Some(motion) = self.submit_motion(
+                source,
+                self.bodies.motion_to_confirm(&self.run, &self.members, &self.attack, party, body),
+            ) {
                 self.bodies.nominate(at, party, motion);
             }
         }
@@ -27,24 +36,39 @@ impl World<'_> {
         }
     }
 
-    /// The evening: those who were confirmed today take their seats. A motion for one who can no longer serve is void.
+    /// The evening: those who were confirmed today take their seats. A motion for one who can no
+    /// longer serve is void.
     pub(super) fn apply_confirmations(&mut self) {
         for at in (0..self.bodies.appointments.vacancies().len()).rev() {
-            let Vacancy { body, place, nominee: Some((party, motion)), .. } = self.bodies.appointments.vacancies()[at] else {
+            let Vacancy { body, place, nominee: Some((party, motion)), .. } =
+                self.bodies.appointments.vacancies()[at]
+            else {
                 continue;
             };
             let can_serve = self.bodies.can_serve(&self.run, &self.members, party, body, place);
             match self.decisions.proposals.outcome()[motion.idx()] {
                 None if can_serve => {}
                 Some(Outcome::Executed) if can_serve => {
-                    self.bodies.seat_confirmed(&self.run, &mut self.events, &self.members, party, at);
+                    self.bodies.seat_confirmed(
+                        &self.run,
+                        &mut self.events,
+                        &self.members,
+                        party,
+                        at,
+                    );
                     self.update_seats(self.run.now + Ticks(1));
                 }
                 _ => {
                     self.void_proposals(|_, proposal| proposal == motion);
                     self.bodies.appointments.withdraw_nominee(at);
                     if let Some(own) = self.bodies.place_of(party, body) {
-                        self.bodies.end_holdover(&self.run, &mut self.events, body, own, self.run.now + Ticks(1));
+                        self.bodies.end_holdover(
+                            &self.run,
+                            &mut self.events,
+                            body,
+                            own,
+                            self.run.now + Ticks(1),
+                        );
                         self.update_seats(self.run.now + Ticks(1));
                     }
                 }
@@ -52,14 +76,16 @@ impl World<'_> {
         }
     }
 
-    /// Begins the next election of the day, and returns its body; `None` when all have been held or postponed.
+    /// Begins the next election of the day, and returns its body; `None` when all have been held or
+    /// postponed.
     pub(crate) fn begin_due_election(&mut self) -> Option<BodyId> {
         while let Some(body) = self.bodies.next_due_election(&self.run) {
             let gathered = match electing_meetings(&self.run, body)
                 .filter(|_| self.bodies.co_opting_body(&self.run, &self.members, body).is_none())
             {
                 Some((electors, meets)) => {
-                    let subject = regular_meeting(&self.run, electors).unwrap_or_else(|| dated_meeting(&self.run, electors));
+                    let subject = regular_meeting(&self.run, electors)
+                        .unwrap_or_else(|| dated_meeting(&self.run, electors));
                     self.attention.gather_attendees(
                         (&self.run, &self.members, &self.bodies, &self.decisions, &self.attack),
                         electors,
@@ -98,10 +124,17 @@ impl World<'_> {
     ///
     /// * `ranking`: the chairs of all who stood; the winners of the count, then the runners-up.
     pub(crate) fn seat_winners(&mut self, body: BodyId, ranking: &[usize]) {
-        let open = self.bodies.clear_open_offices(&self.run, &mut self.events, &self.members, body, ranking);
+        let open = self.bodies.clear_open_offices(
+            &self.run,
+            &mut self.events,
+            &self.members,
+            body,
+            ranking,
+        );
         if !self.bodies.defer_premature_election(&self.run, &self.members, body) {
             if open.is_regular || !ranking.is_empty() {
-                let (n_candidates, n_voters) = (ranking.len() as u32, self.bodies.elected_seats.voters().len() as u32);
+                let (n_candidates, n_voters) =
+                    (ranking.len() as u32, self.bodies.elected_seats.voters().len() as u32);
                 self.events.push(Event::ElectionHeld(body, open.n_open, n_candidates, n_voters));
                 self.bodies.renew_mandate(&self.run, body);
             }
@@ -114,31 +147,50 @@ impl World<'_> {
     fn fill_open_offices(&mut self, body: BodyId, ranking: &[usize], open: OpenOffices) {
         let (mut ranking, mut n_filled) = (ranking.iter(), 0);
         for place in 0..self.bodies.elected_seats.offices(body).len() {
-            let Some(is_new_term) = self.bodies.set_next_term(&self.run, (body, place), n_filled, open.co_opted_until) else {
+            let Some(is_new_term) =
+                self.bodies.set_next_term(&self.run, (body, place), n_filled, open.co_opted_until)
+            else {
                 continue;
             };
             n_filled += 1;
             if open.needs_confirmation {
-                if let Some(motion) = self.bodies.await_confirmation(&self.run, &mut self.events, body, place, is_new_term) {
+                if let Some(motion) = self.bodies.await_confirmation(
+                    &self.run,
+                    &mut self.events,
+                    body,
+                    place,
+                    is_new_term,
+                ) {
                     self.void_proposals(|_, proposal| proposal == motion);
                 }
                 continue;
             }
             let mut candidates = ranking.by_ref().map(|seat| self.bodies.seats.chair(body, *seat));
-            if let Some(party) = candidates.find(|party| self.bodies.n_places_for(&self.run, &self.members, *party, body) > 0) {
-                self.bodies.take_office(&self.run, &mut self.events, party, (body, place), is_new_term);
+            if let Some(party) = candidates
+                .find(|party| self.bodies.n_places_for(&self.run, &self.members, *party, body) > 0)
+            {
+                self.bodies.take_office(
+                    &self.run,
+                    &mut self.events,
+                    party,
+                    (body, place),
+                    is_new_term,
+                );
             }
         }
     }
 
-    /// The morning: elected members who have missed too many meetings in a row lose their seats for the rest of the term.
+    /// The morning: elected members who have missed too many meetings in a row lose their seats for
+    /// the rest of the term.
     pub(crate) fn vacate_absentees_seats(&mut self) {
         for (at, rules) in self.run.in_force.bodies.iter().enumerate() {
             let limit = rules.meets.as_ref().and_then(|meets| meets.convening.seat_lost_after);
             let (Some(limit), body) = (limit, BodyId::at(at)) else { continue };
             for place in 0..self.bodies.elected_seats.offices(body).len() {
                 let office = self.bodies.elected_seats.offices(body)[place];
-                let Some(party) = office.holder.filter(|_| office.n_missed >= limit) else { continue };
+                let Some(party) = office.holder.filter(|_| office.n_missed >= limit) else {
+                    continue;
+                };
                 self.bodies.vacate_office(&self.run, body, place);
                 self.bodies.bar_from_standing(party, body, office.term_ends.unwrap_or_default());
                 self.events.push(Event::SeatForfeited(party, body));
@@ -148,8 +200,20 @@ impl World<'_> {
         }
     }
 
-    /// If as many want it as it takes, the elected members of a body go, and may not stand for the term that follows.
-    pub(crate) fn resolve_recall_vote(&mut self, body: BodyId, elected: &Election, n_in_favour: u64) {
-        self.bodies.resolve_recall_vote((&self.run, &self.members), &mut self.events, body, elected, n_in_favour)
+    /// If as many want it as it takes, the elected members of a body go, and may not stand for the
+    /// term that follows.
+    pub(crate) fn resolve_recall_vote(
+        &mut self,
+        body: BodyId,
+        elected: &Election,
+        n_in_favour: u64,
+    ) {
+        self.bodies.resolve_recall_vote(
+            (&self.run, &self.members),
+            &mut self.events,
+            body,
+            elected,
+            n_in_favour,
+        )
     }
 }

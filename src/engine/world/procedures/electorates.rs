@@ -8,16 +8,26 @@ use folkmoot_base::rules::{Mechanism, Stage};
 use folkmoot_base::units::{BodyId, PartyId};
 
 impl World<'_> {
-    /// The morning after seats have changed hands: former members no longer count in open stages, and new ones are asked.
+    /// The morning after seats have changed hands: former members no longer count in open stages,
+    /// and new ones are asked.
     pub(super) fn update_electorates(&mut self) {
         for at in 0..self.decisions.open_proposals.open().len() {
             let slot = self.decisions.open_proposals.open()[at];
             let (state, stage) = (self.decisions.stage_state(slot), self.decisions.stage(slot));
             let has_period = stage.mechanism.clock().is_some() || stage.mechanism.is_joint();
-            if !state.live || has_period && state.closes <= self.run.now || state.has_deputies || stage.mechanism.is_alone() {
+            if !state.live
+                || has_period && state.closes <= self.run.now
+                || state.has_deputies
+                || stage.mechanism.is_alone()
+            {
                 continue;
             }
-            if let Some(body) = self.bodies.seats.row(state.row).body.filter(|body| self.run.in_force.follows_seats(stage, *body))
+            if let Some(body) = self
+                .bodies
+                .seats
+                .row(state.row)
+                .body
+                .filter(|body| self.run.in_force.follows_seats(stage, *body))
             {
                 self.update_electorate(slot, stage, body);
             }
@@ -25,38 +35,62 @@ impl World<'_> {
     }
 
     fn update_electorate(&mut self, slot: Slot, stage: &Stage, body: BodyId) {
-        let (proposal, round) = (self.decisions.states[slot.idx()].proposal, self.decisions.states[slot.idx()].round);
+        let (proposal, round) =
+            (self.decisions.states[slot.idx()].proposal, self.decisions.states[slot.idx()].round);
         let is_drawn = self.run.in_force.panel(stage, round).is_some();
         let (mut has_lost, mut has_gained) = (false, false);
         for run in 0..self.bodies.seats.runs(body).len() {
-            let (first_seat, parties) = (self.bodies.seats.runs(body)[run].seat, self.bodies.seats.runs(body)[run].parties());
+            let (first_seat, parties) = (
+                self.bodies.seats.runs(body)[run].seat,
+                self.bodies.seats.runs(body)[run].parties(),
+            );
             for (seat, party) in (first_seat..).zip(parties.map(PartyId::at)) {
-                let has_seat = self.members.table.active()[party.idx()] && self.bodies.seats.is_held(body, seat);
+                let has_seat = self.members.table.active()[party.idx()]
+                    && self.bodies.seats.is_held(body, seat);
                 let counts = self.decisions.states[slot.idx()].seats(party);
                 if counts && !has_seat {
                     has_lost |= self.unseat(slot, stage, party);
                 } else if has_seat
                     && !counts
                     && !is_drawn
-                    && !self.decisions.stands_aside(&self.run, &self.members, stage, proposal, party)
+                    && !self.decisions.stands_aside(
+                        &self.run,
+                        &self.members,
+                        stage,
+                        proposal,
+                        party,
+                    )
                 {
-                    self.attention.invite_late(&self.run, &mut self.decisions, (&self.members, &self.attack), slot, party);
+                    self.attention.invite_late(
+                        &self.run,
+                        &mut self.decisions,
+                        (&self.members, &self.attack),
+                        slot,
+                        party,
+                    );
                     has_gained = true;
                 }
             }
         }
-        // A casting vote can pass to another member while the body stays the same, and an empty stage can get deputies or lapse.
-        if has_lost || has_gained || stage.chair.is_some() || self.decisions.stage_state(slot).electorate.seats == 0 {
+        // A casting vote can pass to another member while the body stays the same, and an empty
+        // stage can get deputies or lapse.
+        if has_lost
+            || has_gained
+            || stage.chair.is_some()
+            || self.decisions.stage_state(slot).electorate.seats == 0
+        {
             self.decisions.reweigh_electorate(&self.bodies, slot, body, has_lost && has_gained);
             self.call_in_deputies(slot, body);
         }
     }
 
-    /// Takes a former member out of a stage with all that it did there; `false` if the rule keeps its approval.
+    /// Takes a former member out of a stage with all that it did there; `false` if the rule keeps
+    /// its approval.
     fn unseat(&mut self, slot: Slot, stage: &Stage, party: PartyId) -> bool {
         let ProposalState { readers, proposal, .. } = &self.decisions.states[slot.idx()];
         let proposal = *proposal;
-        let keeps_approvals = matches!(&stage.mechanism, Mechanism::Council(rule) if rule.keeps_approvals);
+        let keeps_approvals =
+            matches!(&stage.mechanism, Mechanism::Council(rule) if rule.keeps_approvals);
         if keeps_approvals && readers.act[party.idx()] == StageAction::Yes {
             return false;
         }
@@ -64,7 +98,13 @@ impl World<'_> {
         if self.decisions.states[slot.idx()].unseat(party) {
             self.events.push(Event::BallotLapsed(party, proposal));
             self.decisions.objections.withdraw(slot, party);
-            self.finance.release_bonds(&self.decisions, (&mut self.events, &mut self.members), slot, Some(party), true);
+            self.finance.release_bonds(
+                &self.decisions,
+                (&mut self.events, &mut self.members),
+                slot,
+                Some(party),
+                true,
+            );
         }
         true
     }
@@ -77,14 +117,26 @@ impl World<'_> {
             return;
         }
         for place in 0.. {
-            let Some(party) = self.decisions.deputies(&self.run, &self.members, &self.bodies, slot, body).nth(place) else {
+            let Some(party) = self
+                .decisions
+                .deputies(&self.run, &self.members, &self.bodies, slot, body)
+                .nth(place)
+            else {
                 break;
             };
-            self.attention.invite_late(&self.run, &mut self.decisions, (&self.members, &self.attack), slot, party);
+            self.attention.invite_late(
+                &self.run,
+                &mut self.decisions,
+                (&self.members, &self.attack),
+                slot,
+                party,
+            );
             self.decisions.note_deputy(&mut self.events, slot, party);
         }
         if self.decisions.stage_state(slot).has_deputies {
-            self.decisions.states[slot.idx()].stage_state.reweigh(self.bodies.seats.equal_weights(self.run.n_rows));
+            self.decisions.states[slot.idx()]
+                .stage_state
+                .reweigh(self.bodies.seats.equal_weights(self.run.n_rows));
             self.decisions.recount(&self.bodies, slot, body);
         }
     }
@@ -95,15 +147,34 @@ impl World<'_> {
         let body = self.bodies.seats.row(row_idx).body.expect("a stage that asks has a body");
         let drawn = self.run.in_force.panel(stage, self.decisions.states[slot.idx()].round);
         if let Some(seats) = drawn {
-            self.decisions.draw_panel((&self.run, &self.members, &self.bodies), &mut self.events, slot, stage, seats);
+            self.decisions.draw_panel(
+                (&self.run, &self.members, &self.bodies),
+                &mut self.events,
+                slot,
+                stage,
+                seats,
+            );
         }
         for idx in 0..self.bodies.seats.runs(body).len() {
-            let (group, range) = self.decisions.seat_members(&self.members, &self.bodies, slot, body, idx);
+            let (group, range) =
+                self.decisions.seat_members(&self.members, &self.bodies, slot, body, idx);
             if drawn.is_some() || self.bodies.seats.has_vacancies(body) {
-                self.decisions.keep_selected(&self.bodies, slot, drawn.is_some(), (body, idx), range.clone());
+                self.decisions.keep_selected(
+                    &self.bodies,
+                    slot,
+                    drawn.is_some(),
+                    (body, idx),
+                    range.clone(),
+                );
             }
             self.decisions.recuse_members(&self.run, &self.members, slot, group, range.clone());
-            self.attention.ask((&self.run, &self.members, &self.attack), &mut self.decisions, slot, group, range);
+            self.attention.ask(
+                (&self.run, &self.members, &self.attack),
+                &mut self.decisions,
+                slot,
+                group,
+                range,
+            );
         }
         self.call_in_deputies(slot, body);
         if stage.at_meeting {

@@ -16,8 +16,8 @@ impl World<'_> {
             || self.bodies.appointments.has_pending()
     }
 
-    /// Carries out what was accepted today: money is committed, the course moves, work is queued. That of a suspended proposer
-    /// waits. Frees the slots of all that is decided.
+    /// Carries out what was accepted today: money is committed, the course moves, work is queued.
+    /// That of a suspended proposer waits. Frees the slots of all that is decided.
     pub(crate) fn execute_accepted(&mut self) {
         for at in 0..self.decisions.open_proposals.accepted().len() {
             let proposal = self.decisions.open_proposals.accepted()[at];
@@ -27,7 +27,9 @@ impl World<'_> {
             if self.decisions.is_proposal_void(&self.run, &self.members, &self.attack, proposal) {
                 self.events.push(Event::Voided(proposal));
                 self.finalize_proposal(proposal, Outcome::Rejected);
-            } else if let Some(control) = self.finance.blocking_control(&self.run, &self.decisions, proposal) {
+            } else if let Some(control) =
+                self.finance.blocking_control(&self.run, &self.decisions, proposal)
+            {
                 self.events.push(Event::OverLimit(proposal, control));
                 self.finalize_proposal(proposal, Outcome::Unfunded);
             } else if self.try_fund_proposal(proposal) {
@@ -38,10 +40,14 @@ impl World<'_> {
                 self.members.measure_distances(*self.work.position.course());
                 self.attitudes.sentiment.stir();
                 self.finalize_proposal(proposal, Outcome::Executed);
-                if let Some(group) = self.run.in_force.sources[self.decisions.proposals.source()[row].idx()].admits {
+                if let Some(group) =
+                    self.run.in_force.sources[self.decisions.proposals.source()[row].idx()].admits
+                {
                     self.members.schedule_admission(&self.run, group);
                 }
-                if let Some(body) = self.run.in_force.sources[self.decisions.proposals.source()[row].idx()].expels {
+                if let Some(body) =
+                    self.run.in_force.sources[self.decisions.proposals.source()[row].idx()].expels
+                {
                     self.expel_farthest_member(body, self.decisions.proposals.proposer()[row]);
                 }
             } else {
@@ -55,11 +61,17 @@ impl World<'_> {
     /// Finds the money for an accepted proposal and sets it to its use; `false` if there is none.
     fn try_fund_proposal(&mut self, proposal: ProposalId) -> bool {
         let at = proposal.idx();
-        let (cost, local) = (self.decisions.proposals.cost()[at], self.decisions.proposals.local()[at]);
+        let (cost, local) =
+            (self.decisions.proposals.cost()[at], self.decisions.proposals.local()[at]);
         let source = self.decisions.source_of(&self.run, proposal);
         if let Some(body) = source.refills {
             let is_covered = cost <= self.finance.treasury.free();
-            self.finance.fill_wallet(&self.run, &self.work, body, if is_covered { cost } else { Money(0) });
+            self.finance.fill_wallet(
+                &self.run,
+                &self.work,
+                body,
+                if is_covered { cost } else { Money(0) },
+            );
             return is_covered;
         }
         let cell = match source.pays {
@@ -100,10 +112,22 @@ impl World<'_> {
         if outcome != Outcome::Executed {
             self.attitudes.sentiment.forget_objections(proposal);
         }
-        self.attitudes.settle_expected_losses(&mut self.members, &self.decisions, proposal, outcome == Outcome::Executed);
-        self.finance.settle_stakes((&self.run, &self.decisions), (&mut self.events, &mut self.members), proposal, None, !stopped);
+        self.attitudes.settle_expected_losses(
+            &mut self.members,
+            &self.decisions,
+            proposal,
+            outcome == Outcome::Executed,
+        );
+        self.finance.settle_stakes(
+            (&self.run, &self.decisions),
+            (&mut self.events, &mut self.members),
+            proposal,
+            None,
+            !stopped,
+        );
         if let Some(cell) = source.cell() {
-            self.work.cells[cell.idx()].record_decision(self.decisions.proposals.local()[at], stopped);
+            self.work.cells[cell.idx()]
+                .record_decision(self.decisions.proposals.local()[at], stopped);
         }
 
         self.attack.record_attack_outcome(&self.run, &self.decisions, proposal, outcome);

@@ -16,7 +16,9 @@ impl World<'_> {
                 &self.run,
                 &mut self.events,
                 party,
-                self.attitudes.satisfaction_terms(&self.run, &self.members, &self.finance, party).reason(),
+                self.attitudes
+                    .satisfaction_terms(&self.run, &self.members, &self.finance, party)
+                    .reason(),
             );
         }
         self.attitudes.sentiment.stir();
@@ -41,7 +43,8 @@ impl World<'_> {
         }
         self.members.take_due_notices(&self.run, &self.finance);
         for at in 0..self.members.exits.n_leavers() {
-            let (ExitNotice { party, reason, set_aside, .. }, claim) = self.members.exits.leaver(at);
+            let (ExitNotice { party, reason, set_aside, .. }, claim) =
+                self.members.exits.leaver(at);
             if set_aside.is_none() {
                 self.finance.pay_leaver(party, claim);
             }
@@ -56,31 +59,44 @@ impl World<'_> {
         self.attitudes.sentiment.stir();
     }
 
-    /// A body loses the member that wants something farthest from the course, ties to the first. Whoever is expelled is paid its
-    /// share of the free pool at once, whatever the exit right says.
+    /// A body loses the member that wants something farthest from the course, ties to the first.
+    /// Whoever is expelled is paid its share of the free pool at once, whatever the exit right
+    /// says.
     ///
     /// # Source
     /// Moloch v2's guild kick: shares become loot, which has no vote and is paid out pro rata.
     pub(super) fn expel_farthest_member(&mut self, body: BodyId, proposer: PartyId) {
-        let there = |party: &PartyId| self.members.table.active()[party.idx()] && *party != proposer;
+        let there =
+            |party: &PartyId| self.members.table.active()[party.idx()] && *party != proposer;
         let off = |party: &PartyId| self.members.table.off_course()[party.idx()];
-        let farthest = |one: PartyId, other: PartyId| if off(&other) > off(&one) { other } else { one };
-        let Some(party) = self.bodies.seats.members(body).filter(there).reduce(farthest) else { return };
-        let paid = self.finance.funder_index(party).map_or(Money(0), |funder| self.finance.treasury.pro_rata(funder));
+        let farthest =
+            |one: PartyId, other: PartyId| if off(&other) > off(&one) { other } else { one };
+        let Some(party) = self.bodies.seats.members(body).filter(there).reduce(farthest) else {
+            return;
+        };
+        let paid = self
+            .finance
+            .funder_index(party)
+            .map_or(Money(0), |funder| self.finance.treasury.pro_rata(funder));
         self.members.exits.drop_notice(party);
         self.finance.pay_leaver(party, paid);
         self.remove_member(party, paid, Reason::Expelled);
         self.update_after_exits();
     }
 
-    /// A member leaves without notice, with what the exit right gives. The caller updates the seats.
+    /// A member leaves without notice, with what the exit right gives. The caller updates the
+    /// seats.
     pub(super) fn leave_at_once(&mut self, party: PartyId, reason: Reason) {
         let set_aside = self.members.exit_notice_of(party).and_then(|notice| notice.set_aside);
         let mut claim = [self
             .finance
             .funder_index(party)
             .map_or(Money(0), |funder| self.finance.exit_claim(&self.run, &self.members, funder))];
-        exit::settle(self.run.in_force.organisation.exit.paid, self.finance.treasury.free(), &mut claim);
+        exit::settle(
+            self.run.in_force.organisation.exit.paid,
+            self.finance.treasury.free(),
+            &mut claim,
+        );
         if set_aside.is_none() {
             self.finance.pay_leaver(party, claim[0]);
         }
@@ -90,8 +106,12 @@ impl World<'_> {
     }
 
     fn remove_member(&mut self, party: PartyId, paid: Money, reason: Reason) {
-        let contagious = if reason.counts_as_exit() { self.finance.paid_in_by(party) } else { Money(0) };
-        self.vacate_row(party, contagious.0 as f64 / self.finance.treasury.paid_in().0.max(1) as f64);
+        let contagious =
+            if reason.counts_as_exit() { self.finance.paid_in_by(party) } else { Money(0) };
+        self.vacate_row(
+            party,
+            contagious.0 as f64 / self.finance.treasury.paid_in().0.max(1) as f64,
+        );
         if reason != Reason::Planned {
             self.members.schedule_replacement(&self.run, party);
         }
@@ -108,22 +128,27 @@ impl World<'_> {
         self.decisions.incumbents.withdraw_everywhere(party);
     }
 
-    /// Whether anything happened since parties last thought about leaving, and they may act on it today.
+    /// Whether anything happened since parties last thought about leaving, and they may act on it
+    /// today.
     pub(crate) fn should_consider_exits(&mut self) -> bool {
         self.attitudes.should_consider_exits(&self.run, &self.members)
     }
 
-    /// Once more money wants to leave than it takes, all who gave notice leave together, and whoever joins them in time. Notices
-    /// given under a right without a fork have no part in it.
+    /// Once more money wants to leave than it takes, all who gave notice leave together, and
+    /// whoever joins them in time. Notices given under a right without a fork have no part in it.
     pub(crate) fn open_fork(&mut self) {
         self.members.open_fork(&self.run, &self.finance)
     }
 
-    /// The morning: the machine looks at how much protests. Once a rage quit begins, those who protest are on their way out.
+    /// The morning: the machine looks at how much protests. Once a rage quit begins, those who
+    /// protest are on their way out.
     pub(super) fn step_protest(&mut self) {
-        if let Some(delay) = self.attitudes.advance_protest(&self.run, &mut self.events, &self.members, &self.bodies) {
+        if let Some(delay) =
+            self.attitudes.advance_protest(&self.run, &mut self.events, &self.members, &self.bodies)
+        {
             self.members.start_protester_exits(&self.run, &mut self.events, delay);
-            // The money is set aside today: what is carried out while they wait for it cannot take it any more.
+            // The money is set aside today: what is carried out while they wait for it cannot take
+            // it any more.
             self.members.set_claims_aside(&self.run, &self.finance);
             for at in 0..self.members.exits.n_leavers() {
                 let (notice, claim) = self.members.exits.leaver(at);

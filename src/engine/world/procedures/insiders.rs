@@ -13,14 +13,26 @@ impl World<'_> {
     /// New insiders join a group that is there, as far as the budget goes.
     pub(super) fn plant_insiders(&mut self, group: GroupId, count: u32) {
         for _ in 0..count {
-            let Some(party) = self.members.next_newcomer(&self.run, group).filter(|_| self.members.is_group_there(group)) else {
+            let Some(party) = self
+                .members
+                .next_newcomer(&self.run, group)
+                .filter(|_| self.members.is_group_there(group))
+            else {
                 break;
             };
-            let Some(price) = self.attack.hire_insider(&self.run, &mut self.members, party) else { break };
+            let Some(price) = self.attack.hire_insider(&self.run, &mut self.members, party) else {
+                break;
+            };
             self.admit_newcomer(group);
             // The morning's tranches have been paid in already.
             if let Some(funder) = self.finance.funder_index(party) {
-                self.finance.pay_in_due_tranche(&self.run, &mut self.events, &self.members, &self.attitudes, funder);
+                self.finance.pay_in_due_tranche(
+                    &self.run,
+                    &mut self.events,
+                    &self.members,
+                    &self.attitudes,
+                    funder,
+                );
             }
             self.events.push(Event::Recruited(party, price));
         }
@@ -28,20 +40,30 @@ impl World<'_> {
         self.attitudes.update_funder_influence(&self.run, &self.members, &self.finance);
     }
 
-    /// Wins members over. They learn of the dishonest requests that are open, and may confess as if those were made now.
+    /// Wins members over. They learn of the dishonest requests that are open, and may confess as if
+    /// those were made now.
     pub(super) fn recruit_insiders(&mut self, to: (BodyId, u32, Pick)) {
         self.attack.hire_recruits(&self.run, &mut self.events, &mut self.members, &self.bodies, to);
         for at in 0..self.decisions.proposals.count() {
-            if self.decisions.proposals.diverted()[at] > Money(0) && self.decisions.proposals.outcome()[at].is_none() {
+            if self.decisions.proposals.diverted()[at] > Money(0)
+                && self.decisions.proposals.outcome()[at].is_none()
+            {
                 self.process_confessions(ProposalId::at(at));
             }
         }
     }
 
     /// Offers money for support. Whoever refuses knows what the request is, and may say so.
-    pub(super) fn offer_bribes(&mut self, proposal: ProposalId, to: (BodyId, u32, Pick), each: Money, on_success: bool) {
+    pub(super) fn offer_bribes(
+        &mut self,
+        proposal: ProposalId,
+        to: (BodyId, u32, Pick),
+        each: Money,
+        on_success: bool,
+    ) {
         let (at, bribe) = (proposal.idx(), Bribe { proposal, amount: each, on_success });
-        let (law, slot) = (self.run.in_force.organisation.vigilance, self.decisions.proposals.slot()[at]);
+        let (law, slot) =
+            (self.run.in_force.organisation.vigilance, self.decisions.proposals.slot()[at]);
         for rank in 0..self.attack.shortlist_members(&self.run, &self.members, &self.bodies, to) {
             let party = self.attack.shortlisted(rank);
             match self.attack.offer_bribe(&self.run, &self.members, &self.decisions, party, bribe) {
@@ -65,11 +87,14 @@ impl World<'_> {
         }
     }
 
-    /// With a dishonest request a recruit may have had enough: it leaves the ring, and tells all that it knows.
+    /// With a dishonest request a recruit may have had enough: it leaves the ring, and tells all
+    /// that it knows.
     pub(super) fn process_confessions(&mut self, proposal: ProposalId) {
-        let Some(party) =
-            self.attack.draw_confessor(&self.run, &self.members, self.decisions.proposals.lineage()[proposal.idx()].0)
-        else {
+        let Some(party) = self.attack.draw_confessor(
+            &self.run,
+            &self.members,
+            self.decisions.proposals.lineage()[proposal.idx()].0,
+        ) else {
             return;
         };
         self.drop_insider(party);
@@ -78,21 +103,27 @@ impl World<'_> {
         self.spread_theft_warning(party, self.decisions.proposals.slot()[proposal.idx()]);
         for p in 0..self.members.table.bought().len() {
             if self.members.table.bought()[p] {
-                self.reduce_trust(PartyId::at(p), self.run.in_force.organisation.vigilance.reaction.0);
+                self.reduce_trust(
+                    PartyId::at(p),
+                    self.run.in_force.organisation.vigilance.reaction.0,
+                );
             }
         }
     }
 
-    /// Buys as many of these as are for sale and as the budget covers. What was bought before has moved the price already.
+    /// Buys as many of these as are for sale and as the budget covers. What was bought before has
+    /// moved the price already.
     pub(super) fn buy_tokens(&mut self, asked: Weight, agreed: Option<Money>) {
-        if let Some((tokens, price)) = self.attack.pay_for_tokens(&self.run, &self.members, asked, agreed) {
+        if let Some((tokens, price)) =
+            self.attack.pay_for_tokens(&self.run, &self.members, asked, agreed)
+        {
             self.transfer_tokens(tokens, true);
             self.events.push(Event::Bought(price));
         }
     }
 
-    /// Sells what was bought, never at a profit: a token is worth less by the share of the money that has been stolen. Several
-    /// lots bring what one would.
+    /// Sells what was bought, never at a profit: a token is worth less by the share of the money
+    /// that has been stolen. Several lots bring what one would.
     pub(super) fn sell_tokens(&mut self, most: Weight) {
         let sold = self.transfer_tokens(most.min(self.attack.tokens_bought()), false);
         if sold.0 > 0 {
@@ -101,13 +132,16 @@ impl World<'_> {
     }
 
     pub(super) fn borrow_tokens(&mut self, asked: Weight, lasts: Length) {
-        if let Some(tokens) = self.attack.pay_for_loan(&self.run, &mut self.events, &self.members, asked, lasts) {
+        if let Some(tokens) =
+            self.attack.pay_for_loan(&self.run, &mut self.events, &self.members, asked, lasts)
+        {
             let lent = self.transfer_tokens(tokens, true);
             self.attack.book_loan(&self.run, lent, lasts);
         }
     }
 
-    /// An insider leaves the ring, and gives its part of what was bought and borrowed to the first who stays.
+    /// An insider leaves the ring, and gives its part of what was bought and borrowed to the first
+    /// who stays.
     fn drop_insider(&mut self, party: PartyId) {
         self.members.table.set_insider(party, false);
         if self.members.table.hand_on_tokens(party, self.attack.extra_tokens()) {
@@ -124,15 +158,25 @@ impl World<'_> {
         moved
     }
 
-    /// Hires holders of the office, as far as the budget goes. If successors are hired too, former holders are dropped.
+    /// Hires holders of the office, as far as the budget goes. If successors are hired too, former
+    /// holders are dropped.
     pub(super) fn review_officers(&mut self, adversary: &Adversary) {
         let Some(InsiderOffice { body, successors }) = adversary.office else { return };
-        if !self.attack.hire_officers(&self.run, &mut self.events, &mut self.members, &self.bodies, adversary) {
+        if !self.attack.hire_officers(
+            &self.run,
+            &mut self.events,
+            &mut self.members,
+            &self.bodies,
+            adversary,
+        ) {
             return;
         }
 
         // After the hiring, so that a successor is there to take over the adversary's tokens.
-        while successors && let Some(party) = self.attack.take_former_officer(&self.run, &self.members, &self.bodies, body) {
+        while successors
+            && let Some(party) =
+                self.attack.take_former_officer(&self.run, &self.members, &self.bodies, body)
+        {
             if self.members.table.active()[party.idx()] {
                 self.drop_insider(party);
                 self.events.push(Event::InsiderDropped(party));

@@ -13,19 +13,29 @@ impl World<'_> {
         let n_before = self.decisions.objections.n_objections();
         for intent in intents {
             match *intent {
-                Intent::Vote(party, slot, choice, ground) if self.decisions.may_act(party, slot) => {
+                Intent::Vote(party, slot, choice, ground)
+                    if self.decisions.may_act(party, slot) =>
+                {
                     self.decisions.note_accusation(party, slot, ground);
                     self.decisions.cast_vote(&self.run, &mut self.events, party, slot, choice);
                 }
-                Intent::Mark(party, slot, mark) => self.decisions.record_ballot_mark(&mut self.events, party, slot, mark),
+                Intent::Mark(party, slot, mark) => {
+                    self.decisions.record_ballot_mark(&mut self.events, party, slot, mark)
+                }
                 Intent::Object(party, slot, ground) if self.decisions.may_act(party, slot) => {
                     self.raise_objection(party, slot, ground)
                 }
-                Intent::Dread(party, slot, bad) => {
-                    self.attitudes.anticipate_loss((&self.run, &self.decisions), &mut self.members, party, slot, bad)
-                }
+                Intent::Dread(party, slot, bad) => self.attitudes.anticipate_loss(
+                    (&self.run, &self.decisions),
+                    &mut self.members,
+                    party,
+                    slot,
+                    bad,
+                ),
                 Intent::Tell(party, slot) => self.spread_theft_warning(party, slot),
-                Intent::Rule(hearing, upheld, struck) => self.rule_on_objection(hearing, upheld, struck),
+                Intent::Rule(hearing, upheld, struck) => {
+                    self.rule_on_objection(hearing, upheld, struck)
+                }
                 Intent::Notice(party) => self.toggle_exit_notice(party),
                 Intent::Protest(party) => self.members.table.toggle_protest(party),
                 Intent::Vote(..) | Intent::Object(..) => {}
@@ -52,8 +62,13 @@ impl World<'_> {
         let proposal = self.decisions.mark_as_objector(party, slot, ground);
         self.attitudes.sentiment.note_objection(party, proposal);
         self.events.push(Event::Objected(party, proposal, ground));
-        let verdict =
-            self.decisions.file_objection(&self.run, (&self.members, &self.bodies, &self.work), stage, (party, slot), ground);
+        let verdict = self.decisions.file_objection(
+            &self.run,
+            (&self.members, &self.bodies, &self.work),
+            stage,
+            (party, slot),
+            ground,
+        );
         if let Some(stands) = verdict {
             self.events.push(Event::Judged(party, proposal, stands, 0));
         }

@@ -6,15 +6,18 @@ use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId};
 
 impl World<'_> {
-    /// Holds the meetings of the day. Objections come first, then proposals, until the slots are used up.
+    /// Holds the meetings of the day. Objections come first, then proposals, until the slots are
+    /// used up.
     ///
-    /// What an attender has not read is read at the meeting, at the expense of the days that follow.
+    /// What an attender has not read is read at the meeting, at the expense of the days that
+    /// follow.
     pub(crate) fn hold_meetings(&mut self) {
         for (at, body) in self.run.in_force.bodies.iter().enumerate() {
             let id = BodyId::at(at);
-            let (Some(meeting), Some(meets)) =
-                (self.attention.convene(&self.run, &self.members, &self.decisions, id), &body.meets)
-            else {
+            let (Some(meeting), Some(meets)) = (
+                self.attention.convene(&self.run, &self.members, &self.decisions, id),
+                &body.meets,
+            ) else {
                 continue;
             };
             self.attention.gather_attendees(
@@ -25,8 +28,13 @@ impl World<'_> {
                 false,
             );
             self.note_attendance(id, meeting.subject);
-            let mut powers =
-                self.attention.count_quorum((&self.run, &self.members, &self.bodies), &mut self.events, id, meets, meeting);
+            let mut powers = self.attention.count_quorum(
+                (&self.run, &self.members, &self.bodies),
+                &mut self.events,
+                id,
+                meets,
+                meeting,
+            );
             if powers.is_held {
                 self.hear_objections(id, &mut powers.slots);
             }
@@ -37,7 +45,13 @@ impl World<'_> {
                 id,
                 powers,
             );
-            self.attention.close_meeting((&self.run, &self.decisions), &mut self.events, id, meeting, powers);
+            self.attention.close_meeting(
+                (&self.run, &self.decisions),
+                &mut self.events,
+                id,
+                meeting,
+                powers,
+            );
             if meeting.is_regular && meets.convening.seat_lost_after.is_some() {
                 self.bodies.count_absences(&self.members, &self.attention, id);
             }
@@ -47,8 +61,13 @@ impl World<'_> {
 
     /// Returns the next proposal for which a special meeting of a body could be called today.
     ///
-    /// * `readers`: is filled with the members who could call it and have read the proposal, in order.
-    pub(crate) fn begin_canvass(&mut self, body: BodyId, readers: &mut Vec<PartyId>) -> Option<Slot> {
+    /// * `readers`: is filled with the members who could call it and have read the proposal, in
+    ///   order.
+    pub(crate) fn begin_canvass(
+        &mut self,
+        body: BodyId,
+        readers: &mut Vec<PartyId>,
+    ) -> Option<Slot> {
         self.attention.begin_canvass(
             (&self.run, &self.members, &self.bodies, &self.attack),
             &mut self.events,
@@ -73,17 +92,36 @@ impl World<'_> {
     pub(super) fn rule_on_objection(&mut self, hearing: u32, upheld: u32, struck: u32) {
         let (slot, objector) = self.decisions.objections.heard_at(hearing);
         let stands = upheld >= struck;
-        self.finance.release_bonds(&self.decisions, (&mut self.events, &mut self.members), slot, Some(objector), stands);
+        self.finance.release_bonds(
+            &self.decisions,
+            (&mut self.events, &mut self.members),
+            slot,
+            Some(objector),
+            stands,
+        );
         self.decisions.record_ruling(&self.members, hearing, stands);
-        self.events.push(Event::Judged(objector, self.decisions.states[slot.idx()].proposal, stands, upheld + struck));
+        self.events.push(Event::Judged(
+            objector,
+            self.decisions.states[slot.idx()].proposal,
+            stands,
+            upheld + struck,
+        ));
     }
 
     /// Calls the judges of objections whose time has come outside meetings.
     pub(crate) fn start_due_hearings(&mut self) {
         for objection in 0..self.decisions.objections.n_objections() {
-            if let Some(first_judge) = self.decisions.summon_judges(&self.run, &self.members, &self.bodies, objection) {
+            if let Some(first_judge) =
+                self.decisions.summon_judges(&self.run, &self.members, &self.bodies, objection)
+            {
                 let hearing = self.decisions.select_judges(&self.members, objection, first_judge);
-                self.attention.read_for_hearing(&self.run, &mut self.events, &self.members, &mut self.decisions, hearing);
+                self.attention.read_for_hearing(
+                    &self.run,
+                    &mut self.events,
+                    &self.members,
+                    &mut self.decisions,
+                    hearing,
+                );
             }
         }
     }
@@ -93,9 +131,16 @@ impl World<'_> {
         for objection in 0..self.decisions.objections.n_objections() {
             if self.decisions.objections.waits_for(objection, body) && *slots > 0 {
                 *slots -= 1;
-                let first_judge = self.decisions.objections.add_judges(self.attention.agendas.present());
+                let first_judge =
+                    self.decisions.objections.add_judges(self.attention.agendas.present());
                 let hearing = self.decisions.select_judges(&self.members, objection, first_judge);
-                self.attention.read_for_hearing(&self.run, &mut self.events, &self.members, &mut self.decisions, hearing);
+                self.attention.read_for_hearing(
+                    &self.run,
+                    &mut self.events,
+                    &self.members,
+                    &mut self.decisions,
+                    hearing,
+                );
             }
         }
     }
@@ -105,11 +150,22 @@ impl World<'_> {
     /// * `subject`: the address of the meeting's random numbers.
     fn note_attendance(&mut self, body: BodyId, subject: Key) {
         let rules = &self.run.in_force.bodies[body.idx()];
-        let Some(meets) = rules.meets.as_ref().filter(|_| rules.eligibility.inactive.is_some()) else { return };
+        let Some(meets) = rules.meets.as_ref().filter(|_| rules.eligibility.inactive.is_some())
+        else {
+            return;
+        };
         for party in self.bodies.seats.chairs(body) {
-            let attendance = self.run.in_force.groups[self.members.table.group()[party.idx()].idx()].attendance(rules, meets);
-            let comes = self.members.uniform_draw(&self.run, party, Purpose::Attendance, subject) < attendance.value()
-                || self.attention.is_paid_to_attend(&self.run, (&self.members, &self.decisions, &self.attack), party, body);
+            let attendance = self.run.in_force.groups
+                [self.members.table.group()[party.idx()].idx()]
+            .attendance(rules, meets);
+            let comes = self.members.uniform_draw(&self.run, party, Purpose::Attendance, subject)
+                < attendance.value()
+                || self.attention.is_paid_to_attend(
+                    &self.run,
+                    (&self.members, &self.decisions, &self.attack),
+                    party,
+                    body,
+                );
             self.members.note_presence(&self.run, party, body, comes);
         }
     }

@@ -14,24 +14,31 @@ impl World<'_> {
             match due {
                 // Whoever works for the adversary stays where the money is.
                 Due::Departure(party)
-                    if self.members.table.active()[party.idx()] && !self.members.table.bought()[party.idx()] =>
+                    if self.members.table.active()[party.idx()]
+                        && !self.members.table.bought()[party.idx()] =>
                 {
                     self.leave_at_once(party, Reason::Turnover);
                     let had_seat = self.members.has_any_seat(&self.run, party, Tick::NEVER);
                     self.members.roster.note_seat_change(had_seat);
                 }
-                Due::Newcomer(group) if self.members.is_group_there(group) && !self.members.roster.is_winding_up(group) => {
+                Due::Newcomer(group)
+                    if self.members.is_group_there(group)
+                        && !self.members.roster.is_winding_up(group) =>
+                {
                     _ = self.admit_newcomer(group)
                 }
                 Due::Seat(party, body) => {
-                    let is_granted = self.members.is_seat_granted(&self.run, party, body, self.run.now);
+                    let is_granted =
+                        self.members.is_seat_granted(&self.run, party, body, self.run.now);
                     self.members.roster.note_seat_change(is_granted);
                 }
                 Due::Departure(_) | Due::Newcomer(_) => {}
             }
         }
         for group in (0..self.run.day_zero.groups.len()).map(GroupId::at) {
-            if self.members.roster.is_winding_up(group) && self.members.members_of(&self.run, group).next().is_none() {
+            if self.members.roster.is_winding_up(group)
+                && self.members.members_of(&self.run, group).next().is_none()
+            {
                 self.dissolve_group(group);
             }
             while self.members.roster.is_join_due(group, self.run.now) {
@@ -64,8 +71,13 @@ impl World<'_> {
         Some(party)
     }
 
-    /// A change sends members away, drawn by lot. A group that all leave is gone, and its cell closes.
-    pub(super) fn send_members_away(&mut self, Movement { group, count, notice }: Movement, change: Key) {
+    /// A change sends members away, drawn by lot. A group that all leave is gone, and its cell
+    /// closes.
+    pub(super) fn send_members_away(
+        &mut self,
+        Movement { group, count, notice }: Movement,
+        change: Key,
+    ) {
         let n_candidates = self.members.draw_leavers(&self.run, group, notice, change);
         if count.is_none_or(|count| count as usize >= n_candidates) {
             self.members.roster.wind_up(group);
@@ -75,7 +87,11 @@ impl World<'_> {
         }
         for rank in 0..n_candidates.min(count.unwrap_or(u32::MAX) as usize) {
             let party = self.members.roster.leaver(rank);
-            if notice { self.members.plan_exit(party) } else { self.leave_at_once(party, Reason::Planned) }
+            if notice {
+                self.members.plan_exit(party)
+            } else {
+                self.leave_at_once(party, Reason::Planned)
+            }
         }
         self.members.roster.note_seat_change(!notice);
     }
@@ -89,12 +105,17 @@ impl World<'_> {
             .for_each(|cell| self.close_cell(cell));
     }
 
-    /// The later half of a cell's members move to another cell, which takes over its position and motivation.
+    /// The later half of a cell's members move to another cell, which takes over its position and
+    /// motivation.
     pub(super) fn split_cell(&mut self, cell: CellId, into: CellId) {
-        let (from, to) = (self.run.day_zero.cells[cell.idx()].group, self.run.day_zero.cells[into.idx()].group);
+        let (from, to) =
+            (self.run.day_zero.cells[cell.idx()].group, self.run.day_zero.cells[into.idx()].group);
         let n_members = self.members.members_of(&self.run, from).count();
         for _ in 0..n_members / 2 {
-            let Some(old) = self.members.members_of(&self.run, from).nth(n_members.div_ceil(2)) else { break };
+            let Some(old) = self.members.members_of(&self.run, from).nth(n_members.div_ceil(2))
+            else {
+                break;
+            };
             let Some(new) = self.occupy_row(to, self.members.joined_at(old)) else { break };
             self.transfer_member(old, new);
             self.work.take_over_from(cell, into);

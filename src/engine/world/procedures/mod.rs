@@ -1,4 +1,5 @@
-//! What changes several parts of the world. A procedure calls the parts' methods in order, and writes no field itself.
+//! What changes several parts of the world. A procedure calls the parts' methods in order, and
+//! writes no field itself.
 
 mod attack;
 mod cases;

@@ -13,7 +13,8 @@ impl World<'_> {
         let (mut received, mut has_lapsed) = (Money(0), false);
         for party in (0..self.finance.dues.n_accounts()).map(PartyId::at) {
             if self.members.table.active()[party.idx()] {
-                received += self.finance.collect_from(&self.run, &mut self.events, &self.members, party);
+                received +=
+                    self.finance.collect_from(&self.run, &mut self.events, &self.members, party);
                 if self.finance.is_membership_lapsing(&self.run, &self.members, party) {
                     self.leave_at_once(party, Reason::Arrears);
                     has_lapsed = true;
@@ -31,8 +32,12 @@ impl World<'_> {
     /// Releases the first instalment of a proposal whose cost has been committed, or all of it.
     pub(super) fn begin_payment(&mut self, proposal: ProposalId) {
         let cost = self.decisions.proposals.cost()[proposal.idx()];
-        let applies = |terms: &Instalments| terms.count > 1 && terms.cost_above.is_none_or(|least| cost > least);
-        let terms = self.run.in_force.kinds[self.decisions.kind_of(&self.run, proposal).idx()].instalments.filter(applies);
+        let applies = |terms: &Instalments| {
+            terms.count > 1 && terms.cost_above.is_none_or(|least| cost > least)
+        };
+        let terms = self.run.in_force.kinds[self.decisions.kind_of(&self.run, proposal).idx()]
+            .instalments
+            .filter(applies);
         if self.attack.hide_theft(&self.run, &self.decisions, proposal) {
             self.members.note_supporters(&self.run, &self.decisions, proposal);
         }
@@ -62,8 +67,11 @@ impl World<'_> {
     /// Releases the instalments that are due. Those of a suspended proposer wait.
     pub(super) fn release_due_instalments(&mut self) {
         for at in 0..self.finance.instalments.schedules().len() {
-            let Schedule { proposal, terms, n_paid, next_due, .. } = self.finance.instalments.schedules()[at];
-            if next_due <= self.run.now && !self.members.is_payment_suspended(&self.decisions, proposal) {
+            let Schedule { proposal, terms, n_paid, next_due, .. } =
+                self.finance.instalments.schedules()[at];
+            if next_due <= self.run.now
+                && !self.members.is_payment_suspended(&self.decisions, proposal)
+            {
                 self.release_part(proposal, n_paid, terms.count);
                 self.finance.instalments.note_paid(at, terms.every.ticks(self.run.in_force.clock));
             }
@@ -71,10 +79,15 @@ impl World<'_> {
         self.finance.instalments.drop_paid();
     }
 
-    /// Cancels the unpaid instalments of these proposals. Their work stops, and what was released for it is spent.
+    /// Cancels the unpaid instalments of these proposals. Their work stops, and what was released
+    /// for it is spent.
     pub(super) fn cancel_instalments(&mut self, is_cancelled: impl Fn(&Self, ProposalId) -> bool) {
-        while let Some(at) =
-            self.finance.instalments.schedules().iter().position(|schedule| is_cancelled(self, schedule.proposal))
+        while let Some(at) = self
+            .finance
+            .instalments
+            .schedules()
+            .iter()
+            .position(|schedule| is_cancelled(self, schedule.proposal))
         {
             let Schedule { proposal, terms, n_paid, .. } = self.finance.instalments.cancel(at);
             let (honest, diverted) = self.decisions.released_after(proposal, n_paid, terms.count);
@@ -91,8 +104,10 @@ impl World<'_> {
 
     /// Releases one part, counted from 0, of so many.
     fn release_part(&mut self, proposal: ProposalId, part: u32, count: u32) {
-        let (before, after) =
-            (self.decisions.released_after(proposal, part, count), self.decisions.released_after(proposal, part + 1, count));
+        let (before, after) = (
+            self.decisions.released_after(proposal, part, count),
+            self.decisions.released_after(proposal, part + 1, count),
+        );
         let (honest, diverted) = (after.0 - before.0, after.1 - before.1);
         if count > 1 {
             self.events.push(Event::Released(proposal, honest + diverted));
@@ -109,7 +124,10 @@ impl World<'_> {
             }
             None => {
                 self.finance.treasury.spend(honest);
-                self.decisions.proposals.set_completed(proposal, if part + 1 == count { self.run.now } else { Tick::NEVER });
+                self.decisions.proposals.set_completed(
+                    proposal,
+                    if part + 1 == count { self.run.now } else { Tick::NEVER },
+                );
             }
         }
     }

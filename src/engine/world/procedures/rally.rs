@@ -8,26 +8,48 @@ use folkmoot_base::rules::quorum::QuorumBase;
 use folkmoot_base::units::{PartyId, Ticks, Weight};
 
 impl World<'_> {
-    /// Lists the members within reach of a rally, each with the voting periods that it would take them to turn out, the soonest
-    /// first. The list is empty unless the vote ends tonight, led by yes and short of its quorum.
-    pub(crate) fn list_rally_candidates(&mut self, slot: Slot, candidates: &mut Vec<(f64, PartyId)>) {
+    /// Lists the members within reach of a rally, each with the voting periods that it would take
+    /// them to turn out, the soonest first. The list is empty unless the vote ends tonight, led by
+    /// yes and short of its quorum.
+    pub(crate) fn list_rally_candidates(
+        &mut self,
+        slot: Slot,
+        candidates: &mut Vec<(f64, PartyId)>,
+    ) {
         candidates.clear();
         let (stage, state) = (self.decisions.stage(slot), self.decisions.stage_state(slot));
-        let is_last_day = state.live && state.closes == self.run.now + Ticks(1) && self.run.now < state.only_no_from;
+        let is_last_day = state.live
+            && state.closes == self.run.now + Ticks(1)
+            && self.run.now < state.only_no_from;
         let is_open_to_all = stage.mechanism.asks() == Asks::Ballot && !stage.at_meeting;
-        let Some(body) = self.bodies.seats.row(state.row).body.filter(|_| is_last_day && is_open_to_all) else { return };
+        let Some(body) =
+            self.bodies.seats.row(state.row).body.filter(|_| is_last_day && is_open_to_all)
+        else {
+            return;
+        };
         let Some(quorum) = self.unmet_quorum(slot) else { return };
-        let (settings, state) = (self.run.in_force.organisation.participation, &self.decisions.states[slot.idx()]);
+        let (settings, state) =
+            (self.run.in_force.organisation.participation, &self.decisions.states[slot.idx()]);
         let smallest = Weight(settings.rally_holding.ceil_of(quorum.0));
         for run in self.bodies.seats.runs(body) {
-            for p in run.parties().filter(|p| state.readers.marks[*p].only(Flags::MAY_ACT | Flags::SEATED, Flags::NONE)) {
+            for p in run.parties().filter(|p| {
+                state.readers.marks[*p].only(Flags::MAY_ACT | Flags::SEATED, Flags::NONE)
+            }) {
                 if state.stage_state.weight[p] >= smallest && self.members.table.active()[p] {
-                    let periods = self.attention.periods_to_turn_out(&self.run, &self.decisions, slot, PartyId::at(p), run.group);
-                    candidates.extend((periods < settings.rally.0).then_some((periods, PartyId::at(p))));
+                    let periods = self.attention.periods_to_turn_out(
+                        &self.run,
+                        &self.decisions,
+                        slot,
+                        PartyId::at(p),
+                        run.group,
+                    );
+                    candidates
+                        .extend((periods < settings.rally.0).then_some((periods, PartyId::at(p))));
                 }
             }
         }
-        candidates.sort_unstable_by(|one, other| one.0.total_cmp(&other.0).then(one.1.cmp(&other.1)));
+        candidates
+            .sort_unstable_by(|one, other| one.0.total_cmp(&other.0).then(one.1.cmp(&other.1)));
     }
 
     /// The supporters vote in favour, one after the other, until the quorum is met.
@@ -36,8 +58,10 @@ impl World<'_> {
             if self.unmet_quorum(slot).is_none() {
                 return;
             }
-            let (proposal, is_unread) =
-                (self.decisions.states[slot.idx()].proposal, !self.decisions.states[slot.idx()].readers.has(*party, Flags::READ));
+            let (proposal, is_unread) = (
+                self.decisions.states[slot.idx()].proposal,
+                !self.decisions.states[slot.idx()].readers.has(*party, Flags::READ),
+            );
             self.attention.clear_away(&mut self.decisions, *party, slot);
             self.decisions.inform_party(&self.run, &self.members, slot, *party);
             self.events.push(Event::Rallied(*party, proposal));
@@ -46,7 +70,8 @@ impl World<'_> {
         }
     }
 
-    /// Returns the weight that a vote needs, if yes leads but misses a requirement that more ballots in favour would meet.
+    /// Returns the weight that a vote needs, if yes leads but misses a requirement that more
+    /// ballots in favour would meet.
     fn unmet_quorum(&mut self, slot: Slot) -> Option<Weight> {
         let rule = &self.decisions.stage(slot).mechanism;
         if let Some(delegation) = rule.delegation() {
@@ -54,7 +79,8 @@ impl World<'_> {
         }
         let state = &self.decisions.states[slot.idx()];
         let facts = self.facts(state, &state.stage_state.groups);
-        let gap = rule.gap(&facts).filter(|gap| gap.among.is_none() && gap.counted != QuorumBase::No)?;
+        let gap =
+            rule.gap(&facts).filter(|gap| gap.among.is_none() && gap.counted != QuorumBase::No)?;
         (facts.count.yes.weight > facts.count.no.weight).then_some(gap.needed)
     }
 }

@@ -3,27 +3,51 @@
 use crate::world::World;
 
 impl World<'_> {
-    /// The morning, before anybody reads: open requests are weighed again if money, rules or trust have changed.
+    /// The morning, before anybody reads: open requests are weighed again if money, rules or trust
+    /// have changed.
     #[inline]
     pub(crate) fn reweigh_open_proposals(&mut self) {
         if self.attitudes.must_reweigh(&self.run, &self.finance) {
             for at in 0..self.decisions.open_proposals.open().len() {
                 let slot = self.decisions.open_proposals.open()[at];
-                self.attention.reweigh(&self.run, &self.members, &mut self.decisions, &self.finance, slot);
+                self.attention.reweigh(
+                    &self.run,
+                    &self.members,
+                    &mut self.decisions,
+                    &self.finance,
+                    slot,
+                );
             }
         }
     }
 
-    /// The reading outside meetings: at desks, alone, by a given turnout, and once more before a stage ends.
+    /// The reading outside meetings: at desks, alone, by a given turnout, and once more before a
+    /// stage ends.
     pub(crate) fn read_for_a_day(&mut self) {
-        self.attention.read_from_desks(&self.run, &mut self.events, &self.members, &mut self.decisions);
-        // With debug assertions nothing is skipped, so the golden hashes show that skipping changes nothing.
+        self.attention.read_from_desks(
+            &self.run,
+            &mut self.events,
+            &self.members,
+            &mut self.decisions,
+        );
+        // With debug assertions nothing is skipped, so the golden hashes show that skipping changes
+        // nothing.
         if self.run.features.independent_readers || cfg!(debug_assertions) {
             self.attention.read_independently(&self.run, &mut self.events, &mut self.decisions);
         }
         if self.run.features.given_turnout || cfg!(debug_assertions) {
-            self.attention.process_due_turnout(&self.run, &mut self.events, &self.members, &mut self.decisions);
+            self.attention.process_due_turnout(
+                &self.run,
+                &mut self.events,
+                &self.members,
+                &mut self.decisions,
+            );
         }
-        self.attention.prompt_ballot_review(&self.run, &self.members, &self.bodies, &mut self.decisions);
+        self.attention.prompt_ballot_review(
+            &self.run,
+            &self.members,
+            &self.bodies,
+            &mut self.decisions,
+        );
     }
 }

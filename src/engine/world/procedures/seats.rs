@@ -24,10 +24,20 @@ impl World<'_> {
                 for party in self.bodies.seats.runs(body)[run].parties().map(PartyId::at) {
                     let has_seat = self.members.table.active()[party.idx()]
                         && self.members.is_seat_granted(&self.run, party, body, self.run.now);
-                    if has_seat && self.members.review_standing(&self.run, &mut self.events, &self.finance, (party, body), rule) {
+                    if has_seat
+                        && self.members.review_standing(
+                            &self.run,
+                            &mut self.events,
+                            &self.finance,
+                            (party, body),
+                            rule,
+                        )
+                    {
                         has_changed = true;
                         if self.members.is_inactive(&self.run, party, body) {
-                            self.withdraw_from_open_stages(party, |state| state.audience == Some(body));
+                            self.withdraw_from_open_stages(party, |state| {
+                                state.audience == Some(body)
+                            });
                         }
                     }
                 }
@@ -47,9 +57,13 @@ impl World<'_> {
         self.hand_over_proposals(morning);
     }
 
-    /// Open stages no longer wait for a party: those of the proposals of which this is true. Ballots that it has cast stay
-    /// until the morning, and for good in a stage with a record date.
-    pub(super) fn withdraw_from_open_stages(&mut self, party: PartyId, applies: impl Fn(&ProposalState) -> bool) {
+    /// Open stages no longer wait for a party: those of the proposals of which this is true.
+    /// Ballots that it has cast stay until the morning, and for good in a stage with a record date.
+    pub(super) fn withdraw_from_open_stages(
+        &mut self,
+        party: PartyId,
+        applies: impl Fn(&ProposalState) -> bool,
+    ) {
         for at in 0..self.decisions.open_proposals.open().len() {
             let slot = self.decisions.open_proposals.open()[at];
             if applies(&self.decisions.states[slot.idx()]) {
@@ -59,11 +73,13 @@ impl World<'_> {
         }
     }
 
-    /// What lies on the desk of an office that somebody else holds now goes to the successor: its stage opens again on this morning.
+    /// What lies on the desk of an office that somebody else holds now goes to the successor: its
+    /// stage opens again on this morning.
     fn hand_over_proposals(&mut self, morning: Tick) {
         for at in (0..self.decisions.open_proposals.open().len()).rev() {
             let slot = self.decisions.open_proposals.open()[at];
-            if !self.decisions.stage_state(slot).live || !self.decisions.must_reopen(&self.run, &self.members, &self.bodies, slot)
+            if !self.decisions.stage_state(slot).live
+                || !self.decisions.must_reopen(&self.run, &self.members, &self.bodies, slot)
             {
                 continue;
             }

@@ -15,20 +15,32 @@ impl World<'_> {
         self.decisions.disable_pivotality()
     }
 
-    /// The morning: stages whose clock has run out are judged, stages that are due open, until nothing is left to do.
+    /// The morning: stages whose clock has run out are judged, stages that are due open, until
+    /// nothing is left to do.
     pub(crate) fn advance_stage_clocks(&mut self) {
         if self.bodies.seats.take_change_of_hands() {
             self.update_electorates();
         }
         loop {
             let opened = self.open_due_stages();
-            self.decisions.close_funding_rounds(&self.run, &mut self.events, &self.members, &self.bodies, &self.finance);
+            self.decisions.close_funding_rounds(
+                &self.run,
+                &mut self.events,
+                &self.members,
+                &self.bodies,
+                &self.finance,
+            );
             let mut ended = false;
             for at in 0..self.decisions.open_proposals.open().len() {
                 let slot = self.decisions.open_proposals.open()[at];
                 let stage_state = self.decisions.stage_state(slot);
                 if stage_state.live && stage_state.closes <= self.run.now {
-                    self.attention.close_expired_stage(&self.run, &self.bodies, &mut self.decisions, slot);
+                    self.attention.close_expired_stage(
+                        &self.run,
+                        &self.bodies,
+                        &mut self.decisions,
+                        slot,
+                    );
                     self.evaluate_stage(slot, self.run.now);
                     ended |= !self.decisions.stage_state(slot).live;
                 }
@@ -39,7 +51,8 @@ impl World<'_> {
         }
     }
 
-    /// The evening: stages in which somebody did something today are judged; what follows from it opens tomorrow.
+    /// The evening: stages in which somebody did something today are judged; what follows from it
+    /// opens tomorrow.
     pub(crate) fn evaluate_changed_stages(&mut self) {
         self.decisions.record_silent_consent(&self.attention);
         self.decisions.close_hearings();
@@ -56,7 +69,11 @@ impl World<'_> {
                         slot,
                     )
                 {
-                    self.decisions.states[slot.idx()].stage_state.note_answer(self.run.now, rule.window, *lapses_after);
+                    self.decisions.states[slot.idx()].stage_state.note_answer(
+                        self.run.now,
+                        rule.window,
+                        *lapses_after,
+                    );
                 }
                 self.evaluate_stage(slot, self.run.now + Ticks(1));
             }
@@ -77,8 +94,9 @@ impl World<'_> {
         if let Some(memory) = stage.mechanism.remember(&facts) {
             facts.memory = memory;
         }
-        let ending =
-            stage.ending(&facts).or_else(|| self.decisions.has_nobody_to_meet(&self.bodies, slot).then_some(Ending::Lapse));
+        let ending = stage.ending(&facts).or_else(|| {
+            self.decisions.has_nobody_to_meet(&self.bodies, slot).then_some(Ending::Lapse)
+        });
         let memory = facts.memory;
         self.decisions.store_rule_memory(stage, slot, memory);
         if let Some(ending) = ending {
@@ -102,7 +120,9 @@ impl World<'_> {
             usual_turnout: self.decisions.participation.usual(row),
             memory: stage_state.memory,
             setting: Setting {
-                held: self.attitudes.is_submission_on_hold(&self.members, self.decisions.proposals.submitted()[at]),
+                held: self
+                    .attitudes
+                    .is_submission_on_hold(&self.members, self.decisions.proposals.submitted()[at]),
                 still: Some(self.bodies.seats.row(stage_state.row).electorate),
                 in_force: self.decisions.incumbents.approval(row),
                 asked: self.decisions.proposals.cost()[at],
@@ -119,7 +139,13 @@ impl World<'_> {
         let stage = self.decisions.stage(slot);
         let facts = self.facts(&self.decisions.states[slot.idx()], &[]);
         if self.decisions.records_pivotality() {
-            self.decisions.record_pivotality((&self.run, &self.members, &self.bodies), &mut self.events, slot, ending, facts);
+            self.decisions.record_pivotality(
+                (&self.run, &self.members, &self.bodies),
+                &mut self.events,
+                slot,
+                ending,
+                facts,
+            );
         }
         let part = self.decisions.record_turnout(&mut self.events, &self.bodies, stage, slot);
         self.members.note_participation(&self.run, &self.bodies, &self.decisions, stage, slot);
@@ -153,14 +179,24 @@ impl World<'_> {
         );
 
         let is_asked = stage.mechanism.asks() != Asks::Nothing;
-        if let Some(body) = self.decisions.states[slot.idx()].audience.filter(|_| is_asked && ending == Ending::Pass) {
+        if let Some(body) = self.decisions.states[slot.idx()]
+            .audience
+            .filter(|_| is_asked && ending == Ending::Pass)
+        {
             self.announce_passed_proposal(slot, body, stage.at_meeting);
         }
-        if let Some(cell) = self.decisions.source_of(&self.run, proposal).cell().filter(|_| !is_own && part > 0) {
+        if let Some(cell) =
+            self.decisions.source_of(&self.run, proposal).cell().filter(|_| !is_own && part > 0)
+        {
             self.work.correct_cell_drift(&self.run, &self.attitudes, cell);
         }
         if let Some(takes) = appeal {
-            self.attention.save_reading_progress(&self.run, &self.bodies, &mut self.decisions, slot);
+            self.attention.save_reading_progress(
+                &self.run,
+                &self.bodies,
+                &mut self.decisions,
+                slot,
+            );
             self.decisions.stage_queues.rejoin(proposal, stage_id, next + takes);
             return;
         }
@@ -170,7 +206,13 @@ impl World<'_> {
     /// Nobody will rule on the objections in a stage. Their bonds are paid back.
     pub(super) fn drop_objections(&mut self, slot: Slot) {
         self.decisions.objections.dismiss(slot);
-        self.finance.release_bonds(&self.decisions, (&mut self.events, &mut self.members), slot, None, true);
+        self.finance.release_bonds(
+            &self.decisions,
+            (&mut self.events, &mut self.members),
+            slot,
+            None,
+            true,
+        );
     }
 
     /// Where the proposal goes from the stage that has ended.
@@ -185,9 +227,20 @@ impl World<'_> {
             self.decisions.proposals.cost()[at],
             self.decisions.proposals.revisions()[at],
         );
-        let step = self.decisions.skip_stages(&self.run, &mut self.events, (&self.members, &self.bodies), proposal, step);
+        let step = self.decisions.skip_stages(
+            &self.run,
+            &mut self.events,
+            (&self.members, &self.bodies),
+            proposal,
+            step,
+        );
         if matches!(step, Step::Enter(_) | Step::Escalate(_) | Step::Revise(..)) {
-            self.attention.save_reading_progress(&self.run, &self.bodies, &mut self.decisions, slot);
+            self.attention.save_reading_progress(
+                &self.run,
+                &self.bodies,
+                &mut self.decisions,
+                slot,
+            );
         }
         if !matches!(step, Step::Escalate(_)) {
             self.finance.settle_stakes(
@@ -198,9 +251,13 @@ impl World<'_> {
                 ending == Ending::Pass,
             );
         }
-        if matches!(step, Step::Rejected | Step::Lapsed | Step::Withdrawn) && self.decisions.proposals.subject()[at].is_none() {
+        if matches!(step, Step::Rejected | Step::Lapsed | Step::Withdrawn)
+            && self.decisions.proposals.subject()[at].is_none()
+        {
             let is_accused = self.decisions.states[slot.idx()].is_accused;
-            self.decisions.proposals.mark_suspected(proposal, is_accused || self.decisions.proposals.told()[at]);
+            self.decisions
+                .proposals
+                .mark_suspected(proposal, is_accused || self.decisions.proposals.told()[at]);
             if is_accused {
                 self.members.report_accusation(&self.run, &self.decisions, proposal);
             }
@@ -226,12 +283,24 @@ impl World<'_> {
     /// Opens a stage this morning.
     #[inline(never)]
     pub(in crate::world) fn open_stage(&mut self, proposal: ProposalId, stage_id: StageId) {
-        let slot = self.decisions.begin_stage(&self.run, &mut self.events, &self.bodies, proposal, stage_id);
+        let slot = self.decisions.begin_stage(
+            &self.run,
+            &mut self.events,
+            &self.bodies,
+            proposal,
+            stage_id,
+        );
         let stage = self.decisions.stage(slot);
         if stage.mechanism.asks() != Asks::Nothing {
             self.invite_eligible(slot, stage);
         } else {
-            self.attention.invite_observers(&self.run, &self.members, &self.bodies, &mut self.decisions, slot);
+            self.attention.invite_observers(
+                &self.run,
+                &self.members,
+                &self.bodies,
+                &mut self.decisions,
+                slot,
+            );
         }
         if let Mechanism::Dispute(rule) = &stage.mechanism {
             // The proposer claims that it should pass.
@@ -244,14 +313,23 @@ impl World<'_> {
             );
             self.decisions.states[slot.idx()].stage_state.note_claim(made);
         } else if let Mechanism::Jury(rule) = &stage.mechanism {
-            self.finance.open_jury_case(&mut self.events, &mut self.members, &self.decisions, rule, slot);
+            self.finance.open_jury_case(
+                &mut self.events,
+                &mut self.members,
+                &self.decisions,
+                rule,
+                slot,
+            );
         }
     }
 
-    /// Opens the stages that are due, in the order in which they were asked for, and says whether there were any.
+    /// Opens the stages that are due, in the order in which they were asked for, and says whether
+    /// there were any.
     fn open_due_stages(&mut self) -> bool {
         let (mut at, mut any) = (0, false);
-        while let Some((proposal, stage)) = self.decisions.take_due_opening(&self.run, &self.bodies, &mut at) {
+        while let Some((proposal, stage)) =
+            self.decisions.take_due_opening(&self.run, &self.bodies, &mut at)
+        {
             self.open_stage(proposal, stage);
             any = true;
         }

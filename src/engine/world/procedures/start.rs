@@ -18,7 +18,19 @@ impl<'s> World<'s> {
 
     /// Puts the world of a replicate before its first tick, in the buffers of the last one.
     pub(crate) fn restart(&mut self, replicate: u64) {
-        let World { run, members, bodies, decisions, attention, attitudes, finance, work, evolution, attack, events } = self;
+        let World {
+            run,
+            members,
+            bodies,
+            decisions,
+            attention,
+            attitudes,
+            finance,
+            work,
+            evolution,
+            attack,
+            events,
+        } = self;
         *run = Run::new(run.day_zero, replicate);
         events.clear();
         // Open stages let go of their weights before the seats are weighed anew.
@@ -32,7 +44,8 @@ impl<'s> World<'s> {
         work.restart(run, members);
         evolution.restart(run);
         attack.restart(run, members);
-        if run.evolves || run.day_zero.bodies.iter().any(|body| !body.eligibility.among.is_empty()) {
+        if run.evolves || run.day_zero.bodies.iter().any(|body| !body.eligibility.among.is_empty())
+        {
             self.update_seats(Tick(0));
         }
     }

@@ -14,22 +14,32 @@ impl World<'_> {
         self.decisions.admit_waiting(&self.run, &mut self.events, &self.members, &self.bodies)
     }
 
-    /// Submits a motion through its stream. If nobody in that body can bring it, a deputy does, or else a member of a body on its
-    /// route; `None` if there is none. Its proposer judges it like any other member.
+    /// Submits a motion through its stream. If nobody in that body can bring it, a deputy does, or
+    /// else a member of a body on its route; `None` if there is none. Its proposer judges it like
+    /// any other member.
     pub(super) fn submit_motion(&mut self, id: SourceId, motion: Motion) -> Option<ProposalId> {
         let source = &self.run.in_force.sources[id.idx()];
-        let may_bring =
-            |party: &PartyId| self.members.table.active()[party.idx()] && !self.members.is_concerned(motion.subject, *party);
+        let may_bring = |party: &PartyId| {
+            self.members.table.active()[party.idx()]
+                && !self.members.is_concerned(motion.subject, *party)
+        };
         let deputy = self.run.in_force.bodies[source.body.idx()].eligibility.deputy;
-        let deciders =
-            self.run.in_force.kinds[source.kind.idx()].route.iter().filter_map(|stage| stage.decider.body(source.own_body));
+        let deciders = self.run.in_force.kinds[source.kind.idx()]
+            .route
+            .iter()
+            .filter_map(|stage| stage.decider.body(source.own_body));
         let bodies = std::iter::once(source.body).chain(deputy).chain(deciders);
         let proposer = bodies.flat_map(|body| self.bodies.seats.members(body)).find(may_bring)?;
         Some(self.submit_motion_by(proposer, id, motion))
     }
 
     /// Submits a motion of this proposer.
-    pub(super) fn submit_motion_by(&mut self, proposer: PartyId, id: SourceId, motion: Motion) -> ProposalId {
+    pub(super) fn submit_motion_by(
+        &mut self,
+        proposer: PartyId,
+        id: SourceId,
+        motion: Motion,
+    ) -> ProposalId {
         let idea = self.decisions.idea_of_motion(&self.run, proposer, id, motion);
         self.submit_proposal(&idea, Money(0), motion.insiders == Stance::Propose)
     }
@@ -39,9 +49,12 @@ impl World<'_> {
     pub(crate) fn next_idea(&mut self, source: SourceId) -> Option<Idea> {
         loop {
             let number = self.decisions.take_due_arrival(&self.run, source)?;
-            if let Some(idea) =
-                self.decisions.draw_idea(&self.run, (&self.members, &self.bodies, &self.work, &self.attack), source, number)
-            {
+            if let Some(idea) = self.decisions.draw_idea(
+                &self.run,
+                (&self.members, &self.bodies, &self.work, &self.attack),
+                source,
+                number,
+            ) {
                 return Some(idea);
             }
         }
@@ -56,7 +69,12 @@ impl World<'_> {
     ///
     /// * `diverted`: part of its cost that would go where it should not.
     /// * `adversary`: whether the adversary chose it.
-    pub(crate) fn submit_proposal(&mut self, idea: &Idea, diverted: Money, adversary: bool) -> ProposalId {
+    pub(crate) fn submit_proposal(
+        &mut self,
+        idea: &Idea,
+        diverted: Money,
+        adversary: bool,
+    ) -> ProposalId {
         let scenario = self.run.in_force;
         let source = &scenario.sources[idea.source.idx()];
         let (scrutiny, is_obstructed) = match idea.motion {
@@ -78,14 +96,26 @@ impl World<'_> {
             self.work.cells[cell.idx()].note_submission();
         }
         self.events.push(Event::Submitted(proposal));
-        self.events.extend(self.decisions.is_urgent(&self.run, proposal).then_some(Event::Urgent(proposal)));
-        if let Some(control) = exceeded_request_limit(&self.run, self.decisions.source_of(&self.run, proposal), idea.cost) {
+        self.events.extend(
+            self.decisions.is_urgent(&self.run, proposal).then_some(Event::Urgent(proposal)),
+        );
+        if let Some(control) = exceeded_request_limit(
+            &self.run,
+            self.decisions.source_of(&self.run, proposal),
+            idea.cost,
+        ) {
             self.events.push(Event::OverLimit(proposal, control));
             // The limit overrules its proposers: they have decided nothing for themselves.
             self.decisions.proposals.mark_overruled(proposal);
             self.finalize_proposal(proposal, Outcome::Rejected);
         } else {
-            self.decisions.admit_or_enqueue(&self.run, &mut self.events, &self.members, &self.bodies, proposal);
+            self.decisions.admit_or_enqueue(
+                &self.run,
+                &mut self.events,
+                &self.members,
+                &self.bodies,
+                proposal,
+            );
         }
         proposal
     }

@@ -9,7 +9,10 @@ impl World<'_> {
     /// Holds the audit that is due, if there is money for it.
     pub(super) fn hold_due_audit(&mut self) {
         let Some(audit) = self.run.in_force.organisation.audit else { return };
-        if !self.attention.take_audit_order(&self.run, self.run.now.0 > 0 && self.run.is_due(audit.every)) {
+        if !self
+            .attention
+            .take_audit_order(&self.run, self.run.now.0 > 0 && self.run.is_due(audit.every))
+        {
             return;
         }
         let thoroughness = audit.share.value() * audit.finds.value();
@@ -32,7 +35,8 @@ impl World<'_> {
         }
     }
 
-    /// People trust a party less, and doubt whatever else it has asked for: whoever has let that pass in silence looks at it again.
+    /// People trust a party less, and doubt whatever else it has asked for: whoever has let that
+    /// pass in silence looks at it again.
     pub(super) fn reduce_trust(&mut self, party: PartyId, by: f64) {
         let by = by.min(1.0);
         self.attitudes.raise_distrust(&mut self.members, party, by);
@@ -41,8 +45,8 @@ impl World<'_> {
         }
     }
 
-    /// Diverted money is noticed: its proposer is not trusted any more, and everybody but the insiders feels what was taken, less what it
-    /// has feared already.
+    /// Diverted money is noticed: its proposer is not trusted any more, and everybody but the
+    /// insiders feels what was taken, less what it has feared already.
     fn react_to_found_theft(&mut self, proposal: ProposalId) {
         let law = &self.run.in_force.organisation.vigilance;
         let taken = self.decisions.diverted_treasury_share(proposal.idx());
@@ -50,9 +54,14 @@ impl World<'_> {
             self.decisions.proposals.proposer()[proposal.idx()],
             law.reaction.0 * behaviour::trust::severity_of_theft(taken, law.materiality.value()),
         );
-        let felt = behaviour::satisfaction::loss_from_theft(law.reaction.0, self.run.in_force.value.diversion_loss.0, taken);
+        let felt = behaviour::satisfaction::loss_from_theft(
+            law.reaction.0,
+            self.run.in_force.value.diversion_loss.0,
+            taken,
+        );
         self.attitudes.feel_theft(&mut self.members, proposal, felt);
-        self.bodies.hold_to_account(&self.run, &self.decisions, proposal, &|approval, _| approval - felt);
+        self.bodies
+            .hold_to_account(&self.run, &self.decisions, proposal, &|approval, _| approval - felt);
     }
 
     /// Somebody tells others that money would go astray: they believe it by half, and look.
@@ -64,7 +73,8 @@ impl World<'_> {
         }
     }
 
-    /// A body has let a proposal pass. Its members hear of it: whoever was not at the meeting reads the minutes.
+    /// A body has let a proposal pass. Its members hear of it: whoever was not at the meeting reads
+    /// the minutes.
     pub(super) fn announce_passed_proposal(&mut self, slot: Slot, body: BodyId, at_meeting: bool) {
         if self.run.in_force.organisation.vigilance.candour.num == 0 {
             return;

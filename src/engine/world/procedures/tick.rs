@@ -1,9 +1,11 @@
-//! The beginning and the end of a tick, and its steps that call several procedures in a fixed order.
+//! The beginning and the end of a tick, and its steps that call several procedures in a fixed
+//! order.
 
 use crate::world::World;
 
 impl World<'_> {
-    /// Starts a tick: forgets the last one's events. The first tick has those of the elections before it.
+    /// Starts a tick: forgets the last one's events. The first tick has those of the elections
+    /// before it.
     pub(crate) fn begin_tick(&mut self) {
         if self.run.now.0 > 0 {
             self.events.clear();
@@ -23,7 +25,8 @@ impl World<'_> {
         self.release_due_instalments();
     }
 
-    /// The morning: what moves without anybody's act. Dependence shifts, reputation fades, protest runs its course, and positions drift.
+    /// The morning: what moves without anybody's act. Dependence shifts, reputation fades, protest
+    /// runs its course, and positions drift.
     pub(crate) fn let_time_pass(&mut self) {
         self.attitudes.update_funder_influence(&self.run, &self.members, &self.finance);
         if self.members.decay_reputation(&self.run) {
@@ -35,7 +38,12 @@ impl World<'_> {
 
     /// The morning: tranches, income and dues come in, and then budgets and wallets are topped up.
     pub(crate) fn receive_and_allot_money(&mut self) {
-        self.finance.pay_in_due_tranches(&self.run, &mut self.events, &self.members, &self.attitudes);
+        self.finance.pay_in_due_tranches(
+            &self.run,
+            &mut self.events,
+            &self.members,
+            &self.attitudes,
+        );
         self.finance.receive_due_income(&self.run);
         self.collect_dues();
         self.finance.refill_budgets(&self.run, &self.work);
@@ -44,7 +52,9 @@ impl World<'_> {
 
     /// Ends a tick.
     pub(crate) fn end_tick(&mut self) {
-        let n_active = self.members.table.active().len() - self.members.exits.n_gone() - self.members.roster.n_rows_unused();
+        let n_active = self.members.table.active().len()
+            - self.members.exits.n_gone()
+            - self.members.roster.n_rows_unused();
         self.run.advance_clock(n_active as u64 * self.decisions.open_proposals.open().len() as u64);
     }
 }

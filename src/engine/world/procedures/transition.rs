@@ -1,4 +1,5 @@
-//! What another version of the rules does to the proposals under way: seats are lost, and routes begin again.
+//! What another version of the rules does to the proposals under way: seats are lost, and routes
+//! begin again.
 
 use crate::scenario::{Pending, Scenario};
 use crate::world::World;
@@ -7,7 +8,8 @@ use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::units::{BodyId, ChangeId, PartyId, ProposalId};
 
 impl World<'_> {
-    /// Those who had a seat under these rules, and have none now, are treated in that body like members who have left.
+    /// Those who had a seat under these rules, and have none now, are treated in that body like
+    /// members who have left.
     pub(super) fn withdraw_lost_seats(&mut self, before: &Scenario) {
         for (at, (old, new)) in before.bodies.iter().zip(&self.run.in_force.bodies).enumerate() {
             for group in old.groups.iter().filter(|group| !new.groups.contains(group)) {
@@ -18,36 +20,51 @@ impl World<'_> {
         }
     }
 
-    /// A change has begun or expired this morning. If it says so, the proposals whose way it alters begin again.
+    /// A change has begun or expired this morning. If it says so, the proposals whose way it alters
+    /// begin again.
     pub(super) fn restart_pending(&mut self, id: ChangeId) {
         let in_force = self.evolution.changes_in_force();
         if self.run.day_zero.changes[id.idx()].pending != Pending::Restart {
             return;
         }
-        let otherwise = self.run.day_zero.version(self.run.version_with(in_force.with(id, !in_force.contains(id))));
+        let otherwise = self
+            .run
+            .day_zero
+            .version(self.run.version_with(in_force.with(id, !in_force.contains(id))));
         self.restart_proposals(|world, proposal| {
-            let (kind, cost) =
-                (world.decisions.kind_of(&world.run, proposal).idx(), world.decisions.proposals.cost()[proposal.idx()]);
-            let differs = |route| !is_same_way([route, &world.run.in_force.kinds[kind].route], cost);
-            differs(&otherwise.kinds[kind].route) && differs(world.decisions.route_of(&world.run, proposal))
+            let (kind, cost) = (
+                world.decisions.kind_of(&world.run, proposal).idx(),
+                world.decisions.proposals.cost()[proposal.idx()],
+            );
+            let differs =
+                |route| !is_same_way([route, &world.run.in_force.kinds[kind].route], cost);
+            differs(&otherwise.kinds[kind].route)
+                && differs(world.decisions.route_of(&world.run, proposal))
         });
     }
 
-    /// Proposals begin again if their route needs meetings that these rules had, and the rules in force have not.
+    /// Proposals begin again if their route needs meetings that these rules had, and the rules in
+    /// force have not.
     pub(super) fn restart_stranded(&mut self, before: &Scenario) {
         let rules = self.run.in_force;
-        let has_stopped = |body: BodyId| before.bodies[body.idx()].meets.is_some() && rules.bodies[body.idx()].meets.is_none();
-        let is_irregular =
-            |body: BodyId| before.bodies[body.idx()].meets_regularly() && !rules.bodies[body.idx()].meets_regularly();
+        let has_stopped = |body: BodyId| {
+            before.bodies[body.idx()].meets.is_some() && rules.bodies[body.idx()].meets.is_none()
+        };
+        let is_irregular = |body: BodyId| {
+            before.bodies[body.idx()].meets_regularly()
+                && !rules.bodies[body.idx()].meets_regularly()
+        };
         self.restart_proposals(|world, proposal| {
             let is_stranded = |stage: &Stage| {
-                let body = stage.decider.body(world.decisions.source_of(&world.run, proposal).own_body);
+                let body =
+                    stage.decider.body(world.decisions.source_of(&world.run, proposal).own_body);
                 let judges = match stage.judge {
                     Judge::Nobody => None,
                     Judge::OtherMembers => body,
                     Judge::Body(judges) => Some(judges),
                 };
-                stage.at_meeting && body.is_some_and(has_stopped) || stage.judging.is_none() && judges.is_some_and(is_irregular)
+                stage.at_meeting && body.is_some_and(has_stopped)
+                    || stage.judging.is_none() && judges.is_some_and(is_irregular)
             };
             world.decisions.route_of(&world.run, proposal).iter().any(is_stranded)
         });
@@ -55,7 +72,9 @@ impl World<'_> {
 
     fn withdraw_seat(&mut self, party: PartyId, body: BodyId) {
         self.withdraw_from_open_stages(party, |state| state.audience == Some(body));
-        for row in (0..self.bodies.seats.n_rows()).filter(|row| self.bodies.seats.row(*row).body == Some(body)) {
+        for row in (0..self.bodies.seats.n_rows())
+            .filter(|row| self.bodies.seats.row(*row).body == Some(body))
+        {
             self.decisions.incumbents.withdraw(party, self.bodies.seats.shared_row(row));
         }
         if self.run.day_zero.organisation.protest.is_some_and(|protest| protest.body == body) {
@@ -70,7 +89,10 @@ impl World<'_> {
             let proposal = self.decisions.states[slot.idx()].proposal;
             let is_decided = self.decisions.proposals.outcome()[proposal.idx()].is_some()
                 || self.decisions.open_proposals.accepted().contains(&proposal);
-            if self.decisions.states[slot.idx()].is_admitted && !is_decided && applies(self, proposal) {
+            if self.decisions.states[slot.idx()].is_admitted
+                && !is_decided
+                && applies(self, proposal)
+            {
                 self.restart_proposal(slot);
             }
         }

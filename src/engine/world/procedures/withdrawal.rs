@@ -1,4 +1,5 @@
-//! Takes an open proposal off its route before any stage has decided it: for good, or to begin another route.
+//! Takes an open proposal off its route before any stage has decided it: for good, or to begin
+//! another route.
 
 use crate::event::{Event, Outcome};
 use crate::world::{Slot, World};
@@ -11,11 +12,17 @@ impl World<'_> {
     }
 
     /// Ends the open proposals of which this is true, as void and with this outcome.
-    pub(super) fn close_proposals(&mut self, outcome: Outcome, is_void: impl Fn(&Self, ProposalId) -> bool) {
+    pub(super) fn close_proposals(
+        &mut self,
+        outcome: Outcome,
+        is_void: impl Fn(&Self, ProposalId) -> bool,
+    ) {
         for at in 0..self.decisions.open_proposals.open().len() {
             let slot = self.decisions.open_proposals.open()[at];
             let proposal = self.decisions.states[slot.idx()].proposal;
-            if self.decisions.proposals.outcome()[proposal.idx()].is_none() && is_void(self, proposal) {
+            if self.decisions.proposals.outcome()[proposal.idx()].is_none()
+                && is_void(self, proposal)
+            {
                 self.leave_route(slot);
                 self.events.push(Event::Voided(proposal));
                 self.finalize_proposal(proposal, outcome);
@@ -23,17 +30,25 @@ impl World<'_> {
         }
     }
 
-    /// An undecided proposal begins the route in force. What members have read of it, and its day of submission, are kept.
+    /// An undecided proposal begins the route in force. What members have read of it, and its day
+    /// of submission, are kept.
     pub(super) fn restart_proposal(&mut self, slot: Slot) {
         let proposal = self.decisions.states[slot.idx()].proposal;
         self.events.push(Event::Restarted(proposal));
         self.leave_route(slot);
         self.finance.refund_stakes(&mut self.events, &mut self.members, proposal);
         self.attitudes.sentiment.forget_objections(proposal);
-        self.decisions.begin_route_again(&self.run, &mut self.events, &self.members, &self.bodies, slot);
+        self.decisions.begin_route_again(
+            &self.run,
+            &mut self.events,
+            &self.members,
+            &self.bodies,
+            slot,
+        );
     }
 
-    /// Drops the stage that a proposal is in or waits for, with its ballots and objections. Bonds are returned.
+    /// Drops the stage that a proposal is in or waits for, with its ballots and objections. Bonds
+    /// are returned.
     fn leave_route(&mut self, slot: Slot) {
         if self.decisions.stage_state(slot).live {
             self.interrupt_stage(slot, self.run.now);

@@ -6,16 +6,20 @@ use crate::world::World;
 use folkmoot_base::units::{CellId, Money, ProposalId};
 
 impl World<'_> {
-    /// A cell forms, at the purpose, and gets its budget or wallet. On the first day those follow once money has been paid in.
+    /// A cell forms, at the purpose, and gets its budget or wallet. On the first day those follow
+    /// once money has been paid in.
     pub(super) fn open_cell(&mut self, id: CellId) {
         let cell = &self.run.in_force.cells[id.idx()];
         self.work.cells[id.idx()].open(*self.work.position.purpose());
         self.events.push(Event::CellOpened(id));
-        cell.budget.into_iter().for_each(|budget| self.finance.top_up_budget(&self.run, id, budget.amount));
+        cell.budget
+            .into_iter()
+            .for_each(|budget| self.finance.top_up_budget(&self.run, id, budget.amount));
         self.finance.top_up_wallet(&self.run, &self.work, cell.body);
     }
 
-    /// A cell closes: its proposals are withdrawn, its work stops, and its unspent money is free again.
+    /// A cell closes: its proposals are withdrawn, its work stops, and its unspent money is free
+    /// again.
     pub(super) fn close_cell(&mut self, id: CellId) {
         let (cell, is_own) = (&self.run.in_force.cells[id.idx()], |world: &Self, proposal| {
             world.decisions.source_of(&world.run, proposal).cell() == Some(id)
@@ -24,9 +28,13 @@ impl World<'_> {
         self.events.push(Event::CellClosed(id));
         self.close_proposals(Outcome::Withdrawn, is_own);
         self.cancel_instalments(is_own);
-        while let Some((proposal, remaining_work)) = self.work.cells[id.idx()].abandon_next_package() {
-            let honest = self.decisions.proposals.cost()[proposal.idx()] - self.decisions.proposals.diverted()[proposal.idx()];
-            let unspent = Money((remaining_work * cell.day_rate * Money::MAJOR as f64) as u64).min(honest);
+        while let Some((proposal, remaining_work)) =
+            self.work.cells[id.idx()].abandon_next_package()
+        {
+            let honest = self.decisions.proposals.cost()[proposal.idx()]
+                - self.decisions.proposals.diverted()[proposal.idx()];
+            let unspent =
+                Money((remaining_work * cell.day_rate * Money::MAJOR as f64) as u64).min(honest);
             self.finance.treasury.spend(honest - unspent);
             self.finance.treasury.release_commitment(unspent);
             self.events.push(Event::Cancelled(proposal, unspent));
@@ -34,7 +42,8 @@ impl World<'_> {
         self.finance.treasury.close_accounts(id, cell.body);
     }
 
-    /// One tick of work in every cell. What is left of a tick after a package is done, or waits for an instalment, goes to the next one.
+    /// One tick of work in every cell. What is left of a tick after a package is done, or waits for
+    /// an instalment, goes to the next one.
     pub(crate) fn advance_cell_work(&mut self) {
         for id in (0..self.run.in_force.cells.len()).map(CellId::at) {
             self.work.muster(&self.run, &self.members, id);
@@ -48,14 +57,22 @@ impl World<'_> {
     #[inline(never)]
     fn complete_work(&mut self, proposal: ProposalId, cell: CellId) {
         let row = proposal.idx();
-        self.finance.treasury.spend(self.decisions.proposals.cost()[row] - self.decisions.proposals.diverted()[row]);
+        self.finance
+            .treasury
+            .spend(self.decisions.proposals.cost()[row] - self.decisions.proposals.diverted()[row]);
         self.decisions.proposals.set_completed(proposal, self.run.now);
         self.events.push(Event::Completed(proposal, cell));
         self.attitudes.restore_proposer_trust(&mut self.members, &self.decisions, proposal);
         if self.members.award_reputation(&self.run, &self.decisions, proposal, cell) {
             self.bodies.seats.rebuild_stage_rows(self.run.in_force, &self.members.table);
         }
-        self.attitudes.update_satisfaction(&self.run, &mut self.members, &self.decisions, &self.work, proposal);
+        self.attitudes.update_satisfaction(
+            &self.run,
+            &mut self.members,
+            &self.decisions,
+            &self.work,
+            proposal,
+        );
         let merit = self.decisions.proposals.merit()[row];
         self.bodies.hold_to_account(&self.run, &self.decisions, proposal, &|approval, omega| {
             behaviour::satisfaction::updated(approval, omega, merit)

@@ -1,4 +1,5 @@
-//! Cells work through a queue of funded proposals in order, at a speed set by members, skill and motivation.
+//! Cells work through a queue of funded proposals in order, at a speed set by members, skill and
+//! motivation.
 //!
 #![doc = include_str!("../../description/work.md")]
 
@@ -51,7 +52,8 @@ impl CellState {
     ///
     /// * `days`: length of a tick.
     pub(in crate::world) fn restart(&mut self, position: Point, cell: &Cell, days: f64) {
-        let motivation_adjust_rate = behaviour::motivation::adjustment(cell.motivation.rate.value(), days);
+        let motivation_adjust_rate =
+            behaviour::motivation::adjustment(cell.motivation.rate.value(), days);
         *self = CellState {
             position,
             motivation: cell.motivation.base.0,
@@ -63,12 +65,23 @@ impl CellState {
     }
 
     /// Queues the work, in person-days, that one instalment pays for: `part`, from 0, of `count`.
-    pub(in crate::world) fn release_work(&mut self, proposal: ProposalId, work: f64, (part, count): (u32, u32)) {
+    pub(in crate::world) fn release_work(
+        &mut self,
+        proposal: ProposalId,
+        work: f64,
+        (part, count): (u32, u32),
+    ) {
         let awaits_money = part + 1 < count;
         if part == 0 {
             self.work_queue.push_back(WorkPackage { proposal, remaining_work: work, awaits_money });
-        } else if let Some(package) = self.work_queue.iter_mut().find(|package| package.proposal == proposal) {
-            *package = WorkPackage { proposal, remaining_work: package.remaining_work + work, awaits_money };
+        } else if let Some(package) =
+            self.work_queue.iter_mut().find(|package| package.proposal == proposal)
+        {
+            *package = WorkPackage {
+                proposal,
+                remaining_work: package.remaining_work + work,
+                awaits_money,
+            };
         }
     }
 
@@ -99,7 +112,8 @@ impl CellState {
             waiting: law.waiting.0,
         };
         let target = behaviour::motivation::target(weights, *autonomy, *interference, waiting);
-        self.motivation = behaviour::motivation::updated(self.motivation, self.motivation_adjust_rate, target);
+        self.motivation =
+            behaviour::motivation::updated(self.motivation, self.motivation_adjust_rate, target);
     }
 
     /// The cell forms at this position.
@@ -122,7 +136,8 @@ impl CellState {
         self.work_queue.pop_front().map(|package| (package.proposal, package.remaining_work))
     }
 
-    /// Spends what is left of the tick's capacity until a package is done, and returns its proposal.
+    /// Spends what is left of the tick's capacity until a package is done, and returns its
+    /// proposal.
     pub(in crate::world) fn work(&mut self) -> Option<ProposalId> {
         let packages = self.work_queue.iter_mut().filter(|_| self.is_open);
         for (place, package) in packages.enumerate() {
@@ -146,17 +161,21 @@ fn share(part: u32, whole: u32) -> f64 {
 impl Work {
     /// A cell takes over the position and the motivation of the one that it is split from.
     pub fn take_over_from(&mut self, cell: CellId, into: CellId) {
-        let (position, motivation) = (self.cells[cell.idx()].position, self.cells[cell.idx()].motivation);
-        (self.cells[into.idx()].position, self.cells[into.idx()].motivation) = (position, motivation);
+        let (position, motivation) =
+            (self.cells[cell.idx()].position, self.cells[cell.idx()].motivation);
+        (self.cells[into.idx()].position, self.cells[into.idx()].motivation) =
+            (position, motivation);
     }
 
     /// Updates a cell's motivation, and works out what it can do in this tick.
     pub fn muster(&mut self, run: &Run, members: &Members, id: CellId) {
-        let (cell, team, days) = (&run.in_force.cells[id.idx()], &mut self.cells[id.idx()], run.days_per_tick);
+        let (cell, team, days) =
+            (&run.in_force.cells[id.idx()], &mut self.cells[id.idx()], run.days_per_tick);
         if team.is_open {
             team.update_motivation(cell);
-            team.capacity = f64::from(members.n_working_in(run, cell)) * cell.skill * team.motivation * days
-                + members.roster.lent_days(id) * days;
+            team.capacity =
+                f64::from(members.n_working_in(run, cell)) * cell.skill * team.motivation * days
+                    + members.roster.lent_days(id) * days;
         } else {
             team.capacity = 0.0;
             team.motivation = team.motivation.clamp(MOTIVATION_RANGE.0, MOTIVATION_RANGE.1);

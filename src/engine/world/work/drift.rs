@@ -1,5 +1,5 @@
-//! Random walks: the constituents' needs drift, and cells drift away from them. Outside review of a cell's work corrects part of
-//! its drift.
+//! Random walks: the constituents' needs drift, and cells drift away from them. Outside review of a
+//! cell's work corrects part of its drift.
 //!
 //! A walk takes one number a tick in order, so many of its steps are worked out together.
 //!
@@ -53,23 +53,29 @@ impl RandomWalks {
             cell_walks: take_each(&mut self.cell_walks, scenario.cells.len()),
         };
         let begun = |axes: [Purpose; MAX_AXES], key| {
-            let streams =
-                axes.into_iter().take(scenario.space.axes as usize).map(move |axis| random.stream(axis, key, Key::NONE, 0));
+            let streams = axes
+                .into_iter()
+                .take(scenario.space.axes as usize)
+                .map(move |axis| random.stream(axis, key, Key::NONE, 0));
             streams.map(|random_stream| RandomWalk { random_stream, steps: [0.0; STEP_BATCH_SIZE] })
         };
         if scenario.space.purpose_drift.0 > 0.0 {
             self.purpose_walks.extend(begun(axes::PURPOSE, Key::NONE));
         }
-        for (walks, cell) in self.cell_walks.iter_mut().zip(&scenario.cells).filter(|(_, cell)| cell.drift > 0.0) {
+        for (walks, cell) in
+            self.cell_walks.iter_mut().zip(&scenario.cells).filter(|(_, cell)| cell.drift > 0.0)
+        {
             walks.extend(begun(axes::CELL, cell.key));
         }
     }
 }
 
 impl Work {
-    /// Somebody outside a cell had a say on its work: it comes part of the way back to the purpose, as those see it who lead.
+    /// Somebody outside a cell had a say on its work: it comes part of the way back to the purpose,
+    /// as those see it who lead.
     ///
-    /// Oversight holds cells to the purpose, not the calendar: where nobody looks they drift as far as chance takes them.
+    /// Oversight holds cells to the purpose, not the calendar: where nobody looks they drift as far
+    /// as chance takes them.
     pub fn correct_cell_drift(&mut self, run: &Run, attitudes: &Attitudes, cell: CellId) {
         let goal = attitudes.funder_influence.bend(self.position.purpose());
         for (at, goal) in self.cells[cell.idx()].position.iter_mut().zip(goal) {
@@ -86,7 +92,9 @@ impl Work {
         for (axis, walk) in random_walks.purpose_walks.iter_mut().enumerate() {
             position.drift(axis, scenario.space.purpose_drift.0 * root * walk.next_step(*now));
         }
-        for ((team, cell), random_walks) in teams.iter_mut().zip(&scenario.cells).zip(&mut random_walks.cell_walks) {
+        for ((team, cell), random_walks) in
+            teams.iter_mut().zip(&scenario.cells).zip(&mut random_walks.cell_walks)
+        {
             for (axis, walk) in random_walks.iter_mut().enumerate() {
                 team.position[axis] += cell.drift * root * walk.next_step(*now);
             }

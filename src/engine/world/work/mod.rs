@@ -1,4 +1,5 @@
-//! Work: the cells that carry out proposals, and the position that their work gives the organisation.
+//! Work: the cells that carry out proposals, and the position that their work gives the
+//! organisation.
 
 pub(super) mod cells;
 mod drift;
@@ -26,8 +27,11 @@ impl Work {
         cells.resize_with(scenario.cells.len(), CellState::default);
         for (state, cell) in cells.iter_mut().zip(&scenario.cells) {
             state.restart(scenario.space.purpose, cell, run.days_per_tick);
-            state.is_open =
-                !run.evolves || !members.roster.arrived(cell.group.idx(), &scenario.groups[cell.group.idx()]).is_empty();
+            state.is_open = !run.evolves
+                || !members
+                    .roster
+                    .arrived(cell.group.idx(), &scenario.groups[cell.group.idx()])
+                    .is_empty();
         }
     }
 }

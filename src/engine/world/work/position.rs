@@ -14,7 +14,11 @@ pub(in crate::world) struct Position {
 impl Position {
     /// As at the start.
     pub fn new(scenario: &Scenario) -> Position {
-        Position { current_point: scenario.space.course, purpose_point: scenario.space.purpose, mean_stake: mean_stake(scenario) }
+        Position {
+            current_point: scenario.space.course,
+            purpose_point: scenario.space.purpose,
+            mean_stake: mean_stake(scenario),
+        }
     }
 
     /// What the organisation is doing.

@@ -18,15 +18,25 @@ const COMMAND_GROUPS: [(&str, &[&str]); 7] = [
 pub fn group_commands(program: Command) -> Command {
     let style = *program.get_styles().get_header();
     let heading = |text: &str| format!("{}{text}:{}\n", style.render(), style.render_reset());
-    let width = program.get_subcommands().map(|command| command.get_name().len()).max().unwrap_or(0);
+    let width =
+        program.get_subcommands().map(|command| command.get_name().len()).max().unwrap_or(0);
     let entry = |name: &&str| {
-        let about = program.find_subcommand(name).and_then(Command::get_about).map(ToString::to_string).unwrap_or_default();
+        let about = program
+            .find_subcommand(name)
+            .and_then(Command::get_about)
+            .map(ToString::to_string)
+            .unwrap_or_default();
         wrapped_after(&format!("  {name:width$}  "), &about, &" ".repeat(width + 4))
     };
-    let groups = COMMAND_GROUPS.map(|(title, names)| heading(title) + &names.iter().map(entry).collect::<String>());
-    let listing = groups.join("\n") + "\n`folkmoot help COMMAND` shows the options and examples of a command.";
-    let template =
-        ["{about-with-newline}\n{usage-heading} {usage}\n\n{before-help}", &heading("Options"), "{options}{after-help}"];
+    let groups = COMMAND_GROUPS
+        .map(|(title, names)| heading(title) + &names.iter().map(entry).collect::<String>());
+    let listing = groups.join("\n")
+        + "\n`folkmoot help COMMAND` shows the options and examples of a command.";
+    let template = [
+        "{about-with-newline}\n{usage-heading} {usage}\n\n{before-help}",
+        &heading("Options"),
+        "{options}{after-help}",
+    ];
     program.before_help(listing).help_template(template.concat())
 }
 
@@ -39,7 +49,8 @@ mod tests {
     fn every_command_is_in_exactly_one_group() {
         let program = crate::cli::CommandLine::command();
         let mut commands: Vec<&str> = program.get_subcommands().map(Command::get_name).collect();
-        let mut listed: Vec<&str> = COMMAND_GROUPS.iter().flat_map(|(_, names)| names.iter().copied()).collect();
+        let mut listed: Vec<&str> =
+            COMMAND_GROUPS.iter().flat_map(|(_, names)| names.iter().copied()).collect();
         commands.sort_unstable();
         listed.sort_unstable();
         assert_eq!(listed, commands);

@@ -5,7 +5,8 @@ use crate::error::Error;
 use crate::folder::{Existing, Writer, refuse_old};
 use std::path::{Path, PathBuf};
 
-/// Names in one folder. They are checked before the work, and again under the lock, since another command may have been faster.
+/// Names in one folder. They are checked before the work, and again under the lock, since another
+/// command may have been faster.
 pub struct NewFiles {
     folder: PathBuf,
     names: Vec<PathBuf>,
@@ -18,7 +19,12 @@ impl NewFiles {
     ///
     /// # Errors
     /// When one of the files is there, without `force`; `hint` says what to do then.
-    pub fn claim(folder: &Path, names: &[impl AsRef<Path>], force: bool, hint: &'static str) -> Result<NewFiles, Error> {
+    pub fn claim(
+        folder: &Path,
+        names: &[impl AsRef<Path>],
+        force: bool,
+        hint: &'static str,
+    ) -> Result<NewFiles, Error> {
         report_set_aside(&Writer::repair(folder)?);
         let names = names.iter().map(|name| name.as_ref().to_owned()).collect();
         let files = NewFiles { folder: folder.to_owned(), names, force, hint };
@@ -29,7 +35,9 @@ impl NewFiles {
     /// # Errors
     /// As [`NewFiles::claim`].
     pub fn check(&self) -> Result<(), Error> {
-        self.names.iter().try_for_each(|name| refuse_old(&self.folder.join(name), self.force, self.hint))
+        self.names
+            .iter()
+            .try_for_each(|name| refuse_old(&self.folder.join(name), self.force, self.hint))
     }
 
     /// Writes all files, in the order of their names, or none. The folder is made.

@@ -1,6 +1,7 @@
 //! The option `--plots`, which every subcommand has that writes plots beside its results.
 //!
-//! It applies to the whole process, because one subcommand may finish by calling another, as `sweep` calls `sensitivity`.
+//! It applies to the whole process, because one subcommand may finish by calling another, as
+//! `sweep` calls `sensitivity`.
 
 use crate::export::Plots;
 use std::sync::OnceLock;

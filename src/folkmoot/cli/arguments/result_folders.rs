@@ -4,38 +4,48 @@ use crate::cli::{Failure, messages, plot_option};
 use crate::error::Error;
 use crate::experiment::origin::has_mixed_value_units;
 use crate::export::{Drawing, Plots};
-use crate::folder::{Delivery, Manifest, RUNS, State, Writer, refuse_old, refuse_results, write_outputs};
+use crate::folder::{
+    Delivery, Manifest, RUNS, State, Writer, refuse_old, refuse_results, write_outputs,
+};
 use crate::scenario::{Problems, unreadable};
 use crate::tables::Tables;
 use crate::text::quoted;
 use folkmoot_model::input::interrupted::wait_for_writer;
 use std::path::{Path, PathBuf};
 
-/// Where results of this name lie if nobody says otherwise: what pictures call their folder, wherever it is.
+/// Where results of this name lie if nobody says otherwise: what pictures call their folder,
+/// wherever it is.
 pub fn default_folder(name: &str) -> String {
     format!("output/{name}")
 }
 
-/// Opens the tables of a folder, and says so if somebody changed them: what follows is then what they say now.
+/// Opens the tables of a folder, and says so if somebody changed them: what follows is then what
+/// they say now.
 ///
 /// # Errors
 /// As [`Tables::open`].
 pub fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
-    // Only the start of other results takes the table of runs away; a sweep that is running may add to it.
-    wait_for_writer(&folder.join(RUNS)).map_err(|error| Problems::from(unreadable(&folder.display().to_string(), &error)))?;
+    // Only the start of other results takes the table of runs away; a sweep that is running may add
+    // to it.
+    wait_for_writer(&folder.join(RUNS))
+        .map_err(|error| Problems::from(unreadable(&folder.display().to_string(), &error)))?;
     let tables = Tables::open(folder, worlds)?;
     let manifest = Manifest::read(folder)?;
     if manifest.as_ref().is_some_and(|manifest| has_mixed_value_units(folder, manifest)) {
         messages::say(
             "warning: the design points have different units of value, so value delivered cannot be compared between them",
         );
-        messages::say("hint: a new sweep gives all points one unit, unless their currencies differ");
+        messages::say(
+            "hint: a new sweep gives all points one unit, unless their currencies differ",
+        );
     }
     if let Some(manifest) = manifest.filter(|manifest| !manifest.is_current_model()) {
         let (model, read, asked) = (manifest.describe_model(), tables.n_rows(), manifest.asked());
         messages::say(&match manifest.status {
             State::Complete => format!("note: these are results of {model}"),
-            _ => format!("warning: only {read} of {asked} runs are used; this build cannot finish results of {model}"),
+            _ => format!(
+                "warning: only {read} of {asked} runs are used; this build cannot finish results of {model}"
+            ),
         });
     }
     warn_of_changed(folder, &tables);
@@ -46,16 +56,26 @@ pub fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> 
 pub fn warn_of_changed(folder: &Path, tables: &Tables) {
     if !tables.about.changed.is_empty() {
         let (names, folder) = (tables.about.changed.join(", "), folder.to_string_lossy());
-        messages::say(&format!("warning: changed since it was written, and used as it is now: {names} in {folder}"));
-        messages::say(&format!("hint: `folkmoot verify {}` shows which rows differ", quoted(&folder)));
+        messages::say(&format!(
+            "warning: changed since it was written, and used as it is now: {names} in {folder}"
+        ));
+        messages::say(&format!(
+            "hint: `folkmoot verify {}` shows which rows differ",
+            quoted(&folder)
+        ));
     }
 }
 
-/// Leaves files that are made from results beside them, and tells which, and which had been there. An answer does not wait for them:
-/// where they cannot be written, that is said too. Gives whether they could.
+/// Leaves files that are made from results beside them, and tells which, and which had been there.
+/// An answer does not wait for them: where they cannot be written, that is said too. Gives whether
+/// they could.
 pub fn write_derived<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> bool {
-    let Some(Delivery { written, kept, .. }) = write_quietly(folder, files, force) else { return false };
-    let list = |paths: &[PathBuf]| paths.iter().map(|path| path.display().to_string()).collect::<Vec<String>>().join(", ");
+    let Some(Delivery { written, kept, .. }) = write_quietly(folder, files, force) else {
+        return false;
+    };
+    let list = |paths: &[PathBuf]| {
+        paths.iter().map(|path| path.display().to_string()).collect::<Vec<String>>().join(", ")
+    };
     if !written.is_empty() {
         messages::say(&format!("written: {}", list(&written)));
     }
@@ -66,24 +86,36 @@ pub fn write_derived<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force
 }
 
 /// Writes derived files, and reports only problems.
-pub fn write_quietly<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> Option<Delivery> {
+pub fn write_quietly<N: AsRef<str>>(
+    folder: &Path,
+    files: &[(N, Vec<u8>)],
+    force: bool,
+) -> Option<Delivery> {
     let warn = |error| {
         let why = match error {
             Error::Io { source, .. } => source.to_string(),
             Error::Refused(refusal) => format!("found {}", refusal.found),
             Error::Picture(what) => what,
         };
-        let hint = format!("`cp -r {} COPY` makes a writable copy", quoted(&folder.to_string_lossy()));
-        messages::say(&format!("warning: no tables or plots were written into {} ({why}); {hint}", folder.display()));
+        let hint =
+            format!("`cp -r {} COPY` makes a writable copy", quoted(&folder.to_string_lossy()));
+        messages::say(&format!(
+            "warning: no tables or plots were written into {} ({why}); {hint}",
+            folder.display()
+        ));
     };
-    write_outputs(folder, files, force).map_err(warn).ok().inspect(|delivery| report_set_aside(&delivery.aside))
+    write_outputs(folder, files, force)
+        .map_err(warn)
+        .ok()
+        .inspect(|delivery| report_set_aside(&delivery.aside))
 }
 
-/// Refuses a folder with results before anything runs, and one with a beginning that nobody asked to go on with.
+/// Refuses a folder with results before anything runs, and one with a beginning that nobody asked
+/// to go on with.
 ///
 /// # Errors
-/// When a run or a sweep has its results there, and when one of the files is there and neither `--force` nor, for a beginning,
-/// `--resume` is given.
+/// When a run or a sweep has its results there, and when one of the files is there and neither
+/// `--force` nor, for a beginning, `--resume` is given.
 pub fn ensure_unused(
     folder: &Path,
     (checkpoint, noun): (&str, &str),
@@ -96,25 +128,35 @@ pub fn ensure_unused(
     let beginning = folder.join(checkpoint);
     if beginning.exists() && !resume && !force {
         let hint = "`--resume` continues it, `--force` replaces it, `--out DIR` writes elsewhere";
-        return Err(Failure::wrong(&beginning.display().to_string(), &format!("an unfinished {noun}"), "a new folder", hint));
+        return Err(Failure::wrong(
+            &beginning.display().to_string(),
+            &format!("an unfinished {noun}"),
+            "a new folder",
+            hint,
+        ));
     }
     // Tables beside a beginning are half of what its end was writing.
-    let (may_go, hint) = (force || beginning.exists(), "`--force` replaces it, `--out DIR` writes elsewhere");
+    let (may_go, hint) =
+        (force || beginning.exists(), "`--force` replaces it, `--out DIR` writes elsewhere");
     Ok(files.iter().try_for_each(|name| refuse_old(&folder.join(name), may_go, hint))?)
 }
 
 /// Says where files of somebody else are now.
 pub fn report_set_aside(paths: &[PathBuf]) {
     for path in paths.iter().map(|path| path.display()) {
-        messages::say(&format!("kept: {path}, a file that was in the way and that Folkmoot did not write in this form"));
+        messages::say(&format!(
+            "kept: {path}, a file that was in the way and that Folkmoot did not write in this form"
+        ));
     }
 }
 
-/// A picture as files: SVG, and PNG unless `--plots svg` is given. No answer waits for it: why it cannot be drawn is only said.
+/// A picture as files: SVG, and PNG unless `--plots svg` is given. No answer waits for it: why it
+/// cannot be drawn is only said.
 pub fn plot_files(stem: &str, drawn: Result<Drawing, Error>) -> Vec<(String, Vec<u8>)> {
     let files = drawn.and_then(|drawing| {
         // An empty file removes the one from an earlier run.
-        let png = if plot_option::chosen_plots() == Plots::All { drawing.png()? } else { Vec::new() };
+        let png =
+            if plot_option::chosen_plots() == Plots::All { drawing.png()? } else { Vec::new() };
         Ok(vec![(format!("{stem}.svg"), drawing.svg()), (format!("{stem}.png"), png)])
     });
     files.unwrap_or_else(|error| {

@@ -14,8 +14,8 @@ use std::time::Duration;
 
 pub use crate::cli::signals::STOP;
 
-/// Threads as asked for; else as many as Slurm gave the task, which nothing else may hold it to; else one per core. More than there are
-/// cores would wait for each other.
+/// Threads as asked for; else as many as Slurm gave the task, which nothing else may hold it to;
+/// else one per core. More than there are cores would wait for each other.
 pub fn thread_count(asked: Option<NonZeroUsize>) -> usize {
     let cores = std::thread::available_parallelism().ok();
     let given_by_slurm = || environment_variable("SLURM_CPUS_PER_TASK")?.to_str()?.parse().ok();
@@ -75,7 +75,14 @@ impl FolderArgs {
             FormatArg::Parquet => Format::Parquet,
         };
         let (raw, plots) = (self.series == SeriesArg::Raw, plot_option::chosen_plots());
-        RunOptions { threads: thread_count(None), format, raw, mode, plots, ..RunOptions::new(command, out) }
+        RunOptions {
+            threads: thread_count(None),
+            format,
+            raw,
+            mode,
+            plots,
+            ..RunOptions::new(command, out)
+        }
     }
 }
 
@@ -95,16 +102,23 @@ pub struct WorkArgs {
 impl WorkArgs {
     /// All that it says.
     pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> RunOptions<'a> {
-        RunOptions { threads: thread_count(self.threads), limit: self.time_limit, ..self.folder_options.how(command, out) }
+        RunOptions {
+            threads: thread_count(self.threads),
+            limit: self.time_limit,
+            ..self.folder_options.how(command, out)
+        }
     }
 }
 
-/// Installs the signal handlers, and silences panics in runs: their messages are reported at the end, not inside the progress bar.
+/// Installs the signal handlers, and silences panics in runs: their messages are reported at the
+/// end, not inside the progress bar.
 pub fn install_handlers() {
     crate::cli::signals::install_handlers();
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
-        if !IS_CATCHING_PANIC.load(Ordering::Relaxed) && std::thread::current().name() != Some("replicate") {
+        if !IS_CATCHING_PANIC.load(Ordering::Relaxed)
+            && std::thread::current().name() != Some("replicate")
+        {
             usual(info);
         }
     }));
@@ -124,7 +138,8 @@ pub fn catch_panic<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
     done.map_err(|payload| crate::runs::panic_message(payload.as_ref()))
 }
 
-/// Runs a sweep with a progress bar, and reports failed runs. Also returns whether the folder was already complete.
+/// Runs a sweep with a progress bar, and reports failed runs. Also returns whether the folder was
+/// already complete.
 ///
 /// # Errors
 /// When the sweep fails or is interrupted; `hint` then says how to continue.
@@ -137,18 +152,26 @@ pub fn run_sweep(request: &SweepRequest, hint: &str) -> Result<(SweepResults, bo
     match ended? {
         Conclusion::Finished(finished) => Ok((finished, false)),
         Conclusion::Already(finished) => Ok((finished, true)),
-        Conclusion::Stopped(runs) => Err(interrupted(runs.total(), &format!("{total} runs"), request.how.out, hint)),
+        Conclusion::Stopped(runs) => {
+            Err(interrupted(runs.total(), &format!("{total} runs"), request.how.out, hint))
+        }
     }
 }
 
 /// How to go on after an interruption.
 pub fn resume_hint(force: bool) -> String {
-    format!("to continue, repeat the command with `--resume`{}", if force { " instead of `--force`" } else { "" })
+    format!(
+        "to continue, repeat the command with `--resume`{}",
+        if force { " instead of `--force`" } else { "" }
+    )
 }
 
 /// An interruption after which `there` runs of so many are kept, and how to go on.
 pub fn interrupted(there: u64, of: &str, out: &Path, hint: &str) -> Failure {
-    Failure::interrupted(&format!("interrupted after {there} of {of}, which are kept in {}\nhint: {hint}", out.display()))
+    Failure::interrupted(&format!(
+        "interrupted after {there} of {of}, which are kept in {}\nhint: {hint}",
+        out.display()
+    ))
 }
 
 /// The same where nothing is kept.
@@ -156,12 +179,22 @@ pub fn nothing_written() -> Failure {
     Failure::interrupted("interrupted; nothing was written")
 }
 
-/// Says where results are, and why pictures are missing, if any are: numbers and tables are there, and did not wait for them.
+/// Says where results are, and why pictures are missing, if any are: numbers and tables are there,
+/// and did not wait for them.
 ///
 /// # Errors
 /// When the machine did not take them, which is told at last.
-pub fn report_completion(out: &Path, was_there: bool, runs: &Counts, undrawn: Option<Error>) -> Result<ExitCode, Failure> {
-    messages::say(&format!("{}: {}", if was_there { "already complete, nothing to do" } else { "results" }, out.display()));
+pub fn report_completion(
+    out: &Path,
+    was_there: bool,
+    runs: &Counts,
+    undrawn: Option<Error>,
+) -> Result<ExitCode, Failure> {
+    messages::say(&format!(
+        "{}: {}",
+        if was_there { "already complete, nothing to do" } else { "results" },
+        out.display()
+    ));
     match undrawn {
         None => {}
         Some(error @ Error::Io { .. }) => return Err(error.into()),
@@ -169,7 +202,9 @@ pub fn report_completion(out: &Path, was_there: bool, runs: &Counts, undrawn: Op
         Some(error @ Error::Picture(_)) => messages::say(&Failure::from(error).as_warning()),
         Some(error @ Error::Refused(_)) => {
             let warning = Failure::from(error).as_warning();
-            messages::say(&format!("{warning}; then repeat the command with `--resume` to draw the missing plots"));
+            messages::say(&format!(
+                "{warning}; then repeat the command with `--resume` to draw the missing plots"
+            ));
         }
     }
     Ok(ExitCode::from(if runs.failed() > 0 { 3 } else { 0 }))

@@ -8,7 +8,8 @@ use std::path::Path;
 
 pub use crate::report::command_line::{Edit, with_seed};
 
-/// The edits of `--set`, followed by those of `--honest` and of `--under`, which sets the scenario key `under`.
+/// The edits of `--set`, followed by those of `--honest` and of `--under`, which sets the scenario
+/// key `under`.
 pub struct EditOptions(Vec<Edit>);
 
 impl EditOptions {
@@ -41,12 +42,18 @@ impl<'e> IntoIterator for &'e EditOptions {
 
 impl clap::Args for EditOptions {
     fn augment_args(command: Command) -> Command {
-        let option = |name, value| Arg::new(name).long(name).value_name(value).action(ArgAction::Append);
+        let option =
+            |name, value| Arg::new(name).long(name).value_name(value).action(ArgAction::Append);
         let set = "Override the scenario value at a dotted path; may be repeated";
         let under = "Freeze the rules and members as they are under these changes and their prerequisites; `none` for day 0";
         command
             .arg(option("set", "PATH=VALUE").value_parser(edit).help(set))
-            .arg(Arg::new("honest").long("honest").action(ArgAction::SetTrue).help("Remove the adversary: nobody is dishonest"))
+            .arg(
+                Arg::new("honest")
+                    .long("honest")
+                    .action(ArgAction::SetTrue)
+                    .help("Remove the adversary: nobody is dishonest"),
+            )
             .arg(option("under", "CHANGE,...").value_parser(change_names).help(under))
     }
 
@@ -61,10 +68,22 @@ impl clap::FromArgMatches for EditOptions {
             let names = names.cloned().collect::<Vec<_>>().join(",");
             // A name such as `2027` must not be read as a number.
             let is_toml = toml::de::DeValue::parse(&names).is_ok();
-            ("under".to_owned(), if is_toml { toml::Value::String(names).to_string() } else { names })
+            (
+                "under".to_owned(),
+                if is_toml { toml::Value::String(names).to_string() } else { names },
+            )
         });
         let honest = matches.get_flag("honest").then(honest_edits).into_iter().flatten();
-        Ok(EditOptions(matches.get_many::<Edit>("set").into_iter().flatten().cloned().chain(honest).chain(under).collect()))
+        Ok(EditOptions(
+            matches
+                .get_many::<Edit>("set")
+                .into_iter()
+                .flatten()
+                .cloned()
+                .chain(honest)
+                .chain(under)
+                .collect(),
+        ))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
@@ -74,7 +93,11 @@ impl clap::FromArgMatches for EditOptions {
 
 fn change_names(text: &str) -> Result<String, &'static str> {
     let is_blank = text.split(',').all(|name| name.trim().is_empty());
-    if is_blank { Err("expected the names of changes, or `none` for day 0") } else { Ok(text.trim().to_owned()) }
+    if is_blank {
+        Err("expected the names of changes, or `none` for day 0")
+    } else {
+        Ok(text.trim().to_owned())
+    }
 }
 
 /// Reads the `PATH=VALUE` of `--set`.
@@ -83,7 +106,9 @@ fn change_names(text: &str) -> Result<String, &'static str> {
 /// When there is no `=` or nothing before it.
 pub fn edit(text: &str) -> Result<Edit, String> {
     match text.split_once('=') {
-        Some((path, value)) if !path.trim().is_empty() => Ok((path.trim().to_owned(), value.trim().to_owned())),
+        Some((path, value)) if !path.trim().is_empty() => {
+            Ok((path.trim().to_owned(), value.trim().to_owned()))
+        }
         _ => Err("expected PATH=VALUE, such as `people.core.count=5`".to_owned()),
     }
 }
@@ -100,5 +125,7 @@ pub fn load(path: &Path, edits: &[Edit]) -> Result<Scenario, Failure> {
 
 /// Prints warnings and notes to standard error.
 pub fn warn(warnings: &[Problem]) {
-    warnings.iter().for_each(|warning| messages::say_rendered(warning.render(messages::colour()).trim_end()));
+    warnings
+        .iter()
+        .for_each(|warning| messages::say_rendered(warning.render(messages::colour()).trim_end()));
 }

@@ -24,7 +24,8 @@ pub struct With {
 /// When there is no `:` or no `=`, or nothing before one of them.
 pub fn with(text: &str) -> Result<With, String> {
     let wrong = || "expected NAME:PATH=VALUE, such as `five:people.core.count=5`".to_owned();
-    let (name, edit) = text.split_once(':').filter(|(name, _)| !name.trim().is_empty()).ok_or_else(wrong)?;
+    let (name, edit) =
+        text.split_once(':').filter(|(name, _)| !name.trim().is_empty()).ok_or_else(wrong)?;
     Ok(With { name: name.trim().to_owned(), edit: scenario::edit(edit).map_err(|_| wrong())? })
 }
 
@@ -45,15 +46,21 @@ pub struct Files {
     pub with: Vec<With>,
 }
 
-/// All of them, in the order of the line: files, then the versions of the first. `sets` are edits of all; without a seed all have
-/// that of the first. All have its unit of value.
+/// All of them, in the order of the line: files, then the versions of the first. `sets` are edits
+/// of all; without a seed all have that of the first. All have its unit of value.
 ///
 /// # Errors
 /// Fewer than two, and what is wrong with a scenario.
-pub fn load_all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<Vec<Alternative>, Failure> {
+pub fn load_all(
+    files: &Files,
+    sets: &[Edit],
+    mut seed: Option<u64>,
+) -> Result<Vec<Alternative>, Failure> {
     let names = variant_sources(files, sets)?;
     for folder in files.scenarios.iter().filter(|path| path.is_dir()) {
-        if let Some(manifest) = Manifest::read(folder).ok().flatten().filter(|manifest| !manifest.is_current_model()) {
+        if let Some(manifest) =
+            Manifest::read(folder).ok().flatten().filter(|manifest| !manifest.is_current_model())
+        {
             let (folder, model) = (folder.display(), manifest.describe_model());
             messages::say(&format!(
                 "note: {folder} holds results of {model}; its scenario is simulated again with the current model"
@@ -62,8 +69,12 @@ pub fn load_all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<V
     }
     let mut variants: Vec<Alternative> = Vec::new();
     for (at, (label, path, edits)) in names.into_iter().enumerate() {
-        let (mut variant, warnings) =
-            Alternative::load(label, path, &scenario::with_seed(&edits, seed), at >= files.scenarios.len())?;
+        let (mut variant, warnings) = Alternative::load(
+            label,
+            path,
+            &scenario::with_seed(&edits, seed),
+            at >= files.scenarios.len(),
+        )?;
         scenario::warn(&warnings);
         if let Some(first) = variants.first() {
             variant.share_defaults_with(first)?;
@@ -75,7 +86,12 @@ pub fn load_all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<V
     for (idx, variant) in variants.iter().enumerate() {
         if variants[..idx].iter().any(|other| other.label == variant.label) {
             let (found, expected) = (format!("`{}` twice", variant.label), "distinct names");
-            return Err(Failure::wrong("the command line", &found, expected, "rename one of the files or variants"));
+            return Err(Failure::wrong(
+                "the command line",
+                &found,
+                expected,
+                "rename one of the files or variants",
+            ));
         }
     }
     Ok(variants)
@@ -83,15 +99,22 @@ pub fn load_all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<V
 
 fn warn_of_other_currency(first: &Alternative, other: &Alternative) {
     if !other.scenario.shares_currency_with(&first.scenario) {
-        let [one, other] = [first, other].map(|it| format!("`{}` is in {}", it.label, it.scenario.currency));
-        messages::say(&format!("warning: {one} and {other}, so sums of money and value delivered cannot be compared"));
+        let [one, other] =
+            [first, other].map(|it| format!("`{}` is in {}", it.label, it.scenario.currency));
+        messages::say(&format!(
+            "warning: {one} and {other}, so sums of money and value delivered cannot be compared"
+        ));
     }
 }
 
 /// Label, file and edits of each. A result folder stands for the scenario that it is of.
-fn variant_sources(files: &Files, sets: &[Edit]) -> Result<Vec<(String, PathBuf, Vec<Edit>)>, Failure> {
+fn variant_sources(
+    files: &Files,
+    sets: &[Edit],
+) -> Result<Vec<(String, PathBuf, Vec<Edit>)>, Failure> {
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-    let file = |path: &PathBuf| if path.is_dir() { path.join("scenario.toml") } else { path.clone() };
+    let file =
+        |path: &PathBuf| if path.is_dir() { path.join("scenario.toml") } else { path.clone() };
     let mut names: Vec<(String, PathBuf, Vec<Edit>)> =
         files.scenarios.iter().map(|path| (stem(path), file(path), sets.to_vec())).collect();
     for name in distinct(files.with.iter().map(|with| &with.name)) {
@@ -99,8 +122,14 @@ fn variant_sources(files: &Files, sets: &[Edit]) -> Result<Vec<(String, PathBuf,
         names.push((name.clone(), names[0].1.clone(), sets.iter().chain(own).cloned().collect()));
     }
     if names.len() < 2 {
-        let hint = "give a second file, or a variant of this one: `--with five:people.core.count=5`";
-        return Err(Failure::wrong("the command line", "one rule set", "two or more to compare", hint));
+        let hint =
+            "give a second file, or a variant of this one: `--with five:people.core.count=5`";
+        return Err(Failure::wrong(
+            "the command line",
+            "one rule set",
+            "two or more to compare",
+            hint,
+        ));
     }
     Ok(names)
 }

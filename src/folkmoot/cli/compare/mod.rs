@@ -84,13 +84,15 @@ pub struct Args {
     seed: Option<u64>,
     #[command(flatten)]
     sets: EditOptions,
-    /// Metrics to compare [default: all organisation-wide metrics, and the wait by kind of decision]
+    /// Metrics to compare
+    /// [default: all organisation-wide metrics, and the wait by kind of decision]
     #[arg(long, alias = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
     /// Show every metric, not only the ten that differ most
     #[arg(long)]
     all: bool,
-    /// Report which assumptions would change the recommendation if halved or doubled for all rule sets
+    /// Report which assumptions would change the recommendation if halved or doubled for all rule
+    /// sets
     #[arg(long, conflicts_with_all = ["metrics", "all", "json", "resume", "force"])]
     assumptions: bool,
     /// Number of threads; results do not depend on it [default: one per core]
@@ -123,14 +125,26 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return brief::assumptions(&variants, replicates, args.threads, args.out.as_deref());
     }
     if let Some(folder) = &args.out {
-        result_folders::ensure_unused(folder, (CHECKPOINT, "comparison"), &export::TABLES, args.force, args.resume)?;
+        result_folders::ensure_unused(
+            folder,
+            (CHECKPOINT, "comparison"),
+            &export::TABLES,
+            args.force,
+            args.resume,
+        )?;
     }
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
     let metrics = compared_metrics(&variants, &args.metrics)?;
-    let contest =
-        CompareRequest { scenarios: &scenarios, metrics: &metrics, replicates, threads: run_options::thread_count(args.threads) };
-    let opened = args.out.as_ref().map(|folder| contest.checkpoint(folder, args.resume)).transpose()?;
-    let (mut kept, before) = opened.map_or((None, Vec::new()), |(kept, before)| (Some(kept), before));
+    let contest = CompareRequest {
+        scenarios: &scenarios,
+        metrics: &metrics,
+        replicates,
+        threads: run_options::thread_count(args.threads),
+    };
+    let opened =
+        args.out.as_ref().map(|folder| contest.checkpoint(folder, args.resume)).transpose()?;
+    let (mut kept, before) =
+        opened.map_or((None, Vec::new()), |(kept, before)| (Some(kept), before));
     run_options::install_handlers();
     let mut n = before.len() as u64;
     let bar = progress::replicate_bar(replicates, n);
@@ -141,9 +155,18 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     });
     bar.finish_and_clear();
     let comparison = outcome?.ok_or_else(|| interruption_failure(args, n, replicates))?;
-    let report = CompareReport { variants: &variants, replicates, comparison, has_chosen_metrics: !args.metrics.is_empty() };
+    let report = CompareReport {
+        variants: &variants,
+        replicates,
+        comparison,
+        has_chosen_metrics: !args.metrics.is_empty(),
+    };
     let command = reproducing_command(args, &report);
-    let output = Output::new(args.json, || text::render(&report, args.all || report.has_chosen_metrics), || &report);
+    let output = Output::new(
+        args.json,
+        || text::render(&report, args.all || report.has_chosen_metrics),
+        || &report,
+    );
     match &args.out {
         Some(folder) => export::attach_files(output, &report, &command).deliver(folder, folder)?,
         None => output.print()?,
@@ -155,16 +178,25 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// An interruption, and what is left.
 fn interruption_failure(args: &Args, n: u64, replicates: u64) -> Failure {
     if let Some(folder) = &args.out {
-        return run_options::interrupted(n, &format!("{replicates} runs of each"), folder, &run_options::resume_hint(args.force));
+        return run_options::interrupted(
+            n,
+            &format!("{replicates} runs of each"),
+            folder,
+            &run_options::resume_hint(args.force),
+        );
     }
     let hint = "with `--out DIR` finished runs are kept, and `--resume` continues from them";
-    Failure::interrupted(&format!("interrupted after {n} of {replicates} runs of each; nothing is kept\nhint: {hint}"))
+    Failure::interrupted(&format!(
+        "interrupted after {n} of {replicates} runs of each; nothing is kept\nhint: {hint}"
+    ))
 }
 
 /// The line that gives the same results, by bare file names.
 fn reproducing_command(args: &Args, report: &CompareReport) -> String {
     let names = args.files.scenarios.iter().map(|path| file_name(path));
-    let line = Line::new("compare").words(names).option("--with", &args.files.with).sets(&args.sets);
-    let line = line.list("--metrics", &args.metrics).option("--seed", [report.variants[0].scenario.seed]);
+    let line =
+        Line::new("compare").words(names).option("--with", &args.files.with).sets(&args.sets);
+    let line =
+        line.list("--metrics", &args.metrics).option("--seed", [report.variants[0].scenario.seed]);
     line.option("--replicates", [report.replicates]).0
 }

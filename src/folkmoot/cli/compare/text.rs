@@ -17,7 +17,10 @@ const MAX_LISTED_CHANGES: usize = 6;
 pub fn render(report: &CompareReport, all: bool) -> String {
     let first = &report.variants[0].scenario;
     let (n, days) = (report.replicates, words::length(first.clock, first.horizon));
-    let mut text: String = verdict::describe_findings(report).iter().map(|paragraph| wrapped(paragraph, "") + "\n").collect();
+    let mut text: String = verdict::describe_findings(report)
+        .iter()
+        .map(|paragraph| wrapped(paragraph, "") + "\n")
+        .collect();
     for (letter, variant) in ('A'..).zip(report.variants) {
         text += &format!("{letter}  {}: {}\n", variant.label, variant.run_command(n));
     }
@@ -27,11 +30,17 @@ pub fn render(report: &CompareReport, all: bool) -> String {
         count(n as usize, "run", "runs"),
         first.seed
     );
-    let has_value = report.comparison.standings.iter().any(|standing| standing.metric.unit == Unit::MeritPerMonth);
+    let has_value = report
+        .comparison
+        .standings
+        .iter()
+        .any(|standing| standing.metric.unit == Unit::MeritPerMonth);
     if has_value || report.value_unit().is_none() {
         text += &format!("{}\n", report.describe_value_unit());
     }
-    for (variant, failed) in report.variants.iter().zip(&report.comparison.failed).filter(|(_, failed)| **failed > 0) {
+    for (variant, failed) in
+        report.variants.iter().zip(&report.comparison.failed).filter(|(_, failed)| **failed > 0)
+    {
         text += &format!("{failed} runs of {} failed and are not counted.\n", variant.label);
     }
     for (letter, balance) in ('A'..).zip(&report.comparison.balances) {
@@ -56,27 +65,42 @@ fn letter(which: usize) -> char {
 
 fn pair_section(report: &CompareReport, pair: &Pair, all: bool) -> String {
     let [a, b] = pair.of.map(letter);
-    let compared: Vec<&Contrast> = pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).collect();
+    let compared: Vec<&Contrast> =
+        pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).collect();
     let differing = compared.iter().filter(|contrast| verdict::differs(contrast)).count();
     let same = if all { 0 } else { compared.len() - differing };
     let shown = if all { compared } else { verdict::largest_differences(report, pair) };
-    let rows: Vec<[String; 8]> = shown.iter().map(|contrast| contrast_row(report, pair, contrast)).collect();
+    let rows: Vec<[String; 8]> =
+        shown.iter().map(|contrast| contrast_row(report, pair, contrast)).collect();
     let [one, other] = report.labels(pair);
     let mut text = format!("\n{b} - {a}: what changes from {one} to {other}\n\n");
-    let head = ["metric", &a.to_string(), &b.to_string(), "difference", "runs", "pairing", "p", "best"].map(str::to_owned);
+    let head =
+        ["metric", &a.to_string(), &b.to_string(), "difference", "runs", "pairing", "p", "best"]
+            .map(str::to_owned);
     if !rows.is_empty() {
         text += &aligned_table(std::iter::once(head).chain(rows));
     }
     if shown.len() < differing {
-        text += &format!("Showing {} of the {differing} metrics that differ; --all shows every metric.\n", shown.len());
+        text += &format!(
+            "Showing {} of the {differing} metrics that differ; --all shows every metric.\n",
+            shown.len()
+        );
     }
     match same {
         0 => {}
         1 => text += "One metric shows no difference.\n",
-        n => text += &format!("{} show no difference.\n", crate::text::capital(&words::counted(n as u32, "metric"))),
+        n => {
+            text += &format!(
+                "{} show no difference.\n",
+                crate::text::capital(&words::counted(n as u32, "metric"))
+            )
+        }
     }
     if let Some(ids) = report.ids_where(pair, |contrast| contrast.paired.is_none()) {
-        text += &wrapped(&format!("Not compared, because no run has a value under both rule sets: {ids}."), "");
+        text += &wrapped(
+            &format!("Not compared, because no run has a value under both rule sets: {ids}."),
+            "",
+        );
     }
     if let Some(warning) = report.partial_warning(pair) {
         text += &wrapped(&format!("warning: {warning}"), "");
@@ -88,29 +112,63 @@ fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [St
     let standing = &report.comparison.standings[contrast.metric];
     let metric = &standing.metric;
     let Some(paired) = contrast.paired else { return [const { String::new() }; 8] };
-    let [a, b] = [paired.a, paired.b]
-        .map(|mean| in_currency(&report.variants[0].scenario.currency, metric.unit, &with_unit(metric.unit, mean)));
-    let ratio = paired.variance_ratio.map_or_else(String::new, |ratio| format!("x{}", value(Unit::Count, ratio)));
-    let best =
-        pair.of.map(|which| standing.best.get(which).map(|share| format!("{} {}", letter(which), format::whole_percent(*share))));
-    let best =
-        if contrast.no_credit.is_some() { "no credit".to_owned() } else { Vec::from_iter(best.into_iter().flatten()).join(", ") };
+    let [a, b] = [paired.a, paired.b].map(|mean| {
+        in_currency(
+            &report.variants[0].scenario.currency,
+            metric.unit,
+            &with_unit(metric.unit, mean),
+        )
+    });
+    let ratio = paired
+        .variance_ratio
+        .map_or_else(String::new, |ratio| format!("x{}", value(Unit::Count, ratio)));
+    let best = pair.of.map(|which| {
+        standing
+            .best
+            .get(which)
+            .map(|share| format!("{} {}", letter(which), format::whole_percent(*share)))
+    });
+    let best = if contrast.no_credit.is_some() {
+        "no credit".to_owned()
+    } else {
+        Vec::from_iter(best.into_iter().flatten()).join(", ")
+    };
     let p = contrast.p_holm.map_or_else(String::new, format::p_value);
-    [metric.id.clone(), a, b, format_difference(report, contrast), format::count(paired.n), ratio, p, best]
+    [
+        metric.id.clone(),
+        a,
+        b,
+        format_difference(report, contrast),
+        format::count(paired.n),
+        ratio,
+        p,
+        best,
+    ]
 }
 
 /// In what share of runs each is best, where there are more than two.
 fn render_best_run_shares(report: &CompareReport, all: bool) -> String {
-    let head = ["metric".to_owned(), (0..report.variants.len()).map(|which| format!("{:<6}", letter(which))).collect()];
+    let head = [
+        "metric".to_owned(),
+        (0..report.variants.len()).map(|which| format!("{:<6}", letter(which))).collect(),
+    ];
     let contrasts = || report.comparison.pairs.iter().flat_map(|pair| &pair.contrasts);
-    let earns_credit = |metric: usize| contrasts().all(|contrast| contrast.metric != metric || contrast.no_credit.is_none());
-    let credited = report.comparison.standings.iter().enumerate().filter(|(metric, _)| earns_credit(*metric));
-    let listed = credited.map(|(_, standing)| standing).filter(|standing| all || standing.metric.is_headline);
+    let earns_credit = |metric: usize| {
+        contrasts().all(|contrast| contrast.metric != metric || contrast.no_credit.is_none())
+    };
+    let credited =
+        report.comparison.standings.iter().enumerate().filter(|(metric, _)| earns_credit(*metric));
+    let listed = credited
+        .map(|(_, standing)| standing)
+        .filter(|standing| all || standing.metric.is_headline);
     let rows = listed.filter(|standing| !standing.best.is_empty()).map(|standing| {
         let shares = standing.best.iter().map(|share| format::whole_percent(*share));
         [standing.metric.id.clone(), shares.map(|share| format!("{share:<6}")).collect()]
     });
-    format!("\nShare of runs in which each rule set is best\n\n{}", aligned_table(std::iter::once(head).chain(rows)))
+    format!(
+        "\nShare of runs in which each rule set is best\n\n{}",
+        aligned_table(std::iter::once(head).chain(rows))
+    )
 }
 
 fn render_changed_outcomes(report: &CompareReport, pair: &Pair) -> String {
@@ -127,13 +185,15 @@ fn render_changed_outcomes(report: &CompareReport, pair: &Pair) -> String {
     }
     let rest: u64 = kinds.iter().skip(MAX_LISTED_CHANGES).map(|change| change.n).sum();
     if rest > 0 {
-        text += &format!("  {rest} more changed in {} other ways.\n", kinds.len() - MAX_LISTED_CHANGES);
+        text +=
+            &format!("  {rest} more changed in {} other ways.\n", kinds.len() - MAX_LISTED_CHANGES);
     }
     text
 }
 
 fn describe_change(change: &Change, variants: [&Alternative; 2], letters: [char; 2]) -> String {
-    let ends = change.outcomes.map(|outcome| outcome.map_or("still open at the end", words::outcome));
+    let ends =
+        change.outcomes.map(|outcome| outcome.map_or("still open at the end", words::outcome));
     let [a, b] = letters;
     let mut text = format!("\n  {} {} in {a}, {} in {b}", change.n, ends[0], ends[1]);
     if change.harmful > 0 {
@@ -148,7 +208,8 @@ fn describe_change(change: &Change, variants: [&Alternative; 2], letters: [char;
     text += &format!("  {} of replicate {}:\n", example.proposal, example.replicate);
     for ((letter, told), variant) in letters.iter().zip(&example.told).zip(variants) {
         text += &format!("    {letter}: {told}.\n");
-        text += &format!("       {}\n", variant.trace_command(example.replicate, &example.proposal));
+        text +=
+            &format!("       {}\n", variant.trace_command(example.replicate, &example.proposal));
     }
     text
 }

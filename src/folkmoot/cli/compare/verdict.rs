@@ -1,4 +1,5 @@
-//! Selects the differences that matter most, and states them in the verdict that opens the text output.
+//! Selects the differences that matter most, and states them in the verdict that opens the text
+//! output.
 
 use crate::cli::number_format::{count, difference_suffix, display_factor, in_currency};
 use crate::experiment::brief::Criterion;
@@ -12,8 +13,13 @@ use folkmoot_base::format;
 const GROSS_LOSS: &str = "drained_share";
 
 /// The metrics of power and throughput that come first, before the money lost.
-const LEADING: [&str; 5] =
-    ["formal_power_top", "delivered_value_per_month", "delay_median_days", "delay_p90_days", "funder_shortfall"];
+const LEADING: [&str; 5] = [
+    "formal_power_top",
+    "delivered_value_per_month",
+    "delay_median_days",
+    "delay_p90_days",
+    "funder_shortfall",
+];
 
 /// Rows of the table without `--all`.
 const MAX_ROWS: usize = 10;
@@ -21,36 +27,51 @@ const MAX_ROWS: usize = 10;
 /// Differences that the verdict states; it only counts the rest.
 const MAX_STATED_DIFFS: usize = 5;
 
-/// Returns the opening paragraphs: what must be said first, and a verdict on each rule set against the first.
+/// Returns the opening paragraphs: what must be said first, and a verdict on each rule set against
+/// the first.
 pub fn describe_findings(report: &CompareReport) -> Vec<String> {
     let scenarios = Vec::from_iter(report.variants.iter().map(|variant| &variant.scenario));
     let names = Vec::from_iter(report.variants.iter().map(|variant| variant.label.clone()));
-    let alerts = describe_alerts(&scenarios, &names, &|set, id| Some(report.comparison.summaries.get(set)?.get(id)?.mean));
+    let alerts = describe_alerts(&scenarios, &names, &|set, id| {
+        Some(report.comparison.summaries.get(set)?.get(id)?.mean)
+    });
     let pairs = report.comparison.pairs.iter().filter(|pair| pair.of[0] == 0);
     alerts.into_iter().chain(pairs.map(|pair| describe_verdict(report, pair))).collect()
 }
 
-/// Returns what a metric is called: a criterion of the brief has its label, and a measure of dependence its period too.
+/// Returns what a metric is called: a criterion of the brief has its label, and a measure of
+/// dependence its period too.
 pub fn metric_name(report: &CompareReport, id: &str) -> String {
-    let Some(row) = Criterion::EVERY.iter().find(|row| row.id() == id) else { return metrics::name(id) };
+    let Some(row) = Criterion::EVERY.iter().find(|row| row.id() == id) else {
+        return metrics::name(id);
+    };
     let scenarios = Vec::from_iter(report.variants.iter().map(|variant| &variant.scenario));
     match row {
-        Criterion::Shortfall => format!("{} ({})", row.name(), describe_shortfall_period(&scenarios)),
+        Criterion::Shortfall => {
+            format!("{} ({})", row.name(), describe_shortfall_period(&scenarios))
+        }
         Criterion::Dependence => {
-            format!("{} ({} days)", row.name(), format::short(scenarios[0].organisation.leverage.horizon.in_days()))
+            format!(
+                "{} ({} days)",
+                row.name(),
+                format::short(scenarios[0].organisation.leverage.horizon.in_days())
+            )
         }
         _ => row.name(),
     }
 }
 
-/// States in one or two sentences which headline metrics differ significantly, in which direction and by how much.
+/// States in one or two sentences which headline metrics differ significantly, in which direction
+/// and by how much.
 ///
 /// Metrics chosen with `--metrics` take the place of the headline metrics.
 fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     let [a, b] = report.labels(pair);
     let kind = if report.has_chosen_metrics { "chosen" } else { "headline" };
-    let significant = ranked_differences(pair).into_iter().filter(|contrast| is_significant(contrast));
-    let (mut main, others): (Vec<_>, Vec<_>) = significant.partition(|contrast| is_verdict_metric(report, contrast));
+    let significant =
+        ranked_differences(pair).into_iter().filter(|contrast| is_significant(contrast));
+    let (mut main, others): (Vec<_>, Vec<_>) =
+        significant.partition(|contrast| is_verdict_metric(report, contrast));
     main.sort_by_key(|contrast| {
         let is_minor = contrast.no_credit.is_some() || is_too_small_to_count(report, contrast);
         (is_minor, lead_rank(report, contrast), report.metric(contrast).better.more().is_none())
@@ -65,28 +86,49 @@ fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     }
     let number = count(main.len(), &format!("{kind} metric"), &format!("{kind} metrics"));
     let lead = if main.len() > MAX_STATED_DIFFS { ", among them" } else { "" };
-    let stated: Vec<String> =
-        main.iter().take(MAX_STATED_DIFFS).map(|contrast| describe_difference(report, pair, contrast)).collect();
+    let stated: Vec<String> = main
+        .iter()
+        .take(MAX_STATED_DIFFS)
+        .map(|contrast| describe_difference(report, pair, contrast))
+        .collect();
     let is_unchanged_loss = |contrast: &Contrast| {
-        is_loss(report, contrast) && !is_significant(contrast) && contrast.paired.is_some_and(|loss| loss.a.max(loss.b) > 0.0)
+        is_loss(report, contrast)
+            && !is_significant(contrast)
+            && contrast.paired.is_some_and(|loss| loss.a.max(loss.b) > 0.0)
     };
-    let loss = if pair.contrasts.iter().any(is_unchanged_loss) { " The money lost does not differ significantly." } else { "" };
-    format!("Compared with {a}, {b} differs significantly in {number}{lead}: {}.{loss}", stated.join("; "))
+    let loss = if pair.contrasts.iter().any(is_unchanged_loss) {
+        " The money lost does not differ significantly."
+    } else {
+        ""
+    };
+    format!(
+        "Compared with {a}, {b} differs significantly in {number}{lead}: {}.{loss}",
+        stated.join("; ")
+    )
 }
 
 /// Whether a difference in power or in a wait is below the threshold from which a brief counts it.
 fn is_too_small_to_count(report: &CompareReport, contrast: &Contrast) -> bool {
-    let row = [Criterion::Power, Criterion::Wait, Criterion::Long].into_iter().find(|row| row.id() == report.metric(contrast).id);
-    row.zip(contrast.paired).is_some_and(|(row, paired)| paired.difference.abs() < row.threshold(0.0))
+    let row = [Criterion::Power, Criterion::Wait, Criterion::Long]
+        .into_iter()
+        .find(|row| row.id() == report.metric(contrast).id);
+    row.zip(contrast.paired)
+        .is_some_and(|(row, paired)| paired.difference.abs() < row.threshold(0.0))
 }
 
-/// Returns the rows of the short table: power, throughput and the money lost, the other significant headline metrics, then the largest other differences.
+/// Returns the rows of the short table: power, throughput and the money lost, the other significant
+/// headline metrics, then the largest other differences.
 pub fn largest_differences<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'p Contrast> {
     let mut rows = ranked_differences(pair);
     // Without controls, the net loss only repeats the share stolen.
-    rows.retain(|contrast| report.metric(contrast).id != NET_LOSS || is_verdict_metric(report, contrast));
+    rows.retain(|contrast| {
+        report.metric(contrast).id != NET_LOSS || is_verdict_metric(report, contrast)
+    });
     rows.sort_by_key(|contrast| {
-        (lead_rank(report, contrast), !(is_significant(contrast) && is_verdict_metric(report, contrast)))
+        (
+            lead_rank(report, contrast),
+            !(is_significant(contrast) && is_verdict_metric(report, contrast)),
+        )
     });
     rows.truncate(MAX_ROWS);
     rows
@@ -94,15 +136,24 @@ pub fn largest_differences<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'
 
 /// Whether the runs show any difference, significant or not.
 pub fn differs(contrast: &Contrast) -> bool {
-    contrast.paired.is_some_and(|paired| paired.p.map_or(paired.difference.abs() > 0.0, |p| p < 1.0))
+    contrast
+        .paired
+        .is_some_and(|paired| paired.p.map_or(paired.difference.abs() > 0.0, |p| p < 1.0))
 }
 
-/// Returns the metrics that differ: the significant ones first, and within each part the largest effect first.
+/// Returns the metrics that differ: the significant ones first, and within each part the largest
+/// effect first.
 fn ranked_differences(pair: &Pair) -> Vec<&Contrast> {
-    // In standard deviations between runs, so that units can be compared. A difference that never varies is infinitely large.
-    let size = |contrast: &Contrast| contrast.paired.map_or(0.0, |paired| paired.difference.abs() / paired.spread());
-    let mut rows: Vec<&Contrast> = pair.contrasts.iter().filter(|contrast| differs(contrast)).collect();
-    rows.sort_by(|one, other| is_significant(other).cmp(&is_significant(one)).then(size(other).total_cmp(&size(one))));
+    // In standard deviations between runs, so that units can be compared. A difference that never
+    // varies is infinitely large.
+    let size = |contrast: &Contrast| {
+        contrast.paired.map_or(0.0, |paired| paired.difference.abs() / paired.spread())
+    };
+    let mut rows: Vec<&Contrast> =
+        pair.contrasts.iter().filter(|contrast| differs(contrast)).collect();
+    rows.sort_by(|one, other| {
+        is_significant(other).cmp(&is_significant(one)).then(size(other).total_cmp(&size(one)))
+    });
     rows
 }
 
@@ -130,7 +181,8 @@ pub fn lead_rank(report: &CompareReport, contrast: &Contrast) -> usize {
 
 /// Whether this is the money lost: net of recovery where controls are in use.
 fn is_loss(report: &CompareReport, contrast: &Contrast) -> bool {
-    [NET_LOSS, GROSS_LOSS].contains(&report.metric(contrast).id.as_str()) && is_verdict_metric(report, contrast)
+    [NET_LOSS, GROSS_LOSS].contains(&report.metric(contrast).id.as_str())
+        && is_verdict_metric(report, contrast)
 }
 
 /// Formats one difference: `typical wait for a decision, 41.9 days longer (worse)`.
@@ -139,30 +191,47 @@ fn describe_difference(report: &CompareReport, pair: &Pair, contrast: &Contrast)
     let is_higher = contrast.paired.is_some_and(|paired| paired.difference > 0.0);
     let difference = format_difference(report, contrast);
     let size = difference.split(" (").next().unwrap_or_default().trim_start_matches(['+', '-']);
-    let (up, down) = if matches!(metric.unit, Unit::Days) { ("longer", "shorter") } else { ("higher", "lower") };
+    let (up, down) =
+        if matches!(metric.unit, Unit::Days) { ("longer", "shorter") } else { ("higher", "lower") };
     let direction = if is_higher { up } else { down };
     let judgement = match (metric.better.more().map(|more| more == is_higher), contrast.no_credit) {
-        (Some(is_better), Some(why)) => format!(" (no credit: {} {})", report.labels(pair)[usize::from(is_better)], why.reason()),
+        (Some(is_better), Some(why)) => format!(
+            " (no credit: {} {})",
+            report.labels(pair)[usize::from(is_better)],
+            why.reason()
+        ),
         (Some(true), None) => " (better)".to_owned(),
         (Some(false), None) => " (worse)".to_owned(),
         (None, _) => String::new(),
     };
     // Value has no unit that a reader knows.
-    let relative = contrast.paired.filter(|_| metric.unit == Unit::MeritPerMonth).and_then(|value| value.relative_change());
+    let relative = contrast
+        .paired
+        .filter(|_| metric.unit == Unit::MeritPerMonth)
+        .and_then(|value| value.relative_change());
     let absolute = || format!("{size}{}", difference_suffix(metric.unit));
     let size = relative.map_or_else(absolute, |change| format::whole_percent(change.abs()));
     format!("{}, {size} {direction}{judgement}", metric_name(report, &metric.id))
 }
 
-/// The difference with a sign and its interval, all three with the digits that help the largest. Shares are in points.
+/// The difference with a sign and its interval, all three with the digits that help the largest.
+/// Shares are in points.
 pub fn format_difference(report: &CompareReport, contrast: &Contrast) -> String {
     let Some(paired) = contrast.paired else { return String::new() };
     let unit = report.metric(contrast).unit;
     let factor = display_factor(unit);
-    let ends = paired.interval.map_or((paired.difference, paired.difference), |interval| (interval.low, interval.high));
+    let ends = paired
+        .interval
+        .map_or((paired.difference, paired.difference), |interval| (interval.low, interval.high));
     let size = factor * paired.difference.abs().max(ends.0.abs()).max(ends.1.abs());
-    let places = [99.5, 9.95, 0.095, 0.0095, 0.00095].iter().filter(|bound| 0.0 < size && size < **bound).count();
+    let places = [99.5, 9.95, 0.095, 0.0095, 0.00095]
+        .iter()
+        .filter(|bound| 0.0 < size && size < **bound)
+        .count();
     let shown = |number: f64| format::signed(&format::fixed(factor * number, places));
-    let interval = paired.interval.map(|interval| format!(" ({} to {})", shown(interval.low), shown(interval.high)));
-    in_currency(&report.variants[0].scenario.currency, unit, &shown(paired.difference)) + &interval.unwrap_or_default()
+    let interval = paired
+        .interval
+        .map(|interval| format!(" ({} to {})", shown(interval.low), shown(interval.high)));
+    in_currency(&report.variants[0].scenario.currency, unit, &shown(paired.difference))
+        + &interval.unwrap_or_default()
 }

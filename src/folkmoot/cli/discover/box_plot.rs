@@ -9,21 +9,41 @@ use folkmoot_base::format::percent;
 
 /// Prepares the plot of at least one box; `command` goes into its caption.
 pub fn picture<'t>(report: &DiscoveryReport, command: &'t str) -> Picture<'t> {
-    let sample = format!("{}: {} runs at {} points", report.tables.about.name, report.all.runs, report.all.points);
-    let note = format!("{sample}, {} of them held back. Limits with p above 5 % are dropped.", report.n_held_out);
-    let regions = report.found.boxes.iter().enumerate().map(|(at, found)| box_region(report, at, found)).collect();
-    Picture { title: plot_title(report), question: String::new(), note, command, drawn: Chart::Boxes(regions) }
+    let sample = format!(
+        "{}: {} runs at {} points",
+        report.tables.about.name, report.all.runs, report.all.points
+    );
+    let note = format!(
+        "{sample}, {} of them held back. Limits with p above 5 % are dropped.",
+        report.n_held_out
+    );
+    let regions = report
+        .found
+        .boxes
+        .iter()
+        .enumerate()
+        .map(|(at, found)| box_region(report, at, found))
+        .collect();
+    Picture {
+        title: plot_title(report),
+        question: String::new(),
+        note,
+        command,
+        drawn: Chart::Boxes(regions),
+    }
 }
 
 /// Compares the share of cases in the first box with that of all runs.
 fn plot_title(report: &DiscoveryReport) -> String {
     let id = &report.tables.metrics[report.condition.metric].id;
-    let condition = capital(&report.condition.shown.replacen(id.as_str(), &crate::metrics::name(id), 1));
+    let condition =
+        capital(&report.condition.shown.replacen(id.as_str(), &crate::metrics::name(id), 1));
     let percent = |density: Option<f64>| density.map_or_else(|| "none".to_owned(), percent);
     let everywhere = percent(report.all.density());
     let first = &report.found.boxes[0];
     // The hold-out set gives the unbiased estimate.
-    let inside = first.held.as_ref().and_then(|held| held.inside.density()).or(Some(first.step.density));
+    let inside =
+        first.held.as_ref().and_then(|held| held.inside.density()).or(Some(first.step.density));
     format!("{condition}: {} of the runs in box 1, {everywhere} of all", percent(inside))
 }
 
@@ -35,10 +55,13 @@ fn box_region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {
         });
         Peel { coverage: step.coverage, density: step.density, held }
     });
-    let held = found.held.as_ref().and_then(|held| Some((held.coverage()?, held.inside.density()?)));
+    let held =
+        found.held.as_ref().and_then(|held| Some((held.coverage()?, held.inside.density()?)));
     let end = Peel { coverage: found.step.coverage, density: found.step.density, held };
     let back = |of: fn((f64, f64)) -> f64| {
-        held.map_or_else(String::new, |held| format!(" ({} on points that the search did not see)", percent(of(held))))
+        held.map_or_else(String::new, |held| {
+            format!(" ({} on points that the search did not see)", percent(of(held)))
+        })
     };
     Region {
         words: format!("Box {}: {}", at + 1, report.describe_box(&found.bounds, |axis| &axis.name)),
@@ -57,13 +80,15 @@ fn box_region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {
     }
 }
 
-/// The plane of the two inputs whose limits matter most; where only one has a limit, the next input stands beside it.
+/// The plane of the two inputs whose limits matter most; where only one has a limit, the next input
+/// stands beside it.
 fn scatter_plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<Spot>)> {
     let (before, found) = (&report.found.boxes[..at], &report.found.boxes[at]);
     let mut ranked = found.restrictions.clone();
     ranked.sort_by(|a, b| a.p.total_cmp(&b.p).then(a.input.cmp(&b.input)));
     let limited = ranked.iter().map(|limit| limit.input);
-    let others = (0..report.search_space.axes.len()).filter(|input| ranked.iter().all(|limit| limit.input != *input));
+    let others = (0..report.search_space.axes.len())
+        .filter(|input| ranked.iter().all(|limit| limit.input != *input));
     let shown: Vec<usize> = limited.chain(others).take(2).collect();
     let &[a, b] = shown.as_slice() else { return None };
     let cases = &report.search_space.cases;
@@ -77,7 +102,9 @@ fn scatter_plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<
         let axis = report.axis(input);
         match &cases.inputs[input].values {
             InputValues::Numbers(numbers) => scale(axis).0 * numbers[point],
-            InputValues::Classes { of, .. } => order.iter().position(|class| *class == of[point]).unwrap_or(0) as f64,
+            InputValues::Classes { of, .. } => {
+                order.iter().position(|class| *class == of[point]).unwrap_or(0) as f64
+            }
         }
     };
     let spot = |point: usize| {
@@ -85,7 +112,8 @@ fn scatter_plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<
         Spot {
             at: [place(a, &one_order, point), place(b, &other_order, point)],
             share: cases.hits[point] as f64 / cases.runs[point] as f64,
-            inside: beside.hold(cases, point) && before.iter().all(|found| !found.bounds.hold(cases, point)),
+            inside: beside.hold(cases, point)
+                && before.iter().all(|found| !found.bounds.hold(cases, point)),
         }
     };
     Some(([one, other], (0..cases.len()).map(spot).collect()))
@@ -103,12 +131,18 @@ fn plot_axis(axis: &Axis, limit: &Limit, order: &[usize]) -> Side {
     let name = axis.name.clone() + &prefixed(",", suffix);
     match &axis.levels {
         Levels::Words(words, _) => {
-            let inside = if let Limit::Among(wanted) = limit { wanted.iter().filter(|it| **it).count() } else { words.len() };
+            let inside = if let Limit::Among(wanted) = limit {
+                wanted.iter().filter(|it| **it).count()
+            } else {
+                words.len()
+            };
             let classes = order.iter().map(|&class| words[class].clone()).collect();
             Side { name, classes: Some(classes), region: (None, Some(inside as f64 - 0.5)) }
         }
-        Levels::Numbers(..) => {
-            Side { name, classes: None, region: inputs::limit_ends(limit).map(|end| end.map(|end| factor * end)).into() }
-        }
+        Levels::Numbers(..) => Side {
+            name,
+            classes: None,
+            region: inputs::limit_ends(limit).map(|end| end.map(|end| factor * end)).into(),
+        },
     }
 }

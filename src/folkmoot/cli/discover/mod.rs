@@ -111,9 +111,13 @@ pub fn analyse(args: &Args) -> Result<String, Failure> {
         level: SIGNIFICANCE_LEVEL,
         seed: args.seed,
     };
-    let report = DiscoveryReport::new(&tables, &args.folder, &args.condition, &args.inputs, search)?;
-    let output =
-        Output::new(args.json, || text::render(&report, &reproducing_command(args, &args.folder.to_string_lossy())), || &report);
+    let report =
+        DiscoveryReport::new(&tables, &args.folder, &args.condition, &args.inputs, search)?;
+    let output = Output::new(
+        args.json,
+        || text::render(&report, &reproducing_command(args, &args.folder.to_string_lossy())),
+        || &report,
+    );
     // Plots name the default folder, so that they do not depend on where the results are.
     let caption = reproducing_command(args, &default_folder(&tables.about.name));
     let mut output = export::attach_files(output, &report, &caption);
@@ -125,7 +129,8 @@ pub fn analyse(args: &Args) -> Result<String, Failure> {
 fn reproducing_command(args: &Args, folder: &str) -> String {
     let usual: Args = default_args([format!("--where={}", args.condition)], &args.folder);
     let percent = |share: f64| format!("{}%", format::plain(100.0 * share, 6));
-    let unless = |usual: f64, share: f64| Some(percent(share)).filter(|_| (share - usual).abs() > 1e-12);
+    let unless =
+        |usual: f64, share: f64| Some(percent(share)).filter(|_| (share - usual).abs() > 1e-12);
     Line::new("discover")
         .words([folder])
         .option("--where", [&args.condition])

@@ -8,16 +8,18 @@ use crate::story::constitution::{PowerShift, Redline, Shift};
 use crate::story::words::{decisions, list};
 use folkmoot_base::format;
 
-const POWER_NOTE: &str =
-    "Power is a group's share of the voting power across all stages (the Shapley-Shubik index), if everybody takes part.";
-const SCOPE_NOTE: &str =
-    "Only the rules are compared here, not how people behave or what an adversary does; `folkmoot compare` runs both.";
+const POWER_NOTE: &str = "Power is a group's share of the voting power across all stages (the Shapley-Shubik index), if everybody takes part.";
+const SCOPE_NOTE: &str = "Only the rules are compared here, not how people behave or what an adversary does; `folkmoot compare` runs both.";
 
 /// Describes the changes from the first rule set to the second.
 pub fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
     let report = RuleDiffReport::new(scenarios);
     let [old, new] = scenarios.map(title);
-    let heading = if old == new { format!("Changes to \"{old}\"") } else { format!("From \"{old}\" to \"{new}\"") };
+    let heading = if old == new {
+        format!("Changes to \"{old}\"")
+    } else {
+        format!("From \"{old}\" to \"{new}\"")
+    };
     let text = hanging("", &heading) + &render_rule_diff(&report);
     Output::new(json, || text.clone(), || &report).file("changes.txt", text.into_bytes())
 }
@@ -38,7 +40,11 @@ fn render_rule_diff(RuleDiffReport { changes, shifts, .. }: &RuleDiffReport) -> 
     for redline @ Redline { removed, added, .. } in changes {
         let place = redline.place();
         text += "\n";
-        text.extend([hanging("", &place), hanging("  Out:    ", &removed.text()), hanging("  In:     ", &added.text())]);
+        text.extend([
+            hanging("", &place),
+            hanging("  Out:    ", &removed.text()),
+            hanging("  In:     ", &added.text()),
+        ]);
     }
     text
 }
@@ -50,20 +56,33 @@ pub fn describe_consequences(shift: &Shift) -> String {
     let mut text = format!("\n{}", hanging("", &format!("Consequences: {kind}, {}", shift.costs)));
     let pairs = [shift.time.each_ref().map(|time| time.sentences.text()), shift.control.clone()];
     for (side, mark) in ["  Before: ", "  Now:    "].into_iter().enumerate() {
-        let changed: Vec<&str> = pairs.iter().filter(|[old, new]| old != new).map(|pair| pair[side].as_str()).collect();
+        let changed: Vec<&str> =
+            pairs.iter().filter(|[old, new]| old != new).map(|pair| pair[side].as_str()).collect();
         text += &hanging(mark, changed.join(" ").trim());
     }
     let Some(groups) = &shift.power else { return text };
     let change = |group: &PowerShift| {
-        let [old, new] = group.share.map(|share| format::trimmed((1000.0 * share).round() / 10.0, 1));
+        let [old, new] =
+            group.share.map(|share| format::trimmed((1000.0 * share).round() / 10.0, 1));
         let mark = if group.share[1] > group.share[0] { "  Gains:  " } else { "  Loses:  " };
         let [from, to] = group.is_exact.map(|is_exact| if is_exact { "" } else { "about " });
-        (mark, if old == new { "by less than 0.1 %".to_owned() } else { format!("from {from}{old} % to {to}{new} %") })
+        (
+            mark,
+            if old == new {
+                "by less than 0.1 %".to_owned()
+            } else {
+                format!("from {from}{old} % to {to}{new} %")
+            },
+        )
     };
     for tied in groups.chunk_by(|one, other| change(one) == change(other)) {
         let names: Vec<String> = tied.iter().map(|group| group.group.clone()).collect();
         let ((mark, change), each) = (change(&tied[0]), if tied.len() > 1 { "each " } else { "" });
         text += &hanging(mark, &format!("{}, {each}{change} of the power", list(&names)));
     }
-    text + if groups.is_empty() { "  No group's share of the power changes measurably.\n" } else { "" }
+    text + if groups.is_empty() {
+        "  No group's share of the power changes measurably.\n"
+    } else {
+        ""
+    }
 }

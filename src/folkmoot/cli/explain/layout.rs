@@ -6,7 +6,11 @@ use crate::text::{capital, visible, width};
 
 /// What people call the rule set.
 pub fn title(scenario: &Scenario) -> String {
-    if scenario.title.is_empty() { capital(&scenario.name.replace('_', " ")) } else { scenario.title.clone() }
+    if scenario.title.is_empty() {
+        capital(&scenario.name.replace('_', " "))
+    } else {
+        scenario.title.clone()
+    }
 }
 
 /// A paragraph that hangs from a mark; nothing for an empty one.

@@ -1,4 +1,5 @@
-//! `folkmoot explain`: describes a rule set, or the differences between two, in plain English. Nothing is run.
+//! `folkmoot explain`: describes a rule set, or the differences between two, in plain English.
+//! Nothing is run.
 
 mod changes;
 mod defaults;
@@ -50,8 +51,9 @@ pub struct Args {
     /// Also write the texts and the diagram into this folder
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Print one JSON object: {name, chapters, prospects, annex}, with {consequences} if the rules change, or for two
-    /// scenarios {before, after, changes, shifts}, or {error: {place, found, expected, hint}}
+    /// Print one JSON object: {name, chapters, prospects, annex}, with {consequences} if the rules
+    /// change, or for two scenarios {before, after, changes, shifts}, or {error: {place, found,
+    /// expected, hint}}
     #[arg(long)]
     pub json: bool,
 }
@@ -75,13 +77,26 @@ struct AnnexArgs {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(folder) = args.out.as_ref().filter(|folder| folder.join(MANIFEST).exists()) {
         let found = format!("the results in `{}`", folder.display());
-        return Err(Failure::wrong("--out", &found, "a folder without simulation results", "name another folder"));
+        return Err(Failure::wrong(
+            "--out",
+            &found,
+            "a folder without simulation results",
+            "name another folder",
+        ));
     }
     let AnnexArgs { mermaid, defaults, odd } = args.annex;
-    let formats = [("--markdown", args.markdown), ("--mermaid", mermaid), ("--defaults", defaults), ("--odd", odd)];
-    if let Some((option, _)) = formats.into_iter().find(|(_, is_given)| *is_given && args.other.is_some()) {
-        let hint =
-            format!("`{option}` describes one rule set: give one file, or omit the option to see what changes between the two");
+    let formats = [
+        ("--markdown", args.markdown),
+        ("--mermaid", mermaid),
+        ("--defaults", defaults),
+        ("--odd", odd),
+    ];
+    if let Some((option, _)) =
+        formats.into_iter().find(|(_, is_given)| *is_given && args.other.is_some())
+    {
+        let hint = format!(
+            "`{option}` describes one rule set: give one file, or omit the option to see what changes between the two"
+        );
         return Err(Failure::wrong(option, "two", "one scenario", &hint));
     }
     let scenario = load(args.other.as_ref().unwrap_or(&args.scenario), &args.sets)?;
@@ -109,10 +124,13 @@ fn render_documents<'a>(args: &Args, scenario: &Scenario, report: &ExplainReport
     let plain = text::render_plain(scenario, report) + &defaults::render_summary(values);
     let articles = text::render_markdown(scenario, &report.chapters);
     let note = "The diagram is an aid to reading; only the articles are binding.";
-    let constitution = format!("{articles}\n## Annex. The route of a proposal\n\n{note}\n\n```mermaid\n{routes}```\n");
+    let constitution = format!(
+        "{articles}\n## Annex. The route of a proposal\n\n{note}\n\n```mermaid\n{routes}```\n"
+    );
     let nested = articles.replace("\n## ", "\n#### ");
     let nested = nested.split_once("\n\n").map_or("", |(_title, articles)| articles);
-    let mut output = Output::new(args.json, || plain.clone(), || report).file("explanation.txt", plain.into_bytes());
+    let mut output = Output::new(args.json, || plain.clone(), || report)
+        .file("explanation.txt", plain.into_bytes());
     for (is_selected, name, text) in [
         (args.markdown, "constitution.md", constitution),
         (args.annex.mermaid, "routes.mmd", routes),

@@ -7,8 +7,7 @@ use crate::story::constitution::Chapter;
 use crate::text::capital;
 use folkmoot_model::markdown::literal;
 
-const POWER_CAVEAT: &str =
-    "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a proposal.";
+const POWER_CAVEAT: &str = "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a proposal.";
 
 /// Every chapter, and after each kind of decision what follows from its rules.
 pub fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
@@ -17,18 +16,25 @@ pub fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
         text += &format!("\n{}", hanging("", &chapter.title));
         text += &hanging("  ", &chapter.preamble.text());
         for (number, clause) in (1..).zip(&chapter.clauses) {
-            let mark = if chapter.kind.is_some() { format!("  {number}. ") } else { "  - ".to_owned() };
+            let mark =
+                if chapter.kind.is_some() { format!("  {number}. ") } else { "  - ".to_owned() };
             text += &hanging(&mark, &clause.sentences.text());
         }
-        for prospect in report.prospects.iter().filter(|prospect| chapter.kind.as_ref() == Some(&prospect.kind)) {
+        for prospect in
+            report.prospects.iter().filter(|prospect| chapter.kind.as_ref() == Some(&prospect.kind))
+        {
             text += &format!("\n{}", hanging("  ", &capital(&prospect.costs)));
             text += &hanging("    Time:  ", &prospect.time.sentences.text());
             text += &hanging("    Power: ", &prospect.control);
         }
-        let consequences = report.consequences.iter().filter(|found| found.chapter == chapter.title);
-        text.extend(consequences.flat_map(|found| &found.shifts).map(super::changes::describe_consequences));
+        let consequences =
+            report.consequences.iter().filter(|found| found.chapter == chapter.title);
+        text.extend(
+            consequences.flat_map(|found| &found.shifts).map(super::changes::describe_consequences),
+        );
     }
-    let insiders = crate::story::describe_insiders(scenario).map(|who| format!("The scenario tests these rules against {who}."));
+    let insiders = crate::story::describe_insiders(scenario)
+        .map(|who| format!("The scenario tests these rules against {who}."));
     text + "\n" + &hanging("", POWER_CAVEAT) + &hanging("", &insiders.unwrap_or_default())
 }
 

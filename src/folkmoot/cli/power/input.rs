@@ -6,7 +6,8 @@ use crate::cli::{Failure, scenario::warn};
 use crate::power::{Acts, BigUint, Body, Form, Game};
 use crate::random::Key;
 use crate::scenario::{
-    ColumnChoice, Problem, Problems, Register, Severity, TokenAmount, has_two_meanings, is_thousands, repeated, rounded_down,
+    ColumnChoice, Problem, Problems, Register, Severity, TokenAmount, has_two_meanings,
+    is_thousands, repeated, rounded_down,
 };
 use crate::units::common_measure;
 use std::path::Path;
@@ -26,15 +27,27 @@ const COMMAS_HINT: &str = "put commas between the seats: `--weights Acme=5,Beta=
 pub fn parse_weights(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Failure> {
     let parts: Vec<&str> = weights.split(',').map(str::trim).collect();
     if parts == [""] {
-        return Err(Failure::wrong("--weights", "nothing", "at least one seat", "write the votes as `--weights 5,4,3`"));
+        return Err(Failure::wrong(
+            "--weights",
+            "nothing",
+            "at least one seat",
+            "write the votes as `--weights 5,4,3`",
+        ));
     }
     check_commas(weights)?;
     let mut seats = Vec::new();
     for (idx, part) in parts.iter().enumerate() {
-        let (name, votes) = part.rsplit_once('=').map_or((None, *part), |(name, votes)| (Some(name.trim()), votes.trim()));
+        let (name, votes) = part
+            .rsplit_once('=')
+            .map_or((None, *part), |(name, votes)| (Some(name.trim()), votes.trim()));
         let place = format!("--weights, seat {}", idx + 1);
         if name.is_some_and(|name| name.contains('=')) {
-            return Err(Failure::wrong(&place, &format!("`{part}`"), "one seat between two commas", COMMAS_HINT));
+            return Err(Failure::wrong(
+                &place,
+                &format!("`{part}`"),
+                "one seat between two commas",
+                COMMAS_HINT,
+            ));
         }
         let name = name.map_or_else(|| format!("seat {}", idx + 1), str::to_owned);
         seats.push((name, parse_votes(votes, &place)?));
@@ -45,40 +58,67 @@ pub fn parse_weights(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Fa
     let names: Vec<&str> = seats.iter().map(|(name, _)| name.as_str()).collect();
     if let Some((_, again)) = repeated(&names).first() {
         let hint = "give each seat a unique name; if two seats vote as a bloc, merge them and add their votes";
-        return Err(Failure::wrong("--weights", &format!("`{}` twice", names[*again]), "unique names", hint));
+        return Err(Failure::wrong(
+            "--weights",
+            &format!("`{}` twice", names[*again]),
+            "unique names",
+            hint,
+        ));
     }
     Ok(seats)
 }
 
-/// Rejects a comma that may separate thousands instead of seats: `A=1,500,B=2,750`, `1,500, 2,750` and `1,000`.
+/// Rejects a comma that may separate thousands instead of seats: `A=1,500,B=2,750`, `1,500, 2,750`
+/// and `1,000`.
 fn check_commas(weights: &str) -> Result<(), Failure> {
     let parts: Vec<&str> = weights.split(',').collect();
     let is_mixed = weights.contains('=') || weights.contains(", ");
-    let is_split = |pair: &&[&str]| is_thousands(pair[0].rsplit('=').next().unwrap_or_default().trim_start(), pair[1].trim_end());
+    let is_split = |pair: &&[&str]| {
+        is_thousands(
+            pair[0].rsplit('=').next().unwrap_or_default().trim_start(),
+            pair[1].trim_end(),
+        )
+    };
     let is_certain = |pair: &&[&str]| is_mixed || pair[1].starts_with('0');
     let Some([head, tail]) = parts.windows(2).filter(is_split).find(is_certain) else {
         // Lists such as `50,100,200` and `300,200,100` are common, and mean what they say.
         let rises = parts.len() > 2 && parts.is_sorted_by_key(|part| part.parse::<u64>().ok());
-        let Some([head, tail]) = parts.windows(2).filter(is_split).find(|pair| pair[0].len() < 3 && !rises) else {
+        let Some([head, tail]) =
+            parts.windows(2).filter(is_split).find(|pair| pair[0].len() < 3 && !rises)
+        else {
             return Ok(());
         };
-        let warning = Problem::of_file("--weights", format!("`{head},{tail}` is read as two seats"));
-        warn(&[warning.hint(format!("write `{head}{tail}` for one seat, or put a space after every comma")).warning()]);
+        let warning =
+            Problem::of_file("--weights", format!("`{head},{tail}` is read as two seats"));
+        warn(&[warning
+            .hint(format!("write `{head}{tail}` for one seat, or put a space after every comma"))
+            .warning()]);
         return Ok(());
     };
     let (head, tail) = (head.trim(), tail.trim());
     let hint = format!("write `{head}{tail}` for one seat; for two, put a space after every comma");
-    Err(Failure::wrong("--weights", &format!("`{head},{tail}`"), "votes without a thousands separator", &hint))
+    Err(Failure::wrong(
+        "--weights",
+        &format!("`{head},{tail}`"),
+        "votes without a thousands separator",
+        &hint,
+    ))
 }
 
 fn apply_seat_names(seats: &mut [Seat], names: &str, named: bool) -> Result<(), Failure> {
     let names: Vec<&str> = names.split(',').map(str::trim).collect();
     if named {
         let found = "names in `--weights` too";
-        return Err(Failure::wrong("--names", found, "names in one place", "remove either `--names` or the `NAME=` prefixes"));
+        return Err(Failure::wrong(
+            "--names",
+            found,
+            "names in one place",
+            "remove either `--names` or the `NAME=` prefixes",
+        ));
     }
     if names.len() != seats.len() || names.contains(&"") {
-        let (found, expected) = (format!("{} names", names.len()), format!("a name for each of {} seats", seats.len()));
+        let (found, expected) =
+            (format!("{} names", names.len()), format!("a name for each of {} seats", seats.len()));
         let hint = "list the names in the order of `--weights`; none may be empty";
         return Err(Failure::wrong("--names", &found, &expected, hint));
     }
@@ -96,52 +136,83 @@ const VOTE_COLUMNS: [&str; 3] = ["weight", "tokens", "pledge"];
 pub fn parse_column(text: &str) -> Result<(String, String), String> {
     match text.split_once('=').map(|(known, heading)| (known.trim(), heading.trim().to_owned())) {
         Some(("name", heading)) => Ok(("name".to_owned(), heading)),
-        Some((known, heading)) if VOTE_COLUMNS.contains(&known) => Ok(("weight".to_owned(), heading)),
+        Some((known, heading)) if VOTE_COLUMNS.contains(&known) => {
+            Ok(("weight".to_owned(), heading))
+        }
         _ => Err("expected `name=COLUMN` or `tokens=COLUMN`".to_owned()),
     }
 }
 
-/// Reads seats from the same table of members that a scenario takes. `columns` are those of `--columns`.
+/// Reads seats from the same table of members that a scenario takes. `columns` are those of
+/// `--columns`.
 ///
 /// # Errors
 /// When the file cannot be read, has no column of votes, or has a faulty row.
 pub fn read_table(file: &Path, columns: &[(String, String)]) -> Result<Electorate, Failure> {
     let place = file.display().to_string();
-    let columns: Vec<(&str, &str)> = columns.iter().map(|(known, heading)| (known.as_str(), heading.as_str())).collect();
+    let columns: Vec<(&str, &str)> =
+        columns.iter().map(|(known, heading)| (known.as_str(), heading.as_str())).collect();
     let chosen = ColumnChoice { columns: &columns, example: "--columns tokens=Balance" };
-    let mut register = Register::read_with(file, &place, &["name", "weight", "tokens", "pledge"], chosen)?;
-    let candidates: Vec<usize> = VOTE_COLUMNS.into_iter().filter_map(|name| register.column(name)).collect();
+    let mut register =
+        Register::read_with(file, &place, &["name", "weight", "tokens", "pledge"], chosen)?;
+    let candidates: Vec<usize> =
+        VOTE_COLUMNS.into_iter().filter_map(|name| register.column(name)).collect();
     let Some(&weight) = candidates.first() else {
         report_problems(register.problems())?;
-        let headings: Vec<&str> = (0..register.columns().len()).map(|at| register.heading(at)).collect();
-        let hint = format!("choose one with `--columns tokens={}`", register.meant_as("tokens").unwrap_or("COLUMN"));
+        let headings: Vec<&str> =
+            (0..register.columns().len()).map(|at| register.heading(at)).collect();
+        let hint = format!(
+            "choose one with `--columns tokens={}`",
+            register.meant_as("tokens").unwrap_or("COLUMN")
+        );
         let found = format!("the columns `{}`", headings.join(","));
         return Err(Failure::wrong(&place, &found, "a column `tokens` or `weight`", &hint));
     };
     register.check_holders(&[weight]);
     let mut seats: Vec<(String, TokenAmount)> = Vec::new();
     for row in 0..register.n_rows() {
-        let name = Some(register.member_name(row)).filter(|name| !name.is_empty()).unwrap_or_else(|| format!("seat {}", row + 1));
-        let hint = Some(votes_hint(register.text(row, weight))).filter(|hint| *hint != SCALE_HINT).unwrap_or(DIGITS_HINT);
-        match register.number((row, weight), TokenAmount::EXPECTED, hint).map(|votes| TokenAmount::parse(&votes)) {
+        let name = Some(register.member_name(row))
+            .filter(|name| !name.is_empty())
+            .unwrap_or_else(|| format!("seat {}", row + 1));
+        let hint = Some(votes_hint(register.text(row, weight)))
+            .filter(|hint| *hint != SCALE_HINT)
+            .unwrap_or(DIGITS_HINT);
+        match register
+            .number((row, weight), TokenAmount::EXPECTED, hint)
+            .map(|votes| TokenAmount::parse(&votes))
+        {
             Some(Some(votes)) => seats.push((name, votes)),
             Some(None) => register.fault((row, weight), TokenAmount::EXPECTED, hint),
             None => {}
         }
     }
     let mut problems = register.problems();
-    if columns.iter().all(|(known, _)| *known != "weight") && (candidates.len() > 1 || register.column("pledge") == Some(weight))
+    if columns.iter().all(|(known, _)| *known != "weight")
+        && (candidates.len() > 1 || register.column("pledge") == Some(weight))
     {
         let other = candidates.get(1).map_or("COLUMN", |at| register.heading(*at));
         let hint = format!("to count another column, write `--columns tokens={other}`");
-        problems.push(Problem::of_file(&place, format!("counting `{}` as votes", register.heading(weight))).hint(hint).note());
+        problems.push(
+            Problem::of_file(&place, format!("counting `{}` as votes", register.heading(weight)))
+                .hint(hint)
+                .note(),
+        );
     }
     report_problems(problems)?;
     if seats.is_empty() {
-        return Err(Failure::wrong(&place, "no rows below the header", "at least one seat", "write one seat per line: `Acme,5`"));
+        return Err(Failure::wrong(
+            &place,
+            "no rows below the header",
+            "at least one seat",
+            "write one seat per line: `Acme,5`",
+        ));
     }
     let places = seats.iter().map(|(_, votes)| votes.places()).max().unwrap_or(0);
-    Ok(scale_to_fit(seats.into_iter().map(|(name, votes)| (name, votes.in_parts(places))).collect(), places, &place))
+    Ok(scale_to_fit(
+        seats.into_iter().map(|(name, votes)| (name, votes.in_parts(places))).collect(),
+        places,
+        &place,
+    ))
 }
 
 /// Fails with the errors if there are any, and otherwise prints the warnings and notes.
@@ -155,7 +226,8 @@ fn report_problems(problems: Vec<Problem>) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Makes the votes fit in 64 bits: divides them by their greatest common divisor if necessary, and rounds if that is not enough.
+/// Makes the votes fit in 64 bits: divides them by their greatest common divisor if necessary, and
+/// rounds if that is not enough.
 fn scale_to_fit(seats: Vec<(String, BigUint)>, places: u32, place: &str) -> Electorate {
     let votes = || seats.iter().map(|(_, votes)| votes);
     let most = votes().max().cloned().unwrap_or_default();
@@ -163,13 +235,22 @@ fn scale_to_fit(seats: Vec<(String, BigUint)>, places: u32, place: &str) -> Elec
     let exact = || Some(common_measure(votes())).filter(fits);
     let unit = Some(BigUint::from(1_u8)).filter(fits).or_else(exact).unwrap_or_else(|| {
         let zeros = u32::try_from((&most / u64::MAX).to_string().len()).unwrap_or(u32::MAX);
-        let message =
-            format!("the weights have too many digits for exact arithmetic: votes are {}", rounded_down(zeros, places, votes()));
-        warn(&[Problem::of_file(place, message).hint("accept this, or round the votes in the table yourself").warning()]);
+        let message = format!(
+            "the weights have too many digits for exact arithmetic: votes are {}",
+            rounded_down(zeros, places, votes())
+        );
+        warn(&[Problem::of_file(place, message)
+            .hint("accept this, or round the votes in the table yourself")
+            .warning()]);
         BigUint::from(10_u8).pow(zeros)
     });
-    let in_units = |votes: BigUint| u64::try_from(votes / &unit).expect("the unit is large enough for the heaviest seat");
-    (seats.into_iter().map(|(name, votes)| (name, in_units(votes))).collect(), VoteUnit { parts: unit, places })
+    let in_units = |votes: BigUint| {
+        u64::try_from(votes / &unit).expect("the unit is large enough for the heaviest seat")
+    };
+    (
+        seats.into_iter().map(|(name, votes)| (name, in_units(votes))).collect(),
+        VoteUnit { parts: unit, places },
+    )
 }
 
 fn parse_votes(text: &str, place: &str) -> Result<u64, Failure> {
@@ -185,12 +266,16 @@ fn parse_votes(text: &str, place: &str) -> Result<u64, Failure> {
 fn votes_hint(text: &str) -> &'static str {
     match text {
         "" => "write `0` for a seat without votes, or leave the seat out",
-        _ if has_two_meanings(text) => "leave out the thousands separator; for fractions, count in thousandths",
+        _ if has_two_meanings(text) => {
+            "leave out the thousands separator; for fractions, count in thousandths"
+        }
         _ if text.starts_with(['-', '−']) && text.contains(|c: char| c.is_ascii_digit()) => {
             "votes cannot be negative: write `0`, or leave the seat out"
         }
         _ if text.contains(['.', ',']) && !text.contains(char::is_alphabetic) => SCALE_HINT,
-        _ if text.bytes().all(|byte| byte.is_ascii_digit()) => "put larger numbers in a table: `--table shares.csv`",
+        _ if text.bytes().all(|byte| byte.is_ascii_digit()) => {
+            "put larger numbers in a table: `--table shares.csv`"
+        }
         _ => DIGITS_HINT,
     }
 }
@@ -199,19 +284,39 @@ fn votes_hint(text: &str) -> &'static str {
 ///
 /// # Errors
 /// A quota that is missing or makes no game.
-pub fn compute_sheet((seats, unit): Electorate, quota: Option<&str>, seed: u64) -> Result<Sheet, Failure> {
+pub fn compute_sheet(
+    (seats, unit): Electorate,
+    quota: Option<&str>,
+    seed: u64,
+) -> Result<Sheet, Failure> {
     let (names, weights): (Vec<String>, Vec<u64>) = seats.into_iter().unzip();
     let total = weights.iter().copied().map(u128::from).sum();
     if total == 0 {
         let hint = "give at least one seat a weight above 0; otherwise no coalition can win";
-        return Err(Failure::wrong("--weights", "no votes at all", "a seat with at least one vote", hint));
+        return Err(Failure::wrong(
+            "--weights",
+            "no votes at all",
+            "a seat with at least one vote",
+            hint,
+        ));
     }
     let Some(quota) = quota else {
         let hint = "add `--quota '> 50%'` for a simple majority";
-        return Err(Failure::wrong("the command line", "no `--quota`", "the number of votes needed to win", hint));
+        return Err(Failure::wrong(
+            "the command line",
+            "no `--quota`",
+            "the number of votes needed to win",
+            hint,
+        ));
     };
     let (least, votes) = quota::parse(quota, total, &unit)?;
     let game = Game::weighted(&weights, least).expect("a quota from 1 to the total makes a game");
     let body = Body { form: Form::Weights(game), acts: Acts::Carry, drawn_from: None };
-    Ok(Sheet::of(names, weights, Unit::Lots { votes: unit.parts, quota: votes, places: unit.places }, body, (seed, Key::NONE)))
+    Ok(Sheet::of(
+        names,
+        weights,
+        Unit::Lots { votes: unit.parts, quota: votes, places: unit.places },
+        body,
+        (seed, Key::NONE),
+    ))
 }

@@ -82,7 +82,8 @@ pub struct Args {
     /// Votes of each seat, as whole numbers with optional names
     #[arg(long, value_name = "[NAME=]N,...", allow_hyphen_values = true, conflicts_with_all = ["scenario", "table"])]
     weights: Option<String>,
-    /// A table of members (.csv, .xlsx or .ods) with their `tokens` or `weight`, or an export of holders
+    /// A table of members (.csv, .xlsx or .ods) with their `tokens` or `weight`, or an export of
+    /// holders
     #[arg(long, alias = "file", value_name = "FILE.csv", conflicts_with = "scenario")]
     table: Option<PathBuf>,
     /// The columns of `--table` to read: `tokens=Balance`, `name=Holder`
@@ -94,7 +95,8 @@ pub struct Args {
     /// Votes needed to win, as a number or a share of all votes
     #[arg(long, value_name = "Q", allow_hyphen_values = true, conflicts_with = "scenario")]
     quota: Option<String>,
-    /// File for a plot of weight against power (.svg or .png); for a scenario, a folder for tables and plots
+    /// File for a plot of weight against power (.svg or .png); for a scenario, a folder for tables
+    /// and plots
     #[arg(long, value_name = "PATH")]
     out: Option<PathBuf>,
     /// Overwrite existing results
@@ -103,7 +105,8 @@ pub struct Args {
     /// Random seed for sampled indices [default: 1, or the scenario's seed]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Runs for the balance of power; 0 leaves it out [default: from the scenario, fewer if it is large]
+    /// Runs for the balance of power; 0 leaves it out
+    /// [default: from the scenario, fewer if it is large]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(..=BESIDE), requires = "scenario")]
     replicates: Option<u64>,
     /// Number of threads; results do not depend on it [default: one per core]
@@ -130,18 +133,28 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 
 fn run_on_weights(args: &Args) -> Result<ExitCode, Failure> {
     let given = match (&args.weights, &args.table) {
-        (Some(weights), _) => {
-            (input::parse_weights(weights, args.names.as_deref())?, quota::VoteUnit { parts: 1_u8.into(), places: 0 })
-        }
+        (Some(weights), _) => (
+            input::parse_weights(weights, args.names.as_deref())?,
+            quota::VoteUnit { parts: 1_u8.into(), places: 0 },
+        ),
         (None, Some(file)) => input::read_table(file, &args.columns)?,
         (None, None) => {
-            let hint = "`folkmoot power --weights 5,4,3 --quota 8`, or `folkmoot power partnership.toml`";
-            return Err(Failure::wrong("the command line", "neither", "`--weights`, `--table` or a scenario", hint));
+            let hint =
+                "`folkmoot power --weights 5,4,3 --quota 8`, or `folkmoot power partnership.toml`";
+            return Err(Failure::wrong(
+                "the command line",
+                "neither",
+                "`--weights`, `--table` or a scenario",
+                hint,
+            ));
         }
     };
-    let sheet = input::compute_sheet(given, args.quota.as_deref(), args.seed.unwrap_or(DEFAULT_SEED))?;
-    let claim = args.out.as_ref().map(|path| export::check_plot_path(path, args.force)).transpose()?;
-    Output::new(args.json, || text::render_sheet(&sheet, &[], &str::to_owned), || &sheet).print()?;
+    let sheet =
+        input::compute_sheet(given, args.quota.as_deref(), args.seed.unwrap_or(DEFAULT_SEED))?;
+    let claim =
+        args.out.as_ref().map(|path| export::check_plot_path(path, args.force)).transpose()?;
+    Output::new(args.json, || text::render_sheet(&sheet, &[], &str::to_owned), || &sheet)
+        .print()?;
     if let Some((path, claim)) = args.out.as_ref().zip(claim) {
         export::write_plot(&sheet, path, &claim, &reproducing_command(args))?;
         messages::say(&format!("plot: {}", path.display()));
@@ -152,12 +165,15 @@ fn run_on_weights(args: &Args) -> Result<ExitCode, Failure> {
 fn run_on_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(path, &scenario::with_seed(&args.sets, args.seed))?;
     let replicates = args.replicates.unwrap_or_else(|| default_replicates(&scenario));
-    let measure = || measure_power(&scenario, replicates, run_options::thread_count(args.threads), &STOP);
+    let measure =
+        || measure_power(&scenario, replicates, run_options::thread_count(args.threads), &STOP);
     let power_balance = (replicates > 0).then(measure).transpose()?.flatten();
     let report = PowerReport { power_balance, replicates, ..PowerReport::new(&scenario) };
-    let output = Output::new(args.json, || scenario_text::render_report(&scenario, &report), || &report);
+    let output =
+        Output::new(args.json, || scenario_text::render_report(&scenario, &report), || &report);
     let Some(folder) = &args.out else { return output.print() };
-    export::attach_files(output, &report, folder, args.force, &reproducing_command(args))?.deliver(folder, folder)
+    export::attach_files(output, &report, folder, args.force, &reproducing_command(args))?
+        .deliver(folder, folder)
 }
 
 /// Returns the scenario's number of runs, or as many as take some seconds.
@@ -170,7 +186,12 @@ fn default_replicates(scenario: &Scenario) -> u64 {
 /// Returns the command that reproduces the result, without `--out`.
 fn reproducing_command(args: &Args) -> String {
     let line = Line::new("power").words(args.scenario.as_deref().map(file_name)).sets(&args.sets);
-    let line = line.option("--table", args.table.as_deref().map(file_name)).option("--weights", &args.weights);
-    let line = line.option("--columns", args.columns.iter().map(|(known, heading)| format!("{known}={heading}")));
+    let line = line
+        .option("--table", args.table.as_deref().map(file_name))
+        .option("--weights", &args.weights);
+    let line = line.option(
+        "--columns",
+        args.columns.iter().map(|(known, heading)| format!("{known}={heading}")),
+    );
     line.option("--names", &args.names).option("--quota", &args.quota).option("--seed", args.seed).0
 }

@@ -26,13 +26,20 @@ const TOO_UNCERTAIN_LABEL: &str = "too uncertain";
 /// Most members of a group that have a row each.
 const MAX_MEMBER_ROWS: usize = 10;
 
-/// One sentence on the largest requests of the kind that decides on most money; `None` where they make no game.
+/// One sentence on the largest requests of the kind that decides on most money; `None` where they
+/// make no game.
 fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String> {
     let kind = &scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()].name;
-    let is_payable = |route: &&RoutePower| route.motion.is_none() && route.no_power_because != Some(ABOVE_LIMIT);
-    let route = routes.iter().filter(|route| route.kind == *kind).filter(is_payable).min_by_key(|it| Reverse(it.cost.above))?;
+    let is_payable =
+        |route: &&RoutePower| route.motion.is_none() && route.no_power_because != Some(ABOVE_LIMIT);
+    let route = routes
+        .iter()
+        .filter(|route| route.kind == *kind)
+        .filter(is_payable)
+        .min_by_key(|it| Reverse(it.cost.above))?;
     let GamePower { parties, carry, stop, .. } = route.power.as_ref()?;
-    let (what, n) = (decisions(&scenario.called(kind)) + &route_qualifiers(scenario, route), parties.len());
+    let (what, n) =
+        (decisions(&scenario.called(kind)) + &route_qualifiers(scenario, route), parties.len());
     let [carry, stop] = [carry, stop].map(|can| can.smallest.len());
     let when = if scenario.live_changes().is_empty() { "" } else { " on day 0" };
     let sentence = format!(
@@ -41,9 +48,11 @@ fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String
     Some(wrapped(&message_line(&sentence), "") + "\n")
 }
 
-/// Renders a scenario's report: the main finding, each route, each stage, and what each change alters.
+/// Renders a scenario's report: the main finding, each route, each stage, and what each change
+/// alters.
 pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
-    let mut text = report.power_balance.as_ref().map(balance_text::render_headline).unwrap_or_default();
+    let mut text =
+        report.power_balance.as_ref().map(balance_text::render_headline).unwrap_or_default();
     text += &balance_text::render_notes(&report.power_notes, "");
     text.extend(describe_finding(scenario, &report.whole_way));
     text.extend(report.whole_way.iter().filter_map(|route| describe_amendment(scenario, route)));
@@ -56,18 +65,30 @@ pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
                 wrapped(&balance_text::legend(balance, true), ""),
             );
             let attack = balance_text::render_attack_notice(scenario);
-            format!("\nBALANCE OF POWER\nMeans of {runs}, seed {}.\n{attack}{table}{legend}\n", scenario.seed)
+            format!(
+                "\nBALANCE OF POWER\nMeans of {runs}, seed {}.\n{attack}{table}{legend}\n",
+                scenario.seed
+            )
         }
         None => "No run is simulated; `--replicates N` adds the balance of power.\n".to_owned(),
     };
-    text += &format!("Below, members and weights are taken from the start of replicate 0, seed {}.\n", scenario.seed);
+    text += &format!(
+        "Below, members and weights are taken from the start of replicate 0, seed {}.\n",
+        scenario.seed
+    );
     if !scenario.live_changes().is_empty() {
-        let names = Vec::from_iter(report.changes.iter().map(|change| scenario.called(&change.under)));
+        let names =
+            Vec::from_iter(report.changes.iter().map(|change| scenario.called(&change.under)));
         let later = match names.is_empty() {
             true => "No change alters them.".to_owned(),
             false => format!("What changes follows at the end, for {}.", list(&names)),
         };
-        text += &wrapped(&message_line(&format!("The next tables are for day 0, and count only who is there. {later}")), "");
+        text += &wrapped(
+            &message_line(&format!(
+                "The next tables are for day 0, and count only who is there. {later}"
+            )),
+            "",
+        );
     }
     text += &format!("\nPOWER ACROSS ALL STAGES\n{}", wrapped(COALITION_NOTE, ""));
     text.extend(report.whole_way.iter().map(|route| route_text(scenario, route)));
@@ -78,30 +99,50 @@ pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
     text
 }
 
-/// Returns one sentence on who can change the rules, if this is the route of such a motion and makes a game.
+/// Returns one sentence on who can change the rules, if this is the route of such a motion and
+/// makes a game.
 fn describe_amendment(scenario: &Scenario, route: &RoutePower) -> Option<String> {
     let GamePower { parties, carry, stop, .. } =
         route.motion.as_ref().filter(|motion| motion.is_amendment).and(route.power.as_ref())?;
-    let ([carry, stop], n, kind) =
-        ([carry, stop].map(|can| can.smallest.len()), parties.len(), decisions(&scenario.called(&route.kind)));
-    let sentence =
-        format!("In {kind} on day 0, {carry} of the {n} members with a say can amend the rules and {stop} can prevent it.");
+    let ([carry, stop], n, kind) = (
+        [carry, stop].map(|can| can.smallest.len()),
+        parties.len(),
+        decisions(&scenario.called(&route.kind)),
+    );
+    let sentence = format!(
+        "In {kind} on day 0, {carry} of the {n} members with a say can amend the rules and {stop} can prevent it."
+    );
     Some(wrapped(&message_line(&sentence), "") + "\n")
 }
 
 /// Renders what is different under a change.
 fn change_text(scenario: &Scenario, report: &PowerReport, change: &PowerUnderChange) -> String {
     let after = Vec::from_iter(change.after.iter().map(|name| scenario.called(name)));
-    let before = if after.is_empty() { "day 0".to_owned() } else { format!("the rules and members under {}", list(&after)) };
-    let removed =
-        change.removed_stages.iter().map(|[kind, stage]| format!("{} / {}", scenario.called(kind), scenario.called(stage)));
+    let before = if after.is_empty() {
+        "day 0".to_owned()
+    } else {
+        format!("the rules and members under {}", list(&after))
+    };
+    let removed = change
+        .removed_stages
+        .iter()
+        .map(|[kind, stage]| format!("{} / {}", scenario.called(kind), scenario.called(stage)));
     let removed = Some(removed.collect::<Vec<_>>()).filter(|stages| !stages.is_empty());
-    let removed = removed.map_or_else(String::new, |stages| format!(" No longer a stage: {}.", list(&stages)));
-    let mut text = format!("\n{}\n", message_line(&format!("UNDER {}", scenario.called(&change.under))));
-    text += &wrapped(&message_line(&format!("Only what differs from {before} is shown.{removed}")), "");
+    let removed = removed
+        .map_or_else(String::new, |stages| format!(" No longer a stage: {}.", list(&stages)));
+    let mut text =
+        format!("\n{}\n", message_line(&format!("UNDER {}", scenario.called(&change.under))));
+    text +=
+        &wrapped(&message_line(&format!("Only what differs from {before} is shown.{removed}")), "");
     let [routes, stages] = &change.altered;
     text.extend(routes.iter().map(|at| route_text(scenario, &change.whole_way[*at])));
-    text.extend(change.dismissal.iter().filter(|_| change.dismissal != report.dismissal).map(|words| dismissal_text(words)));
+    text.extend(
+        change
+            .dismissal
+            .iter()
+            .filter(|_| change.dismissal != report.dismissal)
+            .map(|words| dismissal_text(words)),
+    );
     text.extend(stages.iter().map(|at| stage_text(scenario, &change.stages[*at])));
     text
 }
@@ -121,38 +162,61 @@ fn dismissal_text(words: &str) -> String {
 }
 
 fn stage_text(scenario: &Scenario, stage: &AtRest) -> String {
-    let body = stage.body.as_ref().map_or_else(String::new, |body| format!(" by {}", scenario.called(body)));
+    let body = stage
+        .body
+        .as_ref()
+        .map_or_else(String::new, |body| format!(" by {}", scenario.called(body)));
     let table = match &stage.found {
         Ok(sheet) => render_sheet(sheet, &stage.notes, &|name| label(scenario, name)),
         Err(why) => format!("no power indices: {why}\n"),
     };
-    format!("\n{} / {}: {}{body}\n{table}", scenario.called(&stage.kind), scenario.called(&stage.stage), stage.mechanism)
+    format!(
+        "\n{} / {}: {}{body}\n{table}",
+        scenario.called(&stage.kind),
+        scenario.called(&stage.stage),
+        stage.mechanism
+    )
 }
 
 /// `, above €2,000, of research`.
 fn route_qualifiers(scenario: &Scenario, route: &RoutePower) -> String {
-    let limit = |word: &str, cost: Money| format!(", {word} {}", exact_money(&scenario.currency, cost));
+    let limit =
+        |word: &str, cost: Money| format!(", {word} {}", exact_money(&scenario.currency, cost));
     let above = route.cost.above.filter(|cost| cost.0 > 0).map(|cost| limit("above", cost));
     let team = route.team.as_ref().map(|team| format!(", from {}", scenario.called(team)));
-    [above, route.cost.at_most.map(|cost| limit("up to", cost)), team].into_iter().flatten().collect()
+    [above, route.cost.at_most.map(|cost| limit("up to", cost)), team]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {
     let kind = scenario.called(&route.kind);
-    let is_named = |stream: &str| route.motion.as_ref().is_some_and(|motion| motion.name.starts_with(stream));
+    let is_named =
+        |stream: &str| route.motion.as_ref().is_some_and(|motion| motion.name.starts_with(stream));
     let what = match route.motion.as_ref().map(|motion| &motion.removal_from) {
         None => kind + &route_qualifiers(scenario, route),
         Some(None) if route.motion.as_ref().is_some_and(|motion| motion.is_amendment) => {
-            let team = route.team.as_ref().map_or_else(String::new, |team| format!(", from {}", scenario.called(team)));
+            let team = route
+                .team
+                .as_ref()
+                .map_or_else(String::new, |team| format!(", from {}", scenario.called(team)));
             format!("{kind}, motion to change the rules{team}")
         }
         Some(None) if is_named("suspension") => format!("{kind}, motion to suspend a member"),
         Some(None) if is_named("reinstatement") => format!("{kind}, motion to reinstate a member"),
-        Some(None) if route.motion.as_ref().is_some_and(|motion| motion.name.ends_with("_appointment")) => {
+        Some(None)
+            if route
+                .motion
+                .as_ref()
+                .is_some_and(|motion| motion.name.ends_with("_appointment")) =>
+        {
             format!("{kind}, motion to confirm an appointment")
         }
         Some(None) => format!("{kind}, motion to dismiss a member"),
-        Some(Some(body)) => format!("{kind}, motion to remove a member of {}", scenario.called(body)),
+        Some(Some(body)) => {
+            format!("{kind}, motion to remove a member of {}", scenario.called(body))
+        }
     };
     match &route.stages.iter().map(|stage| scenario.called(stage)).collect::<Vec<_>>()[..] {
         [] => format!("{what}: no stage"),
@@ -162,44 +226,75 @@ fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {
 }
 
 fn election_text(scenario: &Scenario, election: &ElectionPower) -> String {
-    let about = if election.power.as_ref().is_some_and(|power| power.method == Method::Exact) { "" } else { "about " };
+    let about = if election.power.as_ref().is_some_and(|power| power.method == Method::Exact) {
+        ""
+    } else {
+        "about "
+    };
     let worth = election.electors_shapley_shubik.map_or_else(String::new, |shares| {
         let [without, with] = shares.map(whole_percent);
         format!("Members who only vote in elections then hold {about}{with} of the power (Shapley), instead of {without}. ")
     });
-    let text =
-        format!("Power through elections: assume that those elected vote as their voters wish. {worth}{}", election.in_words);
+    let text = format!(
+        "Power through elections: assume that those elected vote as their voters wish. {worth}{}",
+        election.in_words
+    );
     let notes = ["both sides find candidates", "a tied election goes against the proposal"];
-    let table = election.power.as_ref().map_or_else(String::new, |power| power_table(scenario, power, &notes));
+    let table = election
+        .power
+        .as_ref()
+        .map_or_else(String::new, |power| power_table(scenario, power, &notes));
     format!("\n{}{table}", wrapped(&text, ""))
 }
 
 /// Group by group, each followed by its strongest members.
 fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String {
     let row = |name: String, player: &Player| {
-        let [absolute, banzhaf, shapley, prevent, initiate] = player.estimates().map(format_estimate);
+        let [absolute, banzhaf, shapley, prevent, initiate] =
+            player.estimates().map(format_estimate);
         let is_vague = player.indices.banzhaf.is_some_and(|share| share.high > 2.0 * share.value);
-        vec![name, absolute, if is_vague { TOO_UNCERTAIN_LABEL.to_owned() } else { banzhaf }, shapley, prevent, initiate]
+        vec![
+            name,
+            absolute,
+            if is_vague { TOO_UNCERTAIN_LABEL.to_owned() } else { banzhaf },
+            shapley,
+            prevent,
+            initiate,
+        ]
     };
     let mut rows = vec![header_row("who,absolute,Banzhaf,Shapley,prevent,initiate")];
-    for (group, members) in power.groups.iter().zip(power.parties.chunk_by(|one, other| one.group == other.group)) {
+    for (group, members) in
+        power.groups.iter().zip(power.parties.chunk_by(|one, other| one.group == other.group))
+    {
         let (n, is_summed) = (members.len(), members.len() > 1 && power.groups.len() > 1);
         let margin = if is_summed { "  " } else { "" };
-        rows.extend(is_summed.then(|| row(format!("{}, together", scenario.called(&group.group)), group)));
+        rows.extend(
+            is_summed.then(|| row(format!("{}, together", scenario.called(&group.group)), group)),
+        );
         if n > 1 && members.iter().all(|member| member.indices == members[0].indices) {
-            let who = if is_summed { margin.to_owned() } else { scenario.called(&group.group) + ", " };
+            let who =
+                if is_summed { margin.to_owned() } else { scenario.called(&group.group) + ", " };
             rows.push(row(format!("{who}each of {n}"), &members[0]));
             continue;
         }
         let mut members: Vec<&Player> = members.iter().collect();
-        members.sort_by(|one, other| other.indices.shapley_shubik.value.total_cmp(&one.indices.shapley_shubik.value));
-        let name = |member: &Player| format!("{margin}{}", label(scenario, member.party.as_deref().unwrap_or_default()));
+        members.sort_by(|one, other| {
+            other.indices.shapley_shubik.value.total_cmp(&one.indices.shapley_shubik.value)
+        });
+        let name = |member: &Player| {
+            format!("{margin}{}", label(scenario, member.party.as_deref().unwrap_or_default()))
+        };
         rows.extend(members.iter().take(MAX_MEMBER_ROWS).map(|member| row(name(member), member)));
-        rows.extend((n > MAX_MEMBER_ROWS).then(|| vec![format!("{margin}and {} more", n - MAX_MEMBER_ROWS)]));
+        rows.extend(
+            (n > MAX_MEMBER_ROWS)
+                .then(|| vec![format!("{margin}and {} more", n - MAX_MEMBER_ROWS)]),
+        );
     }
     let method = match power.method {
         Method::Exact => "exact".to_owned(),
-        Method::Sampled { draws } => format!("{draws} coalitions and orders drawn, ± covers the 95 % interval"),
+        Method::Sampled { draws } => {
+            format!("{draws} coalitions and orders drawn, ± covers the 95 % interval")
+        }
     };
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
     let footer = format!(
@@ -209,13 +304,16 @@ fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String
     format!("\n{}{}", aligned_table(rows), wrapped(&footer, ""))
 }
 
-/// What is sampled has the digits that its interval leaves, and the longer side of that, rounded up.
+/// What is sampled has the digits that its interval leaves, and the longer side of that, rounded
+/// up.
 fn format_estimate(estimate: Option<Estimate>) -> String {
     match estimate {
         None => "-".to_owned(),
         Some(Estimate { value, low, high }) if low < high => {
             let margin = (high - value).max(value - low);
-            let digits = (3..8).find(|digits| margin.max(value) * f64::from(10_u32.pow(*digits)) >= 1.0).unwrap_or(8);
+            let digits = (3..8)
+                .find(|digits| margin.max(value) * f64::from(10_u32.pow(*digits)) >= 1.0)
+                .unwrap_or(8);
             let (scale, digits) = (f64::from(10_u32.pow(digits)), digits as usize);
             format!("{value:.digits$}±{:.digits$}", (margin * scale).ceil() / scale)
         }

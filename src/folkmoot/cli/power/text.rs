@@ -18,7 +18,10 @@ type Label<'l> = &'l dyn Fn(&str) -> String;
 /// A group, or a numbered member of one, as `[names]` calls it. A party's own name stays.
 pub fn label(scenario: &Scenario, name: &str) -> String {
     let is_group = |name: &&str| scenario.groups.iter().any(|group| group.name == *name);
-    let stem = name.rsplit_once(' ').filter(|(_, number)| number.parse::<u32>().is_ok()).map(|(stem, _)| stem);
+    let stem = name
+        .rsplit_once(' ')
+        .filter(|(_, number)| number.parse::<u32>().is_ok())
+        .map(|(stem, _)| stem);
     let group = std::iter::once(name).chain(stem).find(is_group);
     group.map_or_else(|| name.to_owned(), |group| scenario.called(group) + &name[group.len()..])
 }
@@ -34,28 +37,39 @@ fn seat_table(sheet: &Sheet, label: Label) -> String {
     let mut runs = equal_seat_ranges(sheet);
     let mut omitted = String::new();
     if runs.len() > MAX_ROWS {
-        omitted = format!("and {} more rows, in order of weight; `--json` lists all\n", runs.len() - MAX_LISTED_SEATS);
+        omitted = format!(
+            "and {} more rows, in order of weight; `--json` lists all\n",
+            runs.len() - MAX_LISTED_SEATS
+        );
         // The sort is stable: among equal weights the earlier seat stays first.
         runs.sort_by_key(|seats| std::cmp::Reverse(sheet.weights[seats.start]));
         runs.truncate(MAX_LISTED_SEATS);
     }
-    aligned_table(std::iter::once(header_row(SEAT_HEADINGS)).chain(runs.iter().map(|seats| seat_row(sheet, seats, label))))
-        + &omitted
+    aligned_table(
+        std::iter::once(header_row(SEAT_HEADINGS))
+            .chain(runs.iter().map(|seats| seat_row(sheet, seats, label))),
+    ) + &omitted
 }
 
-/// Finds the runs of adjacent seats that share a row: numbered members of one group with equal weight and power.
+/// Finds the runs of adjacent seats that share a row: numbered members of one group with equal
+/// weight and power.
 fn equal_seat_ranges(sheet: &Sheet) -> Vec<std::ops::Range<usize>> {
     let (banzhaf, shapley) = (&sheet.power.banzhaf.absolute, &sheet.power.shapley.index);
-    let figures = |seat: usize| (sheet.weights[seat], banzhaf[seat].value.to_bits(), shapley[seat].value.to_bits());
+    let figures = |seat: usize| {
+        (sheet.weights[seat], banzhaf[seat].value.to_bits(), shapley[seat].value.to_bits())
+    };
     let continues_group = |seat: usize| {
         let group = sheet.groups.iter().find(|group| group.seats.contains(&seat));
-        let number = group.and_then(|group| sheet.names[seat].strip_prefix(group.name.as_str())?.strip_prefix(' '));
+        let number = group.and_then(|group| {
+            sheet.names[seat].strip_prefix(group.name.as_str())?.strip_prefix(' ')
+        });
         number.is_some_and(|number| number.bytes().all(|byte| byte.is_ascii_digit()))
             && sheet.groups.iter().all(|group| group.seats.start != seat)
     };
     let seats: Vec<usize> = (0..sheet.names.len()).collect();
-    let runs = seats
-        .chunk_by(|&seat, &next| continues_group(next) && figures(seat) == figures(next) && sheet.casting_vote != Some(seat));
+    let runs = seats.chunk_by(|&seat, &next| {
+        continues_group(next) && figures(seat) == figures(next) && sheet.casting_vote != Some(seat)
+    });
     runs.map(|run| run[0]..run[0] + run.len()).collect()
 }
 
@@ -68,7 +82,8 @@ fn seat_row(sheet: &Sheet, seats: &std::ops::Range<usize>, label: Label) -> Vec<
         (n, None) => format!("{} and {} more, each", label(&sheet.names[seat]), n - 1),
     };
     let counts = sheet.power.banzhaf.counts.as_ref();
-    let swings = counts.map_or_else(|| "-".to_owned(), |counts| format_swings(&counts.swings[seat]));
+    let swings =
+        counts.map_or_else(|| "-".to_owned(), |counts| format_swings(&counts.swings[seat]));
     let indices = sheet.indices(seat).map(|index| index_cell(index.map(|index| index.value)));
     let casting = if sheet.casting_vote == Some(seat) { " + casting vote" } else { "" };
     [name, sheet.votes(sheet.weights[seat].into()) + casting, index_cell(sheet.share(seat)), swings]
@@ -100,26 +115,52 @@ fn render_body_summary(sheet: &Sheet, label: Label) -> String {
     let power = &sheet.power;
     let few = |few: Option<usize>| few.map_or_else(|| "-".to_owned(), |few| few.to_string());
     let mut rows = vec![
-        ["power to act".to_owned(), index(power.banzhaf.act.value), "share of coalitions that carry (Coleman)".to_owned()],
-        ["nakamoto_pass".to_owned(), few(power.nakamoto_pass), "fewest seats that can carry a proposal".to_owned()],
-        ["nakamoto_block".to_owned(), few(power.nakamoto_block), "fewest seats that can stop every proposal".to_owned()],
+        [
+            "power to act".to_owned(),
+            index(power.banzhaf.act.value),
+            "share of coalitions that carry (Coleman)".to_owned(),
+        ],
+        [
+            "nakamoto_pass".to_owned(),
+            few(power.nakamoto_pass),
+            "fewest seats that can carry a proposal".to_owned(),
+        ],
+        [
+            "nakamoto_block".to_owned(),
+            few(power.nakamoto_block),
+            "fewest seats that can stop every proposal".to_owned(),
+        ],
     ];
     if let Some(held) = &sheet.concentration {
         let of_weight = [("Gini", held.gini), ("HHI", held.hhi), ("Theil", held.theil_t)];
-        rows.extend(of_weight.map(|(name, value)| [name.to_owned(), index(value), "of weight".to_owned()]));
+        rows.extend(
+            of_weight.map(|(name, value)| [name.to_owned(), index(value), "of weight".to_owned()]),
+        );
     }
-    let named = |seats: &[usize]| format_name_list(seats.iter().map(|&seat| label(&sheet.names[seat])).collect());
-    let dummies = power.dummies.as_ref().map_or_else(|| "cannot be identified by sampling".to_owned(), |dummies| named(dummies));
-    let lines = [("dummies", dummies), ("blockers", named(&power.blockers)), ("method", describe_method(sheet))];
+    let named = |seats: &[usize]| {
+        format_name_list(seats.iter().map(|&seat| label(&sheet.names[seat])).collect())
+    };
+    let dummies = power
+        .dummies
+        .as_ref()
+        .map_or_else(|| "cannot be identified by sampling".to_owned(), |dummies| named(dummies));
+    let lines = [
+        ("dummies", dummies),
+        ("blockers", named(&power.blockers)),
+        ("method", describe_method(sheet)),
+    ];
     let lines = lines.map(|(name, what)| format!("{name:14}  {what}\n"));
-    aligned_table(rows.into_iter().map(|[name, value, what]| [format!("{name:14}"), value, what])) + &lines.concat()
+    aligned_table(rows.into_iter().map(|[name, value, what]| [format!("{name:14}"), value, what]))
+        + &lines.concat()
 }
 
 fn format_name_list<S: std::borrow::Borrow<str>>(names: Vec<S>) -> String {
     match names.len() {
         0 => "none".to_owned(),
         1..=MAX_LISTED_SEATS => names.join(", "),
-        many => format!("{} and {} more", names[..MAX_LISTED_SEATS].join(", "), many - MAX_LISTED_SEATS),
+        many => {
+            format!("{} and {} more", names[..MAX_LISTED_SEATS].join(", "), many - MAX_LISTED_SEATS)
+        }
     }
 }
 
@@ -135,12 +176,21 @@ pub fn describe_method(sheet: &Sheet) -> String {
         draws.map_or_else(|| format!("all {what} counted"), |draws| format!("{draws} {what} drawn"))
     };
     let margin = sheet.margin().map_or_else(String::new, |margin| {
-        format!("; 95 % intervals of Banzhaf and Shapley reach at most {} to either side", index(margin))
+        format!(
+            "; 95 % intervals of Banzhaf and Shapley reach at most {} to either side",
+            index(margin)
+        )
     });
-    format!("sampled, seed {}: {}, {}{margin}", sheet.seed, drawn("coalitions", coalitions), drawn("orders", orders))
+    format!(
+        "sampled, seed {}: {}, {}{margin}",
+        sheet.seed,
+        drawn("coalitions", coalitions),
+        drawn("orders", orders)
+    )
 }
 
-/// A share between 0 and 1 in as many digits as help: four after the point, six below a hundredth, powers of ten below that.
+/// A share between 0 and 1 in as many digits as help: four after the point, six below a hundredth,
+/// powers of ten below that.
 pub fn index(value: f64) -> String {
     match value.abs() {
         0.0 => "0".to_owned(),
@@ -165,9 +215,13 @@ mod tests {
 
     #[test]
     fn indices_keep_the_digits_that_tell_seats_apart() {
-        for (value, text) in
-            [(0.0, "0"), (1.0, "1.0000"), (421.0 / 2145.0, "0.1963"), (4.0 / 2145.0, "0.001865"), (0.000_032_149, "3.21e-5")]
-        {
+        for (value, text) in [
+            (0.0, "0"),
+            (1.0, "1.0000"),
+            (421.0 / 2145.0, "0.1963"),
+            (4.0 / 2145.0, "0.001865"),
+            (0.000_032_149, "3.21e-5"),
+        ] {
             assert_eq!(index(value), text);
         }
         assert_eq!(format_swings(&BigUint::from(123_456_789_012_u64)), "123456789012");

@@ -1,7 +1,7 @@
 //! Prints the page of a brief as PDF and PNG with the first browser that can.
 //!
-//! The browser writes to temporary files, which get their names only when it has ended without an error. So `brief.pdf` and
-//! `brief.png` are always complete, and always show the page beside them.
+//! The browser writes to temporary files, which get their names only when it has ended without an
+//! error. So `brief.pdf` and `brief.png` are always complete, and always show the page beside them.
 
 mod browser;
 
@@ -18,7 +18,8 @@ use std::path::{Path, PathBuf};
 /// The files that are printed.
 pub const PRINTED_FILES: [&str; 2] = ["brief.pdf", "brief.png"];
 
-/// URL fragments that select ever smaller type in the style sheet. With the last one the page flows over as many sheets as it needs.
+/// URL fragments that select ever smaller type in the style sheet. With the last one the page flows
+/// over as many sheets as it needs.
 const DENSITY_FRAGMENTS: [&str; 4] = ["", "#dense", "#denser", "#flowing"];
 
 /// A sheet of A4 on a screen, in pixels.
@@ -38,12 +39,15 @@ struct Pdf {
     density: &'static str,
 }
 
-/// Writes [`PRINTED_FILES`] beside the page, in the largest type that fits on `sheets`, or says how to print it by hand.
+/// Writes [`PRINTED_FILES`] beside the page, in the largest type that fits on `sheets`, or says how
+/// to print it by hand.
 ///
 /// # Errors
-/// When the files cannot be written, or the user interrupts. A browser that fails is only a warning.
+/// When the files cannot be written, or the user interrupts. A browser that fails is only a
+/// warning.
 pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Failure> {
-    // A browser resolves `..` without regard to links, and does not take the `\\?\` paths of `canonicalize` on Windows.
+    // A browser resolves `..` without regard to links, and does not take the `\\?\` paths of
+    // `canonicalize` on Windows.
     let absolute = if cfg!(windows) { std::path::absolute(page) } else { page.canonicalize() };
     let absolute = absolute.map_err(Error::io("find", page))?;
     let html = fs::read(page).map_err(Error::io("read", page))?;
@@ -65,7 +69,10 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
         if matches!(fault, BrowserError::Interrupted) {
             return Err(Failure::interrupted("interrupted; the page is written, but not printed"));
         } else if browsers.is_chosen || !is_missing {
-            messages::say(&format!("warning: no {what} from `{}`, which {fault}", browser_path.display()));
+            messages::say(&format!(
+                "warning: no {what} from `{}`, which {fault}",
+                browser_path.display()
+            ));
         }
     }
     let Some((pdf, png)) = best else {
@@ -75,16 +82,28 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
         return Ok(());
     };
     if pdf.density == DENSITY_FRAGMENTS[3] {
-        messages::say("the page takes two sheets: fewer rule sets, or shorter titles, may fit on one");
+        messages::say(
+            "the page takes two sheets: fewer rule sets, or shorter titles, may fit on one",
+        );
     }
     let also = if png.is_some() { " and .png" } else { "" };
-    let files = [(PRINTED_FILES[0], &pdf.bytes[..]), (PRINTED_FILES[1], png.as_deref().unwrap_or_default())];
+    let files = [
+        (PRINTED_FILES[0], &pdf.bytes[..]),
+        (PRINTED_FILES[1], png.as_deref().unwrap_or_default()),
+    ];
     let check = || match fs::read(page).is_ok_and(|now| now == html) {
         true => Ok(()),
-        false => Err(refusal(page, "a page that has changed meanwhile", "the page that was printed", "repeat the command")),
+        false => Err(refusal(
+            page,
+            "a page that has changed meanwhile",
+            "the page that was printed",
+            "repeat the command",
+        )),
     };
     let terms = Terms { force: true, check: Some(&check), ..Terms::default() };
-    result_folders::report_set_aside(&write_outputs_on(folder_and_name(page).0, &files, &terms)?.aside);
+    result_folders::report_set_aside(
+        &write_outputs_on(folder_and_name(page).0, &files, &terms)?.aside,
+    );
     messages::say(&format!("printed: {}{also}", page.with_file_name(PRINTED_FILES[0]).display()));
     Ok(())
 }
@@ -93,7 +112,14 @@ impl PrintJob<'_> {
     fn print_pdf(&self, sheets: usize) -> Result<Pdf, BrowserError> {
         let mut pdf = Pdf { bytes: Vec::new(), density: "" };
         for density in DENSITY_FRAGMENTS {
-            pdf = Pdf { bytes: self.run_browser(&["--no-pdf-header-footer"], ("--print-to-pdf=", "pdf"), density)?, density };
+            pdf = Pdf {
+                bytes: self.run_browser(
+                    &["--no-pdf-header-footer"],
+                    ("--print-to-pdf=", "pdf"),
+                    density,
+                )?,
+                density,
+            };
             if count_sheets(&pdf.bytes).is_none_or(|found| found <= sheets) {
                 break;
             }
@@ -103,23 +129,43 @@ impl PrintJob<'_> {
 
     fn render_png(&self, pdf: &Pdf) -> Result<Vec<u8>, BrowserError> {
         // The picture shows all sheets of a page that flows.
-        let sheets = count_sheets(&pdf.bytes).filter(|_| pdf.density == DENSITY_FRAGMENTS[3]).unwrap_or(1);
-        let size = format!("--window-size={},{}", A4_PIXELS[0], A4_PIXELS[1].saturating_mul(sheets));
-        self.run_browser(&[&size, "--force-device-scale-factor=2"], ("--screenshot=", "png"), pdf.density)
+        let sheets =
+            count_sheets(&pdf.bytes).filter(|_| pdf.density == DENSITY_FRAGMENTS[3]).unwrap_or(1);
+        let size =
+            format!("--window-size={},{}", A4_PIXELS[0], A4_PIXELS[1].saturating_mul(sheets));
+        self.run_browser(
+            &[&size, "--force-device-scale-factor=2"],
+            ("--screenshot=", "png"),
+            pdf.density,
+        )
     }
 
-    /// Calls the browser once and returns the file that it wrote. `output` is the flag that names the file, and its extension.
-    fn run_browser(&self, flags: &[&str], output: (&str, &str), density: &str) -> Result<Vec<u8>, BrowserError> {
-        // Beside the page, because a browser in a snap or a container has a temporary folder of its own.
-        let file: PathBuf = self.page_path.with_file_name(format!(".brief-{}.{}", std::process::id(), output.1));
+    /// Calls the browser once and returns the file that it wrote. `output` is the flag that names
+    /// the file, and its extension.
+    fn run_browser(
+        &self,
+        flags: &[&str],
+        output: (&str, &str),
+        density: &str,
+    ) -> Result<Vec<u8>, BrowserError> {
+        // Beside the page, because a browser in a snap or a container has a temporary folder of its
+        // own.
+        let file: PathBuf =
+            self.page_path.with_file_name(format!(".brief-{}.{}", std::process::id(), output.1));
         let mut target = OsString::from(output.0);
         target.push(&file);
         let url = file_url(self.page_path.as_os_str().as_encoded_bytes(), cfg!(windows)) + density;
-        let args: Vec<OsString> = flags.iter().map(OsString::from).chain([target, url.into()]).collect();
+        let args: Vec<OsString> =
+            flags.iter().map(OsString::from).chain([target, url.into()]).collect();
         let _ = fs::remove_file(&file);
-        let written = self.browsers.run(self.browser_path, &args).map(|()| fs::read(&file).unwrap_or_default());
+        let written = self
+            .browsers
+            .run(self.browser_path, &args)
+            .map(|()| fs::read(&file).unwrap_or_default());
         let _ = fs::remove_file(&file);
-        written.and_then(|bytes| if bytes.is_empty() { Err(BrowserError::NoOutput) } else { Ok(bytes) })
+        written.and_then(
+            |bytes| if bytes.is_empty() { Err(BrowserError::NoOutput) } else { Ok(bytes) },
+        )
     }
 }
 
@@ -127,7 +173,9 @@ impl PrintJob<'_> {
 fn file_url(path: &[u8], is_windows: bool) -> String {
     let encode = |byte: &u8| match byte {
         b'\\' if is_windows => "/".to_owned(),
-        b'/' | b':' | b'-' | b'.' | b'_' | b'~' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(*byte).to_string(),
+        b'/' | b':' | b'-' | b'.' | b'_' | b'~' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => {
+            char::from(*byte).to_string()
+        }
         _ => format!("%{byte:02X}"),
     };
     let path: String = path.iter().map(encode).collect();
@@ -139,7 +187,8 @@ fn file_url(path: &[u8], is_windows: bool) -> String {
 
 /// Returns the number of sheets of a PDF: the largest count in its page tree.
 fn count_sheets(pdf: &[u8]) -> Option<usize> {
-    let count = |part: &str| part.chars().take_while(char::is_ascii_digit).collect::<String>().parse().ok();
+    let count =
+        |part: &str| part.chars().take_while(char::is_ascii_digit).collect::<String>().parse().ok();
     String::from_utf8_lossy(pdf).split("/Count ").skip(1).filter_map(count).max()
 }
 

@@ -56,14 +56,21 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
             "write `--out ours.toml`",
         ));
     };
-    let (table, hint) =
-        (PathBuf::from(format!("{stem}_voters.csv")), "`--force` overwrites it, `--out FILE.toml` writes elsewhere");
+    let (table, hint) = (
+        PathBuf::from(format!("{stem}_voters.csv")),
+        "`--force` overwrites it, `--out FILE.toml` writes elsewhere",
+    );
     let (folder, name) = folder_and_name(&args.out);
     let files = NewFiles::claim(folder, &[name, folder_and_name(&table).1], args.force, hint)?;
-    let fitted = fit(&args.record.open()?, &file_name(&table), &args.simulation.options(&args.record))?;
+    let fitted =
+        fit(&args.record.open()?, &file_name(&table), &args.simulation.options(&args.record))?;
     files.write(&[fitted.scenario.as_bytes(), &fitted.voter_table])?;
     Output::new(args.json, || text(&fitted), || &fitted).print()?;
-    messages::say(&format!("wrote {shown} and {}; `folkmoot run {}` runs it", table.display(), quoted(&shown)));
+    messages::say(&format!(
+        "wrote {shown} and {}; `folkmoot run {}` runs it",
+        table.display(),
+        quoted(&shown)
+    ));
     Ok(ExitCode::SUCCESS)
 }
 
@@ -75,11 +82,22 @@ fn text(fitted: &Fit) -> String {
         String::new()
     };
     let basis = format!("Fitted to {} decisions of {voters}{among}.", fitted.estimates.decisions);
-    let small =
-        if fitted.is_small { " With fewer than 60 decisions the estimates are rough, and cannot be backtested." } else { "" };
-    let rows = ["  meet the quorum", "  pass"].into_iter().enumerate().skip(usize::from(fitted.estimates.rally.is_none()));
-    let rows = rows.map(|(at, what)| vec![what.to_owned(), percent(fitted.recorded[at]), percent(fitted.simulated[at])]);
-    let table = aligned_table([header_row("  proposals that,recorded,simulated")].into_iter().chain(rows));
-    let head = paragraph(&(basis + small), "") + &left_out_line(&fitted.left_out) + &estimates_line(&fitted.estimates);
+    let small = if fitted.is_small {
+        " With fewer than 60 decisions the estimates are rough, and cannot be backtested."
+    } else {
+        ""
+    };
+    let rows = ["  meet the quorum", "  pass"]
+        .into_iter()
+        .enumerate()
+        .skip(usize::from(fitted.estimates.rally.is_none()));
+    let rows = rows.map(|(at, what)| {
+        vec![what.to_owned(), percent(fitted.recorded[at]), percent(fitted.simulated[at])]
+    });
+    let table =
+        aligned_table([header_row("  proposals that,recorded,simulated")].into_iter().chain(rows));
+    let head = paragraph(&(basis + small), "")
+        + &left_out_line(&fitted.left_out)
+        + &estimates_line(&fitted.estimates);
     format!("{head}\n{table}\n{}", paragraph(CAVEAT, ""))
 }

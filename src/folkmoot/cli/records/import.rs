@@ -89,17 +89,32 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     refuse_results(&args.out)?;
     let hint = "`--force` replaces it, `--out DIR` writes elsewhere";
-    let claim = NewFiles::claim(&args.out, &[&Record::FILES[..], &[Record::MANIFEST]].concat(), args.force, hint)?;
+    let claim = NewFiles::claim(
+        &args.out,
+        &[&Record::FILES[..], &[Record::MANIFEST]].concat(),
+        args.force,
+        hint,
+    )?;
     let imported = import(&args.files, args.map.as_deref())?;
     report(&imported.notes);
-    let output = Output::new(args.json, || text(&imported.summary, &args.out), || &imported.summary).claimed(claim);
-    imported.files().into_iter().fold(output, |output, (name, bytes)| output.file(name, bytes)).deliver(&args.out, &args.out)
+    let output =
+        Output::new(args.json, || text(&imported.summary, &args.out), || &imported.summary)
+            .claimed(claim);
+    imported
+        .files()
+        .into_iter()
+        .fold(output, |output, (name, bytes)| output.file(name, bytes))
+        .deliver(&args.out, &args.out)
 }
 
 fn text(summary: &ImportSummary, out: &Path) -> String {
     let ImportSummary { proposals, decided, polls, ballots, .. } = *summary;
-    let (ballots_read, voters) = (count(summary.ballots_read, "ballot", "ballots"), count(summary.voters, "voter", "voters"));
-    let source = format!("{} ({})", count(summary.files, "file", "files"), summary.formats.join(", "));
+    let (ballots_read, voters) = (
+        count(summary.ballots_read, "ballot", "ballots"),
+        count(summary.voters, "voter", "voters"),
+    );
+    let source =
+        format!("{} ({})", count(summary.files, "file", "files"), summary.formats.join(", "));
     let kinds = [
         (decided - polls, "decided by yes or no"),
         (polls, "decided among options"),
@@ -117,7 +132,9 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
         (summary.without_choice, "whose choice is encrypted or empty"),
         (summary.invalid, "invalid, which count for no option"),
     ];
-    let sentence = |start: &str, parts: String| if parts.is_empty() { parts } else { format!("{start}{parts}.\n") };
+    let sentence = |start: &str, parts: String| {
+        if parts.is_empty() { parts } else { format!("{start}{parts}.\n") }
+    };
     let sentences = [
         format!("Read {ballots_read} of {voters} from {source}.\n"),
         sentence(
@@ -132,12 +149,17 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
         sentence("Ballots kept: ", nonzero(&kept)),
         sentence(
             "Also read: ",
-            nonzero(&[(summary.absent, "marked as absent"), (summary.holders, "in the register of holders")]),
+            nonzero(&[
+                (summary.absent, "marked as absent"),
+                (summary.holders, "in the register of holders"),
+            ]),
         ),
-        sentence("Decided proposals without any ballot: ", nonzero(&[(summary.without_ballots, "")]).trim_end().to_owned()),
+        sentence(
+            "Decided proposals without any ballot: ",
+            nonzero(&[(summary.without_ballots, "")]).trim_end().to_owned(),
+        ),
     ];
-    let numbered =
-        "Choices that are numbers or names are read as options. If some mean yes and no, list them under `[words]` in a mapping.";
+    let numbered = "Choices that are numbers or names are read as options. If some mean yes and no, list them under `[words]` in a mapping.";
     let numbered = if polls == decided
         && summary.may_have_answers
         && summary.formats.iter().any(|format| ["spreadsheet", "Snapshot"].contains(format))
@@ -147,7 +169,10 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
         String::new()
     };
     let rule = match summary.is_rule_assumed {
-        true => format!("The rule in force is assumed; correct it in {}:", out.join("rule.toml").display()),
+        true => format!(
+            "The rule in force is assumed; correct it in {}:",
+            out.join("rule.toml").display()
+        ),
         false => "The rule in force:".to_owned(),
     };
     format!(
@@ -164,7 +189,10 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
 fn caution(summary: &ImportSummary) -> String {
     match summary.warnings {
         0 => String::new(),
-        n => format!("\nThe import gave {}. Check before you rely on the record.\n", count(n, "warning", "warnings")),
+        n => format!(
+            "\nThe import gave {}. Check before you rely on the record.\n",
+            count(n, "warning", "warnings")
+        ),
     }
 }
 
@@ -183,8 +211,13 @@ fn differing_results(summary: &ImportSummary) -> String {
         .iter()
         .take(MAX_LISTED)
         .map(|it| vec![format!("  {}", short(&it.proposal)), short(&it.stated), short(&it.found)]);
-    let table = aligned_table([header_row("  proposal,stated,by the ballots")].into_iter().chain(rows));
-    format!("\n{}{table}{}", paragraph(&warning, ""), more_line(differing.len(), MAX_LISTED, "more in problems.csv"))
+    let table =
+        aligned_table([header_row("  proposal,stated,by the ballots")].into_iter().chain(rows));
+    format!(
+        "\n{}{table}{}",
+        paragraph(&warning, ""),
+        more_line(differing.len(), MAX_LISTED, "more in problems.csv")
+    )
 }
 
 fn discrepancies(summary: &ImportSummary) -> String {
@@ -195,8 +228,9 @@ fn discrepancies(summary: &ImportSummary) -> String {
         .weight_missing
         .filter(|share| *share > 0.0)
         .map(|share| format!(" Of the stated weight, {} is missing.", percent(share)));
-    let empty =
-        Some(summary.ballots_missing).filter(|n| *n > 0).map(|n| format!(" For {n} of them there are no ballots at all."));
+    let empty = Some(summary.ballots_missing)
+        .filter(|n| *n > 0)
+        .map(|n| format!(" For {n} of them there are no ballots at all."));
     let warning = format!(
         "The ballots of {} of the {} are missing or do not add up to the stated totals, so the export may be truncated, or counted in another way.{}{} Such proposals are left out of \
          `recount`, `fit` and `backtest` unless `--incomplete` is given.",
@@ -213,6 +247,12 @@ fn discrepancies(summary: &ImportSummary) -> String {
             trimmed(it.found.votes(), 4),
         ]
     });
-    let table = aligned_table([header_row("  proposal,total,stated,in the ballots")].into_iter().chain(rows));
-    format!("\n{}{table}{}", paragraph(&warning, ""), more_line(summary.discrepancies.len(), MAX_LISTED, "more in problems.csv"))
+    let table = aligned_table(
+        [header_row("  proposal,total,stated,in the ballots")].into_iter().chain(rows),
+    );
+    format!(
+        "\n{}{table}{}",
+        paragraph(&warning, ""),
+        more_line(summary.discrepancies.len(), MAX_LISTED, "more in problems.csv")
+    )
 }

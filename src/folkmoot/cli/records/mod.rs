@@ -51,13 +51,16 @@ struct SimulationArgs {
 
 impl SimulationArgs {
     fn options(&self, record: &RecordArgs) -> FitOptions {
-        let (draws, threads) = (self.draws.map(|draws| draws as usize), run_options::thread_count(self.threads));
+        let (draws, threads) =
+            (self.draws.map(|draws| draws as usize), run_options::thread_count(self.threads));
         FitOptions { seed: self.seed, draws, threads, with_incomplete: record.incomplete }
     }
 }
 
 fn report(notes: &[Problem]) {
-    notes.iter().for_each(|note| messages::say_rendered(note.render(messages::colour()).trim_end()));
+    notes
+        .iter()
+        .for_each(|note| messages::say_rendered(note.render(messages::colour()).trim_end()));
 }
 
 /// Wraps each line of a text behind a margin.
@@ -72,14 +75,20 @@ fn nonzero(counts: &[(usize, &str)]) -> String {
 }
 
 /// Says which proposals were not used, if any.
-fn left_out_line(&LeftOut { open, cancelled, incomplete, unsupported, unsimulated }: &LeftOut) -> String {
-    let incomplete = (incomplete, "whose ballots are missing or do not add up (`--incomplete` uses them)");
+fn left_out_line(
+    &LeftOut { open, cancelled, incomplete, unsupported, unsimulated }: &LeftOut,
+) -> String {
+    let incomplete =
+        (incomplete, "whose ballots are missing or do not add up (`--incomplete` uses them)");
     match nonzero(&[
         (open, "open"),
         (cancelled, "cancelled"),
         incomplete,
         (unsupported, "that cannot be counted (see problems.csv)"),
-        (unsimulated, "whose rule a scenario cannot state (`optimistic`, a rejection quorum, or a threshold of voters)"),
+        (
+            unsimulated,
+            "whose rule a scenario cannot state (`optimistic`, a rejection quorum, or a threshold of voters)",
+        ),
     ]) {
         none if none.is_empty() => none,
         some => paragraph(&format!("Proposals left out: {some}."), ""),
@@ -87,8 +96,17 @@ fn left_out_line(&LeftOut { open, cancelled, incomplete, unsupported, unsimulate
 }
 
 fn estimates_line(estimates: &Estimates) -> String {
-    let rally = estimates.rally.map_or("no quorum to rally to".to_owned(), |rally| format!("rally {rally}"));
+    let rally = estimates
+        .rally
+        .map_or("no quorum to rally to".to_owned(), |rally| format!("rally {rally}"));
     let Support { mean, spread, band } = estimates.support;
-    let yes_share = whole_percent(math::normal_cdf((mean - band) / math::sqrt(1.0 + spread * spread)));
-    paragraph(&format!("Estimates: salience {}, {rally}; {yes_share} of ballots are in favour.", estimates.salience), "")
+    let yes_share =
+        whole_percent(math::normal_cdf((mean - band) / math::sqrt(1.0 + spread * spread)));
+    paragraph(
+        &format!(
+            "Estimates: salience {}, {rally}; {yes_share} of ballots are in favour.",
+            estimates.salience
+        ),
+        "",
+    )
 }

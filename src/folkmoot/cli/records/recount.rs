@@ -65,13 +65,19 @@ pub struct Args {
 
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let record = args.record.open()?;
-    let rules = args.rules.as_deref().map(|path| Rules::load(path, args.stage.as_deref())).transpose()?;
+    let rules =
+        args.rules.as_deref().map(|path| Rules::load(path, args.stage.as_deref())).transpose()?;
     let report = recount(&record, rules.as_ref(), args.record.incomplete)?;
-    let name = file_name(&args.record.record.canonicalize().unwrap_or_else(|_| args.record.record.clone()));
+    let name = file_name(
+        &args.record.record.canonicalize().unwrap_or_else(|_| args.record.record.clone()),
+    );
     let out = args.out.clone().unwrap_or_else(|| default_folder(&format!("{name}_recount")).into());
     refuse_results(&out)?;
-    let line = Line::new("recount").words([name].into_iter().chain(args.rules.as_deref().map(file_name)));
-    let command = line.option("--stage", &args.stage).flag("--incomplete", args.record.incomplete).0;
-    let output = Output::new(args.json, || recount_text::render(&report, rules.is_some()), || &report);
+    let line =
+        Line::new("recount").words([name].into_iter().chain(args.rules.as_deref().map(file_name)));
+    let command =
+        line.option("--stage", &args.stage).flag("--incomplete", args.record.incomplete).0;
+    let output =
+        Output::new(args.json, || recount_text::render(&report, rules.is_some()), || &report);
     recount_files::attach(output, &report, rules.is_some(), &command).deliver(&out, &out)
 }

@@ -28,36 +28,60 @@ pub fn render(report: &Recount, has_other: bool) -> String {
 
 /// Says in one sentence what the other rule changes.
 pub fn headline(report: &Recount) -> String {
-    let n_changed = report.decisions.iter().filter(|decision| decision.changed_by.is_some()).count();
+    let n_changed =
+        report.decisions.iter().filter(|decision| decision.changed_by.is_some()).count();
     let all = count(report.decisions.len(), "decision", "decisions");
     format!("{n_changed} of {all} would have gone differently, if everybody had voted as they did")
 }
 
 fn reproduction(report: &Recount) -> String {
-    let agreement = |Reproduction { stated, differing }: &Reproduction| format!("{} of {stated}", stated - differing.len());
+    let agreement = |Reproduction { stated, differing }: &Reproduction| {
+        format!("{} of {stated}", stated - differing.len())
+    };
     let Reproduction { stated, differing } = &report.reproduction;
     let mut text = match stated {
-        0 => "The record states no outcomes, so the rule in force cannot be checked against it.".to_owned(),
-        _ => format!("The rule in force reproduces {} recorded outcomes.", agreement(&report.reproduction)),
+        0 => "The record states no outcomes, so the rule in force cannot be checked against it."
+            .to_owned(),
+        _ => format!(
+            "The rule in force reproduces {} recorded outcomes.",
+            agreement(&report.reproduction)
+        ),
     };
     if !differing.is_empty() {
-        let ids = Vec::from_iter(differing.iter().take(3).map(|id| shortened(id, ID_WIDTH))).join(", ");
-        text += &format!(" It differs in {ids}{}.", if differing.len() > 3 { " and others" } else { "" });
+        let ids =
+            Vec::from_iter(differing.iter().take(3).map(|id| shortened(id, ID_WIDTH))).join(", ");
+        text += &format!(
+            " It differs in {ids}{}.",
+            if differing.len() > 3 { " and others" } else { "" }
+        );
     }
     if report.reproduction_of_incomplete.stated > 0 {
-        text += &format!(" Among the incomplete proposals it reproduces {}.", agreement(&report.reproduction_of_incomplete));
+        text += &format!(
+            " Among the incomplete proposals it reproduces {}.",
+            agreement(&report.reproduction_of_incomplete)
+        );
     }
     if !report.decisions.is_empty() {
-        text += &format!(" It passes {} of {}.", report.passed[0], count(report.decisions.len(), "decision", "decisions"));
+        text += &format!(
+            " It passes {} of {}.",
+            report.passed[0],
+            count(report.decisions.len(), "decision", "decisions")
+        );
     }
     paragraph(&text, "")
 }
 
 fn rounding(report: &Recount) -> String {
-    let close = report.decisions.iter().filter(|decision| decision.counts.iter().any(|counted| counted.depends_on_rounding));
+    let close = report
+        .decisions
+        .iter()
+        .filter(|decision| decision.counts.iter().any(|counted| counted.depends_on_rounding));
     match Vec::from_iter(close.map(|decision| decision.proposal.as_str())).join(", ") {
         none if none.is_empty() => none,
-        ids => paragraph(&format!("Rounding beyond the eighteenth digit could decide the outcome of {ids}."), ""),
+        ids => paragraph(
+            &format!("Rounding beyond the eighteenth digit could decide the outcome of {ids}."),
+            "",
+        ),
     }
 }
 
@@ -66,16 +90,28 @@ fn changes(report: &Recount) -> String {
         return String::new();
     }
     let list = |cause, heading: &str, caveat: &str| {
-        let changed = Vec::from_iter(report.decisions.iter().filter(|decision| decision.changed_by == Some(cause)));
+        let changed = Vec::from_iter(
+            report.decisions.iter().filter(|decision| decision.changed_by == Some(cause)),
+        );
         let n_failing = changed.iter().filter(|decision| decision.counts[0].passes).count();
         if changed.is_empty() {
             return format!("\n{heading}: none.\n");
         }
         let header = header_row("  proposal,would,yes to no,quorum,new yes to no,new quorum");
-        let table =
-            aligned_table([header].into_iter().chain(changed.iter().take(MAX_LISTED).map(|decision| change_row(decision))));
-        let summary = format!("{heading}: {n_failing} would fail and {} would pass.{caveat}", changed.len() - n_failing);
-        format!("\n{}{table}{}", paragraph(&summary, ""), more_line(changed.len(), MAX_LISTED, "more in decisions.csv"))
+        let table = aligned_table(
+            [header]
+                .into_iter()
+                .chain(changed.iter().take(MAX_LISTED).map(|decision| change_row(decision))),
+        );
+        let summary = format!(
+            "{heading}: {n_failing} would fail and {} would pass.{caveat}",
+            changed.len() - n_failing
+        );
+        format!(
+            "\n{}{table}{}",
+            paragraph(&summary, ""),
+            more_line(changed.len(), MAX_LISTED, "more in decisions.csv")
+        )
     };
     let caveat = " People react to a quorum, so under the new one their turnout would probably have differed.";
     paragraph(&format!("{}. The new rule passes {}.", headline(report), report.passed[1]), "")
@@ -87,10 +123,13 @@ fn change_row(decision: &Decision) -> Vec<String> {
     let votes = |votes: f64| trimmed(votes, if votes < 100.0 { 2 } else { 0 });
     let cells = |counted: &Counted| {
         // Rounded down, so that 100 % is shown only for a quorum that is met.
-        let turnout = counted.quorum_reached.map(|reached| format!("{} %", trimmed((100.0 * reached).floor(), 0)));
+        let turnout = counted
+            .quorum_reached
+            .map(|reached| format!("{} %", trimmed((100.0 * reached).floor(), 0)));
         let rejection = match counted.rejection_reached {
             _ if counted.is_rejected => Some("rejected".to_owned()),
-            reached => reached.map(|reached| format!("{} % of rejection", trimmed((100.0 * reached).floor(), 0))),
+            reached => reached
+                .map(|reached| format!("{} % of rejection", trimmed((100.0 * reached).floor(), 0))),
         };
         let quorums = Vec::from_iter(turnout.into_iter().chain(rejection));
         let quorum = if quorums.is_empty() { "none".to_owned() } else { quorums.join(", ") };
@@ -105,11 +144,8 @@ fn change_row(decision: &Decision) -> Vec<String> {
 
 /// Names the options that lead a poll under one of the rules.
 pub fn leaders(poll: &Poll, rule: usize) -> String {
-    Vec::from_iter(poll.leaders[rule].iter().map(|option| label(poll, *option))).join(if poll.has_several_winners[rule] {
-        " | "
-    } else {
-        " = "
-    })
+    Vec::from_iter(poll.leaders[rule].iter().map(|option| label(poll, *option)))
+        .join(if poll.has_several_winners[rule] { " | " } else { " = " })
 }
 
 fn label(poll: &Poll, option: u32) -> String {
@@ -124,31 +160,58 @@ fn winners_only_under(poll: &Poll, rule: usize) -> String {
 /// Names a poll, and under it some of its options, each list behind its heading.
 fn poll_lines(poll: &Poll, lists: &[(&str, String)]) -> String {
     let line = |(heading, options): &(&str, String)| {
-        let options = if options.is_empty() { "none".into() } else { shortened(options, LIST_WIDTH) };
+        let options =
+            if options.is_empty() { "none".into() } else { shortened(options, LIST_WIDTH) };
         paragraph(&format!("{heading}: {options}"), "    ")
     };
-    format!("  {}\n{}", shortened(&poll.proposal, 3 * ID_WIDTH), lists.iter().map(line).collect::<String>())
+    format!(
+        "  {}\n{}",
+        shortened(&poll.proposal, 3 * ID_WIDTH),
+        lists.iter().map(line).collect::<String>()
+    )
 }
 
 fn polls(report: &Recount, has_other: bool) -> String {
-    let (all, changed) =
-        (count(report.polls.len(), "poll", "polls"), Vec::from_iter(report.polls.iter().filter(|poll| poll.is_changed)));
+    let (all, changed) = (
+        count(report.polls.len(), "poll", "polls"),
+        Vec::from_iter(report.polls.iter().filter(|poll| poll.is_changed)),
+    );
     if report.polls.is_empty() {
         return String::new();
     } else if !has_other {
-        let rows =
-            report.polls.iter().take(MAX_LISTED).map(|poll| {
-                poll_lines(poll, &[(if poll.has_several_winners[0] { "winners" } else { "leader" }, leaders(poll, 0))])
-            });
+        let rows = report.polls.iter().take(MAX_LISTED).map(|poll| {
+            poll_lines(
+                poll,
+                &[(
+                    if poll.has_several_winners[0] { "winners" } else { "leader" },
+                    leaders(poll, 0),
+                )],
+            )
+        });
         return format!("\nThe scores of {all} are in polls.csv.\n{}", rows.collect::<String>());
     }
-    let summary = format!("The result would have differed in {} of {all}, if everybody had voted as they did.", changed.len());
+    let summary = format!(
+        "The result would have differed in {} of {all}, if everybody had voted as they did.",
+        changed.len()
+    );
     let lines = |poll: &&Poll| match poll.has_several_winners {
-        [false, false] => poll_lines(poll, &[("led", leaders(poll, 0)), ("would lead", leaders(poll, 1))]),
-        _ => poll_lines(poll, &[("would lose", winners_only_under(poll, 0)), ("would win", winners_only_under(poll, 1))]),
+        [false, false] => {
+            poll_lines(poll, &[("led", leaders(poll, 0)), ("would lead", leaders(poll, 1))])
+        }
+        _ => poll_lines(
+            poll,
+            &[
+                ("would lose", winners_only_under(poll, 0)),
+                ("would win", winners_only_under(poll, 1)),
+            ],
+        ),
     };
     let table: String = changed.iter().take(MAX_LISTED).map(lines).collect();
-    format!("\n{}{table}{}", paragraph(&summary, ""), more_line(changed.len(), MAX_LISTED, "more in polls.csv"))
+    format!(
+        "\n{}{table}{}",
+        paragraph(&summary, ""),
+        more_line(changed.len(), MAX_LISTED, "more in polls.csv")
+    )
 }
 
 fn decisive(report: &Recount, has_other: bool) -> String {
@@ -159,7 +222,8 @@ fn decisive(report: &Recount, has_other: bool) -> String {
     }
     let n_columns = if has_other { 4 } else { 3 };
     let rows = report.decisive.iter().take(MAX_LISTED).map(|voter| {
-        let share = |n: usize| format!("{n} ({})", whole_percent(n as f64 / report.decisions.len() as f64));
+        let share =
+            |n: usize| format!("{n} ({})", whole_percent(n as f64 / report.decisions.len() as f64));
         vec![
             format!("  {}", shortened(&voter.voter, ID_WIDTH)),
             voter.ballots.to_string(),
@@ -167,8 +231,10 @@ fn decisive(report: &Recount, has_other: bool) -> String {
             share(voter.decisive[1]),
         ]
     });
-    let rows =
-        [header_row("  voter,ballots,rule in force,new rule")].into_iter().chain(rows).map(|row| row[..n_columns].to_vec());
+    let rows = [header_row("  voter,ballots,rule in force,new rule")]
+        .into_iter()
+        .chain(rows)
+        .map(|row| row[..n_columns].to_vec());
     let more = more_line(report.decisive.len(), MAX_LISTED, "more in decisive.csv");
     format!(
         "\nWho was decisive: decisions that would have had the other outcome without the voter's ballot\n{}{more}",

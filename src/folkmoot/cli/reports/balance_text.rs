@@ -13,8 +13,11 @@ pub const MAX_GROUPS: usize = 15;
 
 /// Says what the columns mean.
 pub fn legend(balance: &PowerBalance, with_reserves: bool) -> String {
-    let (goal, stopped) =
-        if balance.is_about_spending { ("a request paid", "money") } else { ("a proposal passed", "proposals") };
+    let (goal, stopped) = if balance.is_about_spending {
+        ("a request paid", "money")
+    } else {
+        ("a proposal passed", "proposals")
+    };
     let mut text = format!("Formal power: share of say in getting {goal}.");
     if balance.has_indirect_power() {
         text += " Indirect power: the same if electors hold the seats that they fill, and nobody delegates.";
@@ -44,8 +47,11 @@ pub fn render_headline(balance: &PowerBalance) -> String {
 
 /// Renders the notice that the runs include an attack; nothing if they do not.
 pub fn render_attack_notice(scenario: &Scenario) -> String {
-    let notice = |(who, _)| format!("These runs include an attack by {who}; `--honest` leaves it out.");
-    plan_in_words(scenario).map(notice).map_or_else(String::new, |notice| wrapped(&message_line(&notice), ""))
+    let notice =
+        |(who, _)| format!("These runs include an attack by {who}; `--honest` leaves it out.");
+    plan_in_words(scenario)
+        .map(notice)
+        .map_or_else(String::new, |notice| wrapped(&message_line(&notice), ""))
 }
 
 /// Renders a row for each group; of more than `max_groups`, for those with most power or money.
@@ -60,16 +66,27 @@ pub fn render_table(balance: &PowerBalance, with_reserves: bool, max_groups: usi
         ("reserves short", with_reserves, |group| group.dependence),
     ];
     let columns = || columns.iter().filter(|(_, is_shown, _)| *is_shown);
-    let size = |group: &GroupBalance| columns().filter_map(|(.., share)| share(group)).fold(0.0, f64::max);
+    let size =
+        |group: &GroupBalance| columns().filter_map(|(.., share)| share(group)).fold(0.0, f64::max);
     let mut shown: Vec<(usize, &GroupBalance)> = balance.groups.iter().enumerate().collect();
     shown.sort_by(|one, other| size(other.1).total_cmp(&size(one.1)));
     shown.truncate(max_groups);
     shown.sort_by_key(|(at, _)| *at);
     let row = |(_, group): &(usize, &GroupBalance)| {
-        let members = if group.members > 1 { format!(" ({})", group.members) } else { String::new() };
-        let shares = columns().map(|(.., share)| share(group).map_or_else(|| "-".to_owned(), whole_percent));
-        Vec::from_iter([format!("  {}{members}", message_line(&group.name))].into_iter().chain(shares))
+        let members =
+            if group.members > 1 { format!(" ({})", group.members) } else { String::new() };
+        let shares =
+            columns().map(|(.., share)| share(group).map_or_else(|| "-".to_owned(), whole_percent));
+        Vec::from_iter(
+            [format!("  {}{members}", message_line(&group.name))].into_iter().chain(shares),
+        )
     };
-    let head = Vec::from_iter(["  group (members)"].into_iter().chain(columns().map(|(label, ..)| *label)).map(str::to_owned));
-    aligned_table([head].into_iter().chain(shown.iter().map(row))) + &more_line(balance.groups.len(), shown.len(), "more groups")
+    let head = Vec::from_iter(
+        ["  group (members)"]
+            .into_iter()
+            .chain(columns().map(|(label, ..)| *label))
+            .map(str::to_owned),
+    );
+    aligned_table([head].into_iter().chain(shown.iter().map(row)))
+        + &more_line(balance.groups.len(), shown.len(), "more groups")
 }

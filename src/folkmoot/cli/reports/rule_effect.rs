@@ -1,4 +1,5 @@
-//! Reports the effect of one rule: what differs without it, qualified by the uncertainty of the runs.
+//! Reports the effect of one rule: what differs without it, qualified by the uncertainty of the
+//! runs.
 
 use crate::cli::trace_text::wrapped;
 use crate::experiment::compare::LEVEL;
@@ -17,7 +18,8 @@ const POWER_WORDING: [&str; 2] = ["the most powerful member holds # % of the for
 /// How the wait for one kind of decision is called, before the kind.
 const WAIT_CALLED: &str = "the time to a decision on ";
 
-/// The metrics of harm and their wording, with `#` for the percentage. The first that applies is stated with and without the rule.
+/// The metrics of harm and their wording, with `#` for the percentage. The first that applies is
+/// stated with and without the rule.
 const HARM_METRICS: [(&str, &str, &str); 4] = [
     (NET_LOSS, "# % of all money is stolen and not recovered", "# %"),
     (GROSS_LOSS, "# % of all money is stolen", "# %"),
@@ -25,8 +27,8 @@ const HARM_METRICS: [(&str, &str, &str); 4] = [
     ("harm_passed_share_honest", "# of 100 harmful honest proposals are carried out", "#"),
 ];
 
-/// A gain or cost of the rule: metric, its name if the difference is not significant, factor, and the sentence where the metric
-/// is less and more with the rule.
+/// A gain or cost of the rule: metric, its name if the difference is not significant, factor, and
+/// the sentence where the metric is less and more with the rule.
 type SideEffect = (&'static str, &'static str, f64, [&'static str; 2]);
 
 /// The costs of sanctions, audits and instalments, which are stated where those are in use.
@@ -35,13 +37,19 @@ const CONTROL_COSTS: [SideEffect; 4] = [
         "dismissed_innocent",
         "the innocent members dismissed",
         1.0,
-        ["Dismissals of innocent members fall by # a run.", "Dismissals of innocent members rise by # a run."],
+        [
+            "Dismissals of innocent members fall by # a run.",
+            "Dismissals of innocent members rise by # a run.",
+        ],
     ),
     (
         "suspended_days_innocent",
         "the suspension of innocent members",
         1.0,
-        ["Innocent members are suspended for # days less in all.", "Innocent members are suspended for # days more in all."],
+        [
+            "Innocent members are suspended for # days less in all.",
+            "Innocent members are suspended for # days more in all.",
+        ],
     ),
     ("control_cost", "the cost of audits", 1.0, ["Audits cost # less.", "Audits cost # more."]),
     (
@@ -54,12 +62,20 @@ const CONTROL_COSTS: [SideEffect; 4] = [
 
 /// The gains and costs of any rule.
 const SIDE_EFFECT_METRICS: [SideEffect; 3] = [
-    ("delay_median_days", "the time to a decision", 1.0, ["A decision takes # days less.", "A decision takes # days longer."]),
+    (
+        "delay_median_days",
+        "the time to a decision",
+        1.0,
+        ["A decision takes # days less.", "A decision takes # days longer."],
+    ),
     (
         "good_blocked_share",
         "the good proposals stopped",
         100.0,
-        ["Per 100 good proposals, # fewer are stopped.", "Per 100 good proposals, # more are stopped."],
+        [
+            "Per 100 good proposals, # fewer are stopped.",
+            "Per 100 good proposals, # more are stopped.",
+        ],
     ),
     (
         "harm_passed_share_honest",
@@ -85,7 +101,9 @@ enum Significance {
 
 fn significance(paired: &Paired) -> Significance {
     match paired.interval {
-        Some(interval) if interval.low <= 0.0 && interval.high >= 0.0 => Significance::NotSignificant,
+        Some(interval) if interval.low <= 0.0 && interval.high >= 0.0 => {
+            Significance::NotSignificant
+        }
         None if paired.difference.abs() <= 0.0 => Significance::Identical,
         // Runs that all differ by the same have no interval, and a few of them prove nothing.
         None if paired.p.is_some_and(|p| p > 1.0 - LEVEL) => Significance::NotSignificant,
@@ -93,30 +111,47 @@ fn significance(paired: &Paired) -> Significance {
     }
 }
 
-/// The whole answer, in sentences; `rules` are paths, `differences` are of the runs with the rule less those without it.
-/// `controls` are the ids from [`crate::metrics::control_metrics`].
-pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)], controls: &[&str], currency: &str) -> String {
+/// The whole answer, in sentences; `rules` are paths, `differences` are of the runs with the rule
+/// less those without it. `controls` are the ids from [`crate::metrics::control_metrics`].
+pub fn describe_rule_effect(
+    rules: &[String],
+    differences: &[(String, Paired)],
+    controls: &[&str],
+    currency: &str,
+) -> String {
     let ((rule, it), harm) = (name_rules(rules), main_harm(differences, controls));
     let of = |id: &str| difference_in(differences, id);
-    let others = SIDE_EFFECT_METRICS.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
+    let others =
+        SIDE_EFFECT_METRICS.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
     let others = CONTROL_COSTS.iter().filter(|cost| controls.contains(&cost.0)).chain(others);
-    let besides: Vec<_> = others.flat_map(|besides| side_effect_differences(besides, differences, currency)).collect();
+    let besides: Vec<_> = others
+        .flat_map(|besides| side_effect_differences(besides, differences, currency))
+        .collect();
     let (power, value) = (of("formal_power_top"), of("delivered_value_per_month"));
-    let all = besides.iter().map(|(_, paired)| paired).chain(harm.iter().map(|(.., paired)| paired));
+    let all =
+        besides.iter().map(|(_, paired)| paired).chain(harm.iter().map(|(.., paired)| paired));
     let mut all = all.chain(&power).chain(&value).peekable();
-    let Some(runs) = all.peek().map(|paired| paired.n) else { return format!("No run measures the effect of {rule}.") };
+    let Some(runs) = all.peek().map(|paired| paired.n) else {
+        return format!("No run measures the effect of {rule}.");
+    };
     if all.all(|paired| significance(paired) == Significance::Identical) {
-        let runs = if runs == 1 { "in this one run".to_owned() } else { format!("in any of {runs} runs") };
-        return format!("Removing {rule} changes neither the outcomes nor the time to a decision {runs}.");
+        let runs =
+            if runs == 1 { "in this one run".to_owned() } else { format!("in any of {runs} runs") };
+        return format!(
+            "Removing {rule} changes neither the outcomes nor the time to a decision {runs}."
+        );
     }
-    let mut sentences = Vec::from_iter((runs == 1).then(|| "One run is too few for a conclusion.".to_owned()));
+    let mut sentences =
+        Vec::from_iter((runs == 1).then(|| "One run is too few for a conclusion.".to_owned()));
     let is_significant = |paired: &Paired| significance(paired) == Significance::Significant;
-    let shift = power.filter(|power| is_significant(power) && power.difference.abs() >= MIN_POWER_SHIFT);
+    let shift =
+        power.filter(|power| is_significant(power) && power.difference.abs() >= MIN_POWER_SHIFT);
     sentences.extend(shift.map(|power| describe_shares((&rule, it), POWER_WORDING, &power)));
     sentences.extend(value.filter(is_significant).map(|value| describe_value(&rule, &value)));
     sentences.extend(harm.map(|(_, what, paired)| describe_shares((&rule, it), what, &paired)));
-    let mut insignificant =
-        Vec::from_iter(value.filter(|value| !is_significant(value)).map(|_| "the value delivered".to_owned()));
+    let mut insignificant = Vec::from_iter(
+        value.filter(|value| !is_significant(value)).map(|_| "the value delivered".to_owned()),
+    );
     let mut is_first = true;
     for ((called, factor, [less, more]), paired) in &besides {
         match significance(paired) {
@@ -126,27 +161,46 @@ pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)], 
                 let told = sentence.replace('#', &size);
                 let told = if size == "1" { told.replace("1 days", "1 day") } else { told };
                 // Otherwise it could be read as what happens without the rule.
-                sentences.push(if std::mem::take(&mut is_first) { continued(&format!("With {rule},"), &told) } else { told });
+                sentences.push(if std::mem::take(&mut is_first) {
+                    continued(&format!("With {rule},"), &told)
+                } else {
+                    told
+                });
             }
             // Of what never happens there is nothing to say.
             Significance::Identical if paired.a.abs() <= 0.0 => {}
-            Significance::Identical | Significance::NotSignificant => insignificant.push(called.clone()),
+            Significance::Identical | Significance::NotSignificant => {
+                insignificant.push(called.clone())
+            }
         }
     }
     // The waits of several kinds are named together.
-    let waits: Vec<String> = insignificant.extract_if(.., |called| called.starts_with(WAIT_CALLED)).collect();
-    let kinds: Vec<String> = waits.iter().map(|called| called[WAIT_CALLED.len()..].to_owned()).collect();
-    insignificant.extend((!kinds.is_empty()).then(|| format!("{WAIT_CALLED}{}", joined(&kinds, "or"))));
+    let waits: Vec<String> =
+        insignificant.extract_if(.., |called| called.starts_with(WAIT_CALLED)).collect();
+    let kinds: Vec<String> =
+        waits.iter().map(|called| called[WAIT_CALLED.len()..].to_owned()).collect();
+    insignificant
+        .extend((!kinds.is_empty()).then(|| format!("{WAIT_CALLED}{}", joined(&kinds, "or"))));
     if !insignificant.is_empty() {
-        sentences.push(format!("There is no significant difference in {}.", joined(&insignificant, "or")));
+        sentences.push(format!(
+            "There is no significant difference in {}.",
+            joined(&insignificant, "or")
+        ));
     }
     sentences.join(" ")
 }
 
 /// States what the rule does to the loss from an attack; `None` if no run measures that.
-pub fn describe_loss(rules: &[String], differences: &[(String, Paired)], controls: &[&str]) -> Option<String> {
-    let ((rule, it), (id, wording, paired)) = (name_rules(rules), main_harm(differences, controls)?);
-    [NET_LOSS, GROSS_LOSS, DISHONEST_PAID].contains(&id).then(|| describe_shares((&rule, it), wording, &paired))
+pub fn describe_loss(
+    rules: &[String],
+    differences: &[(String, Paired)],
+    controls: &[&str],
+) -> Option<String> {
+    let ((rule, it), (id, wording, paired)) =
+        (name_rules(rules), main_harm(differences, controls)?);
+    [NET_LOSS, GROSS_LOSS, DISHONEST_PAID]
+        .contains(&id)
+        .then(|| describe_shares((&rule, it), wording, &paired))
 }
 
 /// Renders sentences as a paragraph that begins with the condition under which they hold.
@@ -163,7 +217,10 @@ fn continued(start: &str, sentence: &str) -> String {
 /// Returns the names of the rules, and their pronoun.
 fn name_rules(rules: &[String]) -> (String, &'static str) {
     let name = |path: &String| format!("`{}`", path.rsplit('.').next().unwrap_or_default());
-    (rules.iter().map(name).collect::<Vec<String>>().join(" and "), if rules.len() > 1 { "them" } else { "it" })
+    (
+        rules.iter().map(name).collect::<Vec<String>>().join(" and "),
+        if rules.len() > 1 { "them" } else { "it" },
+    )
 }
 
 fn difference_in(differences: &[(String, Paired)], id: &str) -> Option<Paired> {
@@ -171,17 +228,31 @@ fn difference_in(differences: &[(String, Paired)], id: &str) -> Option<Paired> {
 }
 
 /// Returns the first of [`HARM_METRICS`] that applies, with its wording and its difference.
-fn main_harm(differences: &[(String, Paired)], controls: &[&str]) -> Option<(&'static str, [&'static str; 2], Paired)> {
+fn main_harm(
+    differences: &[(String, Paired)],
+    controls: &[&str],
+) -> Option<(&'static str, [&'static str; 2], Paired)> {
     let of = |id: &str| difference_in(differences, id);
-    let is_attacked = of(DISHONEST_PAID).is_some() || of(GROSS_LOSS).is_some_and(|loss| loss.a.max(loss.b) > 0.0);
-    let applies = |id: &str| if id == NET_LOSS { is_attacked && controls.contains(&id) } else { is_attacked || id != GROSS_LOSS };
-    HARM_METRICS.iter().filter(|(id, ..)| applies(id)).find_map(|&(id, without, with)| Some((id, [without, with], of(id)?)))
+    let is_attacked =
+        of(DISHONEST_PAID).is_some() || of(GROSS_LOSS).is_some_and(|loss| loss.a.max(loss.b) > 0.0);
+    let applies = |id: &str| {
+        if id == NET_LOSS {
+            is_attacked && controls.contains(&id)
+        } else {
+            is_attacked || id != GROSS_LOSS
+        }
+    };
+    HARM_METRICS
+        .iter()
+        .filter(|(id, ..)| applies(id))
+        .find_map(|&(id, without, with)| Some((id, [without, with], of(id)?)))
 }
 
 /// What a metric is called, its factor, and the sentences for less and for more.
 type Wording = (String, f64, [String; 2]);
 
-/// Returns the differences in one of [`SIDE_EFFECT_METRICS`] with their wording. Waits by kind of decision replace the wait over all kinds.
+/// Returns the differences in one of [`SIDE_EFFECT_METRICS`] with their wording. Waits by kind of
+/// decision replace the wait over all kinds.
 fn side_effect_differences(
     &(id, called, factor, sentences): &SideEffect,
     differences: &[(String, Paired)],
@@ -196,13 +267,16 @@ fn side_effect_differences(
     let overall = differences.iter().filter(|(metric, _)| metric == id);
     let sign = if id == "control_cost" { currency } else { "" };
     let sentences = sentences.map(|text| text.replace('#', &format::with_currency(sign, "#")));
-    let overall = overall.map(|(_, paired)| ((called.to_owned(), factor, sentences.clone()), *paired));
+    let overall =
+        overall.map(|(_, paired)| ((called.to_owned(), factor, sentences.clone()), *paired));
     if by_kind.is_empty() { overall.collect() } else { by_kind }
 }
 
 /// States the change in the value delivered: in percent, unless that would mislead.
 fn describe_value(rule: &str, value: &Paired) -> String {
-    let size = value.relative_change().map(|change| format!("{} % ", format_effect_size(100.0 * change.abs())));
+    let size = value
+        .relative_change()
+        .map(|change| format!("{} % ", format_effect_size(100.0 * change.abs())));
     format!(
         "With {rule}, {}{} value is delivered.",
         size.unwrap_or_default(),
@@ -215,7 +289,9 @@ fn describe_shares((rule, it): (&str, &str), wording: [&str; 2], paired: &Paired
     let [without, with] = [100.0 * paired.a, 100.0 * paired.b];
     let real = significance(paired) == Significance::Significant;
     // As many digits as tell the two apart; what happens now and then is not 0.
-    let places = (0..3).find(|&places| !real || format!("{without:.places$}") != format!("{with:.places$}")).unwrap_or(3);
+    let places = (0..3)
+        .find(|&places| !real || format!("{without:.places$}") != format!("{with:.places$}"))
+        .unwrap_or(3);
     let shown = |number: f64| match format!("{number:.places$}") {
         zero if zero == "0" && number > 0.0 => "less than 1".to_owned(),
         shown => shown,
@@ -243,10 +319,17 @@ mod tests {
     type Runs<'r> = [(&'r str, &'r [f64], &'r [f64])];
 
     fn describe_runs(runs: &Runs) -> String {
-        let of = |(id, without, with): &(&str, &[f64], &[f64])| Some(((*id).to_owned(), paired(without, with, 0.95)?));
+        let of = |(id, without, with): &(&str, &[f64], &[f64])| {
+            Some(((*id).to_owned(), paired(without, with, 0.95)?))
+        };
         let controls: Vec<&str> = runs.iter().map(|run| run.0).collect();
         let differences: Vec<_> = runs.iter().filter_map(of).collect();
-        describe_rule_effect(&["decisions.operational.route.review".to_owned()], &differences, &controls, "€")
+        describe_rule_effect(
+            &["decisions.operational.route.review".to_owned()],
+            &differences,
+            &controls,
+            "€",
+        )
     }
 
     #[test]
@@ -286,7 +369,11 @@ mod tests {
             ),
             // With controls, the loss is net of recovery and their costs follow.
             (
-                &[(money, &[0.2; 6], &[0.2; 6]), (NET_LOSS, &[0.2; 6], &[0.1; 6]), ("control_cost", &[0.0; 6], &[6000.0; 6])],
+                &[
+                    (money, &[0.2; 6], &[0.2; 6]),
+                    (NET_LOSS, &[0.2; 6], &[0.1; 6]),
+                    ("control_cost", &[0.0; 6], &[6000.0; 6]),
+                ],
                 "Without `review`, 20 % of all money is stolen and not recovered; with it, 10 %. With `review`, audits cost €6 000 more.",
             ),
             // A difference that whole numbers hide.
@@ -299,8 +386,12 @@ mod tests {
                 &[(theft, &[0.9, 0.91, 0.92], &[0.0, 0.0, 0.01])],
                 "Without `review`, 91 of 100 dishonest proposals are paid; with it, less than 1.",
             ),
-            // The same difference in every run has no interval: of six runs it is one, of two it may be chance.
-            (&[(theft, &[0.5; 6], &[0.25; 6])], "Without `review`, 50 of 100 dishonest proposals are paid; with it, 25."),
+            // The same difference in every run has no interval: of six runs it is one, of two it
+            // may be chance.
+            (
+                &[(theft, &[0.5; 6], &[0.25; 6])],
+                "Without `review`, 50 of 100 dishonest proposals are paid; with it, 25.",
+            ),
             (
                 &[(theft, &[0.5; 2], &[0.25; 2])],
                 "Without `review`, 50 of 100 dishonest proposals are paid; with it, 25 (no significant difference).",

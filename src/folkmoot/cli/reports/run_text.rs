@@ -2,7 +2,9 @@
 
 use super::balance_text;
 use super::timeline_text::{render_recovery, render_timeline};
-use crate::cli::number_format::{aligned_table, count, in_currency, is_percent, unit_suffix, value, with_unit};
+use crate::cli::number_format::{
+    aligned_table, count, in_currency, is_percent, unit_suffix, value, with_unit,
+};
 use crate::cli::rule_effect::{describe_rule_effect, labelled};
 use crate::cli::stage_table;
 use crate::cli::trace_text::wrapped;
@@ -17,48 +19,72 @@ use crate::story::words::length;
 use crate::text::message_line;
 use folkmoot_base::format::trimmed;
 
-/// Metrics that are broken down by cause: the id, the opening words, and the metric and name of each cause.
+/// Metrics that are broken down by cause: the id, the opening words, and the metric and name of
+/// each cause.
 const CAUSE_BREAKDOWNS: [(&str, &str, [(&str, &str); 3]); 2] = [
-    ("captured", "By", [("captured_by_harm", "harm"), ("captured_by_control", "control"), ("captured_by_drain", "drain")]),
+    (
+        "captured",
+        "By",
+        [
+            ("captured_by_harm", "harm"),
+            ("captured_by_control", "control"),
+            ("captured_by_drain", "drain"),
+        ],
+    ),
     (
         "survived",
         "Missing at the end:",
-        [("ended_without_money", "money"), ("ended_without_members", "members"), ("ended_without_decisions", "decisions")],
+        [
+            ("ended_without_money", "money"),
+            ("ended_without_members", "members"),
+            ("ended_without_decisions", "decisions"),
+        ],
     ),
 ];
 
-const WITHOUT_POWER: &str = "This folder is older than the measures of power; `--force` simulates it again with them.";
+const WITHOUT_POWER: &str =
+    "This folder is older than the measures of power; `--force` simulates it again with them.";
 
 /// A longer question is cut short; the scenario has all of it.
 const MAX_QUESTION_LINES: usize = 3;
 
-/// Renders all organisation-wide metrics, and what each stage did. `again` is the command that reproduces them.
+/// Renders all organisation-wide metrics, and what each stage did. `again` is the command that
+/// reproduces them.
 pub fn render(report: &RunReport, scenario: &Scenario, again: &str) -> String {
     let finished = report.results;
     let mut text = opening(report, scenario);
     if !scenario.without.is_empty() {
         let controls = control_metrics([scenario]);
-        let effect = |differences| describe_rule_effect(&scenario.without, differences, &controls, &scenario.currency);
+        let effect = |differences| {
+            describe_rule_effect(&scenario.without, differences, &controls, &scenario.currency)
+        };
         text += "\n";
         text += &match &finished.honest_differences[..] {
             [] => wrapped(&effect(&finished.differences), ""),
             honest => {
-                labelled("With nobody dishonest", &effect(honest)) + &labelled("Under attack", &effect(&finished.differences))
+                labelled("With nobody dishonest", &effect(honest))
+                    + &labelled("Under attack", &effect(&finished.differences))
             }
         };
     }
-    text += &format!("\n{}{}", describe_runs(report, scenario), caveats(&finished.findings, scenario));
+    text +=
+        &format!("\n{}{}", describe_runs(report, scenario), caveats(&finished.findings, scenario));
     text += &wrapped(&message_line(&scenario.describe_value_unit()), "");
     let plain = finished.findings.iter().filter(|finding| finding.metric.is_plain());
     let rows = plain.map(|finding| (finding.metric.topic, metric_row(finding, finished, scenario)));
     let balance = balance_text::render_table(&report.power_balance, true, balance_text::MAX_GROUPS)
         + &wrapped(&balance_text::legend(&report.power_balance, true), "  ")
         + &balance_text::render_notes(&report.power_notes, "  ");
-    text += &group_by_question(rows.collect(), &if has_power(finished) { balance + "\n" } else { String::new() });
+    text += &group_by_question(
+        rows.collect(),
+        &if has_power(finished) { balance + "\n" } else { String::new() },
+    );
     text += &render_timeline(scenario, report);
     text += &render_recovery(scenario, report.recovery);
     text += &stage_table::render(scenario, report);
-    text + &format!("\nsummary.csv also has metrics for each group and kind of decision.\nTo reproduce: {again}\n")
+    text + &format!(
+        "\nsummary.csv also has metrics for each group and kind of decision.\nTo reproduce: {again}\n"
+    )
 }
 
 fn has_power(results: &RunResults) -> bool {
@@ -76,38 +102,59 @@ pub(super) fn opening(report: &RunReport, scenario: &Scenario) -> String {
         true => balance_text::render_headline(&report.power_balance),
         false => wrapped(WITHOUT_POWER, ""),
     };
-    let alerts = describe_alerts(&[scenario], &[], &|_, id| metric_mean(&report.results.findings, id));
+    let alerts =
+        describe_alerts(&[scenario], &[], &|_, id| metric_mean(&report.results.findings, id));
     let alerts: String = alerts.iter().map(|alert| wrapped(alert, "")).collect();
     let throughput = describe_throughput(&report.results.findings);
-    format!("{}{cut}\n\n{alerts}{power}{throughput}{}", lines.join("\n"), balance_text::render_attack_notice(scenario))
+    format!(
+        "{}{cut}\n\n{alerts}{power}{throughput}{}",
+        lines.join("\n"),
+        balance_text::render_attack_notice(scenario)
+    )
 }
 
 /// States how many runs the figures rest on.
 pub(super) fn describe_runs(report: &RunReport, scenario: &Scenario) -> String {
     let (counts, days) = (report.results.runs, length(scenario.clock, scenario.horizon));
     let runs = count(counts.total() as usize, "run", "runs");
-    let failed =
-        if counts.failed() > 0 { format!("{} of them failed and are not counted.\n", counts.failed()) } else { String::new() };
-    format!("{runs} of {days}, seed {}. In brackets: 95 % intervals of the mean over runs.\n{failed}", scenario.seed)
+    let failed = if counts.failed() > 0 {
+        format!("{} of them failed and are not counted.\n", counts.failed())
+    } else {
+        String::new()
+    };
+    format!(
+        "{runs} of {days}, seed {}. In brackets: 95 % intervals of the mean over runs.\n{failed}",
+        scenario.seed
+    )
 }
 
 /// States how many proposals are decided and how long they wait; nothing if none is decided.
 fn describe_throughput(findings: &[Finding]) -> String {
-    let means = ["decisions_per_month", "delay_median_days", "delay_p90_days"].map(|id| metric_mean(findings, id));
+    let means = ["decisions_per_month", "delay_median_days", "delay_p90_days"]
+        .map(|id| metric_mean(findings, id));
     let [Some(rate), Some(median), Some(long)] = means else { return String::new() };
-    let [rate, median, long] = [rate, median, long].map(|number| trimmed(number, usize::from(number < 9.95)));
+    let [rate, median, long] =
+        [rate, median, long].map(|number| trimmed(number, usize::from(number < 9.95)));
     let days = |number: &str| format!("{number} {}", if number == "1" { "day" } else { "days" });
     wrapped(
-        &format!("Decisions a month: {rate}. Half are taken within {}, nine in ten within {}.", days(&median), days(&long)),
+        &format!(
+            "Decisions a month: {rate}. Half are taken within {}, nine in ten within {}.",
+            days(&median),
+            days(&long)
+        ),
         "",
     )
 }
 
-/// Why an organisation may look safe and quick that only does nothing, or drained when little was taken.
+/// Why an organisation may look safe and quick that only does nothing, or drained when little was
+/// taken.
 pub(super) fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
     const MIN_CAVEAT_SHARE: f64 = 0.2;
-    let notable =
-        |id| metric_mean(findings, id).filter(|share| *share >= MIN_CAVEAT_SHARE).map(|share| with_unit(Unit::Share, share));
+    let notable = |id| {
+        metric_mean(findings, id)
+            .filter(|share| *share >= MIN_CAVEAT_SHARE)
+            .map(|share| with_unit(Unit::Share, share))
+    };
     let undecided = notable("open_at_horizon_share")
         .map(|share| share + " of all proposals were never decided. This can make waits, error rates and turnout look better.");
     let has_limit = scenario.kinds.iter().any(|kind| kind.limit.is_some())
@@ -126,15 +173,19 @@ pub(super) fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
     });
     let is_idle = metric_mean(findings, "harm_passed_share_adversary").is_none()
         && metric_mean(findings, "drained_share").is_some_and(|share| share <= 0.0);
-    let untested =
-        "The adversary made no dishonest proposal in the measured period: these runs do not show whether one would be stopped.";
+    let untested = "The adversary made no dishonest proposal in the measured period: these runs do not show whether one would be stopped.";
     let untested = (scenario.organisation.adversary.is_some() && is_idle).then_some(untested);
     let lines = [locked.as_deref(), undecided.as_deref(), unfunded.as_deref(), untested];
     lines.into_iter().flatten().map(|line| wrapped(line, "")).collect()
 }
 
 pub(super) fn metric_mean(findings: &[Finding], id: &str) -> Option<f64> {
-    findings.iter().find(|finding| finding.metric.id == id)?.summary.as_ref().map(|summary| summary.mean)
+    findings
+        .iter()
+        .find(|finding| finding.metric.id == id)?
+        .summary
+        .as_ref()
+        .map(|summary| summary.mean)
 }
 
 /// What one run gave, in plain words; `values` has one per column.
@@ -144,7 +195,11 @@ pub fn render_single_run(columns: &[Column], values: &[Option<f64>]) -> String {
             Unit::YesNo => if value > 0.0 { "yes" } else { "no" }.to_owned(),
             unit => with_unit(unit, value),
         });
-        [format!("  {}", column.id), shown.unwrap_or_else(|| "no value".to_owned()), column.definition.clone()]
+        [
+            format!("  {}", column.id),
+            shown.unwrap_or_else(|| "no value".to_owned()),
+            column.definition.clone(),
+        ]
     };
     let plain = columns.iter().zip(values).filter(|(column, _)| column.is_plain());
     group_by_question(plain.map(|one| (one.0.topic, row(one))).collect(), "")
@@ -155,7 +210,11 @@ fn group_by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>, balanc
     rows.sort_by_key(|(topic, _)| topic.rank());
     let section = |rows: &[(Topic, [String; N])]| {
         let opening = if rows[0].0 == Topic::Power { balance } else { "" };
-        format!("\n{}\n{opening}{}", rows[0].0.question(), aligned_table(rows.iter().map(|(_, row)| row)))
+        format!(
+            "\n{}\n{opening}{}",
+            rows[0].0.question(),
+            aligned_table(rows.iter().map(|(_, row)| row))
+        )
     };
     rows.chunk_by(|one, next| one.0 == next.0).map(section).collect()
 }
@@ -169,15 +228,20 @@ fn metric_row(finding: &Finding, finished: &RunResults, scenario: &Scenario) -> 
         return [name, "no value".to_owned(), "(undefined here)".to_owned(), definition];
     };
     let missing = finished.runs.ok.saturating_sub(summary.n as u64);
-    let note = if missing > 0 { format!(" ({missing} runs have no value.)") } else { String::new() };
-    let note = note + &describe_causes(&metric.id, &finished.findings) + &name_stage(&metric.id, scenario).unwrap_or_default();
+    let note =
+        if missing > 0 { format!(" ({missing} runs have no value.)") } else { String::new() };
+    let note = note
+        + &describe_causes(&metric.id, &finished.findings)
+        + &name_stage(&metric.id, scenario).unwrap_or_default();
     let mean = in_currency(&scenario.currency, metric.unit, &with_unit(metric.unit, summary.mean));
     [name, mean, format_interval(metric.unit, summary), definition + &note]
 }
 
 /// Names the stage in which a metric measures the inequality of votes; `None` for other metrics.
 fn name_stage(id: &str, scenario: &Scenario) -> Option<String> {
-    let (source, stage) = scenario.last_word().filter(|_| ["gini_weight", "hhi_weight", "theil_weight"].contains(&id))?;
+    let (source, stage) = scenario
+        .last_word()
+        .filter(|_| ["gini_weight", "hhi_weight", "theil_weight"].contains(&id))?;
     let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
     let when = if scenario.live_changes().is_empty() { "Here" } else { "On day 0" };
     Some(format!(" {when}: stage `{}` of `{}`.", kind.route[stage.idx()].name, kind.name))
@@ -185,7 +249,9 @@ fn name_stage(id: &str, scenario: &Scenario) -> Option<String> {
 
 /// Lists the causes of a metric with their shares of runs; empty if it has none.
 fn describe_causes(id: &str, findings: &[Finding]) -> String {
-    let Some((_, start, parts)) = CAUSE_BREAKDOWNS.iter().find(|(of, ..)| *of == id) else { return String::new() };
+    let Some((_, start, parts)) = CAUSE_BREAKDOWNS.iter().find(|(of, ..)| *of == id) else {
+        return String::new();
+    };
     let part = |(id, name): &(&str, &str)| {
         let share = metric_mean(findings, id).filter(|share| *share > 0.0)?;
         Some(format!("{name} in {}", with_unit(Unit::Share, share)))
@@ -216,7 +282,8 @@ mod tests {
 
     #[test]
     fn what_made_it_so_is_told_by_the_runs_in_which_it_did() {
-        let columns = Columns::of(&Scenario::load("scenarios/partnership.toml").expect("a shipped scenario"));
+        let columns =
+            Columns::of(&Scenario::load("scenarios/partnership.toml").expect("a shipped scenario"));
         let told = |id: &str, runs: &[(&str, [f64; 4])]| {
             let finding = |(id, values): &(&str, [f64; 4])| {
                 let column = columns.all().find(|column| column.id == *id).expect("it is measured");
@@ -225,10 +292,21 @@ mod tests {
             describe_causes(id, &runs.iter().map(finding).collect::<Vec<Finding>>())
         };
         let (never, once, always) = ([0.0; 4], [0.0, 1.0, 0.0, 0.0], [1.0; 4]);
-        let by = [("captured_by_harm", always), ("captured_by_control", never), ("captured_by_drain", once)];
+        let by = [
+            ("captured_by_harm", always),
+            ("captured_by_control", never),
+            ("captured_by_drain", once),
+        ];
         assert_eq!(told("captured", &by), " By harm in 100 %, drain in 25.0 % of runs.");
-        let missing = [("ended_without_money", once), ("ended_without_members", never), ("ended_without_decisions", always)];
-        assert_eq!(told("survived", &missing), " Missing at the end: money in 25.0 %, decisions in 100 % of runs.");
+        let missing = [
+            ("ended_without_money", once),
+            ("ended_without_members", never),
+            ("ended_without_decisions", always),
+        ];
+        assert_eq!(
+            told("survived", &missing),
+            " Missing at the end: money in 25.0 %, decisions in 100 % of runs."
+        );
         assert_eq!(told("survived", &[("ended_without_money", never)]), "");
         assert_eq!(told("exits", &by), "");
     }

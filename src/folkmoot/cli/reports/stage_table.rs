@@ -4,7 +4,9 @@ use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::trace_text::wrapped;
 use crate::metrics::{StageCounts, StageTotals};
 use crate::report::RunReport;
-use crate::report::stage_highlights::{deciding_body, describe_next, harmful_and_good_ended, stage_name, stages_with_totals};
+use crate::report::stage_highlights::{
+    deciding_body, describe_next, harmful_and_good_ended, stage_name, stages_with_totals,
+};
 use crate::rules::{Asks, Next, Stage};
 use crate::scenario::Scenario;
 use folkmoot_base::format;
@@ -21,10 +23,14 @@ const NOT_MEASURABLE_LABEL: &str = "not measurable";
 
 /// Renders the section; it is empty if no run finished.
 pub fn render(scenario: &Scenario, report: &RunReport) -> String {
-    let RunReport { stands_out: Some(sentences), stages, .. } = report else { return String::new() };
+    let RunReport { stands_out: Some(sentences), stages, .. } = report else {
+        return String::new();
+    };
     let mut rows = vec![
         header_row(",,,,,still,harmful,good,,"),
-        header_row("  mean per run,entered,passed,stopped,lapsed,open,passed,passed,days,most often decisive"),
+        header_row(
+            "  mean per run,entered,passed,stopped,lapsed,open,passed,passed,days,most often decisive",
+        ),
     ];
     let mut notes = vec![LEGEND.to_owned()];
     for (at, (stage, totals)) in stages_with_totals(scenario, stages).enumerate() {
@@ -41,7 +47,12 @@ pub fn render(scenario: &Scenario, report: &RunReport) -> String {
     if scenario.changes.iter().any(|change| !change.never && !change.edits.is_empty()) {
         notes.push("A stage is counted by its name, over all versions of the rules.".to_owned());
     }
-    format!("\nWhat did each rule do?\n{}\n{}{}", wrapped(sentences, "  "), aligned_table(rows), wrapped(&notes.join(" "), "  "))
+    format!(
+        "\nWhat did each rule do?\n{}\n{}{}",
+        wrapped(sentences, "  "),
+        aligned_table(rows),
+        wrapped(&notes.join(" "), "  ")
+    )
 }
 
 /// Notes the endings that lead elsewhere than their column heading suggests.
@@ -53,7 +64,11 @@ fn routing_notes(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Ve
         ("lapses in", stage.on_lapse, lapsed > 0 && stage.on_lapse != Next::Reject),
     ];
     let said = |(ends, next, _)| {
-        format!("A proposal that {ends} {} is {}.", stage_name(scenario, totals), describe_next(scenario, totals, next))
+        format!(
+            "A proposal that {ends} {} is {}.",
+            stage_name(scenario, totals),
+            describe_next(scenario, totals, next)
+        )
     };
     endings.into_iter().filter(|(.., is_news)| *is_news).map(said).collect()
 }
@@ -66,19 +81,39 @@ fn stage_row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<St
         mean => format::fixed(mean, 1),
     };
     // That a body of one group turns its own decisions is no news.
-    let is_mixed = deciding_body(scenario, stage).is_some_and(|body| body.groups_in_any_version.len() > 1);
-    let group = totals.top_group.as_ref().filter(|_| is_mixed).map(|name| scenario.called(name)).zip(totals.turned_by_top_group);
-    let turned = match group.or(totals.turned_by_one.filter(|_| counts.ended() > 0).map(|n| ("some member".to_owned(), n))) {
-        None if counts.ended() > 0 && stage.mechanism.asks() != Asks::Nothing => NOT_MEASURABLE_LABEL.to_owned(),
+    let is_mixed =
+        deciding_body(scenario, stage).is_some_and(|body| body.groups_in_any_version.len() > 1);
+    let group = totals
+        .top_group
+        .as_ref()
+        .filter(|_| is_mixed)
+        .map(|name| scenario.called(name))
+        .zip(totals.turned_by_top_group);
+    let turned = match group.or(totals
+        .turned_by_one
+        .filter(|_| counts.ended() > 0)
+        .map(|n| ("some member".to_owned(), n)))
+    {
+        None if counts.ended() > 0 && stage.mechanism.asks() != Asks::Nothing => {
+            NOT_MEASURABLE_LABEL.to_owned()
+        }
         None => "-".to_owned(),
         Some((_, 0)) => "nobody alone".to_owned(),
-        Some((who, n)) if counts.ended() < MIN_DECISIONS_FOR_SHARE => format!("{who}, {n} of {}", counts.ended()),
+        Some((who, n)) if counts.ended() < MIN_DECISIONS_FOR_SHARE => {
+            format!("{who}, {n} of {}", counts.ended())
+        }
         Some((who, n)) => format!("{who}, {}", format_share(n, counts.ended())),
     };
     let [harmful, good] = harmful_and_good_ended(counts);
     let days = totals.days_mean.map_or_else(|| "-".to_owned(), |days| format::fixed(days, 1));
-    let mut row = vec![format!("{}{}", if scenario.kinds.len() > 1 { "    " } else { "  " }, scenario.called(&stage.name))];
-    row.extend([counts.came_in, counts.passed, counts.stopped, counts.lapsed, counts.open].map(mean));
+    let mut row = vec![format!(
+        "{}{}",
+        if scenario.kinds.len() > 1 { "    " } else { "  " },
+        scenario.called(&stage.name)
+    )];
+    row.extend(
+        [counts.came_in, counts.passed, counts.stopped, counts.lapsed, counts.open].map(mean),
+    );
     // A pause tells no harmful proposal from a good one.
     let is_pause = stage.mechanism.asks() == Asks::Nothing && counts.passed == counts.ended();
     let share = |part, whole| match whole {
@@ -86,7 +121,12 @@ fn stage_row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<St
         1..MIN_DECISIONS_FOR_SHARE => "too few".to_owned(),
         _ => format_share(part, whole),
     };
-    row.extend([share(counts.passed_harmful, harmful), share(counts.passed_good, good), days, turned]);
+    row.extend([
+        share(counts.passed_harmful, harmful),
+        share(counts.passed_good, good),
+        days,
+        turned,
+    ]);
     row
 }
 

@@ -16,7 +16,8 @@ pub fn render_timeline(scenario: &Scenario, report: &RunReport) -> String {
     }
     let day = |day: f64| format::trimmed(day, 0);
     let row = |milestone: &Milestone| {
-        let range = milestone.day_range.map(|range| range.map(day)).filter(|[early, late]| early != late);
+        let range =
+            milestone.day_range.map(|range| range.map(day)).filter(|[early, late]| early != late);
         vec![
             format!("  {}", scenario.called(&milestone.change)),
             format::whole_percent(milestone.share_of_runs),
@@ -25,14 +26,24 @@ pub fn render_timeline(scenario: &Scenario, report: &RunReport) -> String {
         ]
     };
     let head = header_row("  change,runs that reach it,median first day,nine in ten of those");
-    format!("\nWhen did each change begin?\n{}", aligned_table(std::iter::once(head).chain(report.timeline.iter().map(row))))
+    format!(
+        "\nWhen did each change begin?\n{}",
+        aligned_table(std::iter::once(head).chain(report.timeline.iter().map(row)))
+    )
 }
 
-/// Renders the recovery from the changes that `without` names; it is empty if that names anything else.
+/// Renders the recovery from the changes that `without` names; it is empty if that names anything
+/// else.
 pub fn render_recovery(scenario: &Scenario, recovery: &[Recovery]) -> String {
     let Some(first) = recovery.first() else { return String::new() };
-    let names = scenario.changes_under_study().into_iter().map(|id| format!("`{}`", scenario.changes[id.idx()].name));
-    let heading = format!("\nHow long does it take to recover from {}?\n", joined(&names.collect::<Vec<String>>(), "and"));
+    let names = scenario
+        .changes_under_study()
+        .into_iter()
+        .map(|id| format!("`{}`", scenario.changes[id.idx()].name));
+    let heading = format!(
+        "\nHow long does it take to recover from {}?\n",
+        joined(&names.collect::<Vec<String>>(), "and")
+    );
     if first.status == RecoveryStatus::NeverBegan {
         return heading + "  It began in no run.\n";
     }
@@ -41,17 +52,28 @@ pub fn render_recovery(scenario: &Scenario, recovery: &[Recovery]) -> String {
          below a tenth of its peak; {}.",
         count(first.n, "pair of runs", "pairs of runs")
     );
-    heading + &recovery.iter().map(describe_recovery).chain([definition]).map(|line| wrapped(&line, "  ")).collect::<String>()
+    heading
+        + &recovery
+            .iter()
+            .map(describe_recovery)
+            .chain([definition])
+            .map(|line| wrapped(&line, "  "))
+            .collect::<String>()
 }
 
 fn describe_recovery(found: &Recovery) -> String {
     let days = |days: Option<f64>| count(days.unwrap_or(0.0).round() as usize, "day", "days");
-    let [peak, last] = [found.peak_gap, found.final_gap].map(|gap| format::signed(&format::significant(gap.unwrap_or(0.0))));
+    let [peak, last] = [found.peak_gap, found.final_gap]
+        .map(|gap| format::signed(&format::significant(gap.unwrap_or(0.0))));
     let gaps = format!("The gap peaks at {peak} and is {last} after {}", days(found.followed_days));
     let finding = match found.status {
-        RecoveryStatus::Recovered => format!("recovers after {}. {gaps}.", days(found.recovery_days)),
+        RecoveryStatus::Recovered => {
+            format!("recovers after {}. {gaps}.", days(found.recovery_days))
+        }
         RecoveryStatus::NotRecovered => format!("does not recover within the run. {gaps}."),
-        RecoveryStatus::Unclear => format!("more or longer runs are needed to tell whether it recovers. {gaps}."),
+        RecoveryStatus::Unclear => {
+            format!("more or longer runs are needed to tell whether it recovers. {gaps}.")
+        }
         RecoveryStatus::WithinNoise | RecoveryStatus::NeverBegan => {
             "the gap is within noise, so there is no recovery to measure.".to_owned()
         }

@@ -29,11 +29,17 @@ pub struct TraceFilter {
 /// Width of the lines.
 const LINE_WIDTH: usize = 100;
 
-/// The story of a replicate; as one object a line and event if `json`. A run that fails is told up to there.
+/// The story of a replicate; as one object a line and event if `json`. A run that fails is told up
+/// to there.
 ///
 /// # Errors
 /// Names and days that the run does not have.
-pub fn render_trace(scenario: &Scenario, replicate: u64, narrow: &TraceFilter, json: bool) -> Result<String, Failure> {
+pub fn render_trace(
+    scenario: &Scenario,
+    replicate: u64,
+    narrow: &TraceFilter,
+    json: bool,
+) -> Result<String, Failure> {
     if let Some(problem) = &scenario.too_large {
         return Err(Problems::from(Problem::clone(problem)).into());
     }
@@ -96,7 +102,8 @@ pub fn wrapped(line: &str, margin: &str) -> String {
     wrapped_after(margin, line, margin)
 }
 
-/// Wraps a line between words, never inside a number. `first` begins the first line and `next` every other.
+/// Wraps a line between words, never inside a number. `first` begins the first line and `next`
+/// every other.
 pub fn wrapped_after(first: &str, line: &str, next: &str) -> String {
     let mut text = first.to_owned();
     let (mut width, mut begun) = (text::width(first), false);
@@ -116,16 +123,26 @@ pub fn wrapped_after(first: &str, line: &str, next: &str) -> String {
     text + "\n"
 }
 
-fn trace_header(scenario: &Scenario, replicate: u64, narrow: &TraceFilter, span: (f64, f64)) -> String {
+fn trace_header(
+    scenario: &Scenario,
+    replicate: u64,
+    narrow: &TraceFilter,
+    span: (f64, f64),
+) -> String {
     let days = format!("days {} to {}", words::number(span.0), words::number(span.1));
     let last = words::number(scenario.clock.days(scenario.horizon));
-    let mut text = format!("{}, replicate {replicate}, seed {}, {days} of {last}.\n", scenario.name, scenario.seed);
+    let mut text = format!(
+        "{}, replicate {replicate}, seed {}, {days} of {last}.\n",
+        scenario.name, scenario.seed
+    );
     if scenario.warm_up.0 > 0 {
         let days = words::length(scenario.clock, scenario.warm_up);
         text += &format!("Metrics exclude the first {days} (warm-up).\n");
     }
     let hint = match (&narrow.proposal, &narrow.party) {
-        (None, None) => "Days without events are omitted. Filter with --proposal, --member, --from and --to, or use --json.",
+        (None, None) => {
+            "Days without events are omitted. Filter with --proposal, --member, --from and --to, or use --json."
+        }
         _ => "Days without matching events are omitted.",
     };
     text + hint + "\n\n"
@@ -144,7 +161,12 @@ fn day_range(narrow: &TraceFilter, scenario: &Scenario) -> Result<(f64, f64), Fa
     }
     if from > to {
         let found = format!("day {from} after day {to}");
-        return Err(Failure::wrong("--from", &found, "a first day that is not after the last", "swap `--from` and `--to`"));
+        return Err(Failure::wrong(
+            "--from",
+            &found,
+            "a first day that is not after the last",
+            "swap `--from` and `--to`",
+        ));
     }
     Ok((from, to))
 }
@@ -158,34 +180,52 @@ fn parse_focus(narrow: &TraceFilter, names: &Names) -> Result<Focus, Failure> {
         return Ok(Focus::Party(party));
     }
     let scenario = names.scenario;
-    let wrong = |hint: &str| Failure::wrong("--member", &format!("`{name}`"), "a member of the scenario", hint);
-    let Some(group) = scenario.groups.iter().find(|group| group.name == *name) else {
-        return Err(wrong(&suggest_name(name, &Vec::from_iter(scenario.groups.iter().map(|group| group.name_of(0))))));
+    let wrong = |hint: &str| {
+        Failure::wrong("--member", &format!("`{name}`"), "a member of the scenario", hint)
     };
-    let [first, last] = [0, group.count.saturating_sub(1)].map(|member| quoted(&group.name_of(member)));
+    let Some(group) = scenario.groups.iter().find(|group| group.name == *name) else {
+        return Err(wrong(&suggest_name(
+            name,
+            &Vec::from_iter(scenario.groups.iter().map(|group| group.name_of(0))),
+        )));
+    };
+    let [first, last] =
+        [0, group.count.saturating_sub(1)].map(|member| quoted(&group.name_of(member)));
     Err(wrong(&format!("`{name}` is a group: name one of {first} to {last}")))
 }
 
-/// No proposal of this name was submitted: the source is unknown, or the idea was kept back or never came.
+/// No proposal of this name was submitted: the source is unknown, or the idea was kept back or
+/// never came.
 fn unknown_proposal_error(name: &str, names: &Names, sim: &Simulation) -> Failure {
     let (world, sources) = (sim.world(), &names.scenario.sources);
-    let known = name.rsplit_once('-').and_then(|(source, _)| sources.iter().find(|known| known.name == source));
+    let known = name
+        .rsplit_once('-')
+        .and_then(|(source, _)| sources.iter().find(|known| known.name == source));
     let expected = format!("a proposal that is submitted in replicate {}", world.replicate());
     let hint = match known {
         Some(source) => {
-            let rows = 0..u32::try_from(world.proposals().count()).expect("proposals are counted in u32");
-            let of_source = rows.map(crate::units::ProposalId).filter(|p| names.source(world, *p).key == source.key);
+            let rows =
+                0..u32::try_from(world.proposals().count()).expect("proposals are counted in u32");
+            let of_source = rows
+                .map(crate::units::ProposalId)
+                .filter(|p| names.source(world, *p).key == source.key);
             let submitted: Vec<String> = of_source.map(|p| names.proposal(world, p)).collect();
             let (source, n) = (&source.name, submitted.len());
             match submitted.as_slice() {
                 [] => format!("`{source}` submits nothing in this run"),
                 [only] => format!("`{source}` submits only {only} in this run"),
-                [first, .., last] => format!("`{source}` submits {n} from {first} to {last}; its other ideas were not submitted"),
+                [first, .., last] => format!(
+                    "`{source}` submits {n} from {first} to {last}; its other ideas were not submitted"
+                ),
             }
         }
         None => {
-            let number = name.rsplit_once('-').and_then(|(_, number)| number.parse::<u32>().ok()).unwrap_or(1);
-            let same: Vec<String> = sources.iter().map(|source| format!("{}-{number}", source.name)).collect();
+            let number = name
+                .rsplit_once('-')
+                .and_then(|(_, number)| number.parse::<u32>().ok())
+                .unwrap_or(1);
+            let same: Vec<String> =
+                sources.iter().map(|source| format!("{}-{number}", source.name)).collect();
             suggest_name(name, &same)
         }
     };
@@ -195,7 +235,11 @@ fn unknown_proposal_error(name: &str, names: &Names, sim: &Simulation) -> Failur
 /// Names that would do.
 fn suggest_name(name: &str, known: &[String]) -> String {
     let near = known.iter().min_by_key(|known| strsim::damerau_levenshtein(name, known));
-    let near = near.filter(|near| 3 * strsim::damerau_levenshtein(name, near) <= near.len().max(name.len()));
+    let near = near
+        .filter(|near| 3 * strsim::damerau_levenshtein(name, near) <= near.len().max(name.len()));
     let listed = || known.iter().take(8).map(|name| format!("`{name}`")).collect::<Vec<String>>();
-    near.map_or_else(|| format!("valid names include {}", words::list(&listed())), |near| format!("did you mean `{near}`?"))
+    near.map_or_else(
+        || format!("valid names include {}", words::list(&listed())),
+        |near| format!("did you mean `{near}`?"),
+    )
 }

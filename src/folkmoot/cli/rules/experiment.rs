@@ -1,5 +1,5 @@
-//! The keys of an experiment file, for `folkmoot rules` and the manual. `tests/it/manual/experiments.rs` compares them with those
-//! that the reader accepts.
+//! The keys of an experiment file, for `folkmoot rules` and the manual.
+//! `tests/it/manual/experiments.rs` compares them with those that the reader accepts.
 
 use crate::cli::trace_text::wrapped;
 use crate::scenario::Term;
@@ -8,8 +8,8 @@ use std::sync::LazyLock;
 /// The first word of every path, which tells these keys from a scenario's.
 const ROOT: &str = "experiment";
 
-/// The path, a line that stands in an experiment as it is, and the meaning. `axes` and `design` describe what both `[levers]` and
-/// `[worlds]` hold.
+/// The path, a line that stands in an experiment as it is, and the meaning. `axes` and `design`
+/// describe what both `[levers]` and `[worlds]` hold.
 #[rustfmt::skip]
 const KEYS: &[(&str, &str, &str)] = &[
     ("schema", "schema = 1", "Version of the file format."),
@@ -108,7 +108,8 @@ static TERMS: LazyLock<Vec<Term>> = LazyLock::new(|| {
     KEYS.iter().map(term).collect()
 });
 
-/// Returns the keys that have this name or path, and those below them. A plural and its singular are the same name.
+/// Returns the keys that have this name or path, and those below them. A plural and its singular
+/// are the same name.
 pub fn look_up(name: &str) -> Vec<&'static Term> {
     let name = if name == "axis" { "axes" } else { name };
     let singular = |path: &str| format!(".{path}.").replace("s.", ".");
@@ -125,5 +126,7 @@ pub fn render(terms: &[&Term]) -> String {
         format!("\n{}\n{}    {}\n", term.path, wrapped(&meaning, "  "), term.forms[0])
     };
     let entries: String = terms.iter().map(entry).collect();
-    format!("Keys of an experiment file; `folkmoot new --experiment` writes one to start from.\n{entries}")
+    format!(
+        "Keys of an experiment file; `folkmoot new --experiment` writes one to start from.\n{entries}"
+    )
 }

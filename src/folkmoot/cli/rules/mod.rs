@@ -1,5 +1,5 @@
-//! `folkmoot rules`: looks up and searches the scenario keys, from the catalogue that the scenario reader defines, and the
-//! keys of an experiment.
+//! `folkmoot rules`: looks up and searches the scenario keys, from the catalogue that the scenario
+//! reader defines, and the keys of an experiment.
 
 mod experiment;
 mod search;
@@ -64,39 +64,63 @@ struct TermEntry {
 /// When nothing matches.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if args.name.is_empty() {
-        return Output::new(args.json, text::overview, || json_entries(&text::overview_terms(), None)).print();
+        return Output::new(args.json, text::overview, || {
+            json_entries(&text::overview_terms(), None)
+        })
+        .print();
     }
     let name = args.name.join(" ");
     let (named, found) = (look_up_terms(&name), search::search(&name));
     if !named.is_empty() {
-        let others: Vec<&Term> = found.related.iter().copied().filter(|term| !named.contains(term)).collect();
+        let others: Vec<&Term> =
+            found.related.iter().copied().filter(|term| !named.contains(term)).collect();
         let text = || text::render_pages(&named) + &text::key_list("See also", &others);
         return Output::new(args.json, text, || json_entries(&named, None)).print();
     }
     let of_experiment = experiment::look_up(&name);
     if found.related.is_empty() && !of_experiment.is_empty() {
-        let text = || experiment::render(&of_experiment) + &text::key_list("Scenario keys that mention it", &found.mentions);
-        return Output::new(args.json, text, || json_entries(&[&of_experiment[..], &found.mentions].concat(), None)).print();
+        let text = || {
+            experiment::render(&of_experiment)
+                + &text::key_list("Scenario keys that mention it", &found.mentions)
+        };
+        return Output::new(args.json, text, || {
+            json_entries(&[&of_experiment[..], &found.mentions].concat(), None)
+        })
+        .print();
     }
     let terms = [found.related.as_slice(), found.mentions.as_slice()].concat();
     if terms.is_empty() {
         return Err(unknown_term_error(&name));
     }
-    Output::new(args.json, || text::search_results(&name, &found), || json_entries(&terms, found.limitation)).print()
+    Output::new(
+        args.json,
+        || text::search_results(&name, &found),
+        || json_entries(&terms, found.limitation),
+    )
+    .print()
 }
 
 fn json_entries(terms: &[&'static Term], limitation: Option<&'static str>) -> Vec<TermEntry> {
-    terms.iter().map(|&term| TermEntry { term, examples: key_examples::for_term(term), limitation }).collect()
+    terms
+        .iter()
+        .map(|&term| TermEntry { term, examples: key_examples::for_term(term), limitation })
+        .collect()
 }
 
 fn look_up_terms(name: &str) -> Vec<&'static Term> {
     let path = KEY_ALIASES.iter().find(|(word, _)| *word == name).map_or(name, |(_, path)| path);
-    if let Some(term) = Term::at(path).filter(|term| path.contains('.') || !term.settings.is_empty()) {
+    if let Some(term) =
+        Term::at(path).filter(|term| path.contains('.') || !term.settings.is_empty())
+    {
         return vec![term];
     }
     let found = terms_ending_in(name);
-    let is_used = |term: &&Term| key_examples::for_term(term).iter().any(|used| used.scenario == name);
-    match key_examples::source_presets().find(|preset| preset.name == name).and_then(|preset| preset.tag("key")) {
+    let is_used =
+        |term: &&Term| key_examples::for_term(term).iter().any(|used| used.scenario == name);
+    match key_examples::source_presets()
+        .find(|preset| preset.name == name)
+        .and_then(|preset| preset.tag("key"))
+    {
         Some(key) if found.is_empty() => terms_ending_in(key).into_iter().filter(is_used).collect(),
         _ => found,
     }
@@ -106,22 +130,30 @@ fn look_up_terms(name: &str) -> Vec<&'static Term> {
 fn terms_ending_in(name: &str) -> Vec<&'static Term> {
     let fits = |term: &&Term| {
         let mut path = term.path.split('.');
-        name.rsplit('.').next() == Some(&term.name) && name.split('.').all(|word| path.any(|own| own == word))
+        name.rsplit('.').next() == Some(&term.name)
+            && name.split('.').all(|word| path.any(|own| own == word))
     };
     CATALOGUE.descendants().into_iter().filter(fits).collect()
 }
 
 fn unknown_term_error(name: &str) -> Failure {
-    let (terms, word) = (CATALOGUE.descendants(), name.rsplit('.').next().unwrap_or(name).to_lowercase());
+    let (terms, word) =
+        (CATALOGUE.descendants(), name.rsplit('.').next().unwrap_or(name).to_lowercase());
     let examples = || key_examples::source_presets().filter(|preset| preset.tag("key").is_some());
     let keys = terms.iter().map(|term| term.name.as_str()).chain(KEY_ALIASES.map(|(word, _)| word));
     let keys = keys.chain(search::everyday_words()).chain(experiment::top_level_keys());
     // Among so many words, one that merely ends alike is a rhyme and no slip.
     let is_alike = |key: &&str| {
-        key.chars().next() == word.chars().next() || key.contains(&word) || strsim::damerau_levenshtein(key, &word) <= 1
+        key.chars().next() == word.chars().next()
+            || key.contains(&word)
+            || strsim::damerau_levenshtein(key, &word) <= 1
     };
-    let near = nearest_or_all(&word, &number_format::distinct(keys.chain(examples().map(|preset| preset.name)).filter(is_alike)));
-    let texts = examples().map(|preset| (preset.name, preset.text.split("\n\n").next().unwrap_or_default()));
+    let near = nearest_or_all(
+        &word,
+        &number_format::distinct(keys.chain(examples().map(|preset| preset.name)).filter(is_alike)),
+    );
+    let texts = examples()
+        .map(|preset| (preset.name, preset.text.split("\n\n").next().unwrap_or_default()));
     let texts = texts.chain(terms.iter().map(|term| (term.name.as_str(), term.meaning.as_str())));
     let mentions = texts.filter(|(_, text)| word.len() > 2 && text.to_lowercase().contains(&word));
     let mentions = number_format::distinct(mentions.map(|(name, _)| format!("`{name}`")).take(6));
@@ -129,7 +161,9 @@ fn unknown_term_error(name: &str) -> Failure {
         true => "`folkmoot rules` lists all rules and keys".to_owned(),
         false => format!("the word appears in the description of {}", joined(&mentions, "and")),
     };
-    let hint = near.filter(|hint| hint.ends_with('?')).map_or(further.clone(), |near| format!("{near} {further}"));
+    let hint = near
+        .filter(|hint| hint.ends_with('?'))
+        .map_or(further.clone(), |near| format!("{near} {further}"));
     Failure::wrong("the command line", &format!("`{name}`"), "a rule or a key of a scenario", &hint)
 }
 
@@ -140,11 +174,16 @@ mod tests {
     #[test]
     fn all_of_the_catalogue_can_be_looked_up() {
         for term in CATALOGUE.descendants() {
-            assert_eq!(look_up_terms(&term.path).first().map(|found| &found.path), Some(&term.path));
+            assert_eq!(
+                look_up_terms(&term.path).first().map(|found| &found.path),
+                Some(&term.path)
+            );
         }
         let examples = crate::cli::shipped::in_folder("mechanisms/").map(|preset| preset.name);
-        let lost: Vec<&str> =
-            examples.chain(KEY_ALIASES.map(|(word, _)| word)).filter(|name| look_up_terms(name).is_empty()).collect();
+        let lost: Vec<&str> = examples
+            .chain(KEY_ALIASES.map(|(word, _)| word))
+            .filter(|name| look_up_terms(name).is_empty())
+            .collect();
         assert!(lost.is_empty(), "{lost:?}");
     }
 }

@@ -1,4 +1,5 @@
-//! Text output of `rules`: an overview in the order in which a scenario is written, and a page for each term.
+//! Text output of `rules`: an overview in the order in which a scenario is written, and a page for
+//! each term.
 //!
 //! Sentences are wrapped at the margin; TOML lines never are, so that they can be copied.
 
@@ -35,7 +36,12 @@ const MAX_EXAMPLE_LEN: usize = 150;
 
 /// The keys at the top of a file, and those of each chapter.
 pub fn overview_terms() -> Vec<&'static Term> {
-    CATALOGUE.parts().chain(OVERVIEW_SECTIONS.iter().filter_map(|(_, path)| Term::at(path)).flat_map(Term::parts)).collect()
+    CATALOGUE
+        .parts()
+        .chain(
+            OVERVIEW_SECTIONS.iter().filter_map(|(_, path)| Term::at(path)).flat_map(Term::parts),
+        )
+        .collect()
 }
 
 /// What there is, with a line of TOML each.
@@ -46,18 +52,34 @@ pub fn overview() -> String {
          `folkmoot new NAME` writes. A star marks a required key.",
         "",
     );
-    let top = CATALOGUE.parts().filter(|term| OVERVIEW_SECTIONS.iter().all(|(_, path)| *path != term.path));
+    let top = CATALOGUE
+        .parts()
+        .filter(|term| OVERVIEW_SECTIONS.iter().all(|(_, path)| *path != term.path));
     text += &format!("\nAt the top of the file\n\n{}", render_summaries(top, |term| term.required));
-    for (heading, term) in OVERVIEW_SECTIONS.iter().filter_map(|(heading, path)| Some((heading, Term::at(path)?))) {
-        text += &format!("\n{heading}: {}\n{}\n", table_header(term), wrapped(&format!("{} {}", term.meaning, term.default), ""));
-        let rules: Vec<&Term> = MECHANISMS.iter().filter_map(|key| Term::at(&format!("{}.*.{key}", term.path))).collect();
+    for (heading, term) in
+        OVERVIEW_SECTIONS.iter().filter_map(|(heading, path)| Some((heading, Term::at(path)?)))
+    {
+        text += &format!(
+            "\n{heading}: {}\n{}\n",
+            table_header(term),
+            wrapped(&format!("{} {}", term.meaning, term.default), "")
+        );
+        let rules: Vec<&Term> = MECHANISMS
+            .iter()
+            .filter_map(|key| Term::at(&format!("{}.*.{key}", term.path)))
+            .collect();
         if term.path == STAGES_PATH {
             let summaries = render_summaries(rules.iter().copied(), |_| true);
-            text += &format!("A stage has one of these rules:\n\n{summaries}\nA stage may also have these keys:\n\n");
+            text += &format!(
+                "A stage has one of these rules:\n\n{summaries}\nA stage may also have these keys:\n\n"
+            );
         }
         // What people are like is no part of a constitution.
-        let is_described =
-            |part: &Term| !part.default.contains("assumed") || !part.settings.is_empty() || part.forms[0] == "RATE";
+        let is_described = |part: &Term| {
+            !part.default.contains("assumed")
+                || !part.settings.is_empty()
+                || part.forms[0] == "RATE"
+        };
         text += &render_summaries(term.parts().filter(|part| !rules.contains(part)), is_described);
     }
     append_legend(text)
@@ -65,38 +87,69 @@ pub fn overview() -> String {
 
 /// All that there is to say of some terms; what is the same in several places is said once.
 pub fn render_pages(terms: &[&Term]) -> String {
-    let gist = |term: &Term| (term.forms.clone(), if term.parts().count() == 0 { term.meaning.clone() } else { String::new() });
-    let page = |same| render_term_page(&terms.iter().copied().filter(|term| gist(term) == same).collect::<Vec<_>>());
-    append_legend(distinct(terms.iter().map(|term| gist(term))).into_iter().map(page).collect::<Vec<_>>().join("\n\n"))
+    let gist = |term: &Term| {
+        (
+            term.forms.clone(),
+            if term.parts().count() == 0 { term.meaning.clone() } else { String::new() },
+        )
+    };
+    let page = |same| {
+        render_term_page(
+            &terms.iter().copied().filter(|term| gist(term) == same).collect::<Vec<_>>(),
+        )
+    };
+    append_legend(
+        distinct(terms.iter().map(|term| gist(term)))
+            .into_iter()
+            .map(page)
+            .collect::<Vec<_>>()
+            .join("\n\n"),
+    )
 }
 
-/// Lists the keys that a search found, after the explanation if the thing asked for cannot be modelled.
+/// Lists the keys that a search found, after the explanation if the thing asked for cannot be
+/// modelled.
 pub fn search_results(query: &str, found: &Matches) -> String {
-    let heading = if found.limitation.is_some() { "Nearest keys".to_owned() } else { format!("Keys that model `{query}`") };
+    let heading = if found.limitation.is_some() {
+        "Nearest keys".to_owned()
+    } else {
+        format!("Keys that model `{query}`")
+    };
     let parts = [
         found.limitation.map(|text| wrapped(text, "")).unwrap_or_default(),
         key_list(&heading, &found.related),
         key_list(&format!("Keys whose description mentions `{query}`"), &found.mentions),
     ];
-    format!("{}\n`folkmoot rules PATH` describes one of these keys in full.\n", parts.concat().trim_start())
+    format!(
+        "{}\n`folkmoot rules PATH` describes one of these keys in full.\n",
+        parts.concat().trim_start()
+    )
 }
 
 /// Lists paths and descriptions under a heading; empty if there are no terms.
 pub fn key_list(heading: &str, terms: &[&Term]) -> String {
-    let entry = |term: &&Term| format!("  {}\n{}", term.path.replace('*', "NAME"), wrapped(&term.meaning, "      "));
+    let entry = |term: &&Term| {
+        format!("  {}\n{}", term.path.replace('*', "NAME"), wrapped(&term.meaning, "      "))
+    };
     prefixed(&format!("\n{heading}\n"), &terms.iter().map(entry).collect::<String>())
 }
 
 fn render_term_page(alike: &[&Term]) -> String {
     let (term, mut text) = (alike[0], String::new());
     for prose in distinct(alike.iter().map(|term| describe_term(term))) {
-        text.extend(alike.iter().filter(|term| describe_term(term) == prose).map(|term| table_header(term) + "\n"));
+        text.extend(
+            alike
+                .iter()
+                .filter(|term| describe_term(term) == prose)
+                .map(|term| table_header(term) + "\n"),
+        );
         text += &wrapped(&prose, "  ");
     }
     if !term.details.is_empty() && term.details != term.meaning {
         text += &wrapped(&term.details, "  ");
     }
-    let used: Vec<KeyExample> = alike.iter().flat_map(|term| key_examples::for_term(term)).collect();
+    let used: Vec<KeyExample> =
+        alike.iter().flat_map(|term| key_examples::for_term(term)).collect();
     if let Some(line) = example_line(term, &used) {
         text += &format!("\n  {line}\n");
     }
@@ -108,27 +161,43 @@ fn render_term_page(alike: &[&Term]) -> String {
         text.extend(term.settings.iter().map(render_setting));
     }
     let shown = |used: &KeyExample| {
-        let what = format!("{}{}", used.shows?, prefixed(", modelled on ", used.after.unwrap_or_default()));
+        let what = format!(
+            "{}{}",
+            used.shows?,
+            prefixed(", modelled on ", used.after.unwrap_or_default())
+        );
         Some(indent(&format!("  {}", used.scenario), 22, &what))
     };
-    text + &prefixed("\nExample scenarios (`folkmoot new NAME`)\n", &distinct(used.iter().filter_map(shown)).concat())
+    text + &prefixed(
+        "\nExample scenarios (`folkmoot new NAME`)\n",
+        &distinct(used.iter().filter_map(shown)).concat(),
+    )
 }
 
 fn render_setting(term: &Term) -> String {
     let is_choice = !term.options.is_empty() && !term.is_random();
     let line = match is_choice {
         true if term.forms[0].starts_with('[') => format!("{} = a list of these", term.name),
-        true if term.forms[0].starts_with("{ NAME") => format!("{} = {{ NAME = one of these }}", term.name),
+        true if term.forms[0].starts_with("{ NAME") => {
+            format!("{} = {{ NAME = one of these }}", term.name)
+        }
         true => format!("{} = one of these", term.name),
         false => syntax_line(term),
     };
     let options = if is_choice { render_options(term, "        ", false) } else { String::new() };
-    format!("  {line}\n{}{options}", wrapped(&(describe_term(term) + &optional_keys(term)), "      "))
+    format!(
+        "  {line}\n{}{options}",
+        wrapped(&(describe_term(term) + &optional_keys(term)), "      ")
+    )
 }
 
 fn render_options(term: &Term, margin: &str, in_full: bool) -> String {
     let option = |option: &Term| {
-        let details = if in_full && option.settings.is_empty() { prefixed(" ", &option.details) } else { String::new() };
+        let details = if in_full && option.settings.is_empty() {
+            prefixed(" ", &option.details)
+        } else {
+            String::new()
+        };
         let prose = format!("{}{details}{}", option.meaning, optional_keys(option));
         indent(&format!("{margin}{}", option.forms.join(" or ")), margin.len() + 32, &prose)
     };
@@ -137,59 +206,103 @@ fn render_options(term: &Term, margin: &str, in_full: bool) -> String {
 
 /// The keys of a table that its form does not show.
 fn optional_keys(term: &Term) -> String {
-    let keys: Vec<&str> = term.settings.iter().filter(|part| !part.required).map(|part| part.name.as_str()).collect();
+    let keys: Vec<&str> =
+        term.settings.iter().filter(|part| !part.required).map(|part| part.name.as_str()).collect();
     if keys.is_empty() { String::new() } else { format!(" Optional keys: {}.", keys.join(", ")) }
 }
 
 fn describe_term(term: &Term) -> String {
-    format!("{}{}", term.meaning, prefixed(" ", if term.required { "Required." } else { &term.default }))
+    format!(
+        "{}{}",
+        term.meaning,
+        prefixed(" ", if term.required { "Required." } else { &term.default })
+    )
 }
 
 /// Lists the terms that `is_described` selects, each with its example, and the names of the others.
-fn render_summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_described: impl Fn(&Term) -> bool) -> String {
+fn render_summaries<'t>(
+    terms: impl Iterator<Item = &'t Term>,
+    is_described: impl Fn(&Term) -> bool,
+) -> String {
     let (described, others): (Vec<&Term>, Vec<&Term>) = terms.partition(|term| is_described(term));
     let summary = |term: &&Term| {
         let used = if term.path == STAGES_PATH { Vec::new() } else { key_examples::for_term(term) };
-        let whose = distinct(used.iter().filter_map(|used| used.after).flat_map(|after| after.split(", "))).join(", ");
-        let words: Vec<&str> = term.options.iter().filter(|_| !term.is_random()).map(|option| option.name.as_str()).collect();
-        let lists = [("Options", if words.len() > 1 { words.join(", ") } else { String::new() }), ("Modelled on", whose)];
-        let lists: String =
-            lists.iter().filter(|(_, all)| !all.is_empty()).map(|(what, all)| format!(" {what}: {all}.")).collect();
+        let whose =
+            distinct(used.iter().filter_map(|used| used.after).flat_map(|after| after.split(", ")))
+                .join(", ");
+        let words: Vec<&str> = term
+            .options
+            .iter()
+            .filter(|_| !term.is_random())
+            .map(|option| option.name.as_str())
+            .collect();
+        let lists = [
+            ("Options", if words.len() > 1 { words.join(", ") } else { String::new() }),
+            ("Modelled on", whose),
+        ];
+        let lists: String = lists
+            .iter()
+            .filter(|(_, all)| !all.is_empty())
+            .map(|(what, all)| format!(" {what}: {all}."))
+            .collect();
         let name = format!("  {}{}", term.name, if term.required { " *" } else { "" });
         // A mere form is left to the term's own page, where its legend is in sight.
-        let line = example_line(term, &used).filter(|line| PLACEHOLDERS.iter().all(|(name, ..)| !line.contains(name)));
+        let line = example_line(term, &used)
+            .filter(|line| PLACEHOLDERS.iter().all(|(name, ..)| !line.contains(name)));
         let line = line.map_or_else(String::new, |line| format!("{:18}{line}\n", ""));
         indent(&name, 16, &format!("{}{lists}", term.meaning)) + &line
     };
     let others: Vec<&str> = others.iter().map(|term| term.name.as_str()).collect();
-    described.iter().map(summary).chain((!others.is_empty()).then(|| indent("  Other keys:", 16, &others.join(", ")))).collect()
+    described
+        .iter()
+        .map(summary)
+        .chain((!others.is_empty()).then(|| indent("  Other keys:", 16, &others.join(", "))))
+        .collect()
 }
 
 /// A line of a shipped scenario, or else its form; `None` of a table that has a heading of its own.
 fn example_line(term: &Term, used: &[KeyExample]) -> Option<String> {
-    let shipped =
-        used.iter().find(|used| used.line.len() <= MAX_EXAMPLE_LEN).map(|used| format!("{}  # {}", used.line, used.scenario));
+    let shipped = used
+        .iter()
+        .find(|used| used.line.len() <= MAX_EXAMPLE_LEN)
+        .map(|used| format!("{}  # {}", used.line, used.scenario));
     (!table_header(term).starts_with('[')).then(|| shipped.unwrap_or_else(|| syntax_line(term)))
 }
 
 fn syntax_line(term: &Term) -> String {
-    let within = term.path.rsplit_once('.').and_then(|(path, _)| Term::at(path.trim_end_matches(".*")));
+    let within =
+        term.path.rsplit_once('.').and_then(|(path, _)| Term::at(path.trim_end_matches(".*")));
     match within.filter(|key| key.options.contains(term)) {
         Some(key) => {
-            format!("{} = {}", key.name, key.forms.iter().find(|form| form.contains(&term.forms[0])).unwrap_or(&term.forms[0]))
+            format!(
+                "{} = {}",
+                key.name,
+                key.forms
+                    .iter()
+                    .find(|form| form.contains(&term.forms[0]))
+                    .unwrap_or(&term.forms[0])
+            )
         }
         None if table_header(term).starts_with('[') => table_header(term),
-        None if !term.options.is_empty() && !term.is_random() => format!("{} = {}", term.name, term.forms[0]),
+        None if !term.options.is_empty() && !term.is_random() => {
+            format!("{} = {}", term.name, term.forms[0])
+        }
         None => format!("{} = {}", term.name, term.forms.join(" or ")),
     }
 }
 
 /// The heading of its table in a file, or else its path.
 fn table_header(term: &Term) -> String {
-    let path = term.path.replace("route.*", "route.STAGE").replace("plan.*", "plan.0").replace('*', "NAME");
+    let path = term
+        .path
+        .replace("route.*", "route.STAGE")
+        .replace("plan.*", "plan.0")
+        .replace('*', "NAME");
     match term.settings.first() {
         Some(_) if term.path == STAGES_PATH => format!("[[{path}]]"),
-        Some(key) if term.path == term.name => format!("[{path}{}]", if key.path.contains('*') { ".NAME" } else { "" }),
+        Some(key) if term.path == term.name => {
+            format!("[{path}{}]", if key.path.contains('*') { ".NAME" } else { "" })
+        }
         _ => path,
     }
 }
@@ -205,6 +318,8 @@ fn indent(head: &str, column: usize, prose: &str) -> String {
 
 fn append_legend(text: String) -> String {
     let used = PLACEHOLDERS.iter().filter(|(name, ..)| text.contains(name));
-    let legend: String = used.map(|(name, value, more)| indent(&format!("  {name}"), 10, &format!("{value}, {more}"))).collect();
+    let legend: String = used
+        .map(|(name, value, more)| indent(&format!("  {name}"), 10, &format!("{value}, {more}")))
+        .collect();
     text.replace(" \n", "\n") + &prefixed("\nPlaceholders\n", &legend)
 }

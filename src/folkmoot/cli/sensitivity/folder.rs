@@ -19,8 +19,9 @@ use std::process::ExitCode;
 /// # Errors
 /// When it holds no finished sweep, or nothing can be said of it.
 pub fn run_on_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
-    let again =
-        reproducing_command(&args.target, &args.metrics).option("--seed", args.seed).option("--replicates", args.replicates);
+    let again = reproducing_command(&args.target, &args.metrics)
+        .option("--seed", args.seed)
+        .option("--replicates", args.replicates);
     let (text, is_written) = analyse_sweep_folder(folder, &args.metrics, args.json, &again.0)?;
     messages::print(&text)?;
     if is_written {
@@ -34,19 +35,31 @@ pub fn run_on_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
 /// # Errors
 /// As [`run_on_folder`].
 pub fn analyse_sweep(folder: &Path) -> Result<String, Failure> {
-    analyse_sweep_folder(folder, &[], false, &reproducing_command(folder, &[]).0).map(|(text, _)| text)
+    analyse_sweep_folder(folder, &[], false, &reproducing_command(folder, &[]).0)
+        .map(|(text, _)| text)
 }
 
-/// Analyses a folder and replaces its table and plot. Returns the output, and whether the files could be written.
-fn analyse_sweep_folder(folder: &Path, asked: &[String], json: bool, again: &str) -> Result<(String, bool), Failure> {
+/// Analyses a folder and replaces its table and plot. Returns the output, and whether the files
+/// could be written.
+fn analyse_sweep_folder(
+    folder: &Path,
+    asked: &[String],
+    json: bool,
+    again: &str,
+) -> Result<(String, bool), Failure> {
     let answer = sensitivity(folder, asked)?;
     result_folders::warn_of_changed(folder, &answer.swept.tables);
     // The picture does not say where the folder lies: the same bytes everywhere.
     let usual = default_folder(&answer.swept.manifest.name);
-    let canonical = format!("{}; {}", answer.swept.manifest.command, reproducing_command(Path::new(&usual), asked).0);
-    let mut output = Output::new(json, || text::render(&answer, again), || SensitivityReport(&answer))
-        .file(SENSITIVITY, table(&answer))
-        .picture("sensitivity", chart::picture(&answer, &canonical));
+    let canonical = format!(
+        "{}; {}",
+        answer.swept.manifest.command,
+        reproducing_command(Path::new(&usual), asked).0
+    );
+    let mut output =
+        Output::new(json, || text::render(&answer, again), || SensitivityReport(&answer))
+            .file(SENSITIVITY, table(&answer))
+            .picture("sensitivity", chart::picture(&answer, &canonical));
     let is_written = result_folders::write_quietly(folder, output.draw(), true).is_some();
     for (metric, why) in &answer.left_out {
         messages::say(&format!("warning: {metric} is omitted: {why}"));
@@ -59,15 +72,28 @@ fn analyse_sweep_folder(folder: &Path, asked: &[String], json: bool, again: &str
 /// # Errors
 /// As [`run_on_folder`], and what is wrong with the experiment.
 pub fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
-    let plan = Plan::load(&args.target, Overrides { seed: args.seed, replicates: args.replicates })?;
+    let plan =
+        Plan::load(&args.target, Overrides { seed: args.seed, replicates: args.replicates })?;
     crate::cli::scenario::warn(&plan.warnings);
     foresee(&args.target, &plan, &args.metrics)?;
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     let command = Line::sweep(&file_name(&args.target), args.seed, args.replicates).0;
-    let (threads, mode) = (run_options::thread_count(args.threads), if args.force { Mode::Force } else { Mode::Resume });
-    let how = RunOptions { threads, mode, plots: plot_option::chosen_plots(), ..RunOptions::new(&command, &out) };
+    let (threads, mode) = (
+        run_options::thread_count(args.threads),
+        if args.force { Mode::Force } else { Mode::Resume },
+    );
+    let how = RunOptions {
+        threads,
+        mode,
+        plots: plot_option::chosen_plots(),
+        ..RunOptions::new(&command, &out)
+    };
     let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
-    let hint = if args.force { "run the same command without `--force` to continue" } else { "run the same command to continue" };
+    let hint = if args.force {
+        "run the same command without `--force` to continue"
+    } else {
+        "run the same command to continue"
+    };
     let (finished, _) = run_options::run_sweep(&request, hint)?;
     let done = run_on_folder(args, &out)?;
     Ok(if finished.runs.failed() > 0 { ExitCode::from(3) } else { done })

@@ -129,25 +129,45 @@ pub struct Args {
 /// # Errors
 /// What is wrong with the request, the folder, the experiment or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let (replicates, seed, out, force) = (args.replicates.is_some(), args.seed.is_some(), args.out.is_some(), args.force);
+    let (replicates, seed, out, force) =
+        (args.replicates.is_some(), args.seed.is_some(), args.out.is_some(), args.force);
     let reject = |what: &str, given: &[(&str, bool)], hint: &str| {
         let Some((option, _)) = given.iter().find(|(_, given)| *given) else { return Ok(()) };
-        Err(Failure::wrong("the command line", &format!("`{option}` and {what}"), &format!("{what} without this option"), hint))
+        Err(Failure::wrong(
+            "the command line",
+            &format!("`{option}` and {what}"),
+            &format!("{what} without this option"),
+            hint,
+        ))
     };
-    let of_scenario =
-        [("--all-parameters", args.all_parameters), ("--rules", args.rules), (args.sets.first_flag(), !args.sets.is_empty())];
+    let of_scenario = [
+        ("--all-parameters", args.all_parameters),
+        ("--rules", args.rules),
+        (args.sets.first_flag(), !args.sets.is_empty()),
+    ];
     if args.target.is_dir() {
         let hint = "omit the option: it does not apply to results that already exist";
         reject("a folder", &of_scenario, hint)?;
-        reject("a folder", &[("--replicates", replicates), ("--seed", seed), ("--out", out), ("--force", force)], hint)?;
+        reject(
+            "a folder",
+            &[("--replicates", replicates), ("--seed", seed), ("--out", out), ("--force", force)],
+            hint,
+        )?;
         return folder::run_on_folder(args, &args.target);
     }
     if is_experiment(&args.target) {
-        let hint =
-            "`--all-parameters`, `--rules` and `--set` apply only to a scenario; edit the experiment or its scenario instead";
+        let hint = "`--all-parameters`, `--rules` and `--set` apply only to a scenario; edit the experiment or its scenario instead";
         reject("an experiment", &of_scenario, hint)?;
         return folder::run_on_experiment(args);
     }
-    reject("a scenario", &[("--force", force)], "omit the option: the table and the plot are always replaced")?;
-    if args.rules { one_at_a_time::run_rule_changes(args) } else { one_at_a_time::run_tornado(args) }
+    reject(
+        "a scenario",
+        &[("--force", force)],
+        "omit the option: the table and the plot are always replaced",
+    )?;
+    if args.rules {
+        one_at_a_time::run_rule_changes(args)
+    } else {
+        one_at_a_time::run_tornado(args)
+    }
 }

@@ -1,4 +1,5 @@
-//! Sensitivity of a scenario, changing one thing at a time: its parameters (tornado analysis) or its rules.
+//! Sensitivity of a scenario, changing one thing at a time: its parameters (tornado analysis) or
+//! its rules.
 
 use super::{Args, rule_changes_text, tornado_chart, tornado_text};
 use crate::cli::command_line::{Line, file_name};
@@ -10,7 +11,9 @@ use crate::experiment::tornado::{TornadoRequest, tornado};
 use crate::folder::{SENSITIVITY, WRITTEN};
 use crate::metrics::Columns;
 use crate::plan::REPORTED;
-use crate::report::{RuleChangeReport, TornadoReport, rule_change_metrics, selection::suggest_similar};
+use crate::report::{
+    RuleChangeReport, TornadoReport, rule_change_metrics, selection::suggest_similar,
+};
 use crate::scenario::{Parameter, Scenario};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -18,7 +21,8 @@ use std::process::ExitCode;
 /// The default number of runs per variant; with common random numbers a few suffice.
 const DEFAULT_REPLICATES: u64 = 20;
 
-/// Varies the parameters left at their defaults, prints the report, and writes the table and the plot.
+/// Varies the parameters left at their defaults, prints the report, and writes the table and the
+/// plot.
 ///
 /// # Errors
 /// What is wrong with the scenario, a metric, the folder or the machine.
@@ -27,24 +31,40 @@ pub fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
     // Only this way of loading reports warnings.
     scenario::load(&args.target, &edits)?;
     let (scenario, numbers) = Scenario::load_with_parameters(&args.target, &edits)?;
-    let assumptions: Vec<Parameter> =
-        numbers.into_iter().filter(|parameter| args.all_parameters || !parameter.by_author).collect();
+    let assumptions: Vec<Parameter> = numbers
+        .into_iter()
+        .filter(|parameter| args.all_parameters || !parameter.by_author)
+        .collect();
     if assumptions.is_empty() {
-        let (place, found) = (args.target.display().to_string(), "none: the scenario sets them all");
+        let (place, found) =
+            (args.target.display().to_string(), "none: the scenario sets them all");
         let hint = "`--all-parameters` also varies the parameters that the scenario sets";
         return Err(Failure::wrong(&place, found, "parameters left at their defaults", hint));
     }
     let metrics = &validated_metrics(args, &scenario)?;
     let out = output_folder(args, &scenario, "assumptions")?;
-    let (replicates, threads) = (args.replicates.unwrap_or(DEFAULT_REPLICATES), run_options::thread_count(args.threads));
-    let request = TornadoRequest { scenario: &scenario, assumptions: &assumptions, metrics, replicates, threads };
+    let (replicates, threads) =
+        (args.replicates.unwrap_or(DEFAULT_REPLICATES), run_options::thread_count(args.threads));
+    let request = TornadoRequest {
+        scenario: &scenario,
+        assumptions: &assumptions,
+        metrics,
+        replicates,
+        threads,
+    };
     run_options::install_handlers();
-    let found = with_variant_bar(|seen| tornado(&request, &run_options::STOP, seen))?.ok_or_else(run_options::nothing_written)?;
-    let (report, command) = (TornadoReport { request, found }, reproducing_command(args, &scenario, replicates));
-    Output::new(args.json, || tornado_text::render(&report, args.all_parameters, &command), || &report)
-        .file(SENSITIVITY, estimates::tornado(&report.found, &assumptions))
-        .picture("tornado", tornado_chart::picture(&report, &command))
-        .deliver(&out, &out.join(SENSITIVITY))?;
+    let found = with_variant_bar(|seen| tornado(&request, &run_options::STOP, seen))?
+        .ok_or_else(run_options::nothing_written)?;
+    let (report, command) =
+        (TornadoReport { request, found }, reproducing_command(args, &scenario, replicates));
+    Output::new(
+        args.json,
+        || tornado_text::render(&report, args.all_parameters, &command),
+        || &report,
+    )
+    .file(SENSITIVITY, estimates::tornado(&report.found, &assumptions))
+    .picture("tornado", tornado_chart::picture(&report, &command))
+    .deliver(&out, &out.join(SENSITIVITY))?;
     Ok(ExitCode::from(if report.found.failed > 0 { 3 } else { 0 }))
 }
 
@@ -57,10 +77,12 @@ pub fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     validated_metrics(args, &scenario)?;
     let metrics = rule_change_metrics(&scenario, &args.metrics)?;
     let out = output_folder(args, &scenario, "rules")?;
-    let (replicates, threads) = (args.replicates.unwrap_or(DEFAULT_REPLICATES), run_options::thread_count(args.threads));
+    let (replicates, threads) =
+        (args.replicates.unwrap_or(DEFAULT_REPLICATES), run_options::thread_count(args.threads));
     let request = ReformRequest { scenario: &scenario, metrics: &metrics, replicates, threads };
     run_options::install_handlers();
-    let found = with_variant_bar(|seen| reforms(&request, &run_options::STOP, seen))?.ok_or_else(run_options::nothing_written)?;
+    let found = with_variant_bar(|seen| reforms(&request, &run_options::STOP, seen))?
+        .ok_or_else(run_options::nothing_written)?;
     let report = RuleChangeReport::new(&request, found);
     let command = reproducing_command(args, &scenario, replicates);
     Output::new(args.json, || rule_changes_text::render(&request, &report, &command), || &report)
@@ -70,35 +92,63 @@ pub fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     Ok(ExitCode::from(if report.found.runs_failed > 0 { 3 } else { 0 }))
 }
 
-/// Checks that the scenario has the metrics named by `--metrics`, and returns them, or the default ones if none is named.
+/// Checks that the scenario has the metrics named by `--metrics`, and returns them, or the default
+/// ones if none is named.
 fn validated_metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Failure> {
     let columns = Columns::of(scenario);
     let known: Vec<&str> = columns.all().map(|column| column.id.as_str()).collect();
     if let Some(id) = args.metrics.iter().find(|id| !known.contains(&id.as_str())) {
-        let hint = suggest_similar(id, &known, &format!("`folkmoot metrics {}` lists them", args.target.display()));
-        return Err(Failure::wrong("the command line", &format!("`{id}`"), "a metric of the scenario", &hint));
+        let hint = suggest_similar(
+            id,
+            &known,
+            &format!("`folkmoot metrics {}` lists them", args.target.display()),
+        );
+        return Err(Failure::wrong(
+            "the command line",
+            &format!("`{id}`"),
+            "a metric of the scenario",
+            &hint,
+        ));
     }
     let reported = REPORTED.iter().filter(|id| known.contains(id)).map(|id| (*id).to_owned());
     Ok(if args.metrics.is_empty() { reported.collect() } else { args.metrics.clone() })
 }
 
-/// Returns the result folder, by default `output/SCENARIO-SUFFIX`, unless it holds files that this command does not write.
+/// Returns the result folder, by default `output/SCENARIO-SUFFIX`, unless it holds files that this
+/// command does not write.
 fn output_folder(args: &Args, scenario: &Scenario, suffix: &str) -> Result<PathBuf, Failure> {
-    let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(format!("{}-{suffix}", scenario.name)));
+    let out = args
+        .out
+        .clone()
+        .unwrap_or_else(|| Path::new("output").join(format!("{}-{suffix}", scenario.name)));
     let Ok(entries) = std::fs::read_dir(&out) else { return Ok(out) };
-    let mut names: Vec<String> = entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
+    let mut names: Vec<String> =
+        entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
     names.sort();
     let has_table = names.iter().any(|name| name == SENSITIVITY);
-    let is_own = |name: &str| [SENSITIVITY, WRITTEN, "plots"].contains(&name) || name.starts_with("sensitivity.kept");
+    let is_own = |name: &str| {
+        [SENSITIVITY, WRITTEN, "plots"].contains(&name) || name.starts_with("sensitivity.kept")
+    };
     let Some(name) = names.iter().find(|name| !has_table || !is_own(name)) else { return Ok(out) };
     let expected = "a new or empty folder, or one with a tornado analysis";
-    Err(Failure::wrong(&out.display().to_string(), &format!("`{name}`"), expected, "`--out DIR` writes elsewhere"))
+    Err(Failure::wrong(
+        &out.display().to_string(),
+        &format!("`{name}`"),
+        expected,
+        "`--out DIR` writes elsewhere",
+    ))
 }
 
 /// Returns the command that reproduces the analysis.
 fn reproducing_command(args: &Args, scenario: &Scenario, replicates: u64) -> String {
     let file = file_name(&args.target);
-    let line = Line::new("sensitivity").words([file]).sets(&args.sets).flag("--all-parameters", args.all_parameters);
+    let line = Line::new("sensitivity")
+        .words([file])
+        .sets(&args.sets)
+        .flag("--all-parameters", args.all_parameters);
     let line = line.list("--metrics", &args.metrics);
-    line.flag("--rules", args.rules).option("--seed", [scenario.seed]).option("--replicates", [replicates]).0
+    line.flag("--rules", args.rules)
+        .option("--seed", [scenario.seed])
+        .option("--replicates", [replicates])
+        .0
 }

@@ -1,11 +1,14 @@
-//! Text output of `sensitivity --rules`: which rule to change first, what that gains and what it costs.
+//! Text output of `sensitivity --rules`: which rule to change first, what that gains and what it
+//! costs.
 
 use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned_table, count, difference_suffix};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::experiment::reform::{FINAL_FACTOR, ReformRequest, Reforms, RuleEffect};
 use crate::metrics::{Better, Column, Unit};
-use crate::report::rule_changes::{RuleChangeReport, describe_shift, format_value, metric_effects, metric_name};
+use crate::report::rule_changes::{
+    RuleChangeReport, describe_shift, format_value, metric_effects, metric_name,
+};
 use crate::text::capital;
 use folkmoot_base::format;
 
@@ -19,11 +22,21 @@ pub fn render(request: &ReformRequest, report: &RuleChangeReport, again: &str) -
             Some(false) | None => " No significant improvement.",
         };
         text += "\n";
-        text += &wrapped_after(&format!("{letter}  "), &format!("{}.{doubt}", capital(&reform.change.words)), "   ");
+        text += &wrapped_after(
+            &format!("{letter}  "),
+            &format!("{}.{doubt}", capital(&reform.change.words)),
+            "   ",
+        );
         let is_listed = |(metric, effect): &(&Column, RuleEffect)| {
-            effect.is_gain.is_some() || metric.id == request.metrics[0].id || metric.better == Better::Neither
+            effect.is_gain.is_some()
+                || metric.id == request.metrics[0].id
+                || metric.better == Better::Neither
         };
-        text += &aligned_table(metric_effects(request, reform).filter(is_listed).map(|effect| effect_row(request, effect)));
+        text += &aligned_table(
+            metric_effects(request, reform)
+                .filter(is_listed)
+                .map(|effect| effect_row(request, effect)),
+        );
         text += &format!("  {}\n", Line(String::new()).sets(&reform.change.edits).0);
     }
     let method = wrapped(&describe_method(request, &report.found), "");
@@ -35,7 +48,10 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
     let ReformRequest { scenario, metrics, replicates, .. } = *request;
     let (n, runs) = (found.screening.len(), count(replicates as usize, "run", "runs"));
     let mut text = format!("The goal is {}. {} ", metrics[0].id, metrics[0].definition);
-    text += &format!("{n} single rule changes were screened on {runs} each, with common random numbers, seed {}.", scenario.seed);
+    text += &format!(
+        "{n} single rule changes were screened on {runs} each, with common random numbers, seed {}.",
+        scenario.seed
+    );
     let finals = format!(
         "The numbers above come from {} new runs of each of the most promising changes. In brackets: 95 % intervals \
              of the difference, simultaneous over these changes for each metric. Metrics that are not listed show no \
@@ -44,10 +60,19 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
     );
     let turnout = "Where `turnout` is set, the length of the window does not affect turnout.";
     for (holds, remark) in [
-        (found.n_stalling > 0, format!("Changes excluded because they leave more proposals undecided: {}.", found.n_stalling)),
+        (
+            found.n_stalling > 0,
+            format!(
+                "Changes excluded because they leave more proposals undecided: {}.",
+                found.n_stalling
+            ),
+        ),
         (!found.finalists.is_empty(), finals),
         (scenario.groups.iter().any(|group| group.turnout.is_some()), turnout.to_owned()),
-        (metrics.iter().any(|metric| metric.unit == Unit::MeritPerMonth), scenario.describe_value_unit()),
+        (
+            metrics.iter().any(|metric| metric.unit == Unit::MeritPerMonth),
+            scenario.describe_value_unit(),
+        ),
         (found.runs_failed > 0, format!("Failed runs, not counted: {}.", found.runs_failed)),
     ] {
         text.extend(holds.then(|| format!(" {remark}")));
@@ -57,8 +82,14 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
 
 fn effect_row(request: &ReformRequest, (metric, effect): (&Column, RuleEffect)) -> [String; 4] {
     let signed = |number: f64| format::signed(&format_value(metric.unit, number));
-    let interval =
-        effect.interval.map(|[low, high]| format!("({} to {}{})", signed(low), signed(high), difference_suffix(metric.unit)));
+    let interval = effect.interval.map(|[low, high]| {
+        format!("({} to {}{})", signed(low), signed(high), difference_suffix(metric.unit))
+    });
     let side = effect.is_gain.map_or("", |is_gain| if is_gain { "gain" } else { "cost" });
-    [format!("   {side:4}"), metric_name(request, metric), describe_shift(metric.unit, effect), interval.unwrap_or_default()]
+    [
+        format!("   {side:4}"),
+        metric_name(request, metric),
+        describe_shift(metric.unit, effect),
+        interval.unwrap_or_default(),
+    ]
 }

@@ -1,6 +1,8 @@
 //! Text output of `sensitivity` for a sweep: the main finding, then a table per outcome.
 
-use crate::cli::number_format::{aligned_table, difference_suffix, distinct, more_line, prefixed, value};
+use crate::cli::number_format::{
+    aligned_table, difference_suffix, distinct, more_line, prefixed, value,
+};
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::metrics::Unit;
 use crate::plan::DesignKind;
@@ -13,9 +15,16 @@ const MAX_LISTED_INPUTS: usize = 30;
 
 /// Renders the analysis; `again` is the command that reproduces it.
 pub fn render(answer: &Sensitivity, again: &str) -> String {
-    let mut text: String = answer.findings.iter().map(|finding| describe_finding(answer, finding)).collect();
-    warnings(answer, &answer.findings).iter().for_each(|warning| text += &format!("warning: {warning}\n"));
-    text += &format!("\n{}\n\n{} In brackets: 95 % intervals.\n", answer.swept.tables.about.question, describe_method(answer));
+    let mut text: String =
+        answer.findings.iter().map(|finding| describe_finding(answer, finding)).collect();
+    warnings(answer, &answer.findings)
+        .iter()
+        .for_each(|warning| text += &format!("warning: {warning}\n"));
+    text += &format!(
+        "\n{}\n\n{} In brackets: 95 % intervals.\n",
+        answer.swept.tables.about.question,
+        describe_method(answer)
+    );
     for finding in &answer.findings {
         text += &format!("\n{}", outcome_table(answer, finding));
     }
@@ -32,27 +41,42 @@ pub fn warnings(answer: &Sensitivity, findings: &[Dependence]) -> Vec<String> {
 /// The method, and how many rows.
 pub fn describe_method(answer: &Sensitivity) -> String {
     let (k, runs) = (answer.inputs.len(), answer.swept.manifest.runs.total());
-    let settings = answer.findings.iter().filter(|finding| finding.metric.id == answer.findings[0].metric.id).count();
+    let settings = answer
+        .findings
+        .iter()
+        .filter(|finding| finding.metric.id == answer.findings[0].metric.id)
+        .count();
     let (method, of) = match &answer.way {
         DesignKind::Walks(_) => ("Morris screening", "over"),
         DesignKind::Blocks => ("Sobol' indices", "of"),
         DesignKind::Given => ("PAWN and partial rank correlation", "of"),
     };
     let (size, what) = answer.size;
-    let settings = if settings > 1 { format!(", under each of {settings} settings") } else { String::new() };
+    let settings =
+        if settings > 1 { format!(", under each of {settings} settings") } else { String::new() };
     let (size, runs) = (format::count(size), format::count(runs));
-    format!("{method}: {size} {what} {of} {k} inputs{settings}; {runs} runs in all, seed {}.", answer.swept.manifest.seed)
+    format!(
+        "{method}: {size} {what} {of} {k} inputs{settings}; {runs} runs in all, seed {}.",
+        answer.swept.manifest.seed
+    )
 }
 
 /// The measures of a design, with their column headings; inputs are ranked by the first.
 pub fn design_measures(way: &DesignKind) -> &'static [(Measure, &'static str)] {
     const NOISE_LABEL: (Measure, &str) = (Measure::Floor, "noise");
     match way {
-        DesignKind::Walks(_) => &[(Measure::MuStar, "mu*"), (Measure::Mu, "mu"), (Measure::Sigma, "sigma"), NOISE_LABEL],
-        DesignKind::Blocks => &[(Measure::TotalOrder, "total"), (Measure::FirstOrder, "alone"), NOISE_LABEL],
-        DesignKind::Given => {
-            &[(Measure::Pawn, "PAWN"), NOISE_LABEL, (Measure::Prcc, "rank correlation"), (Measure::PrccFloor, "noise")]
+        DesignKind::Walks(_) => {
+            &[(Measure::MuStar, "mu*"), (Measure::Mu, "mu"), (Measure::Sigma, "sigma"), NOISE_LABEL]
         }
+        DesignKind::Blocks => {
+            &[(Measure::TotalOrder, "total"), (Measure::FirstOrder, "alone"), NOISE_LABEL]
+        }
+        DesignKind::Given => &[
+            (Measure::Pawn, "PAWN"),
+            NOISE_LABEL,
+            (Measure::Prcc, "rank correlation"),
+            (Measure::PrccFloor, "noise"),
+        ],
     }
 }
 
@@ -68,8 +92,12 @@ pub fn estimate_unit(answer: &Sensitivity, finding: &Dependence) -> Unit {
 fn outcome_table(answer: &Sensitivity, finding: &Dependence) -> String {
     let unit = estimate_unit(answer, finding);
     let what = match answer.way {
-        DesignKind::Walks(_) if difference_suffix(unit).is_empty() => "in its unit over the whole range of an input".to_owned(),
-        DesignKind::Walks(_) => format!("{} over the whole range of an input", difference_suffix(unit).trim()),
+        DesignKind::Walks(_) if difference_suffix(unit).is_empty() => {
+            "in its unit over the whole range of an input".to_owned()
+        }
+        DesignKind::Walks(_) => {
+            format!("{} over the whole range of an input", difference_suffix(unit).trim())
+        }
         DesignKind::Blocks => "% of its variance".to_owned(),
         DesignKind::Given => "PAWN from 0 to 1, rank correlation from -1 to 1".to_owned(),
     };
@@ -82,8 +110,11 @@ fn outcome_table(answer: &Sensitivity, finding: &Dependence) -> String {
     rows[0].extend(counted.then(|| parts.to_owned()));
     rows[0].extend(columns.iter().map(|(_, word)| (*word).to_owned()));
     for &input in finding.ranking.iter().take(MAX_LISTED_INPUTS) {
-        let with_interval = |estimate: &Estimate| value(unit, estimate.value) + &interval_text(unit, estimate);
-        let cell = |(measure, _): &(Measure, &str)| finding.of(Some(input), *measure).map_or_else(String::new, with_interval);
+        let with_interval =
+            |estimate: &Estimate| value(unit, estimate.value) + &interval_text(unit, estimate);
+        let cell = |(measure, _): &(Measure, &str)| {
+            finding.of(Some(input), *measure).map_or_else(String::new, with_interval)
+        };
         let mut row = vec![answer.inputs[input].short.clone()];
         row.extend(counted.then(|| n(input).to_string()));
         row.extend(columns.iter().map(cell));
@@ -93,7 +124,12 @@ fn outcome_table(answer: &Sensitivity, finding: &Dependence) -> String {
         rows.push(row);
     }
     let more = more_line(finding.ranking.len(), MAX_LISTED_INPUTS, "more");
-    format!("{}{at}: {what}\n{}{more}{}", finding.metric.id, aligned_table(rows), noise_note(finding))
+    format!(
+        "{}{at}: {what}\n{}{more}{}",
+        finding.metric.id,
+        aligned_table(rows),
+        noise_note(finding)
+    )
 }
 
 /// States the share of the variance that is simulation noise.

@@ -1,7 +1,9 @@
 //! Text output and exit code of `stress --gate`.
 
 use super::tables;
-use super::text::{Renderer, describe_success, not_simulated, paragraph, plan_text, verb, with_interval};
+use super::text::{
+    Renderer, describe_success, not_simulated, paragraph, plan_text, verb, with_interval,
+};
 use crate::cli::Output;
 use crate::report::stress::{Limits, StressReport};
 use crate::stress::{LimitState, Ruling, SearchOptions};
@@ -18,19 +20,32 @@ impl<'a> Renderer<'a> {
         let rulings = &report.findings.limits;
         let n_held = rulings.iter().filter(|ruling| ruling.state == LimitState::Holds).count();
         let named = rulings.iter().zip(1..).map(|(ruling, n)| (format!("limit-{n}"), ruling));
-        let each: String = named.clone().map(|(stem, ruling)| self.render_verdict(ruling, &stem)).collect();
-        let mut caveat =
-            format!("Limits are checked only against the attacks found. Not tried: {}.", not_simulated(self.scenario));
+        let each: String =
+            named.clone().map(|(stem, ruling)| self.render_verdict(ruling, &stem)).collect();
+        let mut caveat = format!(
+            "Limits are checked only against the attacks found. Not tried: {}.",
+            not_simulated(self.scenario)
+        );
         if !self.terms.moves.is_empty() {
             caveat += &format!(" Only these moves were allowed: {}.", self.terms.moves.join(", "));
         }
         if self.terms.runs < SearchOptions::usual(self.scenario).runs {
-            caveat += " With fewer `--search-runs` than the default, a broken limit may appear to hold.";
+            caveat +=
+                " With fewer `--search-runs` than the default, a broken limit may appear to hold.";
         }
-        let text = format!("{}: {n_held} of {} limits hold\n{each}\n{}", report.scenario, rulings.len(), paragraph(&caveat, ""));
+        let text = format!(
+            "{}: {n_held} of {} limits hold\n{each}\n{}",
+            report.scenario,
+            rulings.len(),
+            paragraph(&caveat, "")
+        );
         let output = self.report_output(report, text);
-        let attacks: Vec<_> = named.filter_map(|(stem, ruling)| Some((stem, ruling.attack.as_ref()?))).collect();
-        (tables::with_attacks(output, &attacks), ExitCode::from(if n_held == rulings.len() { 0 } else { LIMIT_BROKEN_EXIT_CODE }))
+        let attacks: Vec<_> =
+            named.filter_map(|(stem, ruling)| Some((stem, ruling.attack.as_ref()?))).collect();
+        (
+            tables::with_attacks(output, &attacks),
+            ExitCode::from(if n_held == rulings.len() { 0 } else { LIMIT_BROKEN_EXIT_CODE }),
+        )
     }
 
     fn render_verdict(&self, ruling: &Ruling, stem: &str) -> String {
@@ -43,16 +58,29 @@ impl<'a> Renderer<'a> {
             LimitState::Unclear => "NOT SHOWN TO HOLD (more `--replicates` may settle it)",
             LimitState::Broken => "BROKEN",
         };
-        let budget = limit.budget.map_or_else(String::new, |most| format!(" with {}", self.fmt_money(most)));
+        let budget =
+            limit.budget.map_or_else(String::new, |most| format!(" with {}", self.fmt_money(most)));
         let who = format!("an adversary{budget}");
-        let (outcome, most) = (describe_success(limit.goal, threshold), number(100.0 * limit.in_fewer_than.value()));
-        let text = format!("\n{}", paragraph(&format!("{state}: {who} may {outcome} in fewer than {most} % of runs."), ""));
+        let (outcome, most) =
+            (describe_success(limit.goal, threshold), number(100.0 * limit.in_fewer_than.value()));
+        let text = format!(
+            "\n{}",
+            paragraph(&format!("{state}: {who} may {outcome} in fewer than {most} % of runs."), "")
+        );
         let Some(attack) = &ruling.attack else { return text + "  No attack plan is possible.\n" };
         let often = with_interval(frequency, &format!(" of {} runs", format::count(replicates)));
         let (does, damage) = (verb(limit.goal), percent(attack.damage.mean));
-        let plan = format!(" It {does} {damage} on average and is carried out by {}: {}", attack.who, plan_text(attack));
+        let plan = format!(
+            " It {does} {damage} on average and is carried out by {}: {}",
+            attack.who,
+            plan_text(attack)
+        );
         let plan = if attack.damage.mean > 0.0 { plan } else { String::new() };
-        let replay = if ruling.state == LimitState::Holds { String::new() } else { self.replay_commands(attack, stem) };
+        let replay = if ruling.state == LimitState::Holds {
+            String::new()
+        } else {
+            self.replay_commands(attack, stem)
+        };
         text + &paragraph(&format!("The best plan found does so in {often}.{plan}"), "  ") + &replay
     }
 }

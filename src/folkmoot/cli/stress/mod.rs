@@ -74,8 +74,8 @@ pub struct Args {
     /// The moves that the adversary may use [default: all]
     #[arg(long, value_name = "MOVE,...", value_delimiter = ',', value_parser = PossibleValuesParser::new(MOVES))]
     moves: Vec<String>,
-    /// Approximate number of runs in the attack search; testing rule changes takes seven times as many, plus about 40 000
-    /// [default: about 40 000, fewer for large organisations]
+    /// Approximate number of runs in the attack search; testing rule changes takes seven times as
+    /// many, plus about 40 000 [default: about 40 000, fewer for large organisations]
     #[arg(long, alias = "runs", value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
     search_runs: Option<u64>,
     /// Number of runs for each reported figure
@@ -118,34 +118,59 @@ pub(super) const CHECKPOINT_FILE: &str = "stress.partial";
 /// Searches for attacks and mitigations, or checks the limits of `--gate`.
 ///
 /// # Errors
-/// If the arguments or the scenario are invalid, the folder cannot be written, or the search is interrupted.
+/// If the arguments or the scenario are invalid, the folder cannot be written, or the search is
+/// interrupted.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
     let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     let runs = args.search_runs.unwrap_or(SearchOptions::usual(scenario).runs);
-    let terms =
-        &SearchOptions { goal: args.goal, budget: args.budget, moves: args.moves.clone(), runs, replicates: args.replicates };
+    let terms = &SearchOptions {
+        goal: args.goal,
+        budget: args.budget,
+        moves: args.moves.clone(),
+        runs,
+        replicates: args.replicates,
+    };
     let gate = args.gate.as_deref().map(Gate::read).transpose()?;
     match &gate {
-        Some(gate) => gate.limits.iter().try_for_each(|limit| limit.terms(terms).check(scenario))?,
+        Some(gate) => {
+            gate.limits.iter().try_for_each(|limit| limit.terms(terms).check(scenario))?
+        }
         None => terms.check(scenario)?,
     }
     let name = format!("{}-{}", scenario.name, if gate.is_some() { "gate" } else { "stress" });
     let folder = &args.out.clone().unwrap_or_else(|| result_folders::default_folder(&name).into());
-    result_folders::ensure_unused(folder, (CHECKPOINT_FILE, "search"), &[tables::ATTACKS], args.force, args.resume)?;
-    let head =
-        sha256(json!([crate::scenario::identifying_text(&scenario.resolved), terms, gate, MODEL_VERSION]).to_string().as_bytes());
-    let (mut journal, earlier) =
-        Checkpoint::open(folder, &Subject { file: CHECKPOINT_FILE, noun: "search", head }, args.resume, |_, _| true)?;
+    result_folders::ensure_unused(
+        folder,
+        (CHECKPOINT_FILE, "search"),
+        &[tables::ATTACKS],
+        args.force,
+        args.resume,
+    )?;
+    let head = sha256(
+        json!([crate::scenario::identifying_text(&scenario.resolved), terms, gate, MODEL_VERSION])
+            .to_string()
+            .as_bytes(),
+    );
+    let (mut journal, earlier) = Checkpoint::open(
+        folder,
+        &Subject { file: CHECKPOINT_FILE, noun: "search", head },
+        args.resume,
+        |_, _| true,
+    )?;
 
     run_options::install_handlers();
     let changes = if args.no_mitigations { 0 } else { 7 * runs + 200 * terms.replicates };
-    let bar = progress::approximate_bar(gate.as_ref().map_or(runs + changes, |gate| runs * gate.limits.len() as u64));
+    let bar = progress::approximate_bar(
+        gate.as_ref().map_or(runs + changes, |gate| runs * gate.limits.len() as u64),
+    );
     let progress = |runs: u64| bar.set_position(runs);
-    let mut lab = PlanEvaluator::new(scenario, run_options::thread_count(args.threads), &STOP, &progress)?
-        .with_journal(&mut journal, earlier);
+    let mut lab =
+        PlanEvaluator::new(scenario, run_options::thread_count(args.threads), &STOP, &progress)?
+            .with_journal(&mut journal, earlier);
     let files = [args.scenario.file_name().unwrap_or_default().as_ref(), args.scenario.as_path()];
-    let [plot_command, command] = &files.map(|file| reproducing_command(args, file, scenario, terms).0);
+    let [plot_command, command] =
+        &files.map(|file| reproducing_command(args, file, scenario, terms).0);
     let renderer = Renderer { scenario, terms, folder, plot_command, command, json: args.json };
     // If standard output is closed, printing the rest of the report fails too and reports it.
     let print_attacks = |attacks: &Vulnerabilities, n_runs| {
@@ -153,15 +178,29 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
             _ = bar.suspend(|| messages::print(&renderer.render_attacks(attacks, n_runs)));
         }
     };
-    let preview = |attack: &Attack| bar.suspend(|| messages::say(renderer.render_preview(attack).trim_end()));
+    let preview =
+        |attack: &Attack| bar.suspend(|| messages::say(renderer.render_preview(attack).trim_end()));
     let answer = match &gate {
-        Some(gate) => check_limits(&mut lab, scenario, terms, gate).map(|report| renderer.gate_output(&report)),
-        None => search_with_preview(&mut lab, scenario, terms, !args.no_mitigations, Some(&preview), print_attacks)
-            .map(|report| (render_search_output(&renderer, &report), ExitCode::SUCCESS)),
+        Some(gate) => check_limits(&mut lab, scenario, terms, gate)
+            .map(|report| renderer.gate_output(&report)),
+        None => search_with_preview(
+            &mut lab,
+            scenario,
+            terms,
+            !args.no_mitigations,
+            Some(&preview),
+            print_attacks,
+        )
+        .map(|report| (render_search_output(&renderer, &report), ExitCode::SUCCESS)),
     };
     bar.finish_and_clear();
     let (output, code) = answer.map_err(|halt| match halt {
-        Halt::Interruption => run_options::interrupted(lab.n_runs(), "its runs", folder, &run_options::resume_hint(args.force)),
+        Halt::Interruption => run_options::interrupted(
+            lab.n_runs(),
+            "its runs",
+            folder,
+            &run_options::resume_hint(args.force),
+        ),
         Halt::Fault(error) => error.into(),
     })?;
     tables::remove_stale_files(output, folder).deliver(folder, folder)?;
@@ -172,27 +211,50 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// Renders what follows the attacks, which are already printed, with the tables and plots.
 fn render_search_output<'a>(renderer: &Renderer<'a>, report: &StressReport<Attacks>) -> Output<'a> {
     let Attacks { attacks, bounds, remedies } = &report.findings;
-    let changes = remedies.as_ref().map_or_else(String::new, |remedies| renderer.render_rule_changes(attacks, remedies));
-    let output = renderer.report_output(report, changes + &renderer.render_caveats(attacks, bounds));
+    let changes = remedies
+        .as_ref()
+        .map_or_else(String::new, |remedies| renderer.render_rule_changes(attacks, remedies));
+    let output =
+        renderer.report_output(report, changes + &renderer.render_caveats(attacks, bounds));
     let output = tables::attach(output, attacks, remedies.as_ref());
     let Some(remedies) = remedies else { return output };
-    output.picture("loss", renderer.loss_plot(remedies)).picture("errors", renderer.error_rates_plot(remedies))
+    output
+        .picture("loss", renderer.loss_plot(remedies))
+        .picture("errors", renderer.error_rates_plot(remedies))
 }
 
-fn reproducing_command(args: &Args, file: &Path, scenario: &Scenario, terms: &SearchOptions) -> Line {
-    let goal = Goal::ALL.iter().filter(|(_, goal)| *goal == terms.goal && *goal != Goal::Money).map(|(word, _)| word);
-    let line =
-        Line::new("stress").words([file.display()]).sets(&args.sets).option("--gate", args.gate.as_deref().map(Path::display));
-    let line = line.option("--goal", goal).option("--budget", terms.budget.map(Money::major)).list("--moves", &terms.moves);
+fn reproducing_command(
+    args: &Args,
+    file: &Path,
+    scenario: &Scenario,
+    terms: &SearchOptions,
+) -> Line {
+    let goal = Goal::ALL
+        .iter()
+        .filter(|(_, goal)| *goal == terms.goal && *goal != Goal::Money)
+        .map(|(word, _)| word);
+    let line = Line::new("stress")
+        .words([file.display()])
+        .sets(&args.sets)
+        .option("--gate", args.gate.as_deref().map(Path::display));
+    let line = line
+        .option("--goal", goal)
+        .option("--budget", terms.budget.map(Money::major))
+        .list("--moves", &terms.moves);
     let line = line
         .flag("--no-mitigations", args.no_mitigations)
         .option("--seed", [scenario.seed])
         .option("--search-runs", [terms.runs]);
-    line.option("--replicates", Some(terms.replicates).filter(|n| *n != SearchOptions::usual(scenario).replicates))
+    line.option(
+        "--replicates",
+        Some(terms.replicates).filter(|n| *n != SearchOptions::usual(scenario).replicates),
+    )
 }
 
 fn goal_parser() -> impl TypedValueParser<Value = Goal> {
-    let goal = |typed: String| Goal::ALL.iter().find(|(word, _)| *word == typed).map_or(Goal::Money, |(_, goal)| *goal);
+    let goal = |typed: String| {
+        Goal::ALL.iter().find(|(word, _)| *word == typed).map_or(Goal::Money, |(_, goal)| *goal)
+    };
     PossibleValuesParser::new(Goal::ALL.map(|(word, _)| word)).map(goal)
 }
 
@@ -200,7 +262,11 @@ fn parse_amount(text: &str) -> Result<Money, String> {
     if let Some(hint) = unambiguous_form(text).filter(|_| has_two_meanings(text)) {
         return Err(format!("expected an unambiguous amount: {hint}"));
     }
-    let major = text.replace(['_', ' '], "").parse::<f64>().ok().filter(|sum| (0.0..=MOST_MONEY).contains(sum));
+    let major = text
+        .replace(['_', ' '], "")
+        .parse::<f64>()
+        .ok()
+        .filter(|sum| (0.0..=MOST_MONEY).contains(sum));
     let major = major.ok_or("expected an amount of at least 0, such as `50000`")?;
     Ok(Money((major * Money::MAJOR as f64).round() as u64))
 }

@@ -12,18 +12,30 @@ use std::path::Path;
 pub const ATTACKS: &str = "attacks.csv";
 const CHANGES_FILE: &str = "changes.csv";
 
-pub fn attach<'a>(output: Output<'a>, holes: &Vulnerabilities, remedies: Option<&Remedies>) -> Output<'a> {
+pub fn attach<'a>(
+    output: Output<'a>,
+    holes: &Vulnerabilities,
+    remedies: Option<&Remedies>,
+) -> Output<'a> {
     let mut attacks: Vec<(String, &Attack)> =
         holes.holes.iter().zip(1..).map(|(attack, n)| (format!("attack-{n}"), attack)).collect();
-    let others = [("best-try", &holes.best_try), ("cheapest", &holes.cheapest), ("own", &holes.own)];
-    attacks.extend(others.into_iter().filter_map(|(stem, attack)| Some((stem.to_owned(), attack.as_ref()?))));
+    let others =
+        [("best-try", &holes.best_try), ("cheapest", &holes.cheapest), ("own", &holes.own)];
+    attacks.extend(
+        others.into_iter().filter_map(|(stem, attack)| Some((stem.to_owned(), attack.as_ref()?))),
+    );
     let Some(remedies) = remedies else { return with_attacks(output, &attacks) };
     for (letter, remedy) in lettered(remedies).skip(1) {
         let plans = ["-same-means", ""].into_iter().zip(&remedy.new_plans);
-        attacks.extend(plans.filter_map(|(whose, plan)| Some((format!("change-{letter}{whose}"), plan.as_ref()?))));
+        attacks.extend(
+            plans.filter_map(|(whose, plan)| {
+                Some((format!("change-{letter}{whose}"), plan.as_ref()?))
+            }),
+        );
     }
     let row = |(letter, remedy): (String, &Remedy)| {
-        let (burden, [modest, new]) = (remedy.burden, remedy.new_plans.each_ref().map(Option::as_ref));
+        let (burden, [modest, new]) =
+            (remedy.burden, remedy.new_plans.each_ref().map(Option::as_ref));
         let attacked = [
             remedy.old_plans[0],
             modest.map(|new| new.damage),
@@ -48,35 +60,61 @@ pub fn attach<'a>(output: Output<'a>, holes: &Vulnerabilities, remedies: Option<
             burden.suspended_days_innocent,
         ];
         let sets = Line::new("stress FILE").sets(&remedy.change.edits).0;
-        [letter, name(remedy), sets].into_iter().chain(attacked.into_iter().chain(unattacked).flat_map(interval_cells)).collect()
+        [letter, name(remedy), sets]
+            .into_iter()
+            .chain(attacked.into_iter().chain(unattacked).flat_map(interval_cells))
+            .collect()
     };
     let means = "old_damage,same_means_damage,damage,price,relief,\
         delay_median_censored_days,delay_p90_censored_days,good_blocked_share,harm_passed_share,\
         unfunded_share,delivered_value_per_month,delivery_delay_median_days,control_cost,dismissed_honest,suspended_days_honest,\
         dismissed_honest_under_attack,suspended_days_honest_under_attack,dismissed_innocent,suspended_days_innocent";
-    with_attacks(output, &attacks)
-        .file(CHANGES_FILE, csv_table(csv_header("change,words,command", means).chain(lettered(remedies).map(row))))
+    with_attacks(output, &attacks).file(
+        CHANGES_FILE,
+        csv_table(csv_header("change,words,command", means).chain(lettered(remedies).map(row))),
+    )
 }
 
 pub fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]) -> Output<'a> {
     let row = |(stem, attack): &(String, &Attack)| {
-        let means = [attack.damage, attack.price, attack.gain, attack.success].map(Some).into_iter().flat_map(interval_cells);
-        [format!("{stem}.toml"), attack.who.clone(), plan_text(attack)].into_iter().chain(means).collect()
+        let means = [attack.damage, attack.price, attack.gain, attack.success]
+            .map(Some)
+            .into_iter()
+            .flat_map(interval_cells);
+        [format!("{stem}.toml"), attack.who.clone(), plan_text(attack)]
+            .into_iter()
+            .chain(means)
+            .collect()
     };
-    let output =
-        output.file(ATTACKS, csv_table(csv_header("file,who,how", "damage,price,gain,success").chain(attacks.iter().map(row))));
-    attacks
-        .iter()
-        .fold(output, |output, (stem, attack)| output.file(&format!("{stem}.toml"), attack.scenario.clone().into_bytes()))
+    let output = output.file(
+        ATTACKS,
+        csv_table(
+            csv_header("file,who,how", "damage,price,gain,success").chain(attacks.iter().map(row)),
+        ),
+    );
+    attacks.iter().fold(output, |output, (stem, attack)| {
+        output.file(&format!("{stem}.toml"), attack.scenario.clone().into_bytes())
+    })
 }
 
-/// Removes the files of an earlier search that this one does not replace, so that they are not mistaken for its results.
+/// Removes the files of an earlier search that this one does not replace, so that they are not
+/// mistaken for its results.
 pub fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> Output<'a> {
-    let Ok(older) = folkmoot_model::input::Limit::SMALL.read_text(&folder.join(ATTACKS)) else { return output };
-    let is_plan =
-        |name: &&str| name.strip_suffix(".toml").is_some_and(|stem| stem.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'));
+    let Ok(older) = folkmoot_model::input::Limit::SMALL.read_text(&folder.join(ATTACKS)) else {
+        return output;
+    };
+    let is_plan = |name: &&str| {
+        name.strip_suffix(".toml")
+            .is_some_and(|stem| stem.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'))
+    };
     let plans = older.lines().filter_map(|line| line.split(',').next()).filter(is_plan);
-    for name in plans.chain([CHANGES_FILE, "plots/loss.svg", "plots/loss.png", "plots/errors.svg", "plots/errors.png"]) {
+    for name in plans.chain([
+        CHANGES_FILE,
+        "plots/loss.svg",
+        "plots/loss.png",
+        "plots/errors.svg",
+        "plots/errors.png",
+    ]) {
         if folder.join(name).exists() && output.draw().iter().all(|(own, _)| own != name) {
             output = output.file(name, Vec::new());
         }
@@ -85,10 +123,13 @@ pub fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> Output<'
 }
 
 fn csv_header(words: &str, means: &str) -> impl Iterator<Item = Vec<String>> {
-    let means = means.split(',').flat_map(|id| ["", "_low", "_high"].map(|end| format!("{id}{end}")));
+    let means =
+        means.split(',').flat_map(|id| ["", "_low", "_high"].map(|end| format!("{id}{end}")));
     std::iter::once(header_row(words).into_iter().chain(means).collect())
 }
 
 fn interval_cells(mean: Option<Mean>) -> [String; 3] {
-    mean.map_or_else(Default::default, |Mean { mean, low, high }| [mean, low, high].map(|value| value.to_string()))
+    mean.map_or_else(Default::default, |Mean { mean, low, high }| {
+        [mean, low, high].map(|value| value.to_string())
+    })
 }

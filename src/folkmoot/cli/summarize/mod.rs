@@ -63,10 +63,12 @@ pub struct Args {
     /// Axes to group the runs by [default: all levers]
     #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
     by: Vec<String>,
-    /// Ids of the metrics to report; `all` for every one [default: those that the experiment reports]
+    /// Ids of the metrics to report; `all` for every one
+    /// [default: those that the experiment reports]
     #[arg(long, alias = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
-    /// The setting to compare the others with; give once per axis [default: from the experiment, otherwise the first]
+    /// The setting to compare the others with; give once per axis
+    /// [default: from the experiment, otherwise the first]
     #[arg(long, value_name = "PATH=VALUE")]
     baseline: Vec<String>,
     /// Indifference zone: differences up to this size are treated as unimportant
@@ -98,17 +100,28 @@ pub fn analyse(args: &Args) -> Result<String, Failure> {
     let report = SummaryReport::new(&tables, &args.metrics, &args.by, &args.baseline, zone)?;
     let SummaryReport { settings, question, .. } = &report;
     let all_metrics = Vec::from_iter(0..tables.metrics.len());
-    if !settings.by.is_empty() && (args.force || [SETTINGS, CONTRASTS].iter().any(|name| !args.folder.join(name).exists())) {
+    if !settings.by.is_empty()
+        && (args.force || [SETTINGS, CONTRASTS].iter().any(|name| !args.folder.join(name).exists()))
+    {
         let is_complete = report.answers.iter().map(|answer| &answer.metric).eq(&all_metrics);
-        let all = if is_complete { &report.answers } else { &summarize_metrics(&tables, settings, &all_metrics, *question)? };
+        let all = if is_complete {
+            &report.answers
+        } else {
+            &summarize_metrics(&tables, settings, &all_metrics, *question)?
+        };
         let contrasts = answers::contrasts(&tables, settings, all, question.baseline);
         let files = [(SETTINGS, answers::settings(&tables, settings, all)), (CONTRASTS, contrasts)];
         result_folders::write_derived(&args.folder, &files, args.force);
     }
     if !args.folder.join(SUMMARY).exists() {
         let points = Settings::of(&tables, &Vec::from_iter(0..tables.axes.len()))?;
-        let all = summarize_metrics(&tables, &points, &all_metrics, Question { baseline: 0, zone })?;
-        result_folders::write_derived(&args.folder, &[(SUMMARY, answers::summary(&tables, &points, &all))], false);
+        let all =
+            summarize_metrics(&tables, &points, &all_metrics, Question { baseline: 0, zone })?;
+        result_folders::write_derived(
+            &args.folder,
+            &[(SUMMARY, answers::summary(&tables, &points, &all))],
+            false,
+        );
     }
     Ok(Output::new(args.json, || text::render(&report), || &report).text)
 }

@@ -1,6 +1,8 @@
 //! Text output of `summarize`: the main finding, then a table per metric.
 
-use crate::cli::number_format::{aligned_table, more_line, n_listed, prefixed, standing_mark, unit_suffix, value, with_unit};
+use crate::cli::number_format::{
+    aligned_table, more_line, n_listed, prefixed, standing_mark, unit_suffix, value, with_unit,
+};
 use crate::export::survey::shown_settings;
 use crate::metrics::Unit;
 use crate::report::SummaryReport;
@@ -12,11 +14,20 @@ use folkmoot_base::format;
 
 /// Renders the report.
 pub fn render(report: &SummaryReport) -> String {
-    let one = |answer: &Answer| finding_lines(&report.metric_evidence(answer)) + &regret_note(report, answer);
-    let mut text =
-        if report.settings.along.is_empty() { report.answers.iter().map(one).collect() } else { confounding_note(report) };
+    let one = |answer: &Answer| {
+        finding_lines(&report.metric_evidence(answer)) + &regret_note(report, answer)
+    };
+    let mut text = if report.settings.along.is_empty() {
+        report.answers.iter().map(one).collect()
+    } else {
+        confounding_note(report)
+    };
     text += &format!("\n{}\n", describe_runs(report));
-    if report.answers.iter().any(|answer| report.tables.metrics[answer.metric].unit == Some(Unit::MeritPerMonth)) {
+    if report
+        .answers
+        .iter()
+        .any(|answer| report.tables.metrics[answer.metric].unit == Some(Unit::MeritPerMonth))
+    {
         text.extend(report.tables.about.value_unit_note.iter().map(|note| format!("{note}\n")));
     }
     for answer in &report.answers {
@@ -29,7 +40,8 @@ pub fn render(report: &SummaryReport) -> String {
 
 /// Explains that the grouping levers are confounded with others.
 fn confounding_note(report: &SummaryReport) -> String {
-    let [by, along] = [&report.settings.by, &report.settings.along].map(|axes| report.axis_names(axes).join(", "));
+    let [by, along] = [&report.settings.by, &report.settings.along]
+        .map(|axes| report.axis_names(axes).join(", "));
     let all = format!("{by}, {along}").replace(", ", ",");
     format!(
         "Settings of {by} also differ in {along}: this design cannot separate their effects. `--by {all}` groups by \
@@ -39,25 +51,46 @@ fn confounding_note(report: &SummaryReport) -> String {
 
 /// Which setting is the safest choice, where that is not the one with the best mean.
 fn regret_note(report: &SummaryReport, answer: &Answer) -> String {
-    let differing = answer.least_regret().filter(|(safest, _)| answer.best().is_some_and(|best| best != *safest));
+    let differing = answer
+        .least_regret()
+        .filter(|(safest, _)| answer.best().is_some_and(|best| best != *safest));
     let Some((safest, regret)) = differing else { return String::new() };
     let unit = report.tables.metrics[answer.metric].unit;
     let settings = report.settings.shown(report.tables, safest);
-    format!("  Least regret: {settings}, at most {} behind the best setting in any world.\n", with_unit(unit, regret))
+    format!(
+        "  Least regret: {settings}, at most {} behind the best setting in any world.\n",
+        with_unit(unit, regret)
+    )
 }
 
 /// Describes the runs, the intervals and the marks.
 fn describe_runs(report: &SummaryReport) -> String {
     let (tables, settings) = (report.tables, &report.settings);
     let (n, runs) = (settings.len(), tables.n_rows());
-    let names: Vec<String> = settings.by.iter().map(|&axis| tables.axes[axis].short.clone()).collect();
-    let of = if names.is_empty() { "runs of one scenario".to_owned() } else { format!("{n} settings of {}", list(&names)) };
-    let worlds = if settings.n_worlds > 1 { format!(" in {} worlds", settings.n_worlds) } else { String::new() };
+    let names: Vec<String> =
+        settings.by.iter().map(|&axis| tables.axes[axis].short.clone()).collect();
+    let of = if names.is_empty() {
+        "runs of one scenario".to_owned()
+    } else {
+        format!("{n} settings of {}", list(&names))
+    };
+    let worlds = if settings.n_worlds > 1 {
+        format!(" in {} worlds", settings.n_worlds)
+    } else {
+        String::new()
+    };
     let beside = prefixed(", ", &settings.beside());
-    let mut text = format!("{}: {of}{worlds}{beside}, {} in all. ", tables.about.name, format_count_with_noun(runs, "run"));
+    let mut text = format!(
+        "{}: {of}{worlds}{beside}, {} in all. ",
+        tables.about.name,
+        format_count_with_noun(runs, "run")
+    );
     if tables.failed > 0 {
         let are = if tables.failed == 1 { "is" } else { "are" };
-        text += &format!("{} failed and {are} not counted. ", format_count_with_noun(tables.failed as usize, "run"));
+        text += &format!(
+            "{} failed and {are} not counted. ",
+            format_count_with_noun(tables.failed as usize, "run")
+        );
     }
     if report.answers.iter().any(|answer| has_replicates(&answer.sights)) {
         let over = match settings.over {
@@ -66,12 +99,19 @@ fn describe_runs(report: &SummaryReport) -> String {
         };
         text += &format!("In brackets: 95 % intervals of the mean over {over}.");
     }
-    if n > 1 && (report.has_chosen_baseline || report.answers.iter().any(|answer| has_replicates(&answer.sights))) {
+    if n > 1
+        && (report.has_chosen_baseline
+            || report.answers.iter().any(|answer| has_replicates(&answer.sights)))
+    {
         let zone = format::trimmed(100.0 * report.question.zone, 6);
         let from = settings.shown(tables, report.question.baseline);
         let pairing = if settings.are_paired() { ", with common random numbers" } else { "" };
         text += &format!("\nDifferences are from {from}{pairing}");
-        if report.answers.iter().any(|answer| answer.best().is_some() && is_testable(&answer.sights)) {
+        if report
+            .answers
+            .iter()
+            .any(|answer| answer.best().is_some() && is_testable(&answer.sights))
+        {
             text += &format!(
                 "; p is Holm-adjusted over the settings; near: within {zone} % of the best at 95 % confidence.\n* \
                      best mean; ~ not significantly worse. Unmarked settings are worse than the best (95 % simultaneous \
@@ -89,7 +129,10 @@ fn format_count_with_noun(n: usize, what: &str) -> String {
 
 fn metric_heading(measure: &Measure) -> String {
     let unit = prefixed(", ", measure.unit.map_or("", unit_suffix).trim());
-    let way = measure.better.more().map_or("", |more| if more { " (higher is better)" } else { " (lower is better)" });
+    let way = measure
+        .better
+        .more()
+        .map_or("", |more| if more { " (higher is better)" } else { " (lower is better)" });
     format!("{}{unit}{way}", measure.id)
 }
 
@@ -99,8 +142,13 @@ fn setting_rows(report: &SummaryReport, answer: &Answer) -> Vec<Vec<String>> {
     let (n, several) = (report.settings.len(), has_replicates(&answer.sights));
     let has_best = n > 1 && several && !answer.near.is_empty();
     let differs = n > 1 && (several || report.has_chosen_baseline);
-    let mut header: Vec<String> = report.settings.by.iter().map(|&axis| report.tables.axes[axis].short.clone()).collect();
-    let names: &[&str] = if several { &["n", "mean", "by", "sd", "5 %", "25 %", "median", "75 %", "95 %"] } else { &["value"] };
+    let mut header: Vec<String> =
+        report.settings.by.iter().map(|&axis| report.tables.axes[axis].short.clone()).collect();
+    let names: &[&str] = if several {
+        &["n", "mean", "by", "sd", "5 %", "25 %", "median", "75 %", "95 %"]
+    } else {
+        &["value"]
+    };
     header.extend(names.iter().map(|name| (*name).to_owned()));
     if differs {
         header.push("difference".to_owned());
@@ -108,19 +156,36 @@ fn setting_rows(report: &SummaryReport, answer: &Answer) -> Vec<Vec<String>> {
     }
     if has_best {
         header.push("near".to_owned());
-        header.extend((!answer.worlds.is_empty()).then_some(["worst", "regret"]).into_iter().flatten().map(str::to_owned));
+        header.extend(
+            (!answer.worlds.is_empty())
+                .then_some(["worst", "regret"])
+                .into_iter()
+                .flatten()
+                .map(str::to_owned),
+        );
     }
     let mut rows = vec![header];
-    for (setting, mut row) in shown_settings(&report.settings.cells[..n_listed(n)]).into_iter().enumerate() {
+    for (setting, mut row) in
+        shown_settings(&report.settings.cells[..n_listed(n)]).into_iter().enumerate()
+    {
         let cells = statistics_cells(measure, &answer.sights[setting], is_testable(&answer.sights));
         row.extend(if several { cells.to_vec() } else { vec![cells[1].clone()] });
         if differs {
-            row.extend(difference_cells(measure, answer, setting).into_iter().take(if several { 2 } else { 1 }));
+            row.extend(difference_cells(measure, answer, setting).into_iter().take(if several {
+                2
+            } else {
+                1
+            }));
         }
         if has_best {
             row.push(if answer.near[setting] { "yes" } else { "" }.to_owned());
             let worst = answer.worlds.get(setting).copied().flatten();
-            row.extend(worst.into_iter().flat_map(|worst| [worst.mean, worst.regret]).map(|worst| value(measure.unit, worst)));
+            row.extend(
+                worst
+                    .into_iter()
+                    .flat_map(|worst| [worst.mean, worst.regret])
+                    .map(|worst| value(measure.unit, worst)),
+            );
         }
         rows.push(row);
     }
@@ -137,13 +202,27 @@ fn statistics_cells(measure: &Measure, sight: &RankedSetting, marked: bool) -> [
     let mark = if marked { standing_mark(sight) } else { "" };
     let mean = shown(summary.mean) + &interval_text(measure.unit, summary.interval) + mark;
     let by = summary.interval.map_or("", |interval| interval.method.name());
-    let [a, b, c, d, e] = [summary.q05, summary.q25, summary.q50, summary.q75, summary.q95].map(shown);
-    [summary.n.to_string(), mean, by.to_owned(), summary.sd.map(shown).unwrap_or_default(), a, b, c, d, e]
+    let [a, b, c, d, e] =
+        [summary.q05, summary.q25, summary.q50, summary.q75, summary.q95].map(shown);
+    [
+        summary.n.to_string(),
+        mean,
+        by.to_owned(),
+        summary.sd.map(shown).unwrap_or_default(),
+        a,
+        b,
+        c,
+        d,
+        e,
+    ]
 }
 
 fn difference_cells(measure: &Measure, answer: &Answer, setting: usize) -> [String; 2] {
-    let Some(contrast) = answer.contrasts[setting] else { return ["baseline".to_owned(), String::new()] };
+    let Some(contrast) = answer.contrasts[setting] else {
+        return ["baseline".to_owned(), String::new()];
+    };
     let Some(paired) = contrast.paired else { return ["no paired runs".to_owned(), String::new()] };
-    let difference = value(measure.unit, paired.difference) + &interval_text(measure.unit, paired.interval);
+    let difference =
+        value(measure.unit, paired.difference) + &interval_text(measure.unit, paired.interval);
     [difference, contrast.p_holm.map_or_else(String::new, format::p_value)]
 }

@@ -1,4 +1,5 @@
-//! Text output of `sweep --dry-run`: the points, and the estimated runs, duration and size of the output.
+//! Text output of `sweep --dry-run`: the points, and the estimated runs, duration and size of the
+//! output.
 
 use super::text::describe_design;
 use crate::cli::number_format::{aligned_table, more_line};
@@ -12,25 +13,45 @@ const MAX_LISTED_POINTS: usize = 20;
 
 /// Renders the plan and its estimate.
 pub fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
-    let header = std::iter::once("point".to_owned()).chain(plan.axes.iter().map(|axis| axis.short.clone()));
-    let listed =
-        plan.points.iter().take(MAX_LISTED_POINTS).map(|point| std::iter::once(point.id.clone()).chain(point.values.clone()));
-    let rows = std::iter::once(header.collect::<Vec<String>>()).chain(listed.map(Iterator::collect));
+    let header =
+        std::iter::once("point".to_owned()).chain(plan.axes.iter().map(|axis| axis.short.clone()));
+    let listed = plan
+        .points
+        .iter()
+        .take(MAX_LISTED_POINTS)
+        .map(|point| std::iter::once(point.id.clone()).chain(point.values.clone()));
+    let rows =
+        std::iter::once(header.collect::<Vec<String>>()).chain(listed.map(Iterator::collect));
     let mut text = format!("{}\n{}\n\n{}", plan.name, plan.question, aligned_table(rows));
     text += &more_line(plan.points.len(), MAX_LISTED_POINTS, "more");
-    let [points, most, runs] =
-        [format::count(plan.points.len()), format::count(plan.replicates.most()), format::count(probe.runs)];
+    let [points, most, runs] = [
+        format::count(plan.points.len()),
+        format::count(plan.replicates.most()),
+        format::count(probe.runs),
+    ];
     let at_most = if plan.is_adaptive() { "at most " } else { "" };
-    text += &format!("\n{}: {points} points, {at_most}{most} replicates each, {at_most}{runs} runs\n", describe_design(plan));
+    text += &format!(
+        "\n{}: {points} points, {at_most}{most} replicates each, {at_most}{runs} runs\n",
+        describe_design(plan)
+    );
     if let n @ 1.. = plan.n_too_large() {
-        text += &format!("{n} of the points exceed the size limit of a run: their rows will have the status `too_large`\n");
+        text += &format!(
+            "{n} of the points exceed the size limit of a run: their rows will have the status `too_large`\n"
+        );
     }
-    let (each, time, size) = (probe.seconds_each * 1e3, format_duration(probe.seconds), in_bytes(probe.bytes as f64));
+    let (each, time, size) =
+        (probe.seconds_each * 1e3, format_duration(probe.seconds), in_bytes(probe.bytes as f64));
     if probe.cut {
         let enough = ENOUGH.as_secs();
-        return text + &format!("a pilot run had not finished after {enough} s: more than {time} on {threads} threads\n");
+        return text
+            + &format!(
+                "a pilot run had not finished after {enough} s: more than {time} on {threads} threads\n"
+            );
     }
-    text + &format!("{} pilot runs: {each:.1} ms each; about {time} on {threads} threads, {size} of tables\n", probe.tried)
+    text + &format!(
+        "{} pilot runs: {each:.1} ms each; about {time} on {threads} threads, {size} of tables\n",
+        probe.tried
+    )
 }
 
 fn format_duration(seconds: f64) -> String {

@@ -8,7 +8,10 @@
 //! ```
 
 use super::text;
-use crate::cli::{Failure, Output, default_args, discover, messages, plot, plot_option, run_options, sensitivity, summarize};
+use crate::cli::{
+    Failure, Output, default_args, discover, messages, plot, plot_option, run_options, sensitivity,
+    summarize,
+};
 use crate::experiment::sweep::{SweepRequest, SweepResults};
 use crate::export::survey::SAMPLED;
 use crate::export::sweep::SweepSummary;
@@ -29,15 +32,23 @@ const MAX_PANELS: usize = 12;
 /// When the cases of the experiment cannot be read.
 pub fn check_cases(plan: &Plan, experiment: &Path) -> Result<(), Failure> {
     let Some(cases) = &plan.asked.cases else { return Ok(()) };
-    let metrics: Vec<(&str, Option<Unit>)> = plan.columns.iter().map(|column| (column.id.as_str(), Some(column.unit))).collect();
-    Ok(Condition::parse(cases, &format!("{}, `cases`", experiment.display()), &metrics).map(drop)?)
+    let metrics: Vec<(&str, Option<Unit>)> =
+        plan.columns.iter().map(|column| (column.id.as_str(), Some(column.unit))).collect();
+    Ok(Condition::parse(cases, &format!("{}, `cases`", experiment.display()), &metrics)
+        .map(drop)?)
 }
 
 /// Rejects `--series raw` for an experiment without reporting dates.
 pub fn ensure_series(plan: &Plan, raw: bool) -> Result<(), Failure> {
     if raw && plan.dated.is_empty() {
-        let hint = "set `report_every = \"30 days\"` at the top of the experiment, or omit `--series`";
-        return Err(Failure::wrong("--series raw", "an experiment without reporting dates", "one with `report_every`", hint));
+        let hint =
+            "set `report_every = \"30 days\"` at the top of the experiment, or omit `--series`";
+        return Err(Failure::wrong(
+            "--series raw",
+            "an experiment without reporting dates",
+            "one with `report_every`",
+            hint,
+        ));
     }
     Ok(())
 }
@@ -48,9 +59,14 @@ pub fn execute(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCo
     let hint = run_options::resume_hint(request.how.mode == Mode::Force);
     let (mut finished, already) = run_options::run_sweep(request, &hint)?;
     // A shard has no summary; `merge` reports it.
-    let text = finished.told.as_ref().map(|summary| analyse(request.plan, summary, &finished, request.how.out, again));
+    let text = finished
+        .told
+        .as_ref()
+        .map(|summary| analyse(request.plan, summary, &finished, request.how.out, again));
     let text = text.transpose()?.unwrap_or_default();
-    let model = request.parts.map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
+    let model = request
+        .parts
+        .map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
     Output::new(json, || text, || SweepReport::new(request.plan, &finished, &model)).print()?;
     let undrawn = finished.told.as_mut().and_then(|told| told.undrawn.take());
     let code = run_options::report_completion(request.how.out, already, &finished.runs, undrawn)?;
@@ -63,8 +79,15 @@ pub fn execute(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCo
 /// Runs the analyses, writes their tables and plots into the folder, and returns the text.
 ///
 /// # Errors
-/// When the tables cannot be read. An analysis that does not apply to these runs only gives a warning.
-fn analyse(plan: &Plan, summary: &SweepSummary, finished: &SweepResults, folder: &Path, again: &str) -> Result<String, Failure> {
+/// When the tables cannot be read. An analysis that does not apply to these runs only gives a
+/// warning.
+fn analyse(
+    plan: &Plan,
+    summary: &SweepSummary,
+    finished: &SweepResults,
+    folder: &Path,
+    again: &str,
+) -> Result<String, Failure> {
     let asked = &plan.asked;
     let mut answers = Vec::new();
     if asked.depends {
@@ -81,12 +104,21 @@ fn analyse(plan: &Plan, summary: &SweepSummary, finished: &SweepResults, folder:
         n if n > SAMPLED => Some(Kind::Multiples),
         _ => None,
     };
-    let over_time = (!plan.dated.is_empty() && summary.settings.len() <= MAX_PANELS).then_some(Kind::Time);
+    let over_time =
+        (!plan.dated.is_empty() && summary.settings.len() <= MAX_PANELS).then_some(Kind::Time);
     let reports = |id: &&str| plan.column(id).is_some_and(|column| plan.reported.contains(&column));
     let has_front = [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT].iter().all(reports);
-    let front = (has_front && (2..=SAMPLED).contains(&summary.settings.len())).then_some(Kind::Front);
-    for kind in picture.into_iter().chain(front).chain(over_time).filter(|_| plot_option::chosen_plots() != Plots::None) {
-        plot::run(&default_args(["--kind", kind.word()], folder)).map(drop).or_else(warn_if_invalid_input)?;
+    let front =
+        (has_front && (2..=SAMPLED).contains(&summary.settings.len())).then_some(Kind::Front);
+    for kind in picture
+        .into_iter()
+        .chain(front)
+        .chain(over_time)
+        .filter(|_| plot_option::chosen_plots() != Plots::None)
+    {
+        plot::run(&default_args(["--kind", kind.word()], folder))
+            .map(drop)
+            .or_else(warn_if_invalid_input)?;
     }
     let mut texts = Vec::new();
     for answer in answers {
@@ -95,7 +127,8 @@ fn analyse(plan: &Plan, summary: &SweepSummary, finished: &SweepResults, folder:
     Ok(text::render(plan, summary, finished, &texts, again))
 }
 
-/// Turns invalid input into a warning, because the sweep itself is complete. Other failures are passed on.
+/// Turns invalid input into a warning, because the sweep itself is complete. Other failures are
+/// passed on.
 fn warn_if_invalid_input(failure: Failure) -> Result<(), Failure> {
     if failure.is_wrong_request() {
         messages::say_rendered(&failure.as_warning());

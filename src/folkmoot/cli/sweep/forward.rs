@@ -1,7 +1,8 @@
 //! Which options of `sweep --slurm` go to which job.
 //!
-//! Options are taken from the parsed command line, not from a list kept here, so a new option of `sweep` reaches the array job, and
-//! the merge job if `merge` has it too, without a change to this file.
+//! Options are taken from the parsed command line, not from a list kept here, so a new option of
+//! `sweep` reaches the array job, and the merge job if `merge` has it too, without a change to this
+//! file.
 
 use crate::cli::{Failure, merge};
 use crate::text::quoted;
@@ -9,7 +10,8 @@ use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Args, Command};
 
 /// Arguments that the scripts express in their own way.
-const UNFORWARDED_ARGUMENTS: [&str; 6] = ["experiment", "out", "slurm", "slurm_time", "threads", "force"];
+const UNFORWARDED_ARGUMENTS: [&str; 6] =
+    ["experiment", "out", "slurm", "slurm_time", "threads", "force"];
 
 /// Options as shell words, each with a space before it.
 #[derive(Default)]
@@ -32,7 +34,8 @@ pub fn command() -> Command {
 pub fn options(given: &ArgMatches) -> Result<Forwarded, Failure> {
     let (sweep, merge) = (command(), merge::Args::augment_args(Command::new("merge")));
     let mut forwarded = Forwarded::default();
-    let is_given = |arg: &&Arg| given.value_source(arg.get_id().as_str()) == Some(ValueSource::CommandLine);
+    let is_given =
+        |arg: &&Arg| given.value_source(arg.get_id().as_str()) == Some(ValueSource::CommandLine);
     for arg in sweep.get_arguments().filter(is_given) {
         let words = argument_as_shell_words(arg, given)?;
         if !UNFORWARDED_ARGUMENTS.contains(&arg.get_id().as_str()) {
@@ -50,9 +53,21 @@ fn argument_as_shell_words(arg: &Arg, given: &ArgMatches) -> Result<String, Fail
     if !arg.get_action().takes_values() {
         return Ok(format!(" {name}"));
     }
-    let values = given.get_raw(arg.get_id().as_str()).into_iter().flatten().map(|value| match value.to_str() {
-        Some(value) => Ok(format!(" {name}{}{}", if value.starts_with('-') { '=' } else { ' ' }, quoted(value))),
-        None => Err(Failure::wrong(&name, &value.to_string_lossy(), "a name in UTF-8, for the scripts", "rename it")),
-    });
+    let values =
+        given.get_raw(arg.get_id().as_str()).into_iter().flatten().map(|value| {
+            match value.to_str() {
+                Some(value) => Ok(format!(
+                    " {name}{}{}",
+                    if value.starts_with('-') { '=' } else { ' ' },
+                    quoted(value)
+                )),
+                None => Err(Failure::wrong(
+                    &name,
+                    &value.to_string_lossy(),
+                    "a name in UTF-8, for the scripts",
+                    "rename it",
+                )),
+            }
+        });
     values.collect()
 }

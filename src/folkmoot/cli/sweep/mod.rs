@@ -1,10 +1,12 @@
-//! `folkmoot sweep`: runs one scenario under many rules and in many worlds, writes a result folder and prints a table.
+//! `folkmoot sweep`: runs one scenario under many rules and in many worlds, writes a result folder
+//! and prints a table.
 //!
 //! # On a cluster
 //!
-//! With any scheduler, `sweep --shard I/N` runs shard I of N, and `merge` joins the shards, byte-identical to an unsharded
-//! sweep. Each shard has its own subfolder of one `--out` folder, so only the disk is shared. [`CLUSTER_HELP`] has a line for each
-//! scheduler; the two below need more.
+//! With any scheduler, `sweep --shard I/N` runs shard I of N, and `merge` joins the shards,
+//! byte-identical to an unsharded sweep. Each shard has its own subfolder of one `--out` folder, so
+//! only the disk is shared. [`CLUSTER_HELP`] has a line for each scheduler; the two below need
+//! more.
 //!
 //! AWS Batch, with a job definition whose image holds folkmoot and mounts a shared file system:
 //!
@@ -16,7 +18,8 @@
 //!   --container-overrides '{"command": ["sh", "-c", "folkmoot merge /data/window || [ $? -eq 3 ]"]}'
 //! ```
 //!
-//! Kubernetes, an indexed job on a volume that all pods may write; then a plain job with `folkmoot merge`:
+//! Kubernetes, an indexed job on a volume that all pods may write; then a plain job with
+//! `folkmoot merge`:
 //!
 //! ```yaml
 //! apiVersion: batch/v1
@@ -174,18 +177,26 @@ pub struct Args {
 /// # Errors
 /// What is wrong with the experiment, its scenario, a point, the folder or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let plan = Plan::load(&args.experiment, Overrides { seed: args.seed, replicates: args.replicates })?;
+    let plan =
+        Plan::load(&args.experiment, Overrides { seed: args.seed, replicates: args.replicates })?;
     super::scenario::warn(&plan.warnings);
     execution::check_cases(&plan, &args.experiment)?;
     if args.dry_run {
         let threads = run_options::thread_count(args.running.threads);
         let report = DryRunReport::new(&plan, threads);
-        return Output::new(args.json, || dry_run::render(&plan, threads, &report.estimate), || &report).print();
+        return Output::new(
+            args.json,
+            || dry_run::render(&plan, threads, &report.estimate),
+            || &report,
+        )
+        .print();
     }
     let whole = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     match sweep::ensure_shards_of_current_model(&whole) {
         Err(_) if args.running.folder_options.force => {
-            messages::say("warning: this folder has shards from another model version; run all of them again before `merge`");
+            messages::say(
+                "warning: this folder has shards from another model version; run all of them again before `merge`",
+            );
         }
         checked => checked?,
     }
@@ -205,8 +216,16 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let command = Line::sweep(&file_name(&args.experiment), args.seed, args.replicates).0;
     let how = args.running.how(&command, &out);
     // A part that was lost is run again by the same line.
-    let mode = if args.shard.is_some() && how.mode == Mode::Fresh { Mode::Resume } else { how.mode };
-    let request = SweepRequest { plan: &plan, shard: args.shard, parts: None, how: RunOptions { mode, ..how } };
-    let again = Line::sweep(&args.experiment.to_string_lossy(), args.seed, args.replicates).out(args.out.as_deref()).0;
+    let mode =
+        if args.shard.is_some() && how.mode == Mode::Fresh { Mode::Resume } else { how.mode };
+    let request = SweepRequest {
+        plan: &plan,
+        shard: args.shard,
+        parts: None,
+        how: RunOptions { mode, ..how },
+    };
+    let again = Line::sweep(&args.experiment.to_string_lossy(), args.seed, args.replicates)
+        .out(args.out.as_deref())
+        .0;
     execution::execute(&request, args.json, &again)
 }

@@ -4,7 +4,8 @@ use crate::cli::terminal::environment_variable;
 use crate::plan::Shard;
 
 /// Where engines say which job this is: Slurm, Kubernetes, AWS Batch, HyperQueue.
-const JOB_INDEX_VARIABLES: [&str; 4] = ["SLURM_ARRAY_TASK_ID", "JOB_COMPLETION_INDEX", "AWS_BATCH_JOB_ARRAY_INDEX", "HQ_TASK_ID"];
+const JOB_INDEX_VARIABLES: [&str; 4] =
+    ["SLURM_ARRAY_TASK_ID", "JOB_COMPLETION_INDEX", "AWS_BATCH_JOB_ARRAY_INDEX", "HQ_TASK_ID"];
 
 /// Reads a part.
 ///
@@ -12,7 +13,10 @@ const JOB_INDEX_VARIABLES: [&str; 4] = ["SLURM_ARRAY_TASK_ID", "JOB_COMPLETION_I
 /// In words, when it is none, or no engine says which.
 pub fn parse(text: &str) -> Result<Shard, String> {
     let Some(of) = text.strip_prefix("env/") else { return Shard::parse(text) };
-    let number = JOB_INDEX_VARIABLES.iter().find_map(|name| environment_variable(name)?.into_string().ok());
-    let number = number.ok_or_else(|| format!("expected one of {} to be set, found none", JOB_INDEX_VARIABLES.join(", ")))?;
+    let number =
+        JOB_INDEX_VARIABLES.iter().find_map(|name| environment_variable(name)?.into_string().ok());
+    let number = number.ok_or_else(|| {
+        format!("expected one of {} to be set, found none", JOB_INDEX_VARIABLES.join(", "))
+    })?;
     Shard::parse(&format!("{number}/{of}"))
 }

@@ -1,4 +1,5 @@
-//! `sweep --slurm N`: writes the scripts that run a sweep as an array job and then merge its shards.
+//! `sweep --slurm N`: writes the scripts that run a sweep as an array job and then merge its
+//! shards.
 //!
 //! ```text
 //!   sbatch NAME.sbatch        N tasks, each `sweep --shard env/N`; a task that is lost is queued again and goes on
@@ -26,13 +27,15 @@ struct JobScripts<'a> {
     n_shards: u64,
 }
 
-/// Writes both scripts into the current folder and prints the line that submits them. `name` is the experiment's, and `out` the
-/// result folder.
+/// Writes both scripts into the current folder and prints the line that submits them. `name` is the
+/// experiment's, and `out` the result folder.
 ///
 /// # Errors
 /// When a script exists already, or cannot be written.
 pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Failure> {
-    let given = forward::command().try_get_matches_from(std::env::args_os().skip(1)).expect("the same line was parsed before");
+    let given = forward::command()
+        .try_get_matches_from(std::env::args_os().skip(1))
+        .expect("the same line was parsed before");
     let jobs = JobScripts::new(args, &given, (name, out), parts)?;
     let files = [format!("{name}.sbatch"), format!("{name}-merge.sbatch")].map(PathBuf::from);
     let force = args.running.folder_options.force;
@@ -41,12 +44,21 @@ pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Fail
     claim.write(&[jobs.array_script().as_bytes(), jobs.merge_script().as_bytes()])?;
     let [array, merge] = files.map(|path| shell_quoted_path(&path));
     // `--parsable` prints `ID;CLUSTER` on a site with several clusters.
-    messages::print(&format!("job=$(sbatch --parsable {array}) && sbatch --dependency=afterok:\"${{job%%;*}}\" {merge}\n"))?;
+    messages::print(&format!(
+        "job=$(sbatch --parsable {array}) && sbatch --dependency=afterok:\"${{job%%;*}}\" {merge}\n"
+    ))?;
     messages::say(&format!("written: {array} and {merge}; the line above submits both"));
-    messages::say(&format!("each job has a time limit of {} (`--slurm-time` sets it)", jobs.time_limit()));
-    messages::say("if a task fails or runs out of time, the merge is cancelled: submit both again with the same line");
+    messages::say(&format!(
+        "each job has a time limit of {} (`--slurm-time` sets it)",
+        jobs.time_limit()
+    ));
+    messages::say(
+        "if a task fails or runs out of time, the merge is cancelled: submit both again with the same line",
+    );
     messages::say(match force {
-        true => "every submission starts over; to continue instead, change `--force` to `--resume` in both scripts",
+        true => {
+            "every submission starts over; to continue instead, change `--force` to `--resume` in both scripts"
+        }
         false => "finished shards then exit at once, and the others continue where they stopped",
     });
     Ok(())
@@ -61,7 +73,10 @@ pub fn time(text: &str) -> Result<String, String> {
     let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     match is_number(days) && clock.split(':').all(is_number) && clock.split(':').count() <= 3 {
         true => Ok(text.to_owned()),
-        false => Err("expected MINUTES, HOURS:MINUTES:SECONDS or DAYS-HOURS, such as `12:00:00`".to_owned()),
+        false => {
+            Err("expected MINUTES, HOURS:MINUTES:SECONDS or DAYS-HOURS, such as `12:00:00`"
+                .to_owned())
+        }
     }
 }
 
@@ -98,8 +113,13 @@ impl<'a> JobScripts<'a> {
             last = n_shards - 1,
             cpus = args.running.threads.map_or(1, usize::from),
         );
-        let (choice, mode) = if args.running.folder_options.force { (FORCE_OR_RESUME_SNIPPET, " \"$mode\"") } else { ("", "") };
-        let (experiment, options) = (shell_quoted_path(&args.experiment), &self.forwarded_options.array);
+        let (choice, mode) = if args.running.folder_options.force {
+            (FORCE_OR_RESUME_SNIPPET, " \"$mode\"")
+        } else {
+            ("", "")
+        };
+        let (experiment, options) =
+            (shell_quoted_path(&args.experiment), &self.forwarded_options.array);
         self.render_script(
             &head,
             &format!("{choice}\"$program\" sweep {experiment} --shard env/{n_shards} --out {output_folder}{options}{mode}"),
@@ -117,11 +137,18 @@ impl<'a> JobScripts<'a> {
 #SBATCH --output={job}-merge.log"
         );
         let mode = if self.args.running.folder_options.force { "--force" } else { "--resume" };
-        self.render_script(&head, &format!("\"$program\" merge {} {mode}{}", self.output_folder, self.forwarded_options.merge))
+        self.render_script(
+            &head,
+            &format!(
+                "\"$program\" merge {} {mode}{}",
+                self.output_folder, self.forwarded_options.merge
+            ),
+        )
     }
 
     fn render_script(&self, head: &str, commands: &str) -> String {
-        let program = std::env::current_exe().map_or_else(|_| "folkmoot".to_owned(), |path| shell_quoted_path(&path));
+        let program = std::env::current_exe()
+            .map_or_else(|_| "folkmoot".to_owned(), |path| shell_quoted_path(&path));
         format!(
             "#!/bin/sh
 {head}
@@ -157,7 +184,9 @@ fn shell_quoted_path(path: &Path) -> String {
 
 /// Returns a name that needs no quoting in an `#SBATCH` line.
 fn job_name(name: &str) -> String {
-    name.chars().map(|c| if c.is_ascii_alphanumeric() || "-_.".contains(c) { c } else { '_' }).collect()
+    name.chars()
+        .map(|c| if c.is_ascii_alphanumeric() || "-_.".contains(c) { c } else { '_' })
+        .collect()
 }
 
 #[cfg(test)]
@@ -169,11 +198,14 @@ mod tests {
 
     /// Returns both scripts for `sweep w.toml --slurm 2` with more options.
     fn scripts(options: &[String]) -> Result<[String; 2], clap::Error> {
-        let line = ["sweep", "w.toml", "--slurm", "2"].into_iter().chain(options.iter().map(String::as_str));
+        let line = ["sweep", "w.toml", "--slurm", "2"]
+            .into_iter()
+            .chain(options.iter().map(String::as_str));
         let given = forward::command().try_get_matches_from(line)?;
         let args = Args::from_arg_matches(&given)?;
         let out = args.out.clone().unwrap_or_else(|| "output/w".into());
-        let jobs = JobScripts::new(&args, &given, ("w", &out), 2).ok().expect("all values are UTF-8");
+        let jobs =
+            JobScripts::new(&args, &given, ("w", &out), 2).ok().expect("all values are UTF-8");
         Ok([jobs.array_script(), jobs.merge_script()])
     }
 
@@ -184,9 +216,12 @@ mod tests {
         for arg in sweep.get_arguments() {
             let Some(long) = arg.get_long().filter(|long| *long != "slurm") else { continue };
             let choice = arg.get_possible_values().pop().map(|value| value.get_name().to_owned());
-            let value = choice.unwrap_or_else(|| if long == "shard" { "0/7" } else { "7" }.to_owned());
-            let option: Vec<String> =
-                [format!("--{long}")].into_iter().chain(arg.get_action().takes_values().then_some(value)).collect();
+            let value =
+                choice.unwrap_or_else(|| if long == "shard" { "0/7" } else { "7" }.to_owned());
+            let option: Vec<String> = [format!("--{long}")]
+                .into_iter()
+                .chain(arg.get_action().takes_values().then_some(value))
+                .collect();
             let expected = match long {
                 "threads" => "--cpus-per-task=7".to_owned(),
                 "slurm-time" => "--time=7".to_owned(),
@@ -196,10 +231,18 @@ mod tests {
                 Err(error) if error.kind() == ErrorKind::ArgumentConflict => rejected.push(long),
                 Err(error) => panic!("{error}"),
                 Ok([array, merged]) => {
-                    assert!(array.contains(&expected) && array != plain[0], "`{expected}` in\n{array}");
-                    let is_shared = merge.get_arguments().any(|other| other.get_long() == Some(long));
+                    assert!(
+                        array.contains(&expected) && array != plain[0],
+                        "`{expected}` in\n{array}"
+                    );
+                    let is_shared =
+                        merge.get_arguments().any(|other| other.get_long() == Some(long));
                     let expected = if long == "out" { "merge 7" } else { &expected };
-                    assert_eq!(merged.contains(expected), is_shared || long == "slurm-time", "`{expected}` in\n{merged}");
+                    assert_eq!(
+                        merged.contains(expected),
+                        is_shared || long == "slurm-time",
+                        "`{expected}` in\n{merged}"
+                    );
                 }
             }
         }
@@ -208,7 +251,11 @@ mod tests {
 
     #[test]
     fn a_time_limit_has_one_of_slurms_forms() {
-        assert!(["90", "90:30", "12:00:00", "2-12", "2-12:30:00"].iter().all(|text| time(text).is_ok()));
-        assert!(["", "4h", "-1", "1-", "1:2:3:4", "1\n#SBATCH"].iter().all(|text| time(text).is_err()));
+        assert!(
+            ["90", "90:30", "12:00:00", "2-12", "2-12:30:00"].iter().all(|text| time(text).is_ok())
+        );
+        assert!(
+            ["", "4h", "-1", "1-", "1:2:3:4", "1\n#SBATCH"].iter().all(|text| time(text).is_err())
+        );
     }
 }

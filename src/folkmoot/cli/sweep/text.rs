@@ -1,6 +1,8 @@
 //! Text output of `sweep`: the finding for each reported metric, then a row per setting.
 
-use crate::cli::number_format::{aligned_table, count, more_line, n_listed, standing_mark, value, with_unit};
+use crate::cli::number_format::{
+    aligned_table, count, more_line, n_listed, standing_mark, value, with_unit,
+};
 use crate::experiment::sweep::SweepResults;
 use crate::export::survey::shown_settings;
 use crate::export::sweep::SweepSummary;
@@ -13,15 +15,25 @@ use crate::tables::Measure;
 use folkmoot_base::format;
 use std::collections::BTreeSet;
 
-/// Renders the requested analyses, or else a finding per metric; then the design, and the table unless an analysis has its own.
-pub fn render(plan: &Plan, swept: &SweepSummary, finished: &SweepResults, answers: &[String], again: &str) -> String {
+/// Renders the requested analyses, or else a finding per metric; then the design, and the table
+/// unless an analysis has its own.
+pub fn render(
+    plan: &Plan,
+    swept: &SweepSummary,
+    finished: &SweepResults,
+    answers: &[String],
+    again: &str,
+) -> String {
     let is_plain = answers.is_empty();
     let answer = if is_plain { render_findings(plan, swept) } else { answers.join("\n") };
     let mut text = answer + "\n" + &describe_runs(plan, swept, finished);
     if is_plain || !plan.asked.depends && plan.asked.baseline.is_empty() {
         text += &format!("\n{}", settings_table(plan, swept));
     }
-    if is_plain && has_testable_metric(swept) && reported_columns(plan).any(|column| column.better != Better::Neither) {
+    if is_plain
+        && has_testable_metric(swept)
+        && reported_columns(plan).any(|column| column.better != Better::Neither)
+    {
         text += "\n* best mean; ~ not significantly worse. Unmarked settings are worse than the best (95 % simultaneous \
              confidence).\n";
     }
@@ -39,17 +51,20 @@ fn has_testable_metric(swept: &SweepSummary) -> bool {
 
 /// One sentence for each reported metric, and any warning.
 fn render_findings(plan: &Plan, swept: &SweepSummary) -> String {
-    let levers: Vec<&str> = plan.levers().into_iter().map(|axis| plan.axes[axis].short.as_str()).collect();
+    let levers: Vec<&str> =
+        plan.levers().into_iter().map(|axis| plan.axes[axis].short.as_str()).collect();
     let settings = &swept.settings.cells;
     let one = |(&column, sights): (&usize, &Vec<RankedSetting>)| {
-        let runs: Vec<[usize; 2]> = (0..settings.len()).map(|setting| run_counts(swept, setting, column)).collect();
+        let runs: Vec<[usize; 2]> =
+            (0..settings.len()).map(|setting| run_counts(swept, setting, column)).collect();
         let measure = &Measure::from(&plan.columns[column]);
         finding_lines(&Evidence { measure, sights, runs: &runs, levers: levers.clone(), settings })
     };
     plan.reported.iter().zip(&swept.sights).map(one).collect()
 }
 
-/// Runs of a setting: those with a value in a column, and those with one in any, which are all that did not fail.
+/// Runs of a setting: those with a value in a column, and those with one in any, which are all that
+/// did not fail.
 fn run_counts(swept: &SweepSummary, setting: usize, column: usize) -> [usize; 2] {
     let n = |answer: &Statistics| answer.summary.map_or(0, |summary| summary.n);
     let of = |count: &dyn Fn(&Vec<Statistics>) -> usize| {
@@ -63,19 +78,35 @@ fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> 
     let mut text = format!("{}: {}\n", plan.name, plan.question);
     let (runs, seed) = (finished.runs.total(), plan.base.seed);
     let days = plan.base.clock.days(plan.base.horizon);
-    text += &format!("{}, {} runs of {days} days, seed {seed}.", describe_design(plan), format::count(runs));
-    if swept.sights.iter().flatten().any(|sight| sight.summary.is_some_and(|summary| summary.interval.is_some())) {
-        text += &format!(" In brackets: 95 % intervals of the mean over {}.", swept.settings.over.word());
+    text += &format!(
+        "{}, {} runs of {days} days, seed {seed}.",
+        describe_design(plan),
+        format::count(runs)
+    );
+    if swept
+        .sights
+        .iter()
+        .flatten()
+        .any(|sight| sight.summary.is_some_and(|summary| summary.interval.is_some()))
+    {
+        text += &format!(
+            " In brackets: 95 % intervals of the mean over {}.",
+            swept.settings.over.word()
+        );
     }
     text += "\n";
-    if plan.value_unit().is_some() && reported_columns(plan).any(|column| column.unit == Unit::MeritPerMonth) {
+    if plan.value_unit().is_some()
+        && reported_columns(plan).any(|column| column.unit == Unit::MeritPerMonth)
+    {
         text += &format!("{}\n", plan.base.describe_value_unit());
     }
     if finished.runs.failed() > 0 {
         text += &format!("{} runs failed and are not counted below.\n", finished.runs.failed());
     }
     if let n @ 1.. = finished.not_reached {
-        text += &format!("{n} points reached the maximum number of replicates before their interval was narrow enough.\n");
+        text += &format!(
+            "{n} points reached the maximum number of replicates before their interval was narrow enough.\n"
+        );
     }
     text
 }
@@ -89,7 +120,11 @@ fn settings_table(plan: &Plan, swept: &SweepSummary) -> String {
     let mut rows: Vec<Vec<String>> = vec![header.collect()];
     let n = n_listed(swept.settings.len());
     for (setting, values) in shown_settings(&swept.settings.cells[..n]).into_iter().enumerate() {
-        let sights = swept.sights.iter().zip(&columns).map(|(sights, column)| mean_cell(&sights[setting], column.unit, marked));
+        let sights = swept
+            .sights
+            .iter()
+            .zip(&columns)
+            .map(|(sights, column)| mean_cell(&sights[setting], column.unit, marked));
         rows.push(values.into_iter().chain(sights).collect());
     }
     aligned_table(rows) + &more_line(swept.settings.len(), n, "more settings in summary.csv")
@@ -98,13 +133,16 @@ fn settings_table(plan: &Plan, swept: &SweepSummary) -> String {
 fn mean_cell(sight: &RankedSetting, unit: Unit, marked: bool) -> String {
     let Some(summary) = sight.summary else { return "no value".to_owned() };
     let mark = if marked { standing_mark(sight) } else { "" };
-    let interval = summary.interval.map(|interval| format!(" ({} to {})", value(unit, interval.low), value(unit, interval.high)));
+    let interval = summary.interval.map(|interval| {
+        format!(" ({} to {})", value(unit, interval.low), value(unit, interval.high))
+    });
     format!("{}{}{mark}", with_unit(unit, summary.mean), interval.unwrap_or_default())
 }
 
 /// How many settings of how many levers there are, and of how many worlds.
 pub fn describe_design(plan: &Plan) -> String {
-    let distinct = |of: fn(&Point) -> usize| plan.points.iter().map(of).collect::<BTreeSet<usize>>().len();
+    let distinct =
+        |of: fn(&Point) -> usize| plan.points.iter().map(of).collect::<BTreeSet<usize>>().len();
     let settings = count(distinct(|point| point.lever), "setting", "settings");
     let n_worlds = distinct(|point| point.world);
     let worlds = if n_worlds > 1 { format!(" in {n_worlds} worlds") } else { String::new() };

@@ -1,4 +1,5 @@
-//! Reports a failed command: as `error:` and `hint:` lines, or as one JSON object with the same four parts.
+//! Reports a failed command: as `error:` and `hint:` lines, or as one JSON object with the same
+//! four parts.
 
 use crate::cli::BAD_REQUEST_EXIT_CODE;
 use crate::error::Error;
@@ -22,17 +23,33 @@ impl Failure {
     /// The request makes no sense as it stands.
     pub fn wrong(place: &str, found: &str, expected: &str, hint: &str) -> Failure {
         // Line by line, so that a long value is shortened and the hint after it is not.
-        let lines = [format!("error: expected {expected}, found {found}"), format!("  --> {place}"), format!("hint: {hint}")];
+        let lines = [
+            format!("error: expected {expected}, found {found}"),
+            format!("  --> {place}"),
+            format!("hint: {hint}"),
+        ];
         let text = lines.map(|line| message(&line)).join("\n");
-        Failure { exit_code: BAD_REQUEST_EXIT_CODE, text, json: error_json(place, found, expected, hint) }
+        Failure {
+            exit_code: BAD_REQUEST_EXIT_CODE,
+            text,
+            json: error_json(place, found, expected, hint),
+        }
     }
 
     /// The command line has an option or command that does not exist; `what` is the noun for it.
     pub fn unknown(what: &str, name: &str, hint: &str) -> Failure {
         let place = "the command line";
-        let lines = [format!("error: unknown {what} `{name}`"), format!("  --> {place}"), format!("hint: {hint}")];
+        let lines = [
+            format!("error: unknown {what} `{name}`"),
+            format!("  --> {place}"),
+            format!("hint: {hint}"),
+        ];
         let json = error_json(place, &format!("`{name}`"), &format!("a known {what}"), hint);
-        Failure { exit_code: BAD_REQUEST_EXIT_CODE, text: lines.map(|line| message(&line)).join("\n"), json }
+        Failure {
+            exit_code: BAD_REQUEST_EXIT_CODE,
+            text: lines.map(|line| message(&line)).join("\n"),
+            json,
+        }
     }
 
     /// The machine did not do what it should.
@@ -64,16 +81,30 @@ fn error_json(place: &str, found: &str, expected: &str, hint: &str) -> Value {
 impl From<Error> for Failure {
     fn from(error: Error) -> Failure {
         match error {
-            Error::Refused(refusal) => Failure::wrong(&refusal.place, &refusal.found, &refusal.expected, &refusal.hint),
+            Error::Refused(refusal) => {
+                Failure::wrong(&refusal.place, &refusal.found, &refusal.expected, &refusal.hint)
+            }
             Error::Io { doing, path, source } => {
                 if let Some(size) = folkmoot_model::input::TooLarge::of(&source) {
-                    return Failure::wrong(&path.display().to_string(), &size.found, &size.expected, size.hint);
+                    return Failure::wrong(
+                        &path.display().to_string(),
+                        &size.found,
+                        &size.expected,
+                        size.hint,
+                    );
                 }
                 let hint = io_hint(doing, source.kind());
-                let failure = Failure::machine(&path.display().to_string(), &format!("could not {doing}: {source}"), hint);
+                let failure = Failure::machine(
+                    &path.display().to_string(),
+                    &format!("could not {doing}: {source}"),
+                    hint,
+                );
                 // A file that should be there and is not is a matter of what was asked.
                 let missing = doing.starts_with("read") && source.kind() == ErrorKind::NotFound;
-                Failure { exit_code: if missing { BAD_REQUEST_EXIT_CODE } else { failure.exit_code }, ..failure }
+                Failure {
+                    exit_code: if missing { BAD_REQUEST_EXIT_CODE } else { failure.exit_code },
+                    ..failure
+                }
             }
             Error::Picture(what) => {
                 let hint = "the numbers and tables are complete without this plot";
@@ -114,7 +145,8 @@ impl From<Problems> for Failure {
     }
 }
 
-/// Whether messages may be coloured: on a terminal, unless the user opts out (<https://no-color.org>).
+/// Whether messages may be coloured: on a terminal, unless the user opts out
+/// (<https://no-color.org>).
 pub fn colour() -> bool {
     io::stderr().is_terminal() && super::environment_variable("NO_COLOR").is_none()
 }

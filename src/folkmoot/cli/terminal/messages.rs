@@ -1,5 +1,5 @@
-//! Writes to standard output and standard error. A closed pipe is not an error, and users' text cannot send control sequences to
-//! the terminal.
+//! Writes to standard output and standard error. A closed pipe is not an error, and users' text
+//! cannot send control sequences to the terminal.
 
 use crate::cli::Failure;
 use crate::text::visible_lines;
@@ -15,9 +15,11 @@ pub use super::failure::colour;
 pub fn print(text: &str) -> Result<ExitCode, Failure> {
     let mut out = io::stdout().lock();
     match out.write_all(visible_lines(text).as_bytes()).and_then(|()| out.flush()) {
-        Err(error) if error.kind() != ErrorKind::BrokenPipe => {
-            Err(Failure::machine("standard output", &format!("could not write: {error}"), "redirect the output elsewhere"))
-        }
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(Failure::machine(
+            "standard output",
+            &format!("could not write: {error}"),
+            "redirect the output elsewhere",
+        )),
         _ => Ok(ExitCode::SUCCESS),
     }
 }
@@ -27,7 +29,8 @@ pub fn say(text: &str) {
     say_rendered(&visible_lines(text));
 }
 
-/// The same of words that are harmless already and may have colours, as those of [`Problem::render`](crate::scenario::Problem::render).
+/// The same of words that are harmless already and may have colours, as those of
+/// [`Problem::render`](crate::scenario::Problem::render).
 pub fn say_rendered(text: &str) {
     let _ = writeln!(io::stderr().lock(), "{text}");
 }

@@ -24,8 +24,16 @@ pub struct Output<'a> {
 
 impl<'a> Output<'a> {
     /// Words for people or, with `json`, an object for programs; the other is never made.
-    pub fn new<J: Serialize>(json: bool, words: impl FnOnce() -> String, object: impl FnOnce() -> J) -> Self {
-        Self::from_text(if json { serde_json::to_string(&object()).expect("numbers and names are JSON") + "\n" } else { words() })
+    pub fn new<J: Serialize>(
+        json: bool,
+        words: impl FnOnce() -> String,
+        object: impl FnOnce() -> J,
+    ) -> Self {
+        Self::from_text(if json {
+            serde_json::to_string(&object()).expect("numbers and names are JSON") + "\n"
+        } else {
+            words()
+        })
     }
 
     /// Of a verb that only people ask.
@@ -45,7 +53,8 @@ impl<'a> Output<'a> {
         self
     }
 
-    /// Takes away the files of an earlier answer whose names begin in one of these ways, unless this one has them too.
+    /// Takes away the files of an earlier answer whose names begin in one of these ways, unless
+    /// this one has them too.
     pub fn superseding(self, earlier: &'static [&'static str]) -> Self {
         Output { earlier, ..self }
     }
@@ -59,7 +68,9 @@ impl<'a> Output<'a> {
     pub fn draw(&mut self) -> &[(String, Vec<u8>)] {
         let files = |(stem, picture): (String, Picture)| match plot_option::chosen_plots() {
             // An empty file removes the one from an earlier run.
-            Plots::None => ["svg", "png"].map(|extension| (format!("{stem}.{extension}"), Vec::new())).to_vec(),
+            Plots::None => {
+                ["svg", "png"].map(|extension| (format!("{stem}.{extension}"), Vec::new())).to_vec()
+            }
             Plots::Svg | Plots::All => result_folders::plot_files(&stem, picture.draw()),
         };
         self.files.extend(self.plots.drain(..).flat_map(files));
@@ -74,7 +85,8 @@ impl<'a> Output<'a> {
         messages::print(&self.text)
     }
 
-    /// Prints the text, replaces the files in a folder of their own, and points to `entry`, where to look first.
+    /// Prints the text, replaces the files in a folder of their own, and points to `entry`, where
+    /// to look first.
     ///
     /// # Errors
     /// When nothing can be printed or the disk refuses; the old files are then still there.
@@ -84,9 +96,15 @@ impl<'a> Output<'a> {
             self.print()?;
         }
         self.draw();
-        let files = Vec::from_iter(self.files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())));
+        let files = Vec::from_iter(
+            self.files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())),
+        );
         let check = || self.claim.as_ref().map_or(Ok(()), NewFiles::check);
-        let delivery = write_outputs_on(folder, &files, &Terms { force: true, earlier: self.earlier, check: Some(&check) })?;
+        let delivery = write_outputs_on(
+            folder,
+            &files,
+            &Terms { force: true, earlier: self.earlier, check: Some(&check) },
+        )?;
         result_folders::report_set_aside(&delivery.aside);
         if self.claim.is_some() {
             self.print()?;

@@ -1,4 +1,5 @@
-//! The progress bar (terminal only: done, failed, rate and time left) and the report of failed runs.
+//! The progress bar (terminal only: done, failed, rate and time left) and the report of failed
+//! runs.
 
 use crate::cli::{messages, result_folders, supervisor};
 use crate::experiment::Progress;
@@ -23,7 +24,11 @@ pub struct Bar {
 impl Bar {
     /// A bar for this many runs.
     pub fn new(runs: u64) -> Bar {
-        let bar = new_bar(runs, "{bar:20} {human_pos} of {human_len} runs, {msg} failed, {per_sec}, {eta} left", "0");
+        let bar = new_bar(
+            runs,
+            "{bar:20} {human_pos} of {human_len} runs, {msg} failed, {per_sec}, {eta} left",
+            "0",
+        );
         Bar { bar, n_failed_runs: 0, listed_failures: Vec::new(), n_unlisted_oversized: 0 }
     }
 
@@ -43,19 +48,26 @@ impl Bar {
                 if run.status != Status::Ok {
                     self.n_failed_runs += 1;
                     self.bar.set_message(self.n_failed_runs.to_string());
-                    let is_listed = |listed: &(usize, u64, Status, String)| (listed.0, listed.2) == (run.point, Status::TooLarge);
+                    let is_listed = |listed: &(usize, u64, Status, String)| {
+                        (listed.0, listed.2) == (run.point, Status::TooLarge)
+                    };
                     if self.listed_failures.iter().any(is_listed) {
                         self.n_unlisted_oversized += 1;
                     } else if self.listed_failures.len() < MAX_LISTED_FAILURES {
-                        self.listed_failures.push((run.point, run.replicate, run.status, run.note.clone()));
+                        self.listed_failures.push((
+                            run.point,
+                            run.replicate,
+                            run.status,
+                            run.note.clone(),
+                        ));
                     }
                 }
             }
         }
     }
 
-    /// Clears the bar and tells of failed runs: what happened, and the line that makes it happen again, by id of the point
-    /// (given its number) and folder.
+    /// Clears the bar and tells of failed runs: what happened, and the line that makes it happen
+    /// again, by id of the point (given its number) and folder.
     pub fn end(self, point_id: impl Fn(usize) -> String, folder: &Path) {
         self.bar.finish_and_clear();
         for (point, replicate, status, note) in &self.listed_failures {
@@ -65,9 +77,14 @@ impl Bar {
                 continue;
             }
             messages::say(&format!("warning: replicate {replicate} {}: {note}", status.word()));
-            messages::say(&format!("  to reproduce: {}", replay::replay_command(&run_id(&point_id(*point), *replicate), folder)));
+            messages::say(&format!(
+                "  to reproduce: {}",
+                replay::replay_command(&run_id(&point_id(*point), *replicate), folder)
+            ));
         }
-        let unlisted = self.n_failed_runs.saturating_sub(self.listed_failures.len() as u64 + self.n_unlisted_oversized);
+        let unlisted = self
+            .n_failed_runs
+            .saturating_sub(self.listed_failures.len() as u64 + self.n_unlisted_oversized);
         if unlisted > 0 {
             messages::say(&format!(
                 "warning: {unlisted} more runs failed; `status` in `runs.csv` shows which, and `folkmoot replay RUN_ID` reruns one"
@@ -89,12 +106,16 @@ pub fn approximate_bar(runs: u64) -> ProgressBar {
     new_bar(runs, "{bar:20} {human_pos} of about {human_len} {msg}, {eta} left", "runs")
 }
 
-const PROGRESS_BAR_TEMPLATE: &str = "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {eta} left";
+const PROGRESS_BAR_TEMPLATE: &str =
+    "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {eta} left";
 
-/// Shows a bar during work that simulates variants of a scenario, and reports their total after each.
+/// Shows a bar during work that simulates variants of a scenario, and reports their total after
+/// each.
 pub fn with_variant_bar<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T) -> T {
     let mut bar: Option<ProgressBar> = None;
-    let done = work(&mut |all| bar.get_or_insert_with(|| new_bar(all as u64, PROGRESS_BAR_TEMPLATE, "variants")).inc(1));
+    let done = work(&mut |all| {
+        bar.get_or_insert_with(|| new_bar(all as u64, PROGRESS_BAR_TEMPLATE, "variants")).inc(1)
+    });
     bar.iter().for_each(ProgressBar::finish_and_clear);
     done
 }
@@ -103,8 +124,10 @@ pub fn with_variant_bar<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T) -> T {
 fn new_bar(steps: u64, template: &str, message: &'static str) -> ProgressBar {
     let terminal = std::io::stderr().is_terminal();
     let target = if terminal { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };
-    let style = ProgressStyle::with_template(template).expect("the template is a constant that works");
-    let bar = ProgressBar::with_draw_target(Some(steps), target).with_style(style).with_message(message);
+    let style =
+        ProgressStyle::with_template(template).expect("the template is a constant that works");
+    let bar =
+        ProgressBar::with_draw_target(Some(steps), target).with_style(style).with_message(message);
     supervisor::follow(&bar);
     bar
 }

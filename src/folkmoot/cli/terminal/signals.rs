@@ -1,4 +1,5 @@
-//! Turns Ctrl-C, SIGTERM and SIGHUP into a request to stop. A second signal ends the process at once.
+//! Turns Ctrl-C, SIGTERM and SIGHUP into a request to stop. A second signal ends the process at
+//! once.
 
 use crate::cli::messages;
 use signal_hook::consts::{SIGINT, SIGTERM};
@@ -26,13 +27,20 @@ pub fn install_handlers() {
     });
 }
 
-/// Returns the signals to handle. One that the caller chose to ignore, as `nohup` does with SIGHUP, stays ignored.
+/// Returns the signals to handle. One that the caller chose to ignore, as `nohup` does with SIGHUP,
+/// stays ignored.
 ///
-/// SIGINT is the exception: a shell script ignores it in every background job, where `kill -INT` must still stop a run.
+/// SIGINT is the exception: a shell script ignores it in every background job, where `kill -INT`
+/// must still stop a run.
 #[cfg(unix)]
 fn stop_signals() -> Vec<c_int> {
-    let is_ignored = |signal| is_ignored_in_proc(signal).unwrap_or_else(|| is_ignored_by_child(signal));
-    [signal_hook::consts::SIGHUP, SIGTERM].into_iter().filter(|signal| !is_ignored(*signal)).chain([SIGINT]).collect()
+    let is_ignored =
+        |signal| is_ignored_in_proc(signal).unwrap_or_else(|| is_ignored_by_child(signal));
+    [signal_hook::consts::SIGHUP, SIGTERM]
+        .into_iter()
+        .filter(|signal| !is_ignored(*signal))
+        .chain([SIGINT])
+        .collect()
 }
 
 #[cfg(not(unix))]
@@ -44,14 +52,20 @@ fn stop_signals() -> Vec<c_int> {
 #[cfg(unix)]
 fn is_ignored_in_proc(signal: c_int) -> Option<bool> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
-    let mask = u128::from_str_radix(status.lines().find_map(|line| line.strip_prefix("SigIgn:"))?.trim(), 16).ok()?;
+    let mask = u128::from_str_radix(
+        status.lines().find_map(|line| line.strip_prefix("SigIgn:"))?.trim(),
+        16,
+    )
+    .ok()?;
     Some((mask >> (signal - 1)) & 1 == 1)
 }
 
-/// Starts a shell that sends the signal to itself. It survives only if it inherited the signal as ignored.
+/// Starts a shell that sends the signal to itself. It survives only if it inherited the signal as
+/// ignored.
 #[cfg(unix)]
 fn is_ignored_by_child(signal: c_int) -> bool {
-    let shell = std::process::Command::new("/bin/sh").args(["-c", &format!("kill -{signal} $$")]).output();
+    let shell =
+        std::process::Command::new("/bin/sh").args(["-c", &format!("kill -{signal} $$")]).output();
     shell.is_ok_and(|shell| shell.status.success())
 }
 

@@ -1,4 +1,5 @@
-//! `--supervised`: lets another program follow a long command and cancel it, without leaving an orphan if that program dies.
+//! `--supervised`: lets another program follow a long command and cancel it, without leaving an
+//! orphan if that program dies.
 
 use crate::cli::messages;
 use crate::cli::signals::STOP;
@@ -13,8 +14,8 @@ const REPORT_INTERVAL: Duration = Duration::from_millis(200);
 /// The option of commands that another program may run as a job.
 #[derive(clap::Args)]
 pub struct SupervisorArgs {
-    /// For other programs: run at low priority, print progress as {done, total} lines on standard error, and stop when
-    /// standard input closes
+    /// For other programs: run at low priority, print progress as {done, total} lines on standard
+    /// error, and stop when standard input closes
     #[arg(long)]
     supervised: bool,
 }
@@ -44,7 +45,9 @@ pub fn follow(bar: &ProgressBar) {
     let bar = bar.clone();
     std::thread::spawn(move || {
         while !bar.is_finished() {
-            messages::say(&serde_json::json!({ "done": bar.position(), "total": bar.length() }).to_string());
+            messages::say(
+                &serde_json::json!({ "done": bar.position(), "total": bar.length() }).to_string(),
+            );
             std::thread::sleep(REPORT_INTERVAL);
         }
     });

@@ -74,7 +74,8 @@ pub struct Workbench {
     threads: usize,
     state: Mutex<State>,
     trials: Worker<Task>,
-    /// Drafting checks make pilot runs that cannot be cancelled, so they have a thread of their own.
+    /// Drafting checks make pilot runs that cannot be cancelled, so they have a thread of their
+    /// own.
     checks: Worker<Pair>,
 }
 
@@ -83,14 +84,17 @@ impl Workbench {
     pub fn new(program: PathBuf, threads: usize) -> Workbench {
         let board = Board::default();
         board.publish("editor", &Value::Null);
-        let (mut runner, results, warnings) = (results::Runner::default(), board.clone(), board.clone());
+        let (mut runner, results, warnings) =
+            (results::Runner::default(), board.clone(), board.clone());
         let checks = Worker::spawn(move |Pair { revision, path, sides: [_, draft] }, _| {
             if let Ok((_, found, _)) = Scenario::review_text(&path, &draft.text, &[]) {
                 warnings.publish("warnings", &json!({ "revision": revision, "problems": editor::problems(&found, &draft.text) }));
             }
         });
         let trials = Worker::spawn(move |task, stop| {
-            runner.run(&task, &on_threads(threads, stop), stop, &|topic, data| results.publish(topic, &data));
+            runner.run(&task, &on_threads(threads, stop), stop, &|topic, data| {
+                results.publish(topic, &data)
+            });
         });
         let jobs = Jobs::new(board.clone(), program, threads);
         Workbench { board, jobs, threads, state: Mutex::default(), trials, checks }
@@ -118,26 +122,47 @@ impl Workbench {
             ["open"] => {
                 let (path, notice) = match parse(body)? {
                     Source::File(name) => (folder::scenario_path(&name)?.to_owned(), String::new()),
-                    Source::Example(name) => (folder::create(&name, &start::example_text(&name)?)?, String::new()),
-                    Source::Answers(answers) => (folder::create("our-rules", &start::scenario_text(&answers)?)?, String::new()),
+                    Source::Example(name) => {
+                        (folder::create(&name, &start::example_text(&name)?)?, String::new())
+                    }
+                    Source::Answers(answers) => (
+                        folder::create("our-rules", &start::scenario_text(&answers)?)?,
+                        String::new(),
+                    ),
                     Source::Record(name) => start::record::from_folder(&name, self.threads)?,
                 };
                 self.start((path, notice))
             }
-            ["import"] => self.start(start::record::from_uploads(parse::<Import>(body)?.files, self.threads)?),
-            ["edit"] => self.change(|session, selection| parse::<Operation>(body)?.apply(session, selection).map(|()| json!({}))),
-            ["select"] => self.change(|_, selection| parse(body).map(|new| selection.update(new)).map(|()| json!({}))),
+            ["import"] => {
+                self.start(start::record::from_uploads(parse::<Import>(body)?.files, self.threads)?)
+            }
+            ["edit"] => self.change(|session, selection| {
+                parse::<Operation>(body)?.apply(session, selection).map(|()| json!({}))
+            }),
+            ["select"] => self.change(|_, selection| {
+                parse(body).map(|new| selection.update(new)).map(|()| json!({}))
+            }),
             ["pin"] => self.change(|session, _| {
                 let draft = session.valid_pair()?.sides[1].text.clone();
                 session.change([draft.clone(), draft], None);
                 Ok(json!({}))
             }),
-            ["save"] => self.change(|session, _| session.save(parse::<Save>(body)?.receipt.as_deref())),
-            ["story"] => results::story(&self.pair()?, &parse(body)?, &trace, &STOP).map(Reply::Json),
-            ["export"] => {
-                export::download(parse::<Export>(body)?.format, &self.pair()?, &on_threads(self.threads, &STOP)).map(Reply::File)
+            ["save"] => {
+                self.change(|session, _| session.save(parse::<Save>(body)?.receipt.as_deref()))
             }
-            ["jobs"] => self.jobs.start(parse::<NewJob>(body)?.kind, &self.pair()?).map(|id| Reply::Json(json!({ "id": id }))),
+            ["story"] => {
+                results::story(&self.pair()?, &parse(body)?, &trace, &STOP).map(Reply::Json)
+            }
+            ["export"] => export::download(
+                parse::<Export>(body)?.format,
+                &self.pair()?,
+                &on_threads(self.threads, &STOP),
+            )
+            .map(Reply::File),
+            ["jobs"] => self
+                .jobs
+                .start(parse::<NewJob>(body)?.kind, &self.pair()?)
+                .map(|id| Reply::Json(json!({ "id": id }))),
             ["jobs", id, "cancel"] => self.jobs.cancel(id).map(|()| Reply::Json(json!({}))),
             _ => Err(Rejection(Cause::Unknown, "There is no such request.".to_owned())),
         }
@@ -154,7 +179,10 @@ impl Workbench {
     }
 
     /// Changes the session, publishes the result, and adds the new revision to the answer.
-    fn change(&self, work: impl FnOnce(&mut Session, &mut Selection) -> Result<Value, Rejection>) -> Result<Reply, Rejection> {
+    fn change(
+        &self,
+        work: impl FnOnce(&mut Session, &mut Selection) -> Result<Value, Rejection>,
+    ) -> Result<Reply, Rejection> {
         let mut state = lock(&self.state);
         let State { session, selection, .. } = &mut *state;
         let mut answer = work(session.as_mut().ok_or_else(no_file)?, selection)?;
@@ -168,7 +196,10 @@ impl Workbench {
         let Some(session) = session else { return };
         let (view, presented) = editor::view(session, selection);
         self.board.publish("editor", &view);
-        let (pair, now) = (session.valid_pair().ok(), (session.revision, presented.as_ref().map(|control| control.path.clone())));
+        let (pair, now) = (
+            session.valid_pair().ok(),
+            (session.revision, presented.as_ref().map(|control| control.path.clone())),
+        );
         if now != *dispatched {
             self.trials.replace(pair.map(|pair| Task { pair: pair.clone(), presented }));
         }
@@ -180,12 +211,18 @@ impl Workbench {
 }
 
 /// Supplies the trials behind the results.
-fn on_threads(threads: usize, stop: &AtomicBool) -> impl Fn(&Scenario, Range<u64>) -> Result<Option<Trials>, Error> {
-    move |scenario, replicates| Trials::run(std::slice::from_ref(scenario), replicates, threads, stop)
+fn on_threads(
+    threads: usize,
+    stop: &AtomicBool,
+) -> impl Fn(&Scenario, Range<u64>) -> Result<Option<Trials>, Error> {
+    move |scenario, replicates| {
+        Trials::run(std::slice::from_ref(scenario), replicates, threads, stop)
+    }
 }
 
 fn trace(scenario: &Scenario, replicate: u64, proposal: &str) -> Option<String> {
-    let filter = TraceFilter { proposal: Some(proposal.to_owned()), party: None, from: None, to: None };
+    let filter =
+        TraceFilter { proposal: Some(proposal.to_owned()), party: None, from: None, to: None };
     render_trace(scenario, replicate, &filter, false).ok()
 }
 
@@ -196,7 +233,8 @@ impl From<Failure> for Rejection {
 }
 
 pub fn parse<'b, T: Deserialize<'b>>(body: &'b [u8]) -> Result<T, Rejection> {
-    serde_json::from_slice(body).map_err(|error| Rejection::invalid(format!("The request is malformed: {error}.")))
+    serde_json::from_slice(body)
+        .map_err(|error| Rejection::invalid(format!("The request is malformed: {error}.")))
 }
 
 fn no_file() -> Rejection {

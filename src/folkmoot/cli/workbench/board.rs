@@ -1,4 +1,5 @@
-//! The latest message on each topic. A page that connects gets all of them, and a slow one skips those that were superseded.
+//! The latest message on each topic. A page that connects gets all of them, and a slow one skips
+//! those that were superseded.
 
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -36,7 +37,8 @@ impl Reader {
     pub async fn next(&mut self) -> Option<String> {
         self.receiver.changed().await.ok()?;
         let messages = self.receiver.borrow_and_update();
-        let mut new: Vec<&(u64, String)> = messages.values().filter(|(number, _)| *number > self.seen).collect();
+        let mut new: Vec<&(u64, String)> =
+            messages.values().filter(|(number, _)| *number > self.seen).collect();
         new.sort_by_key(|(number, _)| *number);
         self.seen = latest(&messages);
         Some(new.into_iter().map(|(_, line)| line.as_str()).collect())

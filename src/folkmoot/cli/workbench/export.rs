@@ -30,7 +30,9 @@ pub fn download(format: Format, pair: &Pair, run: RunTrials) -> Result<Vec<u8>, 
     };
     match format {
         Format::Scenario => Ok(draft.text.clone().into_bytes()),
-        Format::Rules => Ok(render_markdown(&draft.scenario, &chapters(&draft.scenario)).into_bytes()),
+        Format::Rules => {
+            Ok(render_markdown(&draft.scenario, &chapters(&draft.scenario)).into_bytes())
+        }
         Format::Trials => trials_csv(pair, run),
         Format::BriefHtml => brief("brief.html"),
         Format::BriefPdf => brief("brief.pdf"),

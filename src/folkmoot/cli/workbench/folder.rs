@@ -1,4 +1,5 @@
-//! The opened folder, which becomes the working directory. No path that the page names may lead out of it.
+//! The opened folder, which becomes the working directory. No path that the page names may lead out
+//! of it.
 
 pub use folkmoot_workbench::opened_folder::contains;
 
@@ -16,7 +17,14 @@ use std::path::{Path, PathBuf};
 /// When there is no such file or folder.
 pub fn enter(path: &Path) -> Result<Option<PathBuf>, Failure> {
     let hint = "check the path; `folkmoot serve` alone opens the current folder";
-    let missing = |_| Failure::wrong(&path.display().to_string(), "nothing of this name", "a scenario file or a folder", hint);
+    let missing = |_| {
+        Failure::wrong(
+            &path.display().to_string(),
+            "nothing of this name",
+            "a scenario file or a folder",
+            hint,
+        )
+    };
     let path = path.canonicalize().map_err(missing)?;
     let file = path.file_name().filter(|_| !path.is_dir()).map(PathBuf::from);
     let folder = path.parent().filter(|_| file.is_some()).unwrap_or(&path);
@@ -27,9 +35,12 @@ pub fn enter(path: &Path) -> Result<Option<PathBuf>, Failure> {
 /// Checks the name of a scenario that the page has sent.
 pub fn scenario_path(name: &str) -> Result<&Path, Rejection> {
     let path = Path::new(name);
-    let is_allowed = path.extension().is_some_and(|extension| extension == "toml") && contains(path);
+    let is_allowed =
+        path.extension().is_some_and(|extension| extension == "toml") && contains(path);
     match is_allowed {
-        false => Err(Rejection::forbidden("Only .toml files inside the opened folder can be opened.")),
+        false => {
+            Err(Rejection::forbidden("Only .toml files inside the opened folder can be opened."))
+        }
         true if path.is_file() => Ok(path),
         true => Err(Rejection::invalid(format!("There is no file {name}."))),
     }
@@ -37,20 +48,33 @@ pub fn scenario_path(name: &str) -> Result<&Path, Rejection> {
 
 /// Lists the scenarios directly in the folder, by name.
 pub fn scenarios() -> Vec<PathBuf> {
-    let names = fs::read_dir(".").into_iter().flatten().flatten().map(|entry| PathBuf::from(entry.file_name()));
-    let is_scenario = |path: &PathBuf| path.to_str().is_some_and(|name| scenario_path(name).is_ok());
-    let mut files: Vec<PathBuf> = names.filter(is_scenario).filter(|path| !crate::plan::is_experiment(path)).collect();
+    let names = fs::read_dir(".")
+        .into_iter()
+        .flatten()
+        .flatten()
+        .map(|entry| PathBuf::from(entry.file_name()));
+    let is_scenario =
+        |path: &PathBuf| path.to_str().is_some_and(|name| scenario_path(name).is_ok());
+    let mut files: Vec<PathBuf> =
+        names.filter(is_scenario).filter(|path| !crate::plan::is_experiment(path)).collect();
     files.sort();
     files
 }
 
-/// Writes a new scenario as `STEM.toml`, or with a number if that name is taken. A file that has this text already is reused.
+/// Writes a new scenario as `STEM.toml`, or with a number if that name is taken. A file that has
+/// this text already is reused.
 pub fn create(stem: &str, text: &str) -> Result<PathBuf, Error> {
-    let names = (1..).map(|n| PathBuf::from(if n == 1 { format!("{stem}.toml") } else { format!("{stem}-{n}.toml") }));
+    let names = (1..).map(|n| {
+        PathBuf::from(if n == 1 { format!("{stem}.toml") } else { format!("{stem}-{n}.toml") })
+    });
     let is_free = |path: &Path| fs::symlink_metadata(path).is_err();
-    let has_text =
-        |path: &Path| contains(path) && path.is_file() && folkmoot_model::input::read_toml(path).is_ok_and(|old| old == text);
-    let choose = || names.clone().find(|path| is_free(path) || has_text(path)).expect("numbers do not end");
+    let has_text = |path: &Path| {
+        contains(path)
+            && path.is_file()
+            && folkmoot_model::input::read_toml(path).is_ok_and(|old| old == text)
+    };
+    let choose =
+        || names.clone().find(|path| is_free(path) || has_text(path)).expect("numbers do not end");
     // A file that is reused needs no lock, which a read-only folder would refuse.
     if let Some(path) = Some(choose()).filter(|path| !is_free(path)) {
         return Ok(path);

@@ -1,6 +1,8 @@
-//! The stress test and the brief, as child processes that work on a snapshot of the rules, one at a time.
+//! The stress test and the brief, as child processes that work on a snapshot of the rules, one at a
+//! time.
 //!
-//! A child stops when its standard input closes (`--supervised`). That cancels it, and also ends it if the server is killed.
+//! A child stops when its standard input closes (`--supervised`). That cancels it, and also ends it
+//! if the server is killed.
 
 use super::board::Board;
 use super::folder;
@@ -63,13 +65,23 @@ impl Jobs {
             return Err(Rejection::invalid("Another job is running. Wait for it, or cancel it."));
         }
         let out = job_folder(kind, pair)?;
-        let mut words = if kind == JobKind::Stress { stress_arguments(pair, &out) } else { brief_arguments(pair, &out) }?;
+        let mut words = if kind == JobKind::Stress {
+            stress_arguments(pair, &out)
+        } else {
+            brief_arguments(pair, &out)
+        }?;
         words.extend(["--out".to_owned(), out.display().to_string()]);
         let mut command = Command::new(&self.program);
-        command.arg(kind.name()).args(&words).args(["--supervised", "--threads", &self.threads.to_string()]);
-        let started = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+        command.arg(kind.name()).args(&words).args([
+            "--supervised",
+            "--threads",
+            &self.threads.to_string(),
+        ]);
+        let started =
+            command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
         let mut child = started.map_err(Error::io("start", &self.program))?;
-        let changes = Vec::from_iter(editor::changes(pair).into_iter().map(|change| change.text)).join("; ");
+        let changes =
+            Vec::from_iter(editor::changes(pair).into_iter().map(|change| change.text)).join("; ");
         let status = json!({
             "id": job.id + 1,
             "state": "running",
@@ -83,15 +95,21 @@ impl Jobs {
         });
         self.board.publish(kind.name(), &status);
         let (stdin, board) = (child.stdin.take(), self.board.clone());
-        *job =
-            Job { id: job.id + 1, stdin, follower: Some(std::thread::spawn(move || follow(child, kind, status, &board, &out))) };
+        *job = Job {
+            id: job.id + 1,
+            stdin,
+            follower: Some(std::thread::spawn(move || follow(child, kind, status, &board, &out))),
+        };
         Ok(job.id)
     }
 
     pub fn cancel(&self, id: &str) -> Result<(), Rejection> {
         let mut job = lock(&self.latest);
         let is_latest = id == job.id.to_string();
-        job.stdin.take_if(|_| is_latest).map(drop).ok_or_else(|| Rejection::invalid("That job is not running."))
+        job.stdin
+            .take_if(|_| is_latest)
+            .map(drop)
+            .ok_or_else(|| Rejection::invalid("That job is not running."))
     }
 
     pub fn stop_and_wait(&self) {
@@ -103,7 +121,9 @@ impl Jobs {
 
 /// Returns the result folder of a job. Its snapshots lie beside it.
 pub fn job_folder(kind: JobKind, pair: &Pair) -> Result<PathBuf, Rejection> {
-    let path = Path::new("output/workbench").join(pair.path.file_stem().unwrap_or_default()).join(kind.name());
+    let path = Path::new("output/workbench")
+        .join(pair.path.file_stem().unwrap_or_default())
+        .join(kind.name());
     let outside = || Rejection::forbidden("The folder `output` leads out of the opened folder.");
     folder::contains(&path.join("plots")).then_some(path).ok_or_else(outside)
 }
@@ -116,13 +136,24 @@ fn snapshot(side: &Side) -> String {
 fn stress_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
     let (draft, file) = (&pair.sides[1], out.with_file_name("stressed.toml"));
     let text = snapshot(draft);
-    let is_same = folder::contains(&file) && file.is_file() && std::fs::read(&file).is_ok_and(|old| old == text.as_bytes());
+    let is_same = folder::contains(&file)
+        && file.is_file()
+        && std::fs::read(&file).is_ok_and(|old| old == text.as_bytes());
     let can_resume = is_same && out.join(crate::cli::stress::CHECKPOINT_FILE).exists();
     write_new(&file, text.as_bytes())?;
-    let goal = if SearchOptions::usual(&draft.scenario).check(&draft.scenario).is_ok() { "money" } else { "harm" };
-    Ok([file.display().to_string().as_str(), "--goal", goal, if can_resume { "--resume" } else { "--force" }]
-        .map(str::to_owned)
-        .to_vec())
+    let goal = if SearchOptions::usual(&draft.scenario).check(&draft.scenario).is_ok() {
+        "money"
+    } else {
+        "harm"
+    };
+    Ok([
+        file.display().to_string().as_str(),
+        "--goal",
+        goal,
+        if can_resume { "--resume" } else { "--force" },
+    ]
+    .map(str::to_owned)
+    .to_vec())
 }
 
 fn brief_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
@@ -131,7 +162,9 @@ fn brief_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
     }
     let mut files = Vec::new();
     let mut writer = Writer::create(out.parent().unwrap_or(out))?;
-    for ((name, side), title) in ["baseline.toml", "draft.toml"].into_iter().zip(&pair.sides).zip(brief_titles(pair)) {
+    for ((name, side), title) in
+        ["baseline.toml", "draft.toml"].into_iter().zip(&pair.sides).zip(brief_titles(pair))
+    {
         let edits = [&side.shared_defaults[..], &[("title".to_owned(), quoted(&title))]].concat();
         let text = apply(name, &snapshot(side), &with_seed(&edits, Some(side.scenario.seed)))?;
         writer.put(name, text.as_bytes(), Existing::Remove)?;
@@ -141,14 +174,20 @@ fn brief_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
     Ok(files)
 }
 
-/// Names the rule sets by their own titles, by the one value in which they differ, or by the common title: the first that is distinct and fits.
+/// Names the rule sets by their own titles, by the one value in which they differ, or by the common
+/// title: the first that is distinct and fits.
 fn brief_titles(pair: &Pair) -> [String; 2] {
     let by_value = match &editor::changes(pair)[..] {
-        [only] => only.values.clone().map(|values| values.map(|value| format!("{}: {value}", only.label))),
+        [only] => {
+            only.values.clone().map(|values| values.map(|value| format!("{}: {value}", only.label)))
+        }
         _ => None,
     };
     let fit = |[one, other]: &[String; 2]| {
-        one != other && [one, other].iter().all(|title| (1..=MAX_NAME_LENGTH).contains(&title.chars().count()))
+        one != other
+            && [one, other]
+                .iter()
+                .all(|title| (1..=MAX_NAME_LENGTH).contains(&title.chars().count()))
     };
     let own = pair.scenarios().map(|scenario| scenario.title.clone());
     let by_title = ["now", "proposed"].map(|when| format!("{}, {when}", own[1]));
@@ -170,7 +209,9 @@ fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &P
         board.publish(kind.name(), &status);
     };
     let append = |key: &str, line: &str| {
-        update(&|status| status[key] = format!("{}{line}\n", status[key].as_str().unwrap_or_default()).into());
+        update(&|status| {
+            status[key] = format!("{}{line}\n", status[key].as_str().unwrap_or_default()).into()
+        });
     };
     let (stdout, stderr) = (child.stdout.take(), child.stderr.take());
     std::thread::scope(|scope| {
@@ -178,7 +219,9 @@ fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &P
         for line in lines(stderr) {
             let progress: Value = serde_json::from_str(&line).unwrap_or_default();
             match progress["done"].as_f64().zip(progress["total"].as_f64()) {
-                Some((done, total)) => update(&|status| status["progress"] = (done / total.max(1.0)).min(0.99).into()),
+                Some((done, total)) => {
+                    update(&|status| status["progress"] = (done / total.max(1.0)).min(0.99).into())
+                }
                 None => append("messages", &line),
             }
         }
@@ -188,7 +231,10 @@ fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &P
         Some(130) => "cancelled",
         _ => "failed",
     };
-    update(&|status| (status["state"], status["has_pdf"]) = (state.into(), out.join("brief.pdf").is_file().into()));
+    update(&|status| {
+        (status["state"], status["has_pdf"]) =
+            (state.into(), out.join("brief.pdf").is_file().into())
+    });
 }
 
 fn lines(pipe: Option<impl std::io::Read>) -> impl Iterator<Item = String> {

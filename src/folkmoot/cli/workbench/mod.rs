@@ -6,8 +6,8 @@
 //!                              \-> jobs (child processes) ----------------------------------------+
 //! ```
 //!
-//! `session`, `editor` and `results` are in the crate `folkmoot-workbench`, and compute every number and sentence. This module gives them
-//! a server and threads; `web/` only lays out.
+//! `session`, `editor` and `results` are in the crate `folkmoot-workbench`, and compute every
+//! number and sentence. This module gives them a server and threads; `web/` only lays out.
 
 mod api;
 mod board;
@@ -40,19 +40,27 @@ pub fn run(path: &Path, port: u16, opens_browser: bool, threads: usize) -> Resul
     let program = std::env::current_exe().map_err(Error::io("find", Path::new("folkmoot")))?;
     let file = folder::enter(path)?;
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| {
-        Failure::wrong("--port", &format!("{port} ({error})"), "a free port", "choose another, or omit --port to use any")
+        Failure::wrong(
+            "--port",
+            &format!("{port} ({error})"),
+            "a free port",
+            "choose another, or omit --port to use any",
+        )
     })?;
     install_handlers();
     let workbench = Arc::new(Workbench::new(program, threads));
     if let Some(file) = file {
         workbench.open_file(&file)?;
     }
-    let link = http::start(listener, workbench.clone()).map_err(Error::io("start the server in", path))?;
+    let link =
+        http::start(listener, workbench.clone()).map_err(Error::io("start the server in", path))?;
     messages::print(&format!("{link}\n"))?;
     if opens_browser {
         open_in_browser(&link);
     }
-    messages::say("The workbench is running. If no browser shows it, open the link above. Press Ctrl-C to stop.");
+    messages::say(
+        "The workbench is running. If no browser shows it, open the link above. Press Ctrl-C to stop.",
+    );
     while !STOP.load(Ordering::Relaxed) {
         std::thread::sleep(POLL_INTERVAL);
         workbench.check_file();
@@ -69,7 +77,12 @@ fn open_in_browser(link: &str) {
         _ => ("xdg-open", &[]),
     };
     let mut command = Command::new(program);
-    command.args(options).arg(link).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+    command
+        .args(options)
+        .arg(link)
+        .stdin(Stdio::null())
+        .stdout(Stdio::null())
+        .stderr(Stdio::null());
     // Ctrl-C must not close a browser that the opener has started.
     #[cfg(unix)]
     std::os::unix::process::CommandExt::process_group(&mut command, 0);

@@ -11,11 +11,13 @@ pub struct Worker<T> {
 }
 
 impl<T: Send + 'static> Worker<T> {
-    /// Starts the thread. `work` should return soon after its flag is set. A panic ends only that task.
+    /// Starts the thread. `work` should return soon after its flag is set. A panic ends only that
+    /// task.
     pub fn spawn(mut work: impl FnMut(T, &AtomicBool) + Send + 'static) -> Worker<T> {
         let (tasks, inbox) = mpsc::channel::<(T, Arc<AtomicBool>)>();
         std::thread::spawn(move || {
-            for (task, stop) in inbox.into_iter().filter(|(_, stop)| !stop.load(Ordering::Relaxed)) {
+            for (task, stop) in inbox.into_iter().filter(|(_, stop)| !stop.load(Ordering::Relaxed))
+            {
                 let _ = catch_unwind(AssertUnwindSafe(|| work(task, &stop)));
             }
         });
@@ -30,7 +32,8 @@ impl<T: Send + 'static> Worker<T> {
     }
 }
 
-/// Locks a mutex even if a request has panicked while holding it, so that one failure does not end the server.
+/// Locks a mutex even if a request has panicked while holding it, so that one failure does not end
+/// the server.
 pub fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

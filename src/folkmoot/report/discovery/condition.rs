@@ -37,37 +37,62 @@ pub struct Condition {
 }
 
 impl Condition {
-    /// Parses a condition; `place` is where it was written, and `metrics` are the known ids, each with its unit if that is known.
+    /// Parses a condition; `place` is where it was written, and `metrics` are the known ids, each
+    /// with its unit if that is known.
     ///
     /// # Errors
     /// What cannot be understood, with its place in the text.
-    pub fn parse(text: &str, place: &str, metrics: &[(&str, Option<Unit>)]) -> Result<Condition, OriginError> {
+    pub fn parse(
+        text: &str,
+        place: &str,
+        metrics: &[(&str, Option<Unit>)],
+    ) -> Result<Condition, OriginError> {
         if text.len() > MAX_BYTES {
-            let (found, expected) = (format!("one of {}", text.len()), format!("a comparison of at most {MAX_BYTES} bytes"));
+            let (found, expected) = (
+                format!("one of {}", text.len()),
+                format!("a comparison of at most {MAX_BYTES} bytes"),
+            );
             let hint = "write one metric, an operator and a number, as in `drained_share > 10%`";
             return Err(invalid(place, &found, &expected, hint).into());
         }
         let wrong = |span: Range<usize>, message: &str, hint: &str| {
-            let problem = Problem { text: text.to_owned(), span: Some(span), ..Problem::of_file(place, message) };
+            let problem = Problem {
+                text: text.to_owned(),
+                span: Some(span),
+                ..Problem::of_file(place, message)
+            };
             OriginError::from(Problems::from(problem.hint(hint)))
         };
         let Some((at, (sign, relation))) = find_operator(text) else {
             let message = "expected a comparison such as `drained_share > 10%`, found none";
-            return Err(wrong(0..text.len(), message, "put one of <, <=, >, >= or = between a metric and a number"));
+            return Err(wrong(
+                0..text.len(),
+                message,
+                "put one of <, <=, >, >= or = between a metric and a number",
+            ));
         };
         let (id, word) = (text[..at].trim(), text[at + sign.len()..].trim());
         let Some(metric) = metrics.iter().position(|(known, _)| *known == id) else {
             let known: Vec<&str> = metrics.iter().map(|(id, _)| *id).collect();
             let fallback = "start with a metric id; `folkmoot metrics` and the folder's `columns.csv` list them";
             let message = format!("there is no metric `{id}`");
-            return Err(wrong(word_span(text, id, 0), &message, &suggest_similar(id, &known, fallback)));
+            return Err(wrong(
+                word_span(text, id, 0),
+                &message,
+                &suggest_similar(id, &known, fallback),
+            ));
         };
         let unit = metrics[metric].1;
-        let wrong_value = |message: String, hint: &str| wrong(word_span(text, word, at + sign.len()), &message, hint);
-        if let Some(hint) =
-            unambiguous_form(word).filter(|_| matches!(unit, Some(Unit::Money | Unit::Count)) && has_two_meanings(word))
+        let wrong_value = |message: String, hint: &str| {
+            wrong(word_span(text, word, at + sign.len()), &message, hint)
+        };
+        if let Some(hint) = unambiguous_form(word)
+            .filter(|_| matches!(unit, Some(Unit::Money | Unit::Count)) && has_two_meanings(word))
         {
-            return Err(wrong_value(format!("expected an unambiguous number, found `{word}`"), &hint));
+            return Err(wrong_value(
+                format!("expected an unambiguous number, found `{word}`"),
+                &hint,
+            ));
         }
         let Some(threshold) = parse_value(word, unit) else {
             let found = if word.is_empty() { "none".to_owned() } else { format!("`{word}`") };
@@ -87,7 +112,10 @@ impl Condition {
 /// The first sign of the text and its place.
 fn find_operator(text: &str) -> Option<(usize, (&'static str, Relation))> {
     let first = |(sign, relation)| text.find(sign).map(|at| (at, (sign, relation)));
-    OPERATORS.into_iter().filter_map(first).reduce(|best, next| if next.0 < best.0 { next } else { best })
+    OPERATORS
+        .into_iter()
+        .filter_map(first)
+        .reduce(|best, next| if next.0 < best.0 { next } else { best })
 }
 
 /// A word as a number in the metric's unit.
@@ -111,7 +139,9 @@ fn describe_accepted_values(unit: Option<Unit>) -> (&'static str, &'static str) 
         Some(Unit::Share) => ("a share", "write it as `10%` or `0.1`"),
         Some(Unit::YesNo) => ("`yes` or `no`", "for example `captured = yes`"),
         Some(Unit::Days) => ("a length of time", "write it as `7 days`; a number alone is days"),
-        Some(Unit::Hours) => ("a length of time", "write it as `36 hours`; a number alone is hours"),
+        Some(Unit::Hours) => {
+            ("a length of time", "write it as `36 hours`; a number alone is hours")
+        }
         _ => ("a number", "this metric takes a plain number, without a unit"),
     }
 }

@@ -21,7 +21,12 @@ pub struct SearchSpace {
 }
 
 /// Counts the cases of each point; points without a value are left out. `values` has one per row.
-pub fn search_space(tables: &Tables, axes: &[usize], condition: &Condition, values: &[Option<f64>]) -> SearchSpace {
+pub fn search_space(
+    tables: &Tables,
+    axes: &[usize],
+    condition: &Condition,
+    values: &[Option<f64>],
+) -> SearchSpace {
     let n = tables.points.len();
     let (mut runs, mut hits) = (vec![0; n], vec![0; n]);
     for (point, value) in tables.points_of_rows().zip(values) {
@@ -34,20 +39,32 @@ pub fn search_space(tables: &Tables, axes: &[usize], condition: &Condition, valu
     let input = |&axis: &usize| {
         let axis = &tables.axes[axis];
         let values = match &axis.levels {
-            Levels::Numbers(_, numbers) => InputValues::Numbers(points.iter().map(|&point| numbers[point]).collect()),
-            Levels::Words(words, of) => {
-                InputValues::Classes { n: words.len(), of: points.iter().map(|&point| of[point]).collect() }
+            Levels::Numbers(_, numbers) => {
+                InputValues::Numbers(points.iter().map(|&point| numbers[point]).collect())
             }
+            Levels::Words(words, of) => InputValues::Classes {
+                n: words.len(),
+                of: points.iter().map(|&point| of[point]).collect(),
+            },
         };
-        Input { name: axis.path.clone(), values, shown: if is_discrete(axis) { 0.0 } else { scale(axis).0 } }
+        Input {
+            name: axis.path.clone(),
+            values,
+            shown: if is_discrete(axis) { 0.0 } else { scale(axis).0 },
+        }
     };
     let cases = Cases {
         inputs: axes.iter().map(input).collect(),
         runs: points.iter().map(|&point| runs[point]).collect(),
         hits: points.iter().map(|&point| hits[point]).collect(),
-        crossing: tables.crossing(&points, points.iter().map(|&point| runs[point]).min().unwrap_or(0) as usize),
+        crossing: tables
+            .crossing(&points, points.iter().map(|&point| runs[point]).min().unwrap_or(0) as usize),
     };
-    SearchSpace { cases, axes: axes.to_vec(), absent: values.iter().filter(|value| value.is_none()).count() }
+    SearchSpace {
+        cases,
+        axes: axes.to_vec(),
+        absent: values.iter().filter(|value| value.is_none()).count(),
+    }
 }
 
 /// Whether limits of an axis name its values: few of them, or whole numbers in a short range.
@@ -57,7 +74,8 @@ fn is_discrete(axis: &Axis) -> bool {
     let Levels::Numbers(_, numbers) = &axis.levels else { return true };
     let low = numbers.iter().copied().fold(f64::INFINITY, f64::min);
     let high = numbers.iter().copied().fold(f64::NEG_INFINITY, f64::max);
-    axis.cells.len() <= MAX_DISCRETE_LEVELS || factor * (high - low) <= MAX_INTEGER_RANGE && numbers.iter().all(whole)
+    axis.cells.len() <= MAX_DISCRETE_LEVELS
+        || factor * (high - low) <= MAX_INTEGER_RANGE && numbers.iter().all(whole)
 }
 
 /// Formats a value of an axis as it would be typed.
@@ -75,9 +93,14 @@ pub fn limit_ends(limit: &Limit) -> [Option<f64>; 2] {
 pub fn admitted_values<'a>(axis: &'a Axis, limit: &Limit) -> Vec<&'a str> {
     let holds = |cell: &&String| match limit {
         Limit::Free => true,
-        Limit::Between { low, high } => crate::scenario::quantity(cell)
-            .is_some_and(|(_, number)| low.is_none_or(|low| number >= low) && high.is_none_or(|high| number <= high)),
-        Limit::Among(wanted) => axis.cells.iter().position(|known| known == *cell).is_some_and(|at| wanted[at]),
+        Limit::Between { low, high } => {
+            crate::scenario::quantity(cell).is_some_and(|(_, number)| {
+                low.is_none_or(|low| number >= low) && high.is_none_or(|high| number <= high)
+            })
+        }
+        Limit::Among(wanted) => {
+            axis.cells.iter().position(|known| known == *cell).is_some_and(|at| wanted[at])
+        }
     };
     axis.cells.iter().filter(holds).map(String::as_str).collect()
 }
@@ -95,12 +118,15 @@ pub fn describe_limit(axis: &Axis, limit: &Limit, name: Name) -> String {
     let name = name(axis);
     let (low, high) = match limit {
         Limit::Free => return format!("any {name}"),
-        Limit::Among(_) => return format!("{name} {}", list_alternatives(&admitted_values(axis, limit))),
+        Limit::Among(_) => {
+            return format!("{name} {}", list_alternatives(&admitted_values(axis, limit)));
+        }
         Limit::Between { low, high } => (*low, *high),
     };
     if is_discrete(axis) {
         let cells = admitted_values(axis, limit);
-        let (first, last) = (cells.first().copied().unwrap_or("none"), cells.last().copied().unwrap_or("none"));
+        let (first, last) =
+            (cells.first().copied().unwrap_or("none"), cells.last().copied().unwrap_or("none"));
         return match (low, high) {
             _ if cells.len() == 1 => format!("{name} = {first}"),
             (Some(_), None) => format!("{name} at least {first}"),
@@ -136,12 +162,19 @@ mod tests {
     #[test]
     fn limits_of_few_levels_go_by_the_levels() {
         let window = axis(&["24 hours", "72 hours", "7 days"]);
-        let between = |low, high| describe_limit(&window, &Limit::Between { low, high }, short_name);
+        let between =
+            |low, high| describe_limit(&window, &Limit::Between { low, high }, short_name);
         assert_eq!(between(None, Some(5.0)), "window at most 72 hours");
         assert_eq!(between(Some(2.0), None), "window at least 72 hours");
         assert_eq!(between(Some(2.0), Some(5.0)), "window = 72 hours");
         let rule = axis(&["none", "{ for = \"1%\" }", "all"]);
-        assert_eq!(describe_limit(&rule, &Limit::Among(vec![true, false, true]), short_name), "window none or all");
-        assert_eq!(describe_limit(&rule, &Limit::Among(vec![false, true, false]), short_name), "window = { for = \"1%\" }");
+        assert_eq!(
+            describe_limit(&rule, &Limit::Among(vec![true, false, true]), short_name),
+            "window none or all"
+        );
+        assert_eq!(
+            describe_limit(&rule, &Limit::Among(vec![false, true, false]), short_name),
+            "window = { for = \"1%\" }"
+        );
     }
 }

@@ -5,7 +5,9 @@ pub(crate) mod inputs;
 
 use super::json::merge;
 use super::{invalid, number_format::with_unit, selection};
-use crate::discovery::{Bounds, CaseCount, Discovery, FinalBox, Growth, Limit, Node, Search, discover, tree};
+use crate::discovery::{
+    Bounds, CaseCount, Discovery, FinalBox, Growth, Limit, Node, Search, discover, tree,
+};
 use crate::error::Error;
 use crate::experiment::origin::OriginError;
 use crate::tables::{Axis, Tables};
@@ -32,13 +34,21 @@ pub struct DiscoveryReport<'a> {
 }
 
 impl<'a> DiscoveryReport<'a> {
-    /// Searches the `axes` (paths; all that vary if empty) for runs that meet a condition such as `drained_share > 20%`.
-    /// `folder` names the results in errors.
+    /// Searches the `axes` (paths; all that vary if empty) for runs that meet a condition such as
+    /// `drained_share > 20%`. `folder` names the results in errors.
     ///
     /// # Errors
-    /// When the condition, an axis or the peeling share is invalid, nothing varies, or all runs or none meet the condition.
-    pub fn new(tables: &'a Tables, folder: &Path, condition: &str, axes: &[String], search: Search) -> Result<Self, OriginError> {
-        let metrics: Vec<_> = tables.metrics.iter().map(|metric| (metric.id.as_str(), metric.unit)).collect();
+    /// When the condition, an axis or the peeling share is invalid, nothing varies, or all runs or
+    /// none meet the condition.
+    pub fn new(
+        tables: &'a Tables,
+        folder: &Path,
+        condition: &str,
+        axes: &[String],
+        search: Search,
+    ) -> Result<Self, OriginError> {
+        let metrics: Vec<_> =
+            tables.metrics.iter().map(|metric| (metric.id.as_str(), metric.unit)).collect();
         let condition = Condition::parse(condition, "--where", &metrics)?;
         let axes = varying_axes(tables, folder, axes)?;
         let values = tables.values(&[condition.metric])?.remove(0);
@@ -46,10 +56,25 @@ impl<'a> DiscoveryReport<'a> {
         check_peeling_share(search.patience.alpha)?;
         let search_space = inputs::search_space(tables, &axes, &condition, &values);
         let found = discover(&search_space.cases, search);
-        let tree =
-            tree(&search_space.cases, Growth { depth: 3, least: search.patience.least, level: search.level, seed: search.seed });
+        let tree = tree(
+            &search_space.cases,
+            Growth {
+                depth: 3,
+                least: search.patience.least,
+                level: search.level,
+                seed: search.seed,
+            },
+        );
         let n_held_out = found.searched.iter().filter(|search_space| !**search_space).count();
-        Ok(DiscoveryReport { tables, found, tree, all: search_space.cases.tally(|_| true), n_held_out, condition, search_space })
+        Ok(DiscoveryReport {
+            tables,
+            found,
+            tree,
+            all: search_space.cases.tally(|_| true),
+            n_held_out,
+            condition,
+            search_space,
+        })
     }
 
     /// Returns the axis of an input, by the index that boxes and the tree use.
@@ -59,8 +84,10 @@ impl<'a> DiscoveryReport<'a> {
 
     /// Describes the limits of a box.
     pub(crate) fn describe_box(&self, bounds: &Bounds, name: Name) -> String {
-        let limits =
-            bounds.restricted().into_iter().map(|input| inputs::describe_limit(self.axis(input), &bounds.0[input], name));
+        let limits = bounds
+            .restricted()
+            .into_iter()
+            .map(|input| inputs::describe_limit(self.axis(input), &bounds.0[input], name));
         limits.collect::<Vec<String>>().join(" and ")
     }
 
@@ -103,8 +130,13 @@ impl<'a> DiscoveryReport<'a> {
     fn node_json(&self, node: &Node) -> Value {
         let tally = json!({ "runs": node.tally.runs, "cases": node.tally.hits });
         let Some(split) = &node.parting else { return tally };
-        let branch = |(limit, child)| merge(self.limit_json(split.input, limit), json!({ "node": self.node_json(child) }));
-        merge(tally, json!({ "p": split.p, "ways": Value::from_iter(split.limits.iter().zip(&split.ways).map(branch)) }))
+        let branch = |(limit, child)| {
+            merge(self.limit_json(split.input, limit), json!({ "node": self.node_json(child) }))
+        };
+        merge(
+            tally,
+            json!({ "p": split.p, "ways": Value::from_iter(split.limits.iter().zip(&split.ways).map(branch)) }),
+        )
     }
 }
 
@@ -131,7 +163,8 @@ fn check_peeling_share(share: f64) -> Result<(), Error> {
     if (0.001..=0.5).contains(&share) {
         return Ok(());
     }
-    let hint = "each step removes a small share of the runs: 5 % is usual, 2 % searches more finely";
+    let hint =
+        "each step removes a small share of the runs: 5 % is usual, 2 % searches more finely";
     Err(invalid("--alpha", &format!("{} %", 100.0 * share), "a share between 0.1 % and 50 %", hint))
 }
 
@@ -149,7 +182,11 @@ fn varying_axes(tables: &Tables, folder: &Path, named: &[String]) -> Result<Vec<
 }
 
 /// There is nothing to search where all runs are cases, or none is.
-fn ensure_some_cases(tables: &Tables, condition: &Condition, values: &[Option<f64>]) -> Result<(), Error> {
+fn ensure_some_cases(
+    tables: &Tables,
+    condition: &Condition,
+    values: &[Option<f64>],
+) -> Result<(), Error> {
     let mut known: Vec<f64> = values.iter().flatten().copied().collect();
     let id = &tables.metrics[condition.metric].id;
     let cases = known.iter().filter(|value| condition.holds(**value)).count();
@@ -158,12 +195,23 @@ fn ensure_some_cases(tables: &Tables, condition: &Condition, values: &[Option<f6
     }
     let expected = "a condition that some runs meet and others do not";
     if known.is_empty() {
-        return Err(invalid("--where", &format!("no run with a value of `{id}`"), expected, "choose another metric"));
+        return Err(invalid(
+            "--where",
+            &format!("no run with a value of `{id}`"),
+            expected,
+            "choose another metric",
+        ));
     }
-    let found = if cases == 0 { format!("none of {} runs", known.len()) } else { format!("all {} runs", known.len()) };
+    let found = if cases == 0 {
+        format!("none of {} runs", known.len())
+    } else {
+        format!("all {} runs", known.len())
+    };
     known.sort_by(f64::total_cmp);
     let unit = tables.metrics[condition.metric].unit;
-    let [low, middle, high] = [0, known.len() / 2, known.len() - 1].map(|at| with_unit(unit, known[at]));
-    let hint = format!("in these results `{id}` ranges from {low} to {high}, with a median of {middle}");
+    let [low, middle, high] =
+        [0, known.len() / 2, known.len() - 1].map(|at| with_unit(unit, known[at]));
+    let hint =
+        format!("in these results `{id}` ranges from {low} to {high}, with a median of {middle}");
     Err(invalid("--where", &found, expected, &hint))
 }

@@ -1,5 +1,5 @@
-//! Serialises a [`Sheet`]. Its JSON is derived from its fields, not a copy of them: a row per seat, with each index as a float
-//! and, where coalitions were counted, as an exact fraction.
+//! Serialises a [`Sheet`]. Its JSON is derived from its fields, not a copy of them: a row per seat,
+//! with each index as a float and, where coalitions were counted, as an exact fraction.
 
 use super::sheet::{Group, INDICES, Sheet};
 use crate::power::{Acts, BigUint, Counts, Estimate, Method, Minimal};
@@ -11,7 +11,9 @@ impl Serialize for Sheet {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let power = &self.power;
         let counts = power.banzhaf.counts.as_ref();
-        let named = |seats: &[usize]| seats.iter().map(|&seat| self.names[seat].clone()).collect::<Vec<String>>();
+        let named = |seats: &[usize]| {
+            seats.iter().map(|&seat| self.names[seat].clone()).collect::<Vec<String>>()
+        };
         let method = |method| match method {
             Method::Exact => json!({ "name": "exact" }),
             Method::Sampled { draws } => {
@@ -44,22 +46,35 @@ impl Serialize for Sheet {
 }
 
 /// Serialises a stage's result as two keys, one of which is null.
-pub fn power_or_reason<S: Serializer>(found: &Result<Sheet, &str>, serializer: S) -> Result<S::Ok, S::Error> {
-    json!({ "power": found.as_ref().ok(), "no_power_because": found.as_ref().err() }).serialize(serializer)
+pub fn power_or_reason<S: Serializer>(
+    found: &Result<Sheet, &str>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    json!({ "power": found.as_ref().ok(), "no_power_because": found.as_ref().err() })
+        .serialize(serializer)
 }
 
 fn seats_json(sheet: &Sheet) -> Vec<Value> {
     let power = &sheet.power;
-    // Seats with equally many swings share the texts of theirs, because lowest terms of long numbers take time.
+    // Seats with equally many swings share the texts of theirs, because lowest terms of long
+    // numbers take time.
     let mut texts: BTreeMap<&BigUint, [Option<String>; 4]> = BTreeMap::new();
     let mut exact = |seat: usize| {
         let counts = power.banzhaf.counts.as_ref();
-        let of_swings =
-            counts.map(|counts| texts.entry(&counts.swings[seat]).or_insert_with(|| exact_fractions(counts, seat)).clone());
+        let of_swings = counts.map(|counts| {
+            texts
+                .entry(&counts.swings[seat])
+                .or_insert_with(|| exact_fractions(counts, seat))
+                .clone()
+        });
         let [absolute, normalised, prevent, initiate] = of_swings.unwrap_or_default();
         let shapley = power.shapley.exact.as_ref().map(|exact| exact[seat].to_string());
-        let to_text = |few: &Minimal| [&few.deegan_packel, &few.holler, &few.johnston].map(|index| Some(index[seat].to_string()));
-        let [deegan_packel, holler, johnston] = power.minimal.as_ref().map(to_text).unwrap_or_default();
+        let to_text = |few: &Minimal| {
+            [&few.deegan_packel, &few.holler, &few.johnston]
+                .map(|index| Some(index[seat].to_string()))
+        };
+        let [deegan_packel, holler, johnston] =
+            power.minimal.as_ref().map(to_text).unwrap_or_default();
         [absolute, normalised, shapley, prevent, initiate, deegan_packel, holler, johnston]
     };
     let one = |seat: usize| {
@@ -73,7 +88,8 @@ fn seats_json(sheet: &Sheet) -> Vec<Value> {
         if sheet.casting_vote == Some(seat) {
             object["casting_vote"] = Value::Bool(true);
         }
-        for ((name, index), exact) in INDICES.into_iter().zip(sheet.indices(seat)).zip(exact(seat)) {
+        for ((name, index), exact) in INDICES.into_iter().zip(sheet.indices(seat)).zip(exact(seat))
+        {
             object[name] = index.map_or(Value::Null, |index| estimate_json(index, exact));
         }
         object
@@ -83,7 +99,12 @@ fn seats_json(sheet: &Sheet) -> Vec<Value> {
 
 /// Returns the exact indices that depend only on a seat's swings.
 fn exact_fractions(counts: &Counts, seat: usize) -> [Option<String>; 4] {
-    let shares = [Some(counts.absolute(seat)), counts.normalised(seat), counts.prevent(seat), counts.initiate(seat)];
+    let shares = [
+        Some(counts.absolute(seat)),
+        counts.normalised(seat),
+        counts.prevent(seat),
+        counts.initiate(seat),
+    ];
     shares.map(|share| share.map(|share| share.to_string()))
 }
 

@@ -1,4 +1,5 @@
-//! Reports of `folkmoot power`: a priori voting power in one body, and over the routes of a scenario.
+//! Reports of `folkmoot power`: a priori voting power in one body, and over the routes of a
+//! scenario.
 
 mod json;
 pub mod routes;
@@ -30,7 +31,8 @@ pub struct PowerReport {
     /// The changes that alter any of the above, each after its prerequisites.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub changes: Vec<PowerUnderChange>,
-    /// The three measures of power, from [`measure_power`](crate::experiment::measure_power); [`PowerReport::new`] leaves it out.
+    /// The three measures of power, from [`measure_power`](crate::experiment::measure_power);
+    /// [`PowerReport::new`] leaves it out.
     pub power_balance: Option<PowerBalance>,
     /// The number of runs behind `power_balance`.
     pub replicates: u64,
@@ -38,7 +40,8 @@ pub struct PowerReport {
     pub power_notes: Vec<String>,
 }
 
-/// Voting power while a change and its prerequisites are in force, among the members whom they leave.
+/// Voting power while a change and its prerequisites are in force, among the members whom they
+/// leave.
 #[derive(Serialize)]
 pub struct PowerUnderChange {
     /// The name of the change.
@@ -52,7 +55,8 @@ pub struct PowerUnderChange {
     /// Who can have a member dismissed, as sentences, if that needs no motion.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dismissal: Option<String>,
-    /// The places in `whole_way` and in `stages` of what is not the same under the prerequisites alone.
+    /// The places in `whole_way` and in `stages` of what is not the same under the prerequisites
+    /// alone.
     #[serde(skip)]
     pub(crate) altered: [Vec<usize>; 2],
     /// The kind and name of each stage that the change removes.
@@ -80,22 +84,40 @@ impl PowerReport {
             return PowerReport::at_the_start(scenario);
         }
         let none = ChangeSet::default();
-        let under = |set| scenario.snapshot(set, set).map(|frozen| PowerReport::at_the_start(&frozen));
+        let under =
+            |set| scenario.snapshot(set, set).map(|frozen| PowerReport::at_the_start(&frozen));
         let mut report = under(none).unwrap_or_else(|| PowerReport::at_the_start(scenario));
-        // A set of prerequisites is usually that of an earlier change, and a large game takes seconds.
+        // A set of prerequisites is usually that of an earlier change, and a large game takes
+        // seconds.
         let mut known = vec![(none, report.fingerprint())];
-        for id in scenario.live_changes().into_iter().filter(|id| scenario.changes[id.idx()].alters_organisation()) {
-            let (with, without) = (scenario.with_prerequisites(id), scenario.with_prerequisites(id).with(id, false));
+        for id in scenario
+            .live_changes()
+            .into_iter()
+            .filter(|id| scenario.changes[id.idx()].alters_organisation())
+        {
+            let (with, without) =
+                (scenario.with_prerequisites(id), scenario.with_prerequisites(id).with(id, false));
             let Some(new) = under(with) else { continue };
             let old = known.iter().find(|(set, _)| *set == without).map(|(_, old)| old.clone());
-            let (old, now) = (old.or_else(|| Some(under(without)?.fingerprint())).unwrap_or_default(), new.fingerprint());
+            let (old, now) = (
+                old.or_else(|| Some(under(without)?.fingerprint())).unwrap_or_default(),
+                new.fingerprint(),
+            );
             if old != now {
                 let name = |id: crate::units::ChangeId| scenario.changes[id.idx()].name.clone();
                 let altered = [0, 1].map(|part| {
-                    (0..now.tables[part].len()).filter(|at| !old.tables[part].contains(&now.tables[part][*at])).collect()
+                    (0..now.tables[part].len())
+                        .filter(|at| !old.tables[part].contains(&now.tables[part][*at]))
+                        .collect()
                 });
-                let removed_stages = old.stage_names.iter().filter(|stage| !now.stage_names.contains(stage)).cloned().collect();
-                let (after, PowerReport { whole_way, stages, dismissal, .. }) = (without.iter().map(name).collect(), new);
+                let removed_stages = old
+                    .stage_names
+                    .iter()
+                    .filter(|stage| !now.stage_names.contains(stage))
+                    .cloned()
+                    .collect();
+                let (after, PowerReport { whole_way, stages, dismissal, .. }) =
+                    (without.iter().map(name).collect(), new);
                 report.changes.push(PowerUnderChange {
                     under: name(id),
                     after,
@@ -112,15 +134,20 @@ impl PowerReport {
     }
 
     fn fingerprint(&self) -> Fingerprint {
-        let mut stage_names = Vec::from_iter(self.stages.iter().map(|it| [it.kind.clone(), it.stage.clone()]));
+        let mut stage_names =
+            Vec::from_iter(self.stages.iter().map(|it| [it.kind.clone(), it.stage.clone()]));
         stage_names.dedup();
-        let tables = [self.whole_way.iter().map(|it| json!(it)).collect(), self.stages.iter().map(|it| json!(it)).collect()];
+        let tables = [
+            self.whole_way.iter().map(|it| json!(it)).collect(),
+            self.stages.iter().map(|it| json!(it)).collect(),
+        ];
         Fingerprint { tables, stage_names, dismissal: self.dismissal.clone() }
     }
 
     fn at_the_start(scenario: &Scenario) -> Self {
         let (whole_way, stages) = (routes::power_of_all_routes(scenario), stages::of(scenario));
-        let (seed, dismissal) = (scenario.seed.to_string(), crate::story::control::dismissal_without_motion(scenario));
+        let (seed, dismissal) =
+            (scenario.seed.to_string(), crate::story::control::dismissal_without_motion(scenario));
         PowerReport {
             scenario: scenario.name.clone(),
             seed,

@@ -14,7 +14,8 @@ pub struct RoutePower {
     pub kind: String,
     /// The costs of the proposals that take this route.
     pub cost: CostBand,
-    /// The team, if it decides on its own proposals, is recused from them, or has its own limit or wallet.
+    /// The team, if it decides on its own proposals, is recused from them, or has its own limit or
+    /// wallet.
     pub team: Option<String>,
     /// The proposer, if recused.
     pub proposer: Option<String>,
@@ -44,11 +45,12 @@ pub struct RoutePower {
     pub bounds: Vec<String>,
 }
 
-/// A motion to dismiss, suspend or reinstate a member, to remove one from a body, or to change the rules.
+/// A motion to dismiss, suspend or reinstate a member, to remove one from a body, or to change the
+/// rules.
 #[derive(Serialize)]
 pub struct MotionSubject {
-    /// The name of the stream: `dismissal`, `suspension`, `reinstatement`, `BODY_removal` or `BODY_appointment`;
-    /// `amendment` for all that change the rules.
+    /// The name of the stream: `dismissal`, `suspension`, `reinstatement`, `BODY_removal` or
+    /// `BODY_appointment`; `amendment` for all that change the rules.
     pub name: String,
     /// The body from which the accused is removed; `None` for any other motion.
     pub removal_from: Option<String>,
@@ -66,7 +68,8 @@ pub struct ElectionPower {
     pub in_words: String,
     /// The indices, if this is a voting game.
     pub power: Option<GamePower>,
-    /// The Shapley-Shubik index of all electors who are not elected themselves, without their vote in the election and with it.
+    /// The Shapley-Shubik index of all electors who are not elected themselves, without their vote
+    /// in the election and with it.
     pub electors_shapley_shubik: Option<[f64; 2]>,
 }
 
@@ -118,21 +121,34 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
     let procedures = control::procedures(scenario);
     // Kinds and sizes often share a game, and a large one takes seconds.
     let mut known: Vec<(&Control, PowerTable)> = Vec::new();
-    for control in procedures.iter().flat_map(|it| it.by_election.iter().chain([&it.control])).flatten() {
+    for control in
+        procedures.iter().flat_map(|it| it.by_election.iter().chain([&it.control])).flatten()
+    {
         let same_game = known.iter().find(|(other, _)| other.game == control.game);
-        known.push((control, same_game.map_or_else(|| control.power(scenario), |(_, table)| table.clone())));
+        known.push((
+            control,
+            same_game.map_or_else(|| control.power(scenario), |(_, table)| table.clone()),
+        ));
     }
     let with_table = |control: &Result<Control, &str>| {
-        known.iter().find(|(other, _)| control.as_ref().is_ok_and(|control| std::ptr::eq(*other, control)))
+        known
+            .iter()
+            .find(|(other, _)| control.as_ref().is_ok_and(|control| std::ptr::eq(*other, control)))
     };
-    let power = |control| with_table(control).map(|(control, table)| game_power(scenario, control, table));
+    let power =
+        |control| with_table(control).map(|(control, table)| game_power(scenario, control, table));
     let tables = |sitting, electing| with_table(sitting).zip(with_table(electing));
     let routes = procedures.iter().map(|procedure| {
-        let Procedure { kind, band, own, proposer, stages, notes, control, by_election, .. } = procedure;
+        let Procedure { kind, band, own, proposer, stages, notes, control, by_election, .. } =
+            procedure;
         let kind = &scenario.kinds[kind.idx()];
         RoutePower {
             kind: kind.name.clone(),
-            cost: if procedure.motion.is_some() { CostBand { above: None, at_most: Some(Money(0)) } } else { *band },
+            cost: if procedure.motion.is_some() {
+                CostBand { above: None, at_most: Some(Money(0)) }
+            } else {
+                *band
+            },
             team: own.map(|body| scenario.bodies[body.idx()].name.clone()),
             proposer: proposer.map(|party| member_name(scenario, party)),
             stages: stages.iter().map(|stage| kind.route[stage.idx()].name.clone()).collect(),
@@ -140,18 +156,33 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
             in_words: story::control::sentences(scenario, procedure),
             power: power(control),
             no_power_because: control.as_ref().err().copied(),
-            election: by_election.as_ref().filter(|electing| electing.is_ok() || control.is_ok()).map(|electing| ElectionPower {
-                in_words: story::control::told(scenario, electing),
-                power: power(electing),
-                electors_shapley_shubik: tables(control, electing).map(|both| elector_power(scenario, both.into())),
-            }),
+            election: by_election
+                .as_ref()
+                .filter(|electing| electing.is_ok() || control.is_ok())
+                .map(|electing| ElectionPower {
+                    in_words: story::control::told(scenario, electing),
+                    power: power(electing),
+                    electors_shapley_shubik: tables(control, electing)
+                        .map(|both| elector_power(scenario, both.into())),
+                }),
             motion: procedure.motion.map(|motion| MotionSubject {
-                name: if motion.is_amendment { "amendment" } else { &scenario.sources[procedure.source.idx()].name }.to_owned(),
+                name: if motion.is_amendment {
+                    "amendment"
+                } else {
+                    &scenario.sources[procedure.source.idx()].name
+                }
+                .to_owned(),
                 is_amendment: motion.is_amendment,
-                removal_from: motion.removal_from.map(|body| scenario.bodies[body.idx()].name.clone()),
+                removal_from: motion
+                    .removal_from
+                    .map(|body| scenario.bodies[body.idx()].name.clone()),
                 accused: motion.accused.map(|party| member_name(scenario, party)),
             }),
-            recused: procedure.recused.iter().map(|group| scenario.groups[group.idx()].name.clone()).collect(),
+            recused: procedure
+                .recused
+                .iter()
+                .map(|group| scenario.groups[group.idx()].name.clone())
+                .collect(),
             largest_payment: procedure.largest_payment.map(|(most, _)| most),
             bounds: story::control::spending_bounds(scenario, procedure),
         }
@@ -162,13 +193,23 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
 /// See [`ElectionPower::electors_shapley_shubik`].
 fn elector_power(scenario: &Scenario, games: [&(&Control, PowerTable); 2]) -> [f64; 2] {
     let [sitting, electing] = games.map(|(control, _)| &control.bodies);
-    let elected = || sitting.iter().filter_map(|(body, holders)| Some((scenario.bodies[body.idx()].elected?.by, holders)));
+    let elected = || {
+        sitting
+            .iter()
+            .filter_map(|(body, holders)| Some((scenario.bodies[body.idx()].elected?.by, holders)))
+    };
     let only_elects = |party: &PartyId| {
         let mut own = electing.iter().filter(|(_, members)| members.binary_search(party).is_ok());
-        own.any(|(body, _)| elected().any(|(by, _)| by == *body)) && elected().all(|(_, holders)| !holders.contains(party))
+        own.any(|(body, _)| elected().any(|(by, _)| by == *body))
+            && elected().all(|(_, holders)| !holders.contains(party))
     };
     games.map(|(control, table)| {
-        let electors = control.game.parties().iter().zip(&table.parties).filter(|(party, _)| only_elects(party));
+        let electors = control
+            .game
+            .parties()
+            .iter()
+            .zip(&table.parties)
+            .filter(|(party, _)| only_elects(party));
         electors.fold(0.0, |sum, (_, indices)| sum + indices.shapley_shubik.value).min(1.0)
     })
 }
@@ -179,8 +220,11 @@ fn game_power(scenario: &Scenario, control: &Control, table: &PowerTable) -> Gam
         is_proven: can.is_proven,
     };
     let player = |group: usize, party: Option<PartyId>, indices: Indices| {
-        let is_enough =
-            |can: &Coalitions| party.map_or(can.groups.contains(&group), |party| can.parties.binary_search(&party).is_ok());
+        let is_enough = |can: &Coalitions| {
+            party.map_or(can.groups.contains(&group), |party| {
+                can.parties.binary_search(&party).is_ok()
+            })
+        };
         Player {
             group: scenario.groups[group].name.clone(),
             party: party.map(|party| member_name(scenario, party)),
@@ -198,7 +242,9 @@ fn game_power(scenario: &Scenario, control: &Control, table: &PowerTable) -> Gam
         carry: smallest(&control.carry),
         stop: smallest(&control.stop),
         groups: groups.into_iter().map(|group| player(group, None, table.groups[group])).collect(),
-        parties: parties.map(|(party, indices)| player(scenario.group_of(*party), Some(*party), *indices)).collect(),
+        parties: parties
+            .map(|(party, indices)| player(scenario.group_of(*party), Some(*party), *indices))
+            .collect(),
     }
 }
 
@@ -210,7 +256,13 @@ fn member_name(scenario: &Scenario, party: PartyId) -> String {
 impl Player {
     /// Returns the indices in the order of the table columns.
     pub(crate) fn estimates(&self) -> [Option<Estimate>; 5] {
-        let Indices { banzhaf_absolute, banzhaf, shapley_shubik, coleman_prevent, coleman_initiate } = self.indices;
+        let Indices {
+            banzhaf_absolute,
+            banzhaf,
+            shapley_shubik,
+            coleman_prevent,
+            coleman_initiate,
+        } = self.indices;
         [Some(banzhaf_absolute), banzhaf, Some(shapley_shubik), coleman_prevent, coleman_initiate]
     }
 }

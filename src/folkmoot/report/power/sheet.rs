@@ -1,6 +1,8 @@
 //! One voting body with named seats: the data behind the text, JSON, tables and plots of `power`.
 
-use crate::power::{Acts, BigUint, Body, Concentration, Estimate, Form, Fraction, Method, Minimal, Power};
+use crate::power::{
+    Acts, BigUint, Body, Concentration, Estimate, Form, Fraction, Method, Minimal, Power,
+};
 use crate::random::{Key, Purpose, RandomSource};
 use crate::scenario::TokenAmount;
 use crate::units::Weight;
@@ -44,7 +46,8 @@ pub struct Group {
     pub seats: std::ops::Range<usize>,
 }
 
-/// The seats, weights and power indices of one voting body. Serialises to the output of `power --weights --json`.
+/// The seats, weights and power indices of one voting body. Serialises to the output of
+/// `power --weights --json`.
 pub struct Sheet {
     /// One per seat.
     pub names: Vec<String>,
@@ -69,13 +72,32 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    /// The power of a body whose seats stand alone; `subject` is where it stands, for what has to be drawn.
-    pub fn of(names: Vec<String>, weights: Vec<u64>, unit: Unit, body: Body, (seed, subject): (u64, Key)) -> Sheet {
-        let mut stream = RandomSource::new(seed, 0).stream(Purpose::Coalition, subject, Key::NONE, 0);
+    /// The power of a body whose seats stand alone; `subject` is where it stands, for what has to
+    /// be drawn.
+    pub fn of(
+        names: Vec<String>,
+        weights: Vec<u64>,
+        unit: Unit,
+        body: Body,
+        (seed, subject): (u64, Key),
+    ) -> Sheet {
+        let mut stream =
+            RandomSource::new(seed, 0).stream(Purpose::Coalition, subject, Key::NONE, 0);
         let power = Power::of(&body, &mut stream);
         let concentration = Concentration::of(weights.as_slice());
         let total = weights.iter().copied().map(u128::from).sum();
-        Sheet { names, weights, unit, groups: Vec::new(), body, power, total, concentration, seed, casting_vote: None }
+        Sheet {
+            names,
+            weights,
+            unit,
+            groups: Vec::new(),
+            body,
+            power,
+            total,
+            concentration,
+            seed,
+            casting_vote: None,
+        }
     }
 
     /// A seat's share of the weight; `None` where nobody has any.
@@ -92,7 +114,9 @@ impl Sheet {
     pub fn indices(&self, seat: usize) -> [Option<Estimate>; 8] {
         let (banzhaf, minimal) = (&self.power.banzhaf, self.power.minimal.as_ref());
         let of = |shares: &Option<Vec<Estimate>>| shares.as_ref().map(|shares| shares[seat]);
-        let of_few = |index: fn(&Minimal) -> &Vec<Fraction>| minimal.map(|few| Estimate::exact(index(few)[seat].value()));
+        let of_few = |index: fn(&Minimal) -> &Vec<Fraction>| {
+            minimal.map(|few| Estimate::exact(index(few)[seat].value()))
+        };
         [
             Some(banzhaf.absolute[seat]),
             of(&banzhaf.normalised),
@@ -105,21 +129,26 @@ impl Sheet {
         ]
     }
 
-    /// What the seats of a group have together: shares of weight, of swings and of orders; `None` where that is not known.
+    /// What the seats of a group have together: shares of weight, of swings and of orders; `None`
+    /// where that is not known.
     pub fn together(&self, group: &Group) -> [Option<f64>; 3] {
         let sum = |share: &dyn Fn(usize) -> Option<f64>| group.seats.clone().map(share).sum();
         let shapley = |seat: usize| Some(self.power.shapley.index[seat].value);
         [sum(&|seat| self.share(seat)), sum(&|seat| self.banzhaf(seat)), sum(&shapley)]
     }
 
-    /// Half the width of the widest interval of the two shares of power; `None` where both are exact.
+    /// Half the width of the widest interval of the two shares of power; `None` where both are
+    /// exact.
     pub fn margin(&self) -> Option<f64> {
-        let widest = |shares: &[Estimate]| shares.iter().map(|share| (share.high - share.low) / 2.0).fold(0.0, f64::max);
+        let widest = |shares: &[Estimate]| {
+            shares.iter().map(|share| (share.high - share.low) / 2.0).fold(0.0, f64::max)
+        };
         let banzhaf = self.power.banzhaf.normalised.as_deref().map_or(0.0, widest);
         self.draws().map(|_| banzhaf.max(widest(&self.power.shapley.index)))
     }
 
-    /// How many coalitions and orders were drawn; `None` for either where it was counted. `None` where both were.
+    /// How many coalitions and orders were drawn; `None` for either where it was counted. `None`
+    /// where both were.
     pub fn draws(&self) -> Option<(Option<u32>, Option<u32>)> {
         let drawn = |method| match method {
             Method::Exact => None,
@@ -153,15 +182,22 @@ impl Sheet {
             if n == 1 && quota == "1" && self.fmt_ceiling(total) == "1" {
                 return format!("{done} the only vote");
             }
-            let breaks_tie = self.casting_vote.is_some() && quotas[0] % u128::from(Weight::ONE.0) == 1;
-            let tie =
-                if breaks_tie { format!(", or by {} with the casting vote", self.votes(quotas[0] - 1)) } else { String::new() };
+            let breaks_tie =
+                self.casting_vote.is_some() && quotas[0] % u128::from(Weight::ONE.0) == 1;
+            let tie = if breaks_tie {
+                format!(", or by {} with the casting vote", self.votes(quotas[0] - 1))
+            } else {
+                String::new()
+            };
             return format!("{done} {quota} or more of {} votes{tie}", self.fmt_ceiling(total));
         }
         let heads = quotas.iter().position(|&quota| quota <= total).unwrap_or(n);
         match quotas[heads..].iter().all(|&quota| quota == 0) {
             true => format!("{done} {heads} or more of {n} seats"),
-            false => format!("{done} {heads} or more of {n} seats with {} votes, or more seats", self.fmt_ceiling(quotas[heads])),
+            false => format!(
+                "{done} {heads} or more of {n} seats with {} votes, or more seats",
+                self.fmt_ceiling(quotas[heads])
+            ),
         }
     }
 
@@ -188,7 +224,8 @@ impl Sheet {
     /// Weight in votes, up to the next whole vote where only whole votes are held.
     fn fmt_ceiling(&self, weight: u128) -> String {
         let one = u128::from(Weight::ONE.0);
-        let whole = self.unit == Unit::Millionths && self.weights.iter().all(|held| held.is_multiple_of(Weight::ONE.0));
+        let whole = self.unit == Unit::Millionths
+            && self.weights.iter().all(|held| held.is_multiple_of(Weight::ONE.0));
         self.votes(if whole { weight.div_ceil(one) * one } else { weight })
     }
 }

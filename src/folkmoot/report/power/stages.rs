@@ -36,7 +36,8 @@ impl AtRest {
     }
 }
 
-/// Every stage of every kind that somebody proposes, in the order of the file; one for each cell where cells decide themselves.
+/// Every stage of every kind that somebody proposes, in the order of the file; one for each cell
+/// where cells decide themselves.
 pub fn of(scenario: &Scenario) -> Vec<AtRest> {
     let sim = Simulation::new(scenario, 0);
     let mut all = Vec::new();
@@ -44,13 +45,23 @@ pub fn of(scenario: &Scenario) -> Vec<AtRest> {
         for (place, stage) in kind.route.iter().enumerate() {
             let stage_id = StageId(u8::try_from(place).expect("a route has at most 256 stages"));
             let mut seen = std::collections::BTreeSet::new();
-            for (source, _) in (0..=u16::MAX).zip(&scenario.sources).filter(|(_, source)| source.kind.idx() == idx) {
+            for (source, _) in
+                (0..=u16::MAX).zip(&scenario.sources).filter(|(_, source)| source.kind.idx() == idx)
+            {
                 let row = sim.world().seats().row_of(SourceId(source), stage_id);
                 let body = sim.world().seats().row(row).body;
                 // Cells that have not formed share one entry, and need none once any has.
-                let is_waiting = |body: &BodyId| stage.decider == Decider::OwnCell && is_empty(sim.world(), *body);
-                let has_formed = || scenario.sources.iter().any(|it| it.kind.idx() == idx && !is_waiting(&it.own_body));
-                if body.is_some_and(|body| is_waiting(&body)) && (has_formed() || !seen.is_empty()) {
+                let is_waiting = |body: &BodyId| {
+                    stage.decider == Decider::OwnCell && is_empty(sim.world(), *body)
+                };
+                let has_formed = || {
+                    scenario
+                        .sources
+                        .iter()
+                        .any(|it| it.kind.idx() == idx && !is_waiting(&it.own_body))
+                };
+                if body.is_some_and(|body| is_waiting(&body)) && (has_formed() || !seen.is_empty())
+                {
                     continue;
                 }
                 if seen.insert(body) {
@@ -66,51 +77,82 @@ fn is_empty(world: &World, body: BodyId) -> bool {
     world.scenario().evolves() && world.seats().members(body).next().is_none()
 }
 
-fn stage_power(scenario: &Scenario, world: &World, stage: &Stage, row: usize, kind: &str) -> AtRest {
+fn stage_power(
+    scenario: &Scenario,
+    world: &World,
+    stage: &Stage,
+    row: usize,
+    kind: &str,
+) -> AtRest {
     let seats = world.seats();
     let body = seats.row(row).body;
     let is_waiting = body.is_some_and(|body| is_empty(world, body));
     let runs = body.map_or(&[][..], |body| seats.runs(body));
-    let holders: Vec<(usize, PartyId, Weight)> = seats.holders(row, world.parties().active()).collect();
+    let holders: Vec<(usize, PartyId, Weight)> =
+        seats.holders(row, world.parties().active()).collect();
     let place_of = |at: usize| holders.partition_point(|(run, ..)| *run < at);
     let group_names = runs.iter().map(|run| scenario.groups[run.group].name.clone());
-    let groups = group_names.enumerate().map(|(at, name)| Group { name, seats: place_of(at)..place_of(at + 1) });
+    let groups = group_names
+        .enumerate()
+        .map(|(at, name)| Group { name, seats: place_of(at)..place_of(at + 1) });
     let names = holders.iter().map(|(run, party, _)| {
         let group = &scenario.groups[runs[*run].group];
         group.name_of(group.place_of(*party))
     });
-    let voters: Vec<Seat> = holders.iter().map(|(group, _, weight)| Seat { group: *group, weight: *weight }).collect();
+    let voters: Vec<Seat> =
+        holders.iter().map(|(group, _, weight)| Seat { group: *group, weight: *weight }).collect();
     let groups = groups.filter(|group| !scenario.evolves() || !group.seats.is_empty());
-    let body =
-        body.filter(|_| !is_waiting || stage.decider != Decider::OwnCell).map(|body| scenario.bodies[body.idx()].name.clone());
+    let body = body
+        .filter(|_| !is_waiting || stage.decider != Decider::OwnCell)
+        .map(|body| scenario.bodies[body.idx()].name.clone());
     let address = format!("{kind}/{}/{}", stage.name, body.as_deref().unwrap_or_default());
     let per_vote = scenario.per_vote(stage);
-    let unit = if (per_vote - Weight::ONE.0 as f64).abs() < 1.0 { Unit::Millionths } else { Unit::Parts(per_vote) };
+    let unit = if (per_vote - Weight::ONE.0 as f64).abs() < 1.0 {
+        Unit::Millionths
+    } else {
+        Unit::Parts(per_vote)
+    };
     let game = if is_waiting {
         Err("the body has no members yet")
     } else {
         at_rest(&stage.mechanism, &voters, scenario.panel(stage, 0))
     };
     let found = game.map(|game| {
-        let weights = voters.iter().map(|seat| without_casting_vote(stage, seat.weight).0).collect();
-        let casting_vote = voters.iter().position(|seat| without_casting_vote(stage, seat.weight) != seat.weight);
-        let sheet = Sheet::of(names.collect(), weights, unit, game, (scenario.seed, Key::of(&address)));
+        let weights =
+            voters.iter().map(|seat| without_casting_vote(stage, seat.weight).0).collect();
+        let casting_vote =
+            voters.iter().position(|seat| without_casting_vote(stage, seat.weight) != seat.weight);
+        let sheet =
+            Sheet::of(names.collect(), weights, unit, game, (scenario.seed, Key::of(&address)));
         Sheet { groups: groups.collect(), casting_vote, ..sheet }
     });
     let notes = stage_caveats(scenario, stage);
-    AtRest { kind: kind.to_owned(), stage: stage.name.clone(), body, mechanism: stage.mechanism.key(), notes, found }
+    AtRest {
+        kind: kind.to_owned(),
+        stage: stage.name.clone(),
+        body,
+        mechanism: stage.mechanism.key(),
+        notes,
+        found,
+    }
 }
 
 fn stage_caveats(scenario: &Scenario, stage: &Stage) -> Vec<&'static str> {
     let is_elected = matches!(stage.decider, Decider::Body(body) if scenario.bodies[body.idx()].elected.is_some());
     let mut notes = Vec::new();
-    notes.extend(scenario.panel(stage, 0).map(|_| "each panel is drawn from these seats with equal probability"));
+    notes.extend(
+        scenario
+            .panel(stage, 0)
+            .map(|_| "each panel is drawn from these seats with equal probability"),
+    );
     notes.extend(is_elected.then_some("seats as first elected"));
     notes.extend(stage.mechanism.delegation().map(|_| "no votes are delegated"));
     notes.extend(stage.mechanism.remarks());
     notes.extend(stage.mechanism.weighting().cap.map(|_| "weights are capped"));
     notes.extend(stage.recuses_proposer.then_some("for a proposer from outside this body"));
     notes.extend(stage.recuses_beneficiaries.then_some("before any beneficiary stands aside"));
-    notes.extend((!stage.recused_groups.is_empty()).then_some("before the recused groups stand aside"));
+    notes.extend(
+        (!stage.recused_groups.is_empty()).then_some("before the recused groups stand aside"),
+    );
     notes
 }

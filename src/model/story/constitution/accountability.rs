@@ -1,8 +1,11 @@
-//! Describes the controls on money (limits, wallets, reserve, instalments, audits) and the sanctions against members.
+//! Describes the controls on money (limits, wallets, reserve, instalments, audits) and the
+//! sanctions against members.
 
 use super::amendments::frequency;
 use super::{Chapter, TextRenderer};
-use crate::scenario::{Complaints, Dismissal, Dues, Limit, Sanctions, SuspensionProcedure, Timing, Trigger};
+use crate::scenario::{
+    Complaints, Dismissal, Dues, Limit, Sanctions, SuspensionProcedure, Timing, Trigger,
+};
 use crate::story::change_conditions::the_group;
 use crate::story::limit_words;
 use crate::story::words::{decisions, joined, list};
@@ -15,51 +18,87 @@ impl TextRenderer<'_> {
     pub(super) fn treasury_chapter(&self) -> Chapter {
         let organisation = &self.scenario.organisation;
         let income = organisation.treasury.income.map(|income| {
-            format!("an income of {} is received at the start and every {}", self.fmt_money(income.amount), income.every)
+            format!(
+                "an income of {} is received at the start and every {}",
+                self.fmt_money(income.amount),
+                income.every
+            )
         });
         let reserve = organisation.treasury.reserve.map(|reserve| {
-            Prose::of(format!("proposals, budgets and wallets must leave a reserve of {} uncommitted", self.fmt_money(reserve)))
-                .and("the reserve can still pay for audits and for members who leave")
+            Prose::of(format!(
+                "proposals, budgets and wallets must leave a reserve of {} uncommitted",
+                self.fmt_money(reserve)
+            ))
+            .and("the reserve can still pay for audits and for members who leave")
         });
         let audit = organisation.audit.map(|audit| {
-            let share = if audit.share.num < audit.share.den { exact_part(audit.share) + " of" } else { "all".to_owned() };
-            let fee = format!("it costs {}, and is held only if the uncommitted money covers that", self.fmt_money(audit.cost));
-            Prose::of(format!("every {} an audit examines {share} the payments begun since the last one", audit.every))
-                .and_if(audit.cost > Money(0), fee)
+            let share = if audit.share.num < audit.share.den {
+                exact_part(audit.share) + " of"
+            } else {
+                "all".to_owned()
+            };
+            let fee = format!(
+                "it costs {}, and is held only if the uncommitted money covers that",
+                self.fmt_money(audit.cost)
+            );
+            Prose::of(format!(
+                "every {} an audit examines {share} the payments begun since the last one",
+                audit.every
+            ))
+            .and_if(audit.cost > Money(0), fee)
         });
         let clauses = [("income", income.map(Prose::of)), ("reserve", reserve), ("audit", audit)];
-        let dues = (0..self.scenario.groups.len()).map(|group| self.dues_clause(GroupId::at(group)));
+        let dues =
+            (0..self.scenario.groups.len()).map(|group| self.dues_clause(GroupId::at(group)));
         let dues = ("dues", dues.flatten().reduce(Prose::then));
         Chapter::from_clauses(
             "Treasury",
-            [dues].into_iter().chain(clauses).map(|(subject, said)| (subject, said.unwrap_or_default())),
+            [dues]
+                .into_iter()
+                .chain(clauses)
+                .map(|(subject, said)| (subject, said.unwrap_or_default())),
         )
     }
 
     fn dues_clause(&self, group: GroupId) -> Option<Prose> {
-        let Dues { amount, every, arrears, paid_up_after, lapses_after } = self.scenario.groups[group.idx()].dues?;
+        let Dues { amount, every, arrears, paid_up_after, lapses_after } =
+            self.scenario.groups[group.idx()].dues?;
         let who = the_group(self.scenario, group);
         if amount == Money(0) {
-            return Some(Prose::of(format!("the dues of {who} are waived, but earlier arrears are still owed")));
+            return Some(Prose::of(format!(
+                "the dues of {who} are waived, but earlier arrears are still owed"
+            )));
         }
         let stops = |rate: Rate| {
             let stops = frequency(rate.per_day());
-            format!("each of them stops paying {stops}, and pays all arrears after {paid_up_after} on average")
+            format!(
+                "each of them stops paying {stops}, and pays all arrears after {paid_up_after} on average"
+            )
         };
         let pays = format!(
             "the dues of {who} are {} a member, due at the start or on joining and then every {every}",
             self.fmt_money(amount)
         );
-        let lapses = lapses_after.map(|after| format!("a member whose dues are {after} overdue leaves at once, without notice"));
+        let lapses = lapses_after.map(|after| {
+            format!("a member whose dues are {after} overdue leaves at once, without notice")
+        });
         Some(
-            Prose::of(pays).and_any(arrears.map(stops)).and_any(lapses).and("whoever leaves pays no more, and gets no dues back"),
+            Prose::of(pays)
+                .and_any(arrears.map(stops))
+                .and_any(lapses)
+                .and("whoever leaves pays no more, and gets no dues back"),
         )
     }
 
     /// The limit, the use of the reserve and the instalments of a kind of decision.
     pub(super) fn payment_clause(&self, id: KindId) -> Prose {
         let kind = &self.scenario.kinds[id.idx()];
-        let refilled = self.scenario.sources.iter().filter(|source| source.kind == id).filter_map(|source| source.refills);
+        let refilled = self
+            .scenario
+            .sources
+            .iter()
+            .filter(|source| source.kind == id)
+            .filter_map(|source| source.refills);
         let instalments = kind.instalments.filter(|terms| terms.count > 1).map(|terms| {
             let above = terms.cost_above.map_or_else(String::new, |least| format!(" above {}", self.fmt_money(least)));
             let parts = counted(terms.count, "equal instalment");
@@ -78,8 +117,15 @@ impl TextRenderer<'_> {
             .and("if a theft from it is discovered, the remaining instalments are cancelled")
         });
         Prose::default()
-            .and_any(refilled.map(|body| format!("a proposal may refill the wallet of {}", self.the_body(body))))
-            .and_any(kind.limit.map(|limit| format!("these decisions may commit {}", self.limit_text(limit))))
+            .and_any(
+                refilled.map(|body| {
+                    format!("a proposal may refill the wallet of {}", self.the_body(body))
+                }),
+            )
+            .and_any(
+                kind.limit
+                    .map(|limit| format!("these decisions may commit {}", self.limit_text(limit))),
+            )
             .and_if(kind.uses_reserve, "these decisions may spend the reserve")
             .then(instalments)
     }
@@ -87,17 +133,27 @@ impl TextRenderer<'_> {
     /// The limits and the wallet of a body or cell, and how one of its members is removed.
     pub(super) fn body_controls_clause(&self, id: BodyId) -> Prose {
         let (body, name) = (&self.scenario.bodies[id.idx()], self.the_body(id));
-        let of_cell = self.scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.limit);
+        let of_cell =
+            self.scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.limit);
         let mut stages = self.scenario.kinds.iter().flat_map(|kind| &kind.route);
-        let can_object = stages.any(|stage| stage.mechanism.asks() == Asks::Objection && stage.decider == Decider::Body(id));
+        let can_object = stages.any(|stage| {
+            stage.mechanism.asks() == Asks::Objection && stage.decider == Decider::Body(id)
+        });
         let approval = body.limit.map(|limit| {
             Prose::of(format!("unless another body approves a proposal later, {name} may approve {}", self.limit_text(limit)))
                 .and("this limits what is committed, and also covers a proposal that goes on although the body has not passed it")
                 .and_if(can_object, "it does not cover one that another body has approved, and that this one may only object to")
         });
         let wallet = body.wallet.map(|wallet| {
-            Prose::of(format!("the proposals of {name} are paid only from a wallet of {}", self.fmt_money(wallet.amount)))
-                .and_any(wallet.every.map(|every| format!("the wallet is topped up to that amount every {every}")))
+            Prose::of(format!(
+                "the proposals of {name} are paid only from a wallet of {}",
+                self.fmt_money(wallet.amount)
+            ))
+            .and_any(
+                wallet
+                    .every
+                    .map(|every| format!("the wallet is topped up to that amount every {every}")),
+            )
         });
         let removal = body.removal.map(|source| {
             let cause = if body.complaints.is_some() { "caught stealing or is complained of" } else { "caught stealing" };
@@ -111,11 +167,12 @@ impl TextRenderer<'_> {
                 .then(self.time_to_verdict(source))
         });
         Prose::default()
-            .and_any(
-                of_cell.map(|limit| {
-                    format!("whoever approves, the work and purchases of {name} may commit {}", self.limit_text(limit))
-                }),
-            )
+            .and_any(of_cell.map(|limit| {
+                format!(
+                    "whoever approves, the work and purchases of {name} may commit {}",
+                    self.limit_text(limit)
+                )
+            }))
             .then(approval)
             .then(wallet)
             .then(body.confirmation.map(|source| self.confirmation_clause(source)))
@@ -134,25 +191,44 @@ impl TextRenderer<'_> {
         let sanctions = self.scenario.organisation.sanctions.as_ref();
         let recovery = sanctions.and_then(|sanctions| sanctions.recover).map(|recovery| {
             let share = exact_part(recovery.share);
-            ("recovery", Prose::of(format!("{share} of what a theft took is recovered {} after its discovery", recovery.takes)))
+            (
+                "recovery",
+                Prose::of(format!(
+                    "{share} of what a theft took is recovered {} after its discovery",
+                    recovery.takes
+                )),
+            )
         });
-        Chapter::from_clauses("Sanctions", sanctions.map(|rules| ("cases", self.case_clause(rules))).into_iter().chain(recovery))
+        Chapter::from_clauses(
+            "Sanctions",
+            sanctions.map(|rules| ("cases", self.case_clause(rules))).into_iter().chain(recovery),
+        )
     }
 
     /// A case, from the finding to the verdict.
     fn case_clause(&self, sanctions: &Sanctions) -> Prose {
         let trigger = |trigger: &Trigger| match trigger {
             Trigger::Discovery => "a theft from its proposal is discovered".to_owned(),
-            Trigger::Accusation => "its proposal is stopped and any member has named self-dealing".to_owned(),
+            Trigger::Accusation => {
+                "its proposal is stopped and any member has named self-dealing".to_owned()
+            }
         };
         let triggers: Vec<String> = sanctions.on.iter().map(trigger).collect();
         let has_inquiry = sanctions.on.contains(&Trigger::Discovery) && sanctions.inquiry.num > 0;
-        let opening = Prose::of(format!("a case is opened against a proposer when {}", joined(&triggers, "or when")))
-            .and_if(has_inquiry, "after a discovery, an inquiry may also charge those who supported the theft")
-            .and_if(sanctions.complaints.is_some(), "a complaint also opens a case against a member")
-            .and_any(sanctions.complaints.map(complaints_text));
-        let suspension = sanctions.suspend.map(|longest| self.suspension_clause(sanctions, longest));
-        let dismissal = "a dismissed member leaves, with open proposals void and unpaid instalments cancelled";
+        let opening = Prose::of(format!(
+            "a case is opened against a proposer when {}",
+            joined(&triggers, "or when")
+        ))
+        .and_if(
+            has_inquiry,
+            "after a discovery, an inquiry may also charge those who supported the theft",
+        )
+        .and_if(sanctions.complaints.is_some(), "a complaint also opens a case against a member")
+        .and_any(sanctions.complaints.map(complaints_text));
+        let suspension =
+            sanctions.suspend.map(|longest| self.suspension_clause(sanctions, longest));
+        let dismissal =
+            "a dismissed member leaves, with open proposals void and unpaid instalments cancelled";
         match sanctions.dismiss {
             None => opening.then(suspension).and("nobody is dismissed"),
             Some(Dismissal::AtOnce) => opening.and("the accused is dismissed on the same day, without a hearing").and(dismissal),
@@ -186,8 +262,11 @@ impl TextRenderer<'_> {
             )
         });
         let appeal = reinstate.map(|source| {
-            Prose::of(format!("when a suspension begins, {}", self.motion_text(source, "reinstate")))
-                .and("nobody with an open case has a say on it; if it passes, the suspension ends")
+            Prose::of(format!(
+                "when a suspension begins, {}",
+                self.motion_text(source, "reinstate")
+            ))
+            .and("nobody with an open case has a say on it; if it passes, the suspension ends")
         });
         beginning
             .and_any(cap)
@@ -201,9 +280,14 @@ impl TextRenderer<'_> {
         let (body, rules) = (self.the_body(source.body), &self.scenario.bodies[source.body.idx()]);
         let deputy = if rules.eligibility.deputy.is_some() { "a deputy or " } else { "" };
         let is_office = rules.seats(&self.scenario.groups) == 1;
-        let otherwise =
-            if is_office { format!(" (or, if its holder cannot, by {deputy}one of those who decide)") } else { String::new() };
-        format!("a motion to {verb} that member is brought from {body}{otherwise}, and takes the steps of {route}")
+        let otherwise = if is_office {
+            format!(" (or, if its holder cannot, by {deputy}one of those who decide)")
+        } else {
+            String::new()
+        };
+        format!(
+            "a motion to {verb} that member is brought from {body}{otherwise}, and takes the steps of {route}"
+        )
     }
 
     /// The longest time for which a motion can be open.
@@ -212,25 +296,38 @@ impl TextRenderer<'_> {
         let Timing { worst, unless, .. } =
             self.scenario.timing(&self.scenario.kinds[source.kind.idx()], Money(0), &[source.body]);
         let unless: Vec<String> = unless.into_iter().map(str::to_owned).collect();
-        let unless = if unless.is_empty() { String::new() } else { format!(", unless {}", joined(&unless, "or")) };
+        let unless = if unless.is_empty() {
+            String::new()
+        } else {
+            format!(", unless {}", joined(&unless, "or"))
+        };
         Prose::of(match worst {
             Ok(Ticks(0)) => format!("the verdict comes on the day of the motion{unless}"),
-            Ok(worst) => format!("the verdict comes within {} of the motion{unless}", self.fmt_time(worst)),
-            Err(stage) => format!("the wait for the verdict has no limit, because step {} has no deadline", stage.idx() + 1),
+            Ok(worst) => {
+                format!("the verdict comes within {} of the motion{unless}", self.fmt_time(worst))
+            }
+            Err(stage) => format!(
+                "the wait for the verdict has no limit, because step {} has no deadline",
+                stage.idx() + 1
+            ),
         })
     }
 
     /// `at most €5 000 for one proposal and €20 000 in each period of 90 days`.
     fn limit_text(&self, limit: Limit) -> String {
-        let each = limit.request.map(|largest| format!("{} for one proposal", self.fmt_money(largest)));
+        let each =
+            limit.request.map(|largest| format!("{} for one proposal", self.fmt_money(largest)));
         let totals = limit_words::totals(limit, &|amount| self.fmt_money(amount));
-        let start =
-            limit.per.map_or_else(String::new, |_| format!(" (a run starts on {})", String::from(self.scenario.starts_on)));
+        let start = limit.per.map_or_else(String::new, |_| {
+            format!(" (a run starts on {})", String::from(self.scenario.starts_on))
+        });
         format!("at most {}{start}", list(&Vec::from_iter(each.into_iter().chain(totals))))
     }
 }
 
 fn complaints_text(Complaints { rate, founded }: Complaints) -> String {
     let (often, founded) = (frequency(rate.per_day()), exact_part(founded));
-    format!("each member faces a complaint of misconduct other than theft {often}, and {founded} of the complaints are true")
+    format!(
+        "each member faces a complaint of misconduct other than theft {often}, and {founded} of the complaints are true"
+    )
 }

@@ -1,9 +1,12 @@
-//! Describes each change of the rules: what triggers it, who decides, what it does and alters, and when it ends.
+//! Describes each change of the rules: what triggers it, who decides, what it does and alters, and
+//! when it ends.
 
 use super::changes::{Redline, compare_chapters};
 use super::{Chapter, TextRenderer};
 use crate::scenario::{Change, ChangeSet, Conditions, Effect, Movement, Pending, Scenario};
-use crate::story::change_conditions::{among, criteria, describe_jump, range, survey_range, the_group};
+use crate::story::change_conditions::{
+    among, criteria, describe_jump, range, survey_range, the_group,
+};
 use crate::story::words::{decisions, list};
 use folkmoot_base::format;
 use folkmoot_base::text::{Prose, counted, exact_part};
@@ -14,18 +17,35 @@ pub fn change_title(scenario: &Scenario, change: &Change) -> String {
     format!("Change: {}", scenario.called(&change.name))
 }
 
-/// Returns what a change's edits alter between two versions of one rule set. Edits that no sentence covers are quoted.
+/// Returns what a change's edits alter between two versions of one rule set. Edits that no sentence
+/// covers are quoted.
 pub(in crate::story) fn alterations(change: &Change, versions: [&Scenario; 2]) -> Vec<Redline> {
-    let mut found = compare_chapters(versions[1], versions.map(|scenario| TextRenderer { scenario }.rule_chapters()));
-    let redline = |subject, [removed, added]: [Prose; 2]| Redline { chapter: "Proposals".to_owned(), subject, removed, added };
+    let mut found = compare_chapters(
+        versions[1],
+        versions.map(|scenario| TextRenderer { scenario }.rule_chapters()),
+    );
+    let redline = |subject, [removed, added]: [Prose; 2]| Redline {
+        chapter: "Proposals".to_owned(),
+        subject,
+        removed,
+        added,
+    };
     for (old, new) in versions[0].sources.iter().zip(&versions[1].sources) {
-        let rates = [old, new]
-            .map(|source| Prose::default().and_if(source.dates.is_none(), format!("ideas arise {}", frequency(source.per_day))));
+        let rates = [old, new].map(|source| {
+            Prose::default().and_if(
+                source.dates.is_none(),
+                format!("ideas arise {}", frequency(source.per_day)),
+            )
+        });
         found.extend((rates[0] != rates[1]).then(|| redline(versions[1].called(&new.name), rates)));
     }
     if found.is_empty() && !change.edits.is_empty() {
-        let edits = Prose::default().and_any(change.edits.iter().map(|(path, value)| format!("the key {path} is {value}")));
-        found.push(Redline { chapter: "Settings".to_owned(), ..redline(String::new(), [Prose::default(), edits]) });
+        let edits = Prose::default()
+            .and_any(change.edits.iter().map(|(path, value)| format!("the key {path} is {value}")));
+        found.push(Redline {
+            chapter: "Settings".to_owned(),
+            ..redline(String::new(), [Prose::default(), edits])
+        });
     }
     found
 }
@@ -46,7 +66,8 @@ impl TextRenderer<'_> {
     }
 
     pub(super) fn declared_changes(&self) -> impl Iterator<Item = (ChangeId, &Change)> {
-        let all = self.scenario.changes.iter().enumerate().map(|(at, change)| (ChangeId::at(at), change));
+        let all =
+            self.scenario.changes.iter().enumerate().map(|(at, change)| (ChangeId::at(at), change));
         all.filter(|(_, change)| !change.never && !change.is_attack)
     }
 
@@ -54,32 +75,55 @@ impl TextRenderer<'_> {
         let (scenario, before) = (self.scenario, self.prerequisites(change));
         let title = change_title(scenario, change);
         if let Some(missing) = before.iter().find(|other| scenario.changes[other.idx()].never) {
-            let why = format!("it never begins, because it waits for {}, which is switched off", self.change_name(missing));
+            let why = format!(
+                "it never begins, because it waits for {}, which is switched off",
+                self.change_name(missing)
+            );
             return Chapter::from_clauses(&title, [("beginning", Prose::of(why))]);
         }
-        let effects = Prose::default().and_any(change.effects.iter().map(|effect| self.describe_effect(*effect)));
-        let mut clauses = vec![("beginning".to_owned(), self.beginning_clause(change)), ("effects".to_owned(), effects)];
-        if let [Some(old), Some(new)] = [before, before.with(id, true)].map(|in_force| scenario.version_under(in_force)) {
+        let effects = Prose::default()
+            .and_any(change.effects.iter().map(|effect| self.describe_effect(*effect)));
+        let mut clauses = vec![
+            ("beginning".to_owned(), self.beginning_clause(change)),
+            ("effects".to_owned(), effects),
+        ];
+        if let [Some(old), Some(new)] =
+            [before, before.with(id, true)].map(|in_force| scenario.version_under(in_force))
+        {
             for altered in alterations(change, [scenario.version(old), scenario.version(new)]) {
-                let quote =
-                    |lead: &str, sentences: &Prose| (!sentences.0.is_empty()).then(|| format!("{lead} \"{}\"", sentences.text()));
-                let lead = if altered.removed.0.is_empty() { "this is added:" } else { "it is replaced by:" };
-                let parts = [quote("this no longer applies:", &altered.removed), quote(lead, &altered.added)];
+                let quote = |lead: &str, sentences: &Prose| {
+                    (!sentences.0.is_empty()).then(|| format!("{lead} \"{}\"", sentences.text()))
+                };
+                let lead = if altered.removed.0.is_empty() {
+                    "this is added:"
+                } else {
+                    "it is replaced by:"
+                };
+                let parts = [
+                    quote("this no longer applies:", &altered.removed),
+                    quote(lead, &altered.added),
+                ];
                 let mut parts = parts.into_iter().flatten();
                 let first = parts.next().map(|part| format!("{}: {part}", altered.place()));
-                let sentences = first.into_iter().chain(parts.map(|part| folkmoot_base::text::capital(&part)));
+                let sentences =
+                    first.into_iter().chain(parts.map(|part| folkmoot_base::text::capital(&part)));
                 clauses.push((altered.place(), Prose(sentences.collect())));
             }
         }
         clauses.push(("end".to_owned(), self.end_clause(change)));
-        Chapter::from_clauses(&title, clauses.iter().map(|(subject, sentences)| (subject.as_str(), sentences.clone())))
+        Chapter::from_clauses(
+            &title,
+            clauses.iter().map(|(subject, sentences)| (subject.as_str(), sentences.clone())),
+        )
     }
 
     /// Returns all changes that must have begun before this one, directly or not.
     fn prerequisites(&self, change: &Change) -> ChangeSet {
         let changes = &self.scenario.changes;
         let widen = |set: ChangeSet, _| {
-            set.iter().fold(set, |set, other| changes[other.idx()].after.iter().fold(set, |set, earlier| set.with(earlier, true)))
+            set.iter().fold(set, |set, other| {
+                changes[other.idx()].after.iter().fold(set, |set, earlier| set.with(earlier, true))
+            })
         };
         changes.iter().fold(change.after, widen)
     }
@@ -95,49 +139,75 @@ impl TextRenderer<'_> {
 
     fn beginning_clause(&self, change: &Change) -> Prose {
         let after = self.change_names(change.after);
-        let date = (change.at > Ticks(0)).then(|| format!("{} after the start", self.fmt_time(change.at)));
-        let has_wait = change.wait > Ticks(1) || change.when.is_empty() && change.every.is_none() && change.chance.is_none();
+        let date =
+            (change.at > Ticks(0)).then(|| format!("{} after the start", self.fmt_time(change.at)));
+        let has_wait = change.wait > Ticks(1)
+            || change.when.is_empty() && change.every.is_none() && change.chance.is_none();
         let prerequisite = after.as_ref().filter(|_| !has_wait && change.every.is_none());
-        let wait = after
-            .as_ref()
-            .filter(|_| has_wait)
-            .map(|after| format!("{} after {after} began", self.fmt_time(change.wait.max(Ticks(1)))));
+        let wait = after.as_ref().filter(|_| has_wait).map(|after| {
+            format!("{} after {after} began", self.fmt_time(change.wait.max(Ticks(1))))
+        });
         let earliest: Vec<String> = date.into_iter().chain(wait).collect();
         let verb = if change.proposed.is_some() { "is proposed" } else { "begins" };
-        let entries: Vec<String> = change.when.iter().map(|entry| self.describe_conditions(entry)).collect();
-        let condition = if entries.is_empty() { String::new() } else { format!(" on which {}", entries.join(", or on which ")) };
+        let entries: Vec<String> =
+            change.when.iter().map(|entry| self.describe_conditions(entry)).collect();
+        let condition = if entries.is_empty() {
+            String::new()
+        } else {
+            format!(" on which {}", entries.join(", or on which "))
+        };
         let day = if change.every.is_some() { "review day" } else { "day" };
         let is_dated = change.every.is_none() && change.chance.is_none() && entries.is_empty();
         let trigger = match (change.chance, &earliest[..]) {
             (_, []) if is_dated => format!("it {verb} at the start"),
             (_, [only]) if is_dated => format!("it {verb} {only}"),
-            (Some(rate), _) => format!("it {verb} by chance, on a {day}{condition}; if every day counted, {}", frequency(rate)),
-            (None, _) if entries.is_empty() && change.every.is_none() => format!("it {verb} as soon as it may"),
+            (Some(rate), _) => format!(
+                "it {verb} by chance, on a {day}{condition}; if every day counted, {}",
+                frequency(rate)
+            ),
+            (None, _) if entries.is_empty() && change.every.is_none() => {
+                format!("it {verb} as soon as it may")
+            }
             (None, _) => format!("it {verb} on the first {day}{condition}"),
         };
         let reviews = change.every.map(|every| {
-            let from = after.as_ref().map_or_else(|| "the start".to_owned(), |after| format!("when {after} began"));
+            let from = after
+                .as_ref()
+                .map_or_else(|| "the start".to_owned(), |after| format!("when {after} began"));
             format!("a review is held every {}, counted from {from}", self.fmt_time(every))
         });
         let is_bounded = earliest.len() > usize::from(is_dated);
         let motion = change.proposed.map(|source| {
             let source = &self.scenario.sources[source.idx()];
-            let route = decisions(&self.scenario.called(&self.scenario.kinds[source.kind.idx()].name));
-            Prose::of(format!("the motion is brought from {}, and takes the steps of {route}", self.the_body(source.body)))
-                .and("the change begins on the morning after it passes")
+            let route =
+                decisions(&self.scenario.called(&self.scenario.kinds[source.kind.idx()].name));
+            Prose::of(format!(
+                "the motion is brought from {}, and takes the steps of {route}",
+                self.the_body(source.body)
+            ))
+            .and("the change begins on the morning after it passes")
         });
         Prose::default()
             .and_any(reviews)
             .and(trigger)
-            .and_if(is_bounded, format!("that is no sooner than {}", earliest.join(", and no sooner than ")))
+            .and_if(
+                is_bounded,
+                format!("that is no sooner than {}", earliest.join(", and no sooner than ")),
+            )
             .and_any(prerequisite.map(|after| format!("{after} must have begun first")))
             .then(motion)
     }
 
     fn describe_conditions(&self, entry: &Conditions) -> String {
-        let numbers = criteria(self.scenario, entry).into_iter().map(|one| format!("{} is {}", one.subject, range(one.bounds)));
+        let numbers = criteria(self.scenario, entry)
+            .into_iter()
+            .map(|one| format!("{} is {}", one.subject, range(one.bounds)));
         let survey = entry.unhappy.map(|survey| {
-            format!("the share of unhappy answers in a survey of {} is {}", among(self.scenario, survey.of), survey_range(survey))
+            format!(
+                "the share of unhappy answers in a survey of {} is {}",
+                among(self.scenario, survey.of),
+                survey_range(survey)
+            )
         });
         numbers.chain(survey).collect::<Vec<_>>().join(" and ")
     }
@@ -145,25 +215,47 @@ impl TextRenderer<'_> {
     fn describe_effect(&self, effect: Effect) -> String {
         let scenario = self.scenario;
         let team = |cell: CellId| the_group(scenario, scenario.cells[cell.idx()].group);
-        let members = |n: u32, verb: &str| format!("{} {verb}{}", counted(n, "member"), if n == 1 { "s" } else { "" });
+        let members = |n: u32, verb: &str| {
+            format!("{} {verb}{}", counted(n, "member"), if n == 1 { "s" } else { "" })
+        };
         let at_once = self.without_notice();
         match effect {
             Effect::Joins(Movement { group, count, .. }) => {
-                format!("{} {}", members(count.unwrap_or(scenario.groups[group.idx()].count), "join"), the_group(scenario, group))
+                format!(
+                    "{} {}",
+                    members(count.unwrap_or(scenario.groups[group.idx()].count), "join"),
+                    the_group(scenario, group)
+                )
             }
             Effect::Leaves(Movement { group, count, notice: true }) => {
-                let (name, is_cell) = (the_group(scenario, group), scenario.cells.iter().any(|cell| cell.group == group));
+                let (name, is_cell) = (
+                    the_group(scenario, group),
+                    scenario.cells.iter().any(|cell| cell.group == group),
+                );
                 let who = count.map_or("every member".to_owned(), |n| counted(n, "member"));
-                let (lot, s) = (count.map_or("", |_| ", drawn by lot,"), if count.is_none_or(|n| n == 1) { "s" } else { "" });
-                let closes = if is_cell && count.is_none() { "; the team closes when the last has left" } else { "" };
+                let (lot, s) = (
+                    count.map_or("", |_| ", drawn by lot,"),
+                    if count.is_none_or(|n| n == 1) { "s" } else { "" },
+                );
+                let closes = if is_cell && count.is_none() {
+                    "; the team closes when the last has left"
+                } else {
+                    ""
+                };
                 format!(
                     "{who} of {name}{lot} give{s} notice as soon as the terms of exit allow, and will not take it back{closes}"
                 )
             }
             Effect::Leaves(Movement { group, count: Some(n), .. }) => {
-                format!("{} {}, drawn by lot{at_once}", members(n, "leave"), the_group(scenario, group))
+                format!(
+                    "{} {}, drawn by lot{at_once}",
+                    members(n, "leave"),
+                    the_group(scenario, group)
+                )
             }
-            Effect::Leaves(Movement { group, count: None, .. }) if scenario.cells.iter().any(|cell| cell.group == group) => {
+            Effect::Leaves(Movement { group, count: None, .. })
+                if scenario.cells.iter().any(|cell| cell.group == group) =>
+            {
                 format!(
                     "{} closes: its members leave, its proposals are withdrawn and its unspent money is freed",
                     the_group(scenario, group)
@@ -172,11 +264,18 @@ impl TextRenderer<'_> {
             Effect::Leaves(Movement { group, count: None, .. }) => {
                 format!("every member of {} leaves{at_once}", the_group(scenario, group))
             }
-            Effect::Splits { cell, into } => format!("the half of {} who joined last form {}", team(cell), team(into)),
+            Effect::Splits { cell, into } => {
+                format!("the half of {} who joined last form {}", team(cell), team(into))
+            }
             Effect::Purpose(jump) => describe_jump(jump),
-            Effect::Loses(share) => format!("{} of the uncommitted money is lost", exact_part(share)),
+            Effect::Loses(share) => {
+                format!("{} of the uncommitted money is lost", exact_part(share))
+            }
             Effect::Election(body) => {
-                format!("all terms in {} end, and an election is held in which those in office may stand", self.the_body(body))
+                format!(
+                    "all terms in {} end, and an election is held in which those in office may stand",
+                    self.the_body(body)
+                )
             }
         }
     }
@@ -185,18 +284,37 @@ impl TextRenderer<'_> {
         let has_edits = !change.edits.is_empty();
         let lasts = change.lasts.map(|lasts| {
             let unless = change.confirm.map_or_else(String::new, |after| {
-                format!(", unless a second motion, brought {} after it began, confirms it", self.fmt_time(after))
+                format!(
+                    ", unless a second motion, brought {} after it began, confirms it",
+                    self.fmt_time(after)
+                )
             });
             format!("it expires after {}{unless}", self.fmt_time(lasts))
         });
-        let again = change.again_after.map(|pause| match (change.lasts.is_some() || !has_edits, change.proposed.is_some()) {
-            (true, true) => format!("it may be proposed again {} after it has ended or failed", self.fmt_time(pause)),
-            (false, true) => format!("if the motion fails, it may be brought again after {}", self.fmt_time(pause)),
-            (true, false) if change.lasts.is_none() => format!("its effects may repeat {} later", self.fmt_time(pause)),
-            (true, false) => format!("it may recur {} after it has ended", self.fmt_time(pause)),
-            (false, false) => "it does not recur".to_owned(),
+        let again = change.again_after.map(|pause| {
+            match (change.lasts.is_some() || !has_edits, change.proposed.is_some()) {
+                (true, true) => format!(
+                    "it may be proposed again {} after it has ended or failed",
+                    self.fmt_time(pause)
+                ),
+                (false, true) => format!(
+                    "if the motion fails, it may be brought again after {}",
+                    self.fmt_time(pause)
+                ),
+                (true, false) if change.lasts.is_none() => {
+                    format!("its effects may repeat {} later", self.fmt_time(pause))
+                }
+                (true, false) => {
+                    format!("it may recur {} after it has ended", self.fmt_time(pause))
+                }
+                (false, false) => "it does not recur".to_owned(),
+            }
         });
-        let once = if change.proposed.is_some() { "it is proposed only once" } else { "it happens only once" };
+        let once = if change.proposed.is_some() {
+            "it is proposed only once"
+        } else {
+            "it happens only once"
+        };
         let pending = match change.pending {
             Pending::Finish => "open proposals keep the steps under which they were made",
             Pending::Restart if change.lasts.is_some() => {
@@ -207,8 +325,13 @@ impl TextRenderer<'_> {
         let overrides = self.change_names(change.overrides);
         Prose::default()
             .and_any(lasts.or_else(|| has_edits.then(|| "it is permanent".to_owned())))
-            .and_any(again.or_else(|| (change.lasts.is_some() || change.proposed.is_some()).then(|| once.to_owned())))
+            .and_any(again.or_else(|| {
+                (change.lasts.is_some() || change.proposed.is_some()).then(|| once.to_owned())
+            }))
             .and_if(change.edits.iter().any(|(path, _)| path.starts_with("decisions")), pending)
-            .and_any(overrides.map(|others| format!("where it conflicts with {others}, it takes precedence")))
+            .and_any(
+                overrides
+                    .map(|others| format!("where it conflicts with {others}, it takes precedence")),
+            )
     }
 }

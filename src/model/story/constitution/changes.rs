@@ -26,7 +26,11 @@ pub struct Redline {
 impl Redline {
     /// Returns its chapter, with its subject in brackets.
     pub fn place(&self) -> String {
-        if self.subject.is_empty() { self.chapter.clone() } else { format!("{} ({})", self.chapter, self.subject) }
+        if self.subject.is_empty() {
+            self.chapter.clone()
+        } else {
+            format!("{} ({})", self.chapter, self.subject)
+        }
     }
 }
 
@@ -43,7 +47,8 @@ pub struct Shift {
     pub time: [LeadTime; 2],
     /// Who can carry and stop them, in sentences.
     pub control: [String; 2],
-    /// Groups whose power differs by more than sampling explains, the largest gain first; `None` where either rule set has no index.
+    /// Groups whose power differs by more than sampling explains, the largest gain first; `None`
+    /// where either rule set has no index.
     pub power: Option<Vec<PowerShift>>,
 }
 
@@ -61,27 +66,51 @@ pub struct PowerShift {
 /// Exact indices that differ by less are the same, summed in another order.
 const ROUNDING_TOLERANCE: f64 = 1e-9;
 
-/// Paragraphs that differ. They are matched by the names in the files; a step that has only changed its name is the same.
+/// Paragraphs that differ. They are matched by the names in the files; a step that has only changed
+/// its name is the same.
 pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
     compare_chapters(scenarios[1], scenarios.map(chapters))
 }
 
 /// Paragraphs that differ between two texts, with subjects named as in the `later` rule set.
-pub(super) fn compare_chapters(later: &Scenario, [mut before, after]: [Vec<Chapter>; 2]) -> Vec<Redline> {
+pub(super) fn compare_chapters(
+    later: &Scenario,
+    [mut before, after]: [Vec<Chapter>; 2],
+) -> Vec<Redline> {
     for old in before.iter_mut().filter(|old| old.kind.is_some()) {
         if let Some(new) = after.iter().find(|new| new.kind == old.kind) {
             match_renamed_steps(&mut old.clauses, &new.clauses);
         }
     }
     let mut found = Vec::new();
-    for pair in pair_by_key([&before, &after], |chapter| chapter.kind.clone().ok_or_else(|| chapter.title.clone())) {
+    for pair in pair_by_key([&before, &after], |chapter| {
+        chapter.kind.clone().ok_or_else(|| chapter.title.clone())
+    }) {
         let title = pair[1].or(pair[0]).map(|chapter| chapter.title.clone()).unwrap_or_default();
-        let [old, new] = [0, 1].map(|side| pair[side].map_or_else(Vec::new, |chapter| clause_texts(chapter, pair[1 - side])));
+        let [old, new] = [0, 1].map(|side| {
+            pair[side].map_or_else(Vec::new, |chapter| clause_texts(chapter, pair[1 - side]))
+        });
         for clauses in pair_by_key([&old, &new], |clause| clause.subject.clone()) {
             let said = clauses.map(|clause| clause.map_or(&[][..], |clause| &clause.sentences.0));
-            let only = |side: usize| Prose(said[side].iter().filter(|one| !said[1 - side].contains(one)).cloned().collect());
-            let subject = clauses[1].or(clauses[0]).map(|clause| later.called(&clause.subject)).unwrap_or_default();
-            found.push(Redline { chapter: title.clone(), subject, removed: only(0), added: only(1) });
+            let only = |side: usize| {
+                Prose(
+                    said[side]
+                        .iter()
+                        .filter(|one| !said[1 - side].contains(one))
+                        .cloned()
+                        .collect(),
+                )
+            };
+            let subject = clauses[1]
+                .or(clauses[0])
+                .map(|clause| later.called(&clause.subject))
+                .unwrap_or_default();
+            found.push(Redline {
+                chapter: title.clone(),
+                subject,
+                removed: only(0),
+                added: only(1),
+            });
         }
     }
     found.retain(|redline| redline.removed != redline.added);
@@ -90,10 +119,12 @@ pub(super) fn compare_chapters(later: &Scenario, [mut before, after]: [Vec<Chapt
 
 /// Gives a step whose name is gone that of a new one with the same text.
 fn match_renamed_steps(old: &mut [Clause], new: &[Clause]) {
-    let lacks = |clauses: &[Clause], one: &Clause| clauses.iter().all(|other| other.subject != one.subject);
+    let lacks =
+        |clauses: &[Clause], one: &Clause| clauses.iter().all(|other| other.subject != one.subject);
     for step in new {
         if lacks(old, step)
-            && let Some(same) = old.iter_mut().find(|one| lacks(new, one) && one.sentences == step.sentences)
+            && let Some(same) =
+                old.iter_mut().find(|one| lacks(new, one) && one.sentences == step.sentences)
         {
             same.subject.clone_from(&step.subject);
         }
@@ -103,18 +134,32 @@ fn match_renamed_steps(old: &mut [Clause], new: &[Clause]) {
 /// The preamble and the clauses; a step says its number where the other text has it under another.
 fn clause_texts(chapter: &Chapter, other: Option<&Chapter>) -> Vec<Clause> {
     let numbered = |(at, clause): (usize, &Clause)| {
-        let there = other.and_then(|other| other.clauses.iter().position(|other| other.subject == clause.subject));
-        let number = Prose::default().and_if(chapter.kind.is_some() && there != Some(at), format!("step {}", at + 1));
+        let there = other.and_then(|other| {
+            other.clauses.iter().position(|other| other.subject == clause.subject)
+        });
+        let number = Prose::default()
+            .and_if(chapter.kind.is_some() && there != Some(at), format!("step {}", at + 1));
         Clause { subject: clause.subject.clone(), sentences: number.then(clause.sentences.clone()) }
     };
-    let preamble = chapter.kind.is_some().then(|| Clause { subject: String::new(), sentences: chapter.preamble.clone() });
+    let preamble = chapter
+        .kind
+        .is_some()
+        .then(|| Clause { subject: String::new(), sentences: chapter.preamble.clone() });
     preamble.into_iter().chain(chapter.clauses.iter().enumerate().map(numbered)).collect()
 }
 
 /// Each of the first list with its like in the second, then what only the second has.
-fn pair_by_key<T, K: PartialEq>([old, new]: [&[T]; 2], key: impl Fn(&T) -> K) -> Vec<[Option<&T>; 2]> {
+fn pair_by_key<T, K: PartialEq>(
+    [old, new]: [&[T]; 2],
+    key: impl Fn(&T) -> K,
+) -> Vec<[Option<&T>; 2]> {
     let kept = old.iter().map(|one| [Some(one), new.iter().find(|other| key(other) == key(one))]);
-    kept.chain(new.iter().filter(|one| old.iter().all(|other| key(other) != key(one))).map(|one| [None, Some(one)])).collect()
+    kept.chain(
+        new.iter()
+            .filter(|one| old.iter().all(|other| key(other) != key(one)))
+            .map(|one| [None, Some(one)]),
+    )
+    .collect()
 }
 
 /// One for each kind and size of proposal whose time or power differs.
@@ -125,27 +170,51 @@ pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
         let routes = [0, 1].map(|side| &scenarios[side].kinds[kinds[side].idx()].route[..]);
         for band in bands(&routes.concat()) {
             let ways = |side: usize| {
-                procedures[side].iter().filter(move |way| way.kind == kinds[side] && way.band.contains(band.cost()))
+                procedures[side]
+                    .iter()
+                    .filter(move |way| way.kind == kinds[side] && way.band.contains(band.cost()))
             };
             // Where teams decide for themselves, one that both rule sets have stands for all.
-            let team = |side: usize, way: &Procedure| way.own.map(|own| &scenarios[side].bodies[own.idx()].name);
-            let same = ways(0).find_map(|old| ways(1).find(|new| team(0, old) == team(1, new)).map(|new| [Some(old), Some(new)]));
-            found.push(power_shift_text(scenarios, kinds, band, same.unwrap_or_else(|| [0, 1].map(|side| ways(side).next()))));
+            let team = |side: usize, way: &Procedure| {
+                way.own.map(|own| &scenarios[side].bodies[own.idx()].name)
+            };
+            let same = ways(0).find_map(|old| {
+                ways(1).find(|new| team(0, old) == team(1, new)).map(|new| [Some(old), Some(new)])
+            });
+            found.push(power_shift_text(
+                scenarios,
+                kinds,
+                band,
+                same.unwrap_or_else(|| [0, 1].map(|side| ways(side).next())),
+            ));
         }
     }
     let has_moved = |shift: &Shift| shift.power.as_ref().is_some_and(|groups| !groups.is_empty());
-    found.retain(|shift| shift.time[0] != shift.time[1] || shift.control[0] != shift.control[1] || has_moved(shift));
+    found.retain(|shift| {
+        shift.time[0] != shift.time[1] || shift.control[0] != shift.control[1] || has_moved(shift)
+    });
     found
 }
 
-/// Kinds of the same name, or that decide on the same stream of proposals; failing that, those that decide on most money.
+/// Kinds of the same name, or that decide on the same stream of proposals; failing that, those that
+/// decide on most money.
 fn corresponding_kinds([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
-    let namesake = |at: usize| after.kinds.iter().position(|kind| kind.name == before.kinds[at].name).map(|other| [at, other]);
+    let namesake = |at: usize| {
+        after
+            .kinds
+            .iter()
+            .position(|kind| kind.name == before.kinds[at].name)
+            .map(|other| [at, other])
+    };
     let streams = pair_by_key([&before.sources, &after.sources], |source| source.name.clone());
-    let streams = streams.into_iter().filter_map(|[old, new]| Some([old?.kind.idx(), new?.kind.idx()]));
-    let mut pairs: Vec<[usize; 2]> = (0..before.kinds.len()).filter_map(namesake).chain(streams).collect();
+    let streams =
+        streams.into_iter().filter_map(|[old, new]| Some([old?.kind.idx(), new?.kind.idx()]));
+    let mut pairs: Vec<[usize; 2]> =
+        (0..before.kinds.len()).filter_map(namesake).chain(streams).collect();
     if pairs.is_empty() {
-        let dearest = |scenario: &Scenario| scenario.dearest_source().map(|source| scenario.sources[source.idx()].kind.idx());
+        let dearest = |scenario: &Scenario| {
+            scenario.dearest_source().map(|source| scenario.sources[source.idx()].kind.idx())
+        };
         pairs.extend(dearest(before).zip(dearest(after)).map(<[usize; 2]>::from));
     }
     pairs.sort_unstable();
@@ -153,31 +222,45 @@ fn corresponding_kinds([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
     pairs.into_iter().map(|pair| pair.map(KindId::at)).collect()
 }
 
-fn power_shift_text(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBand, ways: [Option<&Procedure>; 2]) -> Shift {
+fn power_shift_text(
+    scenarios: [&Scenario; 2],
+    kinds: [KindId; 2],
+    band: CostBand,
+    ways: [Option<&Procedure>; 2],
+) -> Shift {
     let clerks = scenarios.map(|scenario| TextRenderer { scenario });
-    let team = (0..2).find_map(|side| Some(format!(", for a proposal from {}", clerks[side].the_body(ways[side]?.own?))));
+    let team = (0..2).find_map(|side| {
+        Some(format!(", for a proposal from {}", clerks[side].the_body(ways[side]?.own?)))
+    });
     let indices = |side: usize| {
         let (scenario, shares) = (scenarios[side], ways[side]?.by_group(scenarios[side])?);
-        let named = |(at, share): (usize, Estimate)| (&scenario.groups[at].name, scenario.people(at), share);
+        let named = |(at, share): (usize, Estimate)| {
+            (&scenario.groups[at].name, scenario.people(at), share)
+        };
         Some(shares.into_iter().enumerate().map(named).collect::<Vec<_>>())
     };
     let power = indices(0).zip(indices(1)).map(|(old, new)| {
         let moved = pair_by_key([&old, &new], |group| group.0).into_iter().filter_map(|pair| {
             let [old, new] = pair.map(|group| group.map_or(Estimate::exact(0.0), |group| group.2));
-            let (group, is_exact) = (pair[1].or(pair[0])?.1.clone(), [old, new].map(|share| share.low >= share.high));
+            let (group, is_exact) =
+                (pair[1].or(pair[0])?.1.clone(), [old, new].map(|share| share.low >= share.high));
             let has_moved = (new.low - old.high).max(old.low - new.high) > ROUNDING_TOLERANCE;
             has_moved.then_some(PowerShift { group, share: [old.value, new.value], is_exact })
         });
         let mut moved: Vec<PowerShift> = moved.collect();
-        moved.sort_by_key(|group| ((group.share[0] - group.share[1]) / ROUNDING_TOLERANCE).round() as i64);
+        moved.sort_by_key(|group| {
+            ((group.share[0] - group.share[1]) / ROUNDING_TOLERANCE).round() as i64
+        });
         moved
     });
     Shift {
-        kind: [0, 1].map(|side| scenarios[side].called(&scenarios[side].kinds[kinds[side].idx()].name)),
+        kind: [0, 1]
+            .map(|side| scenarios[side].called(&scenarios[side].kinds[kinds[side].idx()].name)),
         band,
         costs: clerks[1].cost_band_text(kinds[1], band) + &team.unwrap_or_default(),
         time: [0, 1].map(|side| clerks[side].lead_time(kinds[side], band.cost())),
-        control: [0, 1].map(|side| ways[side].map(|way| sentences(scenarios[side], way)).unwrap_or_default()),
+        control: [0, 1]
+            .map(|side| ways[side].map(|way| sentences(scenarios[side], way)).unwrap_or_default()),
         power,
     }
 }

@@ -17,12 +17,18 @@ impl TextRenderer<'_> {
         let steps = Prose::of("a proposal takes the steps that apply to it in order, and is accepted once it passes them all")
             .and("unless a step says otherwise, each member has one vote, and a proposal that does not pass ends there")
             .and("what is accepted is paid from the uncommitted money, which is all that is not yet spent or promised");
-        let objects = stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent));
-        let judges = Prose::of("where objections are judged, neither the proposer nor an objector is a judge")
-            .and("an objection stands unless more judges dismiss it than uphold it")
-            .and("the step waits for rulings that could change its result");
+        let objects =
+            stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent));
+        let judges = Prose::of(
+            "where objections are judged, neither the proposer nor an objector is a judge",
+        )
+        .and("an objection stands unless more judges dismiss it than uphold it")
+        .and("the step waits for rulings that could change its result");
         let objections = Prose::default()
-            .and_if(objects, "an objection must give a reason, and private interest does not count as one")
+            .and_if(
+                objects,
+                "an objection must give a reason, and private interest does not count as one",
+            )
             .then(stages().any(|stage| stage.judge != Judge::Nobody).then_some(judges));
         Chapter::from_clauses(
             "All decisions",
@@ -35,8 +41,15 @@ impl TextRenderer<'_> {
         let scenario = self.scenario;
         let (mut on_the_day, mut has_record_date) = (false, false);
         for source in &scenario.sources {
-            for stage in scenario.kinds[source.kind.idx()].route.iter().filter(|stage| stage.mechanism.asks() != Asks::Nothing) {
-                let follows = stage.decider.body(source.own_body).is_some_and(|body| scenario.follows_seats(stage, body));
+            for stage in scenario.kinds[source.kind.idx()]
+                .route
+                .iter()
+                .filter(|stage| stage.mechanism.asks() != Asks::Nothing)
+            {
+                let follows = stage
+                    .decider
+                    .body(source.own_body)
+                    .is_some_and(|body| scenario.follows_seats(stage, body));
                 *(if follows { &mut on_the_day } else { &mut has_record_date }) = true;
             }
         }
@@ -58,9 +71,17 @@ impl TextRenderer<'_> {
 
     pub(super) fn decision_kind_chapter(&self, id: KindId) -> Chapter {
         let kind = &self.scenario.kinds[id.idx()];
-        let steps = kind.route.iter().enumerate().map(|(at, stage)| (stage.name.as_str(), self.stage_clause(id, at)));
+        let steps = kind
+            .route
+            .iter()
+            .enumerate()
+            .map(|(at, stage)| (stage.name.as_str(), self.stage_clause(id, at)));
         let title = decisions(&self.scenario.called(&kind.name));
-        Chapter { kind: Some(kind.name.clone()), preamble: self.admission_clause(id), ..Chapter::from_clauses(&title, steps) }
+        Chapter {
+            kind: Some(kind.name.clone()),
+            preamble: self.admission_clause(id),
+            ..Chapter::from_clauses(&title, steps)
+        }
     }
 
     fn admission_clause(&self, id: KindId) -> Prose {
@@ -73,14 +94,36 @@ impl TextRenderer<'_> {
             format!("only members of {}", joined(&bodies, "or"))
         };
         let sources = || self.scenario.sources.iter().filter(|source| source.kind == id);
-        let open = |most| format!("a member may have {} open at a time; further ones wait", counted(most, "proposal"));
-        let pause = |pause| format!("after a proposal has failed, its proposer's next one waits {}", self.fmt_time(pause));
-        let holding =
-            |held| format!("a proposal needs {} behind it when it is made and when it is carried out", self.format_tokens(held));
-        let expels = |body| {
-            format!("a proposal may expel {}, who then leaves with a proportional share of uncommitted money", self.any_of(body))
+        let open = |most| {
+            format!(
+                "a member may have {} open at a time; further ones wait",
+                counted(most, "proposal")
+            )
         };
-        let admits = |group: GroupId| format!("a proposal may admit one newcomer to the {}", self.scenario.people(group.idx()));
+        let pause = |pause| {
+            format!(
+                "after a proposal has failed, its proposer's next one waits {}",
+                self.fmt_time(pause)
+            )
+        };
+        let holding = |held| {
+            format!(
+                "a proposal needs {} behind it when it is made and when it is carried out",
+                self.format_tokens(held)
+            )
+        };
+        let expels = |body| {
+            format!(
+                "a proposal may expel {}, who then leaves with a proportional share of uncommitted money",
+                self.any_of(body)
+            )
+        };
+        let admits = |group: GroupId| {
+            format!(
+                "a proposal may admit one newcomer to the {}",
+                self.scenario.people(group.idx())
+            )
+        };
         Prose::of(format!("{who} may make a proposal"))
             .and_if(!kind.moves_money, "a proposal may not ask for money")
             .and_if(
@@ -97,11 +140,15 @@ impl TextRenderer<'_> {
             .and_any(rule.again_after.map(pause))
             .and_any(kind.windows.as_ref().map(super::meetings::windows_clause))
             .and_any(rule.holding.map(holding))
-            .and_if(rule.bars_thieves, "a member caught stealing may make no more proposals, and any open ones are void")
-            .and_any(
-                kind.urgent_share
-                    .map(|share| format!("{share} of honest proposals are emergencies, which may be made at any time")),
+            .and_if(
+                rule.bars_thieves,
+                "a member caught stealing may make no more proposals, and any open ones are void",
             )
+            .and_any(kind.urgent_share.map(|share| {
+                format!(
+                    "{share} of honest proposals are emergencies, which may be made at any time"
+                )
+            }))
             .and_if(kind.route.is_empty(), "every proposal is accepted as it is made")
             .then(self.tasks_clause(id))
             .then(self.payment_clause(id))
@@ -121,19 +168,48 @@ impl TextRenderer<'_> {
             seats,
             time: &|length| self.fmt_time(length),
             money: &|amount| self.fmt_money(amount),
-            votes: &|weight: Weight| amount_with_unit(weight.0 as f64 / self.scenario.per_vote(stage), "vote"),
+            votes: &|weight: Weight| {
+                amount_with_unit(weight.0 as f64 / self.scenario.per_vote(stage), "vote")
+            },
         };
-        let passes = if rule.asks() == Asks::Nothing { "it has waited that long" } else { "it passes" };
-        let queue = |most| format!("this step takes {} at a time; the others wait in order", counted(most, "proposal"));
-        let pace = |period| format!("one proposal enters this step every {}; the others wait in order", self.fmt_time(period));
+        let passes =
+            if rule.asks() == Asks::Nothing { "it has waited that long" } else { "it passes" };
+        let queue = |most| {
+            format!(
+                "this step takes {} at a time; the others wait in order",
+                counted(most, "proposal")
+            )
+        };
+        let pace = |period| {
+            format!(
+                "one proposal enters this step every {}; the others wait in order",
+                self.fmt_time(period)
+            )
+        };
         let office = stage.chair_office.map(|office| self.body_name(office));
-        let deputy = stage.chair_office.and_then(|office| self.scenario.bodies[office.idx()].eligibility.deputy);
-        let stands_in = |deputy| format!("if its holder is absent or takes no side, it passes to {}", self.the_body(deputy));
+        let deputy = stage
+            .chair_office
+            .and_then(|office| self.scenario.bodies[office.idx()].eligibility.deputy);
+        let stands_in = |deputy| {
+            format!(
+                "if its holder is absent or takes no side, it passes to {}",
+                self.the_body(deputy)
+            )
+        };
         let chair = office.or_else(|| stage.chair.map(|chair| self.scenario.people(chair.idx())));
-        let recused =
-            Vec::from_iter(stage.recused_groups.iter().map(|group| format!("the {}", self.scenario.people(group.idx()))));
-        let meets = if let Decider::Body(body) = stage.decider { self.scenario.bodies[body.idx()].meets.as_ref() } else { None };
-        let has_quorum = stage.at_meeting && stage.meeting_quorum.or(meets.and_then(|meets| meets.quorum)).is_some();
+        let recused = Vec::from_iter(
+            stage
+                .recused_groups
+                .iter()
+                .map(|group| format!("the {}", self.scenario.people(group.idx()))),
+        );
+        let meets = if let Decider::Body(body) = stage.decider {
+            self.scenario.bodies[body.idx()].meets.as_ref()
+        } else {
+            None
+        };
+        let has_quorum = stage.at_meeting
+            && stage.meeting_quorum.or(meets.and_then(|meets| meets.quorum)).is_some();
         let counts_recused = has_quorum && (stage.recuses_proposer || stage.recuses_groups());
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
@@ -165,16 +241,27 @@ impl TextRenderer<'_> {
     fn clause_subject(&self, route: &[Stage], at: usize) -> String {
         let guard = route[at].guard;
         let least = Money(guard.cost_above.map_or(0, |above| above.0.saturating_add(1)));
-        let follows = route[..at].iter().any(|before| before.guard.holds(least) && before.on_pass != Next::Accept);
-        let has_alternative = route[..at].iter().any(|before| before.optional.is_some() && before.on_pass == Next::Accept);
+        let follows = route[..at]
+            .iter()
+            .any(|before| before.guard.holds(least) && before.on_pass != Next::Accept);
+        let has_alternative = route[..at]
+            .iter()
+            .any(|before| before.optional.is_some() && before.on_pass == Next::Accept);
         let refers = |from: &Stage| {
-            [from.on_pass, from.on_block, from.on_lapse].iter().any(|next| matches!(next, Next::Escalate(to) if to.idx() == at))
+            [from.on_pass, from.on_block, from.on_lapse]
+                .iter()
+                .any(|next| matches!(next, Next::Escalate(to) if to.idx() == at))
         };
-        let from: Vec<String> =
-            (1_usize..).zip(route).filter(|(_, from)| refers(from)).map(|(step, _)| step.to_string()).collect();
+        let from: Vec<String> = (1_usize..)
+            .zip(route)
+            .filter(|(_, from)| refers(from))
+            .map(|(step, _)| step.to_string())
+            .collect();
         match (self.describe_cost_range(guard.cost_above, guard.cost_at_most), follows) {
             _ if guard.only_escalated && from.is_empty() => "a proposal referred here".to_owned(),
-            _ if guard.only_escalated => format!("a proposal referred from step {}", joined(&from, "or")),
+            _ if guard.only_escalated => {
+                format!("a proposal referred from step {}", joined(&from, "or"))
+            }
             (None, _) if route[at].optional.is_some() => "a proposal that is taken here".to_owned(),
             (None, false) if has_alternative => "every other proposal".to_owned(),
             (None, true) if has_alternative => "every other proposal then".to_owned(),
@@ -186,11 +273,17 @@ impl TextRenderer<'_> {
     }
 
     /// `above €2 000 and up to €10 000`; `None` for any cost.
-    pub(super) fn describe_cost_range(&self, above: Option<Money>, at_most: Option<Money>) -> Option<String> {
+    pub(super) fn describe_cost_range(
+        &self,
+        above: Option<Money>,
+        at_most: Option<Money>,
+    ) -> Option<String> {
         match (above, at_most) {
             (Some(Money(0)), None) => Some("for money".to_owned()),
             (None, Some(Money(0))) => Some("without a cost".to_owned()),
-            (Some(above), Some(most)) => Some(format!("above {} and up to {}", self.fmt_money(above), self.fmt_money(most))),
+            (Some(above), Some(most)) => {
+                Some(format!("above {} and up to {}", self.fmt_money(above), self.fmt_money(most)))
+            }
             (Some(above), None) => Some(format!("above {}", self.fmt_money(above))),
             (None, most) => most.map(|most| format!("up to {}", self.fmt_money(most))),
         }
@@ -198,17 +291,25 @@ impl TextRenderer<'_> {
 
     /// Who decides, and how many they are; 0 where that depends on who asks.
     fn describe_deciders(&self, stage: &Stage) -> (String, u32) {
-        let Decider::Body(id) = stage.decider else { return ("the proposer's own team".to_owned(), 0) };
+        let Decider::Body(id) = stage.decider else {
+            return ("the proposer's own team".to_owned(), 0);
+        };
         let body = &self.scenario.bodies[id.idx()];
         let (name, seats) = (self.body_name(id), body.seats(&self.scenario.groups));
         let (n, s) = if seats == 1 { (String::new(), "") } else { (count(seats) + " ", "s") };
         let who = match (body.drawn, &body.elected) {
             _ if seats == 0 && self.scenario.evolves() => format!("the members of the {name}"),
             (Some(_), _) => format!("the {n}member{s} drawn from the {name}"),
-            (None, Some(_)) if !body.ex_officio.is_empty() => format!("the {n}member{s} of the {name}"),
+            (None, Some(_)) if !body.ex_officio.is_empty() => {
+                format!("the {n}member{s} of the {name}")
+            }
             (None, Some(_)) => format!("the {n}elected member{s} of the {name}"),
-            (None, None) if seats == 1 && body.groups.len() == 1 => sized_body(&self.scenario.people(body.groups[0].idx()), 1),
-            (None, None) if seats == 1 || is_plural(&name) || name.contains("member") => sized_body(&name, seats),
+            (None, None) if seats == 1 && body.groups.len() == 1 => {
+                sized_body(&self.scenario.people(body.groups[0].idx()), 1)
+            }
+            (None, None) if seats == 1 || is_plural(&name) || name.contains("member") => {
+                sized_body(&name, seats)
+            }
             (None, None) => format!("the {n}members of the {name}"),
         };
         (who, seats)
@@ -221,26 +322,43 @@ impl TextRenderer<'_> {
             let grounds: Vec<String> = grounds.iter().map(|one| ground(*one).to_owned()).collect();
             match grounds.is_empty() {
                 true => "no ground for an objection is admitted".to_owned(),
-                false => format!("an objection counts only on the ground that the proposal is {}", joined(&grounds, "or")),
+                false => format!(
+                    "an objection counts only on the ground that the proposal is {}",
+                    joined(&grounds, "or")
+                ),
             }
         });
-        let tests: Vec<String> = rule.tests().iter().map(|test| format!("that {}", test.provision())).collect();
+        let tests: Vec<String> =
+            rule.tests().iter().map(|test| format!("that {}", test.provision())).collect();
         let judges = match stage.judge {
             Judge::Nobody => None,
             Judge::OtherMembers => Some("the members who did not object".to_owned()),
             Judge::Body(body) => Some(self.the_body(body)),
         };
-        let meets = |own: &BodyId| stage.judges(*own).is_some_and(|body| self.scenario.bodies[body.idx()].meets_regularly());
-        let (proposers, takes) = (self.proposers(kind), self.fmt_time(stage.judging.unwrap_or(self.scenario.judging)));
+        let meets = |own: &BodyId| {
+            stage
+                .judges(*own)
+                .is_some_and(|body| self.scenario.bodies[body.idx()].meets_regularly())
+        };
+        let (proposers, takes) =
+            (self.proposers(kind), self.fmt_time(stage.judging.unwrap_or(self.scenario.judging)));
         let when = match stage.judging {
             None if proposers.iter().all(meets) => "first thing at their next meeting".to_owned(),
-            None if proposers.iter().any(meets) => format!("at their next meeting or, if they hold none, after {takes}"),
+            None if proposers.iter().any(meets) => {
+                format!("at their next meeting or, if they hold none, after {takes}")
+            }
             None | Some(_) => format!("after {takes}"),
         };
-        let bond = format!("an objector deposits {}, and loses it if judges dismiss the objection", self.fmt_money(rule.bond()));
+        let bond = format!(
+            "an objector deposits {}, and loses it if judges dismiss the objection",
+            self.fmt_money(rule.bond())
+        );
         Prose::default()
             .and_any(grounds)
-            .and_if(!tests.is_empty(), format!("unless money is being diverted, an objection must show {}", list(&tests)))
+            .and_if(
+                !tests.is_empty(),
+                format!("unless money is being diverted, an objection must show {}", list(&tests)),
+            )
             .and_any(judges.map(|judges| format!("each objection is judged by {judges}, {when}")))
             .and_if(rule.bond() > Money(0), bond)
     }
@@ -248,27 +366,44 @@ impl TextRenderer<'_> {
     /// The bodies from which such proposals come; where none does, those from which they may.
     pub(super) fn proposers(&self, kind: KindId) -> Vec<BodyId> {
         let all = (0..self.scenario.bodies.len()).map(BodyId::at);
-        let asks = |body: &BodyId| self.scenario.sources.iter().any(|source| (source.kind, source.body) == (kind, *body));
+        let asks = |body: &BodyId| {
+            self.scenario.sources.iter().any(|source| (source.kind, source.body) == (kind, *body))
+        };
         let may = |body: &BodyId| self.scenario.kinds[kind.idx()].admission.is_open_to(*body);
-        if all.clone().any(|body| asks(&body)) { all.filter(asks).collect() } else { all.filter(may).collect() }
+        if all.clone().any(|body| asks(&body)) {
+            all.filter(asks).collect()
+        } else {
+            all.filter(may).collect()
+        }
     }
 
     /// Where an ending leads, unless that is as for all decisions.
     fn describe_next_step(&self, ending: Ending, case: &str, next: Next) -> Option<Prose> {
         // After sentences on objections and votes, `it` would be one of those.
-        let case = case.strip_prefix("it ").map_or_else(|| case.to_owned(), |rest| format!("the proposal {rest}"));
+        let case = case
+            .strip_prefix("it ")
+            .map_or_else(|| case.to_owned(), |rest| format!("the proposal {rest}"));
         let then = |what: &str| Prose::of(format!("if {case}, {what}"));
         match next {
             Next::Continue => (ending != Ending::Pass).then(|| then("it continues anyway")),
-            Next::Reject => (ending == Ending::Pass).then(|| then("it goes no further and is rejected")),
+            Next::Reject => {
+                (ending == Ending::Pass).then(|| then("it goes no further and is rejected"))
+            }
             Next::Accept => Some(then("it is accepted without any further step")),
             Next::Escalate(to) => Some(then(&format!("it is referred to step {}", to.idx() + 1))),
             Next::Revise { at_most, takes, last } => {
                 let first = self.fmt_time(if at_most == 1 { last } else { takes });
                 let often = if at_most == 2 { "twice".to_owned() } else { times(at_most.into()) };
-                let again = then(&format!("its proposer revises it and brings it back to this step after {first}"))
-                    .and_if(at_most > 1 && last != takes, format!("the last revision takes {}", self.fmt_time(last)));
-                Some(again.and(format!("if it has been revised {often} already, it is withdrawn instead")))
+                let again = then(&format!(
+                    "its proposer revises it and brings it back to this step after {first}"
+                ))
+                .and_if(
+                    at_most > 1 && last != takes,
+                    format!("the last revision takes {}", self.fmt_time(last)),
+                );
+                Some(again.and(format!(
+                    "if it has been revised {often} already, it is withdrawn instead"
+                )))
             }
         }
     }

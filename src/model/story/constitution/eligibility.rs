@@ -17,10 +17,17 @@ impl TextRenderer<'_> {
             joined(&names(&rules.among), "or")
         );
         let limit = |limit: &Incompatibility| {
-            format!("nobody holds more than {} in {} together", counted(limit.seats_at_most, "seat"), list(&names(&limit.with)))
+            format!(
+                "nobody holds more than {} in {} together",
+                counted(limit.seats_at_most, "seat"),
+                list(&names(&limit.with))
+            )
         };
         let co_option = |by| {
-            format!("in a by-election only {} can vote, and the winner serves until the next regular election", self.the_body(by))
+            format!(
+                "in a by-election only {} can vote, and the winner serves until the next regular election",
+                self.the_body(by)
+            )
         };
         let depleted = body.elected.and_then(|elected| elected.co_opted_by.and(elected.by_election_below)).map(|share| {
             format!("while less than {} of the seats are held, the electors vote in a by-election instead", exact_part(share))
@@ -31,7 +38,9 @@ impl TextRenderer<'_> {
                 .then(term_limit_provisions(terms, returns_after.map(|wait| self.fmt_time(wait))))
         };
         let cooling_off = |time| {
-            format!("such a seat still counts for {time} after a member leaves it, except for re-election to the same body")
+            format!(
+                "such a seat still counts for {time} after a member leaves it, except for re-election to the same body"
+            )
         };
         Prose::default()
             .then(body.elected.as_ref().map(|elected| self.election_turnout_clause(elected)))
@@ -50,25 +59,44 @@ impl TextRenderer<'_> {
     fn election_turnout_clause(&self, elected: &Election) -> Prose {
         let (electors, name) = (&self.scenario.bodies[elected.by.idx()], self.the_body(elected.by));
         let Some(meets) = electors.meets.as_ref().filter(|_| elected.at.is_some()) else {
-            let has_turnout = electors.groups.iter().any(|group| self.scenario.groups[group.idx()].turnout.is_some());
-            return Prose::default()
-                .and_if(has_turnout && electors.elected.is_none(), "an election needs no quorum: those who turn out decide");
+            let has_turnout = electors
+                .groups
+                .iter()
+                .any(|group| self.scenario.groups[group.idx()].turnout.is_some());
+            return Prose::default().and_if(
+                has_turnout && electors.elected.is_none(),
+                "an election needs no quorum: those who turn out decide",
+            );
         };
-        let next =
-            if meets.convening.reconvene.is_some() { "the reconvened meeting, or else the next one" } else { "the next meeting" };
-        let by_election =
-            if meets.convening.special.is_some() { "is held at a special meeting" } else { "waits for a regular meeting" };
-        let has_by_elections =
-            elected.by_election.is_some() && (elected.co_opted_by.is_none() || elected.by_election_below.is_some());
+        let next = if meets.convening.reconvene.is_some() {
+            "the reconvened meeting, or else the next one"
+        } else {
+            "the next meeting"
+        };
+        let by_election = if meets.convening.special.is_some() {
+            "is held at a special meeting"
+        } else {
+            "waits for a regular meeting"
+        };
+        let has_by_elections = elected.by_election.is_some()
+            && (elected.co_opted_by.is_none() || elected.by_election_below.is_some());
         let has_limit = self.scenario.bodies.iter().any(|body| body.term_limit().is_some());
         let beyond = if has_limit { ", even beyond a term limit" } else { "" };
         let unless = if elected.recall.is_some() { ", unless they were recalled" } else { "" };
         Prose::of(format!("elections are held at a meeting of {name}, and only those present vote"))
             .and("the first is held at the start, and needs no quorum")
-            .and_if(meets.are_regular(), "a term ends at the regular meeting that is nearest to its end")
-            .and(format!("if a meeting misses its quorum, or nobody comes, the election waits for {next}"))
+            .and_if(
+                meets.are_regular(),
+                "a term ends at the regular meeting that is nearest to its end",
+            )
+            .and(format!(
+                "if a meeting misses its quorum, or nobody comes, the election waits for {next}"
+            ))
             .and(format!("until then those in office stay{beyond}{unless}"))
-            .and_if(elected.recall.is_some(), "a recall calls a meeting for the election on the same day")
+            .and_if(
+                elected.recall.is_some(),
+                "a recall calls a meeting for the election on the same day",
+            )
             .and_if(has_by_elections, format!("a by-election by the electors {by_election}"))
     }
 }
@@ -76,8 +104,11 @@ impl TextRenderer<'_> {
 fn inactivity_clause(rule: Inactivity, has_meetings: bool) -> Prose {
     let Inactivity { after, asks, returns, in_arrears } = rule;
     let unless_overdue = if in_arrears.is_some() { ", unless such arrears remain" } else { "" };
-    let overdue =
-        |grace| format!("a member whose dues are {grace} overdue is inactive from the next day, until the day after paying up");
+    let overdue = |grace| {
+        format!(
+            "a member whose dues are {grace} overdue is inactive from the next day, until the day after paying up"
+        )
+    };
     Prose::default()
         .and_any(in_arrears.map(overdue))
         .and_any(after.map(|after| format!("a member who has taken no part for {after} becomes inactive at the next absence")))

@@ -1,5 +1,6 @@
-//! The routes as a graph, for whatever draws it. Arrows are found by walking each route as the engine does, with a cost from every
-//! range that its limits tell apart; an ending that a rule never has gets none.
+//! The routes as a graph, for whatever draws it. Arrows are found by walking each route as the
+//! engine does, with a cost from every range that its limits tell apart; an ending that a rule
+//! never has gets none.
 
 use super::TextRenderer;
 use crate::scenario::Scenario;
@@ -56,14 +57,26 @@ type ExitsByEnding = BTreeMap<(usize, Destination), Vec<usize>>;
 
 /// One for each kind of decision.
 pub fn flowcharts(scenario: &Scenario) -> Vec<Flowchart> {
-    scenario.kinds.iter().map(|kind| TextRenderer { scenario }.flowchart(&kind.name, &kind.route)).collect()
+    scenario
+        .kinds
+        .iter()
+        .map(|kind| TextRenderer { scenario }.flowchart(&kind.name, &kind.route))
+        .collect()
 }
 
 /// All of them as one diagram in the language of Mermaid.
 pub fn mermaid(charts: &[Flowchart]) -> String {
-    let letter = |letter: char| if "\"#&<>`|\\$*_".contains(letter) { format!("#{};", u32::from(letter)) } else { letter.into() };
+    let letter = |letter: char| {
+        if "\"#&<>`|\\$*_".contains(letter) {
+            format!("#{};", u32::from(letter))
+        } else {
+            letter.into()
+        }
+    };
     // Mermaid reads `%%` as the start of a directive, even inside a label.
-    let literal = |text: &str| visible(text).chars().map(letter).collect::<String>().replace("%%", "#37;#37;");
+    let literal = |text: &str| {
+        visible(text).chars().map(letter).collect::<String>().replace("%%", "#37;#37;")
+    };
     let mut text = "flowchart TD\n".to_owned();
     for (kind, chart) in charts.iter().enumerate() {
         for (idx, station) in chart.stations.iter().enumerate() {
@@ -72,12 +85,19 @@ pub fn mermaid(charts: &[Flowchart]) -> String {
                 [title, words] => format!("  k{kind}_{idx}[\"<b>{title}</b><br>{words}\"]\n"),
             };
             for Arrow { passes, label, to } in &station.arrows {
-                let label = if label.is_empty() { String::new() } else { format!("|\"{}\"|", literal(label)) };
+                let label = if label.is_empty() {
+                    String::new()
+                } else {
+                    format!("|\"{}\"|", literal(label))
+                };
                 let to = match to {
                     Destination::Station(idx) => idx.to_string(),
                     Destination::End(fate) => format!("{idx}_{fate}([\"{}\"])", capital(fate)),
                 };
-                text += &format!("  k{kind}_{idx} {}{label} k{kind}_{to}\n", if *passes { "-->" } else { "-.->" });
+                text += &format!(
+                    "  k{kind}_{idx} {}{label} k{kind}_{to}\n",
+                    if *passes { "-->" } else { "-.->" }
+                );
             }
         }
     }
@@ -86,7 +106,10 @@ pub fn mermaid(charts: &[Flowchart]) -> String {
 
 impl TextRenderer<'_> {
     fn flowchart(&self, name: &str, route: &Route) -> Flowchart {
-        let limits = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
+        let limits = route
+            .iter()
+            .flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most])
+            .flatten();
         let mut tops: Vec<Money> = limits.chain([Money(u64::MAX)]).collect();
         tops.sort();
         tops.dedup();
@@ -101,7 +124,9 @@ impl TextRenderer<'_> {
             let text = stage.map_or_else(String::new, |stage| self.stage_summary(stage) + idle);
             Station { title, text, arrows: self.stage_arrows(idx, stage, outlets, &tops) }
         };
-        Flowchart { stations: trace_stage_exits(route, &tops).iter().enumerate().map(station).collect() }
+        Flowchart {
+            stations: trace_stage_exits(route, &tops).iter().enumerate().map(station).collect(),
+        }
     }
 
     fn stage_summary(&self, stage: &Stage) -> String {
@@ -111,21 +136,36 @@ impl TextRenderer<'_> {
         };
         let (told, enough) = rule_and_blocking_text(self.scenario, stage, &who, "");
         let enough = enough.map_or_else(String::new, |enough| format!("; it is blocked {enough}"));
-        let limit = stage.lapses_after.map_or_else(String::new, |limit| format!("; it lapses after {}", self.fmt_time(limit)));
+        let limit = stage.lapses_after.map_or_else(String::new, |limit| {
+            format!("; it lapses after {}", self.fmt_time(limit))
+        });
         let end = if stage.on_pass == Next::Reject { "; then it is rejected" } else { "" };
         let unless_urgent = if stage.is_skipped_if_urgent { "unless urgent: " } else { "" };
         let choice = if stage.optional.is_some() { "optional: " } else { unless_urgent };
-        capital(&format!("{choice}{told}{enough}{}{limit}{end}.", unequal_weight_note(self.scenario, stage)))
+        capital(&format!(
+            "{choice}{told}{enough}{}{limit}{end}.",
+            unequal_weight_note(self.scenario, stage)
+        ))
     }
 
-    fn stage_arrows(&self, idx: usize, stage: Option<&Stage>, outlets: &ExitsByEnding, tops: &[Money]) -> Vec<Arrow> {
+    fn stage_arrows(
+        &self,
+        idx: usize,
+        stage: Option<&Stage>,
+        outlets: &ExitsByEnding,
+        tops: &[Money],
+    ) -> Vec<Arrow> {
         let leads = stage.map(|stage| [stage.on_pass, stage.on_block, stage.on_lapse]);
         let are_one = leads.is_some_and(|[_, block, lapse]| block == lapse);
         let cheapest = outlets.values().map(|ranges| ranges[0]).min();
         let arrow = |(&(ending, to), ranges): (&(usize, Destination), &Vec<usize>)| {
             let both = are_one && outlets.contains_key(&(1, to)) && outlets.contains_key(&(2, to));
             let case = match Ending::ALL[ending] {
-                Ending::Pass if stage.is_some_and(|stage| stage.mechanism.asks() == Asks::Nothing) => "after the wait",
+                Ending::Pass
+                    if stage.is_some_and(|stage| stage.mechanism.asks() == Asks::Nothing) =>
+                {
+                    "after the wait"
+                }
                 Ending::Pass => "passes",
                 Ending::Block if both => "blocked or lapses",
                 Ending::Block => "blocked",
@@ -140,13 +180,23 @@ impl TextRenderer<'_> {
                 Next::Revise { .. } => "after the last revision".to_owned(),
                 Next::Accept | Next::Continue | Next::Reject | Next::Escalate(_) => case.to_owned(),
             });
-            let is_fork = outlets.values().any(|other| other.iter().any(|range| !ranges.contains(range)));
-            let costs = ranges.chunk_by(|one, next| one + 1 == *next).filter(|_| is_fork).filter_map(|run| {
-                let last = run[run.len() - 1];
-                let above = run[0].checked_sub(1).filter(|below| Some(*below) >= cheapest).map(|below| tops[below]);
-                self.describe_cost_range(above, (last + 1 < tops.len()).then(|| tops[last]))
-            });
-            let label: Vec<String> = case.into_iter().chain(costs.reduce(|low, high| format!("{low}, or {high}"))).collect();
+            let is_fork =
+                outlets.values().any(|other| other.iter().any(|range| !ranges.contains(range)));
+            let costs = ranges
+                .chunk_by(|one, next| one + 1 == *next)
+                .filter(|_| is_fork)
+                .filter_map(|run| {
+                    let last = run[run.len() - 1];
+                    let above = run[0]
+                        .checked_sub(1)
+                        .filter(|below| Some(*below) >= cheapest)
+                        .map(|below| tops[below]);
+                    self.describe_cost_range(above, (last + 1 < tops.len()).then(|| tops[last]))
+                });
+            let label: Vec<String> = case
+                .into_iter()
+                .chain(costs.reduce(|low, high| format!("{low}, or {high}")))
+                .collect();
             Some(Arrow { passes: ending == 0, label: label.join(", "), to })
         };
         outlets.iter().filter_map(arrow).collect()
@@ -157,15 +207,22 @@ impl TextRenderer<'_> {
 fn trace_stage_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
     let mut outlets = vec![ExitsByEnding::new(); route.len() + 2];
     for (range, &cost) in tops.iter().enumerate() {
-        let (mut open, mut seen) = (vec![(0, Ending::Pass, route::begin(route, cost))], vec![false; route.len()]);
+        let (mut open, mut seen) =
+            (vec![(0, Ending::Pass, route::begin(route, cost))], vec![false; route.len()]);
         while let Some((from, ending, step)) = open.pop() {
-            let may_skip =
-                matches!(step, Step::Enter(id) if route[id.idx()].optional.is_some() || route[id.idx()].is_skipped_if_urgent);
-            open.extend(route::skip(route, step, cost).filter(|_| may_skip).map(|other_way| (from, ending, other_way)));
+            let may_skip = matches!(step, Step::Enter(id) if route[id.idx()].optional.is_some() || route[id.idx()].is_skipped_if_urgent);
+            open.extend(
+                route::skip(route, step, cost)
+                    .filter(|_| may_skip)
+                    .map(|other_way| (from, ending, other_way)),
+            );
             let to = match step {
                 Step::Enter(id) | Step::Escalate(id) | Step::Revise(id, _) => {
                     if !std::mem::replace(&mut seen[id.idx()], true) {
-                        open.extend(next_steps(route, id, cost).map(|(ending, step)| (id.idx() + 1, ending, step)));
+                        open.extend(
+                            next_steps(route, id, cost)
+                                .map(|(ending, step)| (id.idx() + 1, ending, step)),
+                        );
                     }
                     Destination::Station(id.idx() + 1)
                 }
@@ -185,8 +242,12 @@ fn trace_stage_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
 fn next_steps(route: &Route, id: StageId, cost: Money) -> impl Iterator<Item = (Ending, Step)> {
     let stage = &route[id.idx()];
     let soonest = stage.mechanism.tempo(stage.at_meeting).soonest;
-    let may_be =
-        move |ending: &Ending| soonest[*ending as usize].is_some() || *ending == Ending::Lapse && stage.lapses_after.is_some();
-    let steps = move |ending| [0, u8::MAX].map(|revisions| (ending, route::advance(route, id, ending, cost, revisions)));
+    let may_be = move |ending: &Ending| {
+        soonest[*ending as usize].is_some()
+            || *ending == Ending::Lapse && stage.lapses_after.is_some()
+    };
+    let steps = move |ending| {
+        [0, u8::MAX].map(|revisions| (ending, route::advance(route, id, ending, cost, revisions)))
+    };
     Ending::ALL.into_iter().filter(may_be).flat_map(steps)
 }

@@ -12,19 +12,34 @@ impl TextRenderer<'_> {
         let rules = &meets.convening;
         let held = match &rules.schedule {
             Schedule::Periodic => format!("a meeting is held every {}", self.fmt_time(meets.every)),
-            Schedule::Calendar(dates) => format!("a meeting is held each year on {}{}", list(&dates.last_dates()), start(dates)),
+            Schedule::Calendar(dates) => format!(
+                "a meeting is held each year on {}{}",
+                list(&dates.last_dates()),
+                start(dates)
+            ),
             Schedule::OnDemand => "a meeting is held only when one is called".to_owned(),
         };
-        let quorum = |share| format!("it can decide only if {} of {who} are present", at_least(share, exact_part));
-        let slots = |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
+        let quorum = |share| {
+            format!("it can decide only if {} of {who} are present", at_least(share, exact_part))
+        };
+        let slots =
+            |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
         let notice = format!("a proposal needs notice of {}", self.fmt_time(rules.notice));
         let forfeit = |n| {
             format!(
                 "an elected member who misses {} loses the seat, and may not stand before that term ends",
-                if n == 1 { "a regular meeting".to_owned() } else { format!("{} regular meetings in a row", count(n)) }
+                if n == 1 {
+                    "a regular meeting".to_owned()
+                } else {
+                    format!("{} regular meetings in a row", count(n))
+                }
             )
         };
-        let waiver = if rules.special.is_some() { "are present, or all ask for the meeting" } else { "are present" };
+        let waiver = if rules.special.is_some() {
+            "are present, or all ask for the meeting"
+        } else {
+            "are present"
+        };
         Prose::of(held)
             .and(meets.quorum.map_or_else(|| "it has no quorum".to_owned(), quorum))
             .and_any(meets.quorum.map(|_| self.without_quorum(meets)))
@@ -50,17 +65,24 @@ impl TextRenderer<'_> {
             Some(share) => format!("when {} must be present", at_least(share, exact_part)),
         };
         let which = if is_regular_only { "is a regular one and has" } else { "has" };
-        format!("otherwise, if it {which} business, it is reconvened once, after {}, {needs}", self.fmt_time(after))
+        format!(
+            "otherwise, if it {which} business, it is reconvened once, after {}, {needs}",
+            self.fmt_time(after)
+        )
     }
 
     fn special_meetings(&self, special: &SpecialMeetings, who: &str) -> String {
         let share = special.share.map(|share| format!("{} of {who}", at_least(share, exact_part)));
         let number = special.members.map(|n| format!("any {} of {who}", count(n)));
-        let bodies = special.bodies.iter().map(|body| format!("a majority of {}", self.the_body(*body)));
+        let bodies =
+            special.bodies.iter().map(|body| format!("a majority of {}", self.the_body(*body)));
         let callers: Vec<String> = share.into_iter().chain(number).chain(bodies).collect();
         let called = match callers.is_empty() {
             true => "a special meeting is called for any proposal that waits".to_owned(),
-            false => format!("{} can call a special meeting for a proposal that they support", joined(&callers, "or")),
+            false => format!(
+                "{} can call a special meeting for a proposal that they support",
+                joined(&callers, "or")
+            ),
         };
         let notice = match special.notice {
             Ticks(0) => "without notice".to_owned(),
@@ -68,14 +90,21 @@ impl TextRenderer<'_> {
         };
         match special.unless_within {
             Ticks(0) => format!("{called}, {notice}"),
-            within => format!("{called}, {notice}, unless a regular meeting can take it up within {}", self.fmt_time(within)),
+            within => format!(
+                "{called}, {notice}, unless a regular meeting can take it up within {}",
+                self.fmt_time(within)
+            ),
         }
     }
 }
 
 /// Says when a stream with dates brings its proposals.
 pub(super) fn dates_clause(who: &str, name: &str, dates: &Dates) -> String {
-    format!("one proposal for {name} is brought from {who} each year on {}{}", list(&dates.last_dates()), start(dates))
+    format!(
+        "one proposal for {name} is brought from {who} each year on {}{}",
+        list(&dates.last_dates()),
+        start(dates)
+    )
 }
 
 /// Says when proposals can enter their route.
@@ -83,9 +112,19 @@ pub(super) fn windows_clause(windows: &Dates) -> String {
     let span = |(month, last): (String, String)| format!("from 1 {month} to {last}");
     let when = match windows.are_whole_months() {
         true => format!("in {}", list(&windows.month_names())),
-        false => list(&windows.month_names().into_iter().zip(windows.last_dates()).map(span).collect::<Vec<_>>()),
+        false => list(
+            &windows
+                .month_names()
+                .into_iter()
+                .zip(windows.last_dates())
+                .map(span)
+                .collect::<Vec<_>>(),
+        ),
     };
-    format!("proposals are accepted for consideration only {when}{}, and wait at other times", start(windows))
+    format!(
+        "proposals are accepted for consideration only {when}{}, and wait at other times",
+        start(windows)
+    )
 }
 
 fn start(dates: &Dates) -> String {

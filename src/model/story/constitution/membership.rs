@@ -15,10 +15,14 @@ impl TextRenderer<'_> {
         let groups = &self.scenario.groups;
         let named = |is_wanted: &dyn Fn(GroupId, &Group) -> bool| -> Vec<String> {
             let all = groups.iter().zip(names).enumerate();
-            all.filter(|(at, (group, _))| is_wanted(GroupId::at(*at), group)).map(|(_, (_, name))| name.clone()).collect()
+            all.filter(|(at, (group, _))| is_wanted(GroupId::at(*at), group))
+                .map(|(_, (_, name))| name.clone())
+                .collect()
         };
         let present = named(&|_, group| !group.membership.later && group.count > 0);
-        let later = named(&|id, group| if group.membership.later { self.is_brought(id) } else { group.count == 0 });
+        let later = named(&|id, group| {
+            if group.membership.later { self.is_brought(id) } else { group.count == 0 }
+        });
         (present.len() < groups.len()).then(|| {
             Prose::of(format!("at the start the organisation consists of {}", list(&present)))
                 .and_if(!later.is_empty(), format!("it may be joined later by {}", list(&later)))
@@ -30,7 +34,9 @@ impl TextRenderer<'_> {
         self.declared_changes().flat_map(|(_, change)| &change.effects).any(|effect| match effect {
             Effect::Joins(joining) => joining.group == group,
             Effect::Splits { into, .. } => self.scenario.cells[into.idx()].group == group,
-            Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => false,
+            Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => {
+                false
+            }
         })
     }
 
@@ -54,24 +60,39 @@ impl TextRenderer<'_> {
         let lends = group.lends.map(|lends| {
             let team = the_group(scenario, scenario.cells[lends.cell.idx()].group);
             let days = format::trimmed(lends.days.count, 6);
-            format!("{each} lends {team} {days} day{} of work every {}", if days == "1" { "" } else { "s" }, lends.days.within)
+            format!(
+                "{each} lends {team} {days} day{} of work every {}",
+                if days == "1" { "" } else { "s" },
+                lends.days.within
+            )
         });
-        let (membership, at_once) = (group.membership, if group.is_funder() { self.without_notice() } else { "" });
+        let (membership, at_once) =
+            (group.membership, if group.is_funder() { self.without_notice() } else { "" });
         Prose::default()
             .and_if(group.in_kind > Money(0), in_kind)
             .and_any(lends)
-            .and_any(membership.joins.map(|rate| format!("a newcomer joins {who} {}", frequency(rate.per_day()))))
             .and_any(
                 membership
-                    .turnover
-                    .map(|rate| format!("{each} leaves for personal reasons {}{at_once}", frequency(rate.per_day()))),
+                    .joins
+                    .map(|rate| format!("a newcomer joins {who} {}", frequency(rate.per_day()))),
             )
-            .and_any(membership.replaced_after.map(|wait| format!("whoever leaves {who} is replaced after {wait}")))
+            .and_any(membership.turnover.map(|rate| {
+                format!("{each} leaves for personal reasons {}{at_once}", frequency(rate.per_day()))
+            }))
+            .and_any(
+                membership
+                    .replaced_after
+                    .map(|wait| format!("whoever leaves {who} is replaced after {wait}")),
+            )
     }
 
     /// What is added to a departure that ignores the terms of exit, where there are any.
     pub(super) fn without_notice(&self) -> &'static str {
-        if self.scenario.has_exit_terms() { ", without notice and whatever the terms of exit say about when" } else { "" }
+        if self.scenario.has_exit_terms() {
+            ", without notice and whatever the terms of exit say about when"
+        } else {
+            ""
+        }
     }
 
     /// Whether a body starts empty, and how long its newcomers wait.
@@ -80,18 +101,34 @@ impl TextRenderer<'_> {
         let is_later = |group: &GroupId| self.scenario.groups[group.idx()].membership.later;
         let is_empty = !body.groups.is_empty() && body.groups.iter().all(is_later);
         let never_forms = body.groups.iter().all(|group| self.never_forms(*group));
-        let waits = format!("a newcomer can neither vote nor propose in it for the first {}", self.fmt_time(body.votes_after));
+        let waits = format!(
+            "a newcomer can neither vote nor propose in it for the first {}",
+            self.fmt_time(body.votes_after)
+        );
         Prose::default()
-            .and_if(is_empty, if never_forms { "it is not formed under these rules" } else { "it is formed later" })
+            .and_if(
+                is_empty,
+                if never_forms {
+                    "it is not formed under these rules"
+                } else {
+                    "it is formed later"
+                },
+            )
             .and_if(body.votes_after > Ticks(0), waits)
     }
 
     /// Whose proposals of a kind are carried out by another team.
     pub(super) fn tasks_clause(&self, kind: KindId) -> Prose {
-        let tasks = self.scenario.sources.iter().filter(|source| source.kind == kind && source.own_body != source.body);
+        let tasks = self
+            .scenario
+            .sources
+            .iter()
+            .filter(|source| source.kind == kind && source.own_body != source.body);
         Prose::default().and_any(tasks.map(|source| {
             let [asks, works] = [source.body, source.own_body].map(|body| self.the_body(body));
-            format!("{asks} may propose tasks for {works}, which then counts as the proposer's own team")
+            format!(
+                "{asks} may propose tasks for {works}, which then counts as the proposer's own team"
+            )
         }))
     }
 }

@@ -1,7 +1,8 @@
-//! Renders a rule set as a text that an organisation can adopt: its members, how each kind of decision is taken, exit, and changes.
+//! Renders a rule set as a text that an organisation can adopt: its members, how each kind of
+//! decision is taken, exit, and changes.
 //!
-//! It covers every rule setting as the engine applies it, and no behaviour. Each rule's wording is in its own file; this module
-//! supplies names, order and what all stages share.
+//! It covers every rule setting as the engine applies it, and no behaviour. Each rule's wording is
+//! in its own file; this module supplies names, order and what all stages share.
 
 mod accountability;
 mod amendments;
@@ -32,7 +33,8 @@ use serde::Serialize;
 pub struct Chapter {
     /// Its heading.
     pub title: String,
-    /// The kind of decision that it is about, by its name in the file; its clauses are then the stages of the route.
+    /// The kind of decision that it is about, by its name in the file; its clauses are then the
+    /// stages of the route.
     pub kind: Option<String>,
     /// What stands before the clauses.
     pub preamble: Prose,
@@ -43,7 +45,8 @@ pub struct Chapter {
 /// One paragraph.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Clause {
-    /// What it is about, unique in its chapter: a group, body or stage by its name in the file, or a word.
+    /// What it is about, unique in its chapter: a group, body or stage by its name in the file, or
+    /// a word.
     pub subject: String,
     /// What it says.
     pub sentences: Prose,
@@ -52,13 +55,19 @@ pub struct Clause {
 /// The text, in order.
 pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
     let renderer = TextRenderer { scenario };
-    [vec![renderer.members_chapter()], renderer.rule_chapters(), renderer.change_chapters()].concat()
+    [vec![renderer.members_chapter()], renderer.rule_chapters(), renderer.change_chapters()]
+        .concat()
 }
 
 impl Chapter {
-    fn from_clauses<'s>(title: &str, clauses: impl IntoIterator<Item = (&'s str, Prose)>) -> Chapter {
+    fn from_clauses<'s>(
+        title: &str,
+        clauses: impl IntoIterator<Item = (&'s str, Prose)>,
+    ) -> Chapter {
         let clauses = clauses.into_iter().filter(|(_, sentences)| !sentences.0.is_empty());
-        let clauses = clauses.map(|(subject, sentences)| Clause { subject: subject.to_owned(), sentences }).collect();
+        let clauses = clauses
+            .map(|(subject, sentences)| Clause { subject: subject.to_owned(), sentences })
+            .collect();
         Chapter { title: capital(title), kind: None, preamble: Prose::default(), clauses }
     }
 }
@@ -74,12 +83,21 @@ impl TextRenderer<'_> {
         let exit = &self.scenario.organisation.exit;
         let time = |length| self.fmt_time(length);
         let reference = self.format_major_units(self.scenario.value.size_one());
-        let reputation = self.scenario.organisation.reputation.map(|rule| ("points", rule.provisions(&reference, &time)));
+        let reputation = self
+            .scenario
+            .organisation
+            .reputation
+            .map(|rule| ("points", rule.provisions(&reference, &time)));
         let mut chapters = vec![self.bodies_chapter(), self.general_rules_chapter()];
-        chapters.extend((0..self.scenario.kinds.len()).map(|kind| self.decision_kind_chapter(KindId::at(kind))));
+        chapters.extend(
+            (0..self.scenario.kinds.len()).map(|kind| self.decision_kind_chapter(KindId::at(kind))),
+        );
         chapters.extend([self.treasury_chapter(), self.sanctions_chapter()]);
         chapters.push(Chapter::from_clauses("Reputation", reputation));
-        chapters.push(Chapter::from_clauses("Protest", self.protest_clause().map(|protest| ("protest", protest))));
+        chapters.push(Chapter::from_clauses(
+            "Protest",
+            self.protest_clause().map(|protest| ("protest", protest)),
+        ));
         chapters.push(Chapter::from_clauses(
             "Leaving",
             [("notice", exit.notice_provisions(&time)), ("payment", exit.payment_provisions())],
@@ -91,7 +109,8 @@ impl TextRenderer<'_> {
     fn protest_clause(&self) -> Option<Prose> {
         let protest = self.scenario.organisation.protest?;
         let time = |length: u64| self.fmt_time(Ticks(u32::try_from(length).unwrap_or(u32::MAX)));
-        let who = Prose::of(format!("{} may protest", self.any_of(protest.body))).then(protest.weighting.provisions());
+        let who = Prose::of(format!("{} may protest", self.any_of(protest.body)))
+            .then(protest.weighting.provisions());
         let rule = who.then(protest.config.provisions(protest.rage_quit.0.into(), &time));
         Some(rule.and("a proposal is held back only at a step that says so"))
     }
@@ -100,7 +119,10 @@ impl TextRenderer<'_> {
     fn body_name(&self, body: BodyId) -> String {
         let Scenario { cells, bodies, .. } = self.scenario;
         let cell = cells.iter().find(|cell| cell.body == body);
-        cell.map_or_else(|| self.scenario.called(&bodies[body.idx()].name), |cell| self.scenario.people(cell.group.idx()))
+        cell.map_or_else(
+            || self.scenario.called(&bodies[body.idx()].name),
+            |cell| self.scenario.people(cell.group.idx()),
+        )
     }
 
     fn the_body(&self, body: BodyId) -> String {

@@ -15,9 +15,16 @@ impl TextRenderer<'_> {
     pub(super) fn members_chapter(&self) -> Chapter {
         let groups = &self.scenario.groups;
         let all: Vec<String> = (0..groups.len()).map(|group| self.describe_group(group)).collect();
-        let formed = groups.iter().zip(&all).enumerate().filter(|(at, _)| !self.never_forms(GroupId::at(*at)));
+        let formed = groups
+            .iter()
+            .zip(&all)
+            .enumerate()
+            .filter(|(at, _)| !self.never_forms(GroupId::at(*at)));
         let holdings = formed.map(|(at, (group, who))| {
-            (group.name.as_str(), self.holdings_clause(group, who).then(self.membership_clause(GroupId::at(at))))
+            (
+                group.name.as_str(),
+                self.holdings_clause(group, who).then(self.membership_clause(GroupId::at(at))),
+            )
         });
         let roll = match &groups[..] {
             [only] => format!("the organisation has {}", counted(only.count, "member")),
@@ -25,42 +32,71 @@ impl TextRenderer<'_> {
         };
         Chapter::from_clauses(
             "Members",
-            [("", self.staged_roll(&all).unwrap_or_else(|| Prose::of(roll)))].into_iter().chain(holdings),
+            [("", self.staged_roll(&all).unwrap_or_else(|| Prose::of(roll)))]
+                .into_iter()
+                .chain(holdings),
         )
     }
 
     pub(super) fn bodies_chapter(&self) -> Chapter {
         let bodies = self.scenario.bodies.iter().enumerate();
-        Chapter::from_clauses("Bodies", bodies.map(|(at, body)| (body.name.as_str(), self.body_clause(BodyId::at(at)))))
+        Chapter::from_clauses(
+            "Bodies",
+            bodies.map(|(at, body)| (body.name.as_str(), self.body_clause(BodyId::at(at)))),
+        )
     }
 
     fn describe_group(&self, group: usize) -> String {
         match (self.scenario.people(group), self.scenario.groups[group].count) {
             (name, 0) => format!("the {name}"),
-            (name, n) if n == 1 || is_plural(&name) || name.ends_with("team") => sized_body(&name, n),
+            (name, n) if n == 1 || is_plural(&name) || name.ends_with("team") => {
+                sized_body(&name, n)
+            }
             (name, n) => format!("the {} {name} members", count(n)),
         }
     }
 
     fn holdings_clause(&self, group: &Group, who: &str) -> Prose {
-        let amount = |law: Distribution, is_listed: bool, fixed: &dyn Fn(f64) -> String, what: &str| match law {
+        let amount = |law: Distribution,
+                      is_listed: bool,
+                      fixed: &dyn Fn(f64) -> String,
+                      what: &str| match law {
             Distribution::Fixed(amount) if !is_listed => (amount > 0.0).then(|| fixed(amount)),
             _ => Some(format!("the {what} shown in the register")),
         };
-        let pledge = |is_listed| amount(group.pledge, is_listed, &|amount| self.format_major_units(amount), "amount");
-        let tokens = |is_listed| amount(group.tokens, is_listed, &|amount| amount_with_unit(amount, "token"), "tokens");
+        let pledge = |is_listed| {
+            amount(group.pledge, is_listed, &|amount| self.format_major_units(amount), "amount")
+        };
+        let tokens = |is_listed| {
+            amount(group.tokens, is_listed, &|amount| amount_with_unit(amount, "token"), "tokens")
+        };
         let brings = |who: String, pledge: Option<String>, tokens: Option<String>| {
             let s = if who.starts_with("the ") && is_plural(&who) { "" } else { "s" };
-            let parts = [pledge.map(|pledge| format!("pledge{s} {pledge}")), tokens.map(|tokens| format!("hold{s} {tokens}"))];
-            parts.into_iter().flatten().reduce(|one, other| format!("{one} and {other}")).map(|what| format!("{who} {what}"))
+            let parts = [
+                pledge.map(|pledge| format!("pledge{s} {pledge}")),
+                tokens.map(|tokens| format!("hold{s} {tokens}")),
+            ];
+            parts
+                .into_iter()
+                .flatten()
+                .reduce(|one, other| format!("{one} and {other}"))
+                .map(|what| format!("{who} {what}"))
         };
         let holdings = if (1..=MAX_NAMED_MEMBERS).contains(&group.members.len()) {
             let names: Vec<String> = (0..group.count).map(|place| group.name_of(place)).collect();
             let own = |(member, name): (&Member, &String)| {
-                let pledge = member.pledge.map(|amount| self.format_major_units(amount)).or_else(|| pledge(false));
-                brings(name.clone(), pledge, member.tokens.map(|held| self.format_tokens(held)).or_else(|| tokens(false)))
+                let pledge = member
+                    .pledge
+                    .map(|amount| self.format_major_units(amount))
+                    .or_else(|| pledge(false));
+                brings(
+                    name.clone(),
+                    pledge,
+                    member.tokens.map(|held| self.format_tokens(held)).or_else(|| tokens(false)),
+                )
             };
-            let roll = format!("{who} {} {}", if group.count == 1 { "is" } else { "are" }, list(&names));
+            let roll =
+                format!("{who} {} {}", if group.count == 1 { "is" } else { "are" }, list(&names));
             Prose::of(roll).and_any(group.members.iter().zip(&names).filter_map(own))
         } else {
             let pledge = pledge(group.members.iter().any(|member| member.pledge.is_some()));
@@ -74,16 +110,28 @@ impl TextRenderer<'_> {
         }
         let tranches = group.tranches.filter(|tranches| tranches.count > 1);
         let earmark = group.earmark.map(|cell| self.the_body(self.scenario.cells[cell.idx()].body));
-        let schedule =
-            tranches.map(|of| format!("the pledge is paid in {}, one every {}", counted(of.count, "equal part"), of.every));
-        holdings.and_any(schedule).and_any(earmark.map(|team| format!("it is earmarked for {team}")))
+        let schedule = tranches.map(|of| {
+            format!(
+                "the pledge is paid in {}, one every {}",
+                counted(of.count, "equal part"),
+                of.every
+            )
+        });
+        holdings
+            .and_any(schedule)
+            .and_any(earmark.map(|team| format!("it is earmarked for {team}")))
     }
 
     fn body_clause(&self, id: BodyId) -> Prose {
         let (scenario, name) = (self.scenario, self.body_name(id));
         let body = &scenario.bodies[id.idx()];
         let describe = |group: &GroupId| self.describe_group(group.idx());
-        let groups: Vec<String> = body.groups.iter().filter(|group| !body.ex_officio.contains(group)).map(describe).collect();
+        let groups: Vec<String> = body
+            .groups
+            .iter()
+            .filter(|group| !body.ex_officio.contains(group))
+            .map(describe)
+            .collect();
         let ex_officio: Vec<String> = body.ex_officio.iter().map(describe).collect();
         let n = body.members(&scenario.groups);
         let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
@@ -93,7 +141,9 @@ impl TextRenderer<'_> {
             }
             (true, true) if n == 0 && scenario.evolves() => format!("the {name} form a body"),
             (true, true) => format!("{} form a body", sized_body(&name, n)),
-            (true, false) if n == 1 && !name.ends_with("team") => format!("the {name} is an office of one person"),
+            (true, false) if n == 1 && !name.ends_with("team") => {
+                format!("the {name} is an office of one person")
+            }
             (true, false) => format!("the {name} has {}", counted(n, "member")),
             (false, true) => format!("the body of {name} consists of {}", list(&groups)),
             (false, false) => format!("the {name} consists of {}", list(&groups)),
@@ -106,13 +156,16 @@ impl TextRenderer<'_> {
         let attendees = if body.elected.is_some() { "those in office" } else { "the members" };
         Prose::of(seats)
             .and_any(body.federation.as_ref().map(|federation| federation.provision(&groups)))
-            .then(
-                body.elected
-                    .as_ref()
-                    .map(|election| election.provisions(&self.the_body(election.by), &|length| self.fmt_time(length))),
+            .then(body.elected.as_ref().map(|election| {
+                election.provisions(&self.the_body(election.by), &|length| self.fmt_time(length))
+            }))
+            .and_if(
+                !ex_officio.is_empty(),
+                format!("further seats are held ex officio by {}", list(&ex_officio)),
             )
-            .and_if(!ex_officio.is_empty(), format!("further seats are held ex officio by {}", list(&ex_officio)))
-            .and_any(body.drawn.map(|n| format!("for each proposal, {} of them must be drawn by lot to decide", count(n))))
+            .and_any(body.drawn.map(|n| {
+                format!("for each proposal, {} of them must be drawn by lot to decide", count(n))
+            }))
             .then(body.meets.as_ref().map(|meets| self.meetings_clause(meets, attendees)))
             .then(self.seating_clause(id))
             .then(self.eligibility_clause(body))

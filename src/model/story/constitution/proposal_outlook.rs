@@ -38,23 +38,35 @@ pub struct LeadTime {
     pub sentences: Prose,
 }
 
-/// One for each kind of decision and each range of costs that takes the same steps, the cheapest first.
+/// One for each kind of decision and each range of costs that takes the same steps, the cheapest
+/// first.
 pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
     let (renderer, procedures) = (TextRenderer { scenario }, procedures(scenario));
     let mut prospects = Vec::new();
     for (id, kind) in scenario.kinds.iter().enumerate().map(|(at, kind)| (KindId::at(at), kind)) {
         for band in bands(&kind.route) {
-            let mut ways = procedures.iter().filter(|way| way.kind == id && way.band.contains(band.cost()));
-            let control = ways.next().map(|way| renderer.describe_control(way, ways.next().is_some())).unwrap_or_default();
+            let mut ways =
+                procedures.iter().filter(|way| way.kind == id && way.band.contains(band.cost()));
+            let control = ways
+                .next()
+                .map(|way| renderer.describe_control(way, ways.next().is_some()))
+                .unwrap_or_default();
             let mut time = renderer.lead_time(id, band.cost());
             let differs = |rules: &Scenario| {
-                rules.kinds[id.idx()].route != kind.route || TextRenderer { scenario: rules }.lead_time(id, band.cost()) != time
+                rules.kinds[id.idx()].route != kind.route
+                    || TextRenderer { scenario: rules }.lead_time(id, band.cost()) != time
             };
             if scenario.all_versions().skip(1).any(|(.., rules)| differs(rules)) {
                 time.unless.push("the rules change".to_owned());
                 time.sentences = time.sentences.and("this holds unless the rules change");
             }
-            prospects.push(Prospect { kind: kind.name.clone(), band, costs: renderer.cost_band_text(id, band), time, control });
+            prospects.push(Prospect {
+                kind: kind.name.clone(),
+                band,
+                costs: renderer.cost_band_text(id, band),
+                time,
+                control,
+            });
         }
     }
     prospects
@@ -62,7 +74,11 @@ pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
 
 impl TextRenderer<'_> {
     pub(super) fn cost_band_text(&self, kind: KindId, band: CostBand) -> String {
-        let any = if self.scenario.kinds[kind.idx()].moves_money { "for any amount" } else { "for any proposal" };
+        let any = if self.scenario.kinds[kind.idx()].moves_money {
+            "for any amount"
+        } else {
+            "for any proposal"
+        };
         self.describe_cost_range(band.above, band.at_most).unwrap_or_else(|| any.to_owned())
     }
 
@@ -75,9 +91,14 @@ impl TextRenderer<'_> {
 
     pub(super) fn lead_time(&self, id: KindId, cost: Money) -> LeadTime {
         let (clock, kind) = (self.scenario.clock, &self.scenario.kinds[id.idx()]);
-        let Timing { best, worst, unless, recesses } = self.scenario.timing(kind, cost, &self.proposers(id));
+        let Timing { best, worst, unless, recesses } =
+            self.scenario.timing(kind, cost, &self.proposers(id));
         let unless: Vec<String> = unless.into_iter().map(str::to_owned).collect();
-        let but = if unless.is_empty() { String::new() } else { format!(", unless {}", joined(&unless, "or")) };
+        let but = if unless.is_empty() {
+            String::new()
+        } else {
+            format!(", unless {}", joined(&unless, "or"))
+        };
         let when = |word: &str, time: Ticks| match clock.days(time) {
             _ if time == Ticks(0) => "at once".to_owned(),
             ..2.0 => format!("{word} {}", self.fmt_time(time)),
@@ -88,27 +109,44 @@ impl TextRenderer<'_> {
             Some(Ticks(0)) => "at best a proposal is accepted on the day it is made".to_owned(),
             Some(best) => format!("at best a proposal is accepted {}", when("after", best)),
         });
-        let recesses: Vec<String> = recesses.into_iter().map(|recess| self.fmt_time(recess)).collect();
+        let recesses: Vec<String> =
+            recesses.into_iter().map(|recess| self.fmt_time(recess)).collect();
         let sentences = match worst {
             _ if begin(&kind.route, cost) == Step::Passed && kind.windows.is_none() => {
                 Prose::of(format!("no step applies, so a proposal is accepted at once{but}"))
             }
             Ok(worst) if !unless.is_empty() => {
-                let others: Vec<String> = unless.iter().filter(|delay| delay.as_str() != Timing::ADJOURNMENT).cloned().collect();
-                let cost = if recesses.is_empty() { String::new() } else { format!(" {}", joined(&recesses, "or")) };
-                let missed = format!("each meeting that misses its quorum or runs out of time adds{cost} to the wait");
+                let others: Vec<String> = unless
+                    .iter()
+                    .filter(|delay| delay.as_str() != Timing::ADJOURNMENT)
+                    .cloned()
+                    .collect();
+                let cost = if recesses.is_empty() {
+                    String::new()
+                } else {
+                    format!(" {}", joined(&recesses, "or"))
+                };
+                let missed = format!(
+                    "each meeting that misses its quorum or runs out of time adds{cost} to the wait"
+                );
                 soonest
                     .and(format!("if nothing holds it up, it is decided {}", when("within", worst)))
                     .and_if(others.len() < unless.len(), missed)
-                    .and_any((!others.is_empty()).then(|| format!("the wait has no limit if {}", joined(&others, "or"))))
+                    .and_any(
+                        (!others.is_empty())
+                            .then(|| format!("the wait has no limit if {}", joined(&others, "or"))),
+                    )
             }
-            Ok(worst) if best == Some(worst) => {
-                Prose::of(format!("a proposal that succeeds is accepted {}", when("after exactly", worst)))
-            }
+            Ok(worst) if best == Some(worst) => Prose::of(format!(
+                "a proposal that succeeds is accepted {}",
+                when("after exactly", worst)
+            )),
             Ok(worst) => soonest.and(format!("at worst it is decided {}", when("after", worst))),
-            Err(stage) => {
-                Prose::of(format!("the wait has no limit, because step {} has no deadline", stage.idx() + 1)).then(soonest)
-            }
+            Err(stage) => Prose::of(format!(
+                "the wait has no limit, because step {} has no deadline",
+                stage.idx() + 1
+            ))
+            .then(soonest),
         };
         let days = |time| clock.days(time);
         LeadTime { best_days: best.map(days), worst_days: worst.ok().map(days), unless, sentences }

@@ -31,11 +31,16 @@ impl<'b> Fields<'b> {
         self.array().map(f64::from_le_bytes)
     }
 
-    /// Reads an RK number: the 30 high bits of a float, or an integer, and either may count hundredths.
+    /// Reads an RK number: the 30 high bits of a float, or an integer, and either may count
+    /// hundredths.
     pub fn short_number(&mut self) -> Result<f64, Refusal> {
         let bits = self.u32()?;
         let is_integer = bits & 2 != 0;
-        let number = if is_integer { f64::from(bits as i32 >> 2) } else { f64::from_bits(u64::from(bits & !3) << 32) };
+        let number = if is_integer {
+            f64::from(bits as i32 >> 2)
+        } else {
+            f64::from_bits(u64::from(bits & !3) << 32)
+        };
         Ok(if bits & 1 != 0 { number / 100.0 } else { number })
     }
 }

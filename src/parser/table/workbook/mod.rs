@@ -1,11 +1,13 @@
-//! Turns the sheets of an `.xlsx`, `.ods`, `.xls` or `.xlsb` file into CSV text, in which a line is the row of the same number.
+//! Turns the sheets of an `.xlsx`, `.ods`, `.xls` or `.xlsb` file into CSV text, in which a line is
+//! the row of the same number.
 //!
 //! ```text
 //!   file -> parts (package) -> cells (xlsx, ods, xls, xlsb) -> their text (values) -> a table without stray cells (sheets)
 //! ```
 //!
-//! A few bytes of a workbook can stand for gigabytes: by compression, by counts of repeats, and by references to a shared text. So
-//! every reader hands its cells to `sheets`, which counts before it stores. Libraries expand a sheet first.
+//! A few bytes of a workbook can stand for gigabytes: by compression, by counts of repeats, and by
+//! references to a shared text. So every reader hands its cells to `sheets`, which counts before it
+//! stores. Libraries expand a sheet first.
 
 mod binary;
 mod ods;
@@ -43,8 +45,10 @@ struct Position {
 impl std::fmt::Display for Position {
     /// Writes it as a spreadsheet does: `AB12`.
     fn fmt(&self, out: &mut std::fmt::Formatter) -> std::fmt::Result {
-        let quotients = std::iter::successors(Some(self.column), |column| (column / 26).checked_sub(1));
-        let letters: Vec<char> = quotients.map(|column| char::from(b'A' + (column % 26) as u8)).collect();
+        let quotients =
+            std::iter::successors(Some(self.column), |column| (column / 26).checked_sub(1));
+        let letters: Vec<char> =
+            quotients.map(|column| char::from(b'A' + (column % 26) as u8)).collect();
         write!(out, "{}{}", String::from_iter(letters.iter().rev()), u64::from(self.row) + 1)
     }
 }
@@ -63,7 +67,11 @@ impl Sheet {
     pub fn stray_note(&self, shown: &str) -> Option<Problem> {
         let places: Vec<String> = self.strays.iter().map(Position::to_string).collect();
         let cells = if places.len() == 1 { "cell" } else { "cells" };
-        let message = format!("skipping the {cells} {} of the sheet `{}`, far outside the table", places.join(", "), self.name);
+        let message = format!(
+            "skipping the {cells} {} of the sheet `{}`, far outside the table",
+            places.join(", "),
+            self.name
+        );
         let hint = "clear a stray cell, or move it to the table if it belongs there";
         (!places.is_empty()).then(|| Problem::of_file(shown, message).hint(hint).note())
     }
@@ -92,15 +100,21 @@ enum Refusal {
 
 impl Refusal {
     fn problem(self, shown: &str) -> Problem {
-        let problem = |expected: &str, found: &str| Problem::of_file(shown, format!("expected {expected}, found {found}"));
+        let problem = |expected: &str, found: &str| {
+            Problem::of_file(shown, format!("expected {expected}, found {found}"))
+        };
         let limit = match self {
             Refusal::Damaged => {
-                return problem("a workbook", "a file that is damaged, protected by a password or of another format")
-                    .hint("save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`");
+                return problem(
+                    "a workbook",
+                    "a file that is damaged, protected by a password or of another format",
+                )
+                .hint("save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`");
             }
             Refusal::LongCell { sheet, position } => {
                 let found = format!("a longer one at {position} of the sheet `{sheet}`");
-                return problem(&format!("a cell of at most {MAX_CELL_BYTES} bytes"), &found).hint("shorten it");
+                return problem(&format!("a cell of at most {MAX_CELL_BYTES} bytes"), &found)
+                    .hint("shorten it");
             }
             Refusal::Unpacked => format!("{} MB unpacked", MAX_UNPACKED_BYTES / 1_000_000),
             Refusal::Text => format!("{} MB of text", MAX_TEXT_BYTES / 1_000_000),

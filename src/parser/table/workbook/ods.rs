@@ -1,4 +1,5 @@
-//! Reads an OpenDocument spreadsheet, which writes a run of equal rows, cells or spaces once, with a count.
+//! Reads an OpenDocument spreadsheet, which writes a run of equal rows, cells or spaces once, with
+//! a count.
 
 use super::package::{Node, Package, Part, Tag, parse_count};
 use super::sheets::Sheets;
@@ -10,7 +11,11 @@ use std::collections::BTreeSet;
 /// Elements whose text and tables are no cells: comments, drawings and earlier versions.
 const SKIPPED: [&str; 5] = ["annotation", "frame", "shapes", "dde-links", "tracked-changes"];
 
-pub(super) fn read(package: &mut Package, content: Part, sheets: &mut Sheets) -> Result<(), Refusal> {
+pub(super) fn read(
+    package: &mut Package,
+    content: Part,
+    sheets: &mut Sheets,
+) -> Result<(), Refusal> {
     let mut reader = Reader::default();
     package.walk(content, &mut |node| reader.visit(node, sheets))?;
     if reader.is_spreadsheet { Ok(()) } else { Err(Refusal::Damaged) }
@@ -50,10 +55,16 @@ impl Reader {
             Node::Close("table-cell" | "covered-table-cell") => self.close_cell(sheets)?,
             node if self.cell.is_some() => self.visit_in_cell(node)?,
             Node::Open("table-cell" | "covered-table-cell", tag) => self.open_cell(tag)?,
-            Node::Open("table-row", tag) => self.row_repeats = tag.count("number-rows-repeated")?.unwrap_or(1),
+            Node::Open("table-row", tag) => {
+                self.row_repeats = tag.count("number-rows-repeated")?.unwrap_or(1)
+            }
             Node::Close("table-row") => {
-                sheets.copy_row(self.position.row, self.row_repeats.checked_sub(1).ok_or(Refusal::Damaged)?)?;
-                self.position = Position { row: self.position.row.saturating_add(self.row_repeats), column: 0 };
+                sheets.copy_row(
+                    self.position.row,
+                    self.row_repeats.checked_sub(1).ok_or(Refusal::Damaged)?,
+                )?;
+                self.position =
+                    Position { row: self.position.row.saturating_add(self.row_repeats), column: 0 };
             }
             Node::Open("table", tag) => {
                 let is_hidden = self.hiding_styles.contains(&tag.text("style-name")?);
@@ -64,7 +75,9 @@ impl Reader {
             Node::Close("table") => sheets.finish()?,
             Node::Open("spreadsheet", _) => self.is_spreadsheet = true,
             Node::Open("style", tag) => self.style = tag.text("name")?,
-            Node::Open("table-properties", tag) if tag.text("display")? == "false" && !self.style.is_empty() => {
+            Node::Open("table-properties", tag)
+                if tag.text("display")? == "false" && !self.style.is_empty() =>
+            {
                 self.hiding_styles.insert(std::mem::take(&mut self.style));
                 if self.hiding_styles.len() > MAX_SHEETS {
                     return Err(Refusal::Sheets);
@@ -85,9 +98,14 @@ impl Reader {
                 "value-type" => is_error |= value == "error",
                 "formula" if cell.formula.is_none() => cell.formula = Some(tag.text(name)?),
                 _ if cell.has_value => {}
-                "value" => append(&mut self.text, &format_written_number(value.trim()).ok_or(Refusal::Damaged)?),
+                "value" => append(
+                    &mut self.text,
+                    &format_written_number(value.trim()).ok_or(Refusal::Damaged)?,
+                ),
                 "date-value" => append(&mut self.text, &format_iso_date(&value)),
-                "time-value" => append(&mut self.text, &format_iso_duration(&value).ok_or(Refusal::Damaged)?),
+                "time-value" => {
+                    append(&mut self.text, &format_iso_duration(&value).ok_or(Refusal::Damaged)?)
+                }
                 "boolean-value" => append(&mut self.text, &value.to_ascii_lowercase()),
                 "string-value" => append(&mut self.text, &tag.text(name)?),
                 _ => {}

@@ -39,7 +39,9 @@ impl<'n> Tag<'n> {
     pub fn attributes(self) -> impl Iterator<Item = (&'n str, Cow<'n, str>)> {
         let mut attributes = self.0.attributes();
         attributes.with_checks(false);
-        attributes.map_while(Result::ok).map(|attribute| (attribute.key.local_name().into_inner(), attribute.value))
+        attributes
+            .map_while(Result::ok)
+            .map(|attribute| (attribute.key.local_name().into_inner(), attribute.value))
     }
 
     /// Returns the value of an attribute; an empty one if it is missing.
@@ -49,7 +51,10 @@ impl<'n> Tag<'n> {
     }
 
     pub fn count(self, name: &str) -> Result<Option<u32>, Refusal> {
-        self.attributes().find(|(key, _)| *key == name).map(|(_, value)| parse_count(&value)).transpose()
+        self.attributes()
+            .find(|(key, _)| *key == name)
+            .map(|(_, value)| parse_count(&value))
+            .transpose()
     }
 }
 
@@ -81,7 +86,8 @@ fn plain_path(path: &str) -> String {
 impl<'b> Package<'b> {
     pub fn open(bytes: &'b [u8]) -> Result<Package<'b>, Refusal> {
         let archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
-        let sizes = (0..archive.len()).map(|index| archive.by_index_data(index).map_or(0, |part| part.size()));
+        let sizes = (0..archive.len())
+            .map(|index| archive.by_index_data(index).map_or(0, |part| part.size()));
         if sizes.fold(0, u64::saturating_add) > MAX_UNPACKED_BYTES {
             return Err(Refusal::Unpacked);
         }
@@ -95,7 +101,11 @@ impl<'b> Package<'b> {
     }
 
     /// Lets `read` read a part to its end, where its length and checksum are checked.
-    fn unpack<T>(&mut self, part: Part, read: impl FnOnce(&mut dyn Read) -> Result<T, Refusal>) -> Result<T, Refusal> {
+    fn unpack<T>(
+        &mut self,
+        part: Part,
+        read: impl FnOnce(&mut dyn Read) -> Result<T, Refusal>,
+    ) -> Result<T, Refusal> {
         let file = self.archive.by_index(part.0).map_err(damaged)?;
         let size = file.size();
         self.n_bytes = self.n_bytes.saturating_add(size);
@@ -114,9 +124,14 @@ impl<'b> Package<'b> {
     }
 
     /// Visits an XML part in the order of its text.
-    pub fn walk(&mut self, part: Part, visit: &mut dyn FnMut(Node) -> Result<(), Refusal>) -> Result<(), Refusal> {
+    pub fn walk(
+        &mut self,
+        part: Part,
+        visit: &mut dyn FnMut(Node) -> Result<(), Refusal>,
+    ) -> Result<(), Refusal> {
         self.unpack(part, |file| {
-            let mut reader = quick_xml::Reader::from_reader(BufReader::with_capacity(1 << 16, file));
+            let mut reader =
+                quick_xml::Reader::from_reader(BufReader::with_capacity(1 << 16, file));
             let (mut buffer, mut depth) = (Vec::new(), 0_usize);
             while depth <= MAX_DEPTH {
                 buffer.clear();
@@ -135,10 +150,14 @@ impl<'b> Package<'b> {
                     }
                     Event::Text(text) => visit(Node::Text(&text))?,
                     Event::CData(text) => visit(Node::Text(&text))?,
-                    Event::GeneralRef(entity) => match entity.resolve_char_ref().map_err(damaged)? {
-                        Some(letter) => visit(Node::Text(letter.encode_utf8(&mut [0; 4])))?,
-                        None => visit(Node::Text(resolve_predefined_entity(&entity).ok_or(Refusal::Damaged)?))?,
-                    },
+                    Event::GeneralRef(entity) => {
+                        match entity.resolve_char_ref().map_err(damaged)? {
+                            Some(letter) => visit(Node::Text(letter.encode_utf8(&mut [0; 4])))?,
+                            None => visit(Node::Text(
+                                resolve_predefined_entity(&entity).ok_or(Refusal::Damaged)?,
+                            ))?,
+                        }
+                    }
                     Event::Eof if depth == 0 => return Ok(()),
                     Event::Eof => break,
                     _ => {}

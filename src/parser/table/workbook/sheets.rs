@@ -1,6 +1,9 @@
-//! Collects the cells of a workbook within its limits, and writes each sheet as CSV text without its stray cells.
+//! Collects the cells of a workbook within its limits, and writes each sheet as CSV text without
+//! its stray cells.
 
-use super::{MAX_COLUMNS, MAX_SHEETS, MAX_TEXT_BYTES, MAX_WORKBOOK_CELLS, Position, Refusal, Sheet, Workbook};
+use super::{
+    MAX_COLUMNS, MAX_SHEETS, MAX_TEXT_BYTES, MAX_WORKBOOK_CELLS, Position, Refusal, Sheet, Workbook,
+};
 use crate::input::MAX_CELL_BYTES;
 use crate::table::is_blank;
 use std::collections::BTreeMap;
@@ -51,7 +54,12 @@ impl Sheets {
     }
 
     /// Adds equal cells side by side.
-    pub fn push_repeated(&mut self, position: Position, text: &str, times: u32) -> Result<(), Refusal> {
+    pub fn push_repeated(
+        &mut self,
+        position: Position,
+        text: &str,
+        times: u32,
+    ) -> Result<(), Refusal> {
         if text.len() > MAX_CELL_BYTES {
             return Err(Refusal::LongCell { sheet: self.name.clone(), position });
         } else if text.chars().all(is_blank) {
@@ -61,7 +69,8 @@ impl Sheets {
         let start = self.texts.len() as u32;
         self.texts += text;
         let text = start..self.texts.len() as u32;
-        let positions = (0..times).map(|offset| Position { column: position.column.saturating_add(offset), ..position });
+        let positions = (0..times)
+            .map(|offset| Position { column: position.column.saturating_add(offset), ..position });
         self.cells.extend(positions.map(|position| Cell { position, text: text.clone() }));
         Ok(())
     }
@@ -71,17 +80,26 @@ impl Sheets {
         if copies == 0 {
             return Ok(());
         }
-        let first = self.cells.iter().rposition(|cell| cell.position.row != row).map_or(0, |before| before + 1);
+        let first = self
+            .cells
+            .iter()
+            .rposition(|cell| cell.position.row != row)
+            .map_or(0, |before| before + 1);
         let original = first..self.cells.len();
         if original.is_empty() {
             return Ok(());
         }
         let n_bytes: usize = self.cells[first..].iter().map(|cell| cell.text.len()).sum();
-        self.admit(original.len().saturating_mul(copies as usize), n_bytes.saturating_mul(copies as usize))?;
+        self.admit(
+            original.len().saturating_mul(copies as usize),
+            n_bytes.saturating_mul(copies as usize),
+        )?;
         for offset in 1..=copies {
             let start = self.cells.len();
             self.cells.extend_from_within(original.clone());
-            self.cells[start..].iter_mut().for_each(|cell| cell.position.row = row.saturating_add(offset));
+            self.cells[start..]
+                .iter_mut()
+                .for_each(|cell| cell.position.row = row.saturating_add(offset));
         }
         Ok(())
     }
@@ -109,19 +127,24 @@ impl Sheets {
         strays.sort_unstable();
         let Some(last) = cells.last() else { return Ok(()) };
         let n_rows = cells.chunk_by(|a, b| a.position.row == b.position.row).count();
-        let n_columns = cells.iter().map(|cell| cell.position.column as usize + 1).max().unwrap_or(0);
+        let n_columns =
+            cells.iter().map(|cell| cell.position.column as usize + 1).max().unwrap_or(0);
         if n_columns > MAX_COLUMNS {
             return Err(Refusal::Columns);
         }
         self.admit(n_rows.saturating_mul(n_columns), last.position.row as usize)?;
         self.workbook.n_cells += n_rows * n_columns;
-        self.workbook.sheets.push(Sheet { name: self.name.clone(), text: to_csv(&cells, &texts), strays });
+        self.workbook.sheets.push(Sheet {
+            name: self.name.clone(),
+            text: to_csv(&cells, &texts),
+            strays,
+        });
         Ok(())
     }
 }
 
-/// Removes the last few cells in one direction, if each is alone in its line and a gap parts them from more cells than they are.
-/// `line` is the row or the column of a position.
+/// Removes the last few cells in one direction, if each is alone in its line and a gap parts them
+/// from more cells than they are. `line` is the row or the column of a position.
 fn remove_strays(cells: &mut Vec<Cell>, line: impl Fn(Position) -> u32, gap: u32) -> Vec<Position> {
     let mut last_lines: BTreeMap<u32, usize> = BTreeMap::new();
     let mut lowest = 0;
@@ -134,10 +157,16 @@ fn remove_strays(cells: &mut Vec<Cell>, line: impl Fn(Position) -> u32, gap: u32
         }
     }
     let with_previous = last_lines.iter().rev().zip(last_lines.keys().rev().skip(1));
-    let lone = with_previous.take_while(|((_, n_cells), _)| **n_cells == 1).take(cells.len().saturating_sub(1) / 2);
-    let first_stray = lone.filter(|((at, _), previous)| **at - **previous > gap).map(|((at, _), _)| *at).last();
+    let lone = with_previous
+        .take_while(|((_, n_cells), _)| **n_cells == 1)
+        .take(cells.len().saturating_sub(1) / 2);
+    let first_stray =
+        lone.filter(|((at, _), previous)| **at - **previous > gap).map(|((at, _), _)| *at).last();
     let Some(first_stray) = first_stray else { return Vec::new() };
-    cells.extract_if(.., |cell| line(cell.position) >= first_stray).map(|cell| cell.position).collect()
+    cells
+        .extract_if(.., |cell| line(cell.position) >= first_stray)
+        .map(|cell| cell.position)
+        .collect()
 }
 
 fn to_csv(cells: &[Cell], texts: &str) -> String {

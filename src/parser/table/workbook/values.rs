@@ -1,4 +1,5 @@
-//! The text of a cell: numbers with one meaning, dates and times to the second, and the texts that cells share.
+//! The text of a cell: numbers with one meaning, dates and times to the second, and the texts that
+//! cells share.
 
 use super::{MAX_TEXT_BYTES, MAX_WORKBOOK_CELLS, Refusal};
 use crate::input::MAX_CELL_BYTES;
@@ -24,7 +25,8 @@ enum Meaning {
 }
 
 impl Meaning {
-    /// Reads a format such as `0.00 "days"` or `[$-409]d/m/yy`, up to its part for negative numbers.
+    /// Reads a format such as `0.00 "days"` or `[$-409]d/m/yy`, up to its part for negative
+    /// numbers.
     fn of_format(format: &str) -> Meaning {
         let mut letters = format.chars().map(|c| c.to_ascii_lowercase());
         let mut meaning = Meaning::Number;
@@ -62,7 +64,8 @@ impl Meaning {
 pub(super) struct Shared {
     /// Whether day 0 is 1 January 1904.
     pub counts_from_1904: bool,
-    /// Whether the program that wrote the file left its formulas to be calculated on opening. It may have stored 0 for each.
+    /// Whether the program that wrote the file left its formulas to be calculated on opening. It
+    /// may have stored 0 for each.
     pub is_uncalculated: bool,
     formats: BTreeMap<u32, Meaning>,
     /// The id of each style's format.
@@ -100,7 +103,8 @@ impl Shared {
     }
 
     fn meaning(&self, style: u32) -> Meaning {
-        let of_format = |id: &u32| self.formats.get(id).copied().unwrap_or(Meaning::of_built_in_format(*id));
+        let of_format =
+            |id: &u32| self.formats.get(id).copied().unwrap_or(Meaning::of_built_in_format(*id));
         self.styles.get(style as usize).map_or(Meaning::Number, of_format)
     }
 
@@ -111,7 +115,9 @@ impl Shared {
             _ if !number.is_finite() => None,
             Meaning::Number => None,
             Meaning::Duration => Some(format_duration(to_seconds(number))),
-            Meaning::Date if (0.0..1.0).contains(&number) => Some(format_duration(to_seconds(number))),
+            Meaning::Date if (0.0..1.0).contains(&number) => {
+                Some(format_duration(to_seconds(number)))
+            }
             Meaning::Date if self.counts_from_1904 => format_date(to_seconds(number + 1462.0)),
             // Excel counts a 29 February 1900.
             Meaning::Date if (1.0..60.0).contains(&number) => format_date(to_seconds(number + 1.0)),
@@ -120,7 +126,8 @@ impl Shared {
         text.unwrap_or_else(|| format_number(number))
     }
 
-    /// Writes a number that the file has as text, like [`Shared::number`]. `None` if it is no number.
+    /// Writes a number that the file has as text, like [`Shared::number`]. `None` if it is no
+    /// number.
     pub fn written_number<'t>(&self, written: &'t str, style: u32) -> Option<Cow<'t, str>> {
         match self.meaning(style) {
             Meaning::Number => format_written_number(written),
@@ -135,7 +142,8 @@ pub(super) fn append(cell: &mut String, text: &str) {
     *cell += (room..text.len()).find_map(|end| text.get(..end)).unwrap_or(text);
 }
 
-/// Writes a number with the 15 digits that spreadsheets show, and so that it has one meaning: `1.234e0`, not `1.234`.
+/// Writes a number with the 15 digits that spreadsheets show, and so that it has one meaning:
+/// `1.234e0`, not `1.234`.
 fn format_number(number: f64) -> String {
     let text = format!("{number:.14e}").parse().unwrap_or(number).to_string();
     match text.trim_end_matches('0').len() {
@@ -148,16 +156,21 @@ fn format_number(number: f64) -> String {
 
 /// Writes a number that the file has as text. A whole number keeps all its digits.
 pub(super) fn format_written_number(written: &str) -> Option<Cow<'_, str>> {
-    if written.starts_with(|c| matches!(c, '1'..='9')) && written.bytes().all(|byte| byte.is_ascii_digit()) {
+    if written.starts_with(|c| matches!(c, '1'..='9'))
+        && written.bytes().all(|byte| byte.is_ascii_digit())
+    {
         return Some(written.into());
     }
     Some(format_number(written.parse().ok()?).into())
 }
 
-/// Writes the seconds since day 0 as a date, with its time of day unless that is midnight. `None` outside the years 1 to 9999.
+/// Writes the seconds since day 0 as a date, with its time of day unless that is midnight. `None`
+/// outside the years 1 to 9999.
 fn format_date(seconds: i64) -> Option<String> {
-    let time = DateTime::from_timestamp(seconds.checked_sub(UNIX_EPOCH_DAY * SECONDS_PER_DAY)?, 0)?.naive_utc();
-    let text = if time.time() == NaiveTime::MIN { time.date().to_string() } else { time.to_string() };
+    let time = DateTime::from_timestamp(seconds.checked_sub(UNIX_EPOCH_DAY * SECONDS_PER_DAY)?, 0)?
+        .naive_utc();
+    let text =
+        if time.time() == NaiveTime::MIN { time.date().to_string() } else { time.to_string() };
     (1..=9999).contains(&time.year()).then_some(text)
 }
 
@@ -171,8 +184,13 @@ fn format_duration(seconds: i64) -> String {
 /// Writes an ISO 8601 time without a zone as a day number would be written. Any other text stays.
 pub(super) fn format_iso_date(text: &str) -> Cow<'_, str> {
     let reformat = |time: chrono::NaiveDateTime| {
-        let seconds = (time.and_utc().timestamp_millis() + 500).div_euclid(1000) + UNIX_EPOCH_DAY * SECONDS_PER_DAY;
-        if (0..SECONDS_PER_DAY).contains(&seconds) { Some(format_duration(seconds)) } else { format_date(seconds) }
+        let seconds = (time.and_utc().timestamp_millis() + 500).div_euclid(1000)
+            + UNIX_EPOCH_DAY * SECONDS_PER_DAY;
+        if (0..SECONDS_PER_DAY).contains(&seconds) {
+            Some(format_duration(seconds))
+        } else {
+            format_date(seconds)
+        }
     };
     text.parse().ok().and_then(reformat).map_or(text.into(), Cow::Owned)
 }

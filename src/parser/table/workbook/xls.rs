@@ -59,7 +59,9 @@ impl Records<'_> {
 
     /// Moves to the continuation of a record that is used up, and returns whether there is one.
     fn enter_continuation(&mut self) -> bool {
-        self.fields.0.is_empty() && self.rest.0.starts_with(&CONTINUATION.to_le_bytes()) && self.advance().is_ok()
+        self.fields.0.is_empty()
+            && self.rest.0.starts_with(&CONTINUATION.to_le_bytes())
+            && self.advance().is_ok()
     }
 
     fn skip(&mut self, mut n_bytes: usize) -> Result<(), Refusal> {
@@ -81,7 +83,10 @@ impl Records<'_> {
 
     fn text_of_length(&mut self, length: usize) -> Result<String, Refusal> {
         if let Some(encoding) = self.encoding {
-            return Ok(encoding.decode_without_bom_handling(self.fields.take(length)?).0.into_owned());
+            return Ok(encoding
+                .decode_without_bom_handling(self.fields.take(length)?)
+                .0
+                .into_owned());
         } else if length == 0 && self.fields.0.is_empty() {
             return Ok(String::new());
         }
@@ -94,7 +99,11 @@ impl Records<'_> {
             if self.enter_continuation() {
                 flags = self.fields.u8()?;
             } else {
-                units.push(if flags & 1 != 0 { self.fields.u16()? } else { self.fields.u8()?.into() });
+                units.push(if flags & 1 != 0 {
+                    self.fields.u16()?
+                } else {
+                    self.fields.u8()?.into()
+                });
             }
         }
         self.skip(4 * usize::from(n_runs))?;
@@ -105,7 +114,8 @@ impl Records<'_> {
 
 pub(super) fn read(bytes: &[u8], sheets: &mut Sheets) -> Result<(), Refusal> {
     let mut file = cfb::CompoundFile::open(Cursor::new(bytes)).map_err(damaged)?;
-    let source = file.open_stream("Workbook").or_else(|_| file.open_stream("Book")).map_err(damaged)?;
+    let source =
+        file.open_stream("Workbook").or_else(|_| file.open_stream("Book")).map_err(damaged)?;
     let mut stream = Vec::new();
     source.take(bytes.len() as u64).read_to_end(&mut stream).map_err(damaged)?;
     let mut records = Records { fields: Fields(&[]), rest: Fields(&stream), encoding: None };
@@ -118,7 +128,9 @@ pub(super) fn read(bytes: &[u8], sheets: &mut Sheets) -> Result<(), Refusal> {
             read_sheet(&mut records, &shared, sheets)?;
             sheets.finish()?;
             // Sheets that overlap could take any time.
-            n_unread = n_unread.checked_sub(stream.len() - offset - records.rest.0.len()).ok_or(Refusal::Damaged)?;
+            n_unread = n_unread
+                .checked_sub(stream.len() - offset - records.rest.0.len())
+                .ok_or(Refusal::Damaged)?;
         }
     }
     Ok(())
@@ -131,15 +143,22 @@ fn read_shared(records: &mut Records, shared: &mut Shared) -> Result<Vec<Listed>
         match records.advance()? {
             END => return Ok(listed),
             PASSWORD => return Err(Refusal::Damaged),
-            BEGIN => records.encoding = (records.fields.u16()? == OLD_VERSION).then_some(WINDOWS_1252),
+            BEGIN => {
+                records.encoding = (records.fields.u16()? == OLD_VERSION).then_some(WINDOWS_1252)
+            }
             CODE_PAGE if records.encoding.is_some() => {
-                records.encoding = codepage::to_encoding(records.fields.u16()?).or(records.encoding);
+                records.encoding =
+                    codepage::to_encoding(records.fields.u16()?).or(records.encoding);
             }
             DATE_SYSTEM => shared.counts_from_1904 = records.fields.u16()? == 1,
             STYLE => shared.add_style(records.fields.u32()? >> 16)?,
             FORMAT => {
                 let id = records.fields.u16()?;
-                let length = if records.encoding.is_some() { records.fields.u8()?.into() } else { records.fields.u16()? };
+                let length = if records.encoding.is_some() {
+                    records.fields.u8()?.into()
+                } else {
+                    records.fields.u16()?
+                };
                 shared.add_format(id.into(), &records.text_of_length(length.into())?)?;
             }
             SHARED_TEXTS => {
@@ -156,7 +175,11 @@ fn read_shared(records: &mut Records, shared: &mut Shared) -> Result<Vec<Listed>
                 let offset = records.fields.u32()? as usize;
                 let [state, kind, length] = records.fields.array()?;
                 let name = records.text_of_length(length.into())?;
-                listed.extend((kind == 0).then_some(Listed { name, is_hidden: state & 3 != 0, offset }));
+                listed.extend((kind == 0).then_some(Listed {
+                    name,
+                    is_hidden: state & 3 != 0,
+                    offset,
+                }));
             }
             _ => {}
         }
@@ -176,8 +199,12 @@ fn read_sheet(records: &mut Records, shared: &Shared, sheets: &mut Sheets) -> Re
             END => depth -= 1,
             _ if depth > 1 => {}
             FORMULA_TEXT => sheets.push(position, &records.text()?)?,
-            kind @ (FORMULA | SHORT_NUMBERS | RICH_TEXT | SHARED_TEXT | NUMBER | TEXT | BOOLEAN_OR_ERROR | SHORT_NUMBER) => {
-                position = Position { row: records.fields.u16()?.into(), column: records.fields.u16()?.into() };
+            kind @ (FORMULA | SHORT_NUMBERS | RICH_TEXT | SHARED_TEXT | NUMBER | TEXT
+            | BOOLEAN_OR_ERROR | SHORT_NUMBER) => {
+                position = Position {
+                    row: records.fields.u16()?.into(),
+                    column: records.fields.u16()?.into(),
+                };
                 sheets.push(position, &read_value(kind, records, shared)?)?;
                 while kind == SHORT_NUMBERS && records.fields.0.len() > 2 {
                     position.column += 1;

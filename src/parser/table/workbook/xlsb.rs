@@ -1,4 +1,5 @@
-//! Reads the binary parts of an `.xlsb` workbook. The records are those of Microsoft's specification MS-XLSB.
+//! Reads the binary parts of an `.xlsb` workbook. The records are those of Microsoft's
+//! specification MS-XLSB.
 
 use super::binary::{Fields, boolean_text, error_text};
 use super::package::{Package, Part};
@@ -19,7 +20,8 @@ const SHEET: usize = 156;
 const BEGIN_CELL_STYLES: usize = 617;
 const END_CELL_STYLES: usize = 618;
 
-/// Reads a number of at most four bytes, each with seven bits of it and one that says whether another follows.
+/// Reads a number of at most four bytes, each with seven bits of it and one that says whether
+/// another follows.
 fn read_varying(fields: &mut Fields) -> Result<usize, Refusal> {
     let mut number = 0;
     for shift in [0, 7, 14, 21] {
@@ -55,7 +57,11 @@ fn for_each_record(package: &mut Package, part: Part, visit: Visitor) -> Result<
 }
 
 /// Reads the styles and shared texts, and returns the sheets.
-pub(super) fn read_shared(package: &mut Package, parts: &Parts, shared: &mut Shared) -> Result<Vec<Listed>, Refusal> {
+pub(super) fn read_shared(
+    package: &mut Package,
+    parts: &Parts,
+    shared: &mut Shared,
+) -> Result<Vec<Listed>, Refusal> {
     let (mut listed, mut is_in_cell_styles) = (Vec::new(), false);
     let mut visit = |kind, mut fields: Fields| {
         match kind {
@@ -86,12 +92,19 @@ pub(super) fn read_shared(package: &mut Package, parts: &Parts, shared: &mut Sha
     Ok(listed)
 }
 
-pub(super) fn read_sheet(package: &mut Package, part: Part, shared: &Shared, sheets: &mut Sheets) -> Result<(), Refusal> {
+pub(super) fn read_sheet(
+    package: &mut Package,
+    part: Part,
+    shared: &Shared,
+    sheets: &mut Sheets,
+) -> Result<(), Refusal> {
     let mut position = Position::default();
     for_each_record(package, part, &mut |kind, mut fields| {
         let kind = match kind {
             ROW => return fields.u32().map(|row| position = Position { row, column: 0 }),
-            1..=11 | RICH_TEXT_CELL => fields.u32().map(|column| position.column = column).map(|()| kind)?,
+            1..=11 | RICH_TEXT_CELL => {
+                fields.u32().map(|column| position.column = column).map(|()| kind)?
+            }
             // The short forms of the types 1 to 7 are in the next column.
             12..=18 => kind - 11,
             _ => return Ok(()),

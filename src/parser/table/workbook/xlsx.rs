@@ -61,13 +61,16 @@ type LinkVisitor<'v> = &'v mut dyn FnMut(&str, Tag) -> Result<(), Refusal>;
 fn for_each_link(package: &mut Package, path: &str, visit: LinkVisitor) -> Result<(), Refusal> {
     let Some(links) = package.find(path) else { return Ok(()) };
     package.walk(links, &mut |node| match node {
-        Node::Open("Relationship", tag) => visit(tag.text("Type")?.rsplit('/').next().unwrap_or_default(), tag),
+        Node::Open("Relationship", tag) => {
+            visit(tag.text("Type")?.rsplit('/').next().unwrap_or_default(), tag)
+        }
         _ => Ok(()),
     })
 }
 
 fn find_parts(package: &mut Package, path: &str) -> Result<Parts, Refusal> {
-    let workbook = package.find(path).filter(|_| path.len() <= MAX_PATH_BYTES).ok_or(Refusal::Damaged)?;
+    let workbook =
+        package.find(path).filter(|_| path.len() <= MAX_PATH_BYTES).ok_or(Refusal::Damaged)?;
     let (folder, file) = path.rsplit_once('/').unwrap_or(("", path));
     let extension = file.rsplit('.').next().unwrap_or_default();
     let mut styles = format!("styles.{extension}");
@@ -78,14 +81,17 @@ fn find_parts(package: &mut Package, path: &str) -> Result<Parts, Refusal> {
         match kind {
             "styles" => styles = target.ok_or(Refusal::Damaged)?,
             "sharedStrings" => texts = target.ok_or(Refusal::Damaged)?,
-            "worksheet" => _ = targets.insert(tag.text("Id")?, Some(target.ok_or(Refusal::Damaged)?)),
+            "worksheet" => {
+                _ = targets.insert(tag.text("Id")?, Some(target.ok_or(Refusal::Damaged)?))
+            }
             _ if kind.ends_with("sheet") => _ = targets.insert(tag.text("Id")?, None),
             _ => {}
         }
         if targets.len() > MAX_SHEETS { Err(Refusal::Sheets) } else { Ok(()) }
     })?;
     let find = |target: &str| {
-        let in_folder = package.find(&format!("{folder}/{target}")).filter(|_| !target.starts_with('/'));
+        let in_folder =
+            package.find(&format!("{folder}/{target}")).filter(|_| !target.starts_with('/'));
         in_folder.or_else(|| package.find(target))
     };
     let found = targets.into_iter().filter_map(|(id, target)| match target {
@@ -96,12 +102,21 @@ fn find_parts(package: &mut Package, path: &str) -> Result<Parts, Refusal> {
 }
 
 /// Reads the styles and shared texts, and returns the sheets.
-fn read_shared(package: &mut Package, parts: &Parts, shared: &mut Shared) -> Result<Vec<Listed>, Refusal> {
+fn read_shared(
+    package: &mut Package,
+    parts: &Parts,
+    shared: &mut Shared,
+) -> Result<Vec<Listed>, Refusal> {
     let mut listed = Vec::new();
     package.walk(parts.workbook, &mut |node| {
         match node {
-            Node::Open("workbookPr", tag) => shared.counts_from_1904 |= ["1", "true"].contains(&tag.text("date1904")?.as_str()),
-            Node::Open("calcPr", tag) => shared.is_uncalculated = ["1", "true"].contains(&tag.text("fullCalcOnLoad")?.as_str()),
+            Node::Open("workbookPr", tag) => {
+                shared.counts_from_1904 |= ["1", "true"].contains(&tag.text("date1904")?.as_str())
+            }
+            Node::Open("calcPr", tag) => {
+                shared.is_uncalculated =
+                    ["1", "true"].contains(&tag.text("fullCalcOnLoad")?.as_str())
+            }
             Node::Open("sheet", _) if listed.len() == MAX_SHEETS => return Err(Refusal::Sheets),
             Node::Open("sheet", tag) => {
                 let is_hidden = ["hidden", "veryHidden"].contains(&tag.text("state")?.as_str());
@@ -134,7 +149,11 @@ fn read_styles(package: &mut Package, styles: Part, shared: &mut Shared) -> Resu
             Node::Close("numFmts" | "cellXfs") => is_in_list = false,
             Node::Open(name @ ("numFmt" | "xf"), tag) if is_in_list => {
                 let id = tag.count("numFmtId").ok().flatten().unwrap_or(0);
-                if name == "xf" { shared.add_style(id)? } else { shared.add_format(id, &tag.text("formatCode")?)? }
+                if name == "xf" {
+                    shared.add_style(id)?
+                } else {
+                    shared.add_format(id, &tag.text("formatCode")?)?
+                }
             }
             _ => {}
         }
@@ -155,8 +174,12 @@ struct Text {
 impl Text {
     fn visit(&mut self, node: &Node) {
         match node {
-            Node::Text(text) if self.is_in_value && !self.is_in_hint => append(&mut self.value, text),
-            Node::Text(text) if self.is_in_formula => self.formula.iter_mut().for_each(|formula| append(formula, text)),
+            Node::Text(text) if self.is_in_value && !self.is_in_hint => {
+                append(&mut self.value, text)
+            }
+            Node::Text(text) if self.is_in_formula => {
+                self.formula.iter_mut().for_each(|formula| append(formula, text))
+            }
             Node::Open("v" | "t", _) => self.is_in_value = true,
             Node::Close("v" | "t") => self.is_in_value = false,
             Node::Open("f", _) => (self.is_in_formula, self.formula) = (true, Some("=".to_owned())),
@@ -177,7 +200,8 @@ fn unescape_controls(text: &str) -> Cow<'_, str> {
     let (mut plain, mut rest) = (String::new(), text);
     while let Some((before, after)) = rest.split_once("_x") {
         let digits = after.get(..5).and_then(|code| code.strip_suffix('_'));
-        let letter = digits.and_then(|digits| u32::from_str_radix(digits, 16).ok()).and_then(char::from_u32);
+        let letter =
+            digits.and_then(|digits| u32::from_str_radix(digits, 16).ok()).and_then(char::from_u32);
         plain += before;
         match letter {
             Some(letter) => plain.push(letter),
@@ -190,14 +214,22 @@ fn unescape_controls(text: &str) -> Cow<'_, str> {
 
 /// Reads a reference such as `AB12`.
 fn parse_position(reference: &str) -> Result<Position, Refusal> {
-    let (letters, digits) = reference.split_at(reference.bytes().take_while(u8::is_ascii_alphabetic).count());
-    let add_letter = |column: u32, letter: u8| column.saturating_mul(26).saturating_add(u32::from(letter & 0x1F));
+    let (letters, digits) =
+        reference.split_at(reference.bytes().take_while(u8::is_ascii_alphabetic).count());
+    let add_letter = |column: u32, letter: u8| {
+        column.saturating_mul(26).saturating_add(u32::from(letter & 0x1F))
+    };
     let column = letters.bytes().fold(0, add_letter).checked_sub(1);
     let row = parse_count(digits)?.checked_sub(1);
     row.zip(column).map(|(row, column)| Position { row, column }).ok_or(Refusal::Damaged)
 }
 
-fn read_sheet(package: &mut Package, part: Part, shared: &Shared, sheets: &mut Sheets) -> Result<(), Refusal> {
+fn read_sheet(
+    package: &mut Package,
+    part: Part,
+    shared: &Shared,
+    sheets: &mut Sheets,
+) -> Result<(), Refusal> {
     let (mut position, mut text) = (Position::default(), Text::default());
     let (mut kind, mut style, mut is_in_data) = (String::new(), 0, false);
     package.walk(part, &mut |node| {
@@ -205,8 +237,12 @@ fn read_sheet(package: &mut Package, part: Part, shared: &Shared, sheets: &mut S
             Node::Open("sheetData", _) => is_in_data = true,
             Node::Close("sheetData") => is_in_data = false,
             _ if !is_in_data => {}
-            Node::Open("row", tag) => position.row = tag.count("r")?.map_or(position.row, |row| row.saturating_sub(1)),
-            Node::Close("row") => position = Position { row: position.row.saturating_add(1), column: 0 },
+            Node::Open("row", tag) => {
+                position.row = tag.count("r")?.map_or(position.row, |row| row.saturating_sub(1))
+            }
+            Node::Close("row") => {
+                position = Position { row: position.row.saturating_add(1), column: 0 }
+            }
             Node::Open("c", tag) => {
                 (style, text.formula) = (0, None);
                 text.value.clear();
@@ -230,17 +266,25 @@ fn read_sheet(package: &mut Package, part: Part, shared: &Shared, sheets: &mut S
     })
 }
 
-fn cell_text<'t>(text: &'t Text, kind: &str, style: u32, shared: &'t Shared) -> Result<Cow<'t, str>, Refusal> {
+fn cell_text<'t>(
+    text: &'t Text,
+    kind: &str,
+    style: u32,
+    shared: &'t Shared,
+) -> Result<Cow<'t, str>, Refusal> {
     let value = text.value.trim_ascii();
     Ok(match kind {
         _ if text.value.len() > MAX_CELL_BYTES => text.value.as_str().into(),
         "str" | "inlineStr" | "is" => unescape_controls(&text.value),
         // A program that writes a workbook may store a formula without its value.
-        _ if value.is_empty() || value == "0" && shared.is_uncalculated && text.formula.is_some() => {
+        _ if value.is_empty()
+            || value == "0" && shared.is_uncalculated && text.formula.is_some() =>
+        {
             text.formula.as_deref().unwrap_or_default().into()
         }
         "s" => shared.text(parse_count(value)?)?.into(),
-        "b" => if value == "0" || value.eq_ignore_ascii_case("false") { "false" } else { "true" }.into(),
+        "b" => if value == "0" || value.eq_ignore_ascii_case("false") { "false" } else { "true" }
+            .into(),
         "d" => format_iso_date(value),
         "e" => value.into(),
         "" | "n" => shared.written_number(value, style).unwrap_or(value.into()),

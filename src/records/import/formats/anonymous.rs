@@ -14,10 +14,20 @@ pub struct Pile {
 }
 
 /// Adds the poll under its id, or under the file's path if another has that id.
-pub fn add_poll(file: &str, poll: Proposal, piles: Vec<Pile>, stated_ballots: Option<Amount>, draft: &mut Draft) {
+pub fn add_poll(
+    file: &str,
+    poll: Proposal,
+    piles: Vec<Pile>,
+    stated_ballots: Option<Amount>,
+    draft: &mut Draft,
+) {
     let mut id = poll.id.clone();
     if draft.proposal(&id).is_listed {
-        draft.note(file, &format!("a second poll `{id}` is named after its file"), "leave out a file that is a copy of another");
+        draft.note(
+            file,
+            &format!("a second poll `{id}` is named after its file"),
+            "leave out a file that is a copy of another",
+        );
         file.clone_into(&mut id);
         while draft.proposal(&id).is_listed {
             id.push('\'');
@@ -25,7 +35,11 @@ pub fn add_poll(file: &str, poll: Proposal, piles: Vec<Pile>, stated_ballots: Op
     }
     let (mut entries, position) = (Vec::new(), draft.sources.position(1, &|| format!("{file}:1")));
     for Pile { choice, n_ballots, weight } in piles {
-        let mark = if choice.options().is_empty() { Mark::Known(Known::Invalid) } else { Mark::Text(choice.to_string()) };
+        let mark = if choice.options().is_empty() {
+            Mark::Known(Known::Invalid)
+        } else {
+            Mark::Text(choice.to_string())
+        };
         let mark = draft.mark(mark, || file.to_owned());
         for _ in 0..n_ballots {
             let voter = draft.anonymous_voter();
@@ -33,7 +47,8 @@ pub fn add_poll(file: &str, poll: Proposal, piles: Vec<Pile>, stated_ballots: Op
         }
     }
     let listed = draft.listed(&id);
-    listed.proposal = Proposal { id: std::mem::take(&mut listed.proposal.id), is_poll: true, ..poll };
+    listed.proposal =
+        Proposal { id: std::mem::take(&mut listed.proposal.id), is_poll: true, ..poll };
     listed.entries.append(&mut entries);
     listed.stated_ballots = stated_ballots;
 }

@@ -1,7 +1,9 @@
-//! The BLT file of a ranked election: the numbers of candidates and seats, withdrawals, ballots, a `0`, the names and a title.
+//! The BLT file of a ranked election: the numbers of candidates and seats, withdrawals, ballots, a
+//! `0`, the names and a title.
 //!
 //! # Source
-//! OpenTally's `docs/blt-fmt.md`, and OpenSTV's `BltBallotLoader.py` for comments, ballot ids and skipped ranks.
+//! OpenTally's `docs/blt-fmt.md`, and OpenSTV's `BltBallotLoader.py` for comments, ballot ids and
+//! skipped ranks.
 
 use super::anonymous::{Pile, add_poll};
 use crate::amount::Amount;
@@ -30,7 +32,10 @@ pub fn is_start(start: &str, file: &str) -> bool {
     let mut lines = start.split(['\n', '\r']).map(without_comment).filter(|line| !line.is_empty());
     let words = Vec::from_iter(lines.next().unwrap_or_default().split_whitespace());
     let has_two_numbers = words.len() == 2 && words.iter().all(|word| word.parse::<u32>().is_ok());
-    has_two_numbers || std::path::Path::new(file).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("blt"))
+    has_two_numbers
+        || std::path::Path::new(file)
+            .extension()
+            .is_some_and(|extension| extension.eq_ignore_ascii_case("blt"))
 }
 
 fn without_comment(line: &str) -> &str {
@@ -52,7 +57,8 @@ struct Cursor<'t> {
 }
 
 impl<'t> Cursor<'t> {
-    /// Moves to the next line that is not blank if the current one has ended. Returns whether anything is left.
+    /// Moves to the next line that is not blank if the current one has ended. Returns whether
+    /// anything is left.
     fn advance(&mut self) -> bool {
         while self.rest.is_empty() {
             let Some(line) = self.lines.next() else { return false };
@@ -89,13 +95,21 @@ impl<'t> Election<'t> {
     fn candidate(&self, word: &str, cursor: &Cursor) -> Result<u32, Problems> {
         let number = word.parse().ok().filter(|number| (1..=self.n_candidates).contains(number));
         let expected = || format!("the number of a candidate, from 1 to {}", self.n_candidates);
-        number.ok_or_else(|| cursor.error(&expected(), &format!("`{word}`"), "correct it, or the number in the first line"))
+        number.ok_or_else(|| {
+            cursor.error(
+                &expected(),
+                &format!("`{word}`"),
+                "correct it, or the number in the first line",
+            )
+        })
     }
 
     /// Reads up to the `0` that ends the ballots.
     fn read_ballots(&mut self, cursor: &mut Cursor<'t>) -> Result<(), Problems> {
         while cursor.advance() {
-            if let Some((id, rest)) = cursor.rest.strip_prefix('(').and_then(|rest| rest.split_once(')')) {
+            if let Some((id, rest)) =
+                cursor.rest.strip_prefix('(').and_then(|rest| rest.split_once(')'))
+            {
                 if !self.ids.insert(id) {
                     return Err(cursor.error(
                         "each ballot id once",
@@ -113,15 +127,21 @@ impl<'t> Election<'t> {
                 continue;
             }
             let hint = "a line with only `0` must stand between the ballots and the names";
-            let weight =
-                Amount::parse(word, 0).ok_or_else(|| cursor.error("the weight of a ballot", &format!("`{word}`"), hint))?;
+            let weight = Amount::parse(word, 0).ok_or_else(|| {
+                cursor.error("the weight of a ballot", &format!("`{word}`"), hint)
+            })?;
             let ranking = self.read_ranking(cursor)?;
             self.lines.push((ranking, weight));
         }
-        Err(cursor.error("a line with `0`, and then the candidates' names", "the end of the file", CUT_OFF_HINT))
+        Err(cursor.error(
+            "a line with `0`, and then the candidates' names",
+            "the end of the file",
+            CUT_OFF_HINT,
+        ))
     }
 
-    /// As under the Scottish rules, a ballot counts up to the first rank that it gives to several candidates.
+    /// As under the Scottish rules, a ballot counts up to the first rank that it gives to several
+    /// candidates.
     fn read_ranking(&mut self, cursor: &mut Cursor) -> Result<Vec<u32>, Problems> {
         let (mut ranking, mut named) = (Vec::new(), BTreeSet::new());
         let (mut has_end_mark, mut has_tied) = (false, false);
@@ -132,7 +152,10 @@ impl<'t> Election<'t> {
             let n_before = ranking.len();
             for number in word.split('=').filter(|_| word != "-") {
                 let candidate = self.candidate(number, cursor)?;
-                ranking.extend((!self.withdrawn.contains(&candidate) && named.insert(candidate)).then_some(candidate));
+                ranking.extend(
+                    (!self.withdrawn.contains(&candidate) && named.insert(candidate))
+                        .then_some(candidate),
+                );
             }
             has_tied |= ranking.len() > n_before + 1;
             ranking.truncate(if has_tied { n_before } else { ranking.len() });
@@ -140,7 +163,8 @@ impl<'t> Election<'t> {
         self.has_equal_ranks |= has_tied;
         if *self.has_end_marks.get_or_insert(has_end_mark) != has_end_mark {
             let is_last = !cursor.lines.clone().any(|line| !line.trim().is_empty());
-            let hint = if is_last { CUT_OFF_HINT } else { "put each ballot on one line that ends in `0`" };
+            let hint =
+                if is_last { CUT_OFF_HINT } else { "put each ballot on one line that ends in `0`" };
             return Err(cursor.error("every ballot to end in `0`", "one that does not", hint));
         }
         Ok(ranking)
@@ -150,7 +174,8 @@ impl<'t> Election<'t> {
     fn into_piles(mut self, file: &str, draft: &mut Draft) -> Vec<Pile> {
         self.lines.retain(|(_, weight)| *weight > Amount::ZERO);
         let total: Amount = self.lines.iter().map(|(_, weight)| *weight).sum();
-        let allowed = self.lines.len() + MAX_COPIES.min(MAX_VOTERS.saturating_sub(draft.voters.len()));
+        let allowed =
+            self.lines.len() + MAX_COPIES.min(MAX_VOTERS.saturating_sub(draft.voters.len()));
         let are_whole = self.lines.iter().all(|(_, weight)| weight.0 % Amount::ONE.0 == 0);
         let are_counts = are_whole && total.0 / Amount::ONE.0 <= allowed as u128;
         if !are_counts {
@@ -158,39 +183,61 @@ impl<'t> Election<'t> {
             draft.note(file, "reading each line of a BLT file as one weighted ballot", hint);
         }
         let pile = |(ranking, weight): (Vec<u32>, Amount)| match are_counts {
-            true => Pile { choice: Choice::Ranked(ranking), n_ballots: (weight.0 / Amount::ONE.0) as usize, weight: None },
+            true => Pile {
+                choice: Choice::Ranked(ranking),
+                n_ballots: (weight.0 / Amount::ONE.0) as usize,
+                weight: None,
+            },
             false => Pile { choice: Choice::Ranked(ranking), n_ballots: 1, weight: Some(weight) },
         };
         self.lines.into_iter().map(pile).collect()
     }
 }
 
-/// Reads the candidates' names and then the title: one in each line, or else each a word or in quotes.
+/// Reads the candidates' names and then the title: one in each line, or else each a word or in
+/// quotes.
 fn read_names(cursor: Cursor, n_candidates: usize) -> Result<Vec<String>, Problems> {
     // A name without quotes may contain `#`.
     let whole_lines = cursor.lines.clone().map(str::trim).filter(|line| !line.starts_with('#'));
-    let whole_lines = whole_lines.map(|line| if line.contains('"') { without_comment(line) } else { line });
-    let lines = Vec::from_iter([cursor.rest].into_iter().chain(whole_lines).filter(|line| !line.is_empty()));
+    let whole_lines =
+        whole_lines.map(|line| if line.contains('"') { without_comment(line) } else { line });
+    let lines = Vec::from_iter(
+        [cursor.rest].into_iter().chain(whole_lines).filter(|line| !line.is_empty()),
+    );
     if let Some(line) = lines.iter().find(|line| line.matches('"').count() % 2 == 1) {
         return Err(invalid(cursor.file, "a closing quote", &format!("`{line}`"), CUT_OFF_HINT));
     }
-    let tidy = |name: &str| Vec::from_iter(name.split(['"', ' ', '\t']).filter(|word| !word.is_empty())).join(" ");
+    let tidy = |name: &str| {
+        Vec::from_iter(name.split(['"', ' ', '\t']).filter(|word| !word.is_empty())).join(" ")
+    };
     let mut names = Vec::from_iter(lines.iter().map(|line| tidy(line)));
-    if names.len() <= n_candidates && (lines.len() == 1 || lines.len() < n_candidates && lines.iter().all(|it| it.contains('"')))
+    if names.len() <= n_candidates
+        && (lines.len() == 1
+            || lines.len() < n_candidates && lines.iter().all(|it| it.contains('"')))
     {
         let parts = lines.iter().flat_map(|line| line.split('"').enumerate());
-        let split = parts.flat_map(|(at, part)| if at % 2 == 1 { vec![part] } else { part.split_whitespace().collect() });
-        names = Some(Vec::from_iter(split.map(tidy))).filter(|split| split.len() == n_candidates + 1).unwrap_or(names);
+        let split = parts.flat_map(|(at, part)| {
+            if at % 2 == 1 { vec![part] } else { part.split_whitespace().collect() }
+        });
+        names = Some(Vec::from_iter(split.map(tidy)))
+            .filter(|split| split.len() == n_candidates + 1)
+            .unwrap_or(names);
     }
     let has_stray_text = lines.iter().skip(n_candidates + 1).any(|remark| !remark.starts_with('"'));
-    if has_stray_text || !(n_candidates + 1..=n_candidates + 1 + MAX_REMARKS).contains(&names.len()) {
+    if has_stray_text || !(n_candidates + 1..=n_candidates + 1 + MAX_REMARKS).contains(&names.len())
+    {
         let hint = if names.len() > n_candidates {
             "check the number in the first line, and put each election into a file of its own"
         } else {
             CUT_OFF_HINT
         };
         let found = format!("{} lines after the ballots", names.len());
-        return Err(invalid(cursor.file, &format!("{n_candidates} names and a title"), &found, hint));
+        return Err(invalid(
+            cursor.file,
+            &format!("{n_candidates} names and a title"),
+            &found,
+            hint,
+        ));
     }
     names.truncate(n_candidates + 1);
     Ok(names)
@@ -198,9 +245,14 @@ fn read_names(cursor: Cursor, n_candidates: usize) -> Result<Vec<String>, Proble
 
 pub fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
     let mut cursor = Cursor { file, lines: text.lines(), rest: "", number: 0 };
-    let found =
-        if cursor.advance() { format!("`{}`", String::from_iter(cursor.rest.chars().take(60))) } else { "nothing".to_owned() };
-    let [Some(n_candidates @ 1..), Some(seats @ 1..)] = [(); 2].map(|()| cursor.word()?.parse::<u32>().ok()) else {
+    let found = if cursor.advance() {
+        format!("`{}`", String::from_iter(cursor.rest.chars().take(60)))
+    } else {
+        "nothing".to_owned()
+    };
+    let [Some(n_candidates @ 1..), Some(seats @ 1..)] =
+        [(); 2].map(|()| cursor.word()?.parse::<u32>().ok())
+    else {
         return Err(cursor.error(
             "the numbers of candidates and of seats",
             &found,
@@ -211,22 +263,43 @@ pub fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
     election.read_ballots(&mut cursor)?;
     let mut options = read_names(cursor, n_candidates as usize)?;
     let title = options.pop().map(|title| title.trim_matches(is_blank).to_owned());
-    let id = title.filter(|title| !title.is_empty()).unwrap_or_else(|| super::anonymous::stem(file).to_owned());
+    let id = title
+        .filter(|title| !title.is_empty())
+        .unwrap_or_else(|| super::anonymous::stem(file).to_owned());
     for (name, number) in options.iter_mut().zip(1_u32..).filter(|(name, _)| name.is_empty()) {
         *name = number.to_string();
     }
     if !election.withdrawn.is_empty() {
-        let names = Vec::from_iter(election.withdrawn.iter().map(|number| options[*number as usize - 1].as_str())).join("`, `");
-        draft.note(file, &format!("taking withdrawn candidates off the ballots: `{names}`"), "later preferences move up");
+        let names = Vec::from_iter(
+            election.withdrawn.iter().map(|number| options[*number as usize - 1].as_str()),
+        )
+        .join("`, `");
+        draft.note(
+            file,
+            &format!("taking withdrawn candidates off the ballots: `{names}`"),
+            "later preferences move up",
+        );
     }
     if election.has_equal_ranks {
         let hint = "the Scottish rules do so; other programs skip that rank or share the vote";
-        draft.warn(file, "counting a ballot only up to a rank that it gives to several candidates", hint);
+        draft.warn(
+            file,
+            "counting a ballot only up to a rank that it gives to several candidates",
+            hint,
+        );
     }
     let hint = "`recount` takes another `method`";
-    draft.note(file, "a BLT file does not state its rule; assuming the Scottish single transferable vote", hint);
+    draft.note(
+        file,
+        "a BLT file does not state its rule; assuming the Scottish single transferable vote",
+        hint,
+    );
     let n_standing = n_candidates - election.withdrawn.len() as u32;
-    let poll = PollTerms { method: Some(Method::Stv), seats: Some(seats.min(n_standing).max(1)), ..PollTerms::default() };
+    let poll = PollTerms {
+        method: Some(Method::Stv),
+        seats: Some(seats.min(n_standing).max(1)),
+        ..PollTerms::default()
+    };
     let piles = election.into_piles(file, draft);
     add_poll(file, Proposal { id, options, poll, ..Proposal::default() }, piles, None, draft);
     Ok(())

@@ -41,7 +41,8 @@ const READERS: [(&str, Reader); 6] = [
     ("Snapshot", snapshot::read_proposals),
 ];
 
-/// Headings by which a header is told from the titles above it, as [`crate::table::plain_name`] spells them.
+/// Headings by which a header is told from the titles above it, as [`crate::table::plain_name`]
+/// spells them.
 pub const HEADINGS: [&str; 18] = [
     "proposal",
     "proposalid",
@@ -87,7 +88,11 @@ pub fn read(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool,
 }
 
 /// Reads a file of a format that is no table. Returns the bytes of any other.
-pub fn read_text(file: &str, bytes: Vec<u8>, draft: &mut Draft) -> Result<Option<Vec<u8>>, Problems> {
+pub fn read_text(
+    file: &str,
+    bytes: Vec<u8>,
+    draft: &mut Draft,
+) -> Result<Option<Vec<u8>>, Problems> {
     // Byte order marks and the zeros of UTF-16 are left out.
     let start = bytes.iter().take(START_BYTES).filter(|byte| byte.is_ascii() && **byte != 0);
     let start = String::from_iter(start.map(|byte| char::from(*byte)));
@@ -95,10 +100,14 @@ pub fn read_text(file: &str, bytes: Vec<u8>, draft: &mut Draft) -> Result<Option
     if !is_budget && !blt::is_start(&start, file) {
         return Ok(Some(bytes));
     }
-    let (text, is_guessed) =
-        folkmoot_model::input::decode(bytes).map_err(|found| crate::invalid(file, "text", &found, "save it as UTF-8 text"))?;
+    let (text, is_guessed) = folkmoot_model::input::decode(bytes)
+        .map_err(|found| crate::invalid(file, "text", &found, "save it as UTF-8 text"))?;
     if is_guessed {
-        draft.note(file, "reading a file that is not UTF-8 as Windows-1252", "if names look wrong, save it as UTF-8");
+        draft.note(
+            file,
+            "reading a file that is not UTF-8 as Windows-1252",
+            "if names look wrong, save it as UTF-8",
+        );
     }
     let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };
     if is_budget {

@@ -1,4 +1,5 @@
-//! The `.pb` file of a participatory budget, with the sections `META`, `PROJECTS` and `VOTES`. Nothing about a voter is copied.
+//! The `.pb` file of a participatory budget, with the sections `META`, `PROJECTS` and `VOTES`.
+//! Nothing about a voter is copied.
 //!
 //! # Source
 //! Pabulib's own checker, `pabulib-checker` 1.0.8.
@@ -42,7 +43,11 @@ struct Line<'l> {
 
 impl Line<'_> {
     fn text(&self, column: Option<usize>) -> &str {
-        column.and_then(|at| self.cells.texts().get(at)).map(String::as_str).filter(|text| *text != "None").unwrap_or_default()
+        column
+            .and_then(|at| self.cells.texts().get(at))
+            .map(String::as_str)
+            .filter(|text| *text != "None")
+            .unwrap_or_default()
     }
 
     fn error(&self, expected: &str, found: &str, hint: &str) -> Problems {
@@ -51,10 +56,17 @@ impl Line<'_> {
     }
 
     fn amount(&self, column: Option<usize>) -> Result<Option<Amount>, Problems> {
-        let (Some(at), text @ [_, ..]) = (column, self.text(column).as_bytes()) else { return Ok(None) };
+        let (Some(at), text @ [_, ..]) = (column, self.text(column).as_bytes()) else {
+            return Ok(None);
+        };
         let text = String::from_utf8_lossy(text);
-        let wrong =
-            || self.error(&format!("a number in the column `{}`", self.header.texts()[at]), &format!("`{text}`"), NUMBER_HINT);
+        let wrong = || {
+            self.error(
+                &format!("a number in the column `{}`", self.header.texts()[at]),
+                &format!("`{text}`"),
+                NUMBER_HINT,
+            )
+        };
         number(&text).map(Some).ok_or_else(wrong)
     }
 
@@ -62,7 +74,11 @@ impl Line<'_> {
         let (n_headings, n_cells) = (self.header.filled().len(), self.cells.texts().len());
         if n_cells < n_headings || self.cells.filled().len() > self.header.texts().len() {
             let hint = "the file may be cut off, or a cell with `;` lacks its quotes";
-            return Err(self.error(&format!("{n_headings} cells in this row"), &n_cells.to_string(), hint));
+            return Err(self.error(
+                &format!("{n_headings} cells in this row"),
+                &n_cells.to_string(),
+                hint,
+            ));
         }
         Ok(())
     }
@@ -111,8 +127,18 @@ impl Budget {
     }
 
     fn stated(&self, key: &str, file: &str) -> Result<Option<Amount>, Problems> {
-        let wrong = |text| invalid(file, &format!("a number for `{key}` in `META`"), &format!("`{text}`"), NUMBER_HINT);
-        Some(self.meta(key)).filter(|text| !text.is_empty()).map(|text| number(text).ok_or_else(|| wrong(text))).transpose()
+        let wrong = |text| {
+            invalid(
+                file,
+                &format!("a number for `{key}` in `META`"),
+                &format!("`{text}`"),
+                NUMBER_HINT,
+            )
+        };
+        Some(self.meta(key))
+            .filter(|text| !text.is_empty())
+            .map(|text| number(text).ok_or_else(|| wrong(text)))
+            .transpose()
     }
 
     fn read_header(&mut self, section: usize, line: &Line) -> Result<(), Problems> {
@@ -122,7 +148,9 @@ impl Budget {
             "cumulative" | "scoring" => Some(VoteType::Points),
             _ => None,
         };
-        let find = |name: &str| line.cells.texts().iter().position(|heading| heading.eq_ignore_ascii_case(name));
+        let find = |name: &str| {
+            line.cells.texts().iter().position(|heading| heading.eq_ignore_ascii_case(name))
+        };
         self.columns = Columns {
             id: if section == 1 { find("project_id").or(Some(0)) } else { find("voter_id") },
             name: find("name"),
@@ -136,26 +164,45 @@ impl Budget {
         };
         let needs_points = section == 2 && self.vote_type == Some(VoteType::Points);
         let needed = [("cost", section == 1), ("vote", section == 2), ("points", needs_points)];
-        let Some((missing, _)) = needed.into_iter().find(|(name, is_needed)| *is_needed && find(name).is_none()) else {
+        let Some((missing, _)) =
+            needed.into_iter().find(|(name, is_needed)| *is_needed && find(name).is_none())
+        else {
             return Ok(());
         };
         let expected = format!("the column `{missing}` in `{}`", SECTIONS[section]);
-        Err(line.error(&expected, "none", "the line after a section's name holds its headings, between `;`"))
+        Err(line.error(
+            &expected,
+            "none",
+            "the line after a section's name holds its headings, between `;`",
+        ))
     }
 
     fn read_project(&mut self, line: &Line) -> Result<(), Problems> {
         line.check_width()?;
-        let (id, name, option) = (line.text(self.columns.id), line.text(self.columns.name), self.poll.options.len() as u32 + 1);
+        let (id, name, option) = (
+            line.text(self.columns.id),
+            line.text(self.columns.name),
+            self.poll.options.len() as u32 + 1,
+        );
         if self.options.insert(id.to_owned(), option).is_some() {
-            return Err(line.error("each project once", &format!("`{id}` twice"), "give each project an id of its own"));
+            return Err(line.error(
+                "each project once",
+                &format!("`{id}` twice"),
+                "give each project an id of its own",
+            ));
         }
-        self.poll.options.push(if name.is_empty() || name == id { id.to_owned() } else { format!("{id}: {name}") });
+        self.poll.options.push(if name.is_empty() || name == id {
+            id.to_owned()
+        } else {
+            format!("{id}: {name}")
+        });
         let no_cost = || line.error(&format!("the cost of `{id}`"), "an empty cell", "fill it in");
         self.poll.poll.costs.push(line.amount(self.columns.cost)?.ok_or_else(no_cost)?);
         self.poll.stated_scores.push(line.amount(self.columns.score)?);
         self.n_voters.push((line.amount(self.columns.n_voters)?, Amount::ZERO));
         let selected = line.amount(self.columns.selected)?;
-        self.poll.states_no_winner = selected == Some(Amount::ZERO) && (option == 1 || self.poll.states_no_winner);
+        self.poll.states_no_winner =
+            selected == Some(Amount::ZERO) && (option == 1 || self.poll.states_no_winner);
         // 2 and 3 mark projects that a city's own rules have added.
         if selected > Some(Amount::ZERO) {
             self.poll.stated_winners.push(option);
@@ -167,26 +214,46 @@ impl Budget {
         line.check_width()?;
         let voter = line.text(self.columns.id);
         if !voter.is_empty() && !self.voters.insert(voter.to_owned()) {
-            return Err(line.error("each voter once", &format!("`{voter}` twice"), "remove the copy, or give it another id"));
+            return Err(line.error(
+                "each voter once",
+                &format!("`{voter}` twice"),
+                "remove the copy, or give it another id",
+            ));
         }
-        let list = |column| line.text(column).split(',').map(str::trim).filter(|item| !item.is_empty());
-        let unknown = |id| line.error("the id of a project", &format!("`{id}`"), "add it to `PROJECTS`, or correct the vote");
-        let options = list(self.columns.vote).map(|id| self.options.get(id).copied().ok_or_else(|| unknown(id)));
+        let list =
+            |column| line.text(column).split(',').map(str::trim).filter(|item| !item.is_empty());
+        let unknown = |id| {
+            line.error(
+                "the id of a project",
+                &format!("`{id}`"),
+                "add it to `PROJECTS`, or correct the vote",
+            )
+        };
+        let options = list(self.columns.vote)
+            .map(|id| self.options.get(id).copied().ok_or_else(|| unknown(id)));
         let mut options: Vec<u32> = options.collect::<Result<_, _>>()?;
         let weight = line.amount(self.columns.strength)?;
-        options.iter().for_each(|option| self.n_voters[*option as usize - 1].1 += weight.unwrap_or(Amount::ONE));
+        options.iter().for_each(|option| {
+            self.n_voters[*option as usize - 1].1 += weight.unwrap_or(Amount::ONE)
+        });
         let choice = if self.vote_type == Some(VoteType::Points)
             || self.columns.points.is_some() && self.vote_type == Some(VoteType::Ordinal)
         {
-            let points: Option<Vec<Amount>> = list(self.columns.points).map(|points| Amount::parse(points, 0)).collect();
+            let points: Option<Vec<Amount>> =
+                list(self.columns.points).map(|points| Amount::parse(points, 0)).collect();
             let wrong = || {
                 let found = format!("`{}`", line.text(self.columns.points));
                 line.error("points from 0 for each project of the vote", &found, "correct the row")
             };
             let mut sums = BTreeMap::<u32, Amount>::new();
             let points = points.filter(|points| points.len() == options.len()).ok_or_else(wrong)?;
-            options.into_iter().zip(points).for_each(|(option, points)| *sums.entry(option).or_default() += points);
-            Choice::Points(sums.into_iter().map(|(option, points)| (option, points.votes())).collect())
+            options
+                .into_iter()
+                .zip(points)
+                .for_each(|(option, points)| *sums.entry(option).or_default() += points);
+            Choice::Points(
+                sums.into_iter().map(|(option, points)| (option, points.votes())).collect(),
+            )
         } else if self.vote_type == Some(VoteType::Ordinal) {
             let mut named = BTreeSet::new();
             options.retain(|option| named.insert(*option));
@@ -220,8 +287,10 @@ impl Budget {
             }
             _ => None,
         };
-        let is_shared_equally = matches!(method, Some(Method::EqualShares | Method::EqualSharesAdd1));
-        let has_default = self.vote_type == Some(VoteType::Points) && !["", "0"].contains(&self.meta("default_score"));
+        let is_shared_equally =
+            matches!(method, Some(Method::EqualShares | Method::EqualSharesAdd1));
+        let has_default = self.vote_type == Some(VoteType::Points)
+            && !["", "0"].contains(&self.meta("default_score"));
         let reason = match self.vote_type {
             None => Some(format!("the `vote_type` `{}` is not known", self.meta("vote_type"))),
             _ if method.is_none() => Some(format!("the rule `{rule}` is not known")),
@@ -232,7 +301,8 @@ impl Budget {
         };
         (self.poll.unsupported, self.poll.poll.method) = (reason, method);
         self.poll.poll.min_score = self.stated("min_project_score_threshold", file)?;
-        let no_budget = || invalid(file, "`budget` in `META`", "none", "add a line such as `budget;100000`");
+        let no_budget =
+            || invalid(file, "`budget` in `META`", "none", "add a line such as `budget;100000`");
         self.poll.poll.budget = Some(self.stated("budget", file)?.ok_or_else(no_budget)?);
         Ok(())
     }
@@ -240,24 +310,41 @@ impl Budget {
 
 /// Reads a date such as `30.06.2020`; a year alone is none.
 fn date(text: &str) -> Option<Moment> {
-    Moment::parse_date(&Vec::from_iter(text.rsplit('.')).join("-")).filter(|_| text.len() == "30.06.2020".len())
+    Moment::parse_date(&Vec::from_iter(text.rsplit('.')).join("-"))
+        .filter(|_| text.len() == "30.06.2020".len())
 }
 
 pub fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
     let mut scanner = Scanner::new(text, b';', MAX_COLUMNS);
-    let (mut budget, mut cells, mut header) = (Budget::default(), Cells::default(), Cells::default());
+    let (mut budget, mut cells, mut header) =
+        (Budget::default(), Cells::default(), Cells::default());
     let mut n_sections = 0;
     while scanner.read_row(&mut cells).map_err(|unreadable| unreadable.problem(file))? {
         let line = Line { file, header: &header, cells: &cells };
         let is_alone = cells.filled().len() == 1;
-        let section = SECTIONS.iter().position(|name| is_alone && name.eq_ignore_ascii_case(line.text(Some(0))));
+        let section = SECTIONS
+            .iter()
+            .position(|name| is_alone && name.eq_ignore_ascii_case(line.text(Some(0))));
         match (section, n_sections) {
-            (Some(section), _) if section == n_sections => (n_sections, header) = (section + 1, Cells::default()),
-            (Some(section), _) => {
-                let (found, hint) = (format!("`{}` out of turn", SECTIONS[section]), "put each budget into a file of its own");
-                return Err(line.error("the sections `META`, `PROJECTS` and `VOTES`", &found, hint));
+            (Some(section), _) if section == n_sections => {
+                (n_sections, header) = (section + 1, Cells::default())
             }
-            (_, 0 | 1) => drop(budget.meta.insert(line.text(Some(0)).to_lowercase(), line.text(Some(1)).to_owned())),
+            (Some(section), _) => {
+                let (found, hint) = (
+                    format!("`{}` out of turn", SECTIONS[section]),
+                    "put each budget into a file of its own",
+                );
+                return Err(line.error(
+                    "the sections `META`, `PROJECTS` and `VOTES`",
+                    &found,
+                    hint,
+                ));
+            }
+            (_, 0 | 1) => drop(
+                budget
+                    .meta
+                    .insert(line.text(Some(0)).to_lowercase(), line.text(Some(1)).to_owned()),
+            ),
             _ if header.texts().is_empty() => {
                 budget.read_header(n_sections - 1, &line)?;
                 header.clone_from(&cells);
@@ -271,17 +358,33 @@ pub fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
     }
     budget.read_rule(file, draft)?;
     let n_projects = budget.poll.options.len();
-    if let Some(stated) = budget.stated("num_projects", file)?.filter(|stated| stated.0 != n_projects as u128 * Amount::ONE.0) {
-        draft.warn(file, &format!("`num_projects` is {stated}, but {n_projects} are listed"), "check that none is missing");
+    if let Some(stated) = budget
+        .stated("num_projects", file)?
+        .filter(|stated| stated.0 != n_projects as u128 * Amount::ONE.0)
+    {
+        draft.warn(
+            file,
+            &format!("`num_projects` is {stated}, but {n_projects} are listed"),
+            "check that none is missing",
+        );
     }
-    let (opens, closes, n_ballots) =
-        (date(budget.meta("date_begin")), date(budget.meta("date_end")), budget.stated("num_votes", file)?);
+    let (opens, closes, n_ballots) = (
+        date(budget.meta("date_begin")),
+        date(budget.meta("date_end")),
+        budget.stated("num_votes", file)?,
+    );
     if budget.poll.stated_scores.iter().all(Option::is_none) {
         budget.poll.stated_scores.clear();
     }
     for (option, (stated, found)) in (1..).zip(budget.n_voters) {
         compare(&mut budget.poll, format!("option_{option}_voters"), stated, found);
     }
-    add_poll(file, Proposal { id: stem(file).to_owned(), opens, closes, ..budget.poll }, budget.piles, n_ballots, draft);
+    add_poll(
+        file,
+        Proposal { id: stem(file).to_owned(), opens, closes, ..budget.poll },
+        budget.piles,
+        n_ballots,
+        draft,
+    );
     Ok(())
 }

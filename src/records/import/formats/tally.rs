@@ -13,8 +13,18 @@ use folkmoot_model::scenario::Problems;
 const TYPES: [&str; 3] = ["against", "for", "abstain"];
 
 /// The types of Governor and of proposal that count for, against and abstain.
-const PLAIN_TYPES: [&str; 10] =
-    ["", "governoralpha", "governorbravo", "openzeppelingovernor", "aave", "nounsfork", "hub", "spoke", "standard", "basic"];
+const PLAIN_TYPES: [&str; 10] = [
+    "",
+    "governoralpha",
+    "governorbravo",
+    "openzeppelingovernor",
+    "aave",
+    "nounsfork",
+    "hub",
+    "spoke",
+    "standard",
+    "basic",
+];
 
 fn support_of(kind: &str) -> Option<u8> {
     TYPES.iter().position(|known| known.eq_ignore_ascii_case(kind)).map(|support| support as u8)
@@ -22,8 +32,9 @@ fn support_of(kind: &str) -> Option<u8> {
 
 /// Returns whether a type is that of a vote whose transaction has not been confirmed.
 fn is_pending(kind: &str) -> bool {
-    kind.split_at_checked("pending".len())
-        .is_some_and(|(start, rest)| start.eq_ignore_ascii_case("pending") && support_of(rest).is_some())
+    kind.split_at_checked("pending".len()).is_some_and(|(start, rest)| {
+        start.eq_ignore_ascii_case("pending") && support_of(rest).is_some()
+    })
 }
 
 /// The columns that say which proposal a row is about, and how that is counted.
@@ -44,19 +55,39 @@ impl Ids {
             global: own("id").or_else(|| table.find(&["proposalid"])),
             onchain: own("onchainid"),
             chain: any("chainid").or_else(|| any("governor.chainid")),
-            governor: ["governor.id", "governorid", "governor.slug", "governor.name"].into_iter().find_map(any),
+            governor: ["governor.id", "governorid", "governor.slug", "governor.name"]
+                .into_iter()
+                .find_map(any),
             types: [any("governor.type"), own("type"), own("proposaltype"), own("votingmodule")],
         }
     }
 
     /// Without a column for it, the proposal is the file's name.
-    fn subject<'d>(&self, table: &Table, row: &Row, draft: &'d mut Draft) -> Result<&'d mut Subject, Problems> {
-        let id = self.onchain.filter(|column| !row.text(*column).is_empty()).or(self.global).or(self.onchain);
+    fn subject<'d>(
+        &self,
+        table: &Table,
+        row: &Row,
+        draft: &'d mut Draft,
+    ) -> Result<&'d mut Subject, Problems> {
+        let id = self
+            .onchain
+            .filter(|column| !row.text(*column).is_empty())
+            .or(self.global)
+            .or(self.onchain);
         let id = id.map_or(Ok(table.file_stem()), |column| row.name(column, "a proposal"))?;
-        let (chain_id, contract, global_id) = (row.text(self.chain), row.text(self.governor), row.text(self.global));
-        let subject = draft.ledger.subject(row, &draft.prefix, id, Origin { chain_id, contract, global_id, chain_name: "" });
-        let is_plain = |kind: &&str| PLAIN_TYPES.iter().any(|plain| plain.eq_ignore_ascii_case(kind));
-        if let Some(kind) = self.types.iter().map(|column| row.text(*column)).find(|kind| !is_plain(kind)) {
+        let (chain_id, contract, global_id) =
+            (row.text(self.chain), row.text(self.governor), row.text(self.global));
+        let subject = draft.ledger.subject(
+            row,
+            &draft.prefix,
+            id,
+            Origin { chain_id, contract, global_id, chain_name: "" },
+        );
+        let is_plain =
+            |kind: &&str| PLAIN_TYPES.iter().any(|plain| plain.eq_ignore_ascii_case(kind));
+        if let Some(kind) =
+            self.types.iter().map(|column| row.text(*column)).find(|kind| !is_plain(kind))
+        {
             subject.leave_out(format!("its type `{kind}` is not known"));
         }
         Ok(subject)
@@ -64,10 +95,13 @@ impl Ids {
 }
 
 pub fn read_votes(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
-    let [Some(kind), Some(amount), Some(voter)] = ["type", "amount", "voter.address"].map(|name| table.find(&[name])) else {
+    let [Some(kind), Some(amount), Some(voter)] =
+        ["type", "amount", "voter.address"].map(|name| table.find(&[name]))
+    else {
         return Ok(false);
     };
-    let [time, block, own_id] = ["block.timestamp", "block.number", "id"].map(|name| table.find(&[name]));
+    let [time, block, own_id] =
+        ["block.timestamp", "block.number", "id"].map(|name| table.find(&[name]));
     let (ids, decimals) = (Ids::find(table, "proposal."), draft.token_decimals(mapping.decimals));
     table.for_each(|row| {
         let (kind, support) = (row.name(kind, "a type of vote")?, support_of(row.text(kind)));
@@ -96,7 +130,11 @@ pub fn read_votes(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result
     Ok(true)
 }
 
-pub fn read_proposals(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+pub fn read_proposals(
+    table: &Table,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<bool, Problems> {
     let [status, quorum, stats] = ["status", "quorum", "votestats"].map(|name| table.find(&[name]));
     let ids = Ids::find(table, "");
     let is_tally = stats.is_some() || ids.onchain.is_some() && status.is_some();
@@ -104,14 +142,23 @@ pub fn read_proposals(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Re
         return Ok(false);
     }
     let start = table.find(&["start.timestamp", "start.number", "start"]);
-    let (end, decimals) = (table.find(&["end.timestamp", "end.number", "end"]), draft.token_decimals(mapping.decimals));
+    let (end, decimals) = (
+        table.find(&["end.timestamp", "end.number", "end"]),
+        draft.token_decimals(mapping.decimals),
+    );
     let mut unknown_status = None;
     table.for_each(|row| {
-        let counts_only_for = ["governoralpha", "governorbravo"].contains(&row.text(ids.types[0]).to_lowercase().as_str());
+        let counts_only_for = ["governoralpha", "governorbravo"]
+            .contains(&row.text(ids.types[0]).to_lowercase().as_str());
         let counts = if counts_only_for { Counts::For } else { Counts::ForAndAbstain };
         if draft.threshold_counts.replace(counts).is_some_and(|earlier| earlier != counts) {
-            let hint = "import each Governor separately, or check `threshold` in the record's `rule.toml`";
-            draft.warn(table.file, "the Governors differ in whether abstentions count towards the quorum", hint);
+            let hint =
+                "import each Governor separately, or check `threshold` in the record's `rule.toml`";
+            draft.warn(
+                table.file,
+                "the Governors differ in whether abstentions count towards the quorum",
+                hint,
+            );
         }
         let subject = ids.subject(table, row, draft)?;
         subject.is_listed = true;
@@ -126,7 +173,11 @@ pub fn read_proposals(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Re
         Ok(())
     })?;
     if let Some(status) = unknown_status {
-        draft.warn(table.file, &format!("the status `{status}` is not known"), "list it under `[outcomes]` in a mapping");
+        draft.warn(
+            table.file,
+            &format!("the status `{status}` is not known"),
+            "list it under `[outcomes]` in a mapping",
+        );
     }
     Ok(true)
 }
@@ -134,7 +185,9 @@ pub fn read_proposals(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Re
 fn outcome_of(status: &str, mapping: &Mapping) -> Option<Option<Outcome>> {
     match status.to_lowercase().as_str() {
         // These follow a vote that has passed.
-        "pendingexecution" | "callexecuted" | "crosschainexecuted" | "expired" => Some(Some(Outcome::Passed)),
+        "pendingexecution" | "callexecuted" | "crosschainexecuted" | "expired" => {
+            Some(Some(Outcome::Passed))
+        }
         "submitted" | "extended" => Some(Some(Outcome::Open)),
         "vetoed" => Some(Some(Outcome::Cancelled)),
         other => mapping.outcomes.meaning(other),
@@ -144,16 +197,23 @@ fn outcome_of(status: &str, mapping: &Mapping) -> Option<Option<Outcome>> {
 fn read_totals(stats: &str, decimals: u32, subject: &mut Subject) {
     let stats = parse_objects(stats);
     let stated = |kind: &str, key: &str, decimals| {
-        let of_kind = stats.iter().find(|stat| stat.get("type").is_some_and(|found| found.eq_ignore_ascii_case(kind)))?;
+        let of_kind = stats
+            .iter()
+            .find(|stat| stat.get("type").is_some_and(|found| found.eq_ignore_ascii_case(kind)))?;
         Amount::parse(of_kind.get(key)?, decimals)
     };
     subject.stated = ["for", "against", "abstain"].map(|kind| stated(kind, "votesCount", decimals));
     // A Governor without abstentions has no row for them.
-    let has_abstentions = stats.iter().filter_map(|stat| stat.get("type")).any(|kind| kind.eq_ignore_ascii_case("abstain"));
+    let has_abstentions = stats
+        .iter()
+        .filter_map(|stat| stat.get("type"))
+        .any(|kind| kind.eq_ignore_ascii_case("abstain"));
     let kinds = if has_abstentions { &TYPES[..] } else { &TYPES[..2] };
     subject.stated_ballots = kinds.iter().map(|kind| stated(kind, "votersCount", 0)).sum();
-    if let Some(kind) =
-        stats.iter().filter_map(|stat| stat.get("type")).find(|kind| support_of(kind).is_none() && !is_pending(kind))
+    if let Some(kind) = stats
+        .iter()
+        .filter_map(|stat| stat.get("type"))
+        .find(|kind| support_of(kind).is_none() && !is_pending(kind))
     {
         subject.leave_out(format!("the type of vote `{kind}` is not known"));
     }

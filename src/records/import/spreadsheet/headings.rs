@@ -1,11 +1,14 @@
-//! Completes a mapping from the headings of a table. Lists of headings are spelt as [`plain_name`] does.
+//! Completes a mapping from the headings of a table. Lists of headings are spelt as [`plain_name`]
+//! does.
 
 use crate::import::key::{FILE, Key, OWN};
 use crate::import::mapping::{BallotColumns, HolderColumns, ProposalColumns, Setting};
 use crate::table::{Table, plain_name};
 
-const PROPOSAL: [&str; 6] = ["proposal", "proposalid", "motion", "resolution", "motionno.", "resolutionno."];
-const VOTER: [&str; 7] = ["voter", "member", "holder", "shareholder", "votername", "membername", "name"];
+const PROPOSAL: [&str; 6] =
+    ["proposal", "proposalid", "motion", "resolution", "motionno.", "resolutionno."];
+const VOTER: [&str; 7] =
+    ["voter", "member", "holder", "shareholder", "votername", "membername", "name"];
 const CHOICE: [&str; 3] = ["choice", "vote", "votecast"];
 pub const WEIGHT: [&str; 2] = ["weight", "shares"];
 const ON_BEHALF_OF: [&str; 4] = ["onbehalfof", "proxyfor", "asproxyfor", "votingonbehalfof"];
@@ -15,8 +18,16 @@ const PERSONAL: &str = "email|emailaddress|address|phone|flat|flatno|unit|unitno
                         membernumber|membershipno|membershipnumber|voterid";
 
 /// Headings that can only mean when a row was submitted, even in a wide table.
-const TIMESTAMP: [&str; 8] =
-    ["timestamp", "datetime", "votedat", "castat", "submittedat", "submissiontime", "completiontime", "zeitstempel"];
+const TIMESTAMP: [&str; 8] = [
+    "timestamp",
+    "datetime",
+    "votedat",
+    "castat",
+    "submittedat",
+    "submissiontime",
+    "completiontime",
+    "zeitstempel",
+];
 const TIME: [&str; 5] = ["dateandtime", "date/time", "createdat", "created", "submitted"];
 /// Headings of a whole time, or of the time of day beside a date.
 const CLOCK: [&str; 4] = ["time", "votetime", "timecast", "timeofvote"];
@@ -28,7 +39,11 @@ pub fn has_all(table: &Table, key: &Key) -> bool {
 
 /// Returns the first heading with one of these names for which `is_free` holds.
 fn find(table: &Table, names: &[&str], is_free: &dyn Fn(&str) -> bool) -> Option<String> {
-    names.iter().filter_map(|name| table.find(&[name])).map(|at| table.columns[at].clone()).find(|heading| is_free(heading))
+    names
+        .iter()
+        .filter_map(|name| table.find(&[name]))
+        .map(|at| table.columns[at].clone())
+        .find(|heading| is_free(heading))
 }
 
 /// Returns a key as it is if it is whole, or else completed with a heading.
@@ -38,7 +53,9 @@ fn completed(key: &Key, heading: impl FnOnce() -> Option<String>) -> Option<Key>
 
 /// Returns whether a heading speaks of proxies.
 pub fn is_about_proxies(heading: &str) -> bool {
-    ["proxy", "proxies", "behalf", "represent", "delegator", "votingfor"].iter().any(|word| plain_name(heading).contains(word))
+    ["proxy", "proxies", "behalf", "represent", "delegator", "votingfor"]
+        .iter()
+        .any(|word| plain_name(heading).contains(word))
 }
 
 pub fn is_personal(heading: &str) -> bool {
@@ -49,20 +66,35 @@ pub fn is_personal(heading: &str) -> bool {
 impl BallotColumns {
     pub fn headings(&self) -> Vec<&str> {
         let cast = [&self.choice, &self.weight, &self.time, &self.time_of_day];
-        let others = cast.into_iter().chain([&self.agrees_with, &self.on_behalf_of, &self.rank, &self.score]).flatten();
-        self.proposal.headings().chain(self.voter.headings()).chain(others.map(String::as_str)).collect()
+        let others = cast
+            .into_iter()
+            .chain([&self.agrees_with, &self.on_behalf_of, &self.rank, &self.score])
+            .flatten();
+        self.proposal
+            .headings()
+            .chain(self.voter.headings())
+            .chain(others.map(String::as_str))
+            .collect()
     }
 
-    /// Returns whether it describes a table, rather than only settling what the ballots of any table mean.
+    /// Returns whether it describes a table, rather than only settling what the ballots of any
+    /// table mean.
     pub fn names_columns(&self) -> bool {
         !self.headings().is_empty() || self.proposal.is_whole() || self.columns.is_some()
     }
 
-    /// Returns the columns of a table that has all those named, if the others can be told. Without a `choice` it is wide.
+    /// Returns the columns of a table that has all those named, if the others can be told. Without
+    /// a `choice` it is wide.
     pub fn fitted(&self, table: &Table) -> Option<BallotColumns> {
-        let named = self.headings().into_iter().map(|heading| table.column(heading)).collect::<Option<Vec<usize>>>()?;
-        let is_free =
-            |heading: &str| !self.ignore.contains(heading) && !table.column(heading).is_some_and(|at| named.contains(&at));
+        let named = self
+            .headings()
+            .into_iter()
+            .map(|heading| table.column(heading))
+            .collect::<Option<Vec<usize>>>()?;
+        let is_free = |heading: &str| {
+            !self.ignore.contains(heading)
+                && !table.column(heading).is_some_and(|at| named.contains(&at))
+        };
         let guess = |names: &[&str]| find(table, names, &is_free);
         let mut fitted = self.clone();
         fitted.is_proxy_guessed = self.on_behalf_of.is_none();
@@ -71,17 +103,23 @@ impl BallotColumns {
             fitted.proposal = self.proposal.around(FILE);
             return Some(fitted);
         }
-        let voter = completed(&self.voter, || guess(&VOTER)).or_else(|| self.anonymous.is_all().then(Key::default));
-        let proposal = completed(&self.proposal, || guess(&PROPOSAL).or_else(|| self.choice.as_ref().map(|_| FILE.to_owned())));
-        let choice = self.choice.clone().or_else(|| guess(&CHOICE)).filter(|_| self.columns.is_none());
+        let voter = completed(&self.voter, || guess(&VOTER))
+            .or_else(|| self.anonymous.is_all().then(Key::default));
+        let proposal = completed(&self.proposal, || {
+            guess(&PROPOSAL).or_else(|| self.choice.as_ref().map(|_| FILE.to_owned()))
+        });
+        let choice =
+            self.choice.clone().or_else(|| guess(&CHOICE)).filter(|_| self.columns.is_none());
         if let (Some(voter), Some(proposal), Some(_)) = (voter, proposal, &choice) {
             (fitted.voter, fitted.proposal, fitted.choice) = (voter, proposal, choice);
             fitted.weight = self.weight.clone().or_else(|| guess(&WEIGHT));
             // A date that is a part of the id is still the time of its ballots.
-            fitted.guess_time(&|names| find(table, names, &|heading| !self.ignore.contains(heading)));
+            fitted
+                .guess_time(&|names| find(table, names, &|heading| !self.ignore.contains(heading)));
             return Some(fitted);
         }
-        let has_voter_rows = self.voter.is_whole() || self.anonymous.is_all() && self.voter.0.is_empty();
+        let has_voter_rows =
+            self.voter.is_whole() || self.anonymous.is_all() && self.voter.0.is_empty();
         if self.choice.is_some() || has_voter_rows == self.proposal.is_whole() {
             return None;
         } else if has_voter_rows {
@@ -94,10 +132,14 @@ impl BallotColumns {
     }
 
     fn guess_time(&mut self, guess: &dyn Fn(&[&str]) -> Option<String>) {
-        match (self.time.is_some(), guess(&TIMESTAMP), guess(&DATE), guess(&CLOCK).or(guess(&TIME))) {
+        match (self.time.is_some(), guess(&TIMESTAMP), guess(&DATE), guess(&CLOCK).or(guess(&TIME)))
+        {
             (true, ..) => {}
             (_, Some(timestamp), ..) => self.time = Some(timestamp),
-            (_, _, Some(date), _) => (self.time, self.time_of_day) = (Some(date), self.time_of_day.take().or(guess(&CLOCK))),
+            (_, _, Some(date), _) => {
+                (self.time, self.time_of_day) =
+                    (Some(date), self.time_of_day.take().or(guess(&CLOCK)))
+            }
             (_, _, None, time) => self.time = time,
         }
     }
@@ -107,34 +149,85 @@ impl ProposalColumns {
     pub fn headings(&self) -> Vec<&str> {
         let times = [&self.opens, &self.closes, &self.duration];
         let answers = [&self.stated_yes, &self.stated_no, &self.stated_abstain];
-        let stated = answers.into_iter().chain([&self.stated_weight, &self.stated_ballots, &self.stated_winner]);
+        let stated = answers.into_iter().chain([
+            &self.stated_weight,
+            &self.stated_ballots,
+            &self.stated_winner,
+        ]);
         let others = [&self.kind, &self.options, &self.quorum, &self.electorate, &self.outcome];
-        let conditions = self.kinds.values().chain(&self.polls).chain(&self.open).map(|condition| &condition.column);
-        let optional = times.into_iter().chain(stated).chain(others).flatten().chain(conditions).map(String::as_str);
-        let terms = self.method.iter().filter_map(Setting::heading).chain(self.seats.iter().filter_map(Setting::heading));
+        let conditions = self
+            .kinds
+            .values()
+            .chain(&self.polls)
+            .chain(&self.open)
+            .map(|condition| &condition.column);
+        let optional = times
+            .into_iter()
+            .chain(stated)
+            .chain(others)
+            .flatten()
+            .chain(conditions)
+            .map(String::as_str);
+        let terms = self
+            .method
+            .iter()
+            .filter_map(Setting::heading)
+            .chain(self.seats.iter().filter_map(Setting::heading));
         self.proposal.headings().chain(optional).chain(terms).collect()
     }
 
-    /// Returns the columns of a table that has all those named. Unless `proposal` is among them, a record's own headings are added.
+    /// Returns the columns of a table that has all those named. Unless `proposal` is among them, a
+    /// record's own headings are added.
     ///
-    /// * `ballots`: their columns, if the table has ballots too. It then describes their proposals only if it names them alike.
-    pub fn fitted(&self, table: &Table, ballots: Option<&BallotColumns>) -> Option<ProposalColumns> {
+    /// * `ballots`: their columns, if the table has ballots too. It then describes their proposals
+    ///   only if it names them alike.
+    pub fn fitted(
+        &self,
+        table: &Table,
+        ballots: Option<&BallotColumns>,
+    ) -> Option<ProposalColumns> {
         self.headings().into_iter().try_for_each(|heading| table.column(heading).map(drop))?;
         let own = |name: &str| table.column(name).map(|at| table.columns[at].clone());
         let mut fitted = self.clone();
         fitted.proposal = match ballots.map(|ballots| &ballots.proposal) {
             Some(key) => {
-                let is_in_key = |heading: &str| key.headings().any(|other| table.column(other) == table.column(heading));
+                let is_in_key = |heading: &str| {
+                    key.headings().any(|other| table.column(other) == table.column(heading))
+                };
                 self.proposal.headings().all(is_in_key).then(|| key.clone())?
             }
             None => completed(&self.proposal, || own("proposal"))?,
         };
-        fitted.day = ballots.and_then(|ballots| ballots.time.clone()).or_else(|| self.opens.clone()).or_else(|| own("opens"));
+        fitted.day = ballots
+            .and_then(|ballots| ballots.time.clone())
+            .or_else(|| self.opens.clone())
+            .or_else(|| own("opens"));
         if !self.proposal.is_whole() {
-            let ProposalColumns { opens, closes, kind, options, quorum, electorate, stated_yes, stated_no, outcome, .. } =
-                &mut fitted;
-            let columns = [opens, closes, kind, options, quorum, electorate, stated_yes, stated_no, outcome];
-            let names = ["opens", "closes", "kind", "options", "quorum", "electorate", "stated_yes", "stated_no", "outcome"];
+            let ProposalColumns {
+                opens,
+                closes,
+                kind,
+                options,
+                quorum,
+                electorate,
+                stated_yes,
+                stated_no,
+                outcome,
+                ..
+            } = &mut fitted;
+            let columns =
+                [opens, closes, kind, options, quorum, electorate, stated_yes, stated_no, outcome];
+            let names = [
+                "opens",
+                "closes",
+                "kind",
+                "options",
+                "quorum",
+                "electorate",
+                "stated_yes",
+                "stated_no",
+                "outcome",
+            ];
             for (column, name) in columns.into_iter().zip(names) {
                 *column = column.take().or_else(|| own(name));
             }
@@ -148,19 +241,23 @@ impl HolderColumns {
         self.voter.headings().chain(self.weight.as_deref()).collect()
     }
 
-    /// Returns the columns of a register that has all those named, or whose headings show names and weights but no ballots.
+    /// Returns the columns of a register that has all those named, or whose headings show names and
+    /// weights but no ballots.
     pub fn fitted(&self, table: &Table) -> Option<HolderColumns> {
         self.headings().into_iter().try_for_each(|heading| table.column(heading).map(drop))?;
         let guess = |names: &[&str]| find(table, names, &|_| true);
         let weight = self.weight.clone().or_else(|| guess(&WEIGHT));
         if self.voter.is_whole() {
-            // Only a mapping that makes the name of several columns may leave the weights to their heading.
+            // Only a mapping that makes the name of several columns may leave the weights to their
+            // heading.
             return Some(HolderColumns {
                 weight: if self.voter.0.len() > 1 { weight } else { self.weight.clone() },
                 ..self.clone()
             });
         }
-        let has_ballots = [&PROPOSAL[..], &CHOICE, &["support", "answer", "ballot"]].iter().any(|names| guess(names).is_some());
+        let has_ballots = [&PROPOSAL[..], &CHOICE, &["support", "answer", "ballot"]]
+            .iter()
+            .any(|names| guess(names).is_some());
         let voter = completed(&self.voter, || guess(&VOTER)).filter(|_| !has_ballots)?;
         Some(HolderColumns { voter, weight: Some(weight?), ..self.clone() })
     }

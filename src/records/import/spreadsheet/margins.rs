@@ -1,4 +1,5 @@
-//! Tells the ballots of a wide table from what minutes have in their margins: attendance, shares, numbers and results.
+//! Tells the ballots of a wide table from what minutes have in their margins: attendance, shares,
+//! numbers and results.
 
 use super::headings::WEIGHT;
 use super::rows::is_among;
@@ -10,7 +11,8 @@ use crate::import::words::Meaning;
 use crate::table::{Row, Table, plain_name};
 use folkmoot_model::scenario::{Figure, Problems};
 
-/// What minutes say about a member, or about the sheet. These and the next are spelt in lower-case letters alone.
+/// What minutes say about a member, or about the sheet. These and the next are spelt in lower-case
+/// letters alone.
 const ABOUT_MEMBERS: &str = "present|attended|attending|attendance|inattendance|absent|apologies|excused|inperson|online|remote|\
     proxy|proxies|byproxy|proxyholder|proxyheld|proxygiven|proxyto|proxyname|hasproxy|representedby|voted|hasvoted|eligible|\
     eligibletovote|entitled|entitledtovote|voting|votingmember|votingrights|active|paid|paidup|duespaid|feespaid|ingoodstanding|\
@@ -28,20 +30,28 @@ const ABOUT_MOTIONS: &str = "result|results|outcome|decision|verdict|status|pass
 
 /// Words that add nothing to those, as in `Present at the AGM` or `Final result`.
 const FILLERS: [&str; 17] = [
-    "at", "by", "in", "of", "the", "is", "was", "agm", "meeting", "vote", "ballot", "motion", "final", "overall", "form", "y",
-    "n",
+    "at", "by", "in", "of", "the", "is", "was", "agm", "meeting", "vote", "ballot", "motion",
+    "final", "overall", "form", "y", "n",
 ];
 
 /// The only words that mean the same beside a date or a number: `Member 1` and `No 2024` are names.
 const ATTENDANCE: [&str; 5] = ["attendance", "attended", "attending", "present", "apologies"];
 
 /// Headings of the second column of a ranking, in lower-case letters and digits alone.
-const SECOND_RANKS: [&str; 7] =
-    ["secondchoice", "2ndchoice", "choice2", "secondpreference", "2ndpreference", "preference2", "rank2"];
+const SECOND_RANKS: [&str; 7] = [
+    "secondchoice",
+    "2ndchoice",
+    "choice2",
+    "secondpreference",
+    "2ndpreference",
+    "preference2",
+    "rank2",
+];
 
 pub const RESULTS: [&str; 3] = ["result", "outcome", "decision"];
 
-/// The highest number that a column may have and still be taken for a poll without a word from the mapping.
+/// The highest number that a column may have and still be taken for a poll without a word from the
+/// mapping.
 const MAX_UNDECLARED_OPTION: u32 = 20;
 
 /// What the cells of a column have shown.
@@ -60,7 +70,8 @@ impl Cells {
         if text.is_empty() || self.has_words && self.has_text {
             return;
         }
-        self.is_varied |= !self.first.get_or_insert_with(|| text.to_owned()).eq_ignore_ascii_case(text);
+        self.is_varied |=
+            !self.first.get_or_insert_with(|| text.to_owned()).eq_ignore_ascii_case(text);
         let is_word = matches!(mapping.words.known(text), Some(Meaning::Cast(_)));
         self.has_words |= is_word;
         if text.parse::<u32>().is_ok_and(|number| (1..=MAX_UNDECLARED_OPTION).contains(&number)) {
@@ -77,24 +88,40 @@ impl Cells {
     }
 }
 
-fn survey(table: &Table, columns: &[usize], skips: &dyn Fn(&Row) -> bool, mapping: &Mapping) -> Result<Vec<Cells>, Problems> {
+fn survey(
+    table: &Table,
+    columns: &[usize],
+    skips: &dyn Fn(&Row) -> bool,
+    mapping: &Mapping,
+) -> Result<Vec<Cells>, Problems> {
     let mut seen = vec![Cells::default(); columns.len()];
     table.for_each(|row| {
         if !skips(row) {
-            seen.iter_mut().zip(columns).for_each(|(cells, column)| cells.add(row.text(*column), mapping));
+            seen.iter_mut()
+                .zip(columns)
+                .for_each(|(cells, column)| cells.add(row.text(*column), mapping));
         }
         Ok(())
     })?;
     Ok(seen)
 }
 
-/// Returns whether a table has a word of a ballot, which a register with the same column of names has not.
+/// Returns whether a table has a word of a ballot, which a register with the same column of names
+/// has not.
 pub fn has_choices(table: &Table, mapping: &Mapping) -> bool {
-    let is_listed = |heading: &str| mapping.holders.iter().any(|holders| is_among(&holders.headings(), heading));
-    let pattern = mapping.ballots.as_ref().and_then(|ballots| ballots.columns.as_deref()).unwrap_or("{}");
-    let is_free = |heading: &str| !is_listed(heading) && name_in(pattern, heading).is_some() && !is_no(Role::Proposal, heading);
+    let is_listed = |heading: &str| {
+        mapping.holders.iter().any(|holders| is_among(&holders.headings(), heading))
+    };
+    let pattern =
+        mapping.ballots.as_ref().and_then(|ballots| ballots.columns.as_deref()).unwrap_or("{}");
+    let is_free = |heading: &str| {
+        !is_listed(heading)
+            && name_in(pattern, heading).is_some()
+            && !is_no(Role::Proposal, heading)
+    };
     let free = Vec::from_iter((0..table.columns.len()).filter(|at| is_free(&table.columns[*at])));
-    survey(table, &free, &|_| false, mapping).is_ok_and(|seen| seen.iter().any(|cells| cells.has_words))
+    survey(table, &free, &|_| false, mapping)
+        .is_ok_and(|seen| seen.iter().any(|cells| cells.has_words))
 }
 
 /// Returns whether a heading or label is that of something else than a proposal or a voter.
@@ -104,15 +131,20 @@ pub fn is_no(role: Role, name: &str) -> bool {
     }
     let name = name.to_lowercase();
     let parts = || name.split(|c: char| !c.is_alphabetic());
-    let (letters, core) = (String::from_iter(parts()), String::from_iter(parts().filter(|part| !FILLERS.contains(part))));
+    let (letters, core) = (
+        String::from_iter(parts()),
+        String::from_iter(parts().filter(|part| !FILLERS.contains(part))),
+    );
     if name.contains(|c: char| c.is_ascii_digit()) {
         return role == Role::Proposal && ATTENDANCE.contains(&core.as_str());
-    } else if role == Role::Voter && parts().next_back().is_some_and(|last| RESULTS.contains(&last)) {
+    } else if role == Role::Voter && parts().next_back().is_some_and(|last| RESULTS.contains(&last))
+    {
         return true;
     }
     let words = if role == Role::Proposal { ABOUT_MEMBERS } else { ABOUT_MOTIONS };
     // An initial is no filler: `Y No` may be a member, and `Motion N` a motion.
-    name.starts_with("total ") || words.split('|').any(|word| word == letters || word == core && core.len() > 3)
+    name.starts_with("total ")
+        || words.split('|').any(|word| word == letters || word == core && core.len() > 3)
 }
 
 /// What the free columns of a table turn out to be.
@@ -147,20 +179,35 @@ pub fn sort_columns<'t>(
         }
         return Ok(sorted);
     }
-    let (rows, of_rows) =
-        if role == Role::Proposal { (&columns.voter, Role::Voter) } else { (&columns.proposal, Role::Proposal) };
+    let (rows, of_rows) = if role == Role::Proposal {
+        (&columns.voter, Role::Voter)
+    } else {
+        (&columns.proposal, Role::Proposal)
+    };
     let labels = Vec::from_iter(rows.headings().filter_map(|heading| table.column(heading)));
-    let is_other = |label: &str| columns.ignore.contains(label) || Draft::is_total(label) || is_no(of_rows, label);
-    let seen = survey(table, free, &|row| labels.iter().any(|label| is_other(row.text(*label))), mapping)?;
+    let is_other = |label: &str| {
+        columns.ignore.contains(label) || Draft::is_total(label) || is_no(of_rows, label)
+    };
+    let seen =
+        survey(table, free, &|row| labels.iter().any(|label| is_other(row.text(*label))), mapping)?;
     let has_words = seen.iter().any(|cells| cells.has_words);
-    let has_polls = mapping.proposals.as_ref().is_some_and(|listed| listed.polls.is_some() || listed.options.is_some());
+    let has_polls = mapping
+        .proposals
+        .as_ref()
+        .is_some_and(|listed| listed.polls.is_some() || listed.options.is_some());
     for (&at, cells) in free.iter().zip(seen) {
         let heading = table.columns[at].as_str();
         let is_unexplained = !cells.has_words && !has_polls && !columns.polls.contains(heading);
-        let is_amount = cells.is_numeric() && (cells.has_other_numbers || has_words && !columns.polls.is_all());
+        let is_amount =
+            cells.is_numeric() && (cells.has_other_numbers || has_words && !columns.polls.is_all());
         // With `"*"` among the words, no cell of a column of places or remarks would be an error.
-        let is_remark = cells.has_text && cells.is_varied && mapping.words.of_other_words().is_some() && !columns.polls.is_all();
-        let is_weight = cells.is_numeric() && role == Role::Proposal && WEIGHT.contains(&plain_name(heading).as_str());
+        let is_remark = cells.has_text
+            && cells.is_varied
+            && mapping.words.of_other_words().is_some()
+            && !columns.polls.is_all();
+        let is_weight = cells.is_numeric()
+            && role == Role::Proposal
+            && WEIGHT.contains(&plain_name(heading).as_str());
         if heading.is_empty() {
             sorted.unread.push(at);
         } else if columns.keep.contains(heading) {
@@ -177,9 +224,17 @@ pub fn sort_columns<'t>(
                  poll of its own, add {}",
                 line("keep", [heading])
             );
-            return Err(crate::invalid(table.file, "a ranking in one column", &format!("a column `{heading}`"), &hint));
+            return Err(crate::invalid(
+                table.file,
+                "a ranking in one column",
+                &format!("a column `{heading}`"),
+                &hint,
+            ));
         } else {
-            sorted.numbered.extend((is_unexplained && cells.is_numeric() && !columns.polls.is_all()).then_some(heading));
+            sorted.numbered.extend(
+                (is_unexplained && cells.is_numeric() && !columns.polls.is_all())
+                    .then_some(heading),
+            );
             sorted.named.push((at, heading));
         }
     }
@@ -193,13 +248,23 @@ fn is_second_rank(heading: &str) -> bool {
 
 /// Returns the text that stands for `{}` in a heading that fits the pattern, in any case.
 fn name_in<'h>(pattern: &str, heading: &'h str) -> Option<&'h str> {
-    // Letters whose other case has another length stay as they are, so that positions hold in the heading too.
-    let lower = |c: char| c.to_lowercase().next().filter(|lower| lower.len_utf8() == c.len_utf8()).unwrap_or(c);
-    let pattern = if heading.contains('\u{A0}') { pattern.to_owned() } else { pattern.replace('\u{A0}', " ") };
-    let [pattern, folded] = [&pattern, heading].map(|text| String::from_iter(text.chars().map(lower)));
+    // Letters whose other case has another length stay as they are, so that positions hold in the
+    // heading too.
+    let lower = |c: char| {
+        c.to_lowercase().next().filter(|lower| lower.len_utf8() == c.len_utf8()).unwrap_or(c)
+    };
+    let pattern = if heading.contains('\u{A0}') {
+        pattern.to_owned()
+    } else {
+        pattern.replace('\u{A0}', " ")
+    };
+    let [pattern, folded] =
+        [&pattern, heading].map(|text| String::from_iter(text.chars().map(lower)));
     let (before, after) = pattern.split_once("{}")?;
     let rest = match before.rsplit_once('*') {
-        Some((start, marker)) => folded.strip_prefix(start)?.rsplit_once(marker).filter(|_| !marker.is_empty())?.1,
+        Some((start, marker)) => {
+            folded.strip_prefix(start)?.rsplit_once(marker).filter(|_| !marker.is_empty())?.1
+        }
         None => folded.strip_prefix(before)?,
     };
     let name = match after.split_once('*') {

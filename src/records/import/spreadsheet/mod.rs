@@ -1,4 +1,5 @@
-//! Reads home-made tables through a mapping: the user's, the one that their headings suggest, or some of each.
+//! Reads home-made tables through a mapping: the user's, the one that their headings suggest, or
+//! some of each.
 
 mod headings;
 mod long;
@@ -22,15 +23,20 @@ pub const FORMAT: &str = "spreadsheet";
 /// Names that a message lists.
 const MAX_NAMED: usize = 20;
 
-/// Reads a table as whatever the mapping names columns of, if it has them all, and returns whether there is such a thing.
+/// Reads a table as whatever the mapping names columns of, if it has them all, and returns whether
+/// there is such a thing.
 pub fn read_mapped(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
-    let ballots = mapping.ballots.as_ref().filter(|columns| columns.names_columns()).and_then(|columns| columns.fitted(table));
+    let ballots = mapping
+        .ballots
+        .as_ref()
+        .filter(|columns| columns.names_columns())
+        .and_then(|columns| columns.fitted(table));
     let proposals = mapping.proposals.as_ref().filter(|columns| !columns.headings().is_empty());
     let holders = mapping.holders.as_ref().filter(|columns| !columns.headings().is_empty());
     let holders = holders.and_then(|columns| columns.fitted(table));
-    if let Some(ballots) =
-        ballots.filter(|ballots| holders.is_none() || ballots.choice.is_some() || margins::has_choices(table, mapping))
-        && read_ballots(table, &ballots, mapping, draft)?
+    if let Some(ballots) = ballots.filter(|ballots| {
+        holders.is_none() || ballots.choice.is_some() || margins::has_choices(table, mapping)
+    }) && read_ballots(table, &ballots, mapping, draft)?
     {
         return Ok(true);
     }
@@ -40,7 +46,9 @@ pub fn read_mapped(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Resul
     }
     match (proposals, holders) {
         (Some(columns), _) => proposals::read(table, &columns, false, mapping, draft)?,
-        (None, Some(columns)) if guess_ballots(table, mapping).is_none() => register::read(table, &columns, mapping, draft)?,
+        (None, Some(columns)) if guess_ballots(table, mapping).is_none() => {
+            register::read(table, &columns, mapping, draft)?
+        }
         _ => return Ok(false),
     }
     Ok(true)
@@ -54,16 +62,24 @@ pub fn read_guessed(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Resu
     // A table of ballots that lacks a column of the mapping must not pass for something else.
     let is_free = mapping.ballots.as_ref().is_none_or(|ballots| ballots.choice.is_none());
     let proposals = mapping.proposals.clone().unwrap_or_default();
-    let is_proposals = is_free && proposals.headings().is_empty() && table.column("voter").is_none();
-    if let Some(mut columns) = proposals.fitted(table, None).filter(|columns| is_proposals && columns.headings().len() > 1) {
-        let key =
-            mapping.ballots.iter().map(|ballots| &ballots.proposal).find(|key| !key.is_whole() && headings::has_all(table, key));
-        columns.proposal = key.map_or(columns.proposal.clone(), |key| key.around(&columns.proposal.0[0]));
+    let is_proposals =
+        is_free && proposals.headings().is_empty() && table.column("voter").is_none();
+    if let Some(mut columns) =
+        proposals.fitted(table, None).filter(|columns| is_proposals && columns.headings().len() > 1)
+    {
+        let key = mapping
+            .ballots
+            .iter()
+            .map(|ballots| &ballots.proposal)
+            .find(|key| !key.is_whole() && headings::has_all(table, key));
+        columns.proposal =
+            key.map_or(columns.proposal.clone(), |key| key.around(&columns.proposal.0[0]));
         proposals::read(table, &columns, false, mapping, draft)?;
         return Ok(true);
     }
     let holders = mapping.holders.clone().unwrap_or_default();
-    let is_holders = holders.headings().is_empty() && (is_free || mapping.holders.is_some() || table.columns.len() == 2);
+    let is_holders = holders.headings().is_empty()
+        && (is_free || mapping.holders.is_some() || table.columns.len() == 2);
     let Some(columns) = holders.fitted(table).filter(|_| is_holders) else { return Ok(false) };
     register::read(table, &columns, mapping, draft)?;
     Ok(true)
@@ -71,18 +87,35 @@ pub fn read_guessed(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Resu
 
 /// Recognises a table of ballots by its headings, if the mapping names none.
 fn guess_ballots(table: &Table, mapping: &Mapping) -> Option<BallotColumns> {
-    mapping.ballots.clone().unwrap_or_default().fitted(table).filter(|_| !mapping.names_ballot_columns())
+    mapping
+        .ballots
+        .clone()
+        .unwrap_or_default()
+        .fitted(table)
+        .filter(|_| !mapping.names_ballot_columns())
 }
 
-/// Reads ballots, and what the same table says about their proposals. Returns whether it has a column of choices.
-fn read_ballots(table: &Table, columns: &BallotColumns, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
-    let is_guessed = columns.choice.is_some() && mapping.ballots.as_ref().is_none_or(|ballots| ballots.choice.is_none());
+/// Reads ballots, and what the same table says about their proposals. Returns whether it has a
+/// column of choices.
+fn read_ballots(
+    table: &Table,
+    columns: &BallotColumns,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<bool, Problems> {
+    let is_guessed = columns.choice.is_some()
+        && mapping.ballots.as_ref().is_none_or(|ballots| ballots.choice.is_none());
     let described = mapping.proposals.clone().or_else(|| is_guessed.then(ProposalColumns::default));
-    let described =
-        described.filter(|_| columns.proposal.is_whole()).and_then(|described| described.fitted(table, Some(columns)));
+    let described = described
+        .filter(|_| columns.proposal.is_whole())
+        .and_then(|described| described.fitted(table, Some(columns)));
     let n_key_columns = columns.proposal.headings().count();
-    let described = described.filter(|described| mapping.proposals.is_some() || described.headings().len() > n_key_columns);
-    let taken = [columns.headings(), described.iter().flat_map(ProposalColumns::headings).collect()].concat();
+    let described = described.filter(|described| {
+        mapping.proposals.is_some() || described.headings().len() > n_key_columns
+    });
+    let taken =
+        [columns.headings(), described.iter().flat_map(ProposalColumns::headings).collect()]
+            .concat();
     let taken = Vec::from_iter(taken.into_iter().filter_map(|heading| table.column(heading)));
     let is_free = |at: &usize| !taken.contains(at) && !columns.ignore.contains(&table.columns[*at]);
     let free = Vec::from_iter((0..table.columns.len()).filter(is_free));
@@ -92,7 +125,8 @@ fn read_ballots(table: &Table, columns: &BallotColumns, mapping: &Mapping, draft
         return Ok(false);
     }
     draft.formats.insert(FORMAT);
-    described.map_or(Ok(()), |described| proposals::read(table, &described, true, mapping, draft))?;
+    described
+        .map_or(Ok(()), |described| proposals::read(table, &described, true, mapping, draft))?;
     Ok(true)
 }
 
@@ -110,5 +144,9 @@ fn position(table: &Table, heading: &Option<String>) -> Option<usize> {
 /// Lists names for a message.
 pub fn listed(names: &[impl AsRef<str>]) -> String {
     let first = Vec::from_iter(names.iter().take(MAX_NAMED).map(AsRef::as_ref)).join("`, `");
-    if names.len() > MAX_NAMED { format!("`{first}` and {} more", names.len() - MAX_NAMED) } else { format!("`{first}`") }
+    if names.len() > MAX_NAMED {
+        format!("`{first}` and {} more", names.len() - MAX_NAMED)
+    } else {
+        format!("`{first}`")
+    }
 }

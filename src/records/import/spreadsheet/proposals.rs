@@ -22,9 +22,15 @@ pub fn read(
 ) -> Result<(), Problems> {
     let ids = IdReader::new(&columns.proposal, Role::Proposal, table);
     let day = position(table, &columns.day).filter(|_| columns.proposal.has(DAY));
-    let found = columns.headings().into_iter().filter_map(|heading| Some((heading, table.column(heading)?))).collect();
+    let found = columns
+        .headings()
+        .into_iter()
+        .filter_map(|heading| Some((heading, table.column(heading)?)))
+        .collect();
     let reader = Reader { columns, found, mapping };
-    let is_ignored = |label: &str| mapping.ballots.as_ref().is_some_and(|ballots| ballots.ignore.contains(label));
+    let is_ignored = |label: &str| {
+        mapping.ballots.as_ref().is_some_and(|ballots| ballots.ignore.contains(label))
+    };
     table.for_each(|row| {
         if ids.columns().any(|column| is_ignored(row.text(column)) || draft.skips_total(table.file, row.text(column))) {
             return Ok(());
@@ -65,21 +71,36 @@ impl Reader<'_> {
     }
 
     fn read_row(&self, row: &Row, listed: &mut ProposalDraft) -> Result<(), Problems> {
-        let ProposalDraft { proposal, stated_abstain, stated_weight, stated_ballots, winners, .. } = listed;
-        let (columns, decimals) = (self.columns, self.columns.decimals.or(self.mapping.decimals).unwrap_or(0));
+        let ProposalDraft {
+            proposal, stated_abstain, stated_weight, stated_ballots, winners, ..
+        } = listed;
+        let (columns, decimals) =
+            (self.columns, self.columns.decimals.or(self.mapping.decimals).unwrap_or(0));
         update(&mut proposal.opens, row.moment(self.at(&columns.opens))?);
         update(&mut proposal.closes, row.moment(self.at(&columns.closes))?);
-        if let (Some(Moment::Time(opens)), Some(seconds)) = (proposal.opens, row.amount(self.at(&columns.duration), 0)?) {
+        if let (Some(Moment::Time(opens)), Some(seconds)) =
+            (proposal.opens, row.amount(self.at(&columns.duration), 0)?)
+        {
             proposal.closes = Moment::at(opens.saturating_add(seconds.votes() as i64));
         }
-        let kind = columns.kinds.iter().find(|(_, condition)| self.holds(row, condition)).map(|(kind, _)| kind.as_str());
-        if let Some(kind) = kind.or(Some(row.text(self.at(&columns.kind)))).filter(|kind| !kind.is_empty()) {
+        let kind = columns
+            .kinds
+            .iter()
+            .find(|(_, condition)| self.holds(row, condition))
+            .map(|(kind, _)| kind.as_str());
+        if let Some(kind) =
+            kind.or(Some(row.text(self.at(&columns.kind)))).filter(|kind| !kind.is_empty())
+        {
             kind.clone_into(&mut proposal.kind);
         }
-        for (list, heading) in [(&mut proposal.options, &columns.options), (&mut *winners, &columns.stated_winner)] {
+        for (list, heading) in
+            [(&mut proposal.options, &columns.options), (&mut *winners, &columns.stated_winner)]
+        {
             match row.text(self.at(heading)) {
                 "" => {}
-                text if text.starts_with('[') && !parse_list(text).is_empty() => *list = parse_list(text),
+                text if text.starts_with('[') && !parse_list(text).is_empty() => {
+                    *list = parse_list(text)
+                }
                 text => *list = text.split('|').map(|label| label.trim().to_owned()).collect(),
             }
         }
@@ -91,17 +112,28 @@ impl Reader<'_> {
         update(stated_weight, row.amount(self.at(&columns.stated_weight), decimals)?);
         update(stated_ballots, row.amount(self.at(&columns.stated_ballots), 0)?);
         if columns.polls.as_ref().is_none_or(|condition| self.holds(row, condition)) {
-            update(&mut proposal.poll.method, self.setting(row, &columns.method, Method::WORDS, Method::named)?);
+            update(
+                &mut proposal.poll.method,
+                self.setting(row, &columns.method, Method::WORDS, Method::named)?,
+            );
             let seats = |text: &str| text.parse().ok().filter(|seats| *seats > 0);
-            update(&mut proposal.poll.seats, self.setting(row, &columns.seats, "a number of seats from 1", seats)?);
-            proposal.is_poll |= columns.polls.is_some() || proposal.poll.method.is_some() || proposal.poll.seats.is_some();
+            update(
+                &mut proposal.poll.seats,
+                self.setting(row, &columns.seats, "a number of seats from 1", seats)?,
+            );
+            proposal.is_poll |= columns.polls.is_some()
+                || proposal.poll.method.is_some()
+                || proposal.poll.seats.is_some();
         }
         if columns.open.as_ref().is_some_and(|condition| self.holds(row, condition)) {
             proposal.outcome = Some(Outcome::Open);
         } else if let Some(column) = self.at(&columns.outcome) {
             let hint = "list it under `[outcomes]` in the mapping, as `passed`, `failed`, `open`, `cancelled` or `unknown`";
             let outcome = self.mapping.outcomes.meaning(row.text(column));
-            update(&mut proposal.outcome, outcome.ok_or_else(|| row.error(column, "a known outcome", hint))?);
+            update(
+                &mut proposal.outcome,
+                outcome.ok_or_else(|| row.error(column, "a known outcome", hint))?,
+            );
         }
         Ok(())
     }
@@ -118,7 +150,10 @@ impl Reader<'_> {
             Some(Setting::Column { column }) => self.found.get(column.as_str()).copied(),
             None => None,
         };
-        let read = |column| parse(row.text(column)).ok_or_else(|| row.error(column, expected, "correct the cell, or empty it"));
+        let read = |column| {
+            parse(row.text(column))
+                .ok_or_else(|| row.error(column, expected, "correct the cell, or empty it"))
+        };
         column.filter(|column| !row.text(*column).is_empty()).map(read).transpose()
     }
 }
@@ -127,8 +162,16 @@ impl Method {
     const WORDS: &str = "`sum`, `quadratic`, `run_off`, `copeland`, `borda` or `stv`";
 
     fn named(word: &str) -> Option<Method> {
-        toml::Value::from(word.to_lowercase().replace(['-', ' '], "_")).try_into().ok().filter(|method| {
-            ![Method::Greedy, Method::GreedyNoSkip, Method::EqualShares, Method::EqualSharesAdd1].contains(method)
-        })
+        toml::Value::from(word.to_lowercase().replace(['-', ' '], "_")).try_into().ok().filter(
+            |method| {
+                ![
+                    Method::Greedy,
+                    Method::GreedyNoSkip,
+                    Method::EqualShares,
+                    Method::EqualSharesAdd1,
+                ]
+                .contains(method)
+            },
+        )
     }
 }

@@ -12,9 +12,14 @@ use std::collections::BTreeMap;
 /// What stands between the names of several members.
 const SEPARATORS: [&str; 6] = [",", ";", "\n", " and ", "&", "+"];
 
-/// Refuses a list of members in one cell, and a guessed column of proxies whose rows may be the proxies' own ballots too.
+/// Refuses a list of members in one cell, and a guessed column of proxies whose rows may be the
+/// proxies' own ballots too.
 pub fn check(table: &Table, columns: &BallotColumns, reader: &RowReader) -> Result<(), Problems> {
-    let Some(column) = position(table, &columns.on_behalf_of).filter(|_| !columns.anonymous.is_all()) else { return Ok(()) };
+    let Some(column) =
+        position(table, &columns.on_behalf_of).filter(|_| !columns.anonymous.is_all())
+    else {
+        return Ok(());
+    };
     let heading = table.columns[column].as_str();
     let mut is_settled = !columns.is_proxy_guessed || !plain_name(heading).contains("proxy");
     let (mut principals, mut doubt) = (BTreeMap::new(), None);

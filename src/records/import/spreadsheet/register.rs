@@ -15,16 +15,25 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const COUNT_HEADS: &str = "`count_heads = true` under `[holders]` in a mapping";
 
-pub fn read(table: &Table, columns: &HolderColumns, mapping: &Mapping, draft: &mut Draft) -> Result<(), Problems> {
+pub fn read(
+    table: &Table,
+    columns: &HolderColumns,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<(), Problems> {
     let names = IdReader::new(&columns.voter, Role::Voter, table);
-    let (weight, decimals) = (position(table, &columns.weight), columns.decimals.or(mapping.decimals).unwrap_or(0));
+    let (weight, decimals) =
+        (position(table, &columns.weight), columns.decimals.or(mapping.decimals).unwrap_or(0));
     let is_unread = |at: &usize| Some(*at) != weight && names.columns().all(|column| column != *at);
-    let unread = Vec::from_iter((0..table.columns.len()).filter(is_unread).map(|at| &table.columns[at]));
+    let unread =
+        Vec::from_iter((0..table.columns.len()).filter(is_unread).map(|at| &table.columns[at]));
     if !unread.is_empty() && !mapping.is_stored {
         let message = format!("reading a register of holders, and ignoring {}", listed(&unread));
         let hint = "in a mapping, `[holders]` names the columns of a register, and `[ballots]` those of ballots";
-        let is_guessed = mapping.holders.as_ref().is_none_or(|holders| holders.headings().is_empty());
-        let report = if is_guessed && has_choices(table, mapping) { Draft::warn } else { Draft::note };
+        let is_guessed =
+            mapping.holders.as_ref().is_none_or(|holders| holders.headings().is_empty());
+        let report =
+            if is_guessed && has_choices(table, mapping) { Draft::warn } else { Draft::note };
         report(draft, table.file, &message, hint);
     }
     table.for_each(|row| {
@@ -58,54 +67,96 @@ pub fn read(table: &Table, columns: &HolderColumns, mapping: &Mapping, draft: &m
     })
 }
 
-/// Weighs the ballots of proposals without weights by the register, and reports voters who are not in it.
+/// Weighs the ballots of proposals without weights by the register, and reports voters who are not
+/// in it.
 pub fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), Problems> {
-    let Some(first) = draft.holder_rows.values().next().filter(|_| !mapping.is_stored) else { return Ok(()) };
+    let Some(first) = draft.holder_rows.values().next().filter(|_| !mapping.is_stored) else {
+        return Ok(());
+    };
     let register = draft.sources.of(first.position).file.clone();
     if mapping.holders.as_ref().is_some_and(|holders| holders.count_heads) {
-        if let Some(entry) = draft.proposals.iter().flat_map(|listed| &listed.entries).find(|entry| entry.weight.is_some()) {
-            let hint = "remove `count_heads`, and count heads with `weight = \"per_seat\"` under `[rule]`";
-            return Err(crate::invalid(&draft.sources.place(entry.position), "no weights with `count_heads`", "one", hint));
+        if let Some(entry) = draft
+            .proposals
+            .iter()
+            .flat_map(|listed| &listed.entries)
+            .find(|entry| entry.weight.is_some())
+        {
+            let hint =
+                "remove `count_heads`, and count heads with `weight = \"per_seat\"` under `[rule]`";
+            return Err(crate::invalid(
+                &draft.sources.place(entry.position),
+                "no weights with `count_heads`",
+                "one",
+                hint,
+            ));
         }
         draft.holders.values_mut().for_each(|held| *held = Amount::ONE);
     }
     let has_weights = draft.holders.values().any(|held| *held != Amount::ONE);
-    let held = |name: &String| draft.holders.get(&draft.holder_rows.get(&identity(name))?.name).copied();
+    let held =
+        |name: &String| draft.holders.get(&draft.holder_rows.get(&identity(name))?.name).copied();
     let weights = Vec::from_iter(draft.voters.iter().map(held));
     let is_cast = |entry: &Entry| match &draft.marks[entry.mark as usize].0 {
         Mark::Known(Known::Absent) => false,
-        Mark::Text(text) => !matches!(mapping.words.known(text), Some(Meaning::Absent | Meaning::NotAMember)),
+        Mark::Text(text) => {
+            !matches!(mapping.words.known(text), Some(Meaning::Absent | Meaning::NotAMember))
+        }
         _ => true,
     };
     let (mut missing, mut is_joined) = (BTreeMap::new(), false);
-    for listed in draft.proposals.iter_mut().filter(|listed| listed.is_listed || mapping.proposals.is_none()) {
+    for listed in
+        draft.proposals.iter_mut().filter(|listed| listed.is_listed || mapping.proposals.is_none())
+    {
         let joins = has_weights && listed.entries.iter().all(|entry| entry.weight.is_none());
         for entry in &mut listed.entries {
-            let (name, weight) = (&draft.voters[entry.voter as usize], weights[entry.voter as usize]);
+            let (name, weight) =
+                (&draft.voters[entry.voter as usize], weights[entry.voter as usize]);
             if weight.is_none() && !missing.contains_key(&entry.voter) && is_cast(entry) {
                 missing.insert(entry.voter, name);
             }
             if joins && weight.is_none() && is_cast(entry) {
                 let (found, fix) = match name.starts_with(ANONYMOUS) {
-                    true => {
-                        ("a secret ballot".to_owned(), "give the ballots of this proposal their weights in a column `weight`")
-                    }
-                    false => (format!("no `{name}` in {register}"), "correct the name or add it to the register"),
+                    true => (
+                        "a secret ballot".to_owned(),
+                        "give the ballots of this proposal their weights in a column `weight`",
+                    ),
+                    false => (
+                        format!("no `{name}` in {register}"),
+                        "correct the name or add it to the register",
+                    ),
                 };
                 let hint = format!("{fix}; for one vote each on all proposals, add {COUNT_HEADS}");
-                return Err(crate::invalid(&draft.sources.place(entry.position), "a weight for each voter", &found, &hint));
+                return Err(crate::invalid(
+                    &draft.sources.place(entry.position),
+                    "a weight for each voter",
+                    &found,
+                    &hint,
+                ));
             } else if joins {
                 (entry.weight, is_joined) = (weight, true);
             }
         }
     }
-    let missing = BTreeSet::from_iter(missing.into_values().filter(|name| !name.starts_with(ANONYMOUS)).cloned());
+    let missing = BTreeSet::from_iter(
+        missing.into_values().filter(|name| !name.starts_with(ANONYMOUS)).cloned(),
+    );
     if is_joined {
-        draft.note(&register, "weighing the ballots by the register", &format!("for one vote each, add {COUNT_HEADS}"));
+        draft.note(
+            &register,
+            "weighing the ballots by the register",
+            &format!("for one vote each, add {COUNT_HEADS}"),
+        );
     }
     if !missing.is_empty() {
-        let message = format!("counting the ballots of voters who are not in the register: {}", listed(&Vec::from_iter(missing)));
-        draft.warn(&register, &message, "check their spelling; the electorate that the register gives lacks them");
+        let message = format!(
+            "counting the ballots of voters who are not in the register: {}",
+            listed(&Vec::from_iter(missing))
+        );
+        draft.warn(
+            &register,
+            &message,
+            "check their spelling; the electorate that the register gives lacks them",
+        );
     }
     Ok(())
 }

@@ -32,7 +32,8 @@ const NO_NAMES: [&str; 15] = [
 /// What the column `on_behalf_of` has for a voter's own ballot.
 const ONESELF: [&str; 8] = ["", "-", "self", "myself", "own", "none", "n/a", "na"];
 
-/// Columns that are compared to tell two rows apart. In JSON, every row may bring a column of its own.
+/// Columns that are compared to tell two rows apart. In JSON, every row may bring a column of its
+/// own.
 const MAX_TELLING: usize = 200;
 
 pub fn is_among(words: &[&str], text: &str) -> bool {
@@ -48,20 +49,34 @@ pub struct RowReader<'t> {
     time: Option<usize>,
     time_of_day: Option<usize>,
     on_behalf_of: Option<usize>,
-    /// The columns whose cells show whether two rows of one name are the same, or, if they have times, of the same person.
+    /// The columns whose cells show whether two rows of one name are the same, or, if they have
+    /// times, of the same person.
     telling: Vec<usize>,
 }
 
 impl<'t> RowReader<'t> {
     /// Finds the columns, and tells the draft how the table is read.
-    pub fn new(table: &Table<'t>, columns: &'t BallotColumns, unread: &[usize], mapping: &'t Mapping, draft: &mut Draft) -> Self {
+    pub fn new(
+        table: &Table<'t>,
+        columns: &'t BallotColumns,
+        unread: &[usize],
+        mapping: &'t Mapping,
+        draft: &mut Draft,
+    ) -> Self {
         let voter = IdReader::new(&columns.voter, Role::Voter, table);
         let on_behalf_of = position(table, &columns.on_behalf_of);
-        let under = |is_fit: fn(&str) -> bool| Vec::from_iter(unread.iter().copied().filter(|at| is_fit(&table.columns[*at])));
+        let under = |is_fit: fn(&str) -> bool| {
+            Vec::from_iter(unread.iter().copied().filter(|at| is_fit(&table.columns[*at])))
+        };
         let (mut proxies, personal) = (under(is_about_proxies), under(is_personal));
         if let Some(at) = on_behalf_of.filter(|_| columns.is_proxy_guessed) {
-            let message = format!("counting each ballot for whoever is named under `{}`", table.columns[at]);
-            draft.note(table.file, &message, &format!("if not, add {} under `[ballots]` in a mapping", ignoring(table, at)));
+            let message =
+                format!("counting each ballot for whoever is named under `{}`", table.columns[at]);
+            draft.note(
+                table.file,
+                &message,
+                &format!("if not, add {} under `[ballots]` in a mapping", ignoring(table, at)),
+            );
             proxies.extend(voter.columns());
         }
         draft.sources.current().layout = (!mapping.is_stored).then(|| Layout {
@@ -107,9 +122,17 @@ impl<'t> RowReader<'t> {
         let weight = row.weight(self.weight, self.decimals())?;
         let bytes = self.telling.iter().flat_map(|column| row.text(*column).bytes().chain([0]));
         // FNV-1a.
-        let other_cells =
-            bytes.fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte.to_ascii_lowercase())).wrapping_mul(0x0100_0193));
-        Ok(Entry { voter: 0, mark: 0, weight, time: self.time(row)?, position: draft.position_of(row), other_cells })
+        let other_cells = bytes.fold(0x811c_9dc5_u32, |hash, byte| {
+            (hash ^ u32::from(byte.to_ascii_lowercase())).wrapping_mul(0x0100_0193)
+        });
+        Ok(Entry {
+            voter: 0,
+            mark: 0,
+            weight,
+            time: self.time(row)?,
+            position: draft.position_of(row),
+            other_cells,
+        })
     }
 
     fn time(&self, row: &Row) -> Result<Option<Moment>, Problems> {
@@ -126,10 +149,19 @@ impl<'t> RowReader<'t> {
         }
     }
 
-    /// Returns whose ballot a row is, or `None` if it is anonymous. `own` is the heading of a wide table's column.
-    pub fn voter(&self, row: &Row, own: &str, time: Option<Moment>, draft: &mut Draft) -> Result<Option<u32>, Problems> {
+    /// Returns whose ballot a row is, or `None` if it is anonymous. `own` is the heading of a wide
+    /// table's column.
+    pub fn voter(
+        &self,
+        row: &Row,
+        own: &str,
+        time: Option<Moment>,
+        draft: &mut Draft,
+    ) -> Result<Option<u32>, Problems> {
         let anonymous = &self.columns.anonymous;
-        if anonymous.is_all() || self.voter.columns().any(|column| anonymous.contains(row.text(column))) {
+        if anonymous.is_all()
+            || self.voter.columns().any(|column| anonymous.contains(row.text(column)))
+        {
             return Ok(None);
         } else if let Some(principal) = self.principal(row) {
             return Ok(Some(draft.voter(principal)));
@@ -141,18 +173,30 @@ impl<'t> RowReader<'t> {
             }
             Problems(problems)
         })?;
-        if !is_among(&NO_NAMES, &name) || self.mapping.is_stored || self.columns.keep.contains(&name) {
+        if !is_among(&NO_NAMES, &name)
+            || self.mapping.is_stored
+            || self.columns.keep.contains(&name)
+        {
             return Ok(Some(draft.voter(&name)));
         } else if !draft.sources.current().has_anonymous {
-            let hint = format!("if it is a member's name, add {} under `[ballots]` in a mapping", line("keep", [name.as_ref()]));
-            draft.note(&row.place(), &format!("counting each row of `{name}` as a secret ballot of its own"), &hint);
+            let hint = format!(
+                "if it is a member's name, add {} under `[ballots]` in a mapping",
+                line("keep", [name.as_ref()])
+            );
+            draft.note(
+                &row.place(),
+                &format!("counting each row of `{name}` as a secret ballot of its own"),
+                &hint,
+            );
         }
         Ok(None)
     }
 
     /// Names the columns that are not read.
     pub fn note_unread(&self, table: &Table, unread: &[usize], draft: &mut Draft) {
-        let unread = Vec::from_iter(unread.iter().map(|at| &table.columns[*at]).filter(|heading| !heading.is_empty()));
+        let unread = Vec::from_iter(
+            unread.iter().map(|at| &table.columns[*at]).filter(|heading| !heading.is_empty()),
+        );
         if unread.is_empty() || self.mapping.is_stored {
             return;
         }

@@ -1,4 +1,5 @@
-//! Checks the columns that have one value for each decision, such as its meeting, contract or title.
+//! Checks the columns that have one value for each decision, such as its meeting, contract or
+//! title.
 
 use super::rows::{ignoring, is_among};
 use crate::import::draft::{Draft, Scope};
@@ -36,7 +37,8 @@ const MAX_LENGTH: usize = 200;
 
 /// Returns those among the `unread` columns.
 pub fn find(table: &Table, unread: &[usize]) -> Vec<usize> {
-    let is_scope = |at: &usize| SCOPES.split('|').any(|name| name == plain_name(&table.columns[*at]));
+    let is_scope =
+        |at: &usize| SCOPES.split('|').any(|name| name == plain_name(&table.columns[*at]));
     let mut scopes = Vec::from_iter(unread.iter().copied().filter(is_scope));
     if let Some(title) = table.find(&["title"]).filter(|title| scopes.contains(title))
         && !table.all(|row| !is_among(&PERSONAL_TITLES, row.text(title).trim_end_matches('.')))
@@ -47,7 +49,13 @@ pub fn find(table: &Table, unread: &[usize]) -> Vec<usize> {
 }
 
 /// Refuses a row whose value is not that of the proposal's earlier rows.
-pub fn check(table: &Table, row: &Row, column: usize, proposal: usize, draft: &mut Draft) -> Result<(), Problems> {
+pub fn check(
+    table: &Table,
+    row: &Row,
+    column: usize,
+    proposal: usize,
+    draft: &mut Draft,
+) -> Result<(), Problems> {
     let (heading, value) = (&table.columns[column], row.text(column));
     let value = if value.len() > MAX_LENGTH {
         value.char_indices().nth(MAX_LENGTH).map_or(value, |(end, _)| &value[..end])
@@ -57,13 +65,25 @@ pub fn check(table: &Table, row: &Row, column: usize, proposal: usize, draft: &m
     let listed = &mut draft.proposals[proposal];
     match listed.scopes.iter().find(|scope| scope.heading.eq_ignore_ascii_case(heading)) {
         _ if value.is_empty() => {}
-        None => listed.scopes.push(Scope { heading: heading.clone(), value: value.to_owned(), place: row.place() }),
+        None => listed.scopes.push(Scope {
+            heading: heading.clone(),
+            value: value.to_owned(),
+            place: row.place(),
+        }),
         Some(first) if first.value.eq_ignore_ascii_case(value) => {}
         Some(first) => {
             let expected = format!("one decision with the id `{}`", listed.proposal.id);
-            let found = format!("`{}` under `{heading}` at {} and `{value}` at {}", first.value, first.place, row.place());
-            let (apart, together) = (draft.sources.current().proposal_line(heading), ignoring(table, column));
-            let hint = format!("under `[ballots]` in a mapping, {apart} tells them apart, and {together} makes them one");
+            let found = format!(
+                "`{}` under `{heading}` at {} and `{value}` at {}",
+                first.value,
+                first.place,
+                row.place()
+            );
+            let (apart, together) =
+                (draft.sources.current().proposal_line(heading), ignoring(table, column));
+            let hint = format!(
+                "under `[ballots]` in a mapping, {apart} tells them apart, and {together} makes them one"
+            );
             return Err(crate::invalid(&row.place(), &expected, &found, &hint));
         }
     }

@@ -1,4 +1,5 @@
-//! Reads a table of members by motions, or of motions by members. What minutes have beside the ballots is named and left out.
+//! Reads a table of members by motions, or of motions by members. What minutes have beside the
+//! ballots is named and left out.
 
 use super::headings::WEIGHT;
 use super::margins::{RESULTS, Sorted, is_no, sort_columns};
@@ -22,58 +23,110 @@ pub fn read(
     draft: &mut Draft,
 ) -> Result<bool, Problems> {
     let role = if columns.proposal.is_whole() { Role::Voter } else { Role::Proposal };
-    let free = Vec::from_iter(free.iter().copied().filter(|at| !draft.skips_total(table.file, &table.columns[*at])));
-    let Sorted { named, left_out, numbered, unread, weight, result } = sort_columns(table, columns, &free, role, mapping)?;
+    let free = Vec::from_iter(
+        free.iter().copied().filter(|at| !draft.skips_total(table.file, &table.columns[*at])),
+    );
+    let Sorted { named, left_out, numbered, unread, weight, result } =
+        sort_columns(table, columns, &free, role, mapping)?;
     let mut names = BTreeSet::new();
     if let Some(pattern) = columns.columns.as_ref().filter(|_| named.is_empty()) {
         let hint = "in `columns`, `{}` stands for the name and `*` for any text";
-        return Err(crate::invalid(table.file, &format!("columns with headings like `{pattern}`"), "none", hint));
+        return Err(crate::invalid(
+            table.file,
+            &format!("columns with headings like `{pattern}`"),
+            "none",
+            hint,
+        ));
     } else if named.is_empty() {
         return Ok(false);
     } else if let Some((_, twice)) = named.iter().find(|(_, name)| !names.insert(identity(name))) {
         let hint = "give each column a heading of its own";
-        return Err(crate::invalid(table.file, "every heading once", &format!("`{twice}` twice"), hint));
+        return Err(crate::invalid(
+            table.file,
+            "every heading once",
+            &format!("`{twice}` twice"),
+            hint,
+        ));
     }
     let mut others = [&left_out[..], &unread].concat();
     let mut reader = RowReader::new(table, columns, &others, mapping, draft);
     proxies::check(table, columns, &reader)?;
     if let Some(at) = weight {
         let hint = format!("to count heads, add {} under `[ballots]`", ignoring(table, at));
-        draft.note(table.file, &format!("reading `{}` as the weights of the ballots", table.columns[at]), &hint);
+        draft.note(
+            table.file,
+            &format!("reading `{}` as the weights of the ballots", table.columns[at]),
+            &hint,
+        );
         reader.weight = weight;
     }
     if !numbered.is_empty() && !mapping.words.names_answers() {
         let hint = "`[words]` says which numbers mean yes and no; under `[ballots]`, `polls = true` confirms it and `ignore` skips columns";
-        draft.warn(table.file, &format!("reading the numbers under {} as the options of polls", listed(&numbered)), hint);
+        draft.warn(
+            table.file,
+            &format!("reading the numbers under {} as the options of polls", listed(&numbered)),
+            hint,
+        );
     }
     reader.note_unread(table, &unread, draft);
     // In a member's row, these describe the member.
-    others.retain(|at| role == Role::Voter || !is_among(&["title", "subject"], &table.columns[*at]));
+    others
+        .retain(|at| role == Role::Voter || !is_among(&["title", "subject"], &table.columns[*at]));
     let (scopes, ids, first_id) = (scopes::find(table, &others), Vec::new(), String::new());
-    let mut sheet = Sheet { table, reader, named, role, result, scopes, weights: Vec::new(), mapping, ids, first_id };
-    let weight_row = if role == Role::Voter && columns.weight.is_none() { sheet.read_weights(columns, draft)? } else { None };
+    let mut sheet = Sheet {
+        table,
+        reader,
+        named,
+        role,
+        result,
+        scopes,
+        weights: Vec::new(),
+        mapping,
+        ids,
+        first_id,
+    };
+    let weight_row = if role == Role::Voter && columns.weight.is_none() {
+        sheet.read_weights(columns, draft)?
+    } else {
+        None
+    };
     let mut skipped = Vec::from_iter(left_out.iter().map(|at| table.columns[*at].clone()));
     let of_rows = if role == Role::Voter { Role::Proposal } else { Role::Voter };
     table.for_each(|row| {
-        let is_skipped = |label| columns.ignore.contains(label) || draft.skips_total(table.file, label);
+        let is_skipped =
+            |label| columns.ignore.contains(label) || draft.skips_total(table.file, label);
         if weight_row == Some(row.number()) || sheet.reader.labels(row).any(is_skipped) {
             return Ok(());
         }
-        let other = sheet.reader.labels(row).find(|label| is_no(of_rows, label) && !columns.keep.contains(label));
+        let other = sheet
+            .reader
+            .labels(row)
+            .find(|label| is_no(of_rows, label) && !columns.keep.contains(label));
         let Some(label) = other else { return sheet.read_row(row, draft) };
-        if of_rows == Role::Proposal || !is_among(&RESULTS, label) || !sheet.read_results(row, draft) {
+        if of_rows == Role::Proposal
+            || !is_among(&RESULTS, label)
+            || !sheet.read_results(row, draft)
+        {
             skipped.push(label.to_owned());
         }
         Ok(())
     })?;
     if let Some(first) = skipped.first() {
         let [ignore, keep] = ["ignore", "keep"].map(|key| line(key, [first.as_str()]));
-        let weights =
-            if role == Role::Proposal { "`weight` names a column of weights" } else { "a row called `Shares` gives weights" };
-        let hint = format!("under `[ballots]`, {ignore} confirms it, {keep} reads it as ballots, and {weights}");
+        let weights = if role == Role::Proposal {
+            "`weight` names a column of weights"
+        } else {
+            "a row called `Shares` gives weights"
+        };
+        let hint = format!(
+            "under `[ballots]`, {ignore} confirms it, {keep} reads it as ballots, and {weights}"
+        );
         draft.warn(
             table.file,
-            &format!("leaving out what seems to be neither a motion nor a voter: {}", listed(&skipped)),
+            &format!(
+                "leaving out what seems to be neither a motion nor a voter: {}",
+                listed(&skipped)
+            ),
             &hint,
         );
     }
@@ -100,11 +153,18 @@ struct Sheet<'t> {
 
 impl Sheet<'_> {
     /// Reads the row that gives the weights of the voters above it, and returns its number.
-    fn read_weights(&mut self, columns: &BallotColumns, draft: &mut Draft) -> Result<Option<usize>, Problems> {
+    fn read_weights(
+        &mut self,
+        columns: &BallotColumns,
+        draft: &mut Draft,
+    ) -> Result<Option<usize>, Problems> {
         let mut number = None;
         self.table.for_each(|row| {
-            let is_free = |label: &&str| !columns.ignore.contains(label) && !columns.keep.contains(label);
-            let Some(label) = self.reader.labels(row).filter(is_free).find(|label| is_among(&WEIGHT, label)) else {
+            let is_free =
+                |label: &&str| !columns.ignore.contains(label) && !columns.keep.contains(label);
+            let Some(label) =
+                self.reader.labels(row).filter(is_free).find(|label| is_among(&WEIGHT, label))
+            else {
                 return Ok(());
             };
             if self.named.iter().all(|(at, _)| Figure::read(row.text(*at)).is_none()) {
@@ -117,9 +177,17 @@ impl Sheet<'_> {
                     "put each meeting into a file of its own",
                 ));
             }
-            self.weights = self.named.iter().map(|(at, _)| row.amount(*at, self.reader.decimals())).collect::<Result<_, _>>()?;
+            self.weights = self
+                .named
+                .iter()
+                .map(|(at, _)| row.amount(*at, self.reader.decimals()))
+                .collect::<Result<_, _>>()?;
             let hint = format!("to count heads, add {} under `[ballots]`", line("ignore", [label]));
-            draft.note(&row.place(), &format!("reading `{label}` as the weights of the ballots"), &hint);
+            draft.note(
+                &row.place(),
+                &format!("reading `{label}` as the weights of the ballots"),
+                &hint,
+            );
             Ok(())
         })?;
         Ok(number)
@@ -127,19 +195,27 @@ impl Sheet<'_> {
 
     fn read_row(&mut self, row: &Row, draft: &mut Draft) -> Result<(), Problems> {
         let entry = self.reader.entry(row, draft)?;
-        let of_columns = if self.role == Role::Proposal { &self.reader.proposal } else { &self.reader.voter };
+        let of_columns =
+            if self.role == Role::Proposal { &self.reader.proposal } else { &self.reader.voter };
         let first_id = of_columns.read(row, self.named[0].1, entry.time)?;
         if first_id != self.first_id {
             self.ids.clear();
             for (_, name) in &self.named {
                 let id = of_columns.read(row, name, entry.time)?;
-                self.ids.push(if self.role == Role::Proposal { draft.proposal_position(&id) } else { draft.voter(&id) as usize });
+                self.ids.push(if self.role == Role::Proposal {
+                    draft.proposal_position(&id)
+                } else {
+                    draft.voter(&id) as usize
+                });
             }
             self.first_id = first_id.into_owned();
         }
         let (own_voter, own_proposal) = match self.role {
             Role::Proposal => (self.reader.voter(row, "", entry.time, draft)?, None),
-            Role::Voter => (None, Some(draft.proposal_position(&self.reader.proposal.read(row, "", entry.time)?))),
+            Role::Voter => (
+                None,
+                Some(draft.proposal_position(&self.reader.proposal.read(row, "", entry.time)?)),
+            ),
         };
         let is_blank_absent = self.mapping.words.known("").is_none();
         for (nth, ((at, _), id)) in self.named.iter().zip(&self.ids).enumerate() {
@@ -147,16 +223,24 @@ impl Sheet<'_> {
                 "" if is_blank_absent => Mark::Known(Known::Absent),
                 text => Mark::Text(text.to_owned()),
             };
-            let voter = own_proposal.map(|_| *id as u32).or(own_voter).unwrap_or_else(|| draft.anonymous_voter());
+            let voter = own_proposal
+                .map(|_| *id as u32)
+                .or(own_voter)
+                .unwrap_or_else(|| draft.anonymous_voter());
             let (proposal, mark) = (own_proposal.unwrap_or(*id), draft.mark(mark, || row.place()));
-            self.scopes.iter().try_for_each(|column| scopes::check(self.table, row, *column, proposal, draft))?;
+            self.scopes
+                .iter()
+                .try_for_each(|column| scopes::check(self.table, row, *column, proposal, draft))?;
             let weight = self.weights.get(nth).copied().unwrap_or(entry.weight);
             draft.proposals[proposal].entries.push(Entry { voter, mark, weight, ..entry });
             draft.proposals[proposal].has_roll = true;
         }
         if let Some((proposal, column)) = own_proposal.zip(self.result) {
             let hint = "list it under `[outcomes]` in the mapping, or the column under `ignore`";
-            let outcome = self.mapping.outcome(row.text(column)).ok_or_else(|| row.error(column, "a known outcome", hint))?;
+            let outcome = self
+                .mapping
+                .outcome(row.text(column))
+                .ok_or_else(|| row.error(column, "a known outcome", hint))?;
             update(&mut draft.proposals[proposal].proposal.outcome, outcome);
         }
         Ok(())
@@ -164,11 +248,22 @@ impl Sheet<'_> {
 
     /// Reads a row of outcomes below the ballots, and returns whether all its words are known.
     fn read_results(&self, row: &Row, draft: &mut Draft) -> bool {
-        let outcomes: Option<Vec<_>> = self.named.iter().map(|(at, _)| self.mapping.outcome(row.text(*at))).collect();
+        let outcomes: Option<Vec<_>> =
+            self.named.iter().map(|(at, _)| self.mapping.outcome(row.text(*at))).collect();
         let Some(outcomes) = outcomes.filter(|_| !self.ids.is_empty()) else { return false };
-        self.ids.iter().zip(outcomes).for_each(|(id, outcome)| update(&mut draft.proposals[*id].proposal.outcome, outcome));
-        let message = format!("reading the row `{}` as the outcomes", String::from_iter(self.reader.labels(row)));
-        draft.note(&row.place(), &message, "`ignore` under `[ballots]` leaves it out, and `keep` makes it a voter");
+        self.ids
+            .iter()
+            .zip(outcomes)
+            .for_each(|(id, outcome)| update(&mut draft.proposals[*id].proposal.outcome, outcome));
+        let message = format!(
+            "reading the row `{}` as the outcomes",
+            String::from_iter(self.reader.labels(row))
+        );
+        draft.note(
+            &row.place(),
+            &message,
+            "`ignore` under `[ballots]` leaves it out, and `keep` makes it a voter",
+        );
         true
     }
 }

@@ -1,4 +1,5 @@
-//! Finds the lists of objects in JSON or JSON Lines, and presents each object as a row. Numbers keep all their digits.
+//! Finds the lists of objects in JSON or JSON Lines, and presents each object as a row. Numbers
+//! keep all their digits.
 
 mod nested;
 
@@ -45,7 +46,8 @@ const WRAPPERS: [&str; 6] = ["data", "result", "votes", "proposals", "proposal",
 /// Levels of nesting that are followed.
 const MAX_DEPTH: usize = 6;
 
-/// An object with a path of more bytes is kept as one value: each column inside it would repeat the path.
+/// An object with a path of more bytes is kept as one value: each column inside it would repeat the
+/// path.
 const MAX_PREFIX: usize = 500;
 
 /// The different paths that the objects of one list may have.
@@ -102,36 +104,63 @@ fn text_of(value: &RawValue) -> Cow<'_, str> {
         "null" => "".into(),
         text if !text.starts_with('"') => text.into(),
         text if !text.contains('\\') => text[1..text.len() - 1].trim_matches(is_blank).into(),
-        text => serde_json::from_str::<String>(text).unwrap_or_default().trim_matches(is_blank).to_owned().into(),
+        text => serde_json::from_str::<String>(text)
+            .unwrap_or_default()
+            .trim_matches(is_blank)
+            .to_owned()
+            .into(),
     }
 }
 
 /// Returns the items of a cell that holds a list, as JSON or Python writes it.
 pub fn parse_list(cell: &str) -> Vec<String> {
-    let items = |text: &str| elements(text).into_iter().map(|item| text_of(item).into_owned()).collect::<Vec<String>>();
-    Some(items(cell)).filter(|items| !items.is_empty()).unwrap_or_else(|| items(&cell.replace('\'', "\"")))
+    let items = |text: &str| {
+        elements(text).into_iter().map(|item| text_of(item).into_owned()).collect::<Vec<String>>()
+    };
+    Some(items(cell))
+        .filter(|items| !items.is_empty())
+        .unwrap_or_else(|| items(&cell.replace('\'', "\"")))
 }
 
 /// Returns the entries of the object in a cell, or of each object of the list in it.
 pub fn parse_objects(cell: &str) -> Vec<BTreeMap<String, String>> {
-    let objects = if cell.starts_with('[') { elements(cell) } else { Vec::from_iter(serde_json::from_str::<&RawValue>(cell)) };
+    let objects = if cell.starts_with('[') {
+        elements(cell)
+    } else {
+        Vec::from_iter(serde_json::from_str::<&RawValue>(cell))
+    };
     objects
         .into_iter()
-        .map(|object| entries(object).into_iter().map(|(key, value)| (key.into_owned(), text_of(value).into_owned())).collect())
+        .map(|object| {
+            entries(object)
+                .into_iter()
+                .map(|(key, value)| (key.into_owned(), text_of(value).into_owned()))
+                .collect()
+        })
         .collect()
 }
 
 /// Returns the columns and rows of each table in the text.
-pub fn find_tables<'t>(file: &str, text: &'t str) -> Result<Vec<(Vec<String>, Rows<'t>)>, Problems> {
-    let values = serde_json::Deserializer::from_str(text).into_iter::<&RawValue>().collect::<Result<Vec<_>, _>>();
+pub fn find_tables<'t>(
+    file: &str,
+    text: &'t str,
+) -> Result<Vec<(Vec<String>, Rows<'t>)>, Problems> {
+    let values = serde_json::Deserializer::from_str(text)
+        .into_iter::<&RawValue>()
+        .collect::<Result<Vec<_>, _>>();
     let values = values.map_err(|error| {
-        let (place, message) = (format!("{file}:{}:{}", error.line(), error.column()), error.to_string());
+        let (place, message) =
+            (format!("{file}:{}:{}", error.line(), error.column()), error.to_string());
         match error.is_eof() {
-            true => {
-                crate::invalid(&place, "more JSON", "the end of the file", "the file is cut off: export or download it again")
-            }
+            true => crate::invalid(
+                &place,
+                "more JSON",
+                "the end of the file",
+                "the file is cut off: export or download it again",
+            ),
             false => {
-                let found = format!("an error: {}", message.split(" at line ").next().unwrap_or_default());
+                let found =
+                    format!("an error: {}", message.split(" at line ").next().unwrap_or_default());
                 crate::invalid(&place, "valid JSON", &found, "correct it, or export the file again")
             }
         }
@@ -152,13 +181,18 @@ fn collect<'t>(value: &'t RawValue, depth: usize, tables: &mut Vec<Rows<'t>>) {
         return collect_list(elements(value.get()), depth, tables);
     }
     let (entries, n_before) = (entries(value), tables.len());
-    let is_keyed = |(key, value): &(Cow<str>, &RawValue)| is_object(value) && !WRAPPERS.contains(&key.as_ref());
+    let is_keyed = |(key, value): &(Cow<str>, &RawValue)| {
+        is_object(value) && !WRAPPERS.contains(&key.as_ref())
+    };
     if !entries.is_empty() && entries.iter().all(is_keyed) {
         let objects = entries.into_iter().map(|(key, value)| (Some(key), value)).collect();
         return tables.push(Rows { objects, ..Rows::default() });
     }
     let is_row = entries.iter().any(|(key, _)| key == "id" || key == "onchainId");
-    for (key, inner) in entries.into_iter().filter(|(key, _)| !is_row || WRAPPERS.contains(&key.as_ref()) && key != "proposal") {
+    for (key, inner) in entries
+        .into_iter()
+        .filter(|(key, _)| !is_row || WRAPPERS.contains(&key.as_ref()) && key != "proposal")
+    {
         let n_found = tables.len();
         collect(inner, depth + 1, tables);
         if let ([rows], true) = (&mut tables[n_found..], is_list(inner)) {
@@ -175,24 +209,38 @@ fn collect_list<'t>(mut items: Vec<&'t RawValue>, depth: usize, tables: &mut Vec
     let is_page = |item: &&RawValue| {
         let entries = entries(item);
         let has = |wanted: &&str| entries.iter().any(|(key, _)| key == wanted);
-        is_list(item) || entries.len() == 1 && WRAPPERS.iter().any(has) || ["next", "results"].iter().all(has)
+        is_list(item)
+            || entries.len() == 1 && WRAPPERS.iter().any(has)
+            || ["next", "results"].iter().all(has)
     };
     items.retain(|item| item.get() != "null");
     if items.first().is_some_and(is_page) {
         // A table takes far more memory than an empty page takes bytes.
-        let is_empty = |page: &RawValue| page.get().bytes().all(|byte| b"[]{}, \t\r\n".contains(&byte));
+        let is_empty =
+            |page: &RawValue| page.get().bytes().all(|byte| b"[]{}, \t\r\n".contains(&byte));
         items.dedup_by(|page, _| is_empty(page));
         items.into_iter().for_each(|page| collect(page, depth + 1, tables));
     } else if items.iter().all(|item| is_object(item)) {
-        tables.push(Rows { objects: items.into_iter().map(|item| (None, item)).collect(), ..Rows::default() });
+        tables.push(Rows {
+            objects: items.into_iter().map(|item| (None, item)).collect(),
+            ..Rows::default()
+        });
     }
 }
 
-/// Visits each value of an object, and those of the objects in it, under its dotted path after `path`, which is left as it was. An
-/// object whose keys are numbers is data, such as a split ballot, and stays one value.
-fn flatten<'t>(object: &'t RawValue, path: &mut String, depth: usize, visit: &mut dyn FnMut(&str, &'t RawValue)) {
+/// Visits each value of an object, and those of the objects in it, under its dotted path after
+/// `path`, which is left as it was. An object whose keys are numbers is data, such as a split
+/// ballot, and stays one value.
+fn flatten<'t>(
+    object: &'t RawValue,
+    path: &mut String,
+    depth: usize,
+    visit: &mut dyn FnMut(&str, &'t RawValue),
+) {
     let start = path.len();
-    for (key, value) in entries(object).into_iter().filter(|(key, _)| depth == 0 || key.parse::<u64>().is_err()) {
+    for (key, value) in
+        entries(object).into_iter().filter(|(key, _)| depth == 0 || key.parse::<u64>().is_err())
+    {
         path.push_str(key.trim());
         visit(path, value);
         if is_object(value) && depth < MAX_DEPTH && path.len() <= MAX_PREFIX {
@@ -208,7 +256,8 @@ fn flatten<'t>(object: &'t RawValue, path: &mut String, depth: usize, visit: &mu
 struct Columns {
     names: Vec<String>,
     positions: BTreeMap<String, usize>,
-    /// The position after the last that was found: most objects have the same keys in the same order.
+    /// The position after the last that was found: most objects have the same keys in the same
+    /// order.
     expected: usize,
 }
 
@@ -230,8 +279,16 @@ impl Columns {
 
     fn check(&self, file: &str) -> Result<(), Problems> {
         let Some(last) = self.names.get(MAX_COLUMNS) else { return Ok(()) };
-        let (expected, found) = (format!("at most {MAX_COLUMNS} different keys in a list"), format!("more, such as `{last}`"));
-        Err(crate::invalid(file, &expected, &found, "export names and ids as values rather than as keys, or leave them out"))
+        let (expected, found) = (
+            format!("at most {MAX_COLUMNS} different keys in a list"),
+            format!("more, such as `{last}`"),
+        );
+        Err(crate::invalid(
+            file,
+            &expected,
+            &found,
+            "export names and ids as values rather than as keys, or leave them out",
+        ))
     }
 }
 
@@ -251,14 +308,21 @@ fn fill(cell: &mut String, value: &RawValue) {
     text_of(value).as_ref().clone_into(cell);
 }
 
-pub fn for_each(rows: &Rows, names: &[String], cells: &mut [String], visit: Visitor) -> Result<(), Problems> {
+pub fn for_each(
+    rows: &Rows,
+    names: &[String],
+    cells: &mut [String],
+    visit: Visitor,
+) -> Result<(), Problems> {
     if let Some(nesting) = &rows.nesting {
         return nesting.for_each(rows, cells, visit);
     }
-    let (mut columns, mut path, mut filled) = (Columns::default(), String::new(), Vec::<usize>::new());
+    let (mut columns, mut path, mut filled) =
+        (Columns::default(), String::new(), Vec::<usize>::new());
     names.iter().for_each(|name| columns.add(name));
     for ((key, object), number) in rows.objects.iter().zip(1..) {
-        // Clearing every cell would take rows times columns steps where each object has its own keys.
+        // Clearing every cell would take rows times columns steps where each object has its own
+        // keys.
         filled.drain(..).for_each(|at| cells[at].clear());
         key.iter().for_each(|key| key.as_ref().clone_into(&mut cells[0]));
         flatten(object, &mut path, 0, &mut |path, value| {

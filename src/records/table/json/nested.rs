@@ -1,4 +1,5 @@
-//! Presents the items of lists inside a table's objects as rows, with the fields of the objects around them.
+//! Presents the items of lists inside a table's objects as rows, with the fields of the objects
+//! around them.
 
 use super::{Columns, KEY_COLUMN, MAX_DEPTH, Rows, elements, fill, flatten, is_list, is_object};
 use crate::table::{Body, Table, Visitor};
@@ -10,14 +11,16 @@ use std::collections::{BTreeMap, BTreeSet};
 const LIST_SIGN: &str = "[]";
 
 /// Fields that usually name a voter, the likeliest first.
-const VOTER_FIELDS: [&str; 8] = ["voter.id", "voter.address", "voter", "owner", "member", "address", "signer", "name"];
+const VOTER_FIELDS: [&str; 8] =
+    ["voter.id", "voter.address", "voter", "owner", "member", "address", "signer", "name"];
 
 /// The objects of the table, and then the items of each list on the way to the rows.
 pub struct Nesting(Vec<Level>);
 
 #[derive(Default)]
 struct Level {
-    /// The path of each cell that its objects fill. An empty path stands for an item that is no object.
+    /// The path of each cell that its objects fill. An empty path stands for an item that is no
+    /// object.
     cells: Vec<(String, usize)>,
     /// The path of the list that holds the next level.
     list: Option<String>,
@@ -46,7 +49,9 @@ impl<'t> Survey<'t> {
 
     fn column(&self, heading: &str) -> Option<&String> {
         let names = || self.columns.names.iter();
-        names().find(|name| *name == heading).or_else(|| names().find(|name| name.to_lowercase() == heading.to_lowercase()))
+        names()
+            .find(|name| *name == heading)
+            .or_else(|| names().find(|name| name.to_lowercase() == heading.to_lowercase()))
     }
 
     fn items(&self, list: &str) -> Vec<&'t RawValue> {
@@ -60,12 +65,19 @@ fn items(list: &RawValue) -> impl Iterator<Item = &RawValue> {
 
 /// Returns the rest of a heading that leads into a list.
 fn inside<'h>(list: &str, heading: &'h str) -> Option<&'h str> {
-    let (_, rest) = heading.split_at_checked(list.len()).filter(|(start, _)| start.eq_ignore_ascii_case(list))?;
-    if rest == LIST_SIGN { Some("") } else { rest.strip_prefix(LIST_SIGN).unwrap_or(rest).strip_prefix('.') }
+    let (_, rest) = heading
+        .split_at_checked(list.len())
+        .filter(|(start, _)| start.eq_ignore_ascii_case(list))?;
+    if rest == LIST_SIGN {
+        Some("")
+    } else {
+        rest.strip_prefix(LIST_SIGN).unwrap_or(rest).strip_prefix('.')
+    }
 }
 
 impl<'t> Table<'t> {
-    /// Returns a table of just these columns, if some of them lead into a list and the others exist.
+    /// Returns a table of just these columns, if some of them lead into a list and the others
+    /// exist.
     ///
     /// # Errors
     /// When they lead into two lists side by side, or to a field that a list's items lack.
@@ -73,17 +85,21 @@ impl<'t> Table<'t> {
         let Body::Json(rows) = &self.body else { return Ok(None) };
         // A mapping may name one column twice.
         let mut seen = BTreeSet::new();
-        let headings = &Vec::from_iter(headings.iter().copied().filter(|heading| seen.insert(*heading)))[..];
+        let headings =
+            &Vec::from_iter(headings.iter().copied().filter(|heading| seen.insert(*heading)))[..];
         let missing = || headings.iter().filter(|heading| self.column(heading).is_none());
         let own_list = |heading| inside(rows.key.as_deref()?, heading);
-        let below_own_list: Option<Vec<&str>> = headings.iter().map(|heading| own_list(heading)).collect();
+        let below_own_list: Option<Vec<&str>> =
+            headings.iter().map(|heading| own_list(heading)).collect();
         let (objects, paths) = match (below_own_list, rows.parent) {
             _ if missing().next().is_none() => return Ok(None),
             (Some(paths), Some(_)) => (rows.objects.clone(), paths),
             (None, Some(parent)) if missing().any(|heading| own_list(heading).is_some()) => {
                 (vec![(None, parent)], headings.to_vec())
             }
-            _ if missing().all(|heading| self.columns.iter().any(|list| inside(list, heading).is_some())) => {
+            _ if missing()
+                .all(|heading| self.columns.iter().any(|list| inside(list, heading).is_some())) =>
+            {
                 (rows.objects.clone(), headings.to_vec())
             }
             _ => return Ok(None),
@@ -94,7 +110,12 @@ impl<'t> Table<'t> {
         }
         let nesting = Nesting::find(self.file, survey, headings, paths)?;
         Ok(nesting.map(|nesting| {
-            let body = Body::Json(Rows { objects, key: rows.key.clone(), parent: None, nesting: Some(nesting) });
+            let body = Body::Json(Rows {
+                objects,
+                key: rows.key.clone(),
+                parent: None,
+                nesting: Some(nesting),
+            });
             let columns = headings.iter().map(|heading| heading.trim().to_owned()).collect();
             Table::new(self.file, columns, body, self.notation)
         }))
@@ -106,8 +127,12 @@ impl<'t> Table<'t> {
         let survey = Survey::of(rows.objects.iter().map(|(_, object)| *object));
         let fields = survey.lists.keys().map(|list| (list, Survey::of(survey.items(list))));
         let likeliest = |(list, fields): (&String, Survey)| {
-            let voter = VOTER_FIELDS.iter().zip(0..).find_map(|(field, rank)| Some((rank, fields.column(field)?)));
-            let (rank, field) = voter.or(fields.columns.names.first().map(|first| (VOTER_FIELDS.len(), first)))?;
+            let voter = VOTER_FIELDS
+                .iter()
+                .zip(0..)
+                .find_map(|(field, rank)| Some((rank, fields.column(field)?)));
+            let (rank, field) =
+                voter.or(fields.columns.names.first().map(|first| (VOTER_FIELDS.len(), first)))?;
             Some((rank, list.clone(), field.clone()))
         };
         let (_, list, field) = fields.filter_map(likeliest).min()?;
@@ -118,30 +143,55 @@ impl<'t> Table<'t> {
 }
 
 impl Nesting {
-    /// Follows the `paths` of the `headings` from list to list. Returns nothing if the outermost objects lack one.
-    fn find<'t>(file: &str, mut survey: Survey<'t>, headings: &[&str], paths: Vec<&str>) -> Result<Option<Nesting>, Problems> {
+    /// Follows the `paths` of the `headings` from list to list. Returns nothing if the outermost
+    /// objects lack one.
+    fn find<'t>(
+        file: &str,
+        mut survey: Survey<'t>,
+        headings: &[&str],
+        paths: Vec<&str>,
+    ) -> Result<Option<Nesting>, Problems> {
         let mut pending = Vec::from_iter(paths.into_iter().map(str::trim).zip(0..));
         let mut levels = Vec::<Level>::new();
         while levels.len() <= MAX_DEPTH {
             survey.columns.check(file)?;
             let mut level = Level::default();
             for (path, at) in std::mem::take(&mut pending) {
-                let inner = || survey.lists.keys().find_map(|list| Some((list, inside(list, path)?)));
-                if let Some(column) = survey.column(path).cloned().or(path.is_empty().then(String::new)) {
+                let inner =
+                    || survey.lists.keys().find_map(|list| Some((list, inside(list, path)?)));
+                if let Some(column) =
+                    survey.column(path).cloned().or(path.is_empty().then(String::new))
+                {
                     level.cells.push((column, at));
                 } else if let Some((list, rest)) = inner() {
-                    if let Some(other) = level.list.replace(list.clone()).filter(|other| other != list) {
-                        let (found, hint) = (format!("`{other}` and `{list}`"), "take all of a table's columns from one list");
-                        return Err(crate::invalid(file, "one list of ballots in the mapping", &found, hint));
+                    if let Some(other) =
+                        level.list.replace(list.clone()).filter(|other| other != list)
+                    {
+                        let (found, hint) = (
+                            format!("`{other}` and `{list}`"),
+                            "take all of a table's columns from one list",
+                        );
+                        return Err(crate::invalid(
+                            file,
+                            "one list of ballots in the mapping",
+                            &found,
+                            hint,
+                        ));
                     }
                     pending.push((rest, at));
                 } else if levels.is_empty() {
                     return Ok(None);
                 } else {
                     let fields = Vec::from_iter(survey.columns.names.iter().map(String::as_str));
-                    let hint = nearest_or_all(path, &fields).unwrap_or("write `[]` after a list of plain values".to_owned());
+                    let hint = nearest_or_all(path, &fields)
+                        .unwrap_or("write `[]` after a list of plain values".to_owned());
                     let found = format!("no `{path}` in the items of the list");
-                    return Err(crate::invalid(file, &format!("the column `{}` of the mapping", headings[at]), &found, &hint));
+                    return Err(crate::invalid(
+                        file,
+                        &format!("the column `{}` of the mapping", headings[at]),
+                        &found,
+                        &hint,
+                    ));
                 }
             }
             let items = level.list.as_ref().map(|list| survey.items(list)).unwrap_or_default();
@@ -155,7 +205,12 @@ impl Nesting {
     }
 
     /// A row's number is that of its outermost object.
-    pub fn for_each(&self, rows: &Rows, cells: &mut [String], visit: Visitor) -> Result<(), Problems> {
+    pub fn for_each(
+        &self,
+        rows: &Rows,
+        cells: &mut [String],
+        visit: Visitor,
+    ) -> Result<(), Problems> {
         for ((key, object), number) in rows.objects.iter().zip(1..) {
             expand(&self.0, object, key.as_deref(), cells, &mut |cells| visit(cells, number))?;
         }
@@ -178,7 +233,11 @@ fn expand(
     }
     let mut list = None;
     let mut take = |path: &str, value| {
-        level.cells.iter().filter(|(wanted, _)| wanted == path).for_each(|(_, at)| fill(&mut cells[*at], value));
+        level
+            .cells
+            .iter()
+            .filter(|(wanted, _)| wanted == path)
+            .for_each(|(_, at)| fill(&mut cells[*at], value));
         if level.list.as_deref() == Some(path) {
             list = Some(value);
         }

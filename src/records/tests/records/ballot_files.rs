@@ -14,7 +14,10 @@ fn poll(imported: &Imported) -> Poll {
 }
 
 fn choices(imported: &Imported) -> Vec<String> {
-    rows(imported, "ballots.csv").iter().map(|row| row.split(',').nth(2).expect("the test's input is valid").to_owned()).collect()
+    rows(imported, "ballots.csv")
+        .iter()
+        .map(|row| row.split(',').nth(2).expect("the test's input is valid").to_owned())
+        .collect()
 }
 
 #[test]
@@ -34,7 +37,10 @@ fn the_layouts_of_other_programs_give_the_same_election() {
     ] {
         let imported = import(&[("e.blt", text)]);
         let Poll { proposal, options, .. } = poll(&imported);
-        assert_eq!([proposal, options.join("|"), choices(&imported).join(" ")], ["Ward 1", "Ash (Ind)|Elm", "2>1 2>1 1"]);
+        assert_eq!(
+            [proposal, options.join("|"), choices(&imported).join(" ")],
+            ["Ward 1", "Ash (Ind)|Elm", "2>1 2>1 1"]
+        );
     }
 }
 
@@ -51,7 +57,13 @@ fn a_blt_file_that_is_cut_anywhere_or_names_no_candidate_is_refused() {
     for length in 0..ELECTION.trim_end().len() {
         assert!(try_import(&[("e.blt", &ELECTION[..length])]).is_err(), "{length}");
     }
-    for (from, to) in [("1 3 0", "1 5 0"), ("1=3 0", "1=3"), ("(b)", "(a)"), ("4 2", "4 0"), ("\"Board\"", "Oak\nBoard")] {
+    for (from, to) in [
+        ("1 3 0", "1 5 0"),
+        ("1=3 0", "1=3"),
+        ("(b)", "(a)"),
+        ("4 2", "4 0"),
+        ("\"Board\"", "Oak\nBoard"),
+    ] {
         assert!(try_import(&[("e.blt", &ELECTION.replace(from, to))]).is_err(), "{to}");
     }
 }
@@ -59,12 +71,25 @@ fn a_blt_file_that_is_cut_anywhere_or_names_no_candidate_is_refused() {
 #[test]
 fn a_budget_keeps_its_projects_and_nothing_about_its_voters() {
     let imported = import(&[("town.txt", BUDGET)]);
-    assert_eq!(rows(&imported, "ballots.csv")[..2], ["town,anonymous ballot 1,1+2,,", "town,anonymous ballot 2,1+2,,"]);
-    assert!(rows(&imported, "proposals.csv")[0].starts_with("town,2020-06-08,,,x: Park; north|y: Pool|z: Trees,"));
+    assert_eq!(
+        rows(&imported, "ballots.csv")[..2],
+        ["town,anonymous ballot 1,1+2,,", "town,anonymous ballot 2,1+2,,"]
+    );
+    assert!(
+        rows(&imported, "proposals.csv")[0]
+            .starts_with("town,2020-06-08,,,x: Park; north|y: Pool|z: Trees,")
+    );
     assert_eq!((poll(&imported).recorded, rows(&imported, "problems.csv").len()), (vec![1, 3], 0));
     let cut = import(&[("town.pb", BUDGET.trim_end_matches("95;77;z\n"))]);
-    assert_eq!(Vec::from_iter(cut.summary.discrepancies.iter().map(|it| &it.total)), ["ballots", "option_3"]);
-    for wrong in [BUDGET.replace(";z\n", ";w\n"), BUDGET.replace("95;", "94;"), BUDGET.replace(";77;z\n", ";7")] {
+    assert_eq!(
+        Vec::from_iter(cut.summary.discrepancies.iter().map(|it| &it.total)),
+        ["ballots", "option_3"]
+    );
+    for wrong in [
+        BUDGET.replace(";z\n", ";w\n"),
+        BUDGET.replace("95;", "94;"),
+        BUDGET.replace(";77;z\n", ";7"),
+    ] {
         assert!(try_import(&[("town.pb", &wrong)]).is_err());
     }
 }
@@ -79,9 +104,15 @@ fn each_rule_of_pabulib_funds_its_own_projects() {
         ("equalshares", &[1]),
         ("equalshares/add1", &[1, 3]),
     ] {
-        assert_eq!(poll(&import(&[("town.pb", &BUDGET.replace("greedy", rule))])).leaders[0], funded, "{rule}");
+        assert_eq!(
+            poll(&import(&[("town.pb", &BUDGET.replace("greedy", rule))])).leaders[0],
+            funded,
+            "{rule}"
+        );
     }
-    for (project, funded) in [("w;9;0;Well;1", &[1, 3, 4][..]), ("w;9;0;Well;0", &[1, 3]), ("w;10;0;Well;1", &[1, 3])] {
+    for (project, funded) in
+        [("w;9;0;Well;1", &[1, 3, 4][..]), ("w;9;0;Well;0", &[1, 3]), ("w;10;0;Well;1", &[1, 3])]
+    {
         let text = BUDGET.replace("VOTES", &format!("{project}\nVOTES"));
         assert_eq!(poll(&import(&[("town.pb", &text)])).leaders[0], funded, "{project}");
     }
@@ -98,9 +129,11 @@ fn stated_winners_may_break_a_tie_and_nothing_else() {
         ([0, 1], "a\n2;a,b", "town,winner_differs,b,a"),
         ([0, 0], "a\n2;a,b", "town,winner_differs,none,a"),
     ] {
-        let projects = format!("project_id;cost;selected\na;60;{}\nb;60;{}", selected[0], selected[1]);
-        let text =
-            format!("META\nbudget;100\nvote_type;approval\nrule;greedy\nPROJECTS\n{projects}\nVOTES\nvoter_id;vote\n1;{votes}\n");
+        let projects =
+            format!("project_id;cost;selected\na;60;{}\nb;60;{}", selected[0], selected[1]);
+        let text = format!(
+            "META\nbudget;100\nvote_type;approval\nrule;greedy\nPROJECTS\n{projects}\nVOTES\nvoter_id;vote\n1;{votes}\n"
+        );
         assert_eq!(rows(&import(&[("town.pb", &text)]), "problems.csv").concat(), expected);
     }
 }
@@ -114,7 +147,10 @@ fn points_and_ranks_give_the_scores_that_pabulib_states() {
         ("scoring", "vote;points\n1;a,b;0,2\n2;;\n", [0, 2, 0], [1, 1, 0], 0),
     ] {
         let projects = String::from_iter(
-            ["a", "b", "c"].iter().zip(0..).map(|(id, at)| format!("{id};1;{};{}\n", n_voters[at], scores[at])),
+            ["a", "b", "c"]
+                .iter()
+                .zip(0..)
+                .map(|(id, at)| format!("{id};1;{};{}\n", n_voters[at], scores[at])),
         );
         let text = format!(
             "META\nkey;value\nbudget;1\nvote_type;{vote_type}\nrule;greedy\nPROJECTS\nproject_id;cost;votes;score\n{projects}VOTES\nvoter_id;{votes}"

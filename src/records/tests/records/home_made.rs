@@ -20,9 +20,15 @@ fn what_minutes_have_beside_the_ballots_is_named_and_left_out() {
     ] {
         let table = format!("Name,{heading},Roof\nAsh,{cell},yes\nIn favour,,1\n");
         assert_eq!(ballots(&[("v.csv", &table), WIDE]), ["Roof,Ash,yes,,"]);
-        assert!(notes(&[("v.csv", &table), WIDE]).contains(&format!("`{heading}`, `In favour`")), "{heading}");
+        assert!(
+            notes(&[("v.csv", &table), WIDE]).contains(&format!("`{heading}`, `In favour`")),
+            "{heading}"
+        );
     }
-    let kept = [("v.csv", "Name,Proxy,Roof\nAsh,no,yes\n"), ("m.toml", "[ballots]\nvoter = 'Name'\nkeep = 'Proxy'")];
+    let kept = [
+        ("v.csv", "Name,Proxy,Roof\nAsh,no,yes\n"),
+        ("m.toml", "[ballots]\nvoter = 'Name'\nkeep = 'Proxy'"),
+    ];
     assert_eq!(ballots(&kept), ["Proxy,Ash,no,,", "Roof,Ash,yes,,"]);
     assert_eq!(notes(&kept), "");
 }
@@ -32,15 +38,27 @@ fn shares_are_weights_and_results_are_outcomes() {
     let by_member = [("v.csv", "Name,Shares,Roof\nAsh,100,yes\nElm,20,no\nResult,,yes\n"), WIDE];
     assert_eq!(ballots(&by_member), ["Roof,Ash,yes,100,", "Roof,Elm,no,20,"]);
     assert_eq!(rows(&import(&by_member), "proposals.csv"), ["Roof,,,,,,120,,,passed"]);
-    let by_motion = [("v.csv", "Motion,Ash,Result\nRoof,no,lost\nPresent,yes,\n"), ("m.toml", "ballots.proposal = 'Motion'")];
+    let by_motion = [
+        ("v.csv", "Motion,Ash,Result\nRoof,no,lost\nPresent,yes,\n"),
+        ("m.toml", "ballots.proposal = 'Motion'"),
+    ];
     assert_eq!(rows(&import(&by_motion), "proposals.csv"), ["Roof,,,,,,1,,,failed"]);
-    let weighed = [("v.csv", "Motion,Ash,Elm,Board decision\nRoof,yes,no,yes\nShares,100,20,\n"), by_motion[1]];
+    let weighed = [
+        ("v.csv", "Motion,Ash,Elm,Board decision\nRoof,yes,no,yes\nShares,100,20,\n"),
+        by_motion[1],
+    ];
     assert_eq!(ballots(&weighed), ["Roof,Ash,yes,100,", "Roof,Elm,no,20,"]);
-    for (result, n_differing, is_known) in
-        [("Carried unanimously", 1, true), ("Not carried", 0, true), ("Noted", 0, false), ("3", 0, false)]
-    {
+    for (result, n_differing, is_known) in [
+        ("Carried unanimously", 1, true),
+        ("Not carried", 0, true),
+        ("Noted", 0, false),
+        ("3", 0, false),
+    ] {
         let table = format!("Motion,Name,Vote,Result\nRoof,Ash,no,{result}\n");
-        for mapping in ["ballots.proposal = 'Motion'", "ballots = { proposal = 'Motion', voter = 'Name', choice = 'Vote' }"] {
+        for mapping in [
+            "ballots.proposal = 'Motion'",
+            "ballots = { proposal = 'Motion', voter = 'Name', choice = 'Vote' }",
+        ] {
             let files = [("v.csv", table.as_str()), ("m.toml", mapping)];
             assert_eq!(import(&files).summary.differing_results.len(), n_differing, "{result}");
             assert_eq!(notes(&files).contains("not checking"), !is_known, "{result}");
@@ -52,11 +70,17 @@ fn shares_are_weights_and_results_are_outcomes() {
 fn a_wide_table_may_hold_several_meetings_and_a_pattern_fits_any_case() {
     let mapping = "[ballots]\nvoter = 'Name'\ncolumns = 'Motion {}'\nproposal = ['Year', '{}']";
     let table = "YEAR,NAME,Title,MOTION 1\n2023,Ash,Cook,yes\n2023,Elm,Clerk,\n2024,Ash,Cook,no\n";
-    assert_eq!(ballots(&[("v.csv", table), ("m.toml", mapping)]), ["2023 / 1,Ash,yes,,", "2024 / 1,Ash,no,,"]);
+    assert_eq!(
+        ballots(&[("v.csv", table), ("m.toml", mapping)]),
+        ["2023 / 1,Ash,yes,,", "2024 / 1,Ash,no,,"]
+    );
 }
 
 fn poll(cells: &[&str]) -> String {
-    let rows = cells.iter().zip(1..).map(|(cell, voter)| format!("Board,{voter},\"{}\"\n", cell.replace('"', "\"\"")));
+    let rows = cells
+        .iter()
+        .zip(1..)
+        .map(|(cell, voter)| format!("Board,{voter},\"{}\"\n", cell.replace('"', "\"\"")));
     format!("proposal,voter,choice\n{}", String::from_iter(rows))
 }
 
@@ -75,17 +99,30 @@ fn a_list_is_refused_until_the_mapping_gives_its_separator() {
         ([r#"["Oak","Pine"]"#, r#"["Pine"]"#], ",", "1+2, 2"),
     ] {
         let line = format!("separator = \"{separator}\"");
-        assert_eq!(choices(&settled(&[("v.csv", &poll(&cells))], POLLS, &[cells[0], "v.csv:2"], &line)), read);
+        assert_eq!(
+            choices(&settled(&[("v.csv", &poll(&cells))], POLLS, &[cells[0], "v.csv:2"], &line)),
+            read
+        );
     }
-    for (cells, read) in
-        [(["1. Oak 2. Yew", "1) Yew, 2) Oak", "1. Yew"], "1>2, 2>1, 2"), (["1. Oak", "2. Yew", "Oak"], "1, 2, 3")]
-    {
+    for (cells, read) in [
+        (["1. Oak 2. Yew", "1) Yew, 2) Oak", "1. Yew"], "1>2, 2>1, 2"),
+        (["1. Oak", "2. Yew", "Oak"], "1, 2, 3"),
+    ] {
         assert_eq!(choices(&ballots(&[("v.csv", &poll(&cells)), ("m.toml", POLLS)])), read);
     }
     let names = poll(&["Oak, Ann", "Oak, Bo"]);
     assert_eq!(choices(&settled(&[("v.csv", &names)], POLLS, &[], "separator = \"\"")), "1, 2");
-    assert_eq!(choices(&ballots(&[("v.csv", &names), ("m.toml", "[ballots]\nseparator = ','\nranked = true")])), "1>2, 1>3");
-    assert!(notes(&[("v.csv", &poll(&["Oak, Ann", "Yew, Bo"])), ("m.toml", POLLS)]).contains("as one option each"));
+    assert_eq!(
+        choices(&ballots(&[
+            ("v.csv", &names),
+            ("m.toml", "[ballots]\nseparator = ','\nranked = true")
+        ])),
+        "1>2, 1>3"
+    );
+    assert!(
+        notes(&[("v.csv", &poll(&["Oak, Ann", "Yew, Bo"])), ("m.toml", POLLS)])
+            .contains("as one option each")
+    );
 }
 
 #[test]
@@ -107,7 +144,9 @@ fn an_option_twice_or_beyond_the_options_is_an_error_with_its_row() {
         ("Yes|No", "3", "options from 1 to 2"),
     ] {
         let proposals = format!("proposal,options\nBoard,{options}\n");
-        let message = try_import(&[("p.csv", &proposals), ("v.csv", &poll(&["1", cell]))]).err().unwrap_or_default();
+        let message = try_import(&[("p.csv", &proposals), ("v.csv", &poll(&["1", cell]))])
+            .err()
+            .unwrap_or_default();
         assert!(message.contains(expected) && message.contains("v.csv:3"), "{cell}: {message}");
     }
     assert_eq!(choices(&ballots(&[("v.csv", &poll(&["1+2", "Spoilt"]))])), "1+2, invalid");
@@ -116,21 +155,33 @@ fn an_option_twice_or_beyond_the_options_is_an_error_with_its_row() {
 #[test]
 fn a_poll_has_at_most_a_thousand_options() {
     let labels = Vec::from_iter((0..1001).map(|number| format!("w{number}")));
-    let of =
-        |n: usize| try_import(&[("v.csv", &poll(&Vec::from_iter(labels[..n].iter().map(String::as_str)))), ("m.toml", POLLS)]);
+    let of = |n: usize| {
+        try_import(&[
+            ("v.csv", &poll(&Vec::from_iter(labels[..n].iter().map(String::as_str)))),
+            ("m.toml", POLLS),
+        ])
+    };
     assert!(of(1000).is_ok());
     assert!(of(1001).is_err_and(|message| message.contains("at most 1000 options")));
 }
 
 #[test]
 fn a_row_for_each_mark_gives_approvals_rankings_or_points() {
-    let table = ("v.csv", "proposal,voter,choice,n\nBoard,Ash,Oak,2\nBoard,Ash,Yew,1\nBoard,Elm,Yew,3\n");
+    let table =
+        ("v.csv", "proposal,voter,choice,n\nBoard,Ash,Oak,2\nBoard,Ash,Yew,1\nBoard,Elm,Yew,3\n");
     assert_eq!(choices(&settled(&[table], POLLS, &["`Ash`"], "repeats = \"marks\"")), "1+2, 2");
     assert_eq!(choices(&ballots(&[table, ("m.toml", "ballots.rank = 'n'")])), "2>1, 2");
     assert_eq!(choices(&ballots(&[table, ("m.toml", "ballots.score = 'n'")])), "1:2 2:1, 2:3");
-    for (row, cause) in [("Board,Ash,Oak,3\n", "each option once"), ("Board,Ash,Fir,2\n", "each rank once")] {
-        let refused = try_import(&[("v.csv", &format!("{}{row}", table.1)), ("m.toml", "ballots.rank = 'n'")]);
-        assert!(refused.is_err_and(|message| message.contains(cause) && message.contains("v.csv:2 and v.csv:5")));
+    for (row, cause) in
+        [("Board,Ash,Oak,3\n", "each option once"), ("Board,Ash,Fir,2\n", "each rank once")]
+    {
+        let refused = try_import(&[
+            ("v.csv", &format!("{}{row}", table.1)),
+            ("m.toml", "ballots.rank = 'n'"),
+        ]);
+        assert!(refused.is_err_and(
+            |message| message.contains(cause) && message.contains("v.csv:2 and v.csv:5")
+        ));
     }
 }
 
@@ -149,7 +200,15 @@ fn a_mapping_gives_the_method_the_seats_and_the_winners() {
 fn marks_with_times_of_their_own_are_no_changes_of_mind() {
     let table = "proposal,voter,choice,time\nBoard,Ash,Oak,2024-03-12 10:00\nBoard,Ash,Yew,2024-03-12 10:01\n\
                  Board,Elm,Oak,2024-03-12 11:00\nBoard,Elm,Fir,2024-03-12 11:01\n";
-    assert_eq!(choices(&settled(&[("v.csv", table)], POLLS, &["v.csv:2 and v.csv:3"], "repeats = \"marks\"")), "1+2, 1+3");
+    assert_eq!(
+        choices(&settled(
+            &[("v.csv", table)],
+            POLLS,
+            &["v.csv:2 and v.csv:3"],
+            "repeats = \"marks\""
+        )),
+        "1+2, 1+3"
+    );
 }
 
 #[test]
@@ -158,7 +217,13 @@ fn columns_that_no_word_explains_are_named() {
         ("v.csv", "Name,Town,Roof,Van\nAsh,Ayr,J,N\nElm,Ely,N,N\n"),
         ("m.toml", "ballots.voter = 'Name'\nwords = { yes = 'J', no = '*' }"),
     ];
-    assert_eq!(ballots(&any_other), ["Roof,Ash,yes,,", "Roof,Elm,no,,", "Van,Ash,no,,", "Van,Elm,no,,"]);
+    assert_eq!(
+        ballots(&any_other),
+        ["Roof,Ash,yes,,", "Roof,Elm,no,,", "Van,Ash,no,,", "Van,Elm,no,,"]
+    );
     assert!(notes(&any_other).contains("`Town`"));
-    assert!(notes(&[("v.csv", "Name,Lots,Chair\nAsh,5,1\n"), WIDE]).contains("numbers under `Lots`, `Chair`"));
+    assert!(
+        notes(&[("v.csv", "Name,Lots,Chair\nAsh,5,1\n"), WIDE])
+            .contains("numbers under `Lots`, `Chair`")
+    );
 }

@@ -1,4 +1,5 @@
-//! The limits of `import` that lie beyond one table. `tests/it/size_limits.rs` has those of a table, for every command.
+//! The limits of `import` that lie beyond one table. `tests/it/size_limits.rs` has those of a
+//! table, for every command.
 
 use crate::workbook_files::{ods_cell, ods_of_rows, ods_row};
 use crate::{import, try_import};
@@ -18,7 +19,9 @@ fn assert_refused(files: &[(&str, &str)], limit: &str) {
 
 #[test]
 fn a_long_heading_is_counted_for_every_ballot_below_it() {
-    let table = |n_voters| format!("Name,{}\n{}", "M".repeat(100_000), lines(n_voters, |n| format!("v{n},yes\n")));
+    let table = |n_voters| {
+        format!("Name,{}\n{}", "M".repeat(100_000), lines(n_voters, |n| format!("v{n},yes\n")))
+    };
     let mapping = ("map.toml", "ballots.voter = \"Name\"");
     assert!(try_import(&[("wide.csv", &table(3_000)), mapping]).is_ok());
     assert_refused(&[("wide.csv", &table(3_050)), mapping], EXPANSION);
@@ -41,7 +44,9 @@ fn the_workbooks_of_an_import_are_counted_together() {
     let header = ["proposal", "voter", "choice"].map(|heading| ods_cell(heading, 1)).concat();
     let notes = ods_row(&ods_cell("x", 10_000), 1) + &ods_row(&ods_cell("x", 1), 490);
     let book = ods_of_rows(&[("Votes", ods_row(&header, 1)), ("Notes", notes)]);
-    let refusal = import_contents(vec![("a.ods".to_owned(), book.clone()), ("b.ods".to_owned(), book)]).map(|_| ());
+    let refusal =
+        import_contents(vec![("a.ods".to_owned(), book.clone()), ("b.ods".to_owned(), book)])
+            .map(|_| ());
     let message = refusal.expect_err("there are no ballots either").to_string();
     assert!(message.contains(EXPANSION) && message.contains("b.ods"), "{message}");
 }
@@ -60,10 +65,16 @@ fn json_may_be_nested_to_any_depth() {
 
 #[test]
 fn a_record_opens_with_a_sum_beyond_the_largest_weight() {
-    let vote = |voter| format!(r#"{{"voter": "{voter}", "choice": 1, "vp": 9e17, "proposal": {{"id": "0x1"}}}}"#);
+    let vote = |voter| {
+        format!(r#"{{"voter": "{voter}", "choice": 1, "vp": 9e17, "proposal": {{"id": "0x1"}}}}"#)
+    };
     let proposal = r#"{"id": "0x1", "state": "closed", "type": "basic", "choices": ["For", "Against"], "scores_total": 5}"#;
-    let export = format!(r#"{{"proposals": [{proposal}], "votes": [{}, {}]}}"#, vote("0xa"), vote("0xb"));
-    assert_eq!(crate::rows(&import(&[("snapshot.json", &export)]), "problems.csv"), ["0x1,weight_differs,5,1800000000000000000"]);
+    let export =
+        format!(r#"{{"proposals": [{proposal}], "votes": [{}, {}]}}"#, vote("0xa"), vote("0xb"));
+    assert_eq!(
+        crate::rows(&import(&[("snapshot.json", &export)]), "problems.csv"),
+        ["0x1,weight_differs,5,1800000000000000000"]
+    );
 }
 
 #[test]

@@ -25,7 +25,8 @@ fn try_import(files: &[(&str, &str)]) -> Result<Imported, String> {
     import_contents(files.collect()).map_err(|problems| problems.to_string())
 }
 
-/// Imports files that must be accepted. Whatever their format, the record must open again as it was imported.
+/// Imports files that must be accepted. Whatever their format, the record must open again as it was
+/// imported.
 fn import(files: &[(&str, &str)]) -> Imported {
     let imported = try_import(files).unwrap_or_else(|message| panic!("{message}"));
     assert_reopens(&imported);
@@ -34,7 +35,11 @@ fn import(files: &[(&str, &str)]) -> Imported {
 
 /// Returns the rows of one of the record's tables, without its header.
 fn rows(imported: &Imported, name: &str) -> Vec<String> {
-    let (_, bytes) = imported.files().into_iter().find(|(file, _)| *file == name).expect("the record has this file");
+    let (_, bytes) = imported
+        .files()
+        .into_iter()
+        .find(|(file, _)| *file == name)
+        .expect("the record has this file");
     String::from_utf8_lossy(&bytes).lines().skip(1).map(str::to_owned).collect()
 }
 
@@ -51,7 +56,8 @@ fn store(imported: &Imported) -> tempfile::TempDir {
 fn assert_reopens(imported: &Imported) {
     let folder = store(imported);
     let (opened, _) = Record::open(folder.path()).unwrap_or_else(|problems| panic!("{problems}"));
-    let count = |record: &Record| recount(record, None, true).map(|report| format!("{report:?}")).ok();
+    let count =
+        |record: &Record| recount(record, None, true).map(|report| format!("{report:?}")).ok();
     assert_eq!(count(&opened), count(&imported.record));
     let again = Imported { record: opened, ..imported.clone() };
     for name in ["proposals.csv", "ballots.csv", "holders.csv", "manifest.toml"] {

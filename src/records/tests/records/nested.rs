@@ -11,8 +11,11 @@ const ARAGON: &str = r#"{"data": {"votes": [
      "id": "3", "startDate": "1700000002", "votingPower": "9e18", "yea": "2e18", "nay": "0"}]}}"#;
 
 fn example(name: &str) -> String {
-    std::fs::read_to_string(format!("{}/../../tests/records/mappings/{name}.toml", env!("CARGO_MANIFEST_DIR")))
-        .expect("the test's input is valid")
+    std::fs::read_to_string(format!(
+        "{}/../../tests/records/mappings/{name}.toml",
+        env!("CARGO_MANIFEST_DIR")
+    ))
+    .expect("the test's input is valid")
 }
 
 #[test]
@@ -27,13 +30,18 @@ fn each_spelling_of_a_path_reaches_the_ballots() {
     }
     let osx = r#"{"data": {"tokenVotingProposals": [{"id": "p", "startDate": "1700000000", "endDate": "1700000009", "yes": "1e18", "no": "0",
         "totalVotingPower": "2e18", "voters": [{"voter": {"address": "0xa"}, "voteOption": "Yes", "votingPower": "1e18"}]}]}}"#;
-    assert_eq!(rows(&import(&[("osx.json", osx), ("map.toml", &example("aragon-osx"))]), "ballots.csv"), ["p,0xa,yes,1,"]);
+    assert_eq!(
+        rows(&import(&[("osx.json", osx), ("map.toml", &example("aragon-osx"))]), "ballots.csv"),
+        ["p,0xa,yes,1,"]
+    );
 }
 
 #[test]
 fn a_confirmation_of_a_safe_is_a_yes_towards_its_quorum() {
     let page = |hash: &str, owners: &[&str]| {
-        let signed = Vec::from_iter(owners.iter().map(|owner| format!(r#"{{"owner": "{owner}", "submissionDate": null}}"#)));
+        let signed = Vec::from_iter(
+            owners.iter().map(|owner| format!(r#"{{"owner": "{owner}", "submissionDate": null}}"#)),
+        );
         format!(
             r#"{{"count": 2, "next": null, "results": [{{"safeTxHash": "{hash}", "submissionDate": "2024-01-01T10:00:00.123456Z",
                  "isExecuted": {}, "confirmationsRequired": 2, "confirmations": [{}]}}]}}"#,
@@ -44,7 +52,11 @@ fn a_confirmation_of_a_safe_is_a_yes_towards_its_quorum() {
     let pages = [page("0x1", &["0xa", "0xb"]), page("0x2", &["0xa"])].join("\n");
     let imported = import(&[("safe.json", &pages), ("map.toml", &example("safe"))]);
     assert_eq!(rows(&imported, "ballots.csv"), ["0x1,0xa,yes,,", "0x1,0xb,yes,,", "0x2,0xa,yes,,"]);
-    assert!(imported.notes.iter().all(|note| !note.message.contains("ignoring")), "{:?}", imported.notes);
+    assert!(
+        imported.notes.iter().all(|note| !note.message.contains("ignoring")),
+        "{:?}",
+        imported.notes
+    );
     let report = folkmoot_records::recount(&imported.record, None, false).unwrap();
     assert_eq!((report.passed[0], report.left_out.open, report.decisive.len()), (1, 1, 2));
 }
@@ -56,23 +68,37 @@ fn lists_in_lists_have_the_fields_of_every_object_around_them() {
     let mapping = "words.yes = 'Board'\n[ballots]\nproposal = 'meetings.motions.title'\nvoter = 'meetings.motions.ayes[]'\n\
                    choice = 'body'\nweight = 'meetings.weight'";
     let imported = import(&[("minutes.json", json), ("map.toml", mapping)]);
-    assert_eq!(rows(&imported, "ballots.csv"), ["Roof,Ash,yes,2,", "Roof,Elm,yes,2,", "Hall,Ash,yes,3,"]);
+    assert_eq!(
+        rows(&imported, "ballots.csv"),
+        ["Roof,Ash,yes,2,", "Roof,Elm,yes,2,", "Hall,Ash,yes,3,"]
+    );
 }
 
 #[test]
 fn a_refusal_suggests_the_path() {
     let unmapped = try_import(&[("votes.json", ARAGON)]).unwrap_err();
     assert!(unmapped.contains("voter = \"castVotes.voter.id\""), "{unmapped}");
-    let misspelt =
-        try_import(&[("votes.json", ARAGON), ("map.toml", &example("aragon").replace(".stake", ".stak"))]).unwrap_err();
+    let misspelt = try_import(&[
+        ("votes.json", ARAGON),
+        ("map.toml", &example("aragon").replace(".stake", ".stak")),
+    ])
+    .unwrap_err();
     assert!(misspelt.contains("did you mean `stake`"), "{misspelt}");
 }
 
 #[test]
 fn a_key_that_first_appears_late_is_read_and_too_many_are_refused() {
-    let early = String::from_iter((3..200_004).map(|voter| format!(r#"{{"proposal":1,"voter":{voter},"choice":"y"}}"#)));
+    let early = String::from_iter(
+        (3..200_004).map(|voter| format!(r#"{{"proposal":1,"voter":{voter},"choice":"y"}}"#)),
+    );
     let late = format!(r#"{early}{{"proposal":1,"voter":2,"choice":"y","weight":5}}"#);
-    assert!(try_import(&[("votes.jsonl", &late)]).unwrap_err().contains("a weight on every ballot"));
+    assert!(
+        try_import(&[("votes.jsonl", &late)]).unwrap_err().contains("a weight on every ballot")
+    );
     let keys = String::from_iter((0..=100_000).map(|key| format!("{{\"k{key}\":1}}")));
-    assert!(try_import(&[("votes.jsonl", &keys)]).unwrap_err().contains("at most 100000 different keys"));
+    assert!(
+        try_import(&[("votes.jsonl", &keys)])
+            .unwrap_err()
+            .contains("at most 100000 different keys")
+    );
 }

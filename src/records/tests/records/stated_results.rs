@@ -5,9 +5,13 @@ use folkmoot_records::{Imported, recount};
 
 /// Imports a Snapshot proposal with three options, and its ballots: each a choice and a weight.
 fn snapshot(kind: &str, labels: &str, scores: &str, ballots: &[(&str, u32)]) -> Imported {
-    let proposal = format!(r#"[{{"id": "0x1", "type": "{kind}", "state": "closed", "choices": {labels}, "scores": {scores}}}]"#);
+    let proposal = format!(
+        r#"[{{"id": "0x1", "type": "{kind}", "state": "closed", "choices": {labels}, "scores": {scores}}}]"#
+    );
     let vote = |((choice, vp), n): (&(&str, u32), u32)| {
-        format!(r#"{{"voter": "0xa{n}", "choice": {choice}, "vp": {vp}, "proposal": {{"id": "0x1"}}}}"#)
+        format!(
+            r#"{{"voter": "0xa{n}", "choice": {choice}, "vp": {vp}, "proposal": {{"id": "0x1"}}}}"#
+        )
     };
     let votes = format!("[{}]", Vec::from_iter(ballots.iter().zip(1..).map(vote)).join(","));
     import(&[("proposals.json", &proposal), ("votes.json", &votes)])
@@ -21,7 +25,10 @@ fn each_option_is_compared_with_its_stated_score() {
     let agreeing = snapshot("approval", PLACES, "[3, 5, 0]", &ballots);
     assert_eq!((rows(&agreeing, "problems.csv").len(), agreeing.summary.warnings), (0, 0));
     let differing = snapshot("approval", PLACES, "[3, 5, 6]", &ballots);
-    assert_eq!((rows(&differing, "problems.csv"), differing.summary.warnings), (vec!["0x1,option_3_differs,6,0".to_owned()], 1));
+    assert_eq!(
+        (rows(&differing, "problems.csv"), differing.summary.warnings),
+        (vec!["0x1,option_3_differs,6,0".to_owned()], 1)
+    );
     assert!(recount(&differing.record, None, false).is_err());
 }
 
@@ -33,7 +40,8 @@ fn abstentions_are_compared_too() {
         ("[4, 0]", "0x1,yes_differs,4,3"),
         ("[3, 0, 2, 5]", "0x1,option_4_differs,5,0"),
     ] {
-        let imported = snapshot("basic", r#"["For", "Against", "Abstain"]"#, scores, &[("1", 3), ("3", 2)]);
+        let imported =
+            snapshot("basic", r#"["For", "Against", "Abstain"]"#, scores, &[("1", 3), ("3", 2)]);
         assert_eq!(rows(&imported, "problems.csv").concat(), expected);
     }
 }
@@ -41,8 +49,10 @@ fn abstentions_are_compared_too() {
 #[test]
 fn a_copeland_poll_keeps_its_tie_if_its_scores_show_one() {
     let cycle = [("[1, 2, 3]", 3), ("[2, 3, 1]", 4), ("[3, 1, 2]", 2)];
-    for (scores, leaders) in [("[2.962962962962963, 3.0740740740740735, 2.962962962962963]", &[2][..]), ("[3, 3, 3]", &[1, 2, 3])]
-    {
+    for (scores, leaders) in [
+        ("[2.962962962962963, 3.0740740740740735, 2.962962962962963]", &[2][..]),
+        ("[3, 3, 3]", &[1, 2, 3]),
+    ] {
         let imported = snapshot("copeland", PLACES, scores, &cycle);
         assert_eq!(recount(&imported.record, None, false).unwrap().polls[0].leaders[0], leaders);
     }

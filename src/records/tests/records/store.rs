@@ -32,7 +32,11 @@ fn what_differs_from_the_manifest_is_named() {
     for (name, text, warning) in [
         ("holders.csv", Some("voter,weight\nAsh,9\n"), "not imported with"),
         ("rule.toml", None, "going on without this file"),
-        ("manifest.toml", Some("format_version = 2\npolls = [{ proposal = 'Gone' }]"), "lack the poll `Gone`"),
+        (
+            "manifest.toml",
+            Some("format_version = 2\npolls = [{ proposal = 'Gone' }]"),
+            "lack the poll `Gone`",
+        ),
     ] {
         let folder = store(&motion_and_survey());
         let path = folder.path().join(name);

@@ -38,20 +38,33 @@ pub type Sheet<'s> = (&'s str, Vec<Cell>);
 pub fn cells(table: &str) -> Vec<Cell> {
     let value = |text: &str| text.parse().map_or(Value::Text(text.to_owned()), Value::Number);
     let rows = table.lines().zip(0..);
-    let cells = rows.flat_map(|(line, row)| line.split(',').zip(0..).map(move |(text, column)| (row, column, text)));
-    cells.filter(|(.., text)| !text.is_empty()).map(|(row, column, text)| (row, column, value(text))).collect()
+    let cells = rows.flat_map(|(line, row)| {
+        line.split(',').zip(0..).map(move |(text, column)| (row, column, text))
+    });
+    cells
+        .filter(|(.., text)| !text.is_empty())
+        .map(|(row, column, text)| (row, column, value(text)))
+        .collect()
 }
 
 /// Returns the workbook in each format, with a name for its file. Cells come row by row.
 pub fn in_every_format(sheets: &[Sheet]) -> [(&'static str, Vec<u8>); 4] {
-    [("votes.xlsx", xlsx(sheets)), ("votes.ods", ods(sheets)), ("votes.xls", xls(sheets)), ("votes.xlsb", xlsb(sheets))]
+    [
+        ("votes.xlsx", xlsx(sheets)),
+        ("votes.ods", ods(sheets)),
+        ("votes.xls", xls(sheets)),
+        ("votes.xlsb", xlsb(sheets)),
+    ]
 }
 
 pub fn zip(parts: &[(String, Vec<u8>)]) -> Vec<u8> {
     let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
     for (name, bytes) in parts {
         archive
-            .start_file(name, SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored))
+            .start_file(
+                name,
+                SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored),
+            )
             .expect("a name");
         archive.write_all(bytes).expect("memory takes any bytes");
     }
@@ -60,7 +73,10 @@ pub fn zip(parts: &[(String, Vec<u8>)]) -> Vec<u8> {
 
 fn texts<'s>(sheets: &'s [Sheet]) -> Vec<&'s str> {
     let cells = sheets.iter().flat_map(|(_, cells)| cells);
-    let texts = cells.filter_map(|(.., value)| if let Value::Text(text) = value { Some(text.as_str()) } else { None });
+    let texts =
+        cells.filter_map(
+            |(.., value)| if let Value::Text(text) = value { Some(text.as_str()) } else { None },
+        );
     Vec::from_iter(std::collections::BTreeSet::from_iter(texts))
 }
 
@@ -69,32 +85,60 @@ fn index(texts: &[&str], text: &str) -> u32 {
 }
 
 /// Zips the parts of an Excel workbook, whose names end in `extension`.
-fn excel(extension: &str, [workbook, styles, texts]: [Vec<u8>; 3], sheets: Vec<Vec<u8>>) -> Vec<u8> {
-    let link =
-        |id: usize, kind: &str, to: &str| format!(r#"<Relationship Id="r{id}" Type="a/{kind}" Target="{to}.{extension}"/>"#);
-    let links: String = (0..sheets.len()).map(|id| link(id, "worksheet", &format!("sheets/{id}"))).collect();
+fn excel(
+    extension: &str,
+    [workbook, styles, texts]: [Vec<u8>; 3],
+    sheets: Vec<Vec<u8>>,
+) -> Vec<u8> {
+    let link = |id: usize, kind: &str, to: &str| {
+        format!(r#"<Relationship Id="r{id}" Type="a/{kind}" Target="{to}.{extension}"/>"#)
+    };
+    let links: String =
+        (0..sheets.len()).map(|id| link(id, "worksheet", &format!("sheets/{id}"))).collect();
     let mut parts = vec![
-        ("_rels/.rels".to_owned(), format!("<Relationships>{}</Relationships>", link(0, "officeDocument", "xl/workbook")).into()),
-        (format!("xl/_rels/workbook.{extension}.rels"), format!("<Relationships>{links}</Relationships>").into()),
+        (
+            "_rels/.rels".to_owned(),
+            format!("<Relationships>{}</Relationships>", link(0, "officeDocument", "xl/workbook"))
+                .into(),
+        ),
+        (
+            format!("xl/_rels/workbook.{extension}.rels"),
+            format!("<Relationships>{links}</Relationships>").into(),
+        ),
         (format!("xl/workbook.{extension}"), workbook),
         (format!("xl/styles.{extension}"), styles),
         (format!("xl/sharedStrings.{extension}"), texts),
     ];
-    parts.extend(sheets.into_iter().enumerate().map(|(id, sheet)| (format!("xl/sheets/{id}.{extension}"), sheet)));
+    parts.extend(
+        sheets
+            .into_iter()
+            .enumerate()
+            .map(|(id, sheet)| (format!("xl/sheets/{id}.{extension}"), sheet)),
+    );
     zip(&parts)
 }
 
-/// Writes an `.xlsx` file from the name and the rows of each sheet, its shared texts, and the format of style 3.
+/// Writes an `.xlsx` file from the name and the rows of each sheet, its shared texts, and the
+/// format of style 3.
 pub fn xlsx_of_rows(sheets: &[(&str, String)], texts: &str, format: &str) -> Vec<u8> {
     let state = |name: &str| if name.starts_with('.') { "hidden" } else { "visible" };
-    let entry =
-        |((name, _), id): (&(&str, String), usize)| format!(r#"<sheet name="{name}" state="{}" r:id="r{id}"/>"#, state(name));
+    let entry = |((name, _), id): (&(&str, String), usize)| {
+        format!(r#"<sheet name="{name}" state="{}" r:id="r{id}"/>"#, state(name))
+    };
     let entries = String::from_iter(sheets.iter().zip(0..).map(entry));
-    let workbook = format!(r#"<workbook><sheets>{entries}</sheets><calcPr fullCalcOnLoad="1"/></workbook>"#);
-    let styles = String::from_iter(FORMATS.iter().chain(&[164]).map(|id| format!(r#"<xf numFmtId="{id}"/>"#)));
-    let styles =
-        format!(r#"<s><numFmts><numFmt numFmtId="164" formatCode='{format}'/></numFmts><cellXfs>{styles}</cellXfs></s>"#);
-    let sheet = |rows: &str| format!(r#"<worksheet><dimension ref="A1:XFD1048576"/><sheetData>{rows}</sheetData></worksheet>"#);
+    let workbook =
+        format!(r#"<workbook><sheets>{entries}</sheets><calcPr fullCalcOnLoad="1"/></workbook>"#);
+    let styles = String::from_iter(
+        FORMATS.iter().chain(&[164]).map(|id| format!(r#"<xf numFmtId="{id}"/>"#)),
+    );
+    let styles = format!(
+        r#"<s><numFmts><numFmt numFmtId="164" formatCode='{format}'/></numFmts><cellXfs>{styles}</cellXfs></s>"#
+    );
+    let sheet = |rows: &str| {
+        format!(
+            r#"<worksheet><dimension ref="A1:XFD1048576"/><sheetData>{rows}</sheetData></worksheet>"#
+        )
+    };
     let sheets = sheets.iter().map(|(_, rows)| sheet(rows).into()).collect();
     excel("xml", [workbook.into(), styles.into(), format!("<sst>{texts}</sst>").into()], sheets)
 }
@@ -103,22 +147,34 @@ pub fn xlsx(sheets: &[Sheet]) -> Vec<u8> {
     let texts = texts(sheets);
     let cell = |(row, column, value): &Cell| {
         let quotients = std::iter::successors(Some(*column), |column| (column / 26).checked_sub(1));
-        let letters =
-            quotients.fold(String::new(), |letters, column| format!("{}{letters}", char::from(b'A' + (column % 26) as u8)));
+        let letters = quotients.fold(String::new(), |letters, column| {
+            format!("{}{letters}", char::from(b'A' + (column % 26) as u8))
+        });
         match (value, value.styled()) {
-            (Value::Text(text), _) => format!(r#"<c r="{letters}{}" t="s"><v>{}</v></c>"#, row + 1, index(&texts, text)),
-            (_, (style, number)) => format!(r#"<c r="{letters}{}" s="{style}"><v>{number}</v></c>"#, row + 1),
+            (Value::Text(text), _) => {
+                format!(r#"<c r="{letters}{}" t="s"><v>{}</v></c>"#, row + 1, index(&texts, text))
+            }
+            (_, (style, number)) => {
+                format!(r#"<c r="{letters}{}" s="{style}"><v>{number}</v></c>"#, row + 1)
+            }
         }
     };
     let rows = |cells: &[Cell]| format!("<row>{}</row>", String::from_iter(cells.iter().map(cell)));
     let sheets = Vec::from_iter(sheets.iter().map(|(name, cells)| (*name, rows(cells))));
-    xlsx_of_rows(&sheets, &String::from_iter(texts.iter().map(|text| format!("<si><t>{text}</t></si>"))), "General")
+    xlsx_of_rows(
+        &sheets,
+        &String::from_iter(texts.iter().map(|text| format!("<si><t>{text}</t></si>"))),
+        "General",
+    )
 }
 
 /// Returns the `content.xml` of an `.ods` file from the name and the rows of each sheet.
 pub fn ods_content(sheets: &[(&str, String)]) -> String {
     let table = |(name, rows): &(&str, String)| {
-        format!(r#"<table:table table:name="{name}" table:style-name="{}">{rows}</table:table>"#, &name[..1])
+        format!(
+            r#"<table:table table:name="{name}" table:style-name="{}">{rows}</table:table>"#,
+            &name[..1]
+        )
     };
     let style = r#"<style:style style:name="."><style:table-properties table:display="false"/></style:style>"#;
     format!(
@@ -135,12 +191,16 @@ pub fn ods_row(cells: &str, times: u64) -> String {
     if times == 0 {
         String::new()
     } else {
-        format!(r#"<table:table-row table:number-rows-repeated="{times}">{cells}</table:table-row>"#)
+        format!(
+            r#"<table:table-row table:number-rows-repeated="{times}">{cells}</table:table-row>"#
+        )
     }
 }
 
 pub fn ods_cell(text: &str, times: u64) -> String {
-    let cell = format!(r#"<table:table-cell table:number-columns-repeated="{times}"><text:p>{text}</text:p></table:table-cell>"#);
+    let cell = format!(
+        r#"<table:table-cell table:number-columns-repeated="{times}"><text:p>{text}</text:p></table:table-cell>"#
+    );
     if times == 0 { String::new() } else { cell }
 }
 
@@ -155,10 +215,16 @@ pub fn ods(sheets: &[Sheet]) -> Vec<u8> {
                 written += &match value {
                     Value::Text(text) => ods_cell(text, 1),
                     Value::Number(number) => {
-                        format!(r#"<table:table-cell office:value="{number}"><text:p>#</text:p></table:table-cell>"#)
+                        format!(
+                            r#"<table:table-cell office:value="{number}"><text:p>#</text:p></table:table-cell>"#
+                        )
                     }
-                    Value::Date(_, iso) => format!(r#"<table:table-cell office:date-value="{iso}"/>"#),
-                    Value::Duration(_, iso) => format!(r#"<table:table-cell office:time-value="{iso}"/>"#),
+                    Value::Date(_, iso) => {
+                        format!(r#"<table:table-cell office:date-value="{iso}"/>"#)
+                    }
+                    Value::Duration(_, iso) => {
+                        format!(r#"<table:table-cell office:time-value="{iso}"/>"#)
+                    }
                 };
                 next_column = column + 1;
             }
@@ -175,12 +241,20 @@ fn utf16(text: &str) -> Vec<u8> {
 }
 
 fn xlsb(sheets: &[Sheet]) -> Vec<u8> {
-    let varying = |number: usize| [number as u8 | 0x80, (number >> 7) as u8 | 0x80, (number >> 14) as u8];
-    let record = |kind: usize, fields: &[&[u8]]| [&varying(kind)[..], &varying(fields.concat().len()), &fields.concat()].concat();
-    let wide = |text: &str| [&(text.encode_utf16().count() as u32).to_le_bytes()[..], &utf16(text)].concat();
+    let varying =
+        |number: usize| [number as u8 | 0x80, (number >> 7) as u8 | 0x80, (number >> 14) as u8];
+    let record = |kind: usize, fields: &[&[u8]]| {
+        [&varying(kind)[..], &varying(fields.concat().len()), &fields.concat()].concat()
+    };
+    let wide = |text: &str| {
+        [&(text.encode_utf16().count() as u32).to_le_bytes()[..], &utf16(text)].concat()
+    };
     let texts = texts(sheets);
     let entry = |((name, _), id): (&Sheet, usize)| {
-        record(156, &[&[name.starts_with('.').into()], &[0; 7], &wide(&format!("r{id}")), &wide(name)])
+        record(
+            156,
+            &[&[name.starts_with('.').into()], &[0; 7], &wide(&format!("r{id}")), &wide(name)],
+        )
     };
     let cell = |(row, column, value): &Cell| {
         let (style, number) = value.styled();
@@ -192,15 +266,23 @@ fn xlsb(sheets: &[Sheet]) -> Vec<u8> {
         [record(0, &[&row.to_le_bytes()]), cell].concat()
     };
     let workbook = sheets.iter().zip(0..).flat_map(entry).collect();
-    let styles = [record(617, &[]), FORMATS.map(|id| record(47, &[&[0; 2], &id.to_le_bytes()])).concat()].concat();
+    let styles =
+        [record(617, &[]), FORMATS.map(|id| record(47, &[&[0; 2], &id.to_le_bytes()])).concat()]
+            .concat();
     let shared = texts.iter().flat_map(|text| record(19, &[&[0], &wide(text)])).collect();
-    excel("bin", [workbook, styles, shared], sheets.iter().map(|(_, cells)| cells.iter().flat_map(cell).collect()).collect())
+    excel(
+        "bin",
+        [workbook, styles, shared],
+        sheets.iter().map(|(_, cells)| cells.iter().flat_map(cell).collect()).collect(),
+    )
 }
 
-/// Returns the records of an `.xls` file. Every shared text breaks into a continuation after its length.
+/// Returns the records of an `.xls` file. Every shared text breaks into a continuation after its
+/// length.
 pub fn xls_stream(sheets: &[Sheet]) -> Vec<u8> {
     let record = |kind: u16, fields: &[&[u8]]| {
-        [&kind.to_le_bytes()[..], &(fields.concat().len() as u16).to_le_bytes(), &fields.concat()].concat()
+        [&kind.to_le_bytes()[..], &(fields.concat().len() as u16).to_le_bytes(), &fields.concat()]
+            .concat()
     };
     let (begin, end, texts) = (record(0x809, &[&[0, 6]]), record(0x0A, &[]), texts(sheets));
     let cell = |(row, column, value): &Cell| {
@@ -216,8 +298,11 @@ pub fn xls_stream(sheets: &[Sheet]) -> Vec<u8> {
         [record(0x3C, &[&length, &[0]]), record(0x3C, &[&[1], &utf16(text)])].concat()
     };
     let styles = FORMATS.map(|id| record(0xE0, &[&[0; 2], &id.to_le_bytes()])).concat();
-    let mut stream = [begin.clone(), styles, record(0xFC, &[&[0; 8]]), texts.iter().flat_map(text).collect()].concat();
-    let mut offset = stream.len() + sheets.iter().map(|(name, _)| 12 + name.len()).sum::<usize>() + end.len();
+    let mut stream =
+        [begin.clone(), styles, record(0xFC, &[&[0; 8]]), texts.iter().flat_map(text).collect()]
+            .concat();
+    let mut offset =
+        stream.len() + sheets.iter().map(|(name, _)| 12 + name.len()).sum::<usize>() + end.len();
     let mut bodies = end.clone();
     for (name, cells) in sheets {
         let fields = [name.starts_with('.').into(), 0, name.len() as u8, 0];
@@ -230,8 +315,11 @@ pub fn xls_stream(sheets: &[Sheet]) -> Vec<u8> {
 }
 
 pub fn xls_of_stream(stream: &[u8]) -> Vec<u8> {
-    let mut file = cfb::CompoundFile::create(Cursor::new(Vec::new())).expect("memory takes any bytes");
-    file.create_stream("Workbook").and_then(|mut part| part.write_all(stream).and(part.flush())).expect("memory takes any bytes");
+    let mut file =
+        cfb::CompoundFile::create(Cursor::new(Vec::new())).expect("memory takes any bytes");
+    file.create_stream("Workbook")
+        .and_then(|mut part| part.write_all(stream).and(part.flush()))
+        .expect("memory takes any bytes");
     file.into_inner().into_inner()
 }
 

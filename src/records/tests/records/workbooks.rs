@@ -1,6 +1,9 @@
-//! A table gives the same record in every format, and a workbook is refused before it expands beyond a limit.
+//! A table gives the same record in every format, and a workbook is refused before it expands
+//! beyond a limit.
 
-use crate::workbook_files::{Value, cells, in_every_format, ods_cell, ods_of_rows, ods_row, xlsx_of_rows, zip};
+use crate::workbook_files::{
+    Value, cells, in_every_format, ods_cell, ods_of_rows, ods_row, xlsx_of_rows, zip,
+};
 use crate::{import, rows};
 use folkmoot_model::table::workbook;
 use folkmoot_records::{Imported, import_contents};
@@ -8,7 +11,8 @@ use folkmoot_records::{Imported, import_contents};
 const VOTES: &str = "proposal,voter,choice,weight\nRoof,Zoë,yes,1.125\nRoof,Bo,no,2.5";
 
 fn import_bytes(name: &str, bytes: Vec<u8>) -> Imported {
-    import_contents(vec![(name.to_owned(), bytes)]).unwrap_or_else(|problems| panic!("{name}: {problems}"))
+    import_contents(vec![(name.to_owned(), bytes)])
+        .unwrap_or_else(|problems| panic!("{name}: {problems}"))
 }
 
 fn has_note(imported: &Imported, text: &str) -> bool {
@@ -17,7 +21,10 @@ fn has_note(imported: &Imported, text: &str) -> bool {
 
 /// Returns the text of the first sheet, or the message of the refusal.
 fn text(bytes: &[u8]) -> String {
-    workbook::read(bytes, "book").map_or_else(|mut problems| problems.0.remove(0).message, |mut book| book.sheets.remove(0).text)
+    workbook::read(bytes, "book").map_or_else(
+        |mut problems| problems.0.remove(0).message,
+        |mut book| book.sheets.remove(0).text,
+    )
 }
 
 #[test]
@@ -25,7 +32,8 @@ fn the_later_ballot_of_a_day_counts_in_every_format() {
     let mut table = cells("proposal,voter,choice,time\nRoof,Ash,no\nRoof,Ash,yes");
     table.insert(7, (1, 3, Value::Date(46_082.749_999_9, "2026-03-01T17:59:59.991")));
     table.push((2, 3, Value::Date(46_082.375, "2026-03-01T09:00:00")));
-    let csv = "proposal,voter,choice,time\nRoof,Ash,no,2026-03-01 18:00\nRoof,Ash,yes,2026-03-01 09:00\n";
+    let csv =
+        "proposal,voter,choice,time\nRoof,Ash,no,2026-03-01 18:00\nRoof,Ash,yes,2026-03-01 09:00\n";
     let expected = rows(&import(&[("votes.csv", csv)]), "ballots.csv");
     assert!(expected[0].contains("no") && expected[0].contains("T18:00:00Z"), "{expected:?}");
     for (name, bytes) in in_every_format(&[("Votes", table)]) {
@@ -36,10 +44,15 @@ fn the_later_ballot_of_a_day_counts_in_every_format() {
 #[test]
 fn a_number_with_three_decimals_stays_as_an_amount_an_id_and_a_heading() {
     let long = ("proposal,voter,choice,weight\n4.101,1.125,yes,1.125", "decimal_mark = ','");
-    let wide = ("Name,Shares,4.101\n1.125,1.125,yes", "ballots = { voter = 'Name', weight = 'Shares' }");
+    let wide =
+        ("Name,Shares,4.101\n1.125,1.125,yes", "ballots = { voter = 'Name', weight = 'Shares' }");
     for (table, mapping) in [long, wide] {
         for (name, bytes) in in_every_format(&[("Votes", cells(table))]) {
-            let imported = import_contents(vec![(name.to_owned(), bytes), ("map.toml".to_owned(), mapping.into())]).expect(name);
+            let imported = import_contents(vec![
+                (name.to_owned(), bytes),
+                ("map.toml".to_owned(), mapping.into()),
+            ])
+            .expect(name);
             assert_eq!(rows(&imported, "ballots.csv"), ["4.101,1.125,yes,1.125,"], "{name}");
         }
     }
@@ -75,7 +88,11 @@ fn the_format_of_a_cell_says_whether_its_number_is_a_date() {
         ("#,##0.00 [$DM-407]", "46082.5"),
         ("General", "46082.5"),
     ] {
-        let bytes = xlsx_of_rows(&[("Sheet", r#"<row><c s="3"><v>46082.5</v></c></row>"#.to_owned())], "", format);
+        let bytes = xlsx_of_rows(
+            &[("Sheet", r#"<row><c s="3"><v>46082.5</v></c></row>"#.to_owned())],
+            "",
+            format,
+        );
         assert_eq!(text(&bytes), expected, "{format}");
     }
 }
@@ -86,11 +103,17 @@ fn a_cell_is_read_without_its_markup() {
         <c><v>1.23456789012345E+17</v></c><c><v>123456789012345678</v></c></row>"#;
     let shared = "<si><r><t>A &amp; </t></r> <r><t>B_x000D_C_x</t></r><rPh><t>hint</t></rPh></si>";
     let bytes = xlsx_of_rows(&[("Sheet", row.to_owned())], shared, "");
-    assert_eq!(text(&bytes), "\"A & B C_x\",=SUM(A1),,true,1.23456789012345E+17,123456789012345678");
-    let noted =
-        r#"<office:annotation><text:p>note</text:p></office:annotation>A<text:s text:c="2"/><text:span>&#66;</text:span>"#;
-    let row = ods_cell(noted, 2) + r#"<table:covered-table-cell/><table:table-cell table:formula="of:=SUM([.A1])"/>"#;
-    assert_eq!(text(&ods_of_rows(&[("Sheet", ods_row(&row, 2))])), ["A  B,A  B,,=SUM([.A1])"; 2].join("\n"));
+    assert_eq!(
+        text(&bytes),
+        "\"A & B C_x\",=SUM(A1),,true,1.23456789012345E+17,123456789012345678"
+    );
+    let noted = r#"<office:annotation><text:p>note</text:p></office:annotation>A<text:s text:c="2"/><text:span>&#66;</text:span>"#;
+    let row = ods_cell(noted, 2)
+        + r#"<table:covered-table-cell/><table:table-cell table:formula="of:=SUM([.A1])"/>"#;
+    assert_eq!(
+        text(&ods_of_rows(&[("Sheet", ods_row(&row, 2))])),
+        ["A  B,A  B,,=SUM([.A1])"; 2].join("\n")
+    );
 }
 
 #[test]
@@ -114,12 +137,18 @@ fn a_stray_cell_is_skipped_with_a_note() {
         (&[(1, 90), (900, 1), (900, 200), (5000, 90)], "cells CM2, B901, GS901, CM5001"),
     ] {
         let mut table = cells(VOTES);
-        table.extend(strays.iter().map(|(row, column)| (*row, *column, Value::Text("x".to_owned()))));
+        table.extend(
+            strays.iter().map(|(row, column)| (*row, *column, Value::Text("x".to_owned()))),
+        );
         table.sort_by_key(|(row, column, _)| (*row, *column));
         for (name, bytes) in in_every_format(&[("Votes", table)]) {
             let imported = import_bytes(name, bytes);
             assert_eq!(rows(&imported, "ballots.csv"), expected, "{name}");
-            assert!(has_note(&imported, &format!("skipping the {places} of the sheet `Votes`")), "{name}: {:?}", imported.notes);
+            assert!(
+                has_note(&imported, &format!("skipping the {places} of the sheet `Votes`")),
+                "{name}: {:?}",
+                imported.notes
+            );
         }
     }
 }
@@ -155,13 +184,20 @@ fn every_sheet_is_read_or_named() {
         for file in ["ballots.csv", "proposals.csv", "holders.csv"] {
             assert_eq!(rows(&imported, file), rows(&expected, file), "{name}");
         }
-        assert!(has_note(&imported, "skipping the sheet `Notes`") && has_note(&imported, "hidden sheet `.Draft`"), "{name}");
+        assert!(
+            has_note(&imported, "skipping the sheet `Notes`")
+                && has_note(&imported, "hidden sheet `.Draft`"),
+            "{name}"
+        );
     }
 }
 
 /// Changes the unpacked size that an archive states for its last part.
 fn with_stated_size(mut archive: Vec<u8>, size: u32) -> Vec<u8> {
-    let entry = archive.windows(4).rposition(|signature| signature == b"PK\x01\x02").expect("the archive has a part");
+    let entry = archive
+        .windows(4)
+        .rposition(|signature| signature == b"PK\x01\x02")
+        .expect("the archive has a part");
     archive[entry + 24..entry + 28].copy_from_slice(&size.to_le_bytes());
     archive
 }
@@ -174,11 +210,17 @@ fn a_workbook_beyond_a_limit_is_refused_by_name() {
         (ods(ods_row(&ods_cell("x", 16_384), 6_000)), "at most 5000000 cells"),
         (ods(ods_row(&ods_cell("x", 99_999_999_999), 1)), "at most 5000000 cells"),
         (ods(ods_row(&ods_cell("x", 1), 99_999_999_999)), "at most 5000000 cells"),
-        (ods(ods_row(&ods_cell("x", 10_000), 1) + &ods_row(&ods_cell("x", 1), 500)), "at most 5000000 cells"),
+        (
+            ods(ods_row(&ods_cell("x", 10_000), 1) + &ods_row(&ods_cell("x", 1), 500)),
+            "at most 5000000 cells",
+        ),
         (ods(ods_row(&ods_cell("x", 16_385), 1)), "at most 16384 columns"),
         (ods(ods_row(&ods_cell(&"x".repeat(1000), 1), 64_001)), "at most 64 MB of text"),
         (ods(ods_row("", 4_000_000_000) + &ods_row(&ods_cell("x", 2), 1)), "at most 64 MB of text"),
-        (ods(ods_row(&ods_cell(r#"<text:s text:c="4000000000"/>"#, 1), 1)), "at most 200000 bytes, found a longer one at A1"),
+        (
+            ods(ods_row(&ods_cell(r#"<text:s text:c="4000000000"/>"#, 1), 1)),
+            "at most 200000 bytes, found a longer one at A1",
+        ),
         (ods(ods_row(&ods_cell(&"é".repeat(100_001), 1), 1)), "at most 200000 bytes"),
         (ods("<a>".repeat(200) + &"</a>".repeat(200)), "damaged"),
         (with_stated_size(ordinary.clone(), 200_000_001), "at most 200 MB unpacked"),
@@ -187,12 +229,26 @@ fn a_workbook_beyond_a_limit_is_refused_by_name() {
         (zip(&[("content.xml".to_owned(), b"<office:text/>".to_vec())]), "damaged"),
     ];
     let long = Vec::from_iter((0..2_200).map(|row| (row, 0, Value::Text("x".repeat(30_000)))));
-    books.extend(in_every_format(&[("Sheet", long)]).into_iter().skip(2).map(|(_, bytes)| (bytes, "at most 64 MB of text")));
+    books.extend(
+        in_every_format(&[("Sheet", long)])
+            .into_iter()
+            .skip(2)
+            .map(|(_, bytes)| (bytes, "at most 64 MB of text")),
+    );
     let shared = format!("<si><t>{}</t></si>", "x".repeat(200_000));
-    books.push((xlsx_of_rows(&[("Sheet", r#"<c t="s"><v>0</v></c>"#.repeat(321))], &shared, ""), "at most 64 MB of text"));
-    books.extend(in_every_format(&vec![("Sheet", cells("x")); 1001]).map(|(_, bytes)| (bytes, "at most 1000 sheets")));
+    books.push((
+        xlsx_of_rows(&[("Sheet", r#"<c t="s"><v>0</v></c>"#.repeat(321))], &shared, ""),
+        "at most 64 MB of text",
+    ));
+    books.extend(
+        in_every_format(&vec![("Sheet", cells("x")); 1001])
+            .map(|(_, bytes)| (bytes, "at most 1000 sheets")),
+    );
     for (number, (bytes, limit)) in books.into_iter().enumerate() {
-        let message = import_contents(vec![("book".to_owned(), bytes)]).map(|_| ()).expect_err(limit).to_string();
+        let message = import_contents(vec![("book".to_owned(), bytes)])
+            .map(|_| ())
+            .expect_err(limit)
+            .to_string();
         assert!(message.contains(limit) && message.contains("book"), "{number}: {message}");
     }
 }
@@ -202,7 +258,12 @@ fn a_workbook_at_a_limit_is_read() {
     let ods = |rows: String| ods_of_rows(&[("Sheet", rows)]);
     assert_eq!(text(&ods(ods_row(&ods_cell("x", 16_384), 1))).len(), 2 * 16_384 - 1);
     assert_eq!(text(&ods(ods_row(&ods_cell(&"é".repeat(100_000), 1), 1))).len(), 200_000);
-    assert_eq!(text(&ods(ods_row(&ods_cell("x", 10_000), 1) + &ods_row(&ods_cell("x", 1), 499))).lines().count(), 500);
+    assert_eq!(
+        text(&ods(ods_row(&ods_cell("x", 10_000), 1) + &ods_row(&ods_cell("x", 1), 499)))
+            .lines()
+            .count(),
+        500
+    );
     for (name, bytes) in in_every_format(&vec![("Sheet", cells("x")); 1000]) {
         assert_eq!(text(&bytes), "x", "{name}");
     }

@@ -1,7 +1,7 @@
 //! The assumptions of a brief, as questions that somebody who knows the organisation can answer.
 //!
-//! Every scenario parameter that is not a rule belongs to one question. A question's parameters are varied together, in every
-//! rule set that has them.
+//! Every scenario parameter that is not a rule belongs to one question. A question's parameters are
+//! varied together, in every rule set that has them.
 
 use super::questions::{KNOWN_PATHS, MANY, MUCH, QUESTIONS, Question, Respondent, SHARE};
 use crate::experiment::tornado::{Direction, moved_together};
@@ -42,47 +42,65 @@ impl Assumption {
     }
 }
 
-/// All questions that rule sets raise, each with the numbers of each of them; `numbers` holds those of each scenario.
+/// All questions that rule sets raise, each with the numbers of each of them; `numbers` holds those
+/// of each scenario.
 ///
 /// * `deciding`: by rule set, the group that has the last word on most.
-pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Assumption> {
+pub fn questions(
+    scenarios: &[Scenario],
+    numbers: &[Vec<Parameter>],
+    deciding: &[Option<usize>],
+) -> Vec<Assumption> {
     let mut all: Vec<Assumption> = insider_count_question(scenarios).into_iter().collect();
     all.extend(competence_questions(scenarios, numbers, deciding));
     all.extend(merit_question(scenarios));
     let mut left: Vec<Vec<&Parameter>> = Vec::new();
     for (scenario, of) in scenarios.iter().zip(numbers) {
-        left.push(of.iter().filter(|Parameter { path, .. }| is_assumption(path) && can_matter(scenario, path)).collect());
+        left.push(
+            of.iter()
+                .filter(|Parameter { path, .. }| is_assumption(path) && can_matter(scenario, path))
+                .collect(),
+        );
     }
     let mut drafts = Vec::new();
     for Question { ask, when, paths, words, asker } in QUESTIONS {
-        let is_asked = |parameter: &&Parameter| paths.iter().any(|pattern| matches_pattern(pattern, &parameter.path));
-        let own: Vec<Vec<&Parameter>> =
-            left.iter_mut().map(|left| left.extract_if(.., |parameter| is_asked(parameter)).collect()).collect();
+        let is_asked = |parameter: &&Parameter| {
+            paths.iter().any(|pattern| matches_pattern(pattern, &parameter.path))
+        };
+        let own: Vec<Vec<&Parameter>> = left
+            .iter_mut()
+            .map(|left| left.extract_if(.., |parameter| is_asked(parameter)).collect())
+            .collect();
         drafts.push(([*ask, *when].map(str::to_owned), own, *words, *asker));
     }
     // What is left is asked by its name, all numbers that are called so together.
-    let names: BTreeSet<String> = left.iter().flatten().map(|parameter| short_parameter_name(&parameter.path)).collect();
+    let names: BTreeSet<String> =
+        left.iter().flatten().map(|parameter| short_parameter_name(&parameter.path)).collect();
     for name in names {
         let has_name = |parameter: &&Parameter| self::short_parameter_name(&parameter.path) == name;
-        let own: Vec<Vec<&Parameter>> = left.iter().map(|left| left.iter().copied().filter(has_name).collect()).collect();
+        let own: Vec<Vec<&Parameter>> =
+            left.iter().map(|left| left.iter().copied().filter(has_name).collect()).collect();
         let name = format!("\u{201c}{}\u{201d}", name.replace('_', " "));
         let texts = [format!("How high is {name}?"), format!("{name} is {{}}")];
         drafts.push((texts, own, ["half as high", "twice as high"], Respondent::Modeller));
     }
-    all.par_extend(
-        drafts.into_par_iter().with_max_len(1).filter_map(|(texts, own, words, asker)| {
+    all.par_extend(drafts.into_par_iter().with_max_len(1).filter_map(
+        |(texts, own, words, asker)| {
             Some(Assumption { asker, ..build_assumption(texts, scenarios, &own, words)? })
-        }),
-    );
+        },
+    ));
     all
 }
 
 fn is_assumption(path: &str) -> bool {
-    let asks = |question: &Question| question.paths.iter().any(|it| it.starts_with("changes.") && matches_pattern(it, path));
+    let asks = |question: &Question| {
+        question.paths.iter().any(|it| it.starts_with("changes.") && matches_pattern(it, path))
+    };
     QUESTIONS.iter().any(asks)
         || path.ends_with(".meets.attendance")
         || path.ends_with(".instalments.checked")
-        || !(KNOWN_PATHS.iter().any(|known| matches_pattern(known, path)) || path == "adversary.insiders.seats")
+        || !(KNOWN_PATHS.iter().any(|known| matches_pattern(known, path))
+            || path == "adversary.insiders.seats")
 }
 
 /// Returns the changes that members may vote on.
@@ -90,7 +108,8 @@ fn amendments(scenario: &Scenario) -> impl Iterator<Item = &Change> {
     scenario.changes.iter().filter(|change| change.proposed.is_some() && !change.never)
 }
 
-/// Returns whether a number can have an effect: `say` has none without an amendment, and a change that is switched off has none.
+/// Returns whether a number can have an effect: `say` has none without an amendment, and a change
+/// that is switched off has none.
 fn can_matter(scenario: &Scenario, path: &str) -> bool {
     let is_of = |change: &Change| path.starts_with(&format!("changes.{}.", change.name));
     match path {
@@ -99,16 +118,23 @@ fn can_matter(scenario: &Scenario, path: &str) -> bool {
     }
 }
 
-/// How much members believe in the amendments. Their merit is moved by one unit each way, because it is often 0.
+/// How much members believe in the amendments. Their merit is moved by one unit each way, because
+/// it is often 0.
 fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
     let edits = |scenario: &Scenario, by: f64| -> Vec<(String, String)> {
-        let edit = |change: &Change| (format!("changes.\"{}\".proposed.merit", change.name), (change.merit + by).to_string());
+        let edit = |change: &Change| {
+            (format!("changes.\"{}\".proposed.merit", change.name), (change.merit + by).to_string())
+        };
         amendments(scenario).filter(|change| !change.is_attack).map(edit).collect()
     };
     scenarios.iter().find(|scenario| !edits(scenario, 0.0).is_empty())?;
     let step = |words: &str, by: f64| {
-        let moved = |scenario: &Scenario| Some(Variant::new(scenario, &edits(scenario, by))?.scenario);
-        Some(vec![Alternative { words: words.to_owned(), scenarios: scenarios.iter().map(moved).collect::<Option<_>>()? }])
+        let moved =
+            |scenario: &Scenario| Some(Variant::new(scenario, &edits(scenario, by))?.scenario);
+        Some(vec![Alternative {
+            words: words.to_owned(),
+            scenarios: scenarios.iter().map(moved).collect::<Option<_>>()?,
+        }])
     };
     Some(Assumption {
         ask: "How much do people believe in the proposed changes?".to_owned(),
@@ -120,7 +146,8 @@ fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
     })
 }
 
-/// Whether a path is as a pattern says: `*` stands for a name, or for whatever follows at the end of one.
+/// Whether a path is as a pattern says: `*` stands for a name, or for whatever follows at the end
+/// of one.
 fn matches_pattern(pattern: &str, path: &str) -> bool {
     if pattern.starts_with('.') {
         return path.ends_with(pattern);
@@ -152,9 +179,13 @@ fn common_share_text<'t>(mut texts: impl Iterator<Item = &'t str>) -> Option<Str
         None => 100.0 * number.parse::<f64>().ok()?,
     };
     let is_all = (percent - 100.0).abs() < 0.05;
-    texts
-        .all(|other| other == first)
-        .then(|| if is_all { "all".to_owned() } else { format!("{} %", folkmoot_model::story::words::number(percent)) })
+    texts.all(|other| other == first).then(|| {
+        if is_all {
+            "all".to_owned()
+        } else {
+            format!("{} %", folkmoot_model::story::words::number(percent))
+        }
+    })
 }
 
 fn build_assumption(
@@ -163,11 +194,15 @@ fn build_assumption(
     numbers: &[Vec<&Parameter>],
     words: [&str; 2],
 ) -> Option<Assumption> {
-    let own: Vec<String> = numbers.iter().flatten().map(|parameter| parameter.with(parameter.number)).collect();
+    let own: Vec<String> =
+        numbers.iter().flatten().map(|parameter| parameter.with(parameter.number)).collect();
     let own = common_share_text(own.iter().map(String::as_str)).filter(|_| words == SHARE);
     let step = |(side, words): (Direction, &str)| {
-        let of = |(scenario, parameter): (&Scenario, &Vec<&Parameter>)| moved_together(scenario, parameter, side);
-        let moved: Vec<Option<(Vec<String>, Scenario)>> = scenarios.iter().zip(numbers).map(of).collect();
+        let of = |(scenario, parameter): (&Scenario, &Vec<&Parameter>)| {
+            moved_together(scenario, parameter, side)
+        };
+        let moved: Vec<Option<(Vec<String>, Scenario)>> =
+            scenarios.iter().zip(numbers).map(of).collect();
         let texts = || moved.iter().flatten().flat_map(|(texts, _)| texts).map(String::as_str);
         let words = match own.as_ref().and_then(|_| common_share_text(texts())) {
             Some(share) => share,
@@ -175,13 +210,16 @@ fn build_assumption(
             None => words.to_owned(),
         };
         let is_moved = moved.iter().any(Option::is_some);
-        let scenarios =
-            moved.into_iter().zip(scenarios).map(|(moved, own)| moved.map_or_else(|| own.clone(), |(_, other)| other));
+        let scenarios = moved
+            .into_iter()
+            .zip(scenarios)
+            .map(|(moved, own)| moved.map_or_else(|| own.clone(), |(_, other)| other));
         is_moved.then_some(Alternative { words, scenarios: scenarios.collect() })
     };
-    let [below, above] =
-        [(Direction::Half, words[0]), (Direction::Double, words[1])].map(|side| step(side).into_iter().collect::<Vec<_>>());
-    let assumed = own.as_ref().map_or_else(|| "as assumed".to_owned(), |own| format!("{own} (assumed)"));
+    let [below, above] = [(Direction::Half, words[0]), (Direction::Double, words[1])]
+        .map(|side| step(side).into_iter().collect::<Vec<_>>());
+    let assumed =
+        own.as_ref().map_or_else(|| "as assumed".to_owned(), |own| format!("{own} (assumed)"));
     (!below.is_empty() || !above.is_empty()).then_some(Assumption {
         ask,
         when,
@@ -192,19 +230,33 @@ fn build_assumption(
     })
 }
 
-/// How well each group understands that has the last word on most under a rule set: everybody may be wrong as often without a difference
-/// between rule sets, and one group alone makes it.
-fn competence_questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Assumption> {
+/// How well each group understands that has the last word on most under a rule set: everybody may
+/// be wrong as often without a difference between rule sets, and one group alone makes it.
+fn competence_questions(
+    scenarios: &[Scenario],
+    numbers: &[Vec<Parameter>],
+    deciding: &[Option<usize>],
+) -> Vec<Assumption> {
     let of = |(scenario, group): (&Scenario, &Option<usize>)| {
-        group.map(|group| (scenario.groups[group].name.clone(), scenario.people(group), share_of_body_text(scenario, group)))
+        group.map(|group| {
+            (
+                scenario.groups[group].name.clone(),
+                scenario.people(group),
+                share_of_body_text(scenario, group),
+            )
+        })
     };
-    let mut groups: Vec<(String, String, String)> = scenarios.iter().zip(deciding).filter_map(of).collect();
+    let mut groups: Vec<(String, String, String)> =
+        scenarios.iter().zip(deciding).filter_map(of).collect();
     groups.sort();
     groups.dedup();
     let asked = |(name, people, part): (String, String, String)| {
         let paths = [format!("people.{name}.context*"), format!("cells.{name}.people.context*")];
-        let is_theirs = |parameter: &&Parameter| paths.iter().any(|pattern| matches_pattern(pattern, &parameter.path));
-        let own: Vec<Vec<&Parameter>> = numbers.iter().map(|of| of.iter().filter(is_theirs).collect()).collect();
+        let is_theirs = |parameter: &&Parameter| {
+            paths.iter().any(|pattern| matches_pattern(pattern, &parameter.path))
+        };
+        let own: Vec<Vec<&Parameter>> =
+            numbers.iter().map(|of| of.iter().filter(is_theirs).collect()).collect();
         let [does, s] = if is_plural(&people) { ["do", ""] } else { ["does", "s"] };
         let ask = format!("How much of a request {does} the {people} understand?");
         let when = format!("the {people}{part} understand{s} {{}} of a request");
@@ -216,32 +268,44 @@ fn competence_questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deci
 
 /// Which part of its body a group is that has others beside it: ` (two of the six)`.
 fn share_of_body_text(scenario: &Scenario, group: usize) -> String {
-    let has_it = |body: &&Body| body.groups.len() > 1 && body.groups.iter().any(|other| other.idx() == group);
+    let has_it = |body: &&Body| {
+        body.groups.len() > 1 && body.groups.iter().any(|other| other.idx() == group)
+    };
     let all = scenario.bodies.iter().find(has_it).map(|body| body.members(&scenario.groups));
     let count = folkmoot_model::story::words::count;
-    all.map_or_else(String::new, |all| format!(" ({} of the {})", count(scenario.groups[group].count), count(all)))
+    all.map_or_else(String::new, |all| {
+        format!(" ({} of the {})", count(scenario.groups[group].count), count(all))
+    })
 }
 
 /// A group that is small enough for every number of its members to be shown.
 const MAX_SMALL_GROUP_SIZE: u32 = 5;
 
-/// How many are dishonest, under every rule set that has such people: each number of a small group, else half and twice as many.
+/// How many are dishonest, under every rule set that has such people: each number of a small group,
+/// else half and twice as many.
 fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
     let insiders = |scenario: &Scenario| {
-        let ((name, size), (_, seats)) = (scenario.insider_pool()?, scenario.organisation.adversary.as_ref()?.insiders);
+        let ((name, size), (_, seats)) =
+            (scenario.insider_pool()?, scenario.organisation.adversary.as_ref()?.insiders);
         // An adversary without seats has only those who join for it.
         (seats > 0).then_some((name, size, seats))
     };
     let all: Vec<(String, u32, u32)> = scenarios.iter().filter_map(insiders).collect();
     let (name, count, seats) = all.first()?.clone();
-    let (is_one_group, is_one_number) = (all.iter().all(|of| *of == all[0]), all.iter().all(|of| of.2 == seats));
+    let (is_one_group, is_one_number) =
+        (all.iter().all(|of| *of == all[0]), all.iter().all(|of| of.2 == seats));
     let least = all.iter().map(|of| of.1).min()?;
-    let numbers: Vec<u32> =
-        if is_one_number && least <= MAX_SMALL_GROUP_SIZE { (0..=least).collect() } else { vec![0, seats / 2, 2 * seats] };
+    let numbers: Vec<u32> = if is_one_number && least <= MAX_SMALL_GROUP_SIZE {
+        (0..=least).collect()
+    } else {
+        vec![0, seats / 2, 2 * seats]
+    };
     let words = |n: u32| match n {
         0 => "none".to_owned(),
         _ if !is_one_number => MANY[usize::from(n > seats)].to_owned(),
-        n if n == count && is_one_group && n > 1 => format!("all {}", folkmoot_model::story::words::count(n)),
+        n if n == count && is_one_group && n > 1 => {
+            format!("all {}", folkmoot_model::story::words::count(n))
+        }
         n => folkmoot_model::story::words::count(n),
     };
     let step = |n: u32| {
@@ -259,11 +323,15 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
             };
             Some(Variant::new(scenario, &[edit])?.scenario)
         };
-        Some(Alternative { words: words(n), scenarios: scenarios.iter().map(other).collect::<Option<_>>()? })
+        Some(Alternative {
+            words: words(n),
+            scenarios: scenarios.iter().map(other).collect::<Option<_>>()?,
+        })
     };
     let of = if is_one_group { format!(" of the {name}") } else { String::new() };
     let steps = |is_there: &dyn Fn(u32) -> bool| {
-        let mut steps: Vec<u32> = numbers.iter().copied().filter(|&n| is_there(n)).map(|n| n.min(count)).collect();
+        let mut steps: Vec<u32> =
+            numbers.iter().copied().filter(|&n| is_there(n)).map(|n| n.min(count)).collect();
         steps.dedup();
         steps.into_iter().filter_map(step).collect()
     };
@@ -271,7 +339,11 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
         ask: format!("How many{of} steal in the test?"),
         when: format!("{{}}{of} are dishonest"),
         asker: Respondent::Board,
-        assumed: if is_one_number { format!("{} (assumed)", words(seats)) } else { "as assumed".to_owned() },
+        assumed: if is_one_number {
+            format!("{} (assumed)", words(seats))
+        } else {
+            "as assumed".to_owned()
+        },
         below: steps(&|n| n < seats),
         above: steps(&|n| n > seats && seats < count),
     })
@@ -286,10 +358,13 @@ mod tests {
     fn what_shipped_scenarios_assume_is_asked_in_words() {
         for preset in PRESETS {
             let path = format!("../../scenarios/{}.toml", preset.name);
-            let (_, numbers) =
-                Scenario::load_with_parameters(std::path::Path::new(&path), &[]).unwrap_or_else(|problems| panic!("{problems}"));
-            let is_asked =
-                |path: &str| QUESTIONS.iter().any(|asked| asked.paths.iter().any(|pattern| matches_pattern(pattern, path)));
+            let (_, numbers) = Scenario::load_with_parameters(std::path::Path::new(&path), &[])
+                .unwrap_or_else(|problems| panic!("{problems}"));
+            let is_asked = |path: &str| {
+                QUESTIONS
+                    .iter()
+                    .any(|asked| asked.paths.iter().any(|pattern| matches_pattern(pattern, path)))
+            };
             let left: Vec<&str> = numbers
                 .iter()
                 .map(|parameter| parameter.path.as_str())
@@ -303,12 +378,18 @@ mod tests {
     fn it_is_always_asked_how_many_are_dishonest() {
         let of = |name: &str, edits: &[(&str, &str)]| {
             let preset = PRESETS.iter().find(|preset| preset.name == name).expect("it is shipped");
-            let edits: Vec<_> = edits.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
-            Scenario::parse_with(name, preset.text, &edits).unwrap_or_else(|problems| panic!("{problems}")).0
+            let edits: Vec<_> = edits
+                .iter()
+                .map(|(path, value)| ((*path).to_owned(), (*value).to_owned()))
+                .collect();
+            Scenario::parse_with(name, preset.text, &edits)
+                .unwrap_or_else(|problems| panic!("{problems}"))
+                .0
         };
         let asked = |scenarios: &[Scenario]| {
             let question = insider_count_question(scenarios).expect("there are insiders");
-            let answers: Vec<&str> = question.alternatives().map(|supposed| supposed.words.as_str()).collect();
+            let answers: Vec<&str> =
+                question.alternatives().map(|supposed| supposed.words.as_str()).collect();
             format!("{} {}; {}", question.ask, answers.join(", "), question.assumed)
         };
         let many = ("people.core.count", "12");
@@ -322,7 +403,10 @@ mod tests {
                 asked(&[of("partnership", &[]), of("board_approval", &[])]),
                 asked(&[of("partnership", &[many]), of("board_approval", &[many])]),
                 asked(&[of("board_approval", &[]), of("open_network", &[])]),
-                asked(&[of("partnership", &[]), of("board_approval", &[("adversary.insiders.seats", "2")])]),
+                asked(&[
+                    of("partnership", &[]),
+                    of("board_approval", &[("adversary.insiders.seats", "2")]),
+                ]),
             ]
             .join("\n"),
         );
@@ -331,14 +415,19 @@ mod tests {
     #[test]
     fn who_decides_most_is_asked_about_alone() {
         let read = |name: &str| {
-            Scenario::load_with_parameters(std::path::Path::new(&format!("../../scenarios/{name}.toml")), &[])
-                .expect("it is shipped")
+            Scenario::load_with_parameters(
+                std::path::Path::new(&format!("../../scenarios/{name}.toml")),
+                &[],
+            )
+            .expect("it is shipped")
         };
         let (scenarios, numbers): (Vec<Scenario>, Vec<Vec<Parameter>>) =
             ["partnership", "board_approval"].map(read).into_iter().unzip();
-        let groups = ["core", "strategic_partners"].map(|name| scenarios[0].groups.iter().position(|group| group.name == name));
+        let groups = ["core", "strategic_partners"]
+            .map(|name| scenarios[0].groups.iter().position(|group| group.name == name));
         let asked = competence_questions(&scenarios, &numbers, &groups);
-        let told: Vec<String> = asked.iter().map(|question| format!("{} {}", question.ask, question.when)).collect();
+        let told: Vec<String> =
+            asked.iter().map(|question| format!("{} {}", question.ask, question.when)).collect();
         assert_eq!(
             told,
             [
@@ -347,6 +436,9 @@ mod tests {
             ]
         );
         let edits = asked[0].alternatives().map(|supposed| supposed.scenarios[1].resolved.clone());
-        assert!(edits.into_iter().all(|other| other != scenarios[1].resolved), "the numbers are moved under every rule set");
+        assert!(
+            edits.into_iter().all(|other| other != scenarios[1].resolved),
+            "the numbers are moved under every rule set"
+        );
     }
 }

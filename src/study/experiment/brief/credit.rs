@@ -1,5 +1,6 @@
-//! Decides which leads earn credit. An organisation that does little looks good on many criteria: it funds few bad ideas, keeps
-//! its money, and needs no funder. `brief`, `compare` and the workbench all ask here before they call a rule set better.
+//! Decides which leads earn credit. An organisation that does little looks good on many criteria:
+//! it funds few bad ideas, keeps its money, and needs no funder. `brief`, `compare` and the
+//! workbench all ask here before they call a rule set better.
 
 use super::criterion::Criterion;
 use folkmoot_base::random::Distribution;
@@ -38,13 +39,15 @@ impl NoCredit {
     }
 }
 
-/// Returns whether meetings hardly ever reach their quorum, given the mean of `missed_quorum_share`.
+/// Returns whether meetings hardly ever reach their quorum, given the mean of
+/// `missed_quorum_share`.
 #[doc(hidden)]
 pub fn hardly_ever_has_quorum(missed_share: Option<f64>) -> bool {
     missed_share.is_some_and(|share| share > MAX_MISSED_QUORUM_SHARE)
 }
 
-/// Who gives how much, on what terms it can be taken back, and how much is asked for. Names play no part.
+/// Who gives how much, on what terms it can be taken back, and how much is asked for. Names play no
+/// part.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Funding {
     pledges: Vec<Pledges>,
@@ -64,28 +67,39 @@ struct Pledges {
 
 impl Funding {
     pub fn of(scenario: &Scenario) -> Funding {
-        let gives = |group: &&Group| group.pledge.median() > 0.0 || group.members.iter().any(|member| member.pledge > Some(0.0));
+        let gives = |group: &&Group| {
+            group.pledge.median() > 0.0
+                || group.members.iter().any(|member| member.pledge > Some(0.0))
+        };
         let pledges = |group: &Group| {
             let listed = group.members.iter().map(|member| member.pledge).collect();
             Pledges { count: group.count, each: group.pledge, listed, tranches: group.tranches }
         };
         let mut pledges = Vec::from_iter(scenario.groups.iter().filter(gives).map(pledges));
-        pledges.sort_by(|one, other| one.each.median().total_cmp(&other.each.median()).then(one.count.cmp(&other.count)));
+        pledges.sort_by(|one, other| {
+            one.each.median().total_cmp(&other.each.median()).then(one.count.cmp(&other.count))
+        });
         let mut terms = Vec::from_iter(scenario.all_versions().map(|(.., rules)| {
             let dues = rules.groups.iter().filter_map(|group| group.dues).collect();
             (rules.organisation.exit, rules.organisation.treasury.income, dues)
         }));
         terms.dedup();
-        let paying = scenario.sources.iter().filter(|it| it.per_day > 0.0 && matches!(it.pays, Pays::Work(_) | Pays::AtOnce));
+        let paying = scenario
+            .sources
+            .iter()
+            .filter(|it| it.per_day > 0.0 && matches!(it.pays, Pays::Work(_) | Pays::AtOnce));
         let mut requests = Vec::from_iter(paying.map(|source| (source.per_day, source.cost)));
-        requests.sort_by(|one, other| one.0.total_cmp(&other.0).then(one.1.median().total_cmp(&other.1.median())));
+        requests.sort_by(|one, other| {
+            one.0.total_cmp(&other.0).then(one.1.median().total_cmp(&other.1.median()))
+        });
         Funding { pledges, terms, requests }
     }
 }
 
 /// What is known of the rule sets, each identified by its index.
 pub(crate) struct Evidence<'a> {
-    /// Whether the first of two rule sets is worse on a criterion by enough to count, for whatever reason.
+    /// Whether the first of two rule sets is worse on a criterion by enough to count, for whatever
+    /// reason.
     pub is_behind: &'a dyn Fn(Criterion, [usize; 2]) -> bool,
     /// A rule set's mean of a criterion.
     pub mean: &'a dyn Fn(usize, Criterion) -> Option<f64>,
@@ -94,12 +108,21 @@ pub(crate) struct Evidence<'a> {
 
 impl Evidence<'_> {
     /// The criteria that are asked about, besides that of the lead itself.
-    pub const ROWS: [Criterion; 5] =
-        [Criterion::Quorum, Criterion::RunsOut, Criterion::Open, Criterion::Value, Criterion::Stopped];
+    pub const ROWS: [Criterion; 5] = [
+        Criterion::Quorum,
+        Criterion::RunsOut,
+        Criterion::Open,
+        Criterion::Value,
+        Criterion::Stopped,
+    ];
 
-    /// Returns why a lead over a rival would earn no credit; `None` if it would. Without a `row`, the lead is in a metric that no
-    /// criterion resembles.
-    pub fn no_credit(&self, row: Option<Criterion>, [leader, rival]: [usize; 2]) -> Option<NoCredit> {
+    /// Returns why a lead over a rival would earn no credit; `None` if it would. Without a `row`,
+    /// the lead is in a metric that no criterion resembles.
+    pub fn no_credit(
+        &self,
+        row: Option<Criterion>,
+        [leader, rival]: [usize; 2],
+    ) -> Option<NoCredit> {
         use Criterion::*;
         if hardly_ever_has_quorum((self.mean)(leader, Quorum)) {
             return Some(NoCredit::MissesQuorum);
@@ -118,21 +141,30 @@ impl Evidence<'_> {
             return Some(NoCredit::RunsOutOfMoney);
         }
         let row = row?;
-        if matches!(row, Harmful | Paid | Stopped | Wait | Long | Dependence | Shortfall) && lags(Open) {
+        if matches!(row, Harmful | Paid | Stopped | Wait | Long | Dependence | Shortfall)
+            && lags(Open)
+        {
             return Some(NoCredit::LeavesUndecided);
         }
         let [own, other] = [leader, rival].map(|set| self.fundings.get(set));
-        let has_same_funders = || own.map(|it| (&it.pledges, &it.terms)) == other.map(|it| (&it.pledges, &it.terms));
+        let has_same_funders =
+            || own.map(|it| (&it.pledges, &it.terms)) == other.map(|it| (&it.pledges, &it.terms));
         let mostly_runs_out = |set: usize| (self.mean)(set, RunsOut) > Some(0.5);
         let is_helped_by_doing_less = match row {
             Dependence | Shortfall => return has_same_funders().then_some(NoCredit::SpendsLess),
             // The same money runs out under both, and buys no more for being spent later.
-            Failed if own == other && mostly_runs_out(leader) && mostly_runs_out(rival) && !leads(Value) => {
+            Failed
+                if own == other
+                    && mostly_runs_out(leader)
+                    && mostly_runs_out(rival)
+                    && !leads(Value) =>
+            {
                 return Some(NoCredit::SpendsLess);
             }
             // It rejects more of everything. One that tells good from bad better keeps its credit.
             Harmful => lags(Stopped),
-            // With the same money and the same requests, its money lasts because its rules hold work back.
+            // With the same money and the same requests, its money lasts because its rules hold
+            // work back.
             RunsOut | Unpaid => own == other,
             Failed => own == other && leads(RunsOut),
             _ => false,
@@ -141,7 +173,8 @@ impl Evidence<'_> {
     }
 }
 
-/// Returns the criterion whose rules of credit apply to a metric: its own, or one that doing less improves in the same way.
+/// Returns the criterion whose rules of credit apply to a metric: its own, or one that doing less
+/// improves in the same way.
 pub(crate) fn criterion_like(metric: &str) -> Option<Criterion> {
     const BY_PREFIX: [(&str, Criterion); 14] = [
         ("delay_", Criterion::Wait),
@@ -160,7 +193,9 @@ pub(crate) fn criterion_like(metric: &str) -> Option<Criterion> {
         ("lapsed_share", Criterion::Stopped),
     ];
     let own = Criterion::EVERY.iter().copied().find(|row| row.metric_id() == metric);
-    own.or_else(|| BY_PREFIX.into_iter().find(|(prefix, _)| metric.starts_with(prefix)).map(|(_, row)| row))
+    own.or_else(|| {
+        BY_PREFIX.into_iter().find(|(prefix, _)| metric.starts_with(prefix)).map(|(_, row)| row)
+    })
 }
 
 #[cfg(test)]
@@ -169,14 +204,17 @@ mod tests {
 
     #[test]
     fn a_lead_earns_no_credit_where_doing_less_or_lack_of_money_explains_it() {
-        use Criterion::{Failed, Harmful, Open, Power, RunsOut, Shortfall, Stopped, Taken, Value, Wait};
+        use Criterion::{
+            Failed, Harmful, Open, Power, RunsOut, Shortfall, Stopped, Taken, Value, Wait,
+        };
         use NoCredit::{DeliversLess, LeavesUndecided, RunsOutOfMoney, SpendsLess};
         let funding = |notice: u32| Funding {
             pledges: Vec::new(),
             terms: vec![(Exit::resigning(folkmoot_base::units::Ticks(notice)), None, Vec::new())],
             requests: Vec::new(),
         };
-        // The criterion, where the leader lags, where its rival lags, and whether their funding is the same.
+        // The criterion, where the leader lags, where its rival lags, and whether their funding is
+        // the same.
         for (row, lags, rival_lags, is_same, expected) in [
             (Shortfall, &[][..], &[][..], true, Some(SpendsLess)),
             (Shortfall, &[Value], &[], false, None),
@@ -203,7 +241,11 @@ mod tests {
                 mean: &|_, _| None,
                 fundings: &[funding(0), funding(u32::from(!is_same))],
             };
-            assert_eq!(evidence.no_credit(Some(row), [0, 1]), expected, "{row:?}, behind on {lags:?}");
+            assert_eq!(
+                evidence.no_credit(Some(row), [0, 1]),
+                expected,
+                "{row:?}, behind on {lags:?}"
+            );
         }
     }
 
@@ -223,9 +265,16 @@ mod tests {
 
     #[test]
     fn nothing_earns_credit_once_more_than_three_meetings_in_four_miss_their_quorum() {
-        let evidence = Evidence { is_behind: &|_, _| false, mean: &|set, _| Some([0.75, 0.76][set]), fundings: &[] };
+        let evidence = Evidence {
+            is_behind: &|_, _| false,
+            mean: &|set, _| Some([0.75, 0.76][set]),
+            fundings: &[],
+        };
         for row in [Some(Criterion::Power), Some(Criterion::Value), None] {
-            assert_eq!([[0, 1], [1, 0]].map(|pair| evidence.no_credit(row, pair)), [None, Some(NoCredit::MissesQuorum)]);
+            assert_eq!(
+                [[0, 1], [1, 0]].map(|pair| evidence.no_credit(row, pair)),
+                [None, Some(NoCredit::MissesQuorum)]
+            );
         }
     }
 }

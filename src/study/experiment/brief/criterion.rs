@@ -25,19 +25,23 @@ pub enum Criterion {
     Power,
     /// Number of groups that can each block all work.
     Blockers,
-    /// Decisions on a team's own honest requests that it took alone, share of all; without teams, those of any proposing body.
+    /// Decisions on a team's own honest requests that it took alone, share of all; without teams,
+    /// those of any proposing body.
     Autonomy,
-    /// Spending planned within `leverage.horizon` that would be unfunded if the most important funder left, share of all.
+    /// Spending planned within `leverage.horizon` that would be unfunded if the most important
+    /// funder left, share of all.
     Dependence,
     /// Value delivered per 30 days; may be negative.
     Value,
     /// Funders who left, share of all.
     Left,
-    /// Spending planned until the end of the run that would be unfunded if the largest funder left, share of all.
+    /// Spending planned until the end of the run that would be unfunded if the largest funder left,
+    /// share of all.
     Shortfall,
     /// Whether the money ran out, 1 or 0.
     RunsOut,
-    /// Meetings with business that missed their quorum, share of all in the body where it is highest.
+    /// Meetings with business that missed their quorum, share of all in the body where it is
+    /// highest.
     Quorum,
 }
 
@@ -90,8 +94,9 @@ impl Criterion {
         matches!(self, Criterion::Wait | Criterion::Long)
     }
 
-    /// Returns the largest difference that is too small to count. `scale` is the largest mean of the money paid in for
-    /// [`Criterion::Taken`], and of the value delivered for [`Criterion::Value`]; other criteria ignore it.
+    /// Returns the largest difference that is too small to count. `scale` is the largest mean of
+    /// the money paid in for [`Criterion::Taken`], and of the value delivered for
+    /// [`Criterion::Value`]; other criteria ignore it.
     #[doc(hidden)]
     pub fn threshold(self, scale: f64) -> f64 {
         match self {

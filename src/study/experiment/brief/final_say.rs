@@ -12,11 +12,14 @@ const N_REPLICATES: u64 = 40;
 /// Costs that stand for all that a source asks for, each as likely as another.
 const N_COST_QUANTILES: u32 = 20;
 
-/// By group, its share of the votes in the last word on a request, and of the cases in which a seat turns that vote by the rules alone;
-/// each 0 to 1, every request counted with the money that it asks for. `None` where there is none.
+/// By group, its share of the votes in the last word on a request, and of the cases in which a seat
+/// turns that vote by the rules alone; each 0 to 1, every request counted with the money that it
+/// asks for. `None` where there is none.
 pub fn first_day(scenario: &Scenario) -> Vec<[Option<f64>; 2]> {
-    let mut words: Vec<(Weights, f64)> =
-        final_stages(scenario).into_iter().map(|(at, money)| (Weights::at(scenario, Some(at)), money)).collect();
+    let mut words: Vec<(Weights, f64)> = final_stages(scenario)
+        .into_iter()
+        .map(|(at, money)| (Weights::at(scenario, Some(at)), money))
+        .collect();
     let mut sums = vec![[(0.0, 0.0); 2]; scenario.groups.len()];
     for replicate in 0..N_REPLICATES {
         let simulation = Simulation::new(scenario, replicate);
@@ -36,8 +39,15 @@ pub fn first_day(scenario: &Scenario) -> Vec<[Option<f64>; 2]> {
 
 /// The group that has most of the votes in the last word; `None` where nobody has any.
 pub fn group_with_most_votes(groups: &[[Option<f64>; 2]]) -> Option<usize> {
-    let has = |(group, [votes, _]): (usize, &[Option<f64>; 2])| Some((group, (*votes)?)).filter(|(_, votes)| *votes > 0.0);
-    groups.iter().enumerate().filter_map(has).max_by(|one, other| one.1.total_cmp(&other.1)).map(|(group, _)| group)
+    let has = |(group, [votes, _]): (usize, &[Option<f64>; 2])| {
+        Some((group, (*votes)?)).filter(|(_, votes)| *votes > 0.0)
+    };
+    groups
+        .iter()
+        .enumerate()
+        .filter_map(has)
+        .max_by(|one, other| one.1.total_cmp(&other.1))
+        .map(|(group, _)| group)
 }
 
 /// The stages that have the last word on something, and the money a day that it is on.
@@ -46,9 +56,13 @@ fn final_stages(scenario: &Scenario) -> Vec<((SourceId, StageId), f64)> {
     for (number, source) in (0_u16..).zip(&scenario.sources) {
         let route = &scenario.kinds[source.kind.idx()].route;
         for step in 0..N_COST_QUANTILES {
-            let cost = source.cost.quantile((f64::from(step) + 0.5) / f64::from(N_COST_QUANTILES)).max(0.0);
+            let cost = source
+                .cost
+                .quantile((f64::from(step) + 0.5) / f64::from(N_COST_QUANTILES))
+                .max(0.0);
             let decides = |stage: &folkmoot_base::rules::Stage| {
-                stage.decider != Decider::Nobody && stage.guard.holds(Money((cost * Money::MAJOR as f64) as u64))
+                stage.decider != Decider::Nobody
+                    && stage.guard.holds(Money((cost * Money::MAJOR as f64) as u64))
             };
             let Some(stage) = route.iter().rposition(decides) else { continue };
             let Ok(stage) = u8::try_from(stage_after_escalation(route, stage)) else { continue };
@@ -77,9 +91,11 @@ mod tests {
 
     #[test]
     fn teams_that_decide_small_things_have_a_part_of_the_votes() {
-        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
+        let scenario =
+            Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
         let of = |name: &str| {
-            let group = scenario.groups.iter().position(|group| group.name == name).expect("a group");
+            let group =
+                scenario.groups.iter().position(|group| group.name == name).expect("a group");
             first_day(&scenario)[group][0].expect("votes")
         };
         let (team, core, funder) = (of("playbooks"), of("core"), of("lead_funder"));

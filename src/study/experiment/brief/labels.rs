@@ -34,7 +34,10 @@ impl Criterion {
 
     /// Returns all the words for it.
     #[doc(hidden)]
-    #[expect(clippy::too_many_lines, reason = "one arm for each criterion, so that the compiler finds a missing one")]
+    #[expect(
+        clippy::too_many_lines,
+        reason = "one arm for each criterion, so that the compiler finds a missing one"
+    )]
     pub fn words(self) -> Words {
         match self {
             Criterion::Power => Words {

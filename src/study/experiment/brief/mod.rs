@@ -1,4 +1,5 @@
-//! The analysis behind a brief: how each rule set performs, which to choose, and which assumptions would reverse that choice.
+//! The analysis behind a brief: how each rule set performs, which to choose, and which assumptions
+//! would reverse that choice.
 //!
 //! ```text
 //!   rule sets as they are                  --> runs with common random numbers --> the choice
@@ -72,14 +73,16 @@ pub struct Brief {
     pub trials: Trials,
     /// Which of them to choose.
     pub choice: Recommendation,
-    /// By rule set and group, its share of the votes that have the last word on the first day, counted by the money that is asked for, and of
-    /// the cases in which a seat turns that vote.
+    /// By rule set and group, its share of the votes that have the last word on the first day,
+    /// counted by the money that is asked for, and of the cases in which a seat turns that vote.
     pub first_day: Vec<Vec<[Option<f64>; 2]>>,
     /// Every question that was varied, with the choice at each answer.
     pub asked: Vec<Inquiry>,
-    /// Those of which an answer turns the choice: what a board asks first, then what would cost most.
+    /// Those of which an answer turns the choice: what a board asks first, then what would cost
+    /// most.
     pub switches: Vec<DecisiveAssumption>,
-    /// A small change of the rule set to choose that makes it the choice in more cases; `None` if no single step does.
+    /// A small change of the rule set to choose that makes it the choice in more cases; `None` if
+    /// no single step does.
     pub change: Option<Remedy>,
     /// One request under every rule set; `None` if none differs in its fate.
     #[serde(skip)]
@@ -129,13 +132,15 @@ pub struct AssumptionResult {
     pub means: Vec<Means>,
     /// Trials that they are over.
     pub n: usize,
-    /// Whether the choice of the page surely loses more money than its [reference](Recommendation::reference), by what matters.
+    /// Whether the choice of the page surely loses more money than its
+    /// [reference](Recommendation::reference), by what matters.
     pub loses: bool,
     /// The criterion on which `best` wins; `None` if it ties with another rule set.
     pub decided_by: Option<Criterion>,
     /// The leads that the page claims and that do not hold then.
     pub lost_leads: Vec<LostLead>,
-    /// The rows of [`Criterion::COMPARED`] under each rule set. Formal power may be a mean over fewer trials than `n`.
+    /// The rows of [`Criterion::COMPARED`] under each rule set. Formal power may be a mean over
+    /// fewer trials than `n`.
     #[serde(skip)]
     pub values: Vec<Values>,
     /// Likewise, the rows of [`Criterion::EVERY`] that follow those.
@@ -157,7 +162,9 @@ impl AssumptionResult {
 
 /// The interval of a difference; where nothing varied the difference itself.
 pub fn bounds(found: &Paired) -> (f64, f64) {
-    found.interval.map_or((found.difference, found.difference), |interval| (interval.low, interval.high))
+    found
+        .interval
+        .map_or((found.difference, found.difference), |interval| (interval.low, interval.high))
 }
 
 /// Returns a difference if it is significantly above 0.
@@ -167,15 +174,21 @@ pub(super) fn significant_increase(found: &Paired) -> Option<f64> {
     (is_proven && bounds(found).0 > 0.0).then_some(found.difference)
 }
 
-/// Runs the analysis with the default priorities; `None` if `stop` was set. Calls `seen` as each step begins, with the number of steps.
+/// Runs the analysis with the default priorities; `None` if `stop` was set. Calls `seen` as each
+/// step begins, with the number of steps.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
-pub fn brief(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Brief>, Error> {
+pub fn brief(
+    request: &BriefRequest,
+    stop: &AtomicBool,
+    seen: &mut dyn FnMut(usize),
+) -> Result<Option<Brief>, Error> {
     brief_by_priority(request, Priorities::default(), stop, seen)
 }
 
-/// As [`brief`], but `priorities` decide the choice, both as assumed and under every other assumption.
+/// As [`brief`], but `priorities` decide the choice, both as assumed and under every other
+/// assumption.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
@@ -195,30 +208,56 @@ fn analyse_rule_sets(
     seen: &mut dyn FnMut(usize),
 ) -> Result<Brief, Halt> {
     let runner = TrialRunner::new(request.scenarios, priorities, request.threads, stop);
-    let first_day: Vec<Vec<[Option<f64>; 2]>> = request.scenarios.iter().map(final_say::first_day).collect();
-    let deciding: Vec<Option<usize>> = first_day.iter().map(|groups| final_say::group_with_most_votes(groups)).collect();
-    let bytes = request.scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
+    let first_day: Vec<Vec<[Option<f64>; 2]>> =
+        request.scenarios.iter().map(final_say::first_day).collect();
+    let deciding: Vec<Option<usize>> =
+        first_day.iter().map(|groups| final_say::group_with_most_votes(groups)).collect();
+    let bytes =
+        request.scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
     let pool = Pool::start(request.threads, u64::MAX, bytes, stop)?;
-    let ask = || if request.screened > 0 { questions(request.scenarios, request.numbers, &deciding) } else { Vec::new() };
+    let ask = || {
+        if request.screened > 0 {
+            questions(request.scenarios, request.numbers, &deciding)
+        } else {
+            Vec::new()
+        }
+    };
     let questions = pool.threads().install(ask);
     let all = questions.len() + 1;
     seen(all);
     let trials = runner.run(request.scenarios, 0..request.trials, PowerDetail::ByGroup)?;
     let choice = trials.choice();
     let pair @ [best, _] = [choice.best, choice.reference()];
-    let [runner, serial] = [request.threads, 1].map(|threads| runner.reusing(request.scenarios, &trials, threads));
-    let screening = Screening { request, baseline: &trials, pair, leads: trials.sized_leads(pair), runner: &serial };
+    let [runner, serial] =
+        [request.threads, 1].map(|threads| runner.reusing(request.scenarios, &trials, threads));
+    let screening = Screening {
+        request,
+        baseline: &trials,
+        pair,
+        leads: trials.sized_leads(pair),
+        runner: &serial,
+    };
     let answers = screening.answer_all(&questions, &pool, &mut || seen(all))?;
     let (mut asked, mut reversals) = (Vec::new(), Vec::new());
     for (question, steps) in questions.into_iter().zip(answers) {
-        let inquiry = Inquiry { ask: question.ask.clone(), when: question.when.clone(), asker: question.asker, steps };
+        let inquiry = Inquiry {
+            ask: question.ask.clone(),
+            when: question.when.clone(),
+            asker: question.asker,
+            steps,
+        };
         reversals.extend(find_reversal(question, inquiry.steps.clone(), best));
         asked.push(inquiry);
     }
-    reversals.sort_by(|(a, _), (b, _)| a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake)));
-    let sought = reversals.iter().enumerate().filter(|(number, (switch, _))| needs_rule_change(*number, switch, &trials));
-    let mut changes =
-        sought.map(|(number, (switch, supposed))| rule_change::find_best(request, best, (number, switch), supposed, &runner));
+    reversals
+        .sort_by(|(a, _), (b, _)| a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake)));
+    let sought = reversals
+        .iter()
+        .enumerate()
+        .filter(|(number, (switch, _))| needs_rule_change(*number, switch, &trials));
+    let mut changes = sought.map(|(number, (switch, supposed))| {
+        rule_change::find_best(request, best, (number, switch), supposed, &runner)
+    });
     let change = changes.find_map(Result::transpose).transpose()?;
     let attempt = example_proposal::find(request, stop)?;
     let switches = reversals.into_iter().map(|(switch, _)| switch).collect();
@@ -228,7 +267,8 @@ fn analyse_rule_sets(
 /// Switches for which a change of a rule is looked for.
 const MAX_REVERSALS_TO_FIX: usize = 2;
 
-/// Whether a change is looked for that removes this switch: readers can judge it, and the money lost decides it.
+/// Whether a change is looked for that removes this switch: readers can judge it, and the money
+/// lost decides it.
 fn needs_rule_change(number: usize, switch: &DecisiveAssumption, trials: &Trials) -> bool {
     let is_about_money = switch.steps[switch.nearest].decided_by == Some(Criterion::Taken);
     number < MAX_REVERSALS_TO_FIX
@@ -240,7 +280,9 @@ fn needs_rule_change(number: usize, switch: &DecisiveAssumption, trials: &Trials
 impl Brief {
     /// The switches for which a change of a rule was looked for.
     pub fn sought(&self) -> impl Iterator<Item = &DecisiveAssumption> {
-        let is_sought = |(number, switch): &(usize, &DecisiveAssumption)| needs_rule_change(*number, switch, &self.trials);
+        let is_sought = |(number, switch): &(usize, &DecisiveAssumption)| {
+            needs_rule_change(*number, switch, &self.trials)
+        };
         self.switches.iter().enumerate().filter(is_sought).map(|(_, switch)| switch)
     }
 }
@@ -249,12 +291,22 @@ impl Brief {
 const MAX_ANSWER_REPLICATES: u64 = 400;
 
 /// The question, if an answer turns the choice, and the rule sets with the nearest one that does.
-fn find_reversal(question: Assumption, steps: Vec<AssumptionResult>, best: usize) -> Option<(DecisiveAssumption, Vec<Scenario>)> {
+fn find_reversal(
+    question: Assumption,
+    steps: Vec<AssumptionResult>,
+    best: usize,
+) -> Option<(DecisiveAssumption, Vec<Scenario>)> {
     let lost = |step: &AssumptionResult| step.taken(best) - step.taken(step.best);
     let Assumption { ask, when, asker, below, above, .. } = question;
     let assumed = below.len();
-    let nearest = (0..steps.len()).filter(|&at| steps[at].best != best).min_by_key(|at| at.abs_diff(assumed))?;
-    let supposed = below.into_iter().chain(above).nth(if nearest < assumed { nearest } else { nearest - 1 })?;
+    let nearest = (0..steps.len())
+        .filter(|&at| steps[at].best != best)
+        .min_by_key(|at| at.abs_diff(assumed))?;
+    let supposed = below.into_iter().chain(above).nth(if nearest < assumed {
+        nearest
+    } else {
+        nearest - 1
+    })?;
     let at_stake = lost(&steps[nearest]);
     Some((DecisiveAssumption { ask, when, asker, steps, nearest, at_stake }, supposed.scenarios))
 }

@@ -1,4 +1,5 @@
-//! What the readers of a brief care about, in order. The order decides which difference between rule sets counts first.
+//! What the readers of a brief care about, in order. The order decides which difference between
+//! rule sets counts first.
 
 use super::criterion::Criterion;
 use crate::error::{Error, refusal};
@@ -35,9 +36,18 @@ impl Priority {
     pub fn rows(self) -> &'static [Criterion] {
         match self {
             Priority::Power => &[Criterion::Power, Criterion::Autonomy, Criterion::Shortfall],
-            // A rule set that leaves requests undecided or unpaid rejects few, so those come before the rejections.
-            Priority::Delivery => &[Criterion::Value, Criterion::Open, Criterion::Unpaid, Criterion::Stopped, Criterion::Harmful],
-            Priority::Safety => &[Criterion::Failed, Criterion::RunsOut, Criterion::Taken, Criterion::Left],
+            // A rule set that leaves requests undecided or unpaid rejects few, so those come before
+            // the rejections.
+            Priority::Delivery => &[
+                Criterion::Value,
+                Criterion::Open,
+                Criterion::Unpaid,
+                Criterion::Stopped,
+                Criterion::Harmful,
+            ],
+            Priority::Safety => {
+                &[Criterion::Failed, Criterion::RunsOut, Criterion::Taken, Criterion::Left]
+            }
             Priority::Speed => &[Criterion::Wait, Criterion::Long],
         }
     }
@@ -55,7 +65,9 @@ impl Priority {
 
     /// Returns the priority under which `row` is reported.
     pub fn of(row: Criterion) -> Priority {
-        let has_row = |priority: &Priority| priority.rows().contains(&row) || priority.further_rows().contains(&row);
+        let has_row = |priority: &Priority| {
+            priority.rows().contains(&row) || priority.further_rows().contains(&row)
+        };
         Priorities::default().iter().find(has_row).expect("every criterion has a priority")
     }
 }
@@ -77,17 +89,24 @@ impl Priorities {
     /// If a word is unknown or repeated.
     pub fn parse(list: &str) -> Result<Priorities, Error> {
         let all = Priorities::default();
-        let refuse = |found: String, expected: &str, hint: &str| refusal(Path::new("--priority"), found, expected, hint);
+        let refuse = |found: String, expected: &str, hint: &str| {
+            refusal(Path::new("--priority"), found, expected, hint)
+        };
         let mut named = Vec::new();
         for word in list.split(',').map(str::trim) {
             let Some(priority) = all.iter().find(|priority| priority.name() == word) else {
-                let near = nearest_or_all(word, &all.0.map(Priority::name)).filter(|hint| hint.starts_with("did"));
-                let hint = near.as_deref().unwrap_or("separate them with commas, as in `--priority safety,speed`");
-                let found = if word.is_empty() { "nothing".to_owned() } else { format!("`{word}`") };
+                let near = nearest_or_all(word, &all.0.map(Priority::name))
+                    .filter(|hint| hint.starts_with("did"));
+                let hint = near
+                    .as_deref()
+                    .unwrap_or("separate them with commas, as in `--priority safety,speed`");
+                let found =
+                    if word.is_empty() { "nothing".to_owned() } else { format!("`{word}`") };
                 return Err(refuse(found, "`power`, `delivery`, `safety` or `speed`", hint));
             };
             if named.contains(&priority) {
-                let hint = "remove one of the two; priorities that you omit follow in the default order";
+                let hint =
+                    "remove one of the two; priorities that you omit follow in the default order";
                 return Err(refuse(format!("`{word}` twice"), "each priority at most once", hint));
             }
             named.push(priority);
@@ -142,6 +161,9 @@ mod tests {
     #[test]
     fn every_order_is_tried_once() {
         let own = Priorities::default();
-        assert_eq!(own.others().chain([own]).map(|order| order.join(",")).collect::<BTreeSet<_>>().len(), 24);
+        assert_eq!(
+            own.others().chain([own]).map(|order| order.join(",")).collect::<BTreeSet<_>>().len(),
+            24
+        );
     }
 }

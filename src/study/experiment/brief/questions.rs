@@ -18,7 +18,8 @@ impl Respondent {
     }
 }
 
-/// A question, and the numbers that answer it: paths in which `*` stands for any name, or their ends, which begin with a dot.
+/// A question, and the numbers that answer it: paths in which `*` stands for any name, or their
+/// ends, which begin with a dot.
 pub struct Question {
     pub ask: &'static str,
     /// A supposition, with `{}` for the answer.
@@ -29,15 +30,30 @@ pub struct Question {
     pub asker: Respondent,
 }
 
-const fn member(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Question {
+const fn member(
+    ask: &'static str,
+    when: &'static str,
+    words: [&'static str; 2],
+    paths: &'static [&'static str],
+) -> Question {
     Question { ask, when, paths, words, asker: Respondent::Member }
 }
 
-const fn modeller(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Question {
+const fn modeller(
+    ask: &'static str,
+    when: &'static str,
+    words: [&'static str; 2],
+    paths: &'static [&'static str],
+) -> Question {
     Question { asker: Respondent::Modeller, ..member(ask, when, words, paths) }
 }
 
-const fn for_board(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Question {
+const fn for_board(
+    ask: &'static str,
+    when: &'static str,
+    words: [&'static str; 2],
+    paths: &'static [&'static str],
+) -> Question {
     Question { asker: Respondent::Board, ..member(ask, when, words, paths) }
 }
 
@@ -50,7 +66,8 @@ const DURATIONS: [&str; 2] = ["half as long", "twice as long"];
 const SPEED_ANSWERS: [&str; 2] = ["half as fast", "twice as fast"];
 const DISTANCE_ANSWERS: [&str; 2] = ["half as far", "twice as far"];
 
-/// The questions. A number belongs to the first that claims it: spreads come first, or they would be moved with what spreads.
+/// The questions. A number belongs to the first that claims it: spreads come first, or they would
+/// be moved with what spreads.
 #[rustfmt::skip]
 pub const QUESTIONS: &[Question] = &[
     modeller("How much do people differ, and ideas?", "people and ideas differ {}", MUCH,
@@ -191,8 +208,9 @@ pub const QUESTIONS: &[Question] = &[
         &["people.*.lends.days", "cells.*.people.lends.days"]),
 ];
 
-/// What somebody who knows the organisation can look up, and does not assume: its rules, and how many people there are. Only attendance,
-/// the checks of instalments, and the chances, shocks and survey responses of changes in these tables have to be guessed.
+/// What somebody who knows the organisation can look up, and does not assume: its rules, and how
+/// many people there are. Only attendance, the checks of instalments, and the chances, shocks and
+/// survey responses of changes in these tables have to be guessed.
 pub const KNOWN_PATHS: [&str; 26] = [
     "changes*",
     "people.*.in_kind*",

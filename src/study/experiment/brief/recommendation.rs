@@ -1,4 +1,5 @@
-//! Recommends a rule set. A difference counts if it is significant, larger than the criterion's threshold, and earns credit.
+//! Recommends a rule set. A difference counts if it is significant, larger than the criterion's
+//! threshold, and earns credit.
 
 use super::credit::{Evidence, NoCredit, hardly_ever_has_quorum};
 use super::criterion::{Criterion, EVERY_CRITERION, Means};
@@ -18,15 +19,17 @@ pub struct Recommendation {
     pub best: usize,
     /// The next best.
     pub next: usize,
-    /// Whether more trials would choose the same: 95 % of resamples do, if every difference above its threshold counts.
+    /// Whether more trials would choose the same: 95 % of resamples do, if every difference above
+    /// its threshold counts.
     pub is_sure: bool,
     /// The criterion on which `best` beats `next`; `None` if they tie.
     pub decided_by: Option<Criterion>,
 }
 
 impl Recommendation {
-    /// Returns the rule set against which the gains and drawbacks of `best` are measured: the first, which readers take for the
-    /// present rules. If that is the best, or nothing is recommended, it is the next best.
+    /// Returns the rule set against which the gains and drawbacks of `best` are measured: the
+    /// first, which readers take for the present rules. If that is the best, or nothing is
+    /// recommended, it is the next best.
     pub fn reference(&self) -> usize {
         if self.best == 0 || self.decided_by.is_none() { self.next } else { 0 }
     }
@@ -48,36 +51,65 @@ impl Trials {
 
     /// Applies the criteria in the order of `priorities`.
     pub fn shortlist(&self, priorities: Priorities) -> Shortlist {
-        eliminate(priorities, &self.all_values(0..self.n()), self.fundings(), &|row, pair, _| self.is_behind(row, pair))
+        eliminate(priorities, &self.all_values(0..self.n()), self.fundings(), &|row, pair, _| {
+            self.is_behind(row, pair)
+        })
     }
 
     /// Applies the criteria as if every difference above its threshold were significant.
     pub(super) fn apparent_shortlist(&self) -> Shortlist {
-        eliminate(self.priorities(), &self.all_values(0..self.n()), self.fundings(), &|row, _, gap| gap > self.matters(row))
+        eliminate(
+            self.priorities(),
+            &self.all_values(0..self.n()),
+            self.fundings(),
+            &|row, _, gap| gap > self.matters(row),
+        )
     }
 
     /// The rule set to choose.
     pub fn choice(&self) -> Recommendation {
         let shortlist = self.shortlist(self.priorities());
         let best = shortlist.sets[0];
-        let next = shortlist.sets.get(1).copied().or(shortlist.last_out.map(|(_, set)| set)).unwrap_or(best);
+        let next = shortlist
+            .sets
+            .get(1)
+            .copied()
+            .or(shortlist.last_out.map(|(_, set)| set))
+            .unwrap_or(best);
         let decided_by = shortlist.winner().map(|(_, row)| row);
-        Recommendation { best, next, is_sure: decided_by.is_some() && self.share_choosing(best) >= LEVEL, decided_by }
+        Recommendation {
+            best,
+            next,
+            is_sure: decided_by.is_some() && self.share_choosing(best) >= LEVEL,
+            decided_by,
+        }
     }
 
     /// Returns the share of resamples of the trials in which `best` wins alone.
     fn share_choosing(&self, best: usize) -> f64 {
-        let (n, random, matters) = (self.n(), RandomSource::new(0, 0), EVERY_CRITERION.map(|row| self.matters(row)));
+        let (n, random, matters) =
+            (self.n(), RandomSource::new(0, 0), EVERY_CRITERION.map(|row| self.matters(row)));
         let chooses = |draw: &u64| {
-            let mut random = random.stream(Purpose::Resample, Key::of("choice"), Key::of("trials").nth(*draw), 0);
-            let drawn: Vec<usize> = (0..n).map(|_| (random.uniform() * n as f64) as usize).collect();
+            let mut random = random.stream(
+                Purpose::Resample,
+                Key::of("choice"),
+                Key::of("trials").nth(*draw),
+                0,
+            );
+            let drawn: Vec<usize> =
+                (0..n).map(|_| (random.uniform() * n as f64) as usize).collect();
             let values = self.all_values(drawn.iter().copied());
-            eliminate(self.priorities(), &values, self.fundings(), &|row, _, gap| gap > matters[row as usize]).sets == [best]
+            eliminate(self.priorities(), &values, self.fundings(), &|row, _, gap| {
+                gap > matters[row as usize]
+            })
+            .sets
+                == [best]
         };
         (0..N_RESAMPLES).filter(chooses).count() as f64 / N_RESAMPLES as f64
     }
 
-    /// The first row of [`Criterion::ALL`], by priority, in which one rule set is better than another by enough to decide.
+    /// The first row of [`Criterion::ALL`], by priority, in which one rule set is better than
+    /// another by enough to decide.
     pub fn better_in(&self, [one, other]: [&Means; 2]) -> Option<Criterion> {
         let gap = |row: Criterion| Some((*other.get(row as usize)?)? - (*one.get(row as usize)?)?);
         self.priorities().rows().find(|row| gap(*row).is_some_and(|gap| gap > self.matters(*row)))
@@ -88,17 +120,22 @@ impl Trials {
         self.shortlist(self.priorities()).preferring(set)
     }
 
-    /// Whether more money is surely stolen under one rule set than under another, by half of what matters or more.
+    /// Whether more money is surely stolen under one rule set than under another, by half of what
+    /// matters or more.
     pub fn loses(&self, pair: [usize; 2]) -> bool {
-        self.surely_more(Criterion::Taken, pair).is_some_and(|more| more > self.matters(Criterion::Taken) / 2.0)
+        self.surely_more(Criterion::Taken, pair)
+            .is_some_and(|more| more > self.matters(Criterion::Taken) / 2.0)
     }
 
     /// Whether two rule sets surely differ in a row, by what matters.
     pub fn is_apart(&self, row: Criterion, [one, other]: [usize; 2]) -> bool {
-        self.clearly_worse(row, [one, other]).or_else(|| self.clearly_worse(row, [other, one])).is_some()
+        self.clearly_worse(row, [one, other])
+            .or_else(|| self.clearly_worse(row, [other, one]))
+            .is_some()
     }
 
-    /// Returns by how much the first rule set is worse than the second, if that is significant and the second's lead earns credit.
+    /// Returns by how much the first rule set is worse than the second, if that is significant and
+    /// the second's lead earns credit.
     pub fn surely_worse(&self, row: Criterion, [of, than]: [usize; 2]) -> Option<f64> {
         self.significant_lag(row, [of, than]).filter(|_| self.no_credit(row, [than, of]).is_none())
     }
@@ -108,7 +145,8 @@ impl Trials {
         self.surely_worse(row, pair).filter(|gap| *gap > self.matters(row))
     }
 
-    /// Returns whether the first rule set's mean is significantly worse, by enough to count, even if the other earns no credit.
+    /// Returns whether the first rule set's mean is significantly worse, by enough to count, even
+    /// if the other earns no credit.
     pub fn is_behind(&self, row: Criterion, pair: [usize; 2]) -> bool {
         self.significant_lag(row, pair).is_some_and(|gap| gap > self.matters(row))
     }
@@ -118,10 +156,13 @@ impl Trials {
         self.surely_more(row, pair).filter(|_| self.n() >= Trials::FEWEST)
     }
 
-    /// Returns why a lead of the first rule set over the second would earn no credit; `None` if it would.
+    /// Returns why a lead of the first rule set over the second would earn no credit; `None` if it
+    /// would.
     pub fn no_credit(&self, row: Criterion, pair: [usize; 2]) -> Option<NoCredit> {
-        let (is_behind, mean) = (|row, pair| self.is_behind(row, pair), |set, row| self.typical(set, row));
-        Evidence { is_behind: &is_behind, mean: &mean, fundings: self.fundings() }.no_credit(Some(row), pair)
+        let (is_behind, mean) =
+            (|row, pair| self.is_behind(row, pair), |set, row| self.typical(set, row));
+        Evidence { is_behind: &is_behind, mean: &mean, fundings: self.fundings() }
+            .no_credit(Some(row), pair)
     }
 
     /// Returns whether the meetings of a rule set hardly ever reach their quorum.
@@ -130,8 +171,9 @@ impl Trials {
         hardly_ever_has_quorum(self.typical(set, Criterion::Quorum))
     }
 
-    /// Returns whether pages may speak of a criterion. [`Criterion::Blockers`] and [`Criterion::Dependence`] are easily misread, and are in
-    /// tables and JSON only. [`Criterion::Quorum`] matters only where it puts a rule set out.
+    /// Returns whether pages may speak of a criterion. [`Criterion::Blockers`] and
+    /// [`Criterion::Dependence`] are easily misread, and are in tables and JSON only.
+    /// [`Criterion::Quorum`] matters only where it puts a rule set out.
     #[doc(hidden)]
     pub fn is_for_pages(&self, row: Criterion) -> bool {
         match row {
@@ -141,10 +183,13 @@ impl Trials {
         }
     }
 
-    /// Returns the value delivered under a rule set, if that of every other can be stated as a percentage of it.
+    /// Returns the value delivered under a rule set, if that of every other can be stated as a
+    /// percentage of it.
     #[doc(hidden)]
     pub fn value_base(&self, base: usize) -> Option<f64> {
-        let mut pairs = (0..self.sets()).filter(|set| *set != base).filter_map(|set| self.apart(Criterion::Value, [base, set]));
+        let mut pairs = (0..self.sets())
+            .filter(|set| *set != base)
+            .filter_map(|set| self.apart(Criterion::Value, [base, set]));
         self.typical(base, Criterion::Value)
             .filter(|value| *value > 0.0 && pairs.all(|paired| paired.percentage_base().is_some()))
     }
@@ -154,12 +199,15 @@ impl Trials {
         let threshold = self.matters(Criterion::Power);
         let is_open = |pair: [usize; 2]| {
             let interval = self.apart(Criterion::Power, pair).as_ref().map(bounds);
-            interval.is_some_and(|(low, high)| [-threshold, threshold].iter().any(|edge| (low..=high).contains(edge)))
+            interval.is_some_and(|(low, high)| {
+                [-threshold, threshold].iter().any(|edge| (low..=high).contains(edge))
+            })
         };
         (0..self.sets()).any(|one| (0..one).any(|other| is_open([one, other])))
     }
 
-    /// How much more of a row one rule set has than another, where that is surely so; `None` where it is not.
+    /// How much more of a row one rule set has than another, where that is surely so; `None` where
+    /// it is not.
     pub fn surely_more(&self, row: Criterion, [of, than]: [usize; 2]) -> Option<f64> {
         significant_increase(&self.apart(row, [than, of])?)
     }

@@ -1,4 +1,5 @@
-//! Finds a small rule change that preserves the recommendation where an assumption would reverse it.
+//! Finds a small rule change that preserves the recommendation where an assumption would reverse
+//! it.
 
 use super::criterion::Criterion;
 use super::trials::{PowerDetail, TrialRunner, Trials};
@@ -36,55 +37,89 @@ pub(super) fn find_best(
     let other = switch.steps[switch.nearest].best;
     // Changes that seem to help, by the wait with the other assumption.
     let mut candidates = Vec::new();
-    for (rule, scenarios) in candidate_changes(&request.scenarios[best], &supposed[best], &request.numbers[best]) {
-        let found = runner.run([&scenarios[1], &supposed[other]], 0..request.screened, PowerDetail::Omitted)?;
+    for (rule, scenarios) in
+        candidate_changes(&request.scenarios[best], &supposed[best], &request.numbers[best])
+    {
+        let found = runner.run(
+            [&scenarios[1], &supposed[other]],
+            0..request.screened,
+            PowerDetail::Omitted,
+        )?;
         let [own, wanted] = [0, 1].map(|set| found.typical(set, Criterion::Taken).unwrap_or(0.0));
         if own <= wanted + found.matters(Criterion::Taken) {
-            candidates.push((found.typical(0, Criterion::Wait).unwrap_or(f64::INFINITY), rule, scenarios));
+            candidates.push((
+                found.typical(0, Criterion::Wait).unwrap_or(f64::INFINITY),
+                rule,
+                scenarios,
+            ));
         }
     }
     candidates.sort_by(|one, other| one.0.total_cmp(&other.0));
     let trials = request.trials.min(MAX_ANSWER_REPLICATES);
     for (_, rule, [as_assumed, changed]) in candidates {
-        let found = runner.run([&changed, &supposed[other], &supposed[best]], 0..trials, PowerDetail::Omitted)?;
-        let is_as_safe =
-            found.apart(Criterion::Taken, [1, 0]).is_some_and(|more| bounds(&more).1 <= found.matters(Criterion::Taken));
+        let found = runner.run(
+            [&changed, &supposed[other], &supposed[best]],
+            0..trials,
+            PowerDetail::Omitted,
+        )?;
+        let is_as_safe = found
+            .apart(Criterion::Taken, [1, 0])
+            .is_some_and(|more| bounds(&more).1 <= found.matters(Criterion::Taken));
         if !is_as_safe {
             continue;
         }
-        let now = runner.run([&request.scenarios[best], &as_assumed], 0..request.trials, PowerDetail::TopMember)?;
-        // A longer wait is the only acceptable cost. The share of dishonest proposals paid is none: the money lost is.
-        let is_worse = |row: Criterion| !row.is_wait() && row != Criterion::Paid && now.clearly_worse(row, [1, 0]).is_some();
+        let now = runner.run(
+            [&request.scenarios[best], &as_assumed],
+            0..request.trials,
+            PowerDetail::TopMember,
+        )?;
+        // A longer wait is the only acceptable cost. The share of dishonest proposals paid is none:
+        // the money lost is.
+        let is_worse = |row: Criterion| {
+            !row.is_wait() && row != Criterion::Paid && now.clearly_worse(row, [1, 0]).is_some()
+        };
         if Criterion::EVERY.iter().copied().filter(|row| now.is_for_pages(*row)).any(is_worse) {
             continue;
         }
         let wait = [0, 1].map(|set| now.typical(set, Criterion::Wait));
         if let [Some(before), Some(after)] = wait {
-            let taken = |trials: &Trials, set: usize| trials.typical(set, Criterion::Taken).unwrap_or(0.0);
-            let (supposed, taken) = ([2, 0].map(|set| taken(&found, set)), [0, 1].map(|set| taken(&now, set)));
-            return Ok(Some(Remedy { rule, switch: number, taken, supposed, wait: [before, after] }));
+            let taken =
+                |trials: &Trials, set: usize| trials.typical(set, Criterion::Taken).unwrap_or(0.0);
+            let (supposed, taken) =
+                ([2, 0].map(|set| taken(&found, set)), [0, 1].map(|set| taken(&now, set)));
+            return Ok(Some(Remedy {
+                rule,
+                switch: number,
+                taken,
+                supposed,
+                wait: [before, after],
+            }));
         }
     }
     Ok(None)
 }
 
-/// Every number of the rules halved and doubled, where a sentence can say it: that, and both scenarios with it.
+/// Every number of the rules halved and doubled, where a sentence can say it: that, and both
+/// scenarios with it.
 fn candidate_changes<'a>(
     as_assumed: &'a Scenario,
     supposed: &'a Scenario,
     numbers: &'a [Parameter],
 ) -> impl Iterator<Item = ([String; 2], [Scenario; 2])> + 'a {
     let of_rules = numbers.iter().filter(|Parameter { path, .. }| {
-        (path.starts_with("decisions.") || path.starts_with("bodies.")) && !path.ends_with(".meets.attendance")
+        (path.starts_with("decisions.") || path.starts_with("bodies."))
+            && !path.ends_with(".meets.attendance")
     });
     let (before, baseline) = (rules(as_assumed), Variant::new(as_assumed, &[]));
-    let steps = of_rules.flat_map(|parameter| [Direction::Half, Direction::Double].map(|side| (parameter, side)));
+    let steps = of_rules
+        .flat_map(|parameter| [Direction::Half, Direction::Double].map(|side| (parameter, side)));
     steps.filter_map(move |(parameter, side)| {
-        let [one, other] =
-            [as_assumed, supposed].map(|scenario| moved_together(scenario, &[parameter], side).map(|(_, other)| other));
+        let [one, other] = [as_assumed, supposed]
+            .map(|scenario| moved_together(scenario, &[parameter], side).map(|(_, other)| other));
         let (one, other, baseline) = (one?, other?, baseline.as_ref()?);
         let after = rules(&one);
-        let is_sound = before.len() == after.len() && Variant::new(&one, &[])?.is_advisable(baseline);
+        let is_sound =
+            before.len() == after.len() && Variant::new(&one, &[])?.is_advisable(baseline);
         let (old, new) = before.iter().zip(after).find(|(old, new)| *old != new)?;
         is_sound.then(|| ([old.clone(), new], [one, other]))
     })

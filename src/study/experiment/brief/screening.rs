@@ -1,8 +1,10 @@
-//! Runs the rule sets under each other answer to a question, with few trials where the recommendation is safe and many where it is not.
+//! Runs the rule sets under each other answer to a question, with few trials where the
+//! recommendation is safe and many where it is not.
 //!
 //! # Why
-//! An answer stops at the first look only if nothing speaks against the recommendation even at the unfavourable end of every 95 %
-//! interval. One that shows a drawback never stops early: the rule of half the best value can still turn it into a reversal.
+//! An answer stops at the first look only if nothing speaks against the recommendation even at the
+//! unfavourable end of every 95 % interval. One that shows a drawback never stops early: the rule
+//! of half the best value can still turn it into a reversal.
 
 use super::assumptions::{Alternative, Assumption};
 use super::trials::{PowerDetail, TrialRunner, Trials};
@@ -14,7 +16,8 @@ use folkmoot_model::scenario::Scenario;
 /// Trials after which most of those that seemed to turn it by luck no longer do.
 const RECHECK_REPLICATES: u64 = 150;
 
-/// Trials of an answer that always measure formal power. It varies so little that these usually settle the comparison.
+/// Trials of an answer that always measure formal power. It varies so little that these usually
+/// settle the comparison.
 const POWER_REPLICATES: u64 = 10;
 
 /// What every answer is compared with.
@@ -30,16 +33,19 @@ pub(super) struct Screening<'a> {
 }
 
 impl Screening<'_> {
-    /// Returns the answers to each question, and calls `done` after each. An answer has too few runs to keep several threads busy, so
-    /// each thread of the pool takes answers of its own.
+    /// Returns the answers to each question, and calls `done` after each. An answer has too few
+    /// runs to keep several threads busy, so each thread of the pool takes answers of its own.
     pub fn answer_all(
         &self,
         questions: &[Assumption],
         pool: &Pool,
         done: &mut dyn FnMut(),
     ) -> Result<Vec<Vec<AssumptionResult>>, Halt> {
-        let jobs: Vec<(usize, &Alternative)> =
-            questions.iter().enumerate().flat_map(|(at, question)| question.alternatives().map(move |one| (at, one))).collect();
+        let jobs: Vec<(usize, &Alternative)> = questions
+            .iter()
+            .enumerate()
+            .flat_map(|(at, question)| question.alternatives().map(move |one| (at, one)))
+            .collect();
         let simulate = |job: u64| {
             let (at, Alternative { words, scenarios }) = jobs[job as usize];
             Some(self.simulate(scenarios).map(|trials| (at, self.reply(words, false, &trials))))
@@ -58,24 +64,41 @@ impl Screening<'_> {
         }
         let assumed = self.reply("", true, self.baseline);
         for (replies, question) in answers.iter_mut().zip(questions) {
-            replies.insert(question.below.len(), AssumptionResult { words: question.assumed.clone(), ..assumed.clone() });
+            replies.insert(
+                question.below.len(),
+                AssumptionResult { words: question.assumed.clone(), ..assumed.clone() },
+            );
         }
         Ok(answers)
     }
 
-    /// Runs one answer, and adds replicates while it seems to reverse the recommendation or to remove a lead.
+    /// Runs one answer, and adds replicates while it seems to reverse the recommendation or to
+    /// remove a lead.
     fn simulate(&self, scenarios: &[Scenario]) -> Result<Trials, Halt> {
         let BriefRequest { screened, trials, .. } = *self.request;
-        let mut found = self.runner.run(scenarios, 0..POWER_REPLICATES.min(screened).min(trials), PowerDetail::TopMember)?;
-        let is_attacked = scenarios.iter().any(|scenario| scenario.organisation.adversary.is_some());
+        let mut found = self.runner.run(
+            scenarios,
+            0..POWER_REPLICATES.min(screened).min(trials),
+            PowerDetail::TopMember,
+        )?;
+        let is_attacked =
+            scenarios.iter().any(|scenario| scenario.organisation.adversary.is_some());
         let first_look = screened.min(Trials::FEWEST as u64);
-        for to in [first_look, screened, RECHECK_REPLICATES, MAX_ANSWER_REPLICATES].map(|to| to.min(trials)) {
+        for to in [first_look, screened, RECHECK_REPLICATES, MAX_ANSWER_REPLICATES]
+            .map(|to| to.min(trials))
+        {
             if to > found.n() as u64 {
-                let power = if found.is_power_unsettled() { PowerDetail::TopMember } else { PowerDetail::Omitted };
+                let power = if found.is_power_unsettled() {
+                    PowerDetail::TopMember
+                } else {
+                    PowerDetail::Omitted
+                };
                 found.extend(self.runner.run(scenarios, found.n() as u64..to, power)?);
             }
             let is_screened = to >= screened.min(trials);
-            if !self.seems_to_reverse(&found) && (is_screened || self.is_safe(&found.with_handicap(self.pair[0], is_attacked))) {
+            if !self.seems_to_reverse(&found)
+                && (is_screened || self.is_safe(&found.with_handicap(self.pair[0], is_attacked)))
+            {
                 break;
             }
         }
@@ -83,14 +106,19 @@ impl Screening<'_> {
     }
 
     fn seems_to_reverse(&self, found: &Trials) -> bool {
-        let (best, loses_more) = (self.pair[0], found.loses(self.pair) && !self.baseline.loses(self.pair));
-        let reverses = found.choice_but(best) != best || found.apparent_shortlist().preferring(best) != best;
+        let (best, loses_more) =
+            (self.pair[0], found.loses(self.pair) && !self.baseline.loses(self.pair));
+        let reverses =
+            found.choice_but(best) != best || found.apparent_shortlist().preferring(best) != best;
         reverses || loses_more || !found.lost_leads(&self.leads, self.pair).is_empty()
     }
 
-    /// Returns whether the means alone show no drawback: no other choice, no lost lead, and neither more loss nor less value.
+    /// Returns whether the means alone show no drawback: no other choice, no lost lead, and neither
+    /// more loss nor less value.
     fn is_safe(&self, trials: &Trials) -> bool {
-        let is_behind = |row: Criterion| trials.lead(row, self.pair).is_some_and(|(lead, _)| -lead > trials.matters(row) / 2.0);
+        let is_behind = |row: Criterion| {
+            trials.lead(row, self.pair).is_some_and(|(lead, _)| -lead > trials.matters(row) / 2.0)
+        };
         !(self.seems_to_reverse(trials)
             || is_behind(Criterion::Value)
             || is_behind(Criterion::Taken) && !self.baseline.loses(self.pair))
@@ -109,8 +137,14 @@ impl Screening<'_> {
             loses: trials.loses(self.pair),
             decided_by: shortlist.winner().map(|(_, row)| row),
             lost_leads: trials.lost_leads(&self.leads, self.pair),
-            values: values.iter().map(|values| Criterion::COMPARED.map(|row| values[row as usize])).collect(),
-            further_values: values.iter().map(|values| values[Criterion::COMPARED.len()..].to_vec()).collect(),
+            values: values
+                .iter()
+                .map(|values| Criterion::COMPARED.map(|row| values[row as usize]))
+                .collect(),
+            further_values: values
+                .iter()
+                .map(|values| values[Criterion::COMPARED.len()..].to_vec())
+                .collect(),
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Proposals whose outcome differs between two rule sets, matched by source and arrival number and submitted under both.
+//! Proposals whose outcome differs between two rule sets, matched by source and arrival number and
+//! submitted under both.
 
 use super::proposal_history::{ProposalOutcome, StageResult};
 use folkmoot_model::event::Outcome;
@@ -51,14 +52,28 @@ pub struct Changes {
 }
 
 impl Changes {
-    /// Takes in one run under both. Motions are left out: those with the same number can be against different members.
-    pub fn take_in(&mut self, replicate: u64, scenarios: [&Scenario; 2], fates: [&[ProposalOutcome]; 2]) {
-        let [one, other] = [0, 1]
-            .map(|side| Vec::from_iter(fates[side].iter().filter(|fate| !scenarios[side].sources[fate.source.idx()].is_motion)));
+    /// Takes in one run under both. Motions are left out: those with the same number can be against
+    /// different members.
+    pub fn take_in(
+        &mut self,
+        replicate: u64,
+        scenarios: [&Scenario; 2],
+        fates: [&[ProposalOutcome]; 2],
+    ) {
+        let [one, other] = [0, 1].map(|side| {
+            Vec::from_iter(
+                fates[side]
+                    .iter()
+                    .filter(|fate| !scenarios[side].sources[fate.source.idx()].is_motion),
+            )
+        });
         self.submitted[0] += one.len() as u64;
         self.submitted[1] += other.len() as u64;
-        let key = |scenario: &Scenario, fate: &ProposalOutcome| (scenario.sources[fate.source.idx()].key.0, fate.arrival);
-        let by_key: BTreeMap<_, &ProposalOutcome> = other.into_iter().map(|fate| (key(scenarios[1], fate), fate)).collect();
+        let key = |scenario: &Scenario, fate: &ProposalOutcome| {
+            (scenario.sources[fate.source.idx()].key.0, fate.arrival)
+        };
+        let by_key: BTreeMap<_, &ProposalOutcome> =
+            other.into_iter().map(|fate| (key(scenarios[1], fate), fate)).collect();
         for fate in one {
             let Some(counterpart) = by_key.get(&key(scenarios[0], fate)) else { continue };
             self.matched += 1;
@@ -84,7 +99,8 @@ impl Changes {
 
     /// Adds a change to those of its kind, whose example stays.
     fn merge_by_kind(&mut self, change: Change) {
-        match self.kinds.binary_search_by(|known| known.grouping_key().cmp(&change.grouping_key())) {
+        match self.kinds.binary_search_by(|known| known.grouping_key().cmp(&change.grouping_key()))
+        {
             Ok(at) => {
                 self.kinds[at].n += change.n;
                 self.kinds[at].harmful += change.harmful;
@@ -100,8 +116,15 @@ impl Changes {
         kinds
     }
 
-    fn record_change(&mut self, replicate: u64, scenarios: [&Scenario; 2], fates: [&ProposalOutcome; 2]) {
-        let at = (0..).find(|&at| diverges_at_stage(scenarios, fates, at)).expect("ways end, and then nothing is left to differ");
+    fn record_change(
+        &mut self,
+        replicate: u64,
+        scenarios: [&Scenario; 2],
+        fates: [&ProposalOutcome; 2],
+    ) {
+        let at = (0..)
+            .find(|&at| diverges_at_stage(scenarios, fates, at))
+            .expect("ways end, and then nothing is left to differ");
         let side = |which: usize| {
             let (scenario, fate) = (scenarios[which], fates[which]);
             let Some(passage) = fate.passages.get(at) else {
@@ -117,7 +140,11 @@ impl Changes {
             ]
         };
         let ([a, told_a], [b, told_b]) = (side(0), side(1));
-        let proposal = format!("{}-{}", scenarios[0].sources[fates[0].source.idx()].name, u64::from(fates[0].arrival) + 1);
+        let proposal = format!(
+            "{}-{}",
+            scenarios[0].sources[fates[0].source.idx()].name,
+            u64::from(fates[0].arrival) + 1
+        );
         self.merge_by_kind(Change {
             outcomes: fates.map(|fate| fate.outcome),
             parted: [a, b],
@@ -140,15 +167,30 @@ fn outcome_label(outcome: Option<Outcome>) -> &'static str {
     outcome.map_or("open", outcome_word)
 }
 
-fn serialize_outcomes<S: Serializer>(outcomes: &[Option<Outcome>; 2], to: S) -> Result<S::Ok, S::Error> {
+fn serialize_outcomes<S: Serializer>(
+    outcomes: &[Option<Outcome>; 2],
+    to: S,
+) -> Result<S::Ok, S::Error> {
     outcomes.map(outcome_label).serialize(to)
 }
 
-fn deserialize_outcomes<'de, D: Deserializer<'de>>(from: D) -> Result<[Option<Outcome>; 2], D::Error> {
-    const OUTCOMES: [Outcome; 5] = [Outcome::Executed, Outcome::Unfunded, Outcome::Rejected, Outcome::Lapsed, Outcome::Withdrawn];
-    let known = |text: &String| OUTCOMES.into_iter().map(Some).chain([None]).find(|outcome| outcome_label(*outcome) == text);
+fn deserialize_outcomes<'de, D: Deserializer<'de>>(
+    from: D,
+) -> Result<[Option<Outcome>; 2], D::Error> {
+    const OUTCOMES: [Outcome; 5] = [
+        Outcome::Executed,
+        Outcome::Unfunded,
+        Outcome::Rejected,
+        Outcome::Lapsed,
+        Outcome::Withdrawn,
+    ];
+    let known = |text: &String| {
+        OUTCOMES.into_iter().map(Some).chain([None]).find(|outcome| outcome_label(*outcome) == text)
+    };
     let [one, other] = <[String; 2]>::deserialize(from)?;
-    let both = known(&one).zip(known(&other)).ok_or_else(|| D::Error::custom("expected how proposals leave their route"))?;
+    let both = known(&one)
+        .zip(known(&other))
+        .ok_or_else(|| D::Error::custom("expected how proposals leave their route"))?;
     Ok(both.into())
 }
 
@@ -156,7 +198,9 @@ fn deserialize_outcomes<'de, D: Deserializer<'de>>(from: D) -> Result<[Option<Ou
 fn diverges_at_stage(scenarios: [&Scenario; 2], fates: [&ProposalOutcome; 2], at: usize) -> bool {
     let name = |which: usize| {
         let (scenario, fate) = (scenarios[which], fates[which]);
-        fate.passages.get(at).map(|passage| (stage_of_passage(scenario, fate, passage).name.as_str(), passage.ending))
+        fate.passages.get(at).map(|passage| {
+            (stage_of_passage(scenario, fate, passage).name.as_str(), passage.ending)
+        })
     };
     let (one, other) = (name(0), name(1));
     one != other || one.is_none()

@@ -11,13 +11,21 @@ impl CompareRequest<'_> {
     ///
     /// # Errors
     /// As [`Checkpoint::open`].
-    pub fn checkpoint(&self, folder: &Path, resume: bool) -> Result<(Checkpoint<PairedReplicate>, Vec<PairedReplicate>), Error> {
+    pub fn checkpoint(
+        &self,
+        folder: &Path,
+        resume: bool,
+    ) -> Result<(Checkpoint<PairedReplicate>, Vec<PairedReplicate>), Error> {
         let (n, n_values) = (self.scenarios.len(), self.kept_metrics().len());
         let fits = |replicate: u64, round: &PairedReplicate| {
             let has_all = round.runs.iter().all(|(_, values)| values.len() == n_values);
-            has_all && round.replicate == replicate && round.runs.len() == n && round.changes.len() == n * (n - 1) / 2
+            has_all
+                && round.replicate == replicate
+                && round.runs.len() == n
+                && round.changes.len() == n * (n - 1) / 2
         };
-        let subject = Subject { file: CHECKPOINT, noun: "comparison", head: comparison_identity(self) };
+        let subject =
+            Subject { file: CHECKPOINT, noun: "comparison", head: comparison_identity(self) };
         let (checkpoint, mut rounds) = Checkpoint::open(folder, &subject, resume, fits)?;
         for round in &mut rounds {
             round.changes.iter_mut().for_each(|changes| changes.set_run(round.replicate));
@@ -29,7 +37,8 @@ impl CompareRequest<'_> {
 /// What is compared, so that no other comparison goes on with it.
 fn comparison_identity(contest: &CompareRequest) -> String {
     let points = contest.scenarios.iter().map(|scenario| Identity::of(&scenario.resolved).scenario);
-    let parts: Vec<String> = points.chain(contest.metrics.iter().cloned()).chain([MODEL_VERSION.to_owned()]).collect();
+    let parts: Vec<String> =
+        points.chain(contest.metrics.iter().cloned()).chain([MODEL_VERSION.to_owned()]).collect();
     format!("{{\"compares\":\"{}\"}}", sha256(parts.join("\n").as_bytes()))
 }
 
@@ -41,7 +50,11 @@ pub mod bits {
     type RunLine<T> = (Status, Vec<Option<T>>);
 
     fn map_run_values<T: Copy, U>(runs: &[RunLine<T>], change: fn(T) -> U) -> Vec<RunLine<U>> {
-        runs.iter().map(|(status, values)| (*status, values.iter().map(|value| value.map(change)).collect())).collect()
+        runs.iter()
+            .map(|(status, values)| {
+                (*status, values.iter().map(|value| value.map(change)).collect())
+            })
+            .collect()
     }
 
     pub fn serialize<S: Serializer>(runs: &[RunLine<f64>], to: S) -> Result<S::Ok, S::Error> {

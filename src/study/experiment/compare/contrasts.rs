@@ -1,5 +1,5 @@
-//! Paired differences between rule sets, by metric: the table written by `compare --out`, and by `run` when the scenario names a
-//! rule under study.
+//! Paired differences between rule sets, by metric: the table written by `compare --out`, and by
+//! `run` when the scenario names a rule under study.
 
 use super::Comparison;
 use crate::error::Error;
@@ -14,11 +14,16 @@ pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
         pair.contrasts.iter().map(move |contrast| {
             let standing = &verdict.standings[contrast.metric];
             let mut row = pair.of.map(|which| labels[which].to_owned()).to_vec();
-            row.extend([standing.metric.id.clone(), columns::unit(standing.metric.unit).to_owned()]);
+            row.extend([
+                standing.metric.id.clone(),
+                columns::unit(standing.metric.unit).to_owned(),
+            ]);
             let [difference, probable] = paired_difference_cells(contrast.paired, contrast.p_holm);
             let interval = contrast.paired.and_then(|paired| paired.interval);
             row.extend(difference);
-            row.push(interval.map_or_else(String::new, |interval| interval.method.name().to_owned()));
+            row.push(
+                interval.map_or_else(String::new, |interval| interval.method.name().to_owned()),
+            );
             row.extend(probable);
             row.push(cell(standing.best.get(pair.of[1]).copied()));
             row
@@ -27,7 +32,8 @@ pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
     table::csv(std::iter::once(columns::column_names(columns::OF_WITHOUT).collect()).chain(rows))
 }
 
-/// Reads what a finished folder says of its rule: metrics that have a value with and without it, by id.
+/// Reads what a finished folder says of its rule: metrics that have a value with and without it, by
+/// id.
 ///
 /// # Errors
 /// When the table is not there or is no such table.
@@ -38,7 +44,9 @@ pub fn differences(folder: &Folder) -> Result<Vec<(String, Paired)>, Error> {
 /// As [`differences`], from any table of that form.
 pub(in crate::experiment) fn read_differences(path: &Path) -> Result<Vec<(String, Paired)>, Error> {
     let mut found = Vec::new();
-    let take = |row: &csv::StringRecord| found.extend(parse_paired_row(row).map(|paired| (row[2].to_owned(), paired)));
+    let take = |row: &csv::StringRecord| {
+        found.extend(parse_paired_row(row).map(|paired| (row[2].to_owned(), paired)))
+    };
     table::each_row(path, take)?;
     Ok(found)
 }
@@ -47,7 +55,17 @@ pub(in crate::experiment) fn read_differences(path: &Path) -> Result<Vec<(String
 fn parse_paired_row(row: &csv::StringRecord) -> Option<Paired> {
     let number = |place: usize| row.get(place)?.parse::<f64>().ok();
     let method = Method::ALL.into_iter().find(|method| row.get(10) == Some(method.name()));
-    let interval = method.and_then(|method| Some(Interval { low: number(8)?, high: number(9)?, method }));
+    let interval =
+        method.and_then(|method| Some(Interval { low: number(8)?, high: number(9)?, method }));
     let (n, a, b, difference) = (row.get(4)?.parse().ok()?, number(5)?, number(6)?, number(7)?);
-    Some(Paired { n, a, b, difference, error: None, interval, p: number(12), variance_ratio: number(11) })
+    Some(Paired {
+        n,
+        a,
+        b,
+        difference,
+        error: None,
+        interval,
+        p: number(12),
+        variance_ratio: number(11),
+    })
 }

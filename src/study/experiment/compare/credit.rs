@@ -8,20 +8,30 @@ use folkmoot_base::stats::{Kind, mean};
 use folkmoot_model::metrics::{Column, MONEY_RUNS_OUT_MONTH};
 use folkmoot_model::scenario::Scenario;
 
-/// Returns the metrics that decide what earns credit, and the month in which the money runs out. Every comparison measures them.
+/// Returns the metrics that decide what earns credit, and the month in which the money runs out.
+/// Every comparison measures them.
 pub(super) fn evidence_metrics() -> impl Iterator<Item = String> {
     Evidence::ROWS.into_iter().map(Criterion::id).chain([MONEY_RUNS_OUT_MONTH]).map(str::to_owned)
 }
 
 /// Sets `no_credit` in each contrast of the pairs.
-pub(super) fn withhold_credit(pairs: &mut [Pair], metrics: &[Column], scenarios: &[Scenario], samples: &[Sample]) {
+pub(super) fn withhold_credit(
+    pairs: &mut [Pair],
+    metrics: &[Column],
+    scenarios: &[Scenario],
+    samples: &[Sample],
+) {
     let typical = |set: usize, row: Criterion| mean(&samples[set].values(row.id()));
-    let largest_value =
-        (0..samples.len()).filter_map(|set| typical(set, Criterion::Value)).fold(0.0, |most, it| it.abs().max(most));
+    let largest_value = (0..samples.len())
+        .filter_map(|set| typical(set, Criterion::Value))
+        .fold(0.0, |most, it| it.abs().max(most));
     let is_behind = |row: Criterion, [of, than]: [usize; 2]| {
         let [less, more] = if row.is_more_better() { [of, than] } else { [than, of] };
         let found = samples[less].difference(&samples[more], row.id(), Kind::Mean, LEVEL);
-        found.as_ref().and_then(significant_increase).is_some_and(|gap| gap > row.threshold(largest_value))
+        found
+            .as_ref()
+            .and_then(significant_increase)
+            .is_some_and(|gap| gap > row.threshold(largest_value))
     };
     let fundings = Vec::from_iter(scenarios.iter().map(Funding::of));
     let evidence = Evidence { is_behind: &is_behind, mean: &typical, fundings: &fundings };
@@ -29,8 +39,11 @@ pub(super) fn withhold_credit(pairs: &mut [Pair], metrics: &[Column], scenarios:
         for contrast in contrasts {
             let metric = &metrics[contrast.metric];
             let differing = contrast.paired.filter(|paired| paired.difference.abs() > 0.0);
-            let Some((paired, is_more_better)) = differing.zip(metric.better.more()) else { continue };
-            let lead = if (paired.difference > 0.0) == is_more_better { [*b, *a] } else { [*a, *b] };
+            let Some((paired, is_more_better)) = differing.zip(metric.better.more()) else {
+                continue;
+            };
+            let lead =
+                if (paired.difference > 0.0) == is_more_better { [*b, *a] } else { [*a, *b] };
             contrast.no_credit = evidence.no_credit(criterion_like(&metric.id), lead);
         }
     }

@@ -1,12 +1,14 @@
-//! Compares rule sets with common random numbers: what differs, how significantly, and for which proposals.
+//! Compares rule sets with common random numbers: what differs, how significantly, and for which
+//! proposals.
 //!
 //! ```text
 //!   replicate r: A, B, C ... with the same draws --> metrics, run by run --> paired differences, Holm over all of them
 //!                                                \-> fates of proposals  --> what changed, and where their ways parted
 //! ```
 //!
-//! Proposals are matched across rule sets by source and idea; common random numbers give them the same merit, cost and readers.
-//! Memory does not grow with the number of proposals: one example is kept per kind of change.
+//! Proposals are matched across rule sets by source and idea; common random numbers give them the
+//! same merit, cost and readers. Memory does not grow with the number of proposals: one example is
+//! kept per kind of change.
 
 mod changed_outcomes;
 mod checkpoint;
@@ -47,12 +49,15 @@ pub struct CompareRequest<'a> {
 }
 
 impl CompareRequest<'_> {
-    /// Returns the ids of the values in a [`PairedReplicate`]: the metrics, those that decide what earns credit, and those of each balance
-    /// of power if formal power is compared.
+    /// Returns the ids of the values in a [`PairedReplicate`]: the metrics, those that decide what
+    /// earns credit, and those of each balance of power if formal power is compared.
     pub(super) fn kept_metrics(&self) -> Vec<String> {
-        let balances = self.scenarios.iter().filter(|_| self.compares_power()).flat_map(PowerBalance::ids);
-        let further: BTreeSet<String> =
-            balances.chain(credit::evidence_metrics()).filter(|id| !self.metrics.contains(id)).collect();
+        let balances =
+            self.scenarios.iter().filter(|_| self.compares_power()).flat_map(PowerBalance::ids);
+        let further: BTreeSet<String> = balances
+            .chain(credit::evidence_metrics())
+            .filter(|id| !self.metrics.contains(id))
+            .collect();
         self.metrics.iter().cloned().chain(further).collect()
     }
 
@@ -93,7 +98,8 @@ pub struct Pair {
     pub changes: Changes,
 }
 
-/// The result of [`compare`]: paired differences for every two rule sets, and how often each rule set is best.
+/// The result of [`compare`]: paired differences for every two rule sets, and how often each rule
+/// set is best.
 pub struct Comparison {
     /// One per metric, in the order asked for.
     pub standings: Vec<Scores>,
@@ -108,21 +114,36 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// Assembles the results of [`compare_columns`] for two rule sets; what only whole runs can tell stays empty.
+    /// Assembles the results of [`compare_columns`] for two rule sets; what only whole runs can
+    /// tell stays empty.
     pub(super) fn of_one_pair(metrics: Vec<(Scores, Option<Paired>)>) -> Comparison {
         let (standings, family): (Vec<Scores>, Vec<Option<Paired>>) = metrics.into_iter().unzip();
-        let contrast = |(metric, (paired, p_holm))| Contrast { metric, paired, p_holm, no_credit: None };
-        let contrasts = family.iter().copied().zip(holm_adjusted(&family)).enumerate().map(contrast).collect();
+        let contrast =
+            |(metric, (paired, p_holm))| Contrast { metric, paired, p_holm, no_credit: None };
+        let contrasts =
+            family.iter().copied().zip(holm_adjusted(&family)).enumerate().map(contrast).collect();
         let pairs = vec![Pair { of: [0, 1], contrasts, changes: Changes::default() }];
-        Comparison { standings, pairs, failed: Vec::new(), balances: Vec::new(), summaries: Vec::new() }
+        Comparison {
+            standings,
+            pairs,
+            failed: Vec::new(),
+            balances: Vec::new(),
+            summaries: Vec::new(),
+        }
     }
 }
 
 /// Compares one metric under two rule sets, given its values by replicate; NaN stands for no value.
 pub(super) fn compare_columns(metric: &Column, columns: [&[f64]; 2]) -> (Scores, Option<Paired>) {
     let run = |value: &f64| (Status::Ok, vec![Some(*value).filter(|value| !value.is_nan())]);
-    let samples = columns.map(|values| Sample { metrics: vec![metric.id.clone()], runs: values.iter().map(run).collect() });
-    (score_rule_sets(metric.clone(), &samples), samples[0].difference(&samples[1], &metric.id, metric.unit.kind(), LEVEL))
+    let samples = columns.map(|values| Sample {
+        metrics: vec![metric.id.clone()],
+        runs: values.iter().map(run).collect(),
+    });
+    (
+        score_rule_sets(metric.clone(), &samples),
+        samples[0].difference(&samples[1], &metric.id, metric.unit.kind(), LEVEL),
+    )
 }
 
 /// One replicate of every rule set.
@@ -138,9 +159,11 @@ pub struct PairedReplicate {
     pub changes: Vec<Changes>,
 }
 
-/// Runs several rule sets with common random numbers and compares them in pairs, as `folkmoot compare` does; `None` if `stop` was set.
+/// Runs several rule sets with common random numbers and compares them in pairs, as
+/// `folkmoot compare` does; `None` if `stop` was set.
 ///
-/// `keep` receives each finished replicate in order. To resume, pass those replicates as `before`; otherwise leave it empty.
+/// `keep` receives each finished replicate in order. To resume, pass those replicates as `before`;
+/// otherwise leave it empty.
 ///
 /// # Errors
 /// The first error of `keep`, and when there is not enough memory or no thread can be started.
@@ -152,8 +175,10 @@ pub fn compare(
 ) -> Result<Option<Comparison>, Error> {
     let (scenarios, kept) = (contest.scenarios, contest.kept_metrics());
     let worker = || {
-        let mut workers: Vec<Worker> =
-            scenarios.iter().map(|scenario| Worker::new(scenario, stop).without_series().with_metrics(&kept)).collect();
+        let mut workers: Vec<Worker> = scenarios
+            .iter()
+            .map(|scenario| Worker::new(scenario, stop).without_series().with_metrics(&kept))
+            .collect();
         move |replicate| run_paired_replicate(scenarios, &mut workers, replicate)
     };
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).sum();
@@ -161,7 +186,8 @@ pub fn compare(
     unless_interrupted(run_and_compare(contest, before, &pool, worker, keep))
 }
 
-/// Runs the replicates that follow the saved rounds in `before`, and compares the rule sets over all of them.
+/// Runs the replicates that follow the saved rounds in `before`, and compares the rule sets over
+/// all of them.
 fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
     contest: &CompareRequest,
     before: Vec<PairedReplicate>,
@@ -190,8 +216,9 @@ fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
     let column = |id: &String| columns.all().find(|column| column.id == *id).cloned();
     let metrics: Vec<Column> = contest.metrics.iter().filter_map(column).collect();
     for Pair { of: [a, b], contrasts, .. } in &mut pairs {
-        let differences =
-            metrics.iter().map(|metric| samples[*a].difference(&samples[*b], &metric.id, metric.unit.kind(), LEVEL));
+        let differences = metrics.iter().map(|metric| {
+            samples[*a].difference(&samples[*b], &metric.id, metric.unit.kind(), LEVEL)
+        });
         contrasts.extend(differences.enumerate().map(|(metric, paired)| Contrast {
             metric,
             paired,
@@ -199,25 +226,49 @@ fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
             no_credit: None,
         }));
     }
-    let family: Vec<Option<Paired>> = pairs.iter().flat_map(|pair| &pair.contrasts).map(|contrast| contrast.paired).collect();
+    let family: Vec<Option<Paired>> =
+        pairs.iter().flat_map(|pair| &pair.contrasts).map(|contrast| contrast.paired).collect();
     let contrasts = pairs.iter_mut().flat_map(|pair| &mut pair.contrasts);
     contrasts.zip(holm_adjusted(&family)).for_each(|(contrast, p_holm)| contrast.p_holm = p_holm);
     credit::withhold_credit(&mut pairs, &metrics, contest.scenarios, &samples);
     let standings = metrics.into_iter().map(|metric| score_rule_sets(metric, &samples)).collect();
     let measured = contest.scenarios.iter().zip(&samples).filter(|_| contest.compares_power());
     let balances = measured.map(|(scenario, sample)| balance_of(scenario, sample)).collect();
-    let summaries = contest.scenarios.iter().zip(&samples).map(|(scenario, sample)| summarise(scenario, sample)).collect();
-    Ok(Comparison { standings, pairs, failed: samples.iter().map(Sample::n_failed).collect(), balances, summaries })
+    let summaries = contest
+        .scenarios
+        .iter()
+        .zip(&samples)
+        .map(|(scenario, sample)| summarise(scenario, sample))
+        .collect();
+    Ok(Comparison {
+        standings,
+        pairs,
+        failed: samples.iter().map(Sample::n_failed).collect(),
+        balances,
+        summaries,
+    })
 }
 
 fn summarise(scenario: &Scenario, sample: &Sample) -> BTreeMap<String, Summary> {
-    let summary =
-        |column: &Column| Some((column.id.clone(), Summary::of(&sample.values(&column.id), column.unit.kind(), LEVEL)?));
-    Columns::of(scenario).all().filter(|column| sample.metrics.contains(&column.id)).filter_map(summary).collect()
+    let summary = |column: &Column| {
+        Some((
+            column.id.clone(),
+            Summary::of(&sample.values(&column.id), column.unit.kind(), LEVEL)?,
+        ))
+    };
+    Columns::of(scenario)
+        .all()
+        .filter(|column| sample.metrics.contains(&column.id))
+        .filter_map(summary)
+        .collect()
 }
 
 /// Runs a replicate of every rule set; `None` if one was given up.
-fn run_paired_replicate(scenarios: &[Scenario], workers: &mut [Worker], replicate: u64) -> Option<PairedReplicate> {
+fn run_paired_replicate(
+    scenarios: &[Scenario],
+    workers: &mut [Worker],
+    replicate: u64,
+) -> Option<PairedReplicate> {
     let one = |worker: &mut Worker| {
         let mut fates = Fates::default();
         let run = worker.run_watched(replicate, &mut |world, events| fates.see(world, events))?;
@@ -241,10 +292,19 @@ fn all_pairs(n: usize) -> impl Iterator<Item = [usize; 2]> {
 }
 
 fn score_rule_sets(metric: Column, samples: &[Sample]) -> Scores {
-    let columns: Vec<Vec<Option<f64>>> = samples.iter().map(|sample| sample.column(&metric.id).collect()).collect();
-    let complete: Vec<usize> = (0..columns[0].len()).filter(|&run| columns.iter().all(|column| column[run].is_some())).collect();
-    let rows: Vec<Vec<f64>> = columns.iter().map(|column| complete.iter().filter_map(|&run| column[run]).collect()).collect();
-    let best = metric.better.more().map_or_else(Vec::new, |more_is_better| stats::best(&rows, more_is_better));
+    let columns: Vec<Vec<Option<f64>>> =
+        samples.iter().map(|sample| sample.column(&metric.id).collect()).collect();
+    let complete: Vec<usize> = (0..columns[0].len())
+        .filter(|&run| columns.iter().all(|column| column[run].is_some()))
+        .collect();
+    let rows: Vec<Vec<f64>> = columns
+        .iter()
+        .map(|column| complete.iter().filter_map(|&run| column[run]).collect())
+        .collect();
+    let best = metric
+        .better
+        .more()
+        .map_or_else(Vec::new, |more_is_better| stats::best(&rows, more_is_better));
     Scores { metric, n: complete.len(), best }
 }
 

@@ -55,7 +55,13 @@ impl Fates {
                 Event::StageEnded(p, stage, ending) => {
                     let tally = self.vote_tallies.of(p).clone();
                     let version = world.proposals().version()[p.idx()];
-                    self.all[p.idx()].passages.push(StageResult { stage, ending, at: now, tally, version });
+                    self.all[p.idx()].passages.push(StageResult {
+                        stage,
+                        ending,
+                        at: now,
+                        tally,
+                        version,
+                    });
                 }
                 Event::Decided(p, outcome) => self.all[p.idx()].outcome = Some(outcome),
                 _ => {}
@@ -67,5 +73,11 @@ impl Fates {
 fn new_proposal_history(world: &World, p: ProposalId) -> ProposalOutcome {
     let (table, at) = (world.proposals(), p.idx());
     let harmful = table.worth()[at] < 0.0;
-    ProposalOutcome { source: table.source()[at], arrival: table.arrival()[at], harmful, passages: Vec::new(), outcome: None }
+    ProposalOutcome {
+        source: table.source()[at],
+        arrival: table.arrival()[at],
+        harmful,
+        passages: Vec::new(),
+        outcome: None,
+    }
 }

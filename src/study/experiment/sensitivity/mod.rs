@@ -1,22 +1,28 @@
-//! Sensitivity analysis of a finished sweep: ranks inputs by their effect on outcomes, from its tables.
+//! Sensitivity analysis of a finished sweep: ranks inputs by their effect on outcomes, from its
+//! tables.
 //!
 //! ```text
 //!   points.csv, design.csv, runs.csv --> rows with their replicates --> stats::sensitivity --> inputs, ranked
 //!   experiment.toml                  --> how the rows were made     -/
 //! ```
 //!
-//! Nothing is run here, and no scenario is read: a folder that was merged, or brought from elsewhere, gives the same answer.
+//! Nothing is run here, and no scenario is read: a folder that was merged, or brought from
+//! elsewhere, gives the same answer.
 
 mod sweep_tables;
 
 pub use sweep_tables::SweepTables;
 
 use crate::error::{Error, refusal};
-use crate::plan::{AxisHead, DesignKind, EXPERIMENT, Group, Plan, Provenance, REPORTED, short, two_words};
+use crate::plan::{
+    AxisHead, DesignKind, EXPERIMENT, Group, Plan, Provenance, REPORTED, short, two_words,
+};
 use crate::tables::Measure as Column;
 use folkmoot_base::random::{Key, RandomSource};
 use folkmoot_base::stats::mean;
-use folkmoot_base::stats::sensitivity::{self as stats, BLOCKS, Cell, Estimate, Input, Luck, Measure, ROWS, WALKS};
+use folkmoot_base::stats::sensitivity::{
+    self as stats, BLOCKS, Cell, Estimate, Input, Luck, Measure, ROWS, WALKS,
+};
 use folkmoot_model::metrics::Unit;
 use folkmoot_model::scenario::{nearest_or_all, number};
 use std::collections::BTreeSet;
@@ -62,21 +68,32 @@ impl Dependence {
         self.metric.unit.unwrap_or(Unit::Score)
     }
 
-    /// What was estimated of an input; `None` for the random numbers. The rank correlation of one that moves together with others is theirs.
+    /// What was estimated of an input; `None` for the random numbers. The rank correlation of one
+    /// that moves together with others is theirs.
     pub fn of(&self, input: Option<usize>, measure: Measure) -> Option<&Estimate> {
-        let fits = |found: Measure| found == measure || (found, measure) == (Measure::PrccTogether, Measure::Prcc);
+        let fits = |found: Measure| {
+            found == measure || (found, measure) == (Measure::PrccTogether, Measure::Prcc)
+        };
         self.estimates.iter().find(|estimate| estimate.input == input && fits(estimate.measure))
     }
 
-    /// What tells the influence of an input from chance, if anything does: the measure by which inputs are ranked where it lies above
-    /// its floor, else a rank correlation whose size does. Without a floor, anything above nothing does.
+    /// What tells the influence of an input from chance, if anything does: the measure by which
+    /// inputs are ranked where it lies above its floor, else a rank correlation whose size does.
+    /// Without a floor, anything above nothing does.
     pub fn told(&self, input: usize) -> Option<&Estimate> {
-        let ranking = self.estimates.iter().find(|estimate| estimate.input == Some(input) && estimate.measure.ranks());
+        let ranking = self
+            .estimates
+            .iter()
+            .find(|estimate| estimate.input == Some(input) && estimate.measure.ranks());
         // Outcomes of a few sizes often lie on their floor, but for the rounding of a sum.
         let above = |size: f64, floor: Measure| {
-            size > (1.0 + 1e-9) * self.of(Some(input), floor).map_or(0.0, |floor| floor.value).max(1e-12)
+            size > (1.0 + 1e-9)
+                * self.of(Some(input), floor).map_or(0.0, |floor| floor.value).max(1e-12)
         };
-        let correlation = || self.of(Some(input), Measure::Prcc).filter(|found| above(found.value.abs(), Measure::PrccFloor));
+        let correlation = || {
+            self.of(Some(input), Measure::Prcc)
+                .filter(|found| above(found.value.abs(), Measure::PrccFloor))
+        };
         ranking.filter(|found| above(found.value, Measure::Floor)).or_else(correlation)
     }
 
@@ -87,28 +104,35 @@ impl Dependence {
     }
 }
 
-/// Refuses what could not be answered once it is run: metrics that are not there, too few rows, a design with gaps.
+/// Refuses what could not be answered once it is run: metrics that are not there, too few rows, a
+/// design with gaps.
 ///
 /// # Errors
 /// As [`sensitivity`], of the experiment at a path.
 pub fn foresee(path: &Path, plan: &Plan, metrics: &[String]) -> Result<(), Error> {
-    let rows: Vec<&[String]> = plan.rows.iter().map(|&point| plan.points[point].values.as_slice()).collect();
+    let rows: Vec<&[String]> =
+        plan.rows.iter().map(|&point| plan.points[point].values.as_slice()).collect();
     let provenance = Provenance::of(path, plan.base.seed, &rows)?;
     checked_sample_size(path, &provenance)?;
     let known: Vec<&str> = plan.columns.iter().map(|column| column.id.as_str()).collect();
-    metrics.iter().try_for_each(|id| metric_index(id, &known, "`folkmoot metrics SCENARIO` lists them").map(drop))
+    metrics.iter().try_for_each(|id| {
+        metric_index(id, &known, "`folkmoot metrics SCENARIO` lists them").map(drop)
+    })
 }
 
-/// Reads a folder and answers; `metrics` are ids, those that the experiment reports where there are none.
+/// Reads a folder and answers; `metrics` are ids, those that the experiment reports where there are
+/// none.
 ///
 /// # Errors
-/// When the folder holds no finished sweep, a metric is not there, there are too few rows, or nothing varies.
+/// When the folder holds no finished sweep, a metric is not there, there are too few rows, or
+/// nothing varies.
 pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Error> {
     let swept = SweepTables::read(folder)?;
     let rows: Vec<&[String]> = swept.rows.iter().map(|&point| swept.values(point)).collect();
     let provenance = Provenance::of(&folder.join(EXPERIMENT), swept.manifest.seed, &rows)?;
     let tables = &swept.tables;
-    let paths: Vec<&str> = provenance.inputs.iter().map(|&axis| tables.axes[axis].path.as_str()).collect();
+    let paths: Vec<&str> =
+        provenance.inputs.iter().map(|&axis| tables.axes[axis].path.as_str()).collect();
     let head = |&axis: &usize| {
         let axis = &tables.axes[axis];
         let short = two_words(&axis.path, short(&axis.path, &paths));
@@ -123,27 +147,52 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
         let metric = &tables.metrics[metric];
         if let Some(why) = reason_to_skip(points) {
             if metrics.contains(&metric.id) {
-                let hint = "choose another metric with `--metrics`, or vary inputs that affect this one";
-                return Err(refusal(folder, why, format!("values of `{}` that vary", metric.id), hint));
+                let hint =
+                    "choose another metric with `--metrics`, or vary inputs that affect this one";
+                return Err(refusal(
+                    folder,
+                    why,
+                    format!("values of `{}` that vary", metric.id),
+                    hint,
+                ));
             }
             left_out.push((metric.id.clone(), why));
             continue;
         }
-        findings.extend(provenance.groups.iter().map(|group| analyse_metric(&swept, &provenance, group, points, metric)));
+        findings.extend(
+            provenance
+                .groups
+                .iter()
+                .map(|group| analyse_metric(&swept, &provenance, group, points, metric)),
+        );
     }
     if findings.is_empty() {
         let hint = "`--metrics ID` selects another metric; `columns.csv` lists them";
-        return Err(refusal(folder, "only constant metrics", "a reported metric that varies", hint));
+        return Err(refusal(
+            folder,
+            "only constant metrics",
+            "a reported metric that varies",
+            hint,
+        ));
     }
     Ok(Sensitivity { way: provenance.way, inputs, size, findings, left_out, swept })
 }
 
-/// How many walks, samples or points there are to look at together, and which of these it is; refuses what is too little to say anything.
-fn checked_sample_size(folder: &Path, provenance: &Provenance) -> Result<(usize, &'static str), Error> {
-    let (rows, k) = (provenance.groups.first().map_or(0, |group| group.rows.len()), provenance.inputs.len());
+/// How many walks, samples or points there are to look at together, and which of these it is;
+/// refuses what is too little to say anything.
+fn checked_sample_size(
+    folder: &Path,
+    provenance: &Provenance,
+) -> Result<(usize, &'static str), Error> {
+    let (rows, k) =
+        (provenance.groups.first().map_or(0, |group| group.rows.len()), provenance.inputs.len());
     let (found, what, least, hint) = match provenance.way {
-        DesignKind::Walks(_) => (rows / (k + 1), "walks", WALKS, "raise `walks`; ten or more are usual"),
-        DesignKind::Blocks => (rows / (k + 2), "samples", BLOCKS, "raise `samples`; hundreds are usual"),
+        DesignKind::Walks(_) => {
+            (rows / (k + 1), "walks", WALKS, "raise `walks`; ten or more are usual")
+        }
+        DesignKind::Blocks => {
+            (rows / (k + 2), "samples", BLOCKS, "raise `samples`; hundreds are usual")
+        }
         DesignKind::Given => {
             let hint = "give axes more values, or sample them: `design = { latin_hypercube = { samples = 200 } }`";
             (rows, "points", ROWS, hint)
@@ -160,8 +209,15 @@ fn chosen_metrics(swept: &SweepTables, asked: &[String]) -> Result<Vec<usize>, E
     let known: Vec<&str> = swept.tables.metrics.iter().map(|metric| metric.id.as_str()).collect();
     if asked.is_empty() {
         let reported = &swept.tables.about.reported;
-        let ids: Vec<&str> = if reported.is_empty() { REPORTED.to_vec() } else { reported.iter().map(String::as_str).collect() };
-        return Ok(ids.into_iter().filter_map(|id| known.iter().position(|known| *known == id)).collect());
+        let ids: Vec<&str> = if reported.is_empty() {
+            REPORTED.to_vec()
+        } else {
+            reported.iter().map(String::as_str).collect()
+        };
+        return Ok(ids
+            .into_iter()
+            .filter_map(|id| known.iter().position(|known| *known == id))
+            .collect());
     }
     let listed = format!("{} lists them", swept.folder.join("columns.csv").display());
     asked.iter().map(|id| metric_index(id, &known, &listed)).collect()
@@ -178,9 +234,14 @@ fn metric_index(id: &str, known: &[&str], listed: &str) -> Result<usize, Error> 
 
 /// Why nothing can be said of a metric.
 fn reason_to_skip(points: &[Cell]) -> Option<String> {
-    let levels: Vec<f64> = points.iter().filter_map(|cell| mean(&cell.iter().flatten().copied().collect::<Vec<f64>>())).collect();
+    let levels: Vec<f64> = points
+        .iter()
+        .filter_map(|cell| mean(&cell.iter().flatten().copied().collect::<Vec<f64>>()))
+        .collect();
     let (low, high) =
-        levels.iter().fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), level| (level.min(low), level.max(high)));
+        levels.iter().fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), level| {
+            (level.min(low), level.max(high))
+        });
     match levels.len() {
         0 => Some("no value in any run".to_owned()),
         n if high <= low => Some(format!("{low} at all {n} points")),
@@ -189,7 +250,13 @@ fn reason_to_skip(points: &[Cell]) -> Option<String> {
 }
 
 /// What a metric depends on in rows that belong together; `points` holds its values at each point.
-fn analyse_metric(swept: &SweepTables, provenance: &Provenance, group: &Group, points: &[Cell], metric: &Column) -> Dependence {
+fn analyse_metric(
+    swept: &SweepTables,
+    provenance: &Provenance,
+    group: &Group,
+    points: &[Cell],
+    metric: &Column,
+) -> Dependence {
     let dice = RandomSource::new(swept.manifest.seed, 0);
     let luck = Luck { dice: &dice, subject: Key::of(&metric.id) };
     let of_rows: Vec<usize> = group.rows.iter().map(|&row| swept.rows[row]).collect();
@@ -198,9 +265,14 @@ fn analyse_metric(swept: &SweepTables, provenance: &Provenance, group: &Group, p
         DesignKind::Walks(samples) => (stats::morris(samples, &outcomes, luck), Vec::new()),
         DesignKind::Blocks => (stats::sobol(provenance.inputs.len(), &outcomes, luck), Vec::new()),
         DesignKind::Given => {
-            let input = |&axis: &usize| parse_input(of_rows.iter().map(|&point| swept.values(point)[axis].as_str()).collect());
+            let input = |&axis: &usize| {
+                parse_input(
+                    of_rows.iter().map(|&point| swept.values(point)[axis].as_str()).collect(),
+                )
+            };
             let inputs: Vec<Input> = provenance.inputs.iter().map(input).collect();
-            let replicates = outcomes.iter().map(|cell| cell.iter().flatten().count()).min().unwrap_or(0);
+            let replicates =
+                outcomes.iter().map(|cell| cell.iter().flatten().count()).min().unwrap_or(0);
             let crossing = swept.tables.crossing(&of_rows, replicates);
             (stats::given(&inputs, &outcomes, &crossing, luck), stats::together(&inputs, &outcomes))
         }
@@ -211,7 +283,14 @@ fn analyse_metric(swept: &SweepTables, provenance: &Provenance, group: &Group, p
     let there: BTreeSet<usize> = of_rows.into_iter().collect();
     let known = there.iter().map(|&point| points[point].iter().flatten().count()).sum();
     let all = swept.tables.points_of_rows().filter(|point| there.contains(point)).count();
-    Dependence { metric: metric.clone(), at: group.at.clone(), estimates, ranking, together, runs: [known, all] }
+    Dependence {
+        metric: metric.clone(),
+        at: group.at.clone(),
+        estimates,
+        ranking,
+        together,
+        runs: [known, all],
+    }
 }
 
 /// The values of an input: numbers where all are, words otherwise, numbered in order of appearance.
@@ -230,9 +309,15 @@ fn parse_input<'v>(values: Vec<&'v str>) -> Input {
     Input::Words(values.into_iter().map(place).collect())
 }
 
-/// Inputs by their ranking measure, the largest first; in the order of the experiment where they are alike.
+/// Inputs by their ranking measure, the largest first; in the order of the experiment where they
+/// are alike.
 fn rank_inputs(estimates: &[Estimate], inputs: usize) -> Vec<usize> {
-    let value = |input| Some((input, estimates.iter().find(|one| one.input == Some(input) && one.measure.ranks())?.value));
+    let value = |input| {
+        Some((
+            input,
+            estimates.iter().find(|one| one.input == Some(input) && one.measure.ranks())?.value,
+        ))
+    };
     let mut ranked: Vec<(usize, f64)> = (0..inputs).filter_map(value).collect();
     ranked.sort_by(|a, b| b.1.total_cmp(&a.1));
     ranked.into_iter().map(|(input, _)| input).collect()

@@ -40,7 +40,10 @@ impl SweepTables {
 fn read_finished_manifest(folder: &Path) -> Result<Manifest, Error> {
     let refuse = |found: &str, hint: &str| Err(refusal(folder, found, "a finished sweep", hint));
     let Some(manifest) = Manifest::read(folder)? else {
-        return refuse("no manifest.json written by Folkmoot", "`folkmoot sweep EXPERIMENT` makes one");
+        return refuse(
+            "no manifest.json written by Folkmoot",
+            "`folkmoot sweep EXPERIMENT` makes one",
+        );
     };
     let Some(sweep) = &manifest.sweep else {
         let hint = "`folkmoot sweep EXPERIMENT` varies a scenario; `folkmoot sensitivity SCENARIO` varies the parameters \
@@ -48,13 +51,24 @@ fn read_finished_manifest(folder: &Path) -> Result<Manifest, Error> {
         return refuse("runs of one scenario", hint);
     };
     if let Some(shard) = &sweep.shard {
-        return refuse(&format!("shard {shard} of a sweep"), "`folkmoot merge` combines the shards");
+        return refuse(
+            &format!("shard {shard} of a sweep"),
+            "`folkmoot merge` combines the shards",
+        );
     }
     if manifest.status != State::Complete && !manifest.is_current_model() {
-        return Err(manifest.model_mismatch(folder, "finish this sweep; sensitivity analysis needs all of its runs"));
+        return Err(manifest.model_mismatch(
+            folder,
+            "finish this sweep; sensitivity analysis needs all of its runs",
+        ));
     }
     if manifest.status != State::Complete {
-        let found = format!("a sweep that is {}, with {} of {} runs", manifest.status.word(), manifest.runs.total(), sweep.runs);
+        let found = format!(
+            "a sweep that is {}, with {} of {} runs",
+            manifest.status.word(),
+            manifest.runs.total(),
+            sweep.runs
+        );
         return refuse(&found, &format!("`{} --resume` finishes it", manifest.command));
     }
     Ok(manifest)

@@ -1,4 +1,5 @@
-//! Extends a finished or unfinished sweep with more values or replicates, reusing its existing rows.
+//! Extends a finished or unfinished sweep with more values or replicates, reusing its existing
+//! rows.
 
 use crate::error::{Error, refusal};
 use crate::experiment::stored::{self, points_of};
@@ -14,28 +15,41 @@ pub const OVERWRITE_HINT: &str = "`--force` replaces the results, `--out DIR` wr
 /// Makes ready to add to a sweep: its points must be among ours, and its rows as they were made.
 ///
 /// # Errors
-/// When they are not, when some of its runs may be more than are asked for, and when the disk refuses.
+/// When they are not, when some of its runs may be more than are asked for, and when the disk
+/// refuses.
 pub fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Error> {
     let refuse = |found: &str, expected: &str, hint: &str| {
         Err(refusal(folder.path(), found, expected, format!("{hint}; {OVERWRITE_HINT}")))
     };
     let finished = before.status == State::Complete;
     // A sweep that ended before it wrote down its points has no rows either.
-    let ids = if folder.path().join(POINTS).is_file() { points_of(folder.path())? } else { Vec::new() };
+    let ids =
+        if folder.path().join(POINTS).is_file() { points_of(folder.path())? } else { Vec::new() };
     let ours: BTreeSet<&str> = plan.points.iter().map(|point| point.id.as_str()).collect();
     let missing = ids.iter().filter(|id| !ours.contains(id.as_str())).count();
     if missing > 0 {
         let found = format!("{missing} of {} points that are not in this experiment", ids.len());
-        return refuse(&found, "only points of this experiment", "a sweep can only be extended with more values and replicates");
+        return refuse(
+            &found,
+            "only points of this experiment",
+            "a sweep can only be extended with more values and replicates",
+        );
     }
     if finished {
         folder.refuse_changed(!before.fits(folder.path())?)?;
     } else if !truncate_partial_rows(folder, before)? {
         let found = "an unfinished sweep whose stored experiment is missing or changed";
-        return refuse(found, "a partial run of this experiment", "only the command that started the sweep can resume it");
+        return refuse(
+            found,
+            "a partial run of this experiment",
+            "only the command that started the sweep can resume it",
+        );
     }
     if let Some(rule) = stored_stopping_rule(folder).filter(|rule| !plan.replicates.keeps(rule)) {
-        let hint = format!("`--replicates {}` keeps them all, as does a smaller `half_width` alone", rule.most());
+        let hint = format!(
+            "`--replicates {}` keeps them all, as does a smaller `half_width` alone",
+            rule.most()
+        );
         let found = "runs made under a different stopping rule";
         return refuse(found, "only runs that the new stopping rule would also make", &hint);
     }
@@ -49,10 +63,13 @@ fn stored_stopping_rule(folder: &Folder) -> Option<Replicates> {
     text.parse::<toml::Table>().ok()?.remove("replicates")?.try_into().ok()
 }
 
-/// Cuts the rows of an unfinished sweep to those that are whole, as its own experiment says; `false` if that is not there.
+/// Cuts the rows of an unfinished sweep to those that are whole, as its own experiment says;
+/// `false` if that is not there.
 fn truncate_partial_rows(folder: &Folder, before: &Manifest) -> Result<bool, Error> {
     let plan = Plan::load(&folder.path().join(EXPERIMENT), Overrides::default()).ok();
-    let Some(plan) = plan.filter(|plan| plan.hash == before.scenario_hash) else { return Ok(false) };
+    let Some(plan) = plan.filter(|plan| plan.hash == before.scenario_hash) else {
+        return Ok(false);
+    };
     let plan = stored::with_stored_columns(&plan, folder.path())?.unwrap_or(plan);
     let shard = before.sweep.as_ref().and_then(|sweep| Shard::parse(sweep.shard.as_ref()?).ok());
     let mut schedule = Schedule::new(&plan, shard);

@@ -1,4 +1,5 @@
-//! Reads a table line by line, opening its file only for each chunk: a process may not be able to keep a thousand shards open.
+//! Reads a table line by line, opening its file only for each chunk: a process may not be able to
+//! keep a thousand shards open.
 
 use crate::error::{Error, refusal};
 use std::fs::File;
@@ -29,10 +30,21 @@ impl LineReader {
     pub fn of(tables: &[PathBuf], header: &str) -> Result<Vec<LineReader>, Error> {
         let chunk_bytes = (TOTAL_BUFFER_BYTES / tables.len().max(1)).max(MIN_BUFFER_BYTES);
         let open = |path: &PathBuf| {
-            let mut lines = LineReader { path: path.clone(), file_offset: 0, buffer: Vec::new(), line_start: 0, chunk_bytes };
+            let mut lines = LineReader {
+                path: path.clone(),
+                file_offset: 0,
+                buffer: Vec::new(),
+                line_start: 0,
+                chunk_bytes,
+            };
             if lines.next().map_err(Error::io("read", path))? != Some(header.as_bytes()) {
                 let hint = "run the shard again with `--force`";
-                return Err(refusal(path, "rows with other columns", "rows of this experiment", hint));
+                return Err(refusal(
+                    path,
+                    "rows with other columns",
+                    "rows of this experiment",
+                    hint,
+                ));
             }
             Ok(lines)
         };
@@ -79,7 +91,8 @@ mod tests {
         let path = place.path().join("table");
         let text: String = (0..200).map(|n| format!("{}\n", "x".repeat(n))).collect();
         std::fs::write(&path, format!("head\n{text}torn")).expect("it can be written");
-        let mut lines = LineReader::of(std::slice::from_ref(&path), "head\n").unwrap_or_else(|error| panic!("{error}"));
+        let mut lines = LineReader::of(std::slice::from_ref(&path), "head\n")
+            .unwrap_or_else(|error| panic!("{error}"));
         let mut only = lines.remove(0);
         only.chunk_bytes = 7;
         let mut found = Vec::new();

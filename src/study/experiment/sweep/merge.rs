@@ -6,8 +6,9 @@
 //!   part 2 -/
 //! ```
 //!
-//! Each shard is already in plan order, so no lookup is needed and memory does not grow with the rows. The same holds for rows
-//! at reporting dates, if requested: quantiles over all runs cannot be computed from those of the shards.
+//! Each shard is already in plan order, so no lookup is needed and memory does not grow with the
+//! rows. The same holds for rows at reporting dates, if requested: quantiles over all runs cannot
+//! be computed from those of the shards.
 
 use super::Parts;
 use super::line_reader::LineReader;
@@ -32,10 +33,22 @@ const RERUN_HINT: &str = "run the shards again with `--force`: they do not belon
 ///
 /// # Errors
 /// When a run is missing or there is one too many, and when the disk refuses.
-pub fn merge(parts: &Parts, (rows, schedule): RowWriter, watch: &mut RunContext) -> Result<(), Halt> {
+pub fn merge(
+    parts: &Parts,
+    (rows, schedule): RowWriter,
+    watch: &mut RunContext,
+) -> Result<(), Halt> {
     let layout = rows.layout().clone();
-    let dated = if layout.dated.is_empty() { Vec::new() } else { LineReader::of(&parts.tables(RAW), &raw_header(&layout))? };
-    let readers = ShardReaders::new(schedule.plan().is_adaptive(), LineReader::of(&parts.tables(RUNS), &layout.header)?, dated);
+    let dated = if layout.dated.is_empty() {
+        Vec::new()
+    } else {
+        LineReader::of(&parts.tables(RAW), &raw_header(&layout))?
+    };
+    let readers = ShardReaders::new(
+        schedule.plan().is_adaptive(),
+        LineReader::of(&parts.tables(RUNS), &layout.header)?,
+        dated,
+    );
     let target = schedule.target();
     loop {
         let round = schedule.round().clone();
@@ -52,15 +65,24 @@ pub fn merge(parts: &Parts, (rows, schedule): RowWriter, watch: &mut RunContext)
         };
         let report = &mut *watch.report;
         let batches = round.len().div_ceil(size);
-        let taken = in_order_within(MAX_PENDING_BATCHES, 0..batches, watch.pool, worker, |batch: Result<ParsedRows, Error>| {
-            let ParsedRows { run_entries, target_values } = batch?;
-            rows.append_all(&run_entries)?;
-            for (at, run) in run_entries.heads.iter().enumerate() {
-                schedule.see(run.point, target_values.get(at).copied().filter(|value| !value.is_nan()));
-                report(Progress::New(run));
-            }
-            Ok::<(), Error>(())
-        })?;
+        let taken = in_order_within(
+            MAX_PENDING_BATCHES,
+            0..batches,
+            watch.pool,
+            worker,
+            |batch: Result<ParsedRows, Error>| {
+                let ParsedRows { run_entries, target_values } = batch?;
+                rows.append_all(&run_entries)?;
+                for (at, run) in run_entries.heads.iter().enumerate() {
+                    schedule.see(
+                        run.point,
+                        target_values.get(at).copied().filter(|value| !value.is_nan()),
+                    );
+                    report(Progress::New(run));
+                }
+                Ok::<(), Error>(())
+            },
+        )?;
         if taken < batches {
             return Err(Halt::Interruption);
         }
@@ -87,9 +109,18 @@ struct MergeState {
 }
 
 impl ShardReaders {
-    fn new(is_sharded_by_point: bool, run_readers: Vec<LineReader>, dated_row_readers: Vec<LineReader>) -> ShardReaders {
+    fn new(
+        is_sharded_by_point: bool,
+        run_readers: Vec<LineReader>,
+        dated_row_readers: Vec<LineReader>,
+    ) -> ShardReaders {
         ShardReaders {
-            merge_state: Mutex::new(MergeState { next_batch: 0, is_sharded_by_point, run_readers, dated_row_readers }),
+            merge_state: Mutex::new(MergeState {
+                next_batch: 0,
+                is_sharded_by_point,
+                run_readers,
+                dated_row_readers,
+            }),
             turn_changed: Condvar::new(),
         }
     }
@@ -100,9 +131,16 @@ impl ShardReaders {
     }
 
     /// Waits for the turn of a batch and takes the lines of its jobs.
-    fn take_batch_in_turn(&self, of: (&Layout, &Parts, &Round), at: u64, jobs: Range<u64>) -> Result<RawRowBatch, Error> {
-        let mut state =
-            self.turn_changed.wait_while(self.lock(), |state| state.next_batch != at).unwrap_or_else(PoisonError::into_inner);
+    fn take_batch_in_turn(
+        &self,
+        of: (&Layout, &Parts, &Round),
+        at: u64,
+        jobs: Range<u64>,
+    ) -> Result<RawRowBatch, Error> {
+        let mut state = self
+            .turn_changed
+            .wait_while(self.lock(), |state| state.next_batch != at)
+            .unwrap_or_else(PoisonError::into_inner);
         let taken = state.read_batch(of, jobs);
         state.next_batch += 1;
         self.turn_changed.notify_all();
@@ -113,10 +151,17 @@ impl ShardReaders {
     fn ensure_exhausted(self, parts: &Parts) -> Result<(), Error> {
         let mut state = self.lock();
         let MergeState { run_readers: rows, dated_row_readers, .. } = &mut *state;
-        for (number, lines) in rows.iter_mut().enumerate().chain(dated_row_readers.iter_mut().enumerate()) {
+        for (number, lines) in
+            rows.iter_mut().enumerate().chain(dated_row_readers.iter_mut().enumerate())
+        {
             let folder = parts.folder(number);
             if lines.next().map_err(Error::io("read", folder))?.is_some() {
-                return Err(refusal(folder, "more rows", "only the runs of this shard", RERUN_HINT));
+                return Err(refusal(
+                    folder,
+                    "more rows",
+                    "only the runs of this shard",
+                    RERUN_HINT,
+                ));
             }
         }
         Ok(())
@@ -124,19 +169,32 @@ impl ShardReaders {
 }
 
 impl MergeState {
-    fn read_batch(&mut self, (layout, parts, round): (&Layout, &Parts, &Round), jobs: Range<u64>) -> Result<RawRowBatch, Error> {
+    fn read_batch(
+        &mut self,
+        (layout, parts, round): (&Layout, &Parts, &Round),
+        jobs: Range<u64>,
+    ) -> Result<RawRowBatch, Error> {
         let (n, mut batch) = (self.run_readers.len() as u64, RawRowBatch::default());
         for job in jobs.map(|idx| round.job(idx)) {
             let part = job.part(n, self.is_sharded_by_point) as usize;
-            let dates = self.dated_row_readers.get_mut(part).map_or(0, |_| layout.stems[job.point as usize].dates.len());
+            let dates = self
+                .dated_row_readers
+                .get_mut(part)
+                .map_or(0, |_| layout.stems[job.point as usize].dates.len());
             let add = |lines: &mut LineReader, to: &mut Vec<u8>| {
                 let line = lines.next().map_err(Error::io("read", parts.folder(part)))?;
                 to.extend(line.ok_or_else(|| missing_run_error(layout, parts.folder(part), job))?);
                 Ok::<(), Error>(())
             };
             add(&mut self.run_readers[part], &mut batch.run_lines)?;
-            (0..dates).try_for_each(|_| add(&mut self.dated_row_readers[part], &mut batch.dated_row_lines))?;
-            batch.job_line_spans.push((job, part, [batch.run_lines.len(), batch.dated_row_lines.len()]));
+            (0..dates).try_for_each(|_| {
+                add(&mut self.dated_row_readers[part], &mut batch.dated_row_lines)
+            })?;
+            batch.job_line_spans.push((
+                job,
+                part,
+                [batch.run_lines.len(), batch.dated_row_lines.len()],
+            ));
         }
         Ok(batch)
     }
@@ -154,23 +212,37 @@ struct RawRowBatch {
 
 impl RawRowBatch {
     /// Reads the lines as the runs that are due; `aligned` says that a block begins with them.
-    fn parse_rows(self, (layout, parts): (&Layout, &Parts), target: Option<usize>, aligned: bool) -> Result<ParsedRows, Error> {
+    fn parse_rows(
+        self,
+        (layout, parts): (&Layout, &Parts),
+        target: Option<usize>,
+        aligned: bool,
+    ) -> Result<ParsedRows, Error> {
         let mut fields = Vec::with_capacity(self.job_line_spans.len() * layout.n_fields());
         let mut target_values = Vec::new();
         let [mut from, mut since] = [0, 0];
         for (job, part, [to, until]) in self.job_line_spans {
             let (point, replicate) = (job.point as usize, u64::from(job.replicate));
             let read = |fields: &mut Vec<u64>| {
-                let line = std::str::from_utf8(self.run_lines[from..to].strip_suffix(b"\n")?).ok()?;
+                let line =
+                    std::str::from_utf8(self.run_lines[from..to].strip_suffix(b"\n")?).ok()?;
                 layout.read(line, point, replicate, fields)?;
-                layout.read_dates(std::str::from_utf8(&self.dated_row_lines[since..until]).ok()?, point, replicate, fields)
+                layout.read_dates(
+                    std::str::from_utf8(&self.dated_row_lines[since..until]).ok()?,
+                    point,
+                    replicate,
+                    fields,
+                )
             };
             read(&mut fields).ok_or_else(|| missing_run_error(layout, parts.folder(part), job))?;
             let values = fields.len() - layout.n_values();
             target_values.extend(target.map(|column| f64::from_bits(fields[values + column])));
             [from, since] = [to, until];
         }
-        Ok(ParsedRows { run_entries: layout.entries(self.run_lines, fields, aligned), target_values })
+        Ok(ParsedRows {
+            run_entries: layout.entries(self.run_lines, fields, aligned),
+            target_values,
+        })
     }
 }
 
@@ -183,6 +255,9 @@ struct ParsedRows {
 
 /// The problem of a run that is not where it should be.
 fn missing_run_error(layout: &Layout, folder: &Path, job: Job) -> Error {
-    let found = format!("no replicate {} of point {}", job.replicate, layout.stems[job.point as usize].point);
+    let found = format!(
+        "no replicate {} of point {}",
+        job.replicate, layout.stems[job.point as usize].point
+    );
     refusal(folder, found, "every run in its shard", RERUN_HINT)
 }

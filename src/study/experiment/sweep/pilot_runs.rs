@@ -66,9 +66,17 @@ fn run_pilots_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
     }
     let seconds_each = clock.elapsed().as_secs_f64() / tried.max(1) as f64;
     let runs = plan.runs(None);
-    let of_point = plan.columns.len() as u64 * SUMMARY_ROW_BYTES + layout.n_series as u64 * SERIES_ROW_BYTES;
+    let of_point =
+        plan.columns.len() as u64 * SUMMARY_ROW_BYTES + layout.n_series as u64 * SERIES_ROW_BYTES;
     let tables = runs * bytes / tried.max(1) as u64 + n as u64 * of_point;
-    Probe { runs, tried, cut, seconds_each, seconds: seconds_each * runs as f64 / threads.max(1) as f64, bytes: tables }
+    Probe {
+        runs,
+        tried,
+        cut,
+        seconds_each,
+        seconds: seconds_each * runs as f64 / threads.max(1) as f64,
+        bytes: tables,
+    }
 }
 
 #[cfg(test)]
@@ -78,7 +86,8 @@ mod tests {
 
     #[test]
     fn no_run_is_tried_after_one_that_ran_out_of_time() {
-        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
+        let scenario =
+            Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
         let probe = run_pilots_within(Duration::ZERO, &Plan::of(&scenario, 5), 1);
         assert_eq!((probe.tried, probe.cut), (1, true));
     }

@@ -1,16 +1,20 @@
-//! Runs a sweep into a result folder: claims it, simulates missing runs, writes in plan order, finishes.
+//! Runs a sweep into a result folder: claims it, simulates missing runs, writes in plan order,
+//! finishes.
 
 use super::Parts;
 use super::extend::{OVERWRITE_HINT, extend};
 use super::merge::merge;
 use crate::error::{Error, refusal};
-use crate::experiment::execution::{Conclusion, Progress, RowWriter, RunContext, RunOptions, conclude, run_all};
+use crate::experiment::execution::{
+    Conclusion, Progress, RowWriter, RunContext, RunOptions, conclude, run_all,
+};
 use crate::experiment::stored;
 use crate::experiment::worker_cache::WorkerCache;
 use crate::final_tables::sweep::{self, SweepSummary};
 use crate::folder::{
-    COLUMNS, Counts, ExistingRows, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_parquet, axes_for,
-    columns_of_sweep, forms, refuse_format, refuse_missing_raw, write_parquet,
+    COLUMNS, Counts, ExistingRows, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote,
+    add_parquet, axes_for, columns_of_sweep, forms, refuse_format, refuse_missing_raw,
+    write_parquet,
 };
 use crate::plan::{Plan, Schedule, Shard};
 use crate::runs::variants::Halt;
@@ -43,7 +47,8 @@ pub struct SweepResults {
 
 /// Runs every design point of an experiment and writes a result folder, as `folkmoot sweep` does.
 ///
-/// Reports progress to `watch`. Setting `stop` ends it after the last complete row, and the folder can be resumed.
+/// Reports progress to `watch`. Setting `stop` ends it after the last complete row, and the folder
+/// can be resumed.
 ///
 /// # Errors
 /// When the folder holds other results, is in use or cannot be written.
@@ -55,7 +60,8 @@ pub fn sweep(
     refuse_format(request.how.format)?;
     let plan = request.plan;
     let bytes = if request.parts.is_some() { 0.0 } else { WorkerCache::bytes(plan) };
-    let pool = Pool::start(request.how.threads, plan.runs(request.shard), bytes, stop)?.ordered(request.how.order);
+    let pool = Pool::start(request.how.threads, plan.runs(request.shard), bytes, stop)?
+        .ordered(request.how.order);
     let (folder, before) = Folder::open(request.how.out, request.how.mode)?;
     let stored = match &before {
         Some(before) => {
@@ -65,14 +71,22 @@ pub fn sweep(
         None => Cow::Borrowed(plan),
     };
     let watch = RunContext { pool: &pool, stop, report: watch };
-    let mut ended = finish_sweep_in_folder(&SweepRequest { plan: &stored, ..*request }, &folder, before, watch)?;
-    if let (Cow::Owned(stored), Conclusion::Finished(results) | Conclusion::Already(results)) = (&stored, &mut ended) {
+    let mut ended = finish_sweep_in_folder(
+        &SweepRequest { plan: &stored, ..*request },
+        &folder,
+        before,
+        watch,
+    )?;
+    if let (Cow::Owned(stored), Conclusion::Finished(results) | Conclusion::Already(results)) =
+        (&stored, &mut ended)
+    {
         results.told = results.told.take().map(|told| told.with_columns(stored, plan));
     }
     Ok(ended)
 }
 
-/// Completes the sweep in a claimed folder; `before` is the manifest of the results that are resumed.
+/// Completes the sweep in a claimed folder; `before` is the manifest of the results that are
+/// resumed.
 fn finish_sweep_in_folder(
     request: &SweepRequest,
     folder: &Folder,
@@ -88,17 +102,26 @@ fn finish_sweep_in_folder(
         // First of all, so that whatever a crash leaves is known as ours.
         None => (watch.report)(Progress::Aside(&folder.begin(&manifest, &input_copies(plan))?)),
         Some(before) => {
-            let same = before.scenario_hash == manifest.scenario_hash && before.replicates == manifest.replicates;
+            let same = before.scenario_hash == manifest.scenario_hash
+                && before.replicates == manifest.replicates;
             if same && before.status == State::Complete && !before.is_to_go_on() {
-                folder.refuse_changed(!before.changed(folder.path(), &[RUNS, POINTS, SUMMARY])?.is_empty())?;
+                folder.refuse_changed(
+                    !before.changed(folder.path(), &[RUNS, POINTS, SUMMARY])?.is_empty(),
+                )?;
                 folder.remove_sidecar()?;
-                let told = request.shard.is_none().then(|| sweep::read_back(folder, plan)).transpose()?;
+                let told =
+                    request.shard.is_none().then(|| sweep::read_back(folder, plan)).transpose()?;
                 let runs = before.runs;
                 if request.how.raw {
                     refuse_missing_raw(folder.path())?;
                 }
                 if request.shard.is_none() {
-                    add_parquet(folder, before, request.how.format, &axes_for(plan, request.how.format))?;
+                    add_parquet(
+                        folder,
+                        before,
+                        request.how.format,
+                        &axes_for(plan, request.how.format),
+                    )?;
                 }
                 return Ok(Conclusion::Already(SweepResults { runs, told, not_reached: 0 }));
             }
@@ -114,24 +137,32 @@ fn finish_sweep_in_folder(
     }
     let mut schedule = Schedule::new(plan, request.shard);
     // Putting parts together begins anew: it is faster than looking for the place.
-    let mut rows = Rows::open(folder.path(), sweep::layout(plan), &mut |run| request.parts.is_none() && schedule.accept(run))?;
+    let mut rows = Rows::open(folder.path(), sweep::layout(plan), &mut |run| {
+        request.parts.is_none() && schedule.accept(run)
+    })?;
     manifest.begin_part(watch.pool.size(), rows.counts());
     let done = write_results(request, folder, &manifest, (&mut rows, &mut schedule), &mut watch);
     manifest.undrawn = matches!(&done, Ok(Some(summary)) if summary.undrawn.is_some());
     let (runs, not_reached) = (rows.counts(), schedule.not_reached());
     let told = conclude(folder, manifest, &clock, runs, done)?;
-    Ok(told.map_or(Conclusion::Stopped(runs), |told| Conclusion::Finished(SweepResults { runs, told, not_reached })))
+    Ok(told.map_or(Conclusion::Stopped(runs), |told| {
+        Conclusion::Finished(SweepResults { runs, told, not_reached })
+    }))
 }
 
 /// What is run, as the folder keeps it.
 fn input_copies(plan: &Plan) -> [(&'static str, &[u8]); 2] {
-    [(crate::plan::EXPERIMENT, plan.copies[0].as_bytes()), (crate::plan::SCENARIO, plan.copies[1].as_bytes())]
+    [
+        (crate::plan::EXPERIMENT, plan.copies[0].as_bytes()),
+        (crate::plan::SCENARIO, plan.copies[1].as_bytes()),
+    ]
 }
 
 fn build_manifest(request: &SweepRequest) -> Manifest {
     let plan = request.plan;
     let identity = Identity { scenario: plan.hash.clone(), point: String::new() };
-    let mut manifest = Manifest::new(&plan.base, &identity, request.how.command, plan.replicates.most());
+    let mut manifest =
+        Manifest::new(&plan.base, &identity, request.how.command, plan.replicates.most());
     manifest.name = plan.name.clone();
     manifest.value_unit = plan.value_unit();
     let points = plan.points.len() as u64;
@@ -165,7 +196,9 @@ fn write_results<'p>(
     input_copies(plan).into_iter().try_for_each(|(name, text)| folder.write(name, text))?;
     let dictionary = match request.parts.filter(|parts| !parts.manifest().is_current_model()) {
         // Another model may define a metric differently.
-        Some(parts) => Limit::STORED.read(&parts.folder(0).join(COLUMNS)).map_err(Error::io("read", parts.folder(0)))?,
+        Some(parts) => Limit::STORED
+            .read(&parts.folder(0).join(COLUMNS))
+            .map_err(Error::io("read", parts.folder(0)))?,
         None => columns_of_sweep(plan, request.how.raw || request.shard.is_some()),
     };
     folder.write(COLUMNS, &dictionary)?;
@@ -179,7 +212,14 @@ fn write_results<'p>(
         None => run_all(request.how.limit, &reusable_rows(plan, folder)?, (rows, schedule), watch)?,
     }
     let (threads, raw) = (watch.pool.threads(), request.how.raw || request.shard.is_some());
-    let ending = sweep::FinishedSweep { folder, plan, command: request.how.command, threads, raw, plots: request.how.plots };
+    let ending = sweep::FinishedSweep {
+        folder,
+        plan,
+        command: request.how.command,
+        threads,
+        raw,
+        plots: request.how.plots,
+    };
     if request.shard.is_some() {
         return Ok(sweep::finish_raw(&ending, rows, schedule.order()).map(|()| None)?);
     }
@@ -188,20 +228,30 @@ fn write_results<'p>(
     Ok(Some(told))
 }
 
-/// Rows that need not be run: those of a sweep that is extended. They say nothing of reporting dates, so that where those are asked
-/// for all runs are made again, to the same rows.
+/// Rows that need not be run: those of a sweep that is extended. They say nothing of reporting
+/// dates, so that where those are asked for all runs are made again, to the same rows.
 fn reusable_rows(plan: &Plan, folder: &Folder) -> Result<ExistingRows, Error> {
-    let Some(kept) = ExistingRows::kept(folder.path()).filter(|_| plan.dated.is_empty()) else { return Ok(ExistingRows::none()) };
+    let Some(kept) = ExistingRows::kept(folder.path()).filter(|_| plan.dated.is_empty()) else {
+        return Ok(ExistingRows::none());
+    };
     ExistingRows::find(kept, &sweep::layout(plan).header)
 }
 
 /// Refuses to go on with what is no beginning of the results asked for.
-fn ensure_resumable(request: &SweepRequest, before: &Manifest, now: &Manifest) -> Result<(), Error> {
+fn ensure_resumable(
+    request: &SweepRequest,
+    before: &Manifest,
+    now: &Manifest,
+) -> Result<(), Error> {
     let place = request.how.out;
-    let identity = |manifest: &Manifest| (manifest.scenario_hash.clone(), manifest.replicates, manifest.sweep.clone());
+    let identity = |manifest: &Manifest| {
+        (manifest.scenario_hash.clone(), manifest.replicates, manifest.sweep.clone())
+    };
     match request.parts {
-        // This build could not simulate another model's rows again, so only the same merge may write over them.
-        _ if before.model() == now.model() && (before.is_current_model() || identity(before) == identity(now)) => {}
+        // This build could not simulate another model's rows again, so only the same merge may
+        // write over them.
+        _ if before.model() == now.model()
+            && (before.is_current_model() || identity(before) == identity(now)) => {}
         None => return Err(before.model_mismatch_error(place)),
         Some(_) => {
             let found = format!("different results, from {}", before.describe_model());
@@ -210,7 +260,9 @@ fn ensure_resumable(request: &SweepRequest, before: &Manifest, now: &Manifest) -
         }
     }
     let shard = |manifest: &Manifest| manifest.sweep.as_ref().and_then(|sweep| sweep.shard.clone());
-    let of = |shard: Option<String>| shard.map_or("a whole sweep".to_owned(), |shard| format!("shard {shard} of a sweep"));
+    let of = |shard: Option<String>| {
+        shard.map_or("a whole sweep".to_owned(), |shard| format!("shard {shard} of a sweep"))
+    };
     if before.sweep.is_none() {
         return Err(refusal(place, "runs of one scenario", "results of a sweep", OVERWRITE_HINT));
     }
@@ -219,8 +271,14 @@ fn ensure_resumable(request: &SweepRequest, before: &Manifest, now: &Manifest) -
     }
     if before.replicates > now.replicates {
         let found = format!("{} replicates of each point", before.replicates);
-        let hint = format!("`--replicates {}` or more keeps them, {OVERWRITE_HINT}", before.replicates);
-        return Err(refusal(place, found, format!("at most {}, as requested", now.replicates), hint));
+        let hint =
+            format!("`--replicates {}` or more keeps them, {OVERWRITE_HINT}", before.replicates);
+        return Err(refusal(
+            place,
+            found,
+            format!("at most {}, as requested", now.replicates),
+            hint,
+        ));
     }
     Ok(())
 }

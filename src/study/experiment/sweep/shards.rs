@@ -32,7 +32,9 @@ impl Parts {
                 }
             } else {
                 let hint = "`folkmoot sweep EXPERIMENT --shard I/N` makes one";
-                let none = || refusal(folder, "no shard of a sweep", "a shard, or a folder with shards", hint);
+                let none = || {
+                    refusal(folder, "no shard of a sweep", "a shard, or a folder with shards", hint)
+                };
                 shards.push(read_shard(folder)?.ok_or_else(none)?);
             }
         }
@@ -49,28 +51,44 @@ impl Parts {
         };
         for (folder, manifest, other) in &self.shards {
             if manifest.model() != first.model() {
-                let expected = format!("a shard of {}, like {}", first.describe_model(), self.folder(0).display());
+                let expected = format!(
+                    "a shard of {}, like {}",
+                    first.describe_model(),
+                    self.folder(0).display()
+                );
                 let hint = "one table cannot mix two model versions: run all shards with one build, into a new folder with \
                      `--out DIR`";
-                return Err(refusal(folder, format!("a shard of {}", manifest.describe_model()), expected, hint));
+                return Err(refusal(
+                    folder,
+                    format!("a shard of {}", manifest.describe_model()),
+                    expected,
+                    hint,
+                ));
             }
-            if manifest.scenario_hash != first.scenario_hash || manifest.replicates != first.replicates || other.of != shard.of {
+            if manifest.scenario_hash != first.scenario_hash
+                || manifest.replicates != first.replicates
+                || other.of != shard.of
+            {
                 let hint = match first.is_current_model() {
                     true => "remove it, or run it again with the same experiment and `--force`",
                     false => "remove it",
                 };
-                let expected = format!("a shard of the same sweep as {}", self.shards[0].0.display());
+                let expected =
+                    format!("a shard of the same sweep as {}", self.shards[0].0.display());
                 return Err(refusal(folder, "a shard of another sweep", expected, hint));
             }
         }
         self.ensure_complete(&folders[0], shard.of)?;
-        let fit: Vec<_> = self.shards.par_iter().map(|(folder, manifest, _)| manifest.fits(folder)).collect();
+        let fit: Vec<_> =
+            self.shards.par_iter().map(|(folder, manifest, _)| manifest.fits(folder)).collect();
         let fit = fit.into_iter().collect::<Result<Vec<bool>, Error>>()?;
         for (at, (folder, manifest, part)) in self.shards.iter().enumerate() {
             let again = self.shards.get(at + 1).filter(|(_, _, next)| next == part);
             let (what, folder) = match again {
                 Some((again, ..)) => (" twice".to_owned(), again),
-                None if manifest.status != State::Complete => (format!(", which is {}", manifest.status.word()), folder),
+                None if manifest.status != State::Complete => {
+                    (format!(", which is {}", manifest.status.word()), folder)
+                }
                 None if !fit[at] => (", which was changed since it was written".to_owned(), folder),
                 None => continue,
             };
@@ -89,27 +107,39 @@ impl Parts {
     /// Names all parts that are not there, with the line that runs them.
     fn ensure_complete(&self, place: &Path, of: u64) -> Result<(), Error> {
         let there: Vec<u64> = self.shards.iter().map(|(_, _, shard)| shard.number).collect();
-        let missing: Vec<String> = (0..of).filter(|number| !there.contains(number)).map(|number| number.to_string()).collect();
+        let missing: Vec<String> = (0..of)
+            .filter(|number| !there.contains(number))
+            .map(|number| number.to_string())
+            .collect();
         let (found, hint) = match missing.as_slice() {
             [] => return Ok(()),
-            [only] => (format!("no shard {only}/{of}"), format!("`{} --shard {only}/{of}` runs it", self.shard_command())),
+            [only] => (
+                format!("no shard {only}/{of}"),
+                format!("`{} --shard {only}/{of}` runs it", self.shard_command()),
+            ),
             [before @ .., last] => {
                 let (line, array) = (self.shard_command(), missing.join(","));
-                let hint =
-                    format!("`{line} --shard I/{of}` runs each; on Slurm, submit the script with `sbatch --array={array}`");
+                let hint = format!(
+                    "`{line} --shard I/{of}` runs each; on Slurm, submit the script with `sbatch --array={array}`"
+                );
                 (format!("no shards {} and {last} of {of}", before.join(", ")), hint)
             }
         };
         Err(refusal(place, found, "each shard once and finished", self.add_build_hint(hint)))
     }
 
-    /// Adds to a hint about running shards which build it takes, if this one simulates another model.
+    /// Adds to a hint about running shards which build it takes, if this one simulates another
+    /// model.
     fn add_build_hint(&self, hint: String) -> String {
         let first = self.manifest();
         if first.is_current_model() {
             return hint;
         }
-        format!("{hint}, but only with {}: the shards are results of {}", first.describe_build(), first.describe_model())
+        format!(
+            "{hint}, but only with {}: the shards are results of {}",
+            first.describe_build(),
+            first.describe_model()
+        )
     }
 
     /// The manifest of the first shard.
@@ -120,19 +150,31 @@ impl Parts {
     /// The distinct commits that wrote the shards, in shard order.
     pub fn commits(&self) -> Vec<&str> {
         let mut seen = BTreeSet::new();
-        self.shards.iter().map(|(_, manifest, _)| manifest.short_commit()).filter(|commit| seen.insert(*commit)).collect()
+        self.shards
+            .iter()
+            .map(|(_, manifest, _)| manifest.short_commit())
+            .filter(|commit| seen.insert(*commit))
+            .collect()
     }
 
-    /// Refuses a result folder that is one of the parts: it would be replaced by what is made of it.
+    /// Refuses a result folder that is one of the parts: it would be replaced by what is made of
+    /// it.
     ///
     /// # Errors
     /// When it is one.
     pub fn refuse_as_place(&self, out: &Path) -> Result<(), Error> {
-        let same = |folder: &Path| folder.canonicalize().ok().is_some_and(|folder| out.canonicalize().ok() == Some(folder));
+        let same = |folder: &Path| {
+            folder.canonicalize().ok().is_some_and(|folder| out.canonicalize().ok() == Some(folder))
+        };
         if !self.shards.iter().any(|(folder, ..)| same(folder)) {
             return Ok(());
         }
-        Err(refusal(out, "one of the shards", "a folder outside the shards", "`--out DIR` names a folder for the merged results"))
+        Err(refusal(
+            out,
+            "one of the shards",
+            "a folder outside the shards",
+            "`--out DIR` names a folder for the merged results",
+        ))
     }
 
     /// The experiment that all parts keep a copy of.
@@ -142,7 +184,11 @@ impl Parts {
 
     /// The line that runs a part, but for its number: into the folder that the others share.
     fn shard_command(&self) -> String {
-        let shared = self.shards[0].0.parent().filter(|inside| inside.ends_with(SHARDS)).and_then(Path::parent);
+        let shared = self.shards[0]
+            .0
+            .parent()
+            .filter(|inside| inside.ends_with(SHARDS))
+            .and_then(Path::parent);
         let place = shared.map(|whole| format!(" --out {}", quoted(&whole.to_string_lossy())));
         self.command().to_owned() + &place.unwrap_or_default()
     }
@@ -162,8 +208,8 @@ impl Parts {
         self.shards.iter().map(|(folder, _, _)| folder.join(name)).collect()
     }
 
-    /// Adapts a plan that was read from [`Parts::experiment`] to the shards: their name and columns, and their points and run ids if
-    /// another model produced them.
+    /// Adapts a plan that was read from [`Parts::experiment`] to the shards: their name and
+    /// columns, and their points and run ids if another model produced them.
     ///
     /// # Errors
     /// When the copy no longer means what was run.
@@ -182,7 +228,8 @@ impl Parts {
     }
 }
 
-/// Refuses to put a part beside those of another number of parts: they would never fit together. `whole` is the folder of the sweep.
+/// Refuses to put a part beside those of another number of parts: they would never fit together.
+/// `whole` is the folder of the sweep.
 ///
 /// # Errors
 /// When there is such a part, and when the folder cannot be read.
@@ -191,8 +238,11 @@ pub fn refuse_other_numbers(whole: &Path, shard: Shard) -> Result<(), Error> {
     if !inside.is_dir() {
         return Ok(());
     }
-    let shard_in = |entry: DirEntry| Shard::parse(&entry.file_name().to_str()?.replacen("-of-", "/", 1)).ok();
-    let Some(other) = list_folder(&inside)?.into_iter().filter_map(shard_in).find(|other| other.of != shard.of) else {
+    let shard_in =
+        |entry: DirEntry| Shard::parse(&entry.file_name().to_str()?.replacen("-of-", "/", 1)).ok();
+    let Some(other) =
+        list_folder(&inside)?.into_iter().filter_map(shard_in).find(|other| other.of != shard.of)
+    else {
         return Ok(());
     };
     let hint = "`--out DIR` writes elsewhere; all shards of a sweep must use the same N";
@@ -201,10 +251,13 @@ pub fn refuse_other_numbers(whole: &Path, shard: Shard) -> Result<(), Error> {
 }
 
 fn list_folder(folder: &Path) -> Result<Vec<DirEntry>, Error> {
-    std::fs::read_dir(folder).and_then(Iterator::collect).map_err(Error::io("read the folder", folder))
+    std::fs::read_dir(folder)
+        .and_then(Iterator::collect)
+        .map_err(Error::io("read the folder", folder))
 }
 
-/// Rejects new runs in the folder of a sweep whose shards another model produced: the two could never be merged.
+/// Rejects new runs in the folder of a sweep whose shards another model produced: the two could
+/// never be merged.
 ///
 /// # Errors
 /// When there is such a shard.
@@ -212,7 +265,9 @@ pub fn ensure_shards_of_current_model(whole: &Path) -> Result<(), Error> {
     let folders = std::fs::read_dir(whole.join(SHARDS)).into_iter().flatten().flatten();
     // A shard that cannot be read is reported by whoever uses it.
     let mut manifests = folders.filter_map(|entry| Manifest::read(&entry.path()).ok()?);
-    manifests.find(|manifest| !manifest.is_current_model()).map_or(Ok(()), |manifest| Err(manifest.model_mismatch_error(whole)))
+    manifests
+        .find(|manifest| !manifest.is_current_model())
+        .map_or(Ok(()), |manifest| Err(manifest.model_mismatch_error(whole)))
 }
 
 fn read_shard(folder: &Path) -> Result<Option<(PathBuf, Manifest, Shard)>, Error> {

@@ -1,4 +1,5 @@
-//! Tornado analysis: halves and doubles each assumption of a scenario in turn, with common random numbers.
+//! Tornado analysis: halves and doubles each assumption of a scenario in turn, with common random
+//! numbers.
 //!
 //! ```text
 //!   the scenario as it is            --> metrics, run by run -\
@@ -42,7 +43,8 @@ pub struct Tornado {
     pub outcomes: Vec<Outcome>,
     /// Versions that were run beside the scenario as it is.
     pub versions: usize,
-    /// Numbers of the assumptions that could not be varied: they are 0, or the scenario allows nothing else.
+    /// Numbers of the assumptions that could not be varied: they are 0, or the scenario allows
+    /// nothing else.
     pub fixed: Vec<usize>,
     /// Numbers of the assumptions that changed none of the metrics in any run.
     pub idle: Vec<usize>,
@@ -93,24 +95,42 @@ impl Swing {
     }
 }
 
-/// Runs the analysis; `None` if `stop` was set. Calls `seen` after each variant, with the number of variants.
+/// Runs the analysis; `None` if `stop` was set. Calls `seen` after each variant, with the number of
+/// variants.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
-pub fn tornado(request: &TornadoRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Tornado>, Error> {
+pub fn tornado(
+    request: &TornadoRequest,
+    stop: &AtomicBool,
+    seen: &mut dyn FnMut(usize),
+) -> Result<Option<Tornado>, Error> {
     let steps = perturbations(request.scenario, request.assumptions);
-    let scenarios = std::iter::once(request.scenario).chain(steps.iter().map(|step| &step.scenario)).collect();
+    let scenarios =
+        std::iter::once(request.scenario).chain(steps.iter().map(|step| &step.scenario)).collect();
     let evaluator = Evaluator { metrics: request.metrics, threads: request.threads, stop };
     let samples = evaluator.run(scenarios, 0..request.replicates, || seen(steps.len() + 1));
     let Some(samples) = unless_interrupted(samples)? else { return Ok(None) };
     let columns = Columns::of(request.scenario);
-    let column = |id: &String| columns.all().find(|column| column.id == *id).expect("the scenario has the metric").clone();
-    let outcomes: Vec<Outcome> = request.metrics.iter().map(|id| metric_sensitivity(column(id), &steps, &samples)).collect();
+    let column = |id: &String| {
+        columns.all().find(|column| column.id == *id).expect("the scenario has the metric").clone()
+    };
+    let outcomes: Vec<Outcome> =
+        request.metrics.iter().map(|id| metric_sensitivity(column(id), &steps, &samples)).collect();
     let all = 0..request.assumptions.len();
-    let fixed: Vec<usize> = all.clone().filter(|idx| steps.iter().all(|step| step.assumption != *idx)).collect();
-    let moves = |idx: &usize| outcomes.iter().any(|outcome| outcome.bars.iter().any(|bar| bar.assumption == *idx));
+    let fixed: Vec<usize> =
+        all.clone().filter(|idx| steps.iter().all(|step| step.assumption != *idx)).collect();
+    let moves = |idx: &usize| {
+        outcomes.iter().any(|outcome| outcome.bars.iter().any(|bar| bar.assumption == *idx))
+    };
     let idle = all.filter(|idx| !fixed.contains(idx) && !moves(idx)).collect();
-    Ok(Some(Tornado { outcomes, versions: steps.len(), fixed, idle, failed: samples.iter().map(Sample::n_failed).sum() }))
+    Ok(Some(Tornado {
+        outcomes,
+        versions: steps.len(),
+        fixed,
+        idle,
+        failed: samples.iter().map(Sample::n_failed).sum(),
+    }))
 }
 
 /// `samples` holds the baseline, then one sample per step.
@@ -127,7 +147,8 @@ fn metric_sensitivity(metric: Column, steps: &[Perturbation], samples: &[Sample]
         }
     }
     // An assumption that changed no run gets no bar.
-    let moves = |end: &SwingEnd| end.paired.difference.abs() > 0.0 || end.paired.variance_ratio.is_some();
+    let moves =
+        |end: &SwingEnd| end.paired.difference.abs() > 0.0 || end.paired.variance_ratio.is_some();
     bars.retain(|bar| bar.ends.iter().any(moves));
     bars.sort_by(|a, b| b.size().total_cmp(&a.size()));
     Outcome { base: stats::mean(&samples[0].values(&metric.id)), metric, bars }

@@ -48,30 +48,55 @@ pub fn perturbations(scenario: &Scenario, assumptions: &[Parameter]) -> Vec<Pert
     let both = |(assumption, parameter): (usize, &Parameter)| {
         let step = |side| {
             let (texts, scenario) = moved_together(scenario, &[parameter], side)?;
-            Some(Perturbation { assumption, side, to: texts[0].trim_matches('"').to_owned(), scenario })
+            Some(Perturbation {
+                assumption,
+                side,
+                to: texts[0].trim_matches('"').to_owned(),
+                scenario,
+            })
         };
-        [Direction::Half, Direction::Double].into_iter().filter_map(step).collect::<Vec<Perturbation>>()
+        [Direction::Half, Direction::Double]
+            .into_iter()
+            .filter_map(step)
+            .collect::<Vec<Perturbation>>()
     };
     assumptions.par_iter().enumerate().flat_map_iter(both).collect()
 }
 
-/// Several numbers moved by the same factor, the farthest that the scenario allows and that changes it: what stands there then, and the
-/// scenario.
-pub fn moved_together(scenario: &Scenario, parameters: &[&Parameter], side: Direction) -> Option<(Vec<String>, Scenario)> {
-    side.factors().into_iter().flat_map(|factor| (0..3).map(move |rounding| (factor, rounding))).find_map(|(factor, rounding)| {
-        let new = |parameter: &Parameter| scaled_candidates(parameter, factor)[rounding];
-        let edits: Vec<(String, String)> = parameters.iter().map(|one| (one.path.clone(), one.with(new(one)))).collect();
-        let changes = parameters.iter().any(|one| (new(one) - one.number).abs() > 1e-9 * one.number.abs());
-        let other = changes.then(|| Variant::new(scenario, &edits))??.scenario;
-        (other.resolved != scenario.resolved).then(|| (edits.into_iter().map(|(_, text)| text).collect(), other))
-    })
+/// Several numbers moved by the same factor, the farthest that the scenario allows and that changes
+/// it: what stands there then, and the scenario.
+pub fn moved_together(
+    scenario: &Scenario,
+    parameters: &[&Parameter],
+    side: Direction,
+) -> Option<(Vec<String>, Scenario)> {
+    side.factors()
+        .into_iter()
+        .flat_map(|factor| (0..3).map(move |rounding| (factor, rounding)))
+        .find_map(|(factor, rounding)| {
+            let new = |parameter: &Parameter| scaled_candidates(parameter, factor)[rounding];
+            let edits: Vec<(String, String)> =
+                parameters.iter().map(|one| (one.path.clone(), one.with(new(one)))).collect();
+            let changes = parameters
+                .iter()
+                .any(|one| (new(one) - one.number).abs() > 1e-9 * one.number.abs());
+            let other = changes.then(|| Variant::new(scenario, &edits))??.scenario;
+            (other.resolved != scenario.resolved)
+                .then(|| (edits.into_iter().map(|(_, text)| text).collect(), other))
+        })
 }
 
-/// Multiplies a parameter by a factor in three ways, in the order to try them: exactly, capped as a share, and rounded outwards.
+/// Multiplies a parameter by a factor in three ways, in the order to try them: exactly, capped as a
+/// share, and rounded outwards.
 fn scaled_candidates(parameter: &Parameter, factor: f64) -> [f64; 3] {
-    let (exact, whole) = (parameter.number * factor, if parameter.unit == "%" { 100.0 } else { 1.0 });
+    let (exact, whole) =
+        (parameter.number * factor, if parameter.unit == "%" { 100.0 } else { 1.0 });
     let exceeds_whole = parameter.number < whole && exact > whole;
-    [exact, if exceeds_whole { whole } else { exact }, if factor < 1.0 { exact.floor() } else { exact.ceil() }]
+    [
+        exact,
+        if exceeds_whole { whole } else { exact },
+        if factor < 1.0 { exact.floor() } else { exact.ceil() },
+    ]
 }
 
 #[cfg(test)]
@@ -81,7 +106,8 @@ mod tests {
 
     #[test]
     fn numbers_are_moved_as_far_as_the_scenario_allows() {
-        let scenario = Scenario::parse("partnership", PRESETS[0].text).unwrap_or_else(|problems| panic!("{problems}"));
+        let scenario = Scenario::parse("partnership", PRESETS[0].text)
+            .unwrap_or_else(|problems| panic!("{problems}"));
         let parameter = |path: &str, number: f64, unit: &str| Parameter {
             path: path.to_owned(),
             number,
@@ -95,8 +121,10 @@ mod tests {
             parameter("adversary.plan.0.self_deal.every", 30.0, " days"),
             parameter("people.core.tolerance", 0.0, ""),
         ];
-        let found: Vec<(usize, &str, String)> =
-            perturbations(&scenario, &assumptions).into_iter().map(|step| (step.assumption, step.side.name(), step.to)).collect();
+        let found: Vec<(usize, &str, String)> = perturbations(&scenario, &assumptions)
+            .into_iter()
+            .map(|step| (step.assumption, step.side.name(), step.to))
+            .collect();
         let expected = [
             (0, "half", "0.3"),
             (0, "double", "1"),

@@ -1,7 +1,8 @@
-//! What a page says before anything else: that the money runs out, or that meetings hardly ever reach their quorum.
+//! What a page says before anything else: that the money runs out, or that meetings hardly ever
+//! reach their quorum.
 //!
-//! Each function takes the rule sets, their names as they stand in a sentence, and the mean of a metric by rule set and id. With
-//! no names, the sentence is about a single scenario.
+//! Each function takes the rule sets, their names as they stand in a sentence, and the mean of a
+//! metric by rule set and id. With no names, the sentence is about a single scenario.
 
 use crate::experiment::brief::{Criterion, hardly_ever_has_quorum};
 use folkmoot_base::format::{fixed, whole_percent};
@@ -13,7 +14,8 @@ use folkmoot_model::story::words::list;
 /// From this share of runs on, the money "runs out", in whichever month.
 const USUAL_SHARE: f64 = 0.5;
 
-/// From this share on it "may run out", unless it still lasts for [`LASTING_SHARE`] of the months: a grant may be meant to be spent.
+/// From this share on it "may run out", unless it still lasts for [`LASTING_SHARE`] of the months:
+/// a grant may be meant to be spent.
 const POSSIBLE_SHARE: f64 = 0.2;
 const LASTING_SHARE: f64 = 0.9;
 
@@ -26,28 +28,48 @@ pub fn describe_alerts(scenarios: &[&Scenario], names: &[String], mean: MeanOf) 
     money.into_iter().chain(describe_missed_quorums(scenarios.len(), names, mean)).collect()
 }
 
-/// Returns `Under A the money runs out in month 19 of 24 (88 % of runs).`; `None` if that is rare under every rule set. The month
-/// is the mean over the runs in which it does.
-pub fn describe_money_running_out(scenarios: &[&Scenario], names: &[String], mean: MeanOf) -> Option<String> {
-    let is_early =
-        |set: usize| mean(set, MONEY_RUNS_OUT_MONTH).is_some_and(|month| month <= LASTING_SHARE * last_month(scenarios[set]));
+/// Returns `Under A the money runs out in month 19 of 24 (88 % of runs).`; `None` if that is rare
+/// under every rule set. The month is the mean over the runs in which it does.
+pub fn describe_money_running_out(
+    scenarios: &[&Scenario],
+    names: &[String],
+    mean: MeanOf,
+) -> Option<String> {
+    let is_early = |set: usize| {
+        mean(set, MONEY_RUNS_OUT_MONTH)
+            .is_some_and(|month| month <= LASTING_SHARE * last_month(scenarios[set]))
+    };
     let least_share = |set: usize| if is_early(set) { POSSIBLE_SHARE } else { USUAL_SHARE };
-    let share = |set: usize| mean(set, Criterion::RunsOut.id()).filter(|share| *share >= least_share(set));
+    let share =
+        |set: usize| mean(set, Criterion::RunsOut.id()).filter(|share| *share >= least_share(set));
     let sets = Vec::from_iter((0..scenarios.len()).filter(|set| share(*set).is_some()));
-    let month = range(sets.iter().filter_map(|set| mean(*set, MONEY_RUNS_OUT_MONTH)), |month| fixed(month, 0))?;
+    let month = range(sets.iter().filter_map(|set| mean(*set, MONEY_RUNS_OUT_MONTH)), |month| {
+        fixed(month, 0)
+    })?;
     let last = range(sets.iter().map(|set| last_month(scenarios[*set])), |month| fixed(month, 0))?;
     let shares = range(sets.iter().filter_map(|set| share(*set)), whole_percent)?;
-    let verb = if sets.iter().any(|set| share(*set) >= Some(USUAL_SHARE)) { "runs" } else { "may run" };
+    let verb =
+        if sets.iter().any(|set| share(*set) >= Some(USUAL_SHARE)) { "runs" } else { "may run" };
     // Theft can be the whole cause, so the month must not be quoted without that condition.
-    let attack = if sets.iter().any(|set| scenarios[*set].organisation.adversary.is_some()) { " with an attack" } else { "" };
-    Some(capital(&format!("{}the money {verb} out in month {month} of {last} ({shares} of runs{attack}).", under(&sets, names))))
+    let attack = if sets.iter().any(|set| scenarios[*set].organisation.adversary.is_some()) {
+        " with an attack"
+    } else {
+        ""
+    };
+    Some(capital(&format!(
+        "{}the money {verb} out in month {month} of {last} ({shares} of runs{attack}).",
+        under(&sets, names)
+    )))
 }
 
 fn describe_missed_quorums(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
     let missed = |set: usize| mean(set, Criterion::Quorum.id());
     let sets = Vec::from_iter((0..n_sets).filter(|set| hardly_ever_has_quorum(missed(*set))));
     let share = range(sets.iter().filter_map(|set| missed(*set)), whole_percent)?;
-    Some(capital(&format!("{}one body\u{2019}s meetings hardly ever reach their quorum: {share} miss it.", under(&sets, names))))
+    Some(capital(&format!(
+        "{}one body\u{2019}s meetings hardly ever reach their quorum: {share} miss it.",
+        under(&sets, names)
+    )))
 }
 
 /// Returns `under A and B `, or nothing if there are no names.
@@ -56,7 +78,9 @@ fn under(sets: &[usize], names: &[String]) -> String {
         (0, _) => String::new(),
         (2, true) => "under both rule sets ".to_owned(),
         (3.., true) => "under every rule set ".to_owned(),
-        _ => format!("under {} ", list(&Vec::from_iter(sets.iter().map(|set| names[*set].clone())))),
+        _ => {
+            format!("under {} ", list(&Vec::from_iter(sets.iter().map(|set| names[*set].clone()))))
+        }
     }
 }
 
@@ -72,7 +96,8 @@ mod tests {
 
     #[test]
     fn running_out_is_told_if_it_is_usual_or_both_possible_and_early() {
-        let scenario = Scenario::load("../../scenarios/all_honest.toml").expect("a shipped scenario");
+        let scenario =
+            Scenario::load("../../scenarios/all_honest.toml").expect("a shipped scenario");
         for (share, month, expected) in [
             (0.5, 24.0, Some("The money runs out in month 24 of 24 (50 % of runs).")),
             (0.49, 22.0, None),

@@ -1,4 +1,5 @@
-//! The brief's technical details: every number with its interval, every assumption, and what a paper must report.
+//! The brief's technical details: every number with its interval, every assumption, and what a
+//! paper must report.
 
 use super::context::Context;
 use super::{Appendix, RuleSet};
@@ -8,9 +9,15 @@ use crate::folder::csv_table;
 
 /// Returns a criterion's name, the metrics from which it is computed and its unit.
 fn labels_in(context: &Context, row: Criterion) -> [String; 3] {
-    let name = if row == Criterion::Dependence { context.balances[0].reserves_label() } else { row.name() };
+    let name = if row == Criterion::Dependence {
+        context.balances[0].reserves_label()
+    } else {
+        row.name()
+    };
     let metric = match row {
-        Criterion::Taken if !context.controls.is_empty() => "money_diverted - money_recovered + control_cost",
+        Criterion::Taken if !context.controls.is_empty() => {
+            "money_diverted - money_recovered + control_cost"
+        }
         _ => row.metric_id(),
     };
     [name, metric.to_owned(), row.words().unit.to_owned()]
@@ -18,7 +25,9 @@ fn labels_in(context: &Context, row: Criterion) -> [String; 3] {
 
 /// Formats a value of a criterion: shares as percentages, with two decimals below 1 000.
 fn format_value(row: Criterion, value: f64) -> String {
-    let value = if matches!(row, Criterion::Taken | Criterion::Value | Criterion::Blockers) || row.is_wait() {
+    let value = if matches!(row, Criterion::Taken | Criterion::Value | Criterion::Blockers)
+        || row.is_wait()
+    {
         value
     } else {
         100.0 * value
@@ -27,12 +36,18 @@ fn format_value(row: Criterion, value: f64) -> String {
     format!("{value:.digits$}")
 }
 
-/// Returns the criteria of the appendix: not the blocking groups, and those about dishonest requests only if there are any.
+/// Returns the criteria of the appendix: not the blocking groups, and those about dishonest
+/// requests only if there are any.
 fn listed_rows(context: &Context) -> impl Iterator<Item = Criterion> {
     let is_listed = |row: &Criterion| {
-        !matches!(row, Criterion::Taken | Criterion::Paid) || context.has_attack() || criteria::is_shown(context, *row)
+        !matches!(row, Criterion::Taken | Criterion::Paid)
+            || context.has_attack()
+            || criteria::is_shown(context, *row)
     };
-    criteria::ordered_rows(context).into_iter().filter(|row| *row != Criterion::Blockers).filter(is_listed)
+    criteria::ordered_rows(context)
+        .into_iter()
+        .filter(|row| *row != Criterion::Blockers)
+        .filter(is_listed)
 }
 
 /// Builds the tables of the appendix.
@@ -51,10 +66,17 @@ fn means_table(context: &Context) -> Appendix {
     let trials = context.trials;
     let cell = |set: usize, row: Criterion| {
         let (values, interval) = (trials.values(set, row), figures::interval(trials, set, row));
-        let mean = trials.typical(set, row).map_or_else(|| "no value".to_owned(), |mean| format_value(row, mean));
-        let interval =
-            interval.map_or_else(String::new, |it| format!(" ({} to {})", format_value(row, it.low), format_value(row, it.high)));
-        let some = if values.len() < trials.n() { format!(", {} trials", values.len()) } else { String::new() };
+        let mean = trials
+            .typical(set, row)
+            .map_or_else(|| "no value".to_owned(), |mean| format_value(row, mean));
+        let interval = interval.map_or_else(String::new, |it| {
+            format!(" ({} to {})", format_value(row, it.low), format_value(row, it.high))
+        });
+        let some = if values.len() < trials.n() {
+            format!(", {} trials", values.len())
+        } else {
+            String::new()
+        };
         mean + &interval + &some
     };
     let line = |row: Criterion| {
@@ -75,14 +97,26 @@ fn differences_table(context: &Context) -> Appendix {
     let cell = |set: usize, row: Criterion| {
         let Some(found) = trials.apart(row, [0, set]) else { return "no value".to_owned() };
         let (low, high) = bounds(&found);
-        format!("{} ({} to {})", format_value(row, found.difference), format_value(row, low), format_value(row, high))
+        format!(
+            "{} ({} to {})",
+            format_value(row, found.difference),
+            format_value(row, low),
+            format_value(row, high)
+        )
     };
     let line = |row: Criterion| {
-        let [name, threshold] = [labels_in(context, row)[0].clone(), format_value(row, trials.matters(row))];
-        [name].into_iter().chain(others.iter().map(|&set| cell(set, row))).chain([threshold]).collect()
+        let [name, threshold] =
+            [labels_in(context, row)[0].clone(), format_value(row, trials.matters(row))];
+        [name]
+            .into_iter()
+            .chain(others.iter().map(|&set| cell(set, row)))
+            .chain([threshold])
+            .collect()
     };
-    let head =
-        ["what is compared"].into_iter().chain(others.iter().map(|&set| context.names[set].as_str())).chain(["counts above"]);
+    let head = ["what is compared"]
+        .into_iter()
+        .chain(others.iter().map(|&set| context.names[set].as_str()))
+        .chain(["counts above"]);
     Appendix {
         title: format!("Differences from {}, paired by common random numbers", context.name(0)),
         head: head.map(str::to_owned).collect(),
@@ -90,24 +124,42 @@ fn differences_table(context: &Context) -> Appendix {
     }
 }
 
-/// Tabulates the best rule set, the money stolen and the wait for each value of each assumption. The first row is the header.
+/// Tabulates the best rule set, the money stolen and the wait for each value of each assumption.
+/// The first row is the header.
 pub fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
     let (names, asked) = (context.names, &context.brief.asked);
     let head = ["question", "answer", "best choice"].map(str::to_owned).into_iter();
-    let columns = ["money stolen", "days of waiting"].map(|what| names.iter().map(move |name| format!("{what}: {name}")));
-    let mut rows: Vec<Vec<String>> =
-        vec![head.chain(columns.into_iter().flatten()).chain(["trials", "decided by"].map(str::to_owned)).collect()];
+    let columns = ["money stolen", "days of waiting"]
+        .map(|what| names.iter().map(move |name| format!("{what}: {name}")));
+    let mut rows: Vec<Vec<String>> = vec![
+        head.chain(columns.into_iter().flatten())
+            .chain(["trials", "decided by"].map(str::to_owned))
+            .collect(),
+    ];
     let row = |question: &str, answer: &str, step: &AssumptionResult| {
         let taken = (0..names.len()).map(|set| format_value(Criterion::Taken, step.taken(set)));
-        let days = |wait: Option<f64>| wait.map_or_else(String::new, |wait| format_value(Criterion::Wait, wait));
+        let days = |wait: Option<f64>| {
+            wait.map_or_else(String::new, |wait| format_value(Criterion::Wait, wait))
+        };
         let wait = step.means.iter().map(|means| days(means[Criterion::Wait as usize]));
         let n = [step.n.to_string(), step.decided_by.map_or("", Criterion::id).to_owned()];
-        [question.to_owned(), answer.to_owned(), names[step.best].clone()].into_iter().chain(taken).chain(wait).chain(n).collect()
+        [question.to_owned(), answer.to_owned(), names[step.best].clone()]
+            .into_iter()
+            .chain(taken)
+            .chain(wait)
+            .chain(n)
+            .collect()
     };
     let baseline = asked.first().and_then(|asked| asked.steps.iter().find(|step| step.assumed));
     rows.extend(baseline.map(|step| row("Everything", "as assumed", step)));
     for asked in asked {
-        rows.extend(asked.steps.iter().filter(|step| !step.assumed).map(|step| row(&asked.ask, &step.words, step)));
+        rows.extend(
+            asked
+                .steps
+                .iter()
+                .filter(|step| !step.assumed)
+                .map(|step| row(&asked.ask, &step.words, step)),
+        );
     }
     rows
 }
@@ -117,41 +169,71 @@ const ADJUSTMENTS: [&str; 2] = ["money_recovered", "control_cost"];
 
 /// Returns a CSV table with one row per run and rule set.
 pub fn trials_csv(trials: &Trials, sets: &[RuleSet]) -> Vec<u8> {
-    let head = ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Criterion::ALL.map(|row| row.metric_id().to_owned()));
+    let head = ["trial", "rule_set"]
+        .map(str::to_owned)
+        .into_iter()
+        .chain(Criterion::ALL.map(|row| row.metric_id().to_owned()));
     let further = &Criterion::EVERY[Criterion::ALL.len()..];
-    let head = head.chain(ADJUSTMENTS.into_iter().chain(further.iter().map(|row| row.id())).map(str::to_owned));
-    let adjustments = Vec::from_iter((0..trials.sets()).map(|set| ADJUSTMENTS.map(|id| trials.control_values(set, id))));
+    let head = head.chain(
+        ADJUSTMENTS.into_iter().chain(further.iter().map(|row| row.id())).map(str::to_owned),
+    );
+    let adjustments = Vec::from_iter(
+        (0..trials.sets()).map(|set| ADJUSTMENTS.map(|id| trials.control_values(set, id))),
+    );
     let record = |trial: usize, set: usize| {
         let [recovered, fees] = adjustments[set].each_ref().map(|values| values[trial]);
-        // The page inverts `survived` and adjusts `money_diverted`; the table has the metrics themselves.
+        // The page inverts `survived` and adjusts `money_diverted`; the table has the metrics
+        // themselves.
         let metric = |row: Criterion, value: f64| match row {
             Criterion::Failed => 1.0 - value,
-            Criterion::Taken => (100.0 * (value + recovered.unwrap_or(0.0) - fees.unwrap_or(0.0))).round().abs() / 100.0,
+            Criterion::Taken => {
+                (100.0 * (value + recovered.unwrap_or(0.0) - fees.unwrap_or(0.0))).round().abs()
+                    / 100.0
+            }
             _ => value,
         };
-        let values = Criterion::ALL.map(|row| trials.value(set, trial, row).map(|value| metric(row, value)));
-        let values = values.into_iter().chain([recovered, fees]).chain(further.iter().map(|row| trials.value(set, trial, *row)));
+        let values =
+            Criterion::ALL.map(|row| trials.value(set, trial, row).map(|value| metric(row, value)));
+        let values = values
+            .into_iter()
+            .chain([recovered, fees])
+            .chain(further.iter().map(|row| trials.value(set, trial, *row)));
         let cells = values.map(|value| value.map_or_else(String::new, |value| value.to_string()));
-        [trial.to_string(), sets[set].name.clone()].into_iter().chain(cells).collect::<Vec<String>>()
+        [trial.to_string(), sets[set].name.clone()]
+            .into_iter()
+            .chain(cells)
+            .collect::<Vec<String>>()
     };
     let rows = (0..trials.n()).flat_map(|trial| (0..trials.sets()).map(move |set| (trial, set)));
-    csv_table([head.collect::<Vec<String>>()].into_iter().chain(rows.map(|(trial, set)| record(trial, set))))
+    csv_table(
+        [head.collect::<Vec<String>>()]
+            .into_iter()
+            .chain(rows.map(|(trial, set)| record(trial, set))),
+    )
 }
 
 /// Lists what the reporting guidelines for simulation studies ask for.
 ///
 /// # Source
-/// Monks and others, "Strengthening the reporting of empirical simulation studies: Introducing the STRESS guidelines" (2019); Grimm and
-/// others, "The ODD Protocol for Describing Agent-Based and Other Simulation Models: A Second Update" (2020).
+/// Monks and others, "Strengthening the reporting of empirical simulation studies: Introducing the
+/// STRESS guidelines" (2019); Grimm and others, "The ODD Protocol for Describing Agent-Based and
+/// Other Simulation Models: A Second Update" (2020).
 fn reporting_checklist(context: &Context) -> Appendix {
     let first = &context.scenarios[0];
     let days = |ticks| folkmoot_model::story::words::length(first.clock, ticks);
-    let groups: Vec<String> =
-        (0..first.groups.len()).map(|group| format!("{} ({})", first.people(group), first.groups[group].count)).collect();
-    let warm_up = if first.warm_up.0 == 0 { "nothing".to_owned() } else { format!("the first {}", days(first.warm_up)) };
+    let groups: Vec<String> = (0..first.groups.len())
+        .map(|group| format!("{} ({})", first.people(group), first.groups[group].count))
+        .collect();
+    let warm_up = if first.warm_up.0 == 0 {
+        "nothing".to_owned()
+    } else {
+        format!("the first {}", days(first.warm_up))
+    };
     let varied = match context.brief.asked.len() {
         0 => "None was varied.".to_owned(),
-        n => format!("{n} questions, each halved and doubled for all rule sets, are in the table above."),
+        n => format!(
+            "{n} questions, each halved and doubled for all rule sets, are in the table above."
+        ),
     };
     let rows = [
         ("Purpose (STRESS 1, ODD 1)", first.question.clone()),

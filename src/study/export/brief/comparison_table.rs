@@ -32,29 +32,50 @@ pub fn cells(context: &Context, row: Criterion) -> Vec<Cell> {
     let range = |set: usize| {
         let mut values = trials.values(set, row);
         values.sort_by(f64::total_cmp);
-        let has_range = values.len() > 1 && !matches!(row, Criterion::Failed | Criterion::RunsOut | Criterion::Blockers);
+        let has_range = values.len() > 1
+            && !matches!(row, Criterion::Failed | Criterion::RunsOut | Criterion::Blockers);
         quantile(&values, 0.05).zip(quantile(&values, 0.95)).filter(|_| has_range)
     };
-    let extents = context.sets().flat_map(|set| trials.typical(set, row).into_iter().chain(range(set).map(|(_, high)| high)));
+    let extents = context.sets().flat_map(|set| {
+        trials.typical(set, row).into_iter().chain(range(set).map(|(_, high)| high))
+    });
     // All shares are drawn from 0 to 100 %, so that their bars can be compared.
-    let is_share = !matches!(row, Criterion::Taken | Criterion::Wait | Criterion::Long | Criterion::Value | Criterion::Blockers);
-    let scale = if is_share { 1.0 } else { extents.fold(if row == Criterion::Blockers { 1.0 } else { 0.0 }, f64::max) };
+    let is_share = !matches!(
+        row,
+        Criterion::Taken
+            | Criterion::Wait
+            | Criterion::Long
+            | Criterion::Value
+            | Criterion::Blockers
+    );
+    let scale = if is_share {
+        1.0
+    } else {
+        extents.fold(if row == Criterion::Blockers { 1.0 } else { 0.0 }, f64::max)
+    };
     let on_scale = |value: f64| if scale > 0.0 { (value / scale).max(0.0) } else { 0.0 };
     let ticks = criteria::ticks(trials.sets(), |pair| trials.clearly_worse(row, pair).is_some());
     let cell = |set: usize| {
         let value = trials.typical(set, row);
-        let text = value.map(|value| criteria::format_value(context, row, value, context.stolen_half_width(set)));
+        let text = value.map(|value| {
+            criteria::format_value(context, row, value, context.stolen_half_width(set))
+        });
         Cell {
             text: text.unwrap_or_else(|| "\u{2013}".to_owned()),
-            bar: on_scale(value.map_or(0.0, |value| if row == Criterion::Blockers { value.round() } else { value })).min(1.0),
+            bar: on_scale(value.map_or(0.0, |value| {
+                if row == Criterion::Blockers { value.round() } else { value }
+            }))
+            .min(1.0),
             range: range(set).map(|(low, high)| (on_scale(low), on_scale(high))),
             tick: ticks[set],
-            note: criteria::describe_missing_credit(context, row, set).unwrap_or_else(|| match row {
-                Criterion::Power => power::describe_strongest(context, set),
-                Criterion::Value => criteria::describe_harm(context, set),
-                Criterion::RunsOut => criteria::describe_month(context, set),
-                _ => String::new(),
-            }),
+            note: criteria::describe_missing_credit(context, row, set).unwrap_or_else(
+                || match row {
+                    Criterion::Power => power::describe_strongest(context, set),
+                    Criterion::Value => criteria::describe_harm(context, set),
+                    Criterion::RunsOut => criteria::describe_month(context, set),
+                    _ => String::new(),
+                },
+            ),
         }
     };
     context.sets().map(cell).collect()

@@ -1,4 +1,5 @@
-//! The results that every section of the brief reads, and the differences that several sections quote.
+//! The results that every section of the brief reads, and the differences that several sections
+//! quote.
 
 use super::alerts::describe_alerts;
 use super::numbers::{money, round_to_interval};
@@ -19,7 +20,8 @@ pub struct Context<'a> {
     pub best: usize,
     /// The runner-up.
     pub next: usize,
-    /// The rule set against which every gain and drawback is measured: the first, or the runner-up if the first is the best.
+    /// The rule set against which every gain and drawback is measured: the first, or the runner-up
+    /// if the first is the best.
     pub reference: usize,
     pub verdict: Verdict,
     /// The metrics of the sanctions, audits and instalments that any rule set has.
@@ -32,9 +34,24 @@ impl<'a> Context<'a> {
     pub fn new(scenarios: &'a [Scenario], names: &'a [String], brief: &'a Brief) -> Self {
         let Brief { trials, choice, .. } = brief;
         let controls = folkmoot_model::metrics::control_metrics(scenarios);
-        let balances = scenarios.iter().enumerate().map(|(set, scenario)| trials.power_balance(set, scenario)).collect();
+        let balances = scenarios
+            .iter()
+            .enumerate()
+            .map(|(set, scenario)| trials.power_balance(set, scenario))
+            .collect();
         let (best, next, reference) = (choice.best, choice.next, choice.reference());
-        Context { scenarios, names, brief, trials, best, next, reference, verdict: Verdict::new(brief), controls, balances }
+        Context {
+            scenarios,
+            names,
+            brief,
+            trials,
+            best,
+            next,
+            reference,
+            verdict: Verdict::new(brief),
+            controls,
+            balances,
+        }
     }
 
     /// Returns the indices of the rule sets.
@@ -47,10 +64,13 @@ impl<'a> Context<'a> {
         self.verdict.is_clear().then_some(self.best)
     }
 
-    /// Returns what the page says first: that the money runs out, or that meetings hardly ever reach their quorum.
+    /// Returns what the page says first: that the money runs out, or that meetings hardly ever
+    /// reach their quorum.
     pub fn alerts(&self) -> Vec<String> {
         let names = Vec::from_iter(self.sets().map(|set| self.name(set)));
-        describe_alerts(&Vec::from_iter(self.scenarios), &names, &|set, id| self.trials.mean_of(set, id))
+        describe_alerts(&Vec::from_iter(self.scenarios), &names, &|set, id| {
+            self.trials.mean_of(set, id)
+        })
     }
 
     /// Returns whether any rule set has an adversary.
@@ -58,7 +78,8 @@ impl<'a> Context<'a> {
         self.scenarios.iter().any(|scenario| scenario.organisation.adversary.is_some())
     }
 
-    /// Returns the word for the money of [`Criterion::Taken`]. With controls it is net of recovery and includes the cost of audits.
+    /// Returns the word for the money of [`Criterion::Taken`]. With controls it is net of recovery
+    /// and includes the cost of audits.
     pub fn lost(&self) -> &'static str {
         if self.controls.is_empty() { "stolen" } else { "lost" }
     }
@@ -68,31 +89,40 @@ impl<'a> Context<'a> {
         format!("\u{2018}{}\u{2019}", self.names[set])
     }
 
-    /// Formats an amount in the scenarios' currency, rounded to what an interval of this half-width supports.
+    /// Formats an amount in the scenarios' currency, rounded to what an interval of this half-width
+    /// supports.
     pub fn money(&self, amount: f64, half_width: f64) -> String {
         money(&self.scenarios[0].currency, amount, half_width)
     }
 
     /// Returns the half-width of the interval of the mean amount stolen.
     pub fn stolen_half_width(&self, set: usize) -> f64 {
-        t_interval(&self.trials.values(set, Criterion::Taken), LEVEL).map_or(0.0, |interval| interval.half_width())
+        t_interval(&self.trials.values(set, Criterion::Taken), LEVEL)
+            .map_or(0.0, |interval| interval.half_width())
     }
 
     /// Returns the mean amount stolen, rounded as in the comparison table.
     fn rounded_stolen(&self, set: usize) -> f64 {
-        round_to_interval(self.trials.typical(set, Criterion::Taken).unwrap_or(0.0), self.stolen_half_width(set))
+        round_to_interval(
+            self.trials.typical(set, Criterion::Taken).unwrap_or(0.0),
+            self.stolen_half_width(set),
+        )
     }
 
     /// Formats how much more is stolen under the second rule set than under the first.
     ///
-    /// This is the difference of the rounded amounts in the table, so that a reader who subtracts them gets the same result, unless
-    /// rounding moves it outside the interval.
+    /// This is the difference of the rounded amounts in the table, so that a reader who subtracts
+    /// them gets the same result, unless rounding moves it outside the interval.
     pub fn stolen_difference(&self, pair: [usize; 2]) -> String {
         let shown = self.rounded_stolen(pair[1]) - self.rounded_stolen(pair[0]);
         let paired = self.trials.apart(Criterion::Taken, pair);
-        if shown > 0.0 && paired.as_ref().map(bounds).is_none_or(|(low, high)| (low..=high).contains(&shown)) {
+        if shown > 0.0
+            && paired.as_ref().map(bounds).is_none_or(|(low, high)| (low..=high).contains(&shown))
+        {
             return self.money(shown, 0.0);
         }
-        paired.map_or_else(String::new, |paired| self.money(paired.difference, paired.interval.map_or(0.0, |it| it.half_width())))
+        paired.map_or_else(String::new, |paired| {
+            self.money(paired.difference, paired.interval.map_or(0.0, |it| it.half_width()))
+        })
     }
 }

@@ -1,10 +1,13 @@
-//! The brief's conclusions and numbers as `folkmoot brief --json` prints them. Rule sets are named by their titles.
+//! The brief's conclusions and numbers as `folkmoot brief --json` prints them. Rule sets are named
+//! by their titles.
 
 use super::context::Context;
 use super::verdict::Verdict;
 use super::{Cell, Tick};
 use super::{comparison_table, criteria, finding, sensitivity};
-use crate::experiment::brief::{AssumptionResult, Criterion, DecisiveAssumption, LEVEL, Priorities, Priority, Shortlist, Trials};
+use crate::experiment::brief::{
+    AssumptionResult, Criterion, DecisiveAssumption, LEVEL, Priorities, Priority, Shortlist, Trials,
+};
 use folkmoot_base::stats::{Interval, proportion, t_interval};
 use serde::Serialize;
 
@@ -17,8 +20,8 @@ pub struct Advice {
     pub runner_up: Option<String>,
     /// The rule sets that tie for first place; empty if one is recommended.
     pub tied: Vec<String>,
-    /// The rule sets that are out whatever the priorities, because they hardly ever have a quorum, stall, or deliver less than half
-    /// of the best value.
+    /// The rule sets that are out whatever the priorities, because they hardly ever have a quorum,
+    /// stall, or deliver less than half of the best value.
     pub unworkable: Vec<String>,
     /// The priority that decides; `None` too if every other rule set is unworkable.
     pub priority: Option<Priority>,
@@ -28,8 +31,8 @@ pub struct Advice {
     pub is_sure: bool,
     /// The criteria on which another rule set is clearly better.
     pub loses_on: Vec<Criterion>,
-    /// The rule set against which the page measures gains and drawbacks: the first, or the runner-up if the first is recommended.
-    /// `None` if the best ones tie.
+    /// The rule set against which the page measures gains and drawbacks: the first, or the
+    /// runner-up if the first is recommended. `None` if the best ones tie.
     pub compared_with: Option<String>,
 }
 
@@ -63,7 +66,8 @@ pub struct CriterionReport {
     pub note: String,
 }
 
-/// One criterion under one rule set. Shares are from 0 to 1, money is in currency units and waits are in days.
+/// One criterion under one rule set. Shares are from 0 to 1, money is in currency units and waits
+/// are in days.
 #[derive(Serialize)]
 pub struct CriterionValue {
     /// The mean over runs. `None` if no run has a value.
@@ -107,7 +111,11 @@ pub fn advice(context: &Context) -> Advice {
         runner_up: verdict.is_clear().then(|| names[next].clone()),
         tied: tied.map(|set| names[set].clone()).collect(),
         unworkable: unworkable.iter().map(|(set, _)| names[*set].clone()).collect(),
-        priority: brief.choice.decided_by.map(Priority::of).filter(|_| unworkable.len() + 1 < names.len()),
+        priority: brief
+            .choice
+            .decided_by
+            .map(Priority::of)
+            .filter(|_| unworkable.len() + 1 < names.len()),
         decided_by: brief.choice.decided_by,
         is_sure: brief.choice.is_sure || verdict == Verdict::Equivalent,
         loses_on: finding::losses(context).into_iter().map(|(row, _)| row).collect(),
@@ -139,7 +147,11 @@ pub fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
             more_is_better: row.is_more_better(),
             threshold: trials.matters(row),
             is_shown: criteria::is_shown(context, row),
-            values: comparison_table::cells(context, row).into_iter().enumerate().map(value).collect(),
+            values: comparison_table::cells(context, row)
+                .into_iter()
+                .enumerate()
+                .map(value)
+                .collect(),
             note: criteria::note(context, row),
         }
     };
@@ -161,7 +173,15 @@ pub fn sensitivity_findings(context: &Context) -> SensitivityFindings {
     let reversal = |switch: &DecisiveAssumption| {
         let AssumptionResult { best, decided_by, .. } = switch.steps[switch.nearest];
         let condition = sensitivity::nearest_reversing_condition(switch);
-        Reversal { question: switch.ask.clone(), condition, rule_set: context.names[best].clone(), decided_by }
+        Reversal {
+            question: switch.ask.clone(),
+            condition,
+            rule_set: context.names[best].clone(),
+            decided_by,
+        }
     };
-    SensitivityFindings { n_varied: context.brief.asked.len(), reversals: context.brief.switches.iter().map(reversal).collect() }
+    SensitivityFindings {
+        n_varied: context.brief.asked.len(),
+        reversals: context.brief.switches.iter().map(reversal).collect(),
+    }
 }

@@ -158,7 +158,8 @@ pub struct Power {
     pub finding: String,
     /// What the shares are of.
     pub columns: Vec<String>,
-    /// By rule set, the same groups in the same order, and their shares; `None` where there is none.
+    /// By rule set, the same groups in the same order, and their shares; `None` where there is
+    /// none.
     pub sets: Vec<Vec<(String, Vec<Option<f64>>)>>,
     /// How to read it.
     pub note: String,

@@ -1,4 +1,5 @@
-//! Presents a brief: words the results of [`crate::experiment::brief`], and renders them as self-contained HTML.
+//! Presents a brief: words the results of [`crate::experiment::brief`], and renders them as
+//! self-contained HTML.
 //!
 //! ```text
 //!   results --> context --> finding, criteria, power, appendix ... --> page --> handout --> html
@@ -28,7 +29,10 @@ pub mod numbers;
 #[doc(hidden)]
 pub mod report;
 
-pub use handout::{Alternative, Appendix, Aspect, Cell, Doubt, Episode, Handout, MOST_SETS, Power, RuleSet, Tick, TimelineRow};
+pub use handout::{
+    Alternative, Appendix, Aspect, Cell, Doubt, Episode, Handout, MOST_SETS, Power, RuleSet, Tick,
+    TimelineRow,
+};
 pub use html::{FONTS, html};
 
 #[deprecated(note = "renamed to `RuleSet`")]

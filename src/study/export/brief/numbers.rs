@@ -6,7 +6,10 @@ use folkmoot_model::story::words::count;
 
 /// The largest power of ten that is at most a number of at least 1.
 fn floor_power_of_ten(most: f64) -> f64 {
-    std::iter::successors(Some(1.0), |power| Some(power * 10.0)).take_while(|&power| power <= most).last().unwrap_or(1.0)
+    std::iter::successors(Some(1.0), |power| Some(power * 10.0))
+        .take_while(|&power| power <= most)
+        .last()
+        .unwrap_or(1.0)
 }
 
 /// An amount, rounded to what its 95 % interval supports; `half` is half the width of the interval.
@@ -17,9 +20,11 @@ pub fn round_to_interval(value: f64, half: f64) -> f64 {
 
 /// The same in words: `€70 000`. What is not 0 is never shown as 0.
 pub fn money(sign: &str, value: f64, half: f64) -> String {
-    let (step, rounded) = (floor_power_of_ten((2.0 * half).max(1.0)), round_to_interval(value, half));
+    let (step, rounded) =
+        (floor_power_of_ten((2.0 * half).max(1.0)), round_to_interval(value, half));
     let is_less = value > 0.0 && rounded == 0.0;
-    let amount = format::with_currency(sign, &format::fixed(if is_less { step } else { rounded }, 0));
+    let amount =
+        format::with_currency(sign, &format::fixed(if is_less { step } else { rounded }, 0));
     if is_less { format!("under {amount}") } else { amount }
 }
 
@@ -32,7 +37,8 @@ pub fn format_wait(days: f64) -> String {
     if days <= 0.0 {
         return "the same day".to_owned();
     }
-    let (number, what) = if days <= 100.0 { (days, "day") } else { (days / DAYS_PER_MONTH, "month") };
+    let (number, what) =
+        if days <= 100.0 { (days, "day") } else { (days / DAYS_PER_MONTH, "month") };
     let number = format_whole_number(number);
     format!("{number} {what}{}", if number.ends_with(" 1") || number == "1" { "" } else { "s" })
 }
@@ -73,10 +79,14 @@ mod tests {
 
     #[test]
     fn no_digit_is_shown_that_the_trials_do_not_support() {
-        let shown = [(70_479.0, 2_450.0), (3_612.0, 420.0), (12.0, 300.0), (0.0, 0.0), (1_234_567.0, 10.0)];
+        let shown =
+            [(70_479.0, 2_450.0), (3_612.0, 420.0), (12.0, 300.0), (0.0, 0.0), (1_234_567.0, 10.0)];
         let shown = shown.map(|(value, half)| money("€", value, half));
         assert_eq!(shown, ["€70 000", "€3 600", "under €100", "€0", "€1 234 570"]);
-        assert_eq!([0.4, 1.2, 11.0, 95.0, 125.0].map(format_wait), ["under 1 day", "1 day", "11 days", "95 days", "4 months"]);
+        assert_eq!(
+            [0.4, 1.2, 11.0, 95.0, 125.0].map(format_wait),
+            ["under 1 day", "1 day", "11 days", "95 days", "4 months"]
+        );
         assert_eq!(
             [0.7, -1.2, 32.0, 36.0, 80.0, 730.0].map(duration_words),
             ["one day", "one day", "one month", "five weeks", "three months", "two years"]

@@ -14,18 +14,21 @@ use folkmoot_base::text::capital;
 /// An example must stand for at least this share of dishonest proposals.
 const MIN_EXAMPLE_SHARE: f64 = 0.01;
 
-/// An example must be this many times as frequent as the opposite outcome; otherwise it shows chance, not the rules.
+/// An example must be this many times as frequent as the opposite outcome; otherwise it shows
+/// chance, not the rules.
 const MIN_EXAMPLE_RATIO: f64 = 3.0;
 
 /// The caveat for rule sets that face different attacks.
-const DIFFERENT_ATTACKS_NOTE: &str = "Not all face the same attack: this compares organisations, not only rules.";
+const DIFFERENT_ATTACKS_NOTE: &str =
+    "Not all face the same attack: this compares organisations, not only rules.";
 
 /// The labels of a brief, and its level of detail.
 #[derive(Clone, Debug, Default)]
 pub struct PageOptions {
     /// The name of each rule set, in the order of the scenarios.
     pub names: Vec<String>,
-    /// For each rule set, the settings in which it differs from the first, shown if their rules read the same. May be empty strings.
+    /// For each rule set, the settings in which it differs from the first, shown if their rules
+    /// read the same. May be empty strings.
     pub changes: Vec<String>,
     /// Whether to add the appendix for researchers.
     pub for_researchers: bool,
@@ -39,13 +42,23 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
     let (common, is_same_attack, sets) = rule_sets::describe_rule_sets(context, &options.changes);
     let Context { brief, scenarios, .. } = *context;
     let days = scenarios[0].clock.days(scenarios[0].horizon);
-    let example = brief.attempt.as_ref().filter(|it| it.often >= MIN_EXAMPLE_SHARE.max(MIN_EXAMPLE_RATIO * it.other_way));
-    // The example explains a difference in the money lost, so it is left out where something else decides.
-    let example =
-        example.filter(|_| is_same_attack && (options.for_researchers || context.verdict == Verdict::Better(Criterion::Taken)));
+    let example = brief
+        .attempt
+        .as_ref()
+        .filter(|it| it.often >= MIN_EXAMPLE_SHARE.max(MIN_EXAMPLE_RATIO * it.other_way));
+    // The example explains a difference in the money lost, so it is left out where something else
+    // decides.
+    let example = example.filter(|_| {
+        is_same_attack
+            && (options.for_researchers || context.verdict == Verdict::Better(Criterion::Taken))
+    });
     Handout {
         finding,
-        price: if is_same_attack { drawbacks } else { format!("{drawbacks} {DIFFERENT_ATTACKS_NOTE}").trim_start().to_owned() },
+        price: if is_same_attack {
+            drawbacks
+        } else {
+            format!("{drawbacks} {DIFFERENT_ATTACKS_NOTE}").trim_start().to_owned()
+        },
         condition: sensitivity::describe_condition(context),
         common,
         sets,
@@ -58,10 +71,14 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
         attempt: example.map(|attempt| describe_theft_attempt(attempt, context)),
         sure: sensitivity::describe_certainty(context, quick),
         questions: Vec::from_iter(
-            sensitivity::charted_switch(brief).map(|switch| sensitivity::assumption_chart(switch, context)),
+            sensitivity::charted_switch(brief)
+                .map(|switch| sensitivity::assumption_chart(switch, context)),
         ),
         decide: finding::describe_priorities(context),
-        change: brief.change.as_ref().map_or_else(String::new, |change| describe_remedy(change, context)),
+        change: brief
+            .change
+            .as_ref()
+            .map_or_else(String::new, |change| describe_remedy(change, context)),
         power: Some(power::power_chart(context)).filter(|chart| !chart.sets[0].is_empty()),
         timeline: timeline::timeline_rows(context),
         tables: if options.for_researchers { appendix::tables(context) } else { Vec::new() },
@@ -73,16 +90,23 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
 /// Describes one dishonest proposal and its outcome under each rule set.
 fn describe_theft_attempt(attempt: &Attempt, context: &Context) -> Episode {
     let longest = attempt.ends.iter().map(|end| end.days).fold(1.0, f64::max);
-    let amount = |money: folkmoot_base::units::Money| context.money(money.major(), 0.02 * money.major());
+    let amount =
+        |money: folkmoot_base::units::Money| context.money(money.major(), 0.02 * money.major());
     let timeline = |end: &End| {
         let day = format!("{:.0}", end.days);
         let remark = match (end.paid, end.noticed) {
-            (true, Some(day)) if context.controls.is_empty() => format!("noticed on day {day:.0}, too late"),
+            (true, Some(day)) if context.controls.is_empty() => {
+                format!("noticed on day {day:.0}, too late")
+            }
             (true, Some(day)) => format!("noticed on day {day:.0}"),
             (true, None) => "nobody notices".to_owned(),
             (false, _) => end.why.clone(),
         };
-        (0.96 * end.days.max(0.3) / longest, remark, format!("{} on day {day}", if end.paid { "Paid" } else { "Stopped" }))
+        (
+            0.96 * end.days.max(0.3) / longest,
+            remark,
+            format!("{} on day {day}", if end.paid { "Paid" } else { "Stopped" }),
+        )
     };
     Episode {
         told: format!(
@@ -97,10 +121,12 @@ fn describe_theft_attempt(attempt: &Attempt, context: &Context) -> Episode {
 
 /// Describes a helpful rule change, with its savings and its effect on waiting time.
 fn describe_remedy(change: &Remedy, context: &Context) -> String {
-    let taken = |[before, after]: [f64; 2]| [after, before].map(|taken| context.money(taken, 0.05 * taken));
+    let taken =
+        |[before, after]: [f64; 2]| [after, before].map(|taken| context.money(taken, 0.05 * taken));
     let [then, otherwise] = taken(change.supposed);
     let [wait, longer] = change.wait.map(format_wait);
-    let delay = if wait == longer { String::new() } else { format!(" The typical wait becomes {longer}.") };
+    let delay =
+        if wait == longer { String::new() } else { format!(" The typical wait becomes {longer}.") };
     format!(
         "\u{201c}{}\u{201d} Then, if {}, {then} is {}, not {otherwise}.{delay}",
         capital(change.rule[1].trim_start_matches("Then, ")),

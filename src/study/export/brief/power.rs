@@ -1,4 +1,5 @@
-//! The brief's account of power: the chart by group, and who holds a majority or can stop most spending.
+//! The brief's account of power: the chart by group, and who holds a majority or can stop most
+//! spending.
 
 use super::Power;
 use super::context::Context;
@@ -15,7 +16,8 @@ use folkmoot_model::story::words::{count, joined, list};
 /// The most rows of the chart. If there are more groups, the last row holds the rest.
 const MAX_CHART_ROWS: usize = 7;
 
-/// A column of the chart: its label, a group's share, and whether the shares of groups can be added.
+/// A column of the chart: its label, a group's share, and whether the shares of groups can be
+/// added.
 type ChartColumn = (&'static str, fn(&GroupBalance) -> Option<f64>, bool);
 
 /// The shortfall is a row of the table.
@@ -31,38 +33,60 @@ const INDIRECT: &str = "indirect power";
 const MIN_VETO_SHARE: f64 = 0.2;
 const MAX_VETO_GROUPS: usize = 2;
 
-/// Builds the chart of money given, formal power and decisions swung. Every rule set has the same rows in the same order.
+/// Builds the chart of money given, formal power and decisions swung. Every rule set has the same
+/// rows in the same order.
 pub fn power_chart(context: &Context) -> Power {
     let has_indirect = context.balances.iter().any(PowerBalance::has_indirect_power);
-    let columns = Vec::from_iter(COLUMNS.into_iter().filter(|(label, ..)| has_indirect || *label != INDIRECT));
+    let columns = Vec::from_iter(
+        COLUMNS.into_iter().filter(|(label, ..)| has_indirect || *label != INDIRECT),
+    );
     let all = || context.balances.iter().flat_map(|balance| &balance.groups);
     let largest = |name: &str, column: usize| {
-        all().filter(|group| group.name == name).filter_map(|group| columns[column].1(group)).fold(0.0, f64::max)
+        all()
+            .filter(|group| group.name == name)
+            .filter_map(|group| columns[column].1(group))
+            .fold(0.0, f64::max)
     };
     let mut names = distinct(all().map(|group| group.name.as_str()));
     names.retain(|name| (0..columns.len()).any(|column| largest(name, column) > 0.0));
     let weight = |name: &str| (0..columns.len()).map(|column| largest(name, column)).sum::<f64>();
     names.sort_by(|one, other| weight(other).total_cmp(&weight(one)));
     // Groups that give no money are merged first, but never the most powerful one.
-    let is_strongest = |name: &str| context.balances.iter().filter_map(PowerBalance::strongest).any(|group| group.name == name);
+    let is_strongest = |name: &str| {
+        context.balances.iter().filter_map(PowerBalance::strongest).any(|group| group.name == name)
+    };
     let mut rest = names.clone();
     rest.sort_by_key(|name| (!is_strongest(name), largest(name, 0) <= 0.0));
-    let rest = rest.split_off(if names.len() > MAX_CHART_ROWS { MAX_CHART_ROWS - 1 } else { names.len() });
+    let rest =
+        rest.split_off(if names.len() > MAX_CHART_ROWS { MAX_CHART_ROWS - 1 } else { names.len() });
     names.retain(|name| !rest.contains(name));
-    let is_team =
-        |name: &&str| context.scenarios.iter().any(|it| it.cells.iter().any(|cell| it.people(cell.group.idx()) == *name));
+    let is_team = |name: &&str| {
+        context
+            .scenarios
+            .iter()
+            .any(|it| it.cells.iter().any(|cell| it.people(cell.group.idx()) == *name))
+    };
     let kind = if rest.iter().all(is_team) { "teams" } else { "groups" };
-    let label = |name: &str| match distinct(all().filter(|group| group.name == name).map(|group| group.members)).as_slice() {
+    let label = |name: &str| match distinct(
+        all().filter(|group| group.name == name).map(|group| group.members),
+    )
+    .as_slice()
+    {
         [members] if *members > 1 => format!("{} ({})", capital(name), format::count(members)),
         _ => capital(name),
     };
     let rows = |balance: &PowerBalance| {
         let find = |name: &str| balance.groups.iter().find(|group| group.name == name);
         let share = |name: &str, column: usize| columns[column].1(find(name)?);
-        let named = names.iter().map(|name| (label(name), (0..columns.len()).map(|column| share(name, column)).collect()));
-        let sum = |column: usize| rest.iter().filter_map(|name| share(name, column)).reduce(|sum, share| sum + share);
+        let named = names.iter().map(|name| {
+            (label(name), (0..columns.len()).map(|column| share(name, column)).collect())
+        });
+        let sum = |column: usize| {
+            rest.iter().filter_map(|name| share(name, column)).reduce(|sum, share| sum + share)
+        };
         let sums = (0..columns.len()).map(|column| sum(column).filter(|_| columns[column].2));
-        let others = (capital(&format!("{} other {kind}", count(rest.len() as u32))), sums.collect());
+        let others =
+            (capital(&format!("{} other {kind}", count(rest.len() as u32))), sums.collect());
         named.chain((!rest.is_empty()).then_some(others)).collect()
     };
     Power {
@@ -85,11 +109,18 @@ pub fn power_chart(context: &Context) -> Power {
 /// Says, for each rule set, who can stop most of the money alone, and how much of it.
 fn describe_veto_shares(context: &Context) -> String {
     let of_set = |set: usize| {
-        let mut groups = Vec::from_iter(context.balances[set].groups.iter().filter_map(|it| Some((it, it.veto_share?))));
+        let mut groups = Vec::from_iter(
+            context.balances[set].groups.iter().filter_map(|it| Some((it, it.veto_share?))),
+        );
         groups.retain(|(_, share)| *share >= MIN_VETO_SHARE);
         groups.sort_by(|one, other| other.1.total_cmp(&one.1));
         let one = |(group, share): &(&GroupBalance, f64)| {
-            format!("{}the {} {}", if group.members > 1 { "one of " } else { "" }, group.name, whole_percent(*share))
+            format!(
+                "{}the {} {}",
+                if group.members > 1 { "one of " } else { "" },
+                group.name,
+                whole_percent(*share)
+            )
         };
         let more = (groups.len() > MAX_VETO_GROUPS).then(|| "others".to_owned());
         let named = Vec::from_iter(groups.iter().take(MAX_VETO_GROUPS).map(one).chain(more));
@@ -97,10 +128,15 @@ fn describe_veto_shares(context: &Context) -> String {
     };
     let clauses = Vec::from_iter(context.sets().filter_map(of_set));
     let what = if context.balances[0].is_about_spending { "Money" } else { "Proposals" };
-    if clauses.is_empty() { String::new() } else { format!("{what} that one member can stop alone: {}.", clauses.join("; ")) }
+    if clauses.is_empty() {
+        String::new()
+    } else {
+        format!("{what} that one member can stop alone: {}.", clauses.join("; "))
+    }
 }
 
-/// Gives the notes on formal power for the two rule sets that the title compares: first what they have in common.
+/// Gives the notes on formal power for the two rule sets that the title compares: first what they
+/// have in common.
 fn describe_scope(context: &Context) -> String {
     let sets = distinct([context.reference, context.best]);
     let notes = Vec::from_iter(sets.iter().map(|set| power_notes(&context.scenarios[*set])));
@@ -117,25 +153,40 @@ fn strongest<'c>(context: &'c Context, set: usize) -> Option<(&'c GroupBalance, 
     context.balances[set].strongest().and_then(|group| Some((group, group.formal_power?)))
 }
 
-/// Names the most powerful group under a rule set, with its share; empty if formal power has no value.
+/// Names the most powerful group under a rule set, with its share; empty if formal power has no
+/// value.
 pub fn describe_strongest(context: &Context, set: usize) -> String {
     let indirect = indirect_leader(&context.balances[set]);
     let how = if indirect.is_some() { "indirectly, " } else { "" };
-    indirect.or_else(|| strongest(context, set)).map_or_else(String::new, |(group, share)| match group.members {
-        1 => format!("{how}the {}", group.name),
-        _ => format!("{how}the {} together: {}", group.name, whole_percent(share)),
+    indirect.or_else(|| strongest(context, set)).map_or_else(String::new, |(group, share)| {
+        match group.members {
+            1 => format!("{how}the {}", group.name),
+            _ => format!("{how}the {} together: {}", group.name, whole_percent(share)),
+        }
     })
 }
 
-/// Warns if several members together hold most formal power under the recommendation, which the top member's share hides.
+/// Warns if several members together hold most formal power under the recommendation, which the top
+/// member's share hides.
 pub fn describe_majority_group(context: &Context) -> Option<String> {
     let set = context.recommended()?;
-    if let Some((group, share)) = indirect_leader(&context.balances[set]).filter(|(_, share)| *share > 0.5) {
+    if let Some((group, share)) =
+        indirect_leader(&context.balances[set]).filter(|(_, share)| *share > 0.5)
+    {
         let s = if is_plural(&group.name) { "" } else { "s" };
-        return Some(format!("Indirectly, the {} hold{s} {} of the formal power.", group.name, whole_percent(share)));
+        return Some(format!(
+            "Indirectly, the {} hold{s} {} of the formal power.",
+            group.name,
+            whole_percent(share)
+        ));
     }
-    let (group, share) = strongest(context, set).filter(|(group, share)| group.members > 1 && *share > 0.5)?;
-    let holds = format!("hold{} {} of the formal power", if is_plural(&group.name) { "" } else { "s" }, whole_percent(share));
+    let (group, share) =
+        strongest(context, set).filter(|(group, share)| group.members > 1 && *share > 0.5)?;
+    let holds = format!(
+        "hold{} {} of the formal power",
+        if is_plural(&group.name) { "" } else { "s" },
+        whole_percent(share)
+    );
     // A body of everybody is no concentration of power.
     let n_members: u32 = context.balances[set].groups.iter().map(|group| group.members).sum();
     (2 * group.members < n_members).then(|| format!("Its {} {holds}.", group.name))
@@ -144,14 +195,24 @@ pub fn describe_majority_group(context: &Context) -> Option<String> {
 /// Says who can stop most of the spending alone under the recommendation, and who no longer can.
 pub fn describe_veto(context: &Context) -> Option<String> {
     let set = context.recommended()?;
-    let [own, before] = [set, context.reference].map(|set| name_veto_holders(&context.scenarios[set]));
-    let lost = Vec::from_iter(before.iter().filter(|who| context.reference == 0 && !own.contains(who)).cloned());
+    let [own, before] =
+        [set, context.reference].map(|set| name_veto_holders(&context.scenarios[set]));
+    let lost = Vec::from_iter(
+        before.iter().filter(|who| context.reference == 0 && !own.contains(who)).cloned(),
+    );
     let lost = (1..=MAX_VETO_GROUPS)
         .contains(&lost.len())
         .then(|| format!("{} can no longer stop most spending.", capital(&list(&lost))));
-    let under = if own.iter().all(|who| before.contains(who)) { "both".to_owned() } else { context.name(set) };
-    let who =
-        if own.len() > MAX_VETO_GROUPS { format!("members of {} groups", count(own.len() as u32)) } else { joined(&own, "or") };
+    let under = if own.iter().all(|who| before.contains(who)) {
+        "both".to_owned()
+    } else {
+        context.name(set)
+    };
+    let who = if own.len() > MAX_VETO_GROUPS {
+        format!("members of {} groups", count(own.len() as u32))
+    } else {
+        joined(&own, "or")
+    };
     let kept = (!own.is_empty()).then(|| format!("Under {under}, {who} can stop most spending."));
     lost.into_iter().chain(kept).reduce(|lost, kept| format!("{lost} {kept}"))
 }

@@ -1,6 +1,9 @@
-//! The reports of `folkmoot brief` and `folkmoot compare --assumptions`, which `folkmoot::report::brief` exports.
+//! The reports of `folkmoot brief` and `folkmoot compare --assumptions`, which
+//! `folkmoot::report::brief` exports.
 
-pub use super::figures::{Advice, CriterionReport, CriterionValue, OtherOrder, Reversal, SensitivityFindings};
+pub use super::figures::{
+    Advice, CriterionReport, CriterionValue, OtherOrder, Reversal, SensitivityFindings,
+};
 pub use super::page::PageOptions;
 
 use super::context::Context;
@@ -39,13 +42,14 @@ pub struct BriefReport {
 }
 
 impl BriefReport {
-    /// Simulates two to five rule sets and builds the page with the default priorities. Returns `None` if `stop` is set
-    /// before the runs end.
+    /// Simulates two to five rule sets and builds the page with the default priorities. Returns
+    /// `None` if `stop` is set before the runs end.
     ///
     /// `progress` is called at the start of each step, with the total number of steps.
     ///
     /// # Errors
-    /// If there are too few or too many rule sets, a name is too long or repeated, or the runs do not fit in memory.
+    /// If there are too few or too many rule sets, a name is too long or repeated, or the runs do
+    /// not fit in memory.
     ///
     /// # Panics
     /// If `options` has fewer names or changes than there are scenarios.
@@ -73,7 +77,10 @@ impl BriefReport {
         progress: &mut dyn FnMut(usize),
     ) -> Result<Option<BriefReport>, Error> {
         check_names(&options.names)?;
-        let Some(results) = experiment::brief_by_priority(request, priority, stop, progress)? else { return Ok(None) };
+        let Some(results) = experiment::brief_by_priority(request, priority, stop, progress)?
+        else {
+            return Ok(None);
+        };
         let context = Context::new(request.scenarios, &options.names, &results);
         Ok(Some(BriefReport {
             rule_sets: options.names.clone(),
@@ -104,11 +111,17 @@ pub struct AssumptionsReport {
 }
 
 impl AssumptionsReport {
-    /// Summarises the `results` that [`experiment::brief`] returned for `request`. `names` has one name for each scenario.
+    /// Summarises the `results` that [`experiment::brief`] returned for `request`. `names` has one
+    /// name for each scenario.
     pub fn new(request: &BriefRequest, names: &[String], results: &Brief) -> AssumptionsReport {
         let context = Context::new(request.scenarios, names, results);
-        let sentences = Vec::from_iter(context.alerts().into_iter().chain([sensitivity::summarise_assumptions(&context)]));
-        AssumptionsReport { summary: sentences.join(" "), table: appendix::assumption_rows(&context) }
+        let sentences = Vec::from_iter(
+            context.alerts().into_iter().chain([sensitivity::summarise_assumptions(&context)]),
+        );
+        AssumptionsReport {
+            summary: sentences.join(" "),
+            table: appendix::assumption_rows(&context),
+        }
     }
 }
 
@@ -116,7 +129,12 @@ impl AssumptionsReport {
 fn check_names(names: &[String]) -> Result<(), Error> {
     if !(2..=MOST_SETS).contains(&names.len()) {
         let found = format!("{} rule sets", names.len());
-        return Err(refusal("the command line".as_ref(), found, "two to five", "`folkmoot compare` accepts any number"));
+        return Err(refusal(
+            "the command line".as_ref(),
+            found,
+            "two to five",
+            "`folkmoot compare` accepts any number",
+        ));
     }
     for (at, name) in names.iter().enumerate() {
         if name.chars().count() > MAX_NAME_LENGTH {
@@ -126,7 +144,12 @@ fn check_names(names: &[String]) -> Result<(), Error> {
         }
         if names[..at].contains(name) {
             let hint = "rename one rule set with `title = \"...\"` in its scenario";
-            return Err(refusal("the page".as_ref(), format!("`{name}` twice"), "distinct names", hint));
+            return Err(refusal(
+                "the page".as_ref(),
+                format!("`{name}` twice"),
+                "distinct names",
+                hint,
+            ));
         }
     }
     Ok(())

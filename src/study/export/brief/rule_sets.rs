@@ -11,49 +11,74 @@ use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::{Body, Pays, Scenario, Source};
 use folkmoot_model::story::{admission, members, rules, words};
 
-/// Returns the facts common to all rule sets, whether all face the same attack, and a description of each rule set.
+/// Returns the facts common to all rule sets, whether all face the same attack, and a description
+/// of each rule set.
 pub fn describe_rule_sets(context: &Context, changes: &[String]) -> (String, bool, Vec<RuleSet>) {
     let Context { scenarios, names, .. } = *context;
     let facts = |scenario: &Scenario| {
-        [format!("{} {}", describe_funders(scenario), describe_revenue(scenario)).trim().to_owned(), describe_attack(scenario)]
+        [
+            format!("{} {}", describe_funders(scenario), describe_revenue(scenario))
+                .trim()
+                .to_owned(),
+            describe_attack(scenario),
+        ]
     };
     let facts: Vec<[String; 2]> = scenarios.iter().map(facts).collect();
     let is_common = |fact: usize| facts.iter().all(|texts| texts[fact] == facts[0][fact]);
     let sentences = |set: usize, common: bool| {
-        let sentences = (0..2).filter(|&fact| is_common(fact) == common).map(|fact| facts[set][fact].as_str());
+        let sentences =
+            (0..2).filter(|&fact| is_common(fact) == common).map(|fact| facts[set][fact].as_str());
         sentences.collect::<Vec<&str>>().join(" ").trim_start().to_owned()
     };
     // Admission rules are described only if they differ between the rule sets.
     let differ = scenarios.iter().any(|scenario| admission(scenario) != admission(&scenarios[0]));
     let rules = |scenario: &Scenario| {
-        let who = differ.then(|| admission(scenario).unwrap_or_else(|| "Anybody may ask at any time.".to_owned()));
+        let who = differ.then(|| {
+            admission(scenario).unwrap_or_else(|| "Anybody may ask at any time.".to_owned())
+        });
         rules(scenario).into_iter().chain(who).collect::<Vec<String>>()
     };
     let first = rules(&scenarios[0]);
     let set = |(at, scenario): (usize, &Scenario)| {
-        let rules = if at == 0 { first.join(" ") } else { describe_changes(&first, &rules(scenario), &changes[at]) };
+        let rules = if at == 0 {
+            first.join(" ")
+        } else {
+            describe_changes(&first, &rules(scenario), &changes[at])
+        };
         RuleSet {
             name: names[at].clone(),
             rules,
-            own: format!("{} {}", describe_other_kinds(scenario), sentences(at, false)).trim().to_owned(),
+            own: format!("{} {}", describe_other_kinds(scenario), sentences(at, false))
+                .trim()
+                .to_owned(),
         }
     };
     let mut common = sentences(0, true).trim().to_owned();
-    if scenarios.iter().flat_map(|scenario| &scenario.changes).any(|change| !change.never && !change.edits.is_empty()) {
+    if scenarios
+        .iter()
+        .flat_map(|scenario| &scenario.changes)
+        .any(|change| !change.never && !change.edits.is_empty())
+    {
         common = format!("{common} The rules are those of the first day.").trim_start().to_owned();
     }
     (common, is_common(1), scenarios.iter().enumerate().map(set).collect())
 }
 
-/// Describes a rule set by its differences from the first, or in full if they share too little. `change` is used if the sentences
-/// of both are identical.
+/// Describes a rule set by its differences from the first, or in full if they share too little.
+/// `change` is used if the sentences of both are identical.
 fn describe_changes(first: &[String], other: &[String], change: &str) -> String {
-    let changed: Vec<&str> =
-        first.iter().zip(other).filter(|(first, other)| first != other).map(|(_, other)| other.as_str()).collect();
+    let changed: Vec<&str> = first
+        .iter()
+        .zip(other)
+        .filter(|(first, other)| first != other)
+        .map(|(_, other)| other.as_str())
+        .collect();
     match changed.as_slice() {
         _ if first.len() != other.len() || changed.len() == first.len() => other.join(" "),
         // A rule that replaces an unrelated one would read as an addition.
-        _ if !first.iter().zip(other).all(|(first, other)| are_similar(first, other)) => other.join(" "),
+        _ if !first.iter().zip(other).all(|(first, other)| are_similar(first, other)) => {
+            other.join(" ")
+        }
         [] if change.is_empty() => "The same rules.".to_owned(),
         [] => format!("The same, but {change}."),
         changed => {
@@ -64,7 +89,8 @@ fn describe_changes(first: &[String], other: &[String], change: &str) -> String 
     }
 }
 
-/// Returns whether the common prefix and suffix of two sentences cover at least half of their words.
+/// Returns whether the common prefix and suffix of two sentences cover at least half of their
+/// words.
 fn are_similar(one: &str, other: &str) -> bool {
     let [a, b] = [one, other].map(format::words);
     let prefix = a.iter().zip(&b).take_while(|(a, b)| a == b).count();
@@ -82,7 +108,8 @@ const MAX_CALLED_FUNDERS: u32 = 12;
 
 /// Says who pledges how much. Payers who form a body are called by its name.
 fn describe_funders(scenario: &Scenario) -> String {
-    let payers: Vec<usize> = (0..scenario.groups.len()).filter(|&group| mean_pledge(scenario, group) > 0.0).collect();
+    let payers: Vec<usize> =
+        (0..scenario.groups.len()).filter(|&group| mean_pledge(scenario, group) > 0.0).collect();
     let n: u32 = payers.iter().map(|&group| scenario.groups[group].count).sum();
     if n == 0 {
         return String::new();
@@ -92,11 +119,25 @@ fn describe_funders(scenario: &Scenario) -> String {
         groups.sort_unstable();
         groups == payers && body.drawn.is_none() && body.elected.is_none()
     };
-    let body = scenario.bodies.iter().position(consists_of_payers).and_then(|body| u16::try_from(body).ok()).map(BodyId);
-    let anonymous = if n > MAX_CALLED_FUNDERS { format!("{n} contributors") } else { words::counted(n, "funder") };
+    let body = scenario
+        .bodies
+        .iter()
+        .position(consists_of_payers)
+        .and_then(|body| u16::try_from(body).ok())
+        .map(BodyId);
+    let anonymous = if n > MAX_CALLED_FUNDERS {
+        format!("{n} contributors")
+    } else {
+        words::counted(n, "funder")
+    };
     let who = body.map_or(anonymous, |body| members(scenario, body));
     let total = payers.iter().map(|&group| mean_pledge(scenario, group)).sum();
-    format!("{} {} {}.", capital(&who), if n == 1 { "promises" } else { "promise" }, money(&scenario.currency, total, 0.0))
+    format!(
+        "{} {} {}.",
+        capital(&who),
+        if n == 1 { "promises" } else { "promise" },
+        money(&scenario.currency, total, 0.0)
+    )
 }
 
 /// Says how much regular income and dues bring in; empty if nothing.
@@ -113,18 +154,32 @@ fn describe_revenue(scenario: &Scenario) -> String {
 
 /// States the attack as the assumption of a test, or that there is none.
 fn describe_attack(scenario: &Scenario) -> String {
-    let Some(adversary) = &scenario.organisation.adversary else { return "We assume that nobody is dishonest.".to_owned() };
+    let Some(adversary) = &scenario.organisation.adversary else {
+        return "We assume that nobody is dishonest.".to_owned();
+    };
     let ((name, size), seats) = (scenario.insider_pool().unwrap_or_default(), adversary.insiders.1);
-    let name = if adversary.office.is_some_and(|office| office.successors) { name + " of the day" } else { name };
+    let name = if adversary.office.is_some_and(|office| office.successors) {
+        name + " of the day"
+    } else {
+        name
+    };
     let who = match (seats, size) {
         (0, _) => "dishonest outsiders join".to_owned(),
         (1, 1) => format!("the {name} is dishonest"),
         (1, _) => format!("one of the {name} is dishonest"),
-        (seats, all) => format!("{}{} of the {name} are dishonest", if seats == all { "all " } else { "" }, words::count(seats)),
+        (seats, all) => format!(
+            "{}{} of the {name} are dishonest",
+            if seats == all { "all " } else { "" },
+            words::count(seats)
+        ),
     };
     let deed = describe_overcharging(&adversary.plan).filter(|_| seats > 0);
-    let deed = deed.map_or_else(String::new, |when| format!(" and overcharge{} {when}", if seats == 1 { "s" } else { "" }));
-    format!("All figures include an attack test, which accuses nobody: we suppose that {who}{deed}.")
+    let deed = deed.map_or_else(String::new, |when| {
+        format!(" and overcharge{} {when}", if seats == 1 { "s" } else { "" })
+    });
+    format!(
+        "All figures include an attack test, which accuses nobody: we suppose that {who}{deed}."
+    )
 }
 
 /// Says how often the insiders overcharge, if that is their whole plan.
@@ -139,18 +194,34 @@ fn describe_overcharging(plan: &[Move]) -> Option<String> {
     (deal.diverted.num < deal.diverted.den).then(|| format!("every {period}"))
 }
 
-/// Names the kinds of decision whose route differs from the one that the page describes; empty if there are none.
+/// Names the kinds of decision whose route differs from the one that the page describes; empty if
+/// there are none.
 fn describe_other_kinds(scenario: &Scenario) -> String {
     let money = |source: &Source| source.per_day * source.cost.moments().0;
-    let paying = scenario.sources.iter().rev().filter(|source| source.pays != Pays::Nothing && money(source) > 0.0);
+    let paying = scenario
+        .sources
+        .iter()
+        .rev()
+        .filter(|source| source.pays != Pays::Nothing && money(source) > 0.0);
     let largest = paying.max_by(|one, other| money(one).total_cmp(&money(other)));
-    let Some(largest) = largest.or_else(|| Some(&scenario.sources[scenario.dearest_source()?.idx()])) else {
+    let Some(largest) =
+        largest.or_else(|| Some(&scenario.sources[scenario.dearest_source()?.idx()]))
+    else {
         return String::new();
     };
     let shown = &scenario.kinds[largest.kind.idx()];
-    let kinds = distinct(scenario.sources.iter().map(|source| source.kind)).into_iter().map(|kind| &scenario.kinds[kind.idx()]);
-    let names: Vec<String> = kinds.filter(|kind| kind.route != shown.route).map(|kind| scenario.called(&kind.name)).collect();
-    if names.is_empty() { String::new() } else { format!("{} decisions have other rules.", capital(&words::list(&names))) }
+    let kinds = distinct(scenario.sources.iter().map(|source| source.kind))
+        .into_iter()
+        .map(|kind| &scenario.kinds[kind.idx()]);
+    let names: Vec<String> = kinds
+        .filter(|kind| kind.route != shown.route)
+        .map(|kind| scenario.called(&kind.name))
+        .collect();
+    if names.is_empty() {
+        String::new()
+    } else {
+        format!("{} decisions have other rules.", capital(&words::list(&names)))
+    }
 }
 
 #[cfg(test)]
@@ -159,9 +230,16 @@ mod tests {
 
     #[test]
     fn only_what_is_different_is_said_twice() {
-        let texts =
-            |days: u32| vec!["Above €2 000 all must agree.".to_owned(), format!("Above €10 000 all have {days} days to object.")];
-        assert_eq!(describe_changes(&texts(3), &texts(7), ""), "The same, but above €10 000 all have 7 days to object.");
+        let texts = |days: u32| {
+            vec![
+                "Above €2 000 all must agree.".to_owned(),
+                format!("Above €10 000 all have {days} days to object."),
+            ]
+        };
+        assert_eq!(
+            describe_changes(&texts(3), &texts(7), ""),
+            "The same, but above €10 000 all have 7 days to object."
+        );
         assert_eq!(describe_changes(&texts(3), &texts(3), ""), "The same rules.");
         assert_eq!(describe_changes(&texts(3), &["All vote.".to_owned()], ""), "All vote.");
     }

@@ -32,12 +32,16 @@ impl Verdict {
     }
 }
 
-/// Returns whether the interval of every difference from the first rule set lies within the tie threshold.
+/// Returns whether the interval of every difference from the first rule set lies within the tie
+/// threshold.
 fn are_equivalent(trials: &Trials) -> bool {
     let is_tie = |set: usize, row: Criterion| {
         let interval = trials.apart(row, [0, set]).as_ref().map(bounds);
-        let never_counts = || [[0, set], [set, 0]].into_iter().all(|pair| trials.no_credit(row, pair).is_some());
-        interval.is_none_or(|(low, high)| low >= -trials.matters(row) && high <= trials.matters(row)) || never_counts()
+        let never_counts =
+            || [[0, set], [set, 0]].into_iter().all(|pair| trials.no_credit(row, pair).is_some());
+        interval
+            .is_none_or(|(low, high)| low >= -trials.matters(row) && high <= trials.matters(row))
+            || never_counts()
     };
     (1..trials.sets()).all(|set| trials.priorities().rows().all(|row| is_tie(set, row)))
 }

@@ -1,4 +1,5 @@
-//! Writes the result folder of a sweep: tables of points, runs and summaries, and a plot over the levers.
+//! Writes the result folder of a sweep: tables of points, runs and summaries, and a plot over the
+//! levers.
 //!
 //! ```text
 //!   points.csv   a row per point: its id and its axes         runs.csv      a row per run: point, replicate, axes, metrics
@@ -15,7 +16,10 @@ pub use summaries::{SweepSummary, read_back};
 
 use crate::error::Error;
 use crate::folder::columns::OF_SUMMARY;
-use crate::folder::{Folder, Layout, RAW, Rows, SEED, SERIES, Stem, column_names, csv_cell, layout, raw, summary, table};
+use crate::folder::{
+    Folder, Layout, RAW, Rows, SEED, SERIES, Stem, column_names, csv_cell, layout, raw, summary,
+    table,
+};
 use crate::plan::{Plan, Point};
 use crate::plots::Plots;
 use crate::runs::Dates;
@@ -33,7 +37,8 @@ pub fn layout(plan: &Plan) -> Layout {
     let header = layout::header(&plan.columns, &comma_prefixed_cells(&axes));
     let dated = plan.dated.iter().map(|&column| plan.columns[column].id.clone()).collect();
     let n_stage_values = if plan.counts_stages { StageLedger::n_values(&plan.base) } else { 0 };
-    let layout = Layout::new(plan.points.iter().map(stem).collect(), plan.columns.len(), dated, header);
+    let layout =
+        Layout::new(plan.points.iter().map(stem).collect(), plan.columns.len(), dated, header);
     Layout { n_stage_values, model_version: plan.model_version.clone(), ..layout }
 }
 
@@ -45,10 +50,14 @@ fn comma_prefixed_cells(cells: &[String]) -> String {
 pub fn points(plan: &Plan) -> Vec<u8> {
     let seeds = plan.has_seeds();
     let paths = plan.axes.iter().map(|axis| axis.path.clone());
-    let header = std::iter::once("point".to_owned()).chain(paths).chain(seeds.then(|| SEED.to_owned()));
+    let header =
+        std::iter::once("point".to_owned()).chain(paths).chain(seeds.then(|| SEED.to_owned()));
     let row = |point: &Point| {
         let seed = seeds.then(|| point.scenario.seed.to_string());
-        std::iter::once(point.id.clone()).chain(point.values.clone()).chain(seed).collect::<Vec<String>>()
+        std::iter::once(point.id.clone())
+            .chain(point.values.clone())
+            .chain(seed)
+            .collect::<Vec<String>>()
     };
     table::csv(std::iter::once(header.collect()).chain(plan.points.iter().map(row)))
 }
@@ -76,8 +85,8 @@ pub struct FinishedSweep<'e> {
     pub plots: Plots,
 }
 
-/// Writes the course of every run if it is wanted, and takes away what an earlier sweep may have left of it; `order` holds the point
-/// of each row.
+/// Writes the course of every run if it is wanted, and takes away what an earlier sweep may have
+/// left of it; `order` holds the point of each row.
 ///
 /// # Errors
 /// As [`finish`].
@@ -88,13 +97,17 @@ pub fn finish_raw(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<
     ending.folder.remove(RAW)
 }
 
-/// Writes `summary.csv`, `series.csv` if it is asked for, and the picture of a finished sweep; `order` holds the point of each row.
+/// Writes `summary.csv`, `series.csv` if it is asked for, and the picture of a finished sweep;
+/// `order` holds the point of each row.
 ///
 /// # Errors
-/// When the sidecar cannot be read or the disk refuses. Each file is then either as it was or whole.
+/// When the sidecar cannot be read or the disk refuses. Each file is then either as it was or
+/// whole.
 pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<SweepSummary, Error> {
     let FinishedSweep { folder, plan, command, threads, plots, .. } = *ending;
-    let (told, hashed) = threads.install(|| rayon::join(|| summarise_points(plan, rows, order, threads), || folder.hash_runs()));
+    let (told, hashed) = threads.install(|| {
+        rayon::join(|| summarise_points(plan, rows, order, threads), || folder.hash_runs())
+    });
     let told = told?;
     hashed?;
     folder.write("summary.csv", &summary_csv(plan, &told))?;

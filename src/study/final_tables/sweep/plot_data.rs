@@ -11,18 +11,27 @@ use folkmoot_base::stats::RankedSetting;
 impl Survey {
     /// What a sweep says that has just been run.
     pub fn of_sweep(plan: &Plan, told: &SweepSummary, command: &str, runs: Counts) -> Survey {
-        let lever = |(place, axis): (usize, usize)| Lever::of(&plan.axes[axis].name, &told.settings.values(place));
+        let lever = |(place, axis): (usize, usize)| {
+            Lever::of(&plan.axes[axis].name, &told.settings.values(place))
+        };
         let seen = |(&column, sights): (&usize, &Vec<RankedSetting>)| {
             let (measure, sights) = (Measure::from(&plan.columns[column]), sights.clone());
             Response { measure, sights, runs: Vec::new(), courses: Vec::new(), trends: Vec::new() }
         };
         let days = plan.base.clock.days(plan.base.horizon);
-        let failed = if runs.failed() > 0 { format!(", {} more failed", runs.failed()) } else { String::new() };
+        let failed = if runs.failed() > 0 {
+            format!(", {} more failed", runs.failed())
+        } else {
+            String::new()
+        };
         let levers: Vec<Lever> = plan.levers().into_iter().enumerate().map(lever).collect();
         let mut metrics: Vec<Response> = plan.reported.iter().zip(&told.sights).map(seen).collect();
-        // The front of named rule sets shows its two metrics in full, so the others have first claim on the page.
-        let is_on_front =
-            |seen: &Response| [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT].contains(&seen.measure.id.as_str());
+        // The front of named rule sets shows its two metrics in full, so the others have first
+        // claim on the page.
+        let is_on_front = |seen: &Response| {
+            [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT]
+                .contains(&seen.measure.id.as_str())
+        };
         let has_rule_sets = matches!(levers.as_slice(), [only] if only.numbers.is_none());
         if has_rule_sets && metrics.iter().filter(|seen| is_on_front(seen)).count() == 2 {
             metrics.sort_by_key(is_on_front);

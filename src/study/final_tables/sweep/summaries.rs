@@ -27,13 +27,22 @@ pub struct SweepSummary {
 }
 
 impl SweepSummary {
-    /// Rearranges a summary of the columns of `stored` to those of `asked`. A metric that is not stored has no value.
+    /// Rearranges a summary of the columns of `stored` to those of `asked`. A metric that is not
+    /// stored has no value.
     pub(crate) fn with_columns(mut self, stored: &Plan, asked: &Plan) -> SweepSummary {
-        let places: Vec<Option<usize>> = asked.columns.iter().map(|column| stored.column(&column.id)).collect();
+        let places: Vec<Option<usize>> =
+            asked.columns.iter().map(|column| stored.column(&column.id)).collect();
         for answers in &mut self.points {
-            *answers = places.iter().map(|place| place.map_or_else(Statistics::default, |place| answers[place])).collect();
+            *answers = places
+                .iter()
+                .map(|place| place.map_or_else(Statistics::default, |place| answers[place]))
+                .collect();
         }
-        let reported = |column: &usize| match stored.reported.iter().position(|place| Some(*place) == places[*column]) {
+        let reported = |column: &usize| match stored
+            .reported
+            .iter()
+            .position(|place| Some(*place) == places[*column])
+        {
             Some(at) => self.sights[at].clone(),
             None => rank_settings(&vec![None; self.settings.len()], None, LEVEL, |_, _| None),
         };
@@ -41,33 +50,53 @@ impl SweepSummary {
     }
 }
 
-/// What a sweep says, from its rows; `order` holds the point of each. Columns are worked off side by side, which changes nothing.
+/// What a sweep says, from its rows; `order` holds the point of each. Columns are worked off side
+/// by side, which changes nothing.
 ///
 /// # Errors
 /// When the rows cannot be read.
-pub fn summarise_points(plan: &Plan, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Result<SweepSummary, Error> {
+pub fn summarise_points(
+    plan: &Plan,
+    rows: &Rows,
+    order: &[u32],
+    threads: &ThreadPool,
+) -> Result<SweepSummary, Error> {
     let columns = |places: &[usize]| -> Vec<(usize, &Column)> {
         places.iter().filter_map(|&at| Some((at, plan.columns.get(at)?))).collect()
     };
-    let mut pools: Vec<Decisiveness> =
-        plan.points.iter().map(|point| Decisiveness::new(&point.scenario, columns(&point.places))).collect();
+    let mut pools: Vec<Decisiveness> = plan
+        .points
+        .iter()
+        .map(|point| Decisiveness::new(&point.scenario, columns(&point.places)))
+        .collect();
     pooled::pool_runs(rows, &mut pools, |row| order[row] as usize)?;
     let spread = Offsets::new(plan, order);
     let settings = group_points_by_setting(plan);
     let mut reported = BTreeMap::new();
-    let mut points: Vec<Vec<Statistics>> = plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
+    let mut points: Vec<Vec<Statistics>> =
+        plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
     let at_once = COLUMNS_PER_THREAD * threads.current_num_threads();
     for first in (0..plan.columns.len()).step_by(at_once) {
         let group = first..plan.columns.len().min(first + at_once);
-        let one = |by_point: &mut Vec<f64>, column: usize| -> Result<(Vec<Statistics>, Option<Vec<RankedSetting>>), Error> {
+        let one = |by_point: &mut Vec<f64>,
+                   column: usize|
+         -> Result<(Vec<Statistics>, Option<Vec<RankedSetting>>), Error> {
             spread.column(rows, column, by_point)?;
-            let mut answers = spread.statistics_by_point(by_point, plan.columns[column].unit.kind());
-            pools.iter().zip(&mut answers).for_each(|(pooled, answer)| pooled.correct(column, answer));
-            let sights = plan.reported.contains(&column).then(|| spread.summarise_all(&settings, column, &answers, by_point));
+            let mut answers =
+                spread.statistics_by_point(by_point, plan.columns[column].unit.kind());
+            pools
+                .iter()
+                .zip(&mut answers)
+                .for_each(|(pooled, answer)| pooled.correct(column, answer));
+            let sights = plan
+                .reported
+                .contains(&column)
+                .then(|| spread.summarise_all(&settings, column, &answers, by_point));
             Ok((answers, sights))
         };
         let columns = group.clone().into_par_iter().with_min_len(COLUMNS_PER_THREAD);
-        let seen = threads.install(|| columns.map_init(Vec::new, one).collect::<Result<Vec<_>, Error>>())?;
+        let seen = threads
+            .install(|| columns.map_init(Vec::new, one).collect::<Result<Vec<_>, Error>>())?;
         for (column, (answers, sights)) in group.zip(seen) {
             points.iter_mut().zip(answers).for_each(|(point, answer)| point.push(answer));
             reported.extend(sights.map(|sights| (column, sights)));
@@ -82,8 +111,10 @@ pub fn summarise_points(plan: &Plan, rows: &Rows, order: &[u32], threads: &Threa
 /// # Errors
 /// When a table is not there or is none of the plan.
 pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
-    let mut points: Vec<Vec<Statistics>> = plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
-    let numbers: BTreeMap<&str, usize> = plan.points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
+    let mut points: Vec<Vec<Statistics>> =
+        plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
+    let numbers: BTreeMap<&str, usize> =
+        plan.points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
     summary::each_answer(folder, 1 + plan.axes.len(), |point, answer| {
         if let Some(at) = numbers.get(point) {
             points[*at].push(answer);
@@ -127,8 +158,15 @@ fn read_reported_columns(
 fn group_points_by_setting(plan: &Plan) -> Settings {
     let roles: Vec<Option<Role>> = plan.axes.iter().map(|axis| Some(axis.role)).collect();
     let differ = plan.has_seeds() || plan.varies_seed();
-    let placed = plan.points.iter().map(|point| (point.values.as_slice(), differ.then(|| point.scenario.seed.to_string())));
-    Settings::sorted((&roles, &plan.levers()), placed, plan.lists_worlds && plan.replicates.most() > 1)
+    let placed = plan
+        .points
+        .iter()
+        .map(|point| (point.values.as_slice(), differ.then(|| point.scenario.seed.to_string())));
+    Settings::sorted(
+        (&roles, &plan.levers()),
+        placed,
+        plan.lists_worlds && plan.replicates.most() > 1,
+    )
 }
 
 /// Where the values of each point are once they lie side by side.
@@ -154,11 +192,20 @@ impl<'p> Offsets<'p> {
     pub fn column(&self, rows: &Rows, column: usize, by_point: &mut Vec<f64>) -> Result<(), Error> {
         by_point.resize(self.point_of_row.len(), f64::NAN);
         let mut places = self.point_starts.clone();
-        rows.each_part(&(column..column + 1), |first, values| self.arrange_by_point(first, &values[0], &mut places, by_point))
+        rows.each_part(&(column..column + 1), |first, values| {
+            self.arrange_by_point(first, &values[0], &mut places, by_point)
+        })
     }
 
-    /// Puts the values of rows from `first` on where their points have theirs, each in the order of its replicates.
-    fn arrange_by_point(&self, first: usize, values: &[f64], places: &mut [usize], by_point: &mut [f64]) {
+    /// Puts the values of rows from `first` on where their points have theirs, each in the order of
+    /// its replicates.
+    fn arrange_by_point(
+        &self,
+        first: usize,
+        values: &[f64],
+        places: &mut [usize],
+        by_point: &mut [f64],
+    ) {
         for (point, value) in self.point_of_row[first..].iter().zip(values) {
             let place = &mut places[*point as usize];
             by_point[*place] = *value;
@@ -190,14 +237,24 @@ impl<'p> Offsets<'p> {
         answers: &[Statistics],
         point_values: &[f64],
     ) -> Vec<RankedSetting> {
-        let (metric, values) = (&self.plan.columns[column], ColumnByPoint { offsets: self, point_values });
+        let (metric, values) =
+            (&self.plan.columns[column], ColumnByPoint { offsets: self, point_values });
         let kind = metric.unit.kind();
         let summary = |setting: usize| {
             let mut points = settings.points(setting).map(|(_, point)| point);
             match (points.next(), points.next()) {
                 // What is made of all runs together was corrected there.
                 (Some(only), None) => answers[only].summary,
-                _ => settings.summary(&values, setting, None, if settings.are_means() { of_means(kind) } else { kind }).0,
+                _ => {
+                    settings
+                        .summary(
+                            &values,
+                            setting,
+                            None,
+                            if settings.are_means() { of_means(kind) } else { kind },
+                        )
+                        .0
+                }
             }
         };
         let summaries: Vec<Option<Summary>> = (0..settings.len()).map(summary).collect();
@@ -215,6 +272,9 @@ struct ColumnByPoint<'s> {
 impl Values for ColumnByPoint<'_> {
     fn of(&self, point: usize) -> impl Iterator<Item = (u64, f64)> {
         let values = self.offsets.of(point, self.point_values).iter();
-        values.enumerate().filter(|(_, value)| !value.is_nan()).map(|(replicate, value)| (replicate as u64, *value))
+        values
+            .enumerate()
+            .filter(|(_, value)| !value.is_nan())
+            .map(|(replicate, value)| (replicate as u64, *value))
     }
 }

@@ -4,7 +4,8 @@
 pub struct Definition {
     /// Name.
     pub name: &'static str,
-    /// What it is for: `key` tells rows apart, `statistic` is a number made of many, `note` says how.
+    /// What it is for: `key` tells rows apart, `statistic` is a number made of many, `note` says
+    /// how.
     pub role: &'static str,
     /// Unit, if it has one.
     pub unit: &'static str,
@@ -28,11 +29,19 @@ const DAYS_UNIT_RANGE: [&str; 2] = ["days", "0 and up"];
 const DELTA_UNIT_RANGE: [&str; 2] = [SAME_AS_METRIC_TEXT, "any"];
 const METRIC: [&str; 2] = [SAME_AS_METRIC_TEXT, SAME_AS_METRIC_TEXT];
 
-const fn key_column(name: &'static str, [unit, range]: [&'static str; 2], definition: &'static str) -> Definition {
+const fn key_column(
+    name: &'static str,
+    [unit, range]: [&'static str; 2],
+    definition: &'static str,
+) -> Definition {
     Definition { name, role: "key", unit, range, definition }
 }
 
-const fn statistic(name: &'static str, [unit, range]: [&'static str; 2], definition: &'static str) -> Definition {
+const fn statistic(
+    name: &'static str,
+    [unit, range]: [&'static str; 2],
+    definition: &'static str,
+) -> Definition {
     Definition { name, role: "statistic", unit, range, definition }
 }
 
@@ -57,9 +66,21 @@ const METRIC_UNIT_COLUMN: Definition = note_column("unit", "Unit of the metric."
 
 /// What a run leaves.
 pub const OF_RUNS: &[Definition] = &[
-    key_column("run_id", TEXT_UNIT_RANGE, "Hash of point, replicate and model version: the same run has the same id everywhere."),
-    key_column("point", TEXT_UNIT_RANGE, "First digits of the hash of the resolved scenario with its seed."),
-    key_column("replicate", COUNT, "Replicate index, from 0. The same index uses the same random numbers under other rules."),
+    key_column(
+        "run_id",
+        TEXT_UNIT_RANGE,
+        "Hash of point, replicate and model version: the same run has the same id everywhere.",
+    ),
+    key_column(
+        "point",
+        TEXT_UNIT_RANGE,
+        "First digits of the hash of the resolved scenario with its seed.",
+    ),
+    key_column(
+        "replicate",
+        COUNT,
+        "Replicate index, from 0. The same index uses the same random numbers under other rules.",
+    ),
     Definition {
         range: "ok, panicked, non_finite, timed_out, too_large",
         ..note_column(
@@ -74,10 +95,18 @@ pub const OF_RUNS: &[Definition] = &[
 /// What many runs of one scenario leave at reporting dates.
 pub const OF_SERIES: &[Definition] = &[
     key_column("day", DAYS_UNIT_RANGE, "Reporting date, days since the start."),
-    key_column("metric", TEXT_UNIT_RANGE, "Id of the metric, computed from the start of the run to the date."),
+    key_column(
+        "metric",
+        TEXT_UNIT_RANGE,
+        "Id of the metric, computed from the start of the run to the date.",
+    ),
     statistic("n", COUNT, "Number of runs with a value at the date."),
     statistic("mean", METRIC, "Mean over the runs with a value."),
-    statistic("q05", METRIC, "5th percentile of the runs with a value (quantile type 7 of Hyndman and Fan)."),
+    statistic(
+        "q05",
+        METRIC,
+        "5th percentile of the runs with a value (quantile type 7 of Hyndman and Fan).",
+    ),
     statistic("q25", METRIC, "25th percentile of the runs with a value."),
     statistic("q50", METRIC, "Median of the runs with a value."),
     statistic("q75", METRIC, "75th percentile of the runs with a value."),
@@ -96,8 +125,16 @@ pub const OF_RAW: &[Definition] = &[
 pub const OF_SUMMARY: &[Definition] = &[
     METRIC_ID_COLUMN,
     METRIC_UNIT_COLUMN,
-    statistic("n", COUNT, "Number of runs with a value; for a setting in several worlds, the number of worlds."),
-    statistic("mean", METRIC, "Mean of the `n` values; if `method` is `jackknife`, the value pooled over all runs."),
+    statistic(
+        "n",
+        COUNT,
+        "Number of runs with a value; for a setting in several worlds, the number of worlds.",
+    ),
+    statistic(
+        "mean",
+        METRIC,
+        "Mean of the `n` values; if `method` is `jackknife`, the value pooled over all runs.",
+    ),
     statistic("sd", [SAME_AS_METRIC_TEXT, "0 and up"], "Standard deviation of the `n` values."),
     statistic("low", METRIC, "Lower end of the 95 % interval of the mean."),
     statistic("high", METRIC, "Upper end of the 95 % interval of the mean."),
@@ -105,8 +142,16 @@ pub const OF_SUMMARY: &[Definition] = &[
     statistic("q05", METRIC, "5th percentile of the `n` values."),
     statistic("q25", METRIC, "25th percentile of the `n` values."),
     statistic("q50", METRIC, "Median of the `n` values."),
-    statistic("q50_low", METRIC, "Lower end of the 95 % interval of the median, from order statistics."),
-    statistic("q50_high", METRIC, "Upper end of the 95 % interval of the median, from order statistics."),
+    statistic(
+        "q50_low",
+        METRIC,
+        "Lower end of the 95 % interval of the median, from order statistics.",
+    ),
+    statistic(
+        "q50_high",
+        METRIC,
+        "Upper end of the 95 % interval of the median, from order statistics.",
+    ),
     statistic("q75", METRIC, "75th percentile of the `n` values."),
     statistic("q95", METRIC, "95th percentile of the `n` values."),
 ];
@@ -115,8 +160,16 @@ pub const OF_SUMMARY: &[Definition] = &[
 pub const OF_STAGES: &[Definition] = &[
     key_column("kind", TEXT_UNIT_RANGE, "Kind of decision."),
     key_column("stage", TEXT_UNIT_RANGE, "Stage of the decision's route."),
-    statistic("runs", COUNT, "Number of completed runs; every count in the row is a sum over these runs."),
-    statistic("days_mean", DAYS_UNIT_RANGE, "Mean time from the day the stage opened to the day it ended."),
+    statistic(
+        "runs",
+        COUNT,
+        "Number of completed runs; every count in the row is a sum over these runs.",
+    ),
+    statistic(
+        "days_mean",
+        DAYS_UNIT_RANGE,
+        "Mean time from the day the stage opened to the day it ended.",
+    ),
     statistic(
         "turned_by_one",
         COUNT,
@@ -128,13 +181,21 @@ pub const OF_STAGES: &[Definition] = &[
         "The group that was most often decisive: without it, the stage outcome would have differed. Ties go to the first \
          group.",
     ),
-    statistic("turned_by_top_group", COUNT, "Number of stage outcomes in which that group was decisive."),
+    statistic(
+        "turned_by_top_group",
+        COUNT,
+        "Number of stage outcomes in which that group was decisive.",
+    ),
 ];
 
 /// What a setting may come to, whatever the world.
 pub const OF_WORST: &[Definition] = &[
     statistic("worst", METRIC, "Mean in the setting's worst world."),
-    statistic("regret", METRIC, "Maximum regret (Savage): the largest shortfall from the best setting in the same world."),
+    statistic(
+        "regret",
+        METRIC,
+        "Maximum regret (Savage): the largest shortfall from the best setting in the same world.",
+    ),
 ];
 
 /// Settings of levers against the baseline, run by run.
@@ -160,13 +221,20 @@ pub const OF_CONTRASTS: &[Definition] = &[
     statistic("high", DELTA_UNIT_RANGE, "Upper end of the 95 % interval of the difference."),
     VARIANCE_RATIO_COLUMN,
     statistic("p", SHARE_UNIT, "Two-sided p value for the hypothesis of no difference."),
-    statistic("p_holm", SHARE_UNIT, "The p value with Holm's adjustment over all settings of the metric."),
+    statistic(
+        "p_holm",
+        SHARE_UNIT,
+        "The p value with Holm's adjustment over all settings of the metric.",
+    ),
     note_column(
         "standing",
         "`best` for the best mean of all settings, `may_be` if not significantly worse, otherwise `behind` (95 % \
              simultaneous confidence).",
     ),
-    note_column("near", "Whether the setting is within the indifference zone of the best, at 95 % confidence: `yes` or `no`."),
+    note_column(
+        "near",
+        "Whether the setting is within the indifference zone of the best, at 95 % confidence: `yes` or `no`.",
+    ),
 ];
 
 /// The recovery from the changes that the question is about.
@@ -177,7 +245,11 @@ pub const OF_RECOVERY: &[Definition] = &[
         "`recovered`, `not_recovered`, `unclear` (too few or too short runs to tell), `within_noise` (no significant gap) or \
          `never_began`.",
     ),
-    statistic("n", COUNT, "Pairs of runs, with and without the change, in which it began; of the first 1 000 replicates."),
+    statistic(
+        "n",
+        COUNT,
+        "Pairs of runs, with and without the change, in which it began; of the first 1 000 replicates.",
+    ),
     statistic(
         "recovery_days",
         DAYS_UNIT_RANGE,
@@ -189,7 +261,11 @@ pub const OF_RECOVERY: &[Definition] = &[
         "Mean gap, with the change less without it, on the day on which it is largest in size.",
     ),
     statistic("final_gap", DELTA_UNIT_RANGE, "Mean gap after `followed_days`."),
-    statistic("followed_days", DAYS_UNIT_RANGE, "Time after the beginning of the change that at least half of the pairs reach."),
+    statistic(
+        "followed_days",
+        DAYS_UNIT_RANGE,
+        "Time after the beginning of the change that at least half of the pairs reach.",
+    ),
 ];
 
 /// Runs without the rule that the question is about, against those with it.
@@ -235,14 +311,30 @@ pub const OF_BOXES: &[Definition] = &[
              points.",
     ),
     statistic("density_without", SHARE_UNIT, "Density of the box without this limit."),
-    statistic("coverage", SHARE_UNIT, "Share of cases that are inside the box, not counting cases in earlier boxes."),
-    statistic("density", SHARE_UNIT, "Share of the runs inside the box that are cases, among the searched points."),
+    statistic(
+        "coverage",
+        SHARE_UNIT,
+        "Share of cases that are inside the box, not counting cases in earlier boxes.",
+    ),
+    statistic(
+        "density",
+        SHARE_UNIT,
+        "Share of the runs inside the box that are cases, among the searched points.",
+    ),
     statistic("mass", SHARE_UNIT, "Share of all runs that are inside the box."),
     statistic("runs", COUNT, "Number of runs inside the box, among the searched points."),
     statistic("cases", COUNT, "Number of cases inside the box, among the searched points."),
-    statistic("p_search", SHARE_UNIT, "Probability of finding a box this distinct if the outcome depended on no axis."),
+    statistic(
+        "p_search",
+        SHARE_UNIT,
+        "Probability of finding a box this distinct if the outcome depended on no axis.",
+    ),
     statistic("held_runs", COUNT, "Number of runs inside the box, among the held-out points."),
-    statistic("held_density", SHARE_UNIT, "Share of the held-out runs inside the box that are cases."),
+    statistic(
+        "held_density",
+        SHARE_UNIT,
+        "Share of the held-out runs inside the box that are cases.",
+    ),
     statistic("held_low", SHARE_UNIT, "Lower end of the 95 % interval of the held-out density."),
     statistic("held_high", SHARE_UNIT, "Upper end of the 95 % interval of the held-out density."),
     statistic("held_coverage", SHARE_UNIT, "Coverage among the held-out points."),
@@ -250,9 +342,21 @@ pub const OF_BOXES: &[Definition] = &[
 
 /// The ways to boxes, a row per step.
 pub const OF_PEELING: &[Definition] = &[
-    key_column("box", COUNT, "Number of the box, from 1; a peeling trajectory that gave no box comes last."),
-    key_column("step", COUNT, "Number of the peeling step, from 0; at step 0 the box contains everything."),
-    statistic("coverage", SHARE_UNIT, "Share of cases that are inside the box, not counting cases in earlier boxes."),
+    key_column(
+        "box",
+        COUNT,
+        "Number of the box, from 1; a peeling trajectory that gave no box comes last.",
+    ),
+    key_column(
+        "step",
+        COUNT,
+        "Number of the peeling step, from 0; at step 0 the box contains everything.",
+    ),
+    statistic(
+        "coverage",
+        SHARE_UNIT,
+        "Share of cases that are inside the box, not counting cases in earlier boxes.",
+    ),
     statistic("density", SHARE_UNIT, "Share of the runs inside the box that are cases."),
     statistic("mass", SHARE_UNIT, "Share of all runs that are inside the box."),
     statistic("runs", COUNT, "Number of runs inside the box."),

@@ -1,10 +1,12 @@
-//! `columns.csv`: the data dictionary for every table. Metrics come from their registry; other columns are defined in [`fixed_column_rows`].
+//! `columns.csv`: the data dictionary for every table. Metrics come from their registry; other
+//! columns are defined in [`fixed_column_rows`].
 
 pub(super) mod fixed;
 
 pub(crate) use fixed::OF_RECOVERY;
 pub use fixed::{
-    OF_BOXES, OF_CONTRASTS, OF_PEELING, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT, OF_WORST, column_names,
+    OF_BOXES, OF_CONTRASTS, OF_PEELING, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT,
+    OF_WORST, column_names,
 };
 
 use super::file_names::{RAW, RECOVERY, RUNS, SERIES, TIMING, WITHOUT_HONEST};
@@ -54,7 +56,9 @@ pub fn range(unit: Unit) -> &'static str {
     match unit {
         Unit::Share => "0 to 1",
         Unit::YesNo => "0 or 1",
-        Unit::Days | Unit::Hours | Unit::Count | Unit::PerMonth | Unit::Money | Unit::Distance => "0 and up",
+        Unit::Days | Unit::Hours | Unit::Count | Unit::PerMonth | Unit::Money | Unit::Distance => {
+            "0 and up"
+        }
         Unit::MeritPerMonth | Unit::Score => "any",
     }
 }
@@ -66,7 +70,10 @@ pub fn unit_of(word: &str) -> Option<Unit> {
 
 /// The direction that a word of the table means.
 pub fn direction_of(word: &str) -> Better {
-    [Better::Up, Better::Down].into_iter().find(|known| direction(*known) == word).unwrap_or(Better::Neither)
+    [Better::Up, Better::Down]
+        .into_iter()
+        .find(|known| direction(*known) == word)
+        .unwrap_or(Better::Neither)
 }
 
 type Row = [String; 7];
@@ -79,10 +86,14 @@ pub fn columns(scenario: &Scenario, raw: bool) -> Vec<u8> {
 /// The table for runs of a scenario that record these metrics.
 pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool) -> Vec<u8> {
     let mut rows = vec![HEADER.map(str::to_owned)];
-    for (file, part) in [(RUNS, OF_RUNS), (SERIES, OF_SERIES), (SUMMARY, OF_SUMMARY), (TIMING, OF_TIMING)] {
+    for (file, part) in
+        [(RUNS, OF_RUNS), (SERIES, OF_SERIES), (SUMMARY, OF_SUMMARY), (TIMING, OF_TIMING)]
+    {
         rows.extend(fixed_column_rows(file, part));
     }
-    let count = |&(name, definition)| [STAGES, name, COUNT[0], "", definition, COUNT[1], "statistic"].map(str::to_owned);
+    let count = |&(name, definition)| {
+        [STAGES, name, COUNT[0], "", definition, COUNT[1], "statistic"].map(str::to_owned)
+    };
     rows.extend(fixed_column_rows(STAGES, OF_STAGES).chain(StageCounts::COLUMNS.iter().map(count)));
     if !scenario.without.is_empty() {
         rows.extend(fixed_column_rows(WITHOUT, OF_WITHOUT));
@@ -104,12 +115,23 @@ pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool
 fn raw_series_rows<'c>(dated: impl Iterator<Item = &'c Column>) -> impl Iterator<Item = Row> {
     let at_date = |column: &Column| {
         let [_, id, unit, direction, definition, range, role] = metric_row(column);
-        [RAW.to_owned(), id, unit, direction, definition + " Value at the reporting date.", range, role]
+        [
+            RAW.to_owned(),
+            id,
+            unit,
+            direction,
+            definition + " Value at the reporting date.",
+            range,
+            role,
+        ]
     };
     fixed_column_rows(RAW, OF_RAW).chain(dated.map(at_date).collect::<Vec<Row>>())
 }
 
-fn fixed_column_rows(file: &'static str, columns: &'static [Definition]) -> impl Iterator<Item = Row> {
+fn fixed_column_rows(
+    file: &'static str,
+    columns: &'static [Definition],
+) -> impl Iterator<Item = Row> {
     columns.iter().map(move |Definition { name, role, unit, range, definition }| {
         [file, name, unit, "", definition, range, role].map(str::to_owned)
     })
@@ -117,17 +139,21 @@ fn fixed_column_rows(file: &'static str, columns: &'static [Definition]) -> impl
 
 fn metric_row(column: &Column) -> Row {
     let (unit, range) = (unit(column.unit), range(column.unit));
-    [RUNS, &column.id, unit, direction(column.better), &column.definition, range, "metric"].map(str::to_owned)
+    [RUNS, &column.id, unit, direction(column.better), &column.definition, range, "metric"]
+        .map(str::to_owned)
 }
 
-/// The table for a sweep: its rows, summaries and series have a column per axis; `raw` as for [`columns`].
+/// The table for a sweep: its rows, summaries and series have a column per axis; `raw` as for
+/// [`columns`].
 pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
     let mut rows = vec![HEADER.map(str::to_owned), point_column_row(POINTS)];
     rows.extend(axis_rows(plan, POINTS, |_| true));
     if plan.has_seeds() {
-        const SEED_COLUMN_DEFINITION: &str =
-            "Seed of the world: points with the same seed use common random numbers. `run --seed` reproduces its rows.";
-        rows.push([POINTS, SEED, "", "", SEED_COLUMN_DEFINITION, "whole, 0 and up", "dice"].map(str::to_owned));
+        const SEED_COLUMN_DEFINITION: &str = "Seed of the world: points with the same seed use common random numbers. `run --seed` reproduces its rows.";
+        rows.push(
+            [POINTS, SEED, "", "", SEED_COLUMN_DEFINITION, "whole, 0 and up", "dice"]
+                .map(str::to_owned),
+        );
     }
     rows.extend(fixed_column_rows(RUNS, OF_RUNS));
     rows.extend(axis_rows(plan, RUNS, |_| true));
@@ -138,7 +164,18 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
         rows.extend(fixed_column_rows(file, part));
     }
     if !plan.rows_are_points() {
-        rows.push(["design.csv", "row", "count", "", "Row of the design, from 0.", "whole, 0 and up", "key"].map(str::to_owned));
+        rows.push(
+            [
+                "design.csv",
+                "row",
+                "count",
+                "",
+                "Row of the design, from 0.",
+                "whole, 0 and up",
+                "key",
+            ]
+            .map(str::to_owned),
+        );
         let of_row = "Design point of the row; rows with the same values share a point.";
         rows.push(["design.csv", "point", "", "", of_row, "text", "key"].map(str::to_owned));
     }
@@ -146,7 +183,8 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
         rows.extend(axis_rows(plan, file, |axis| axis.role == Role::Lever));
         rows.extend(fixed_column_rows(file, part).chain(fixed_column_rows(file, more)));
     }
-    for (file, part) in [("boxes.csv", OF_BOXES), ("peeling.csv", OF_PEELING), (TIMING, OF_TIMING)] {
+    for (file, part) in [("boxes.csv", OF_BOXES), ("peeling.csv", OF_PEELING), (TIMING, OF_TIMING)]
+    {
         rows.extend(fixed_column_rows(file, part));
     }
     rows.extend(plan.columns.iter().map(metric_row));
@@ -157,8 +195,7 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
 }
 
 fn point_column_row(file: &str) -> Row {
-    const POINT_COLUMN_DEFINITION: &str =
-        "First digits of the hash of the scenario at the point with its seed: the same point has the same id everywhere.";
+    const POINT_COLUMN_DEFINITION: &str = "First digits of the hash of the scenario at the point with its seed: the same point has the same id everywhere.";
     [file, "point", "", "", POINT_COLUMN_DEFINITION, "text", "key"].map(str::to_owned)
 }
 
@@ -167,11 +204,18 @@ fn axis_rows(plan: &Plan, file: &str, wanted: impl Fn(&AxisHead) -> bool) -> Vec
     let row = |(place, axis): (usize, &AxisHead)| {
         let mut seen = BTreeSet::new();
         let values = plan.points.iter().map(|point| point.values[place].as_str());
-        let values: Vec<&str> = values.filter(|value| seen.insert(*value)).take(MAX_LISTED_VALUES + 1).collect();
-        let numbers: Option<Vec<(Scale, f64)>> = plan.points.iter().map(|point| quantity(&point.values[place])).collect();
+        let values: Vec<&str> =
+            values.filter(|value| seen.insert(*value)).take(MAX_LISTED_VALUES + 1).collect();
+        let numbers: Option<Vec<(Scale, f64)>> =
+            plan.points.iter().map(|point| quantity(&point.values[place])).collect();
         let (unit, range) = unit_and_range(&values, numbers.as_deref());
-        let guard = if values.iter().any(|value| guarded(value) != *value) { FORMULA_GUARD_NOTE } else { "" };
-        let definition = format!("{}: the value at this path of the scenario.{guard}", axis.role.word());
+        let guard = if values.iter().any(|value| guarded(value) != *value) {
+            FORMULA_GUARD_NOTE
+        } else {
+            ""
+        };
+        let definition =
+            format!("{}: the value at this path of the scenario.{guard}", axis.role.word());
         [file, &axis.path, unit, "", &definition, &range, axis.role.word()].map(str::to_owned)
     };
     plan.axes.iter().enumerate().filter(|(_, axis)| wanted(axis)).map(row).collect()
@@ -187,7 +231,10 @@ const MAX_LISTED_VALUES: usize = 12;
 /// Unit and range of an axis.
 fn unit_and_range(values: &[&str], numbers: Option<&[(Scale, f64)]>) -> (&'static str, String) {
     let Some(numbers) = numbers else {
-        return ("", if values.len() > MAX_LISTED_VALUES { "text".to_owned() } else { values.join(" | ") });
+        return (
+            "",
+            if values.len() > MAX_LISTED_VALUES { "text".to_owned() } else { values.join(" | ") },
+        );
     };
     let unit = numbers.first().map_or("", |(scale, _)| scale.word());
     if values.len() <= MAX_LISTED_VALUES {
@@ -204,8 +251,11 @@ mod tests {
 
     #[test]
     fn no_column_has_two_meanings() {
-        let registry = Columns::of(&Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario"));
-        let ids: Vec<String> = column_names(OF_RUNS).chain(registry.all().map(|column| column.id.clone())).collect();
+        let registry = Columns::of(
+            &Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario"),
+        );
+        let ids: Vec<String> =
+            column_names(OF_RUNS).chain(registry.all().map(|column| column.id.clone())).collect();
         assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len());
     }
 
@@ -223,7 +273,8 @@ mod tests {
     #[test]
     fn an_axis_says_its_unit_and_its_values() {
         let read = |values: &[&'static str]| {
-            let numbers: Option<Vec<(Scale, f64)>> = values.iter().map(|value| quantity(value)).collect();
+            let numbers: Option<Vec<(Scale, f64)>> =
+                values.iter().map(|value| quantity(value)).collect();
             unit_and_range(values, numbers.as_deref())
         };
         assert_eq!(read(&["24 hours", "7 days"]), ("days", "24 hours | 7 days".to_owned()));

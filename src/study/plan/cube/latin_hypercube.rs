@@ -1,12 +1,15 @@
-//! Latin hypercube: every axis is cut into as many equal slices as there are samples, and each slice holds exactly one.
+//! Latin hypercube: every axis is cut into as many equal slices as there are samples, and each
+//! slice holds exactly one.
 
 use super::{Sample, Source};
 use folkmoot_base::random::{Key, Purpose};
 
-/// `n` samples, one in each of the `n` slices of every axis, in random order and at a random place within the slice.
+/// `n` samples, one in each of the `n` slices of every axis, in random order and at a random place
+/// within the slice.
 ///
 /// # Source
-/// McKay, Beckman and Conover, "A comparison of three methods for selecting values of input variables" (1979).
+/// McKay, Beckman and Conover, "A comparison of three methods for selecting values of input
+/// variables" (1979).
 pub fn latin_hypercube(n: usize, source: &Source) -> Vec<Sample> {
     let random = source.design_rng();
     let mut samples = vec![Vec::with_capacity(source.paths.len()); n];
@@ -31,7 +34,8 @@ mod tests {
         for n in [1, 2, 7, 100] {
             let samples = latin_hypercube(n, &Source { seed: 1, paths: vec!["a", "b", "c"] });
             for axis in 0..3 {
-                let mut slices: Vec<usize> = samples.iter().map(|sample| (sample[axis] * n as f64) as usize).collect();
+                let mut slices: Vec<usize> =
+                    samples.iter().map(|sample| (sample[axis] * n as f64) as usize).collect();
                 slices.sort_unstable();
                 assert_eq!(slices, (0..n).collect::<Vec<usize>>());
             }
@@ -42,7 +46,9 @@ mod tests {
     fn axes_are_shuffled_apart() {
         let samples = latin_hypercube(50, &Source { seed: 1, paths: vec!["a", "b"] });
         let mean = 0.5;
-        let covariance: f64 = samples.iter().map(|sample| (sample[0] - mean) * (sample[1] - mean)).sum::<f64>() / 50.0;
+        let covariance: f64 =
+            samples.iter().map(|sample| (sample[0] - mean) * (sample[1] - mean)).sum::<f64>()
+                / 50.0;
         // Correlation within four standard errors of 0; the variance of a uniform number is 1/12.
         assert!((12.0 * covariance).abs() < 4.0 / 50.0_f64.sqrt(), "{covariance}");
     }

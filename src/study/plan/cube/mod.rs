@@ -1,7 +1,8 @@
 //! Points of the unit cube: how a design spreads its samples over axes, whatever the axes are.
 //!
-//! Each sample is one number strictly between 0 and 1 per axis; the axis turns it into a value. Draws are addressed by the axis'
-//! own path, so that an axis added later moves no sample of another.
+//! Each sample is one number strictly between 0 and 1 per axis; the axis turns it into a value.
+//! Draws are addressed by the axis' own path, so that an axis added later moves no sample of
+//! another.
 
 mod latin_hypercube;
 mod morris;
@@ -39,7 +40,10 @@ impl Source<'_> {
 /// `n` samples, each axis drawn independently.
 pub fn random(n: usize, source: &Source) -> Vec<Sample> {
     let dice = source.design_rng();
-    let mut streams: Vec<_> = source.axis_rng_keys().map(|key| dice.stream(Purpose::Design, key, Key::of("random"), 0)).collect();
+    let mut streams: Vec<_> = source
+        .axis_rng_keys()
+        .map(|key| dice.stream(Purpose::Design, key, Key::of("random"), 0))
+        .collect();
     (0..n).map(|_| streams.iter_mut().map(|stream| stream.uniform()).collect()).collect()
 }
 
@@ -49,10 +53,16 @@ mod tests {
 
     #[test]
     fn an_axis_added_later_moves_no_sample_of_another() {
-        let (few, more) = (Source { seed: 3, paths: vec!["a", "b"] }, Source { seed: 3, paths: vec!["a", "new", "b"] });
+        let (few, more) = (
+            Source { seed: 3, paths: vec!["a", "b"] },
+            Source { seed: 3, paths: vec!["a", "new", "b"] },
+        );
         for design in [random, latin_hypercube] {
             for (few, more) in design(16, &few).iter().zip(design(16, &more)) {
-                assert_eq!([few[0].to_bits(), few[1].to_bits()], [more[0].to_bits(), more[2].to_bits()]);
+                assert_eq!(
+                    [few[0].to_bits(), few[1].to_bits()],
+                    [more[0].to_bits(), more[2].to_bits()]
+                );
             }
         }
     }

@@ -1,5 +1,6 @@
-//! Sobol' points, which fill the cube more evenly than random ones, scrambled so that repeated designs differ only randomly; and
-//! Saltelli's design for sensitivity indices, which is built from them.
+//! Sobol' points, which fill the cube more evenly than random ones, scrambled so that repeated
+//! designs differ only randomly; and Saltelli's design for sensitivity indices, which is built from
+//! them.
 
 use super::{Sample, Source};
 use folkmoot_base::random::{Key, Purpose};
@@ -10,10 +11,12 @@ pub const MAX_SOBOL_DIMENSIONS: usize = 40;
 /// Bits of a coordinate.
 const COORDINATE_BITS: usize = 32;
 
-/// Degree and inner coefficients of a primitive polynomial, and the first direction numbers; from the second axis on.
+/// Degree and inner coefficients of a primitive polynomial, and the first direction numbers; from
+/// the second axis on.
 ///
 /// # Source
-/// Joe and Kuo, "Constructing Sobol sequences with better two-dimensional projections" (2008), `new-joe-kuo-6.21201`.
+/// Joe and Kuo, "Constructing Sobol sequences with better two-dimensional projections" (2008),
+/// `new-joe-kuo-6.21201`.
 const JOE_KUO_TABLE: [(u32, &[u32]); MAX_SOBOL_DIMENSIONS - 1] = [
     (0, &[1]),
     (1, &[1, 3]),
@@ -62,13 +65,15 @@ const JOE_KUO_TABLE: [(u32, &[u32]); MAX_SOBOL_DIMENSIONS - 1] = [
 /// For more than [`MAX_SOBOL_DIMENSIONS`] axes.
 ///
 /// # Source
-/// Sobol' (1967); Owen's nested uniform scrambling, "Randomly permuted (t,m,s)-nets and (t,s)-sequences" (1995).
+/// Sobol' (1967); Owen's nested uniform scrambling, "Randomly permuted (t,m,s)-nets and
+/// (t,s)-sequences" (1995).
 pub fn sobol(n: usize, source: &Source) -> Vec<Sample> {
     let keys: Vec<Key> = source.axis_rng_keys().collect();
     scrambled_points(n, &keys, source)
 }
 
-/// Saltelli's design: for each of `n` base samples `A`, then `A` with one axis after the other from `B`, then `B`.
+/// Saltelli's design: for each of `n` base samples `A`, then `A` with one axis after the other from
+/// `B`, then `B`.
 ///
 /// # Panics
 /// For more than half of [`MAX_SOBOL_DIMENSIONS`] axes.
@@ -77,7 +82,8 @@ pub fn sobol(n: usize, source: &Source) -> Vec<Sample> {
 /// Saltelli et al., "Variance based sensitivity analysis of model output" (2010).
 pub fn saltelli(n: usize, source: &Source) -> Vec<Sample> {
     let axes = source.paths.len();
-    let keys: Vec<Key> = source.axis_rng_keys().chain(source.axis_rng_keys().map(|key| key.nth(1))).collect();
+    let keys: Vec<Key> =
+        source.axis_rng_keys().chain(source.axis_rng_keys().map(|key| key.nth(1))).collect();
     scrambled_points(n, &keys, source).iter().flat_map(|both| saltelli_block(both, axes)).collect()
 }
 
@@ -109,7 +115,10 @@ fn scrambled_points(n: usize, keys: &[Key], source: &Source) -> Vec<Sample> {
 
 /// The directions of an axis, highest bit first.
 fn direction_numbers(dimension: usize) -> [u32; COORDINATE_BITS] {
-    assert!(dimension < MAX_SOBOL_DIMENSIONS, "the table of directions has {MAX_SOBOL_DIMENSIONS} axes");
+    assert!(
+        dimension < MAX_SOBOL_DIMENSIONS,
+        "the table of directions has {MAX_SOBOL_DIMENSIONS} axes"
+    );
     if dimension == 0 {
         return std::array::from_fn(|bit| 1 << (COORDINATE_BITS - 1 - bit));
     }
@@ -157,7 +166,8 @@ mod tests {
 
     #[test]
     fn the_first_points_are_those_of_the_literature() {
-        // The points of SciPy's `qmc.Sobol(d, scramble=False)`, put from Gray code into the order of their index.
+        // The points of SciPy's `qmc.Sobol(d, scramble=False)`, put from Gray code into the order
+        // of their index.
         assert_eq!(eighths(0), [0, 4, 2, 6, 1, 5, 3, 7]);
         assert_eq!(eighths(1), [0, 4, 6, 2, 5, 1, 3, 7]);
         assert_eq!(eighths(2), [0, 4, 6, 2, 3, 7, 5, 1]);
@@ -187,7 +197,9 @@ mod tests {
     fn boxes_of_two_axes_hold_their_share_of_points() {
         let samples = sobol(256, &source(2));
         let mut boxes = [0; 256];
-        samples.iter().for_each(|sample| boxes[(sample[0] * 16.0) as usize * 16 + (sample[1] * 16.0) as usize] += 1);
+        samples.iter().for_each(|sample| {
+            boxes[(sample[0] * 16.0) as usize * 16 + (sample[1] * 16.0) as usize] += 1
+        });
         assert!(boxes.iter().all(|&held| held == 1), "{boxes:?}");
     }
 
@@ -198,15 +210,20 @@ mod tests {
 
     #[test]
     fn without_chance_the_rows_are_those_of_salib() {
-        // SALib 1.6.0, sample.sobol(problem, n, calc_second_order=False, scramble=False) in units of 1/8, a row as the digits of a
-        // number; its points come in the order of their Gray code. All rows of two axes, the last two blocks of three.
+        // SALib 1.6.0, sample.sobol(problem, n, calc_second_order=False, scramble=False) in units
+        // of 1/8, a row as the digits of a number; its points come in the order of their Gray code.
+        // All rows of two axes, the last two blocks of three.
         let rows = |n: u64, axes: usize| {
             let of = |point: u64| {
                 let gray = point ^ (point >> 1);
-                let place = |dimension| f64::from(coordinate(gray, &direction_numbers(dimension))) / 4_294_967_296.0 * 8.0;
+                let place = |dimension| {
+                    f64::from(coordinate(gray, &direction_numbers(dimension))) / 4_294_967_296.0
+                        * 8.0
+                };
                 saltelli_block(&(0..2 * axes).map(place).collect::<Vec<f64>>(), axes)
             };
-            let digits = |row: Vec<f64>| row.iter().fold(0, |number, place| 10 * number + *place as u32);
+            let digits =
+                |row: Vec<f64>| row.iter().fold(0, |number, place| 10 * number + *place as u32);
             (0..n).flat_map(of).map(digits).collect::<Vec<u32>>()
         };
         assert_eq!(rows(4, 2), [0, 0, 0, 0, 44, 44, 44, 44, 62, 22, 62, 22, 26, 66, 26, 66]);

@@ -24,9 +24,11 @@ impl Scale {
         if max > 0.0 && whole >= 1.0 { Scale { max, ..scale } } else { scale }
     }
 
-    /// The scale that ends with `max` months and counts in parts or multiples of years, with at most `most` steps.
+    /// The scale that ends with `max` months and counts in parts or multiples of years, with at
+    /// most `most` steps.
     pub fn months(max: f64, most: u32) -> Scale {
-        const MONTH_TICK_STEPS: [f64; 10] = [1.0, 2.0, 3.0, 6.0, 12.0, 24.0, 60.0, 120.0, 240.0, 600.0];
+        const MONTH_TICK_STEPS: [f64; 10] =
+            [1.0, 2.0, 3.0, 6.0, 12.0, 24.0, 60.0, 120.0, 240.0, 600.0];
         let fits = |step: &f64| step * f64::from(most) >= max;
         let step = MONTH_TICK_STEPS.into_iter().find(fits).unwrap_or(1200.0);
         // Two years of 365 days end a little before their last month.
@@ -51,8 +53,8 @@ impl Scale {
         Scale { step, min: 0.0, max: max.max(step * steps) }
     }
 
-    /// The scale that reaches a round number from `max` on and begins at `min` itself where that is below 0, with about `most`
-    /// steps.
+    /// The scale that reaches a round number from `max` on and begins at `min` itself where that is
+    /// below 0, with about `most` steps.
     pub fn between(min: f64, max: f64, most: u32) -> Scale {
         if min.is_nan() || min >= 0.0 {
             return Scale::from_zero(max, most);
@@ -94,7 +96,8 @@ pub struct AxisRange {
 }
 
 impl AxisRange {
-    /// The stretch that holds these numbers with a little room at both ends, as a part of its length.
+    /// The stretch that holds these numbers with a little room at both ends, as a part of its
+    /// length.
     pub fn covering(values: impl Iterator<Item = f64> + Clone, room: f64) -> AxisRange {
         let low = values.clone().fold(f64::INFINITY, f64::min);
         let high = values.fold(f64::NEG_INFINITY, f64::max);
@@ -114,11 +117,19 @@ impl AxisRange {
     pub fn ticks(&self, most: u32) -> Vec<(f64, String)> {
         let step = Scale::from_zero(self.high - self.low, most).step;
         let places = decimal_places(step);
-        multiples_in_range(self.low, self.high, step).map(|value| (value, number::with_places(value, places))).collect()
+        multiples_in_range(self.low, self.high, step)
+            .map(|value| (value, number::with_places(value, places)))
+            .collect()
     }
 
     /// Draws a vertical grid line at each tick, with its label and `unit` below the frame.
-    pub fn draw_x_grid(&self, canvas: &mut Canvas, frame: Frame, ticks: impl IntoIterator<Item = (f64, String)>, unit: &str) {
+    pub fn draw_x_grid(
+        &self,
+        canvas: &mut Canvas,
+        frame: Frame,
+        ticks: impl IntoIterator<Item = (f64, String)>,
+        unit: &str,
+    ) {
         for (value, label) in ticks {
             let x = self.at(value, frame.left, frame.right);
             canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, GRID);
@@ -129,8 +140,11 @@ impl AxisRange {
 
 /// The fewest digits after the point that write a step as it is.
 fn decimal_places(step: f64) -> usize {
-    let exact =
-        |places: &usize| format!("{step:.places$}").parse::<f64>().is_ok_and(|written| (written - step).abs() < 1e-6 * step);
+    let exact = |places: &usize| {
+        format!("{step:.places$}")
+            .parse::<f64>()
+            .is_ok_and(|written| (written - step).abs() < 1e-6 * step)
+    };
     (0..12).find(exact).unwrap_or(12)
 }
 
@@ -151,7 +165,12 @@ pub fn draw_y_axis(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str)
     draw_y_grid(canvas, frame, scale);
     for (value, label) in scale.ticks() {
         let y = scale.at(value, frame.bottom, frame.top);
-        canvas.text(&format!("{label}{unit}"), (frame.left - 7.0, y - SMALL * 0.55), Anchor::Right, NOTE);
+        canvas.text(
+            &format!("{label}{unit}"),
+            (frame.left - 7.0, y - SMALL * 0.55),
+            Anchor::Right,
+            NOTE,
+        );
     }
 }
 
@@ -174,8 +193,17 @@ mod tests {
 
     #[test]
     fn round_numbers_lie_within_a_range_far_from_zero() {
-        let labels = |low, high| AxisRange { low, high }.ticks(5).into_iter().map(|(_, label)| label).collect::<Vec<String>>();
-        assert_eq!(labels(1003.0, 1098.0), ["1\u{a0}020", "1\u{a0}040", "1\u{a0}060", "1\u{a0}080"]);
+        let labels = |low, high| {
+            AxisRange { low, high }
+                .ticks(5)
+                .into_iter()
+                .map(|(_, label)| label)
+                .collect::<Vec<String>>()
+        };
+        assert_eq!(
+            labels(1003.0, 1098.0),
+            ["1\u{a0}020", "1\u{a0}040", "1\u{a0}060", "1\u{a0}080"]
+        );
         assert_eq!(labels(-0.3, 0.55), ["\u{2212}0.2", "0.0", "0.2", "0.4"]);
         assert_eq!(labels(0.2, 0.8), ["0.2", "0.4", "0.6", "0.8"]);
     }
@@ -188,14 +216,25 @@ mod tests {
         assert_eq!(labels(0.04, 5), ["0.00", "0.01", "0.02", "0.03", "0.04"]);
         assert_eq!(labels(12.0, 5), ["0.0", "2.5", "5.0", "7.5", "10.0", "12.5"]);
         assert_eq!(labels(0.0, 4), labels(1.0, 4));
-        assert_eq!(labels(4e7, 4), ["0\u{a0}M", "10\u{a0}M", "20\u{a0}M", "30\u{a0}M", "40\u{a0}M"]);
+        assert_eq!(
+            labels(4e7, 4),
+            ["0\u{a0}M", "10\u{a0}M", "20\u{a0}M", "30\u{a0}M", "40\u{a0}M"]
+        );
         let both = Scale::between(-0.6, 0.9, 3);
-        assert_eq!(both.ticks().map(|(_, label)| label).collect::<Vec<String>>(), ["\u{2212}0.5", "0.0", "0.5", "1.0"]);
+        assert_eq!(
+            both.ticks().map(|(_, label)| label).collect::<Vec<String>>(),
+            ["\u{2212}0.5", "0.0", "0.5", "1.0"]
+        );
         assert_eq!((both.at(-0.6, 10.0, 40.0), both.at(1.0, 10.0, 40.0)), (10.0, 40.0));
         assert!(Scale::between(-2.0, -1.0, 4).max.abs() < 1e-12);
-        let days: Vec<String> = Scale::ending_at(730.0, 10).ticks().map(|(_, label)| label).collect();
-        assert_eq!((days.len(), days[7].as_str(), Scale::ending_at(730.0, 10).max), (8, "700", 730.0));
-        let months: Vec<String> = Scale::months(730.0 / 30.4375, 10).ticks().map(|(_, label)| label).collect();
+        let days: Vec<String> =
+            Scale::ending_at(730.0, 10).ticks().map(|(_, label)| label).collect();
+        assert_eq!(
+            (days.len(), days[7].as_str(), Scale::ending_at(730.0, 10).max),
+            (8, "700", 730.0)
+        );
+        let months: Vec<String> =
+            Scale::months(730.0 / 30.4375, 10).ticks().map(|(_, label)| label).collect();
         assert_eq!(months, ["0", "3", "6", "9", "12", "15", "18", "21", "24"]);
         for max in [1e-9, 0.3, 1.0, 9.99, 10.0, 1e7] {
             let scale = Scale::from_zero(max, 5);

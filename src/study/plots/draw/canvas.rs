@@ -1,8 +1,8 @@
 //! The drawing surface, in points from the upper left corner.
 //!
 //! # Why
-//! plotters rounds every SVG coordinate to a whole unit, which makes curves visibly stepped. So everything is drawn ten times
-//! as large and the view box scales it down.
+//! plotters rounds every SVG coordinate to a whole unit, which makes curves visibly stepped. So
+//! everything is drawn ten times as large and the view box scales it down.
 
 use super::dashes::strokes;
 use super::frame::Frame;
@@ -12,8 +12,8 @@ use folkmoot_base::format;
 use folkmoot_base::text::{shortened, visible, visible_lines};
 use plotters::coord::Shift;
 use plotters::prelude::{
-    Circle, DrawingArea, DrawingAreaErrorKind, FontStyle, IntoDrawingArea, IntoFont, PathElement, Polygon, Rectangle, SVGBackend,
-    ShapeStyle, Text, TextStyle,
+    Circle, DrawingArea, DrawingAreaErrorKind, FontStyle, IntoDrawingArea, IntoFont, PathElement,
+    Polygon, Rectangle, SVGBackend, ShapeStyle, Text, TextStyle,
 };
 use plotters::style::text_anchor::{HPos, Pos, VPos};
 use plotters::style::{Color, RGBAColor};
@@ -26,14 +26,16 @@ pub const SCALE: f64 = 10.0;
 /// plotters writes this part of a font's size into the file.
 const FONT_SIZE_FACTOR: f64 = 1.0 / 1.24;
 
-/// plotters measures a font by its height from the lowest to the highest stroke; this is that height over the size.
+/// plotters measures a font by its height from the lowest to the highest stroke; this is that
+/// height over the size.
 const FONT_HEIGHT_PER_EM: f64 = 1.362;
 
 /// Letters that a text has in a picture at most.
 const MAX_TEXT_CHARS: usize = 1500;
 
 /// The typeface, regular and bold.
-pub const FONTS: [&[u8]; 2] = [include_bytes!("../font/OpenSans-Regular.ttf"), include_bytes!("../font/OpenSans-Bold.ttf")];
+pub const FONTS: [&[u8]; 2] =
+    [include_bytes!("../font/OpenSans-Regular.ttf"), include_bytes!("../font/OpenSans-Bold.ttf")];
 
 /// Which side of a text its position is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,11 +59,17 @@ pub fn svg_description(caption: &[String], command: &str) -> String {
     format!("{} Again: {command}", caption.join(" "))
 }
 
-/// Draws on a new white sheet of this size, points. `title` and `text` say what it shows to those who cannot see it.
+/// Draws on a new white sheet of this size, points. `title` and `text` say what it shows to those
+/// who cannot see it.
 ///
 /// # Errors
 /// When a shape or a text cannot be drawn.
-pub fn render_svg(size: (f64, f64), title: &str, text: &str, draw: impl FnOnce(&mut Canvas)) -> Result<String, Error> {
+pub fn render_svg(
+    size: (f64, f64),
+    title: &str,
+    text: &str,
+    draw: impl FnOnce(&mut Canvas),
+) -> Result<String, Error> {
     register_fonts();
     let mut svg = String::new();
     let units = ((size.0 * SCALE) as u32, (size.1 * SCALE) as u32);
@@ -73,12 +81,17 @@ pub fn render_svg(size: (f64, f64), title: &str, text: &str, draw: impl FnOnce(&
     canvas.record_error(presented);
     let wrong = canvas.draw_error.take();
     drop(canvas);
-    wrong.map_or_else(|| Ok(finish_svg(&svg, size, units, title, text)), |what| Err(Error::Picture(what)))
+    wrong.map_or_else(
+        || Ok(finish_svg(&svg, size, units, title, text)),
+        |what| Err(Error::Picture(what)),
+    )
 }
 
 /// Returns whether an SVG from [`render_svg`] fits on a page.
 pub fn fits_page(svg: &str) -> bool {
-    let height = svg.split_once("height=\"").and_then(|(_, rest)| rest.split_once('"')?.0.parse::<f64>().ok());
+    let height = svg
+        .split_once("height=\"")
+        .and_then(|(_, rest)| rest.split_once('"')?.0.parse::<f64>().ok());
     height.is_some_and(|height| height <= MAX_HEIGHT)
 }
 
@@ -86,7 +99,9 @@ pub fn fits_page(svg: &str) -> bool {
 ///
 /// # Errors
 /// When a version cannot be drawn.
-pub fn first_fitting(versions: impl Iterator<Item = Result<String, Error>>) -> Result<Option<String>, Error> {
+pub fn first_fitting(
+    versions: impl Iterator<Item = Result<String, Error>>,
+) -> Result<Option<String>, Error> {
     let mut last = None;
     for version in versions {
         if fits_page(last.insert(version?)) {
@@ -100,7 +115,8 @@ pub fn first_fitting(versions: impl Iterator<Item = Result<String, Error>>) -> R
 fn finish_svg(svg: &str, size: (f64, f64), units: (u32, u32), title: &str, text: &str) -> String {
     let old = format!("width=\"{}\" height=\"{}\"", units.0, units.1);
     let new = format!("role=\"img\" width=\"{}\" height=\"{}\"", size.0, size.1);
-    let words = format!("<title>{}</title>\n<desc>{}</desc>\n", escape_xml(title), escape_xml(text));
+    let words =
+        format!("<title>{}</title>\n<desc>{}</desc>\n", escape_xml(title), escape_xml(text));
     svg.replacen(&old, &new, 1).replacen(">\n", &format!(">\n{words}"), 1)
 }
 
@@ -112,7 +128,8 @@ fn register_fonts() {
     static FONTS_REGISTERED: Once = Once::new();
     FONTS_REGISTERED.call_once(|| {
         for (style, bytes) in [FontStyle::Normal, FontStyle::Bold].into_iter().zip(FONTS) {
-            // A font that is built in is read by a test; without it, text would be measured wrongly, not lost.
+            // A font that is built in is read by a test; without it, text would be measured
+            // wrongly, not lost.
             let _ = plotters::style::register_font("sans-serif", style, bytes);
         }
     });
@@ -123,7 +140,9 @@ impl<'b> Canvas<'b> {
     pub fn draw_chart(
         &mut self,
         frame: Frame,
-        draw: impl FnOnce(&DrawingArea<SVGBackend<'b>, Shift>) -> Result<(), DrawingAreaErrorKind<std::io::Error>>,
+        draw: impl FnOnce(
+            &DrawingArea<SVGBackend<'b>, Shift>,
+        ) -> Result<(), DrawingAreaErrorKind<std::io::Error>>,
     ) {
         let size = to_svg_units((frame.right - frame.left, frame.bottom - frame.top));
         let drawn = draw(&self.area.clone().shrink(to_svg_units((frame.left, frame.top)), size));
@@ -154,17 +173,28 @@ impl<'b> Canvas<'b> {
 
     /// A filled rectangle.
     pub fn fill_box(&mut self, corner: (f64, f64), opposite: (f64, f64), ink: Ink) {
-        self.record_error(self.area.draw(&Rectangle::new([to_svg_units(corner), to_svg_units(opposite)], fill_style(ink))));
+        self.record_error(self.area.draw(&Rectangle::new(
+            [to_svg_units(corner), to_svg_units(opposite)],
+            fill_style(ink),
+        )));
     }
 
     /// The edge of a rectangle.
     pub fn outline(&mut self, corner: (f64, f64), opposite: (f64, f64), width: f64, ink: Ink) {
-        self.line(&[corner, (opposite.0, corner.1), opposite, (corner.0, opposite.1), corner], width, ink);
+        self.line(
+            &[corner, (opposite.0, corner.1), opposite, (corner.0, opposite.1), corner],
+            width,
+            ink,
+        );
     }
 
     /// A filled disc.
     pub fn dot(&mut self, centre: (f64, f64), radius: f64, ink: Ink) {
-        self.record_error(self.area.draw(&Circle::new(to_svg_units(centre), (radius * SCALE) as i32, fill_style(ink))));
+        self.record_error(self.area.draw(&Circle::new(
+            to_svg_units(centre),
+            (radius * SCALE) as i32,
+            fill_style(ink),
+        )));
     }
 
     /// One line of text; `at` is the side of its top.
@@ -216,8 +246,15 @@ pub fn width_of(text: &str, look: Font) -> f64 {
 /// Breaks text between words into lines no wider than `width`; a word that is wider is broken too.
 pub fn wrap_text(text: &str, width: f64, look: Font) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    let text = shortened(&visible_lines(text), MAX_TEXT_CHARS).split_ascii_whitespace().collect::<Vec<&str>>().join(" ");
-    for word in format::words(&text).into_iter().filter(|word| !word.is_empty()).flat_map(|word| break_word(word, width, look)) {
+    let text = shortened(&visible_lines(text), MAX_TEXT_CHARS)
+        .split_ascii_whitespace()
+        .collect::<Vec<&str>>()
+        .join(" ");
+    for word in format::words(&text)
+        .into_iter()
+        .filter(|word| !word.is_empty())
+        .flat_map(|word| break_word(word, width, look))
+    {
         match lines.last_mut() {
             Some(line) if width_of(&format!("{line} {word}"), look) <= width => {
                 line.push(' ');
@@ -299,11 +336,19 @@ mod tests {
     #[test]
     fn no_text_breaks_a_picture() {
         let long = "é".repeat(100_000);
-        for text in
-            ["a\u{1}b\u{1b}[31m", "\u{9b}\u{202e}\u{fffe}", "<script>&amp;]]>", "山田 👩‍🌾 Zoe\u{308}", "", "two\nlines", &long]
-        {
+        for text in [
+            "a\u{1}b\u{1b}[31m",
+            "\u{9b}\u{202e}\u{fffe}",
+            "<script>&amp;]]>",
+            "山田 👩‍🌾 Zoe\u{308}",
+            "",
+            "two\nlines",
+            &long,
+        ] {
             let svg = render_svg((200.0, 100.0), text, text, |canvas| {
-                wrap_text(text, 100.0, LOOK).iter().for_each(|line| canvas.text(line, (1.0, 1.0), Anchor::Left, LOOK));
+                wrap_text(text, 100.0, LOOK)
+                    .iter()
+                    .for_each(|line| canvas.text(line, (1.0, 1.0), Anchor::Left, LOOK));
                 canvas.text(text, (1.0, 1.0), Anchor::Middle, LOOK);
             });
             let svg = svg.unwrap_or_else(|error| panic!("{text:?}: {error}"));

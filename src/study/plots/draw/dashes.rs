@@ -2,7 +2,8 @@
 
 use folkmoot_base::math;
 
-/// Cuts a line through `points` into strokes; `dash` holds the lengths of strokes and gaps in turn, each above 0.
+/// Cuts a line through `points` into strokes; `dash` holds the lengths of strokes and gaps in turn,
+/// each above 0.
 pub fn strokes(points: &[(f64, f64)], dash: &[f64]) -> Vec<Vec<(f64, f64)>> {
     let mut lengths = dash.iter().copied().cycle().zip([true, false].into_iter().cycle());
     let Some((mut left, mut drawn)) = lengths.next() else { return vec![points.to_vec()] };
@@ -10,7 +11,8 @@ pub fn strokes(points: &[(f64, f64)], dash: &[f64]) -> Vec<Vec<(f64, f64)>> {
     let mut stroke: Vec<(f64, f64)> = points.first().copied().into_iter().collect();
     for ends in points.windows(2) {
         let (mut from, to) = (ends[0], ends[1]);
-        let mut length = math::sqrt((to.0 - from.0) * (to.0 - from.0) + (to.1 - from.1) * (to.1 - from.1));
+        let mut length =
+            math::sqrt((to.0 - from.0) * (to.0 - from.0) + (to.1 - from.1) * (to.1 - from.1));
         while length >= left {
             let part = left / length;
             from = (from.0 + part * (to.0 - from.0), from.1 + part * (to.1 - from.1));

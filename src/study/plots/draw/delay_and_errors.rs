@@ -22,7 +22,8 @@ const PANEL_HEIGHTS: [f64; 3] = [180.0, 190.0, 90.0];
 /// The picture of a story.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let is_capped = story.runs.ok > error_rates::DOTS as u64;
-    let dots = if is_capped { format!("the first {} runs", error_rates::DOTS) } else { "runs".to_owned() };
+    let dots =
+        if is_capped { format!("the first {} runs", error_rates::DOTS) } else { "runs".to_owned() };
     Page {
         finding: titles::errors(story),
         subject: "waits and wrong decisions",
@@ -33,7 +34,12 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
         ),
         rows: PANEL_HEIGHTS.map(panel::row).to_vec(),
         draw: Box::new(move |canvas, rows| {
-            let room = add_heading(canvas, rows[0], "How long do decisions take?", "each run has one value; bars count runs");
+            let room = add_heading(
+                canvas,
+                rows[0],
+                "How long do decisions take?",
+                "each run has one value; bars count runs",
+            );
             delays::draw(canvas, room, story);
             let note = "good proposals that were blocked, share of those submitted";
             let room = add_heading(canvas, rows[1], "What goes wrong?", note);
@@ -41,7 +47,8 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             let room = add_heading(canvas, rows[2], "How much is waiting?", "proposals open");
             let frame = Frame { left: room.left + Y_MARGIN, ..room };
             // No median: where few things wait it jumps between whole numbers.
-            let entries = [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most].map(LegendEntry::new);
+            let entries =
+                [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most].map(LegendEntry::new);
             legend::draw_right_aligned(canvas, (frame.right, frame.top - 25.0), &entries);
             ribbon::draw(canvas, frame, story.series(BACKLOG_METRIC), None, "no reporting date");
         }),

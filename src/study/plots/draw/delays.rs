@@ -1,4 +1,5 @@
-//! Panel: how long decisions take. One histogram over runs per delay, and under it the mean with its interval.
+//! Panel: how long decisions take. One histogram over runs per delay, and under it the mean with
+//! its interval.
 
 use super::axis::{Scale, along};
 use super::canvas::{Anchor, Canvas};
@@ -7,15 +8,21 @@ use super::style::{GREY, LIGHT_BLUE, NAME, NOTE, RED, SMALL, TEXT, VALUE};
 use super::{Story, interval_rows, number::Notation, panel};
 
 /// What is drawn, and what it is called.
-const DELAY_METRICS: [(&str, &str); 2] =
-    [("delay_median_days", "half of all decisions take no longer than"), ("delay_p90_days", "nine in ten take no longer than")];
+const DELAY_METRICS: [(&str, &str); 2] = [
+    ("delay_median_days", "half of all decisions take no longer than"),
+    ("delay_p90_days", "nine in ten take no longer than"),
+];
 
 /// Space for the interval under a histogram.
 const FOOTER_HEIGHT: f64 = 30.0;
 
 /// Draws it into the frame.
 pub fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
-    let longest = DELAY_METRICS.iter().flat_map(|(id, _)| story.kept.of(id)).flatten().fold(0.0, |a: f64, &b| a.max(b));
+    let longest = DELAY_METRICS
+        .iter()
+        .flat_map(|(id, _)| story.kept.of(id))
+        .flatten()
+        .fold(0.0, |a: f64, &b| a.max(b));
     if DELAY_METRICS.iter().all(|(id, _)| story.summary(id).is_none()) {
         return panel::draw_placeholder(canvas, frame, "no decision in any run");
     }
@@ -25,16 +32,29 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     let height = (frame.bottom - frame.top) / DELAY_METRICS.len() as f64;
     for (idx, (id, name)) in DELAY_METRICS.iter().enumerate() {
         let top = frame.top + idx as f64 * height;
-        draw_histogram(canvas, Frame { top, bottom: top + height, ..frame }, &scale, story, (id, name));
+        draw_histogram(
+            canvas,
+            Frame { top, bottom: top + height, ..frame },
+            &scale,
+            story,
+            (id, name),
+        );
     }
 }
 
-/// Width of a bar, days. Bars stand on multiples of it, and none is finer than a tick: delays are whole ticks.
+/// Width of a bar, days. Bars stand on multiples of it, and none is finer than a tick: delays are
+/// whole ticks.
 fn bin_width(scale: &Scale, story: &Story) -> f64 {
     (scale.step / 10.0).max(story.scenario.clock.days_per_tick())
 }
 
-fn draw_histogram(canvas: &mut Canvas, frame: Frame, scale: &Scale, story: &Story, (id, name): (&str, &str)) {
+fn draw_histogram(
+    canvas: &mut Canvas,
+    frame: Frame,
+    scale: &Scale,
+    story: &Story,
+    (id, name): (&str, &str),
+) {
     let values: Vec<f64> = story.kept.of(id).iter().flatten().copied().collect();
     let base = frame.bottom - FOOTER_HEIGHT;
     let tallest = base - frame.top - TEXT * 1.9;
@@ -43,10 +63,16 @@ fn draw_histogram(canvas: &mut Canvas, frame: Frame, scale: &Scale, story: &Stor
     let last = bars.len() - 1;
     values.iter().for_each(|value| bars[((value / width).round() as usize).min(last)] += 1);
     let most = bars.iter().copied().max().unwrap_or(0).max(1);
-    let edge = |place: f64| scale.at(place * width, frame.left, frame.right).clamp(frame.left, frame.right);
+    let edge = |place: f64| {
+        scale.at(place * width, frame.left, frame.right).clamp(frame.left, frame.right)
+    };
     for (idx, &count) in bars.iter().enumerate().filter(|(_, count)| **count > 0) {
         let top = base - tallest * count as f64 / most as f64;
-        canvas.fill_box((edge(idx as f64 - 0.5) + 0.4, top), (edge(idx as f64 + 0.5) - 0.4, base), LIGHT_BLUE);
+        canvas.fill_box(
+            (edge(idx as f64 - 0.5) + 0.4, top),
+            (edge(idx as f64 + 0.5) - 0.4, base),
+            LIGHT_BLUE,
+        );
     }
     canvas.line(&[(frame.left, base), (frame.right, base)], 0.6, GREY);
     canvas.text(name, (frame.left + 6.0, frame.top + 3.0), Anchor::Left, NAME);

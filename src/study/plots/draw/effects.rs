@@ -8,14 +8,17 @@
 //! ```
 //!
 //! # Why
-//! Metrics have different units, so they share a scale on which 1 is the spread between runs of one rule set. A long line is
-//! then a noticeable change; the numbers are printed beside it.
+//! Metrics have different units, so they share a scale on which 1 is the spread between runs of one
+//! rule set. A long line is then a noticeable change; the numbers are printed beside it.
 //!
 //! # Source
 //! Cohen, "Statistical Power Analysis for the Behavioral Sciences" (1988), 2.2.
 
 use super::canvas::{Anchor, Canvas, height_of, render_svg, svg_description, width_of, wrap_text};
-use super::style::{BLUE, GREY, GRID, HEAD, Ink, MARGIN, NAME, NOTE, PALE, RED, STRONG, TEXT, THICK, THIN, WHITE, WIDTH};
+use super::style::{
+    BLUE, GREY, GRID, HEAD, Ink, MARGIN, NAME, NOTE, PALE, RED, STRONG, TEXT, THICK, THIN, WHITE,
+    WIDTH,
+};
 use crate::error::Error;
 use crate::plots::{Effect, Picture};
 
@@ -40,22 +43,34 @@ pub fn draw(picture: &Picture, effects: &[Effect]) -> Result<String, Error> {
     let top = MARGIN + height_of(&title, HEAD) + 14.0;
     let foot = top + ROW_HEIGHT * effects.len().max(1) as f64 + 18.0;
     let height = foot + height_of(&caption, NOTE) + MARGIN - 6.0;
-    render_svg((WIDTH, height.ceil()), &picture.title, &svg_description(&caption, picture.command), |canvas| {
-        canvas.lines(&title, MARGIN - 8.0, HEAD);
-        draw_rows(canvas, effects, top, foot - 18.0);
-        canvas.lines(&caption, foot, NOTE);
-    })
+    render_svg(
+        (WIDTH, height.ceil()),
+        &picture.title,
+        &svg_description(&caption, picture.command),
+        |canvas| {
+            canvas.lines(&title, MARGIN - 8.0, HEAD);
+            draw_rows(canvas, effects, top, foot - 18.0);
+            canvas.lines(&caption, foot, NOTE);
+        },
+    )
 }
 
 fn draw_rows(canvas: &mut Canvas, rows: &[Effect], top: f64, bottom: f64) {
     if rows.is_empty() {
         return canvas.text("no metric differs in any run", (MARGIN, top), Anchor::Left, NAME);
     }
-    let widest = |of: fn(&Effect) -> &str| rows.iter().map(|row| width_of(of(row), STRONG)).fold(0.0, f64::max);
-    let (left, right) = (MARGIN + widest(|row| &row.name) + 18.0, WIDTH - MARGIN - widest(|row| &row.words) - 18.0);
+    let widest = |of: fn(&Effect) -> &str| {
+        rows.iter().map(|row| width_of(of(row), STRONG)).fold(0.0, f64::max)
+    };
+    let (left, right) =
+        (MARGIN + widest(|row| &row.name) + 18.0, WIDTH - MARGIN - widest(|row| &row.words) - 18.0);
     let middle = (left + right) / 2.0;
-    let at = |deviations: f64| middle + deviations.clamp(-MAX_STD_DEVS, MAX_STD_DEVS) / MAX_STD_DEVS * (right - left) / 2.0;
-    for x in (1..=MAX_STD_DEVS as i32).flat_map(|step| [-step, step]).map(|step| at(f64::from(step))) {
+    let at = |deviations: f64| {
+        middle + deviations.clamp(-MAX_STD_DEVS, MAX_STD_DEVS) / MAX_STD_DEVS * (right - left) / 2.0
+    };
+    for x in
+        (1..=MAX_STD_DEVS as i32).flat_map(|step| [-step, step]).map(|step| at(f64::from(step)))
+    {
         canvas.line(&[(x, top), (x, bottom)], THIN, GRID);
     }
     canvas.line(&[(middle, top), (middle, bottom)], THIN, GREY);
@@ -73,7 +88,15 @@ fn draw_rows(canvas: &mut Canvas, rows: &[Effect], top: f64, bottom: f64) {
         let beyond = row.difference / row.spread.max(f64::MIN_POSITIVE);
         if beyond.abs() > MAX_STD_DEVS {
             let tip = x(row.difference) + 10.0 * beyond.signum();
-            canvas.line(&[(tip - 4.0 * beyond.signum(), y - 4.0), (tip, y), (tip - 4.0 * beyond.signum(), y + 4.0)], THICK, ink);
+            canvas.line(
+                &[
+                    (tip - 4.0 * beyond.signum(), y - 4.0),
+                    (tip, y),
+                    (tip - 4.0 * beyond.signum(), y + 4.0),
+                ],
+                THICK,
+                ink,
+            );
         }
         if hollow {
             canvas.dot((x(row.difference), y), 2.0, WHITE);

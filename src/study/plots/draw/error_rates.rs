@@ -20,8 +20,14 @@ pub const DOTS: usize = 1000;
 pub fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     let runs = story.kept.of(HARM_PASSED_METRIC).iter().zip(story.kept.of(GOOD_BLOCKED_METRIC));
     let pairs: Vec<(f64, f64)> = runs.filter_map(|(harm, good)| harm.zip(*good)).collect();
-    let (Some(harm), Some(good)) = (story.summary(HARM_PASSED_METRIC), story.summary(GOOD_BLOCKED_METRIC)) else {
-        return panel::draw_placeholder(canvas, frame, "nothing harmful, or nothing good, was proposed in any run");
+    let (Some(harm), Some(good)) =
+        (story.summary(HARM_PASSED_METRIC), story.summary(GOOD_BLOCKED_METRIC))
+    else {
+        return panel::draw_placeholder(
+            canvas,
+            frame,
+            "nothing harmful, or nothing good, was proposed in any run",
+        );
     };
     let reach = |end: f64, of: fn(&(f64, f64)) -> f64| {
         let largest = pairs.iter().map(of).fold(end.max(0.05), f64::max);
@@ -31,8 +37,12 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     let up = reach(ends(good).1, |pair| pair.1);
     draw_y_axis(canvas, frame, &up, " %");
     along(canvas, frame, &across, " %", "harmful proposals that passed, share of those submitted");
-    let at =
-        |harm: f64, good: f64| (across.at(100.0 * harm, frame.left, frame.right), up.at(100.0 * good, frame.bottom, frame.top));
+    let at = |harm: f64, good: f64| {
+        (
+            across.at(100.0 * harm, frame.left, frame.right),
+            up.at(100.0 * good, frame.bottom, frame.top),
+        )
+    };
     let cover = if pairs.len() > 300 { 0.22 } else { 0.4 };
     for &(harm, good) in pairs.iter().take(DOTS) {
         canvas.dot(at(harm, good), 2.6, BLUE.faded(cover));
@@ -47,7 +57,12 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
 }
 
 /// The means, their intervals as arms.
-fn draw_mean_cross(canvas: &mut Canvas, harm: &Summary, good: &Summary, at: impl Fn(f64, f64) -> (f64, f64)) {
+fn draw_mean_cross(
+    canvas: &mut Canvas,
+    harm: &Summary,
+    good: &Summary,
+    at: impl Fn(f64, f64) -> (f64, f64),
+) {
     let (x, y) = (harm.mean, good.mean);
     let level = [ends(harm).0, ends(harm).1].map(|end| at(end, y));
     let upright = [ends(good).0, ends(good).1].map(|end| at(x, end));
@@ -66,7 +81,11 @@ fn draw_corner_label(canvas: &mut Canvas, frame: Frame, lines: &[String], dots: 
     let tops = [frame.top + 1.0, frame.bottom - height - 1.0];
     let corners = tops.into_iter().flat_map(|top| lefts.map(|left| (left, top)));
     let hidden = |&(left, top): &(f64, f64)| {
-        dots.iter().filter(|dot| (left..left + width).contains(&dot.0) && (top..top + height).contains(&dot.1)).count()
+        dots.iter()
+            .filter(|dot| {
+                (left..left + width).contains(&dot.0) && (top..top + height).contains(&dot.1)
+            })
+            .count()
     };
     let Some((left, top)) = corners.min_by_key(hidden) else { return };
     canvas.fill_box((left, top), (left + width, top + height), WHITE.faded(0.85));

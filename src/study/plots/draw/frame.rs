@@ -16,11 +16,19 @@ pub struct Frame {
 impl Frame {
     /// The square around a place that is so far from its sides.
     pub fn around(centre: (f64, f64), radius: f64) -> Frame {
-        Frame { left: centre.0 - radius, top: centre.1 - radius, right: centre.0 + radius, bottom: centre.1 + radius }
+        Frame {
+            left: centre.0 - radius,
+            top: centre.1 - radius,
+            right: centre.0 + radius,
+            bottom: centre.1 + radius,
+        }
     }
 
     /// Whether they have a part in common.
     pub fn overlaps(&self, other: &Frame) -> bool {
-        self.left < other.right && other.left < self.right && self.top < other.bottom && other.top < self.bottom
+        self.left < other.right
+            && other.left < self.right
+            && self.top < other.bottom
+            && other.top < self.bottom
     }
 }

@@ -5,12 +5,17 @@ use super::style::{LINE_STYLES, LineStyle};
 /// The most groups that get their own line style; more lines could not be followed.
 const MAX_STYLED: usize = 3;
 
-/// Returns a style for each of the groups with the greatest positive weights, the first style for the greatest.
+/// Returns a style for each of the groups with the greatest positive weights, the first style for
+/// the greatest.
 pub fn assign_line_styles(weights: &[f64]) -> Vec<Option<LineStyle>> {
     let mut shown = top_indices(weights, MAX_STYLED);
     shown.sort_by(|&a, &b| weights[b].total_cmp(&weights[a]));
     let mut looks = vec![None; weights.len()];
-    shown.into_iter().filter(|&idx| weights[idx] > 0.0).zip(LINE_STYLES).for_each(|(idx, look)| looks[idx] = Some(look));
+    shown
+        .into_iter()
+        .filter(|&idx| weights[idx] > 0.0)
+        .zip(LINE_STYLES)
+        .for_each(|(idx, look)| looks[idx] = Some(look));
     looks
 }
 

@@ -51,29 +51,50 @@ pub fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &ValueAxis
         return panel::draw_placeholder(canvas, room, across.why);
     }
     let (shown, rest) = split_shown_and_omitted(spans);
-    let names = shown.iter().map(|span| width_of(&span.label, NAME)).fold(0.0, f64::max).min(0.4 * (room.right - room.left));
-    let values = shown.iter().map(|span| width_of(&value_label(span, across), VALUE)).fold(0.0, f64::max);
+    let names = shown
+        .iter()
+        .map(|span| width_of(&span.label, NAME))
+        .fold(0.0, f64::max)
+        .min(0.4 * (room.right - room.left));
+    let values =
+        shown.iter().map(|span| width_of(&value_label(span, across), VALUE)).fold(0.0, f64::max);
     let frame = Frame { left: room.left + names + 16.0, right: room.right - values - 12.0, ..room };
-    let ends = shown.iter().filter_map(|span| span.summary.as_ref()).flat_map(|s| [s.q95, ends(s).1]);
+    let ends =
+        shown.iter().filter_map(|span| span.summary.as_ref()).flat_map(|s| [s.q95, ends(s).1]);
     let factor = across.measure.factor;
     let steps = ((frame.right - frame.left) / 42.0).clamp(2.0, 8.0) as u32;
     let starts = shown.iter().filter_map(|span| span.summary.as_ref()).map(|s| s.q05);
-    let scale = Scale::between(factor * starts.fold(0.0, f64::min), factor * ends.fold(0.0, f64::max), steps);
+    let scale = Scale::between(
+        factor * starts.fold(0.0, f64::min),
+        factor * ends.fold(0.0, f64::max),
+        steps,
+    );
     along(canvas, frame, &scale, across.unit, across.what);
     let row = (room.bottom - room.top) / (shown.len() + usize::from(!rest.is_empty())) as f64;
     let labels: Vec<&str> = shown.iter().map(|span| span.label.as_str()).collect();
     for (idx, (span, label)) in shown.iter().zip(shortened(&labels, names, NAME)).enumerate() {
         let y = frame.top + (idx as f64 + 0.5) * row;
         canvas.text(&label, (frame.left - 10.0, y - TEXT * 0.55), Anchor::Right, NAME);
-        draw_interval_row(canvas, span, y, |value| scale.at(factor * value, frame.left, frame.right));
+        draw_interval_row(canvas, span, y, |value| {
+            scale.at(factor * value, frame.left, frame.right)
+        });
         let look = if span.summary.is_some() { VALUE } else { NOTE };
-        canvas.text(&value_label(span, across), (frame.right + 12.0, y - SMALL * 0.55), Anchor::Left, look);
+        canvas.text(
+            &value_label(span, across),
+            (frame.right + 12.0, y - SMALL * 0.55),
+            Anchor::Left,
+            look,
+        );
     }
     if !rest.is_empty() {
         let y = frame.bottom - row / 2.0 - SMALL * 0.55;
         let text = omitted_rows_note(&rest, across);
         let left = frame.left + 6.0;
-        canvas.fill_box((left - 2.0, y - 2.0), (left + width_of(&text, NOTE) + 2.0, y + SMALL + 5.0), WHITE);
+        canvas.fill_box(
+            (left - 2.0, y - 2.0),
+            (left + width_of(&text, NOTE) + 2.0, y + SMALL + 5.0),
+            WHITE,
+        );
         canvas.text(&text, (left, y), Anchor::Left, NOTE);
     }
 }
@@ -82,7 +103,10 @@ fn draw_interval_row(canvas: &mut Canvas, span: &Span, y: f64, x: impl Fn(f64) -
     let Some(summary) = &span.summary else { return };
     let [ink, band] = span.inks;
     let half = 5.0;
-    for (low, high, cover) in [(summary.q05, summary.q95, BAND_OPACITIES[0]), (summary.q25, summary.q75, BAND_OPACITIES[1])] {
+    for (low, high, cover) in [
+        (summary.q05, summary.q95, BAND_OPACITIES[0]),
+        (summary.q25, summary.q75, BAND_OPACITIES[1]),
+    ] {
         canvas.fill_box((x(low), y - half), (x(high), y + half), band.faded(cover));
     }
     mean(canvas, summary, y, ink, x);
@@ -100,7 +124,9 @@ pub fn mean(canvas: &mut Canvas, summary: &Summary, y: f64, ink: Ink, x: impl Fn
 }
 
 fn value_label(span: &Span, across: &ValueAxis) -> String {
-    span.summary.as_ref().map_or_else(|| "no value".to_owned(), |summary| across.measure.words(summary))
+    span.summary
+        .as_ref()
+        .map_or_else(|| "no value".to_owned(), |summary| across.measure.words(summary))
 }
 
 /// The ends of the interval of a mean; the mean itself where there is no interval.
@@ -110,14 +136,22 @@ pub fn ends(summary: &Summary) -> (f64, f64) {
 
 /// Those that are drawn, in their order, and the others.
 fn split_shown_and_omitted(spans: &[Span]) -> (Vec<&Span>, Vec<&Span>) {
-    let means: Vec<f64> = spans.iter().map(|span| span.summary.map_or(f64::NEG_INFINITY, |summary| summary.mean)).collect();
+    let means: Vec<f64> = spans
+        .iter()
+        .map(|span| span.summary.map_or(f64::NEG_INFINITY, |summary| summary.mean))
+        .collect();
     let shown = top_indices(&means, MAX_ROWS);
     let rest = (0..spans.len()).filter(|idx| !shown.contains(idx)).map(|idx| &spans[idx]).collect();
     (shown.into_iter().map(|idx| &spans[idx]).collect(), rest)
 }
 
 fn omitted_rows_note(rest: &[&Span], across: &ValueAxis) -> String {
-    let largest = rest.iter().filter_map(|span| span.summary).max_by(|a, b| a.mean.total_cmp(&b.mean));
+    let largest =
+        rest.iter().filter_map(|span| span.summary).max_by(|a, b| a.mean.total_cmp(&b.mean));
     let Some(largest) = largest else { return format!("{} more without a value", rest.len()) };
-    format!("{} more, mean at most {}", rest.len(), across.measure.words(&Summary { interval: None, ..largest }))
+    format!(
+        "{} more, mean at most {}",
+        rest.len(),
+        across.measure.words(&Summary { interval: None, ..largest })
+    )
 }

@@ -1,5 +1,5 @@
-//! Labels lines at their ends, so that readers need not match colours. Labels that would overlap move apart and get leader
-//! lines.
+//! Labels lines at their ends, so that readers need not match colours. Labels that would overlap
+//! move apart and get leader lines.
 
 use super::canvas::{Anchor, Canvas, width_of};
 use super::frame::Frame;
@@ -35,16 +35,21 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, width: f64, mut labels: Vec<Label
     let texts = shortened(&texts, width - LEADER_WIDTH, WORD);
     for ((label, text), y) in labels.iter().zip(&texts).zip(places) {
         let x = |offset: f64| frame.right + offset;
-        canvas.line(&[(x(2.0), label.y), (x(4.0), label.y), (x(12.0), y), (x(14.0), y)], THIN, label.look.ink);
+        canvas.line(
+            &[(x(2.0), label.y), (x(4.0), label.y), (x(12.0), y), (x(14.0), y)],
+            THIN,
+            label.look.ink,
+        );
         canvas.dashed(&[(x(14.0), y), (x(32.0), y)], THICK, label.look);
         canvas.text(text, (x(LEADER_WIDTH), y - SMALL * 0.55), Anchor::Left, WORD);
     }
 }
 
-/// Places in the same order, each as near as it can be to where it wants to be, `least` apart and between two bounds if there
-/// is room.
+/// Places in the same order, each as near as it can be to where it wants to be, `least` apart and
+/// between two bounds if there is room.
 fn spread_positions(wanted: &[f64], least: f64, bounds: (f64, f64)) -> Vec<f64> {
-    // Places that touch form a block around the mean of what they want; a block that touches the next joins it.
+    // Places that touch form a block around the mean of what they want; a block that touches the
+    // next joins it.
     let mut blocks: Vec<(f64, usize)> = Vec::new();
     let long = |n: usize| n as f64 * least;
     let kept = |middle: f64, n: usize| {
@@ -63,18 +68,29 @@ fn spread_positions(wanted: &[f64], least: f64, bounds: (f64, f64)) -> Vec<f64> 
         }
         blocks.push(block);
     }
-    let places = |(middle, n): (f64, usize)| (0..n).map(move |idx| kept(middle, n) + long(idx) - long(n - 1) / 2.0);
+    let places = |(middle, n): (f64, usize)| {
+        (0..n).map(move |idx| kept(middle, n) + long(idx) - long(n - 1) / 2.0)
+    };
     blocks.into_iter().flat_map(places).collect()
 }
 
 /// Where a name that is too long loses its middle: the part of what is kept that stands at its end.
 const ELISION_TAIL_FRACTIONS: [f64; 4] = [0.33, 0.0, 0.5, 0.66];
 
-/// Names no wider than `width`: what is too much is left out, so that names that differ still do if that is possible.
+/// Names no wider than `width`: what is too much is left out, so that names that differ still do if
+/// that is possible.
 pub fn shortened(names: &[&str], width: f64, look: Font) -> Vec<String> {
-    let with = |tail: f64| -> Vec<String> { names.iter().map(|name| elide_middle(name, width, look, tail)).collect() };
-    let differ = |cut: &Vec<String>| (0..names.len()).all(|a| (0..a).all(|b| cut[a] != cut[b] || names[a] == names[b]));
-    ELISION_TAIL_FRACTIONS.into_iter().map(with).find(differ).unwrap_or_else(|| with(ELISION_TAIL_FRACTIONS[0]))
+    let with = |tail: f64| -> Vec<String> {
+        names.iter().map(|name| elide_middle(name, width, look, tail)).collect()
+    };
+    let differ = |cut: &Vec<String>| {
+        (0..names.len()).all(|a| (0..a).all(|b| cut[a] != cut[b] || names[a] == names[b]))
+    };
+    ELISION_TAIL_FRACTIONS
+        .into_iter()
+        .map(with)
+        .find(differ)
+        .unwrap_or_else(|| with(ELISION_TAIL_FRACTIONS[0]))
 }
 
 fn elide_middle(name: &str, width: f64, look: Font, tail: f64) -> String {
@@ -86,7 +102,11 @@ fn elide_middle(name: &str, width: f64, look: Font, tail: f64) -> String {
     let with = |kept: usize| {
         let tail = (tail * kept as f64) as usize;
         let (head, end) = (&letters[..kept - tail], &letters[letters.len() - tail..]);
-        format!("{}\u{2026}{}", head.iter().collect::<String>().trim_end(), end.iter().collect::<String>().trim_start())
+        format!(
+            "{}\u{2026}{}",
+            head.iter().collect::<String>().trim_end(),
+            end.iter().collect::<String>().trim_start()
+        )
     };
     let fits = |kept: &usize| width_of(&with(*kept), look) <= width;
     with((0..letters.len()).rev().find(fits).unwrap_or(0))
@@ -121,7 +141,10 @@ mod tests {
         ] {
             let short = shortened(&names, 100.0, WORD);
             assert_ne!(short[0], short[1]);
-            assert!(short.iter().all(|name| width_of(name, WORD) <= 100.0 && name.contains('\u{2026}')), "{short:?}");
+            assert!(
+                short.iter().all(|name| width_of(name, WORD) <= 100.0 && name.contains('\u{2026}')),
+                "{short:?}"
+            );
         }
     }
 }

@@ -62,7 +62,9 @@ impl LegendEntry {
 
     fn draw(self, canvas: &mut Canvas, left: f64, middle: f64) {
         let ([line, area], right) = (self.inks, left + SWATCH_WIDTH);
-        let mut bar = |high: f64, ink: Ink| canvas.fill_box((left, middle - high), (right, middle + high), ink);
+        let mut bar = |high: f64, ink: Ink| {
+            canvas.fill_box((left, middle - high), (right, middle + high), ink)
+        };
         match self.what {
             LegendSymbol::Half => bar(5.0, area.faded(0.5)),
             LegendSymbol::Most => bar(5.0, area.faded(BAND_OPACITIES[0])),

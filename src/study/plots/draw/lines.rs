@@ -56,17 +56,26 @@ pub fn label_width(lines: &[Line]) -> f64 {
     labels::width(label_texts(lines).iter().map(String::as_str), MAX_LABEL_WIDTH)
 }
 
-/// Draws lines of shares, with their names in a space of this width; nothing where none has a value.
+/// Draws lines of shares, with their names in a space of this width; nothing where none has a
+/// value.
 pub fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64, marks: &[Mark]) {
     let all = lines.iter().map(|line| line.dates.as_slice());
     let Some(last) = last_day(all) else { return };
-    let most = lines.iter().flat_map(|line| &line.dates).flat_map(|date| [date.mean, date.quantiles.map(|q| q[3])]);
+    let most = lines
+        .iter()
+        .flat_map(|line| &line.dates)
+        .flat_map(|date| [date.mean, date.quantiles.map(|q| q[3])]);
     let most = most.flatten().fold(0.05, f64::max);
-    let frame = Frame { left: room.left + Y_MARGIN, right: room.right - beside, ..phases::below_numbers(room, marks) };
+    let frame = Frame {
+        left: room.left + Y_MARGIN,
+        right: room.right - beside,
+        ..phases::below_numbers(room, marks)
+    };
     let ground = TimeAxes::new(frame, last, Scale::from_zero((100.0 * most).min(100.0), 5));
     ground.draw(canvas, " %");
     phases::draw(canvas, &ground, marks);
-    let percent = |line: &Line| -> Vec<Date> { line.dates.iter().map(|date| date.times(100.0)).collect() };
+    let percent =
+        |line: &Line| -> Vec<Date> { line.dates.iter().map(|date| date.times(100.0)).collect() };
     let drawn = |part| lines.iter().filter(move |line| line.emphasis() == part);
     for line in drawn(LineEmphasis::Zero).take(1).chain(drawn(LineEmphasis::Other)) {
         draw_mean_line(canvas, &ground, &percent(line), OTHER_GROUPS_STYLE, THIN);
@@ -82,7 +91,13 @@ pub fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64, marks
     labels::draw(canvas, frame, beside, end_labels(lines, &label_texts(lines), &ground));
 }
 
-fn draw_mean_line(canvas: &mut Canvas, ground: &TimeAxes, dates: &[Date], look: LineStyle, width: f64) {
+fn draw_mean_line(
+    canvas: &mut Canvas,
+    ground: &TimeAxes,
+    dates: &[Date],
+    look: LineStyle,
+    width: f64,
+) {
     for stretch in ground.stretches(dates.iter().map(|date| (date.day, date.mean))) {
         canvas.dashed(&stretch, width, look);
         if let [only] = stretch.as_slice() {
@@ -91,9 +106,13 @@ fn draw_mean_line(canvas: &mut Canvas, ground: &TimeAxes, dates: &[Date], look: 
     }
 }
 
-/// The words beside the panel: the names of own lines, then of the others together, then of those that are 0 throughout.
+/// The words beside the panel: the names of own lines, then of the others together, then of those
+/// that are 0 throughout.
 fn label_texts(lines: &[Line]) -> Vec<String> {
-    let own = lines.iter().filter(|line| line.emphasis() == LineEmphasis::Own).map(|line| line.label.clone());
+    let own = lines
+        .iter()
+        .filter(|line| line.emphasis() == LineEmphasis::Own)
+        .map(|line| line.label.clone());
     let together = |part, word: &str| {
         let mut names = lines.iter().filter(|line| line.emphasis() == part).map(|line| &line.label);
         match (names.next(), names.count()) {
@@ -102,7 +121,9 @@ fn label_texts(lines: &[Line]) -> Vec<String> {
             (Some(_), more) => Some(format!("{} {word}", more + 1)),
         }
     };
-    own.chain(together(LineEmphasis::Other, "others")).chain(together(LineEmphasis::Zero, "groups at 0")).collect()
+    own.chain(together(LineEmphasis::Other, "others"))
+        .chain(together(LineEmphasis::Zero, "groups at 0"))
+        .collect()
 }
 
 /// The same words with the heights of the lines' ends.
@@ -115,8 +136,12 @@ fn end_labels(lines: &[Line], texts: &[String], ground: &TimeAxes) -> Vec<Label>
         .filter(|line| line.emphasis() == LineEmphasis::Other)
         .filter_map(|line| Some(line.last_point()?.1))
         .collect();
-    let middle = (!others.is_empty()).then(|| (height(others.iter().sum::<f64>() / others.len() as f64), OTHER_GROUPS_STYLE));
-    let zero = lines.iter().any(|line| line.emphasis() == LineEmphasis::Zero).then(|| (height(0.0), OTHER_GROUPS_STYLE));
+    let middle = (!others.is_empty())
+        .then(|| (height(others.iter().sum::<f64>() / others.len() as f64), OTHER_GROUPS_STYLE));
+    let zero = lines
+        .iter()
+        .any(|line| line.emphasis() == LineEmphasis::Zero)
+        .then(|| (height(0.0), OTHER_GROUPS_STYLE));
     let places = own.chain(middle).chain(zero);
     places.zip(texts).map(|((y, look), text)| Label { y, text: text.clone(), look }).collect()
 }

@@ -1,7 +1,7 @@
 //! Draws plots as SVG and PNG.
 //!
-//! The title states the finding and the caption its uncertainty. The command that redraws a plot is stored in the file, not
-//! drawn. A metric without a value leaves a gap.
+//! The title states the finding and the caption its uncertainty. The command that redraws a plot is
+//! stored in the file, not drawn. A metric without a value leaves a gap.
 //!
 //! ```text
 //!   power  throughput  delay_and_errors  money  people                one file per plot
@@ -88,7 +88,9 @@ pub fn draw(picture: &Picture) -> Result<String, Error> {
     };
     match &picture.drawn {
         Chart::Power(sets) => scenario_page::draw(&head(), power::side_by_side(sets)),
-        Chart::PowerAndThroughput(sets) => scenario_page::draw(&head(), power_and_throughput::page(sets)),
+        Chart::PowerAndThroughput(sets) => {
+            scenario_page::draw(&head(), power_and_throughput::page(sets))
+        }
         Chart::Seats(dots) => weight_and_power::draw(picture, dots),
         Chart::Effects(effects) => effects::draw(picture, effects),
         Chart::Boxes(boxes) => prim_boxes::draw(picture, boxes),
@@ -115,11 +117,23 @@ const RUN_PLOTS: [(&str, PageBuilder); 5] = [
 ///
 /// # Errors
 /// When a picture cannot be drawn or the disk refuses.
-pub fn write_all(folder: &Folder, story: &Story, threads: &ThreadPool, plots: Plots) -> Result<(), Error> {
-    let draw = |(_, of): &(&str, PageBuilder)| render_plots(plots, || scenario_page::draw(&story.head(), of(story)).map(Some));
-    let all: Vec<Result<Files, Error>> = threads.install(|| RUN_PLOTS.par_iter().map(draw).collect());
+pub fn write_all(
+    folder: &Folder,
+    story: &Story,
+    threads: &ThreadPool,
+    plots: Plots,
+) -> Result<(), Error> {
+    let draw = |(_, of): &(&str, PageBuilder)| {
+        render_plots(plots, || scenario_page::draw(&story.head(), of(story)).map(Some))
+    };
+    let all: Vec<Result<Files, Error>> =
+        threads.install(|| RUN_PLOTS.par_iter().map(draw).collect());
     // One that fails keeps no other back.
-    RUN_PLOTS.iter().zip(all).map(|((name, _), files)| write_files(folder, name, files?)).fold(Ok(()), Result::and)
+    RUN_PLOTS
+        .iter()
+        .zip(all)
+        .map(|((name, _), files)| write_files(folder, name, files?))
+        .fold(Ok(()), Result::and)
 }
 
 /// Draws what the levers of a sweep do, where that fits on paper.
@@ -133,13 +147,17 @@ pub fn write_levers(folder: &Folder, survey: &Survey, plots: Plots) -> Result<()
 /// The extension and content of each file of a plot; `None` for one that is not wanted.
 type Files = [(&'static str, Option<Vec<u8>>); 2];
 
-fn render_plots(plots: Plots, draw: impl FnOnce() -> Result<Option<String>, Error>) -> Result<Files, Error> {
+fn render_plots(
+    plots: Plots,
+    draw: impl FnOnce() -> Result<Option<String>, Error>,
+) -> Result<Files, Error> {
     let svg = if plots == Plots::None { None } else { draw()? };
     let png = svg.as_deref().filter(|_| plots == Plots::All).map(png::from_svg).transpose()?;
     Ok([("png", png), ("svg", svg.map(String::into_bytes))])
 }
 
-/// Writes the files of a plot, and removes those that are not wanted: they would show the results from before the folder was extended.
+/// Writes the files of a plot, and removes those that are not wanted: they would show the results
+/// from before the folder was extended.
 fn write_files(folder: &Folder, name: &str, files: Files) -> Result<(), Error> {
     files.into_iter().try_for_each(|(extension, content)| {
         let name = format!("plots/{name}.{extension}");
@@ -154,13 +172,25 @@ mod tests {
 
     #[test]
     fn pictures_are_drawn_of_few_and_many_groups_and_of_no_one_and_many_runs() {
-        for (groups, runs, money) in [(1, 40, true), (7, 40, true), (12, 40, true), (40, 1, false), (5, 0, false)] {
-            let (scenario, counts) = (test_data::with_groups(groups), Counts { ok: runs, ..Counts::default() });
+        for (groups, runs, money) in
+            [(1, 40, true), (7, 40, true), (12, 40, true), (40, 1, false), (5, 0, false)]
+        {
+            let (scenario, counts) =
+                (test_data::with_groups(groups), Counts { ok: runs, ..Counts::default() });
             let (kept, findings, spreads) = test_data::found(&scenario, runs, money);
-            let story = Story::new(&scenario, "folkmoot run x.toml --seed 7", (counts, &kept), (&findings, &spreads));
+            let story = Story::new(
+                &scenario,
+                "folkmoot run x.toml --seed 7",
+                (counts, &kept),
+                (&findings, &spreads),
+            );
             for (name, of) in RUN_PLOTS {
-                let svg = scenario_page::draw(&story.head(), of(&story)).unwrap_or_else(|error| panic!("{name}: {error}"));
-                assert!(svg.contains("invented: ") && svg.contains("--seed 7") && !svg.contains("NaN"), "{name}");
+                let svg = scenario_page::draw(&story.head(), of(&story))
+                    .unwrap_or_else(|error| panic!("{name}: {error}"));
+                assert!(
+                    svg.contains("invented: ") && svg.contains("--seed 7") && !svg.contains("NaN"),
+                    "{name}"
+                );
                 assert!(canvas::fits_page(&svg), "{name} of {groups} groups");
                 let dots = png::from_svg(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
                 assert!(dots.starts_with(b"\x89PNG"));

@@ -1,6 +1,7 @@
 //! The money plot: where the money is, and how long it lasts.
 //!
-//! Amounts that add up are stacked, most important at the bottom, each labelled with its name and final value.
+//! Amounts that add up are stacked, most important at the bottom, each labelled with its name and
+//! final value.
 
 use super::axis::Scale;
 use super::canvas::Canvas;
@@ -11,12 +12,17 @@ use super::number::amount;
 use super::over_time::{TimeAxes, empty_reason, last_day};
 use super::panel::{self, add_heading};
 use super::scenario_page::Page;
-use super::style::{BLACK, BLUE, GREEN, LineStyle, ORANGE, PALE, PURPLE, RED, SKY, THICK, THIN, WHITE};
+use super::style::{
+    BLACK, BLUE, GREEN, LineStyle, ORANGE, PALE, PURPLE, RED, SKY, THICK, THIN, WHITE,
+};
 use super::{Story, ribbon, titles};
 use crate::folder::Date;
 
-const LEGEND_ENTRIES: [LegendEntry; 3] =
-    [LegendEntry::new(LegendSymbol::Mean), LegendEntry::new(LegendSymbol::Half), LegendEntry::new(LegendSymbol::Most)];
+const LEGEND_ENTRIES: [LegendEntry; 3] = [
+    LegendEntry::new(LegendSymbol::Mean),
+    LegendEntry::new(LegendSymbol::Half),
+    LegendEntry::new(LegendSymbol::Most),
+];
 
 /// Space for amounts left of an axis.
 const Y_LABEL_WIDTH: f64 = 62.0;
@@ -34,8 +40,10 @@ const STACKED_AREAS: [(&str, &str, LineStyle); 5] = [
     ("money_diverted", "stolen", LineStyle { ink: RED, dash: &[] }),
     ("money_withdrawn", "taken by leavers", LineStyle { ink: ORANGE, dash: &[] }),
 ];
-const AUDITS_AREA: (&str, &str, LineStyle) = ("control_cost", "paid for audits", LineStyle { ink: PURPLE, dash: &[] });
-const LOST_AREA: (&str, &str, LineStyle) = ("money_lost", "lost in shocks", LineStyle { ink: PALE, dash: &[] });
+const AUDITS_AREA: (&str, &str, LineStyle) =
+    ("control_cost", "paid for audits", LineStyle { ink: PURPLE, dash: &[] });
+const LOST_AREA: (&str, &str, LineStyle) =
+    ("money_lost", "lost in shocks", LineStyle { ink: PALE, dash: &[] });
 const RECOVERED_METRIC: &str = "money_recovered";
 const PAID_IN_METRIC: &str = "money_paid_in";
 const PLEDGED_METRIC: &str = "money_pledged";
@@ -71,28 +79,41 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             let room = add_heading(canvas, rows[0], "Where is the money?", note);
             let texts = label_texts(&areas, &totals, sign);
             let beside = labels::width(texts.iter().map(String::as_str), MAX_LABEL_WIDTH);
-            let frame = Frame { left: room.left + Y_LABEL_WIDTH, right: room.right - beside, ..room };
+            let frame =
+                Frame { left: room.left + Y_LABEL_WIDTH, right: room.right - beside, ..room };
             draw_stacked_areas(canvas, frame, (&areas, &totals), texts);
             let room = add_heading(canvas, rows[1], "How long would it last?", "runway, days");
             legend::draw_right_aligned(canvas, (room.right, room.top - 25.0), &LEGEND_ENTRIES);
             // Both have the same days at the same places.
             let frame = Frame { top: room.top, bottom: room.bottom, ..frame };
-            ribbon::draw(canvas, frame, story.series(RUNWAY_METRIC), Some(story.days()), "no money was spent in any run");
+            ribbon::draw(
+                canvas,
+                frame,
+                story.series(RUNWAY_METRIC),
+                Some(story.days()),
+                "no money was spent in any run",
+            );
         }),
     }
 }
 
-/// The areas, which add up to the money paid in: what was recovered is free again, so it is taken off what was stolen.
+/// The areas, which add up to the money paid in: what was recovered is free again, so it is taken
+/// off what was stolen.
 fn stacked_series(story: &Story) -> Vec<MoneySeries> {
-    let series =
-        |(id, label, line_style): (&str, _, _)| MoneySeries { label, line_style, values_by_date: story.series(id).to_vec() };
+    let series = |(id, label, line_style): (&str, _, _)| MoneySeries {
+        label,
+        line_style,
+        values_by_date: story.series(id).to_vec(),
+    };
     let is_used = |id: &str| titles::last_mean(story, id) > Some(0.0);
     let optional = [AUDITS_AREA, LOST_AREA].into_iter().filter(|(id, ..)| is_used(id));
     let area = |spec: (&str, _, _)| {
         let mut area = series(spec);
         if spec.0 == "money_diverted" && is_used(RECOVERED_METRIC) {
             area.label = "stolen, not recovered";
-            for (date, recovered) in area.values_by_date.iter_mut().zip(story.series(RECOVERED_METRIC)) {
+            for (date, recovered) in
+                area.values_by_date.iter_mut().zip(story.series(RECOVERED_METRIC))
+            {
                 date.mean = date.mean.map(|stolen| stolen - recovered.mean.unwrap_or(0.0));
             }
         }
@@ -104,10 +125,11 @@ fn stacked_series(story: &Story) -> Vec<MoneySeries> {
 /// One line where as much was paid in as is pledged, else two.
 fn total_series(story: &Story) -> Vec<MoneySeries> {
     let (paid_in, pledged) = (story.series(PAID_IN_METRIC), story.series(PLEDGED_METRIC));
-    let differs = paid_in.iter().zip(pledged).any(|(paid_in, pledged)| match (paid_in.mean, pledged.mean) {
-        (Some(paid_in), Some(pledged)) => (paid_in - pledged).abs() > 1e-6 * pledged.abs(),
-        _ => true,
-    });
+    let differs =
+        paid_in.iter().zip(pledged).any(|(paid_in, pledged)| match (paid_in.mean, pledged.mean) {
+            (Some(paid_in), Some(pledged)) => (paid_in - pledged).abs() > 1e-6 * pledged.abs(),
+            _ => true,
+        });
     let line = |label, dates: &[Date], dash| MoneySeries {
         label,
         line_style: LineStyle { ink: BLACK, dash },
@@ -120,10 +142,12 @@ fn total_series(story: &Story) -> Vec<MoneySeries> {
     }
 }
 
-/// The words beside the panel, the lines first: where they meet an area that is nothing they stand above it.
+/// The words beside the panel, the lines first: where they meet an area that is nothing they stand
+/// above it.
 fn label_texts(areas: &[MoneySeries], totals: &[MoneySeries], sign: &str) -> Vec<String> {
     let text = |one: &MoneySeries| {
-        final_value(one).map_or(one.label.to_owned(), |value| format!("{} {sign}{}", one.label, amount(value)))
+        final_value(one)
+            .map_or(one.label.to_owned(), |value| format!("{} {sign}{}", one.label, amount(value)))
     };
     totals.iter().chain(areas).map(text).collect()
 }
@@ -132,12 +156,22 @@ fn final_value(amount: &MoneySeries) -> Option<f64> {
     amount.values_by_date.last()?.mean
 }
 
-/// Draws areas from the lowest on and the lines above them, or says why there are none. The words stand right of the frame.
-fn draw_stacked_areas(canvas: &mut Canvas, frame: Frame, (areas, totals): (&[MoneySeries], &[MoneySeries]), texts: Vec<String>) {
+/// Draws areas from the lowest on and the lines above them, or says why there are none. The words
+/// stand right of the frame.
+fn draw_stacked_areas(
+    canvas: &mut Canvas,
+    frame: Frame,
+    (areas, totals): (&[MoneySeries], &[MoneySeries]),
+    texts: Vec<String>,
+) {
     let all = areas.iter().chain(totals).map(|amount| amount.values_by_date.as_slice());
     let most = all.clone().flatten().filter_map(|date| date.mean).fold(0.0, f64::max);
     let Some(last) = last_day(all.clone()).filter(|_| most > 0.0) else {
-        return panel::draw_placeholder(canvas, frame, empty_reason(all, "nobody pays in any money"));
+        return panel::draw_placeholder(
+            canvas,
+            frame,
+            empty_reason(all, "nobody pays in any money"),
+        );
     };
     let edges = cumulative_edges(areas);
     let most = edges.iter().flatten().filter_map(|(_, high)| *high).fold(most, f64::max);
@@ -147,16 +181,24 @@ fn draw_stacked_areas(canvas: &mut Canvas, frame: Frame, (areas, totals): (&[Mon
         fill_area(canvas, &ground, area, below, above);
     }
     for edge in &edges[1..] {
-        ground.stretches(edge.iter().copied()).iter().for_each(|stretch| canvas.line(stretch, THIN, WHITE));
+        ground
+            .stretches(edge.iter().copied())
+            .iter()
+            .for_each(|stretch| canvas.line(stretch, THIN, WHITE));
     }
     for total in totals {
-        for stretch in ground.stretches(total.values_by_date.iter().map(|date| (date.day, date.mean))) {
+        for stretch in
+            ground.stretches(total.values_by_date.iter().map(|date| (date.day, date.mean)))
+        {
             canvas.dashed(&stretch, THICK, total.line_style);
         }
     }
     // Names stand at the ends of the lines and at the middle of the areas' ends.
     let at_end = |edge: &Edge| edge.last().and_then(|(_, level)| *level);
-    let middles = edges.iter().zip(&edges[1..]).map(|(below, above)| Some((at_end(below)? + at_end(above)?) / 2.0));
+    let middles = edges
+        .iter()
+        .zip(&edges[1..])
+        .map(|(below, above)| Some((at_end(below)? + at_end(above)?) / 2.0));
     let places = totals.iter().map(final_value).chain(middles).zip(totals.iter().chain(areas));
     let label = |((value, amount), text): ((Option<f64>, &MoneySeries), String)| {
         Some(Label { y: ground.at(0.0, value?).1, text, look: amount.line_style })
@@ -166,23 +208,36 @@ fn draw_stacked_areas(canvas: &mut Canvas, frame: Frame, (areas, totals): (&[Mon
 
 /// The edges of areas, the ground first; nothing from the first absent amount on.
 fn cumulative_edges(areas: &[MoneySeries]) -> Vec<Vec<(f64, Option<f64>)>> {
-    let mut edges = vec![areas[0].values_by_date.iter().map(|date| (date.day, Some(0.0))).collect::<Vec<_>>()];
+    let mut edges =
+        vec![areas[0].values_by_date.iter().map(|date| (date.day, Some(0.0))).collect::<Vec<_>>()];
     for area in areas {
         let below = edges.last().expect("the ground is there");
-        let amounts = area.values_by_date.iter().map(|date| date.mean).chain(std::iter::repeat(None));
-        let above =
-            below.iter().zip(amounts).map(|(&(day, level), more)| (day, level.zip(more).map(|(level, more)| level + more)));
+        let amounts =
+            area.values_by_date.iter().map(|date| date.mean).chain(std::iter::repeat(None));
+        let above = below
+            .iter()
+            .zip(amounts)
+            .map(|(&(day, level), more)| (day, level.zip(more).map(|(level, more)| level + more)));
         edges.push(above.collect());
     }
     edges
 }
 
-fn fill_area(canvas: &mut Canvas, ground: &TimeAxes, area: &MoneySeries, below: &Edge, above: &Edge) {
+fn fill_area(
+    canvas: &mut Canvas,
+    ground: &TimeAxes,
+    area: &MoneySeries,
+    below: &Edge,
+    above: &Edge,
+) {
     let both: Vec<(f64, Option<(f64, f64)>)> =
         below.iter().zip(above).map(|(&(day, low), &(_, high))| (day, low.zip(high))).collect();
     for piece in both.split(|(_, both)| both.is_none()).filter(|piece| piece.len() > 1) {
-        let edge = |of: fn((f64, f64)) -> f64| piece.iter().filter_map(move |&(day, both)| Some(ground.at(day, of(both?))));
-        let outline: Vec<(f64, f64)> = edge(|both| both.1).chain(edge(|both| both.0).rev()).collect();
+        let edge = |of: fn((f64, f64)) -> f64| {
+            piece.iter().filter_map(move |&(day, both)| Some(ground.at(day, of(both?))))
+        };
+        let outline: Vec<(f64, f64)> =
+            edge(|both| both.1).chain(edge(|both| both.0).rev()).collect();
         canvas.fill(&outline, area.line_style.ink);
     }
 }

@@ -1,5 +1,5 @@
-//! Page layout for plots not tied to one scenario: title and question, panels, then caption. See [`super::scenario_page`] for plots of a
-//! scenario.
+//! Page layout for plots not tied to one scenario: title and question, panels, then caption. See
+//! [`super::scenario_page`] for plots of a scenario.
 
 use super::canvas::{Canvas, height_of, render_svg, svg_description, wrap_text};
 use super::frame::Frame;
@@ -10,7 +10,8 @@ use crate::plots::Picture;
 /// Space between two rooms.
 const ROW_GAP: f64 = 24.0;
 
-/// Draws it as SVG with rooms of these heights, points, which `draw` fills; `signs` says what its signs mean.
+/// Draws it as SVG with rooms of these heights, points, which `draw` fills; `signs` says what its
+/// signs mean.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -21,7 +22,8 @@ pub fn draw(
     draw: impl FnOnce(&mut Canvas, &[Frame]),
 ) -> Result<String, Error> {
     let width = WIDTH - 2.0 * MARGIN;
-    let (title, question) = (wrap_text(&picture.title, width, HEAD), wrap_text(&picture.question, width, QUESTION));
+    let (title, question) =
+        (wrap_text(&picture.title, width, HEAD), wrap_text(&picture.question, width, QUESTION));
     let caption = wrap_text(&format!("{} {signs}", picture.note), width, NOTE);
     let under_title = MARGIN - 8.0 + height_of(&title, HEAD) + 2.0;
     let mut top = under_title + height_of(&question, QUESTION) + 18.0;

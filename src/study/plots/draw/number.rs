@@ -25,7 +25,9 @@ impl Notation {
     /// A mean and its interval in words.
     pub fn words(self, summary: &Summary) -> String {
         let shown = |value: f64| with_places(self.factor * value, self.places);
-        let interval = summary.interval.map(|interval| format!(" ({} to {})", shown(interval.low), shown(interval.high)));
+        let interval = summary
+            .interval
+            .map(|interval| format!(" ({} to {})", shown(interval.low), shown(interval.high)));
         format!("{}{}{}", shown(summary.mean), self.suffix, interval.unwrap_or_default())
     }
 }
@@ -54,7 +56,10 @@ pub fn days(days: f64) -> String {
 /// An amount of money, major units, in about three digits.
 pub fn amount(value: f64) -> String {
     if value.abs() >= 9.995e6 {
-        return format!("{}\u{a0}M", with_places(value / 1e6, if value.abs() < 9.995e7 { 1 } else { 0 }));
+        return format!(
+            "{}\u{a0}M",
+            with_places(value / 1e6, if value.abs() < 9.995e7 { 1 } else { 0 })
+        );
     }
     let mut round = 1.0;
     while value.abs() >= 1000.0 * round {

@@ -1,6 +1,8 @@
-//! Replaces the text of an SVG plot by the outlines of its letters, so that the rasteriser needs no text shaper.
+//! Replaces the text of an SVG plot by the outlines of its letters, so that the rasteriser needs no
+//! text shaper.
 //!
-//! The embedded fonts have Latin and Greek letters only, without kerning or separate accents, so a line is its glyphs side by side.
+//! The embedded fonts have Latin and Greek letters only, without kerning or separate accents, so a
+//! line is its glyphs side by side.
 
 use super::canvas::FONTS;
 use ab_glyph::{Font, FontRef, OutlineCurve, Point};
@@ -12,9 +14,11 @@ use unicode_normalization::char::compose;
 const DEFAULT_FONT_SIZE: f32 = 12.0;
 
 /// `&amp;` comes last, or the text `&lt;` would be unescaped twice.
-const ENTITIES: [(&str, &str); 5] = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&apos;", "'"), ("&amp;", "&")];
+const ENTITIES: [(&str, &str); 5] =
+    [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&apos;", "'"), ("&amp;", "&")];
 
-/// Returns the SVG with a `<path>` in the place of each `<text>`, which must be a single line, as plotters writes it.
+/// Returns the SVG with a `<path>` in the place of each `<text>`, which must be a single line, as
+/// plotters writes it.
 pub fn outline_text(svg: &str) -> String {
     let mut typefaces = FONTS.map(Typeface::new);
     let mut parts = svg.split("<text");
@@ -22,7 +26,9 @@ pub fn outline_text(svg: &str) -> String {
     for part in parts {
         let (element, rest) = part.split_once("</text>").unwrap_or((part, ""));
         let (attributes, content) = element.split_once('>').unwrap_or_default();
-        let text = ENTITIES.iter().fold(content.to_owned(), |text, (entity, sign)| text.replace(entity, sign));
+        let text = ENTITIES
+            .iter()
+            .fold(content.to_owned(), |text, (entity, sign)| text.replace(entity, sign));
         outlined += &path_element(attributes, &text, &mut typefaces);
         outlined += rest;
     }
@@ -30,7 +36,8 @@ pub fn outline_text(svg: &str) -> String {
 }
 
 fn path_element(attributes: &str, text: &str, typefaces: &mut [Typeface; 2]) -> String {
-    let get = |name: &str| Some(attributes.split_once(&format!(" {name}=\""))?.1.split_once('"')?.0);
+    let get =
+        |name: &str| Some(attributes.split_once(&format!(" {name}=\""))?.1.split_once('"')?.0);
     let number = |name: &str, unit: &str| get(name)?.strip_suffix(unit)?.parse::<f32>().ok();
     let typeface = &mut typefaces[usize::from(get("font-weight") == Some("bold"))];
     let (data, width) = typeface.set_line(text);
@@ -60,7 +67,10 @@ struct Typeface {
 
 impl Typeface {
     fn new(bytes: &'static [u8]) -> Typeface {
-        Typeface { font: FontRef::try_from_slice(bytes).expect("the embedded fonts are valid"), outlines: BTreeMap::new() }
+        Typeface {
+            font: FontRef::try_from_slice(bytes).expect("the embedded fonts are valid"),
+            outlines: BTreeMap::new(),
+        }
     }
 
     /// Returns the path data of a line and its width, in font units.
@@ -68,7 +78,11 @@ impl Typeface {
         let (mut data, mut width) = (String::new(), 0.0);
         for letter in self.letters(text) {
             let glyph = self.font.glyph_id(letter);
-            let outline = || self.font.outline(glyph).map_or_else(String::new, |outline| relative_path(&outline.curves));
+            let outline = || {
+                self.font
+                    .outline(glyph)
+                    .map_or_else(String::new, |outline| relative_path(&outline.curves))
+            };
             data += &format!("M{width} 0");
             data += self.outlines.entry(letter).or_insert_with(outline);
             width += self.font.h_advance_unscaled(glyph);
@@ -76,7 +90,8 @@ impl Typeface {
         (data, width)
     }
 
-    /// Spells a text in letters that the font has. An accent joins its letter if it can, and what the font lacks is a question mark.
+    /// Spells a text in letters that the font has. An accent joins its letter if it can, and what
+    /// the font lacks is a question mark.
     fn letters(&self, text: &str) -> Vec<char> {
         let is_in_font = |letter: &char| self.font.glyph_id(*letter).0 != 0;
         let text = Vec::from_iter(text.split_ascii_whitespace()).join(" ");
@@ -84,7 +99,9 @@ impl Typeface {
         for letter in text.chars().filter(|letter| !is_invisible(*letter)) {
             if is_in_font(&letter) {
                 letters.push(letter);
-            } else if let Some(accented) = letters.last().and_then(|last| compose(*last, letter)).filter(is_in_font) {
+            } else if let Some(accented) =
+                letters.last().and_then(|last| compose(*last, letter)).filter(is_in_font)
+            {
                 letters.pop();
                 letters.push(accented);
             } else {
@@ -108,7 +125,9 @@ fn relative_path(curves: &[OutlineCurve]) -> String {
         let (command, start, points) = match *curve {
             OutlineCurve::Line(start, end) => ('l', start, vec![end]),
             OutlineCurve::Quad(start, control, end) => ('q', start, vec![control, end]),
-            OutlineCurve::Cubic(start, first, second, end) => ('c', start, vec![first, second, end]),
+            OutlineCurve::Cubic(start, first, second, end) => {
+                ('c', start, vec![first, second, end])
+            }
         };
         if start != pen {
             data += &format!("m{} {}", start.x - pen.x, start.y - pen.y);
@@ -141,12 +160,18 @@ mod tests {
 
     #[test]
     fn an_anchor_moves_a_line_by_its_width_and_an_entity_is_one_letter() {
-        let outlined =
-            |anchor: &str| outline_text(&format!(r#"<g><text text-anchor="{anchor}" font-size="2048">&amp;</text></g>"#));
+        let outlined = |anchor: &str| {
+            outline_text(&format!(
+                r#"<g><text text-anchor="{anchor}" font-size="2048">&amp;</text></g>"#
+            ))
+        };
         let width = Typeface::new(FONTS[0]).set_line("&").1;
         for (anchor, x) in [("start", 0.0), ("middle", -width / 2.0), ("end", -width)] {
             let svg = outlined(anchor);
-            assert!(svg.contains(&format!("matrix(1 0 0 -1 {x} 0)")) && svg.ends_with("/></g>"), "{svg}");
+            assert!(
+                svg.contains(&format!("matrix(1 0 0 -1 {x} 0)")) && svg.ends_with("/></g>"),
+                "{svg}"
+            );
             assert_eq!(svg.matches('M').count(), 1);
         }
     }

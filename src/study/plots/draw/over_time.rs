@@ -1,4 +1,5 @@
-//! The frame of a time-series panel: days or months across, values up, and lines clipped at its edges.
+//! The frame of a time-series panel: days or months across, values up, and lines clipped at its
+//! edges.
 
 use super::axis::{Scale, along, draw_y_axis};
 use super::canvas::Canvas;
@@ -46,21 +47,30 @@ impl TimeAxes {
 
     /// Where a value lies; one beyond the scale lies at its end.
     pub fn at(&self, day: f64, value: f64) -> (f64, f64) {
-        let y = self.up.at(value.clamp(self.up.min, self.up.max), self.frame.bottom, self.frame.top);
+        let y =
+            self.up.at(value.clamp(self.up.min, self.up.max), self.frame.bottom, self.frame.top);
         (self.time_scale.at(day / self.days_per_unit, self.frame.left, self.frame.right), y)
     }
 
-    /// A line through values, in stretches: broken where there is no value and cut where it leaves the scale.
-    pub fn stretches(&self, values: impl Iterator<Item = (f64, Option<f64>)>) -> Vec<Vec<(f64, f64)>> {
+    /// A line through values, in stretches: broken where there is no value and cut where it leaves
+    /// the scale.
+    pub fn stretches(
+        &self,
+        values: impl Iterator<Item = (f64, Option<f64>)>,
+    ) -> Vec<Vec<(f64, f64)>> {
         let mut stretches: Vec<Vec<(f64, f64)>> = vec![Vec::new()];
         let mut before: Option<(f64, f64)> = None;
         for (day, value) in values {
             let here = value.map(|value| (day, value));
             if let (Some(from), Some(to)) = (before, here) {
-                self.edge_crossing(from, to).into_iter().for_each(|edge| stretches.last_mut().expect("one is there").push(edge));
+                self.edge_crossing(from, to)
+                    .into_iter()
+                    .for_each(|edge| stretches.last_mut().expect("one is there").push(edge));
             }
             match here.filter(|here| self.is_in_range(here.1)) {
-                Some((day, value)) => stretches.last_mut().expect("one is there").push(self.at(day, value)),
+                Some((day, value)) => {
+                    stretches.last_mut().expect("one is there").push(self.at(day, value))
+                }
                 None => stretches.push(Vec::new()),
             }
             before = here;
@@ -91,7 +101,11 @@ impl TimeAxes {
             let above = piece.iter().filter_map(|date| edge(date, high));
             above.chain(piece.iter().rev().filter_map(|date| edge(date, low))).collect()
         };
-        dates.split(|date| date.quantiles.is_none()).filter(|piece| !piece.is_empty()).map(outline).collect()
+        dates
+            .split(|date| date.quantiles.is_none())
+            .filter(|piece| !piece.is_empty())
+            .map(outline)
+            .collect()
     }
 }
 
@@ -115,7 +129,13 @@ mod tests {
     #[test]
     fn a_line_is_cut_where_it_leaves_the_scale_and_broken_where_there_is_no_value() {
         let ground = TimeAxes::new(FRAME, 100.0, Scale::from_zero(10.0, 5));
-        let values = [(0.0, Some(20.0)), (20.0, Some(0.0)), (40.0, None), (60.0, Some(5.0)), (80.0, Some(15.0))];
+        let values = [
+            (0.0, Some(20.0)),
+            (20.0, Some(0.0)),
+            (40.0, None),
+            (60.0, Some(5.0)),
+            (80.0, Some(15.0)),
+        ];
         let stretches = ground.stretches(values.into_iter());
         assert_eq!(stretches, [vec![(10.0, 0.0), (20.0, 10.0)], vec![(60.0, 5.0), (70.0, 0.0)]]);
     }

@@ -19,7 +19,11 @@ pub fn row(plot: f64) -> f64 {
 /// So many equal parts of a row, from the left.
 pub fn parts(row: Frame, n: usize) -> impl Iterator<Item = Frame> {
     let wide = (row.right - row.left + GAP) / n as f64 - GAP;
-    (0..n).map(move |at| row.left + at as f64 * (wide + GAP)).map(move |left| Frame { left, right: left + wide, ..row })
+    (0..n).map(move |at| row.left + at as f64 * (wide + GAP)).map(move |left| Frame {
+        left,
+        right: left + wide,
+        ..row
+    })
 }
 
 /// Writes the heading; returns the place between heading and axis, over the whole width.

@@ -1,4 +1,5 @@
-//! Marks the changes of a scenario in a panel over time: a numbered line on the day on which each typically begins.
+//! Marks the changes of a scenario in a panel over time: a numbered line on the day on which each
+//! typically begins.
 //!
 //! Names would collide where changes follow each other closely, so they stand in a key.
 
@@ -23,7 +24,8 @@ const NUMBER_GAP: f64 = 4.0;
 const MARK_STYLE: LineStyle = LineStyle { ink: GREY, dash: &[1.5, 2.5] };
 
 /// What the lines mean.
-pub const EXPLANATION: &str = "Dotted lines: the median first day of each change that at least half of the runs reach.";
+pub const EXPLANATION: &str =
+    "Dotted lines: the median first day of each change that at least half of the runs reach.";
 
 /// The number of a change in the key, from 1, and its day.
 pub type Mark = (usize, f64);
@@ -53,7 +55,11 @@ pub fn below_numbers(frame: Frame, marks: &[Mark]) -> Frame {
 pub fn with_key<'s>(mut page: Page<'s>, timeline: &[Milestone]) -> Page<'s> {
     let entry = |(number, (milestone, day)): (usize, (&Milestone, f64))| {
         let share = format::whole_percent(milestone.share_of_runs);
-        let share = if milestone.share_of_runs < 1.0 { format!(", in {share} of runs") } else { String::new() };
+        let share = if milestone.share_of_runs < 1.0 {
+            format!(", in {share} of runs")
+        } else {
+            String::new()
+        };
         format!("({number})\u{a0}{}, day\u{a0}{}{share}", milestone.change, format::trimmed(day, 0))
     };
     let entries: Vec<String> = (1..).zip(marked(timeline)).map(entry).collect();
@@ -77,14 +83,18 @@ pub fn with_key<'s>(mut page: Page<'s>, timeline: &[Milestone]) -> Page<'s> {
 /// Draws marks, given in order of their days. Numbers that would touch are written as one label.
 pub fn draw(canvas: &mut Canvas, ground: &TimeAxes, marks: &[Mark]) {
     let Frame { left, top, right, bottom } = ground.frame;
-    let places: Vec<(usize, f64)> = marks.iter().map(|&(number, day)| (number, ground.at(day, 0.0).0)).collect();
-    places.iter().for_each(|&(_, x)| canvas.dashed(&[(x, top - 2.0), (x, bottom)], THIN, MARK_STYLE));
+    let places: Vec<(usize, f64)> =
+        marks.iter().map(|&(number, day)| (number, ground.at(day, 0.0).0)).collect();
+    places
+        .iter()
+        .for_each(|&(_, x)| canvas.dashed(&[(x, top - 2.0), (x, bottom)], THIN, MARK_STYLE));
     for (text, [from, _]) in labels(&places, [left, right]) {
         canvas.text(&text, (from, top - STRIP_HEIGHT), Anchor::Left, VALUE);
     }
 }
 
-/// Returns labels that do not overlap for numbers at these places, each with its left and right end.
+/// Returns labels that do not overlap for numbers at these places, each with its left and right
+/// end.
 fn labels(places: &[(usize, f64)], [left, right]: [f64; 2]) -> Vec<(String, [f64; 2])> {
     let label = |from: usize, to: usize| {
         let mut numbers: Vec<usize> = places[from..=to].iter().map(|(number, _)| *number).collect();
@@ -93,15 +103,20 @@ fn labels(places: &[(usize, f64)], [left, right]: [f64; 2]) -> Vec<(String, [f64
             [first, _, .., last] => format!("{first}\u{2013}{last}"),
             few => few.iter().map(usize::to_string).collect::<Vec<String>>().join(","),
         };
-        let text = numbers.chunk_by(|a, b| a + 1 == *b).map(span).collect::<Vec<String>>().join(",");
+        let text =
+            numbers.chunk_by(|a, b| a + 1 == *b).map(span).collect::<Vec<String>>().join(",");
         let width = width_of(&text, VALUE);
-        let start = (f64::midpoint(places[from].1, places[to].1) - width / 2.0).min(right - width).max(left - NUMBER_GAP);
+        let start = (f64::midpoint(places[from].1, places[to].1) - width / 2.0)
+            .min(right - width)
+            .max(left - NUMBER_GAP);
         (from, (text, [start, start + width]))
     };
     let mut labels: Vec<(usize, (String, [f64; 2]))> = Vec::new();
     for at in 0..places.len() {
         let mut next = label(at, at);
-        while let Some((from, _)) = labels.pop_if(|(_, (_, [_, end]))| *end + NUMBER_GAP > next.1.1[0]) {
+        while let Some((from, _)) =
+            labels.pop_if(|(_, (_, [_, end]))| *end + NUMBER_GAP > next.1.1[0])
+        {
             next = label(from, at);
         }
         labels.push(next);
@@ -115,8 +130,14 @@ mod tests {
 
     #[test]
     fn numbers_that_would_touch_share_a_label() {
-        let found = labels(&[(1, 0.0), (2, 100.0), (3, 100.0), (4, 103.0), (7, 195.0), (5, 200.0)], [0.0, 200.0]);
-        assert_eq!(found.iter().map(|(text, _)| text.as_str()).collect::<Vec<_>>(), ["1", "2\u{2013}4", "5,7"]);
+        let found = labels(
+            &[(1, 0.0), (2, 100.0), (3, 100.0), (4, 103.0), (7, 195.0), (5, 200.0)],
+            [0.0, 200.0],
+        );
+        assert_eq!(
+            found.iter().map(|(text, _)| text.as_str()).collect::<Vec<_>>(),
+            ["1", "2\u{2013}4", "5,7"]
+        );
         assert!(found[2].1[1] <= 200.0 + 1e-9);
     }
 }

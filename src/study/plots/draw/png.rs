@@ -14,33 +14,41 @@ const PIXELS_PER_POINT: f32 = 3.0;
 /// Rows of dots that are drawn at a time.
 const STRIP_HEIGHT: u32 = 256;
 
-/// Draws an SVG of ours as PNG. No font of the machine takes part: a letter that ours lack is a question mark, not a gap. In the SVG it
-/// is itself.
+/// Draws an SVG of ours as PNG. No font of the machine takes part: a letter that ours lack is a
+/// question mark, not a gap. In the SVG it is itself.
 ///
 /// # Errors
 /// When the SVG cannot be read or the picture is too large.
 pub fn from_svg(svg: &str) -> Result<Vec<u8>, Error> {
-    let tree = Tree::from_str(&outline_text(svg), &Options::default()).map_err(|error| Error::Picture(error.to_string()))?;
+    let tree = Tree::from_str(&outline_text(svg), &Options::default())
+        .map_err(|error| Error::Picture(error.to_string()))?;
     encode_png(&tree).map_err(|error| Error::Picture(error.to_string()))
 }
 
-/// Written fast: most of a picture is one colour, and what a smaller file would save is waited for after every run.
+/// Written fast: most of a picture is one colour, and what a smaller file would save is waited for
+/// after every run.
 fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
     let size = tree.size();
-    let (width, height) = ((size.width() * PIXELS_PER_POINT).ceil() as u32, (size.height() * PIXELS_PER_POINT).ceil() as u32);
+    let (width, height) = (
+        (size.width() * PIXELS_PER_POINT).ceil() as u32,
+        (size.height() * PIXELS_PER_POINT).ceil() as u32,
+    );
     let mut bytes = Vec::new();
     let mut encoder = png::Encoder::new(&mut bytes, width, height);
     encoder.set_color(png::ColorType::Rgb);
     encoder.set_depth(png::BitDepth::Eight);
     encoder.set_compression(png::Compression::Fast);
-    // Trying every filter on every row makes the file a third smaller, but takes a third of the time.
+    // Trying every filter on every row makes the file a third smaller, but takes a third of the
+    // time.
     encoder.set_filter(png::Filter::Up);
     let mut writer = encoder.write_header()?;
     let mut rows = writer.stream_writer()?;
     for top in (0..height).step_by(STRIP_HEIGHT as usize) {
-        let mut band = Pixmap::new(width, STRIP_HEIGHT.min(height - top)).expect("the header was written, so there are dots");
+        let mut band = Pixmap::new(width, STRIP_HEIGHT.min(height - top))
+            .expect("the header was written, so there are dots");
         band.fill(resvg::tiny_skia::Color::WHITE);
-        let transform = Transform::from_scale(PIXELS_PER_POINT, PIXELS_PER_POINT).post_translate(0.0, -(top as f32));
+        let transform = Transform::from_scale(PIXELS_PER_POINT, PIXELS_PER_POINT)
+            .post_translate(0.0, -(top as f32));
         resvg::render(tree, transform, &mut band.as_mut());
         rows.write_all(strip_alpha(band.data_mut()))?;
     }
@@ -49,11 +57,13 @@ fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
     Ok(bytes)
 }
 
-/// Packs opaque RGBA pixels into RGB, in place. A plain loop, because iterators take seconds per plot in the unoptimised test profile.
+/// Packs opaque RGBA pixels into RGB, in place. A plain loop, because iterators take seconds per
+/// plot in the unoptimised test profile.
 fn strip_alpha(pixels: &mut [u8]) -> &[u8] {
     let (mut from, mut to) = (0, 0);
     while from < pixels.len() {
-        (pixels[to], pixels[to + 1], pixels[to + 2]) = (pixels[from], pixels[from + 1], pixels[from + 2]);
+        (pixels[to], pixels[to + 1], pixels[to + 2]) =
+            (pixels[from], pixels[from + 1], pixels[from + 2]);
         (from, to) = (from + 4, to + 3);
     }
     &pixels[..to]
@@ -66,11 +76,15 @@ mod tests {
     #[test]
     fn letters_that_the_fonts_lack_are_question_marks() {
         let drawn = |text: &str| {
-            let svg =
-                format!(r#"<svg xmlns="http://www.w3.org/2000/svg" width="200" height="20"><text y="15">{text}</text></svg>"#);
+            let svg = format!(
+                r#"<svg xmlns="http://www.w3.org/2000/svg" width="200" height="20"><text y="15">{text}</text></svg>"#
+            );
             from_svg(&svg).unwrap_or_else(|error| panic!("{error}"))
         };
-        assert_eq!(drawn("\u{7406}\u{4e8b} \u{5d0}\u{5d1}\u{0939}\u{0928} \u{e9}"), drawn("?? ???? \u{e9}"));
+        assert_eq!(
+            drawn("\u{7406}\u{4e8b} \u{5d0}\u{5d1}\u{0939}\u{0928} \u{e9}"),
+            drawn("?? ???? \u{e9}")
+        );
         assert_ne!(drawn("\u{e9}"), drawn("?"));
     }
 }

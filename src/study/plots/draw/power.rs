@@ -1,4 +1,5 @@
-//! The power plot: who gives the money, who holds formal power and who swings decisions, in one rule set or several.
+//! The power plot: who gives the money, who holds formal power and who swings decisions, in one
+//! rule set or several.
 
 use super::Story;
 use super::canvas::{height_of, wrap_text};
@@ -34,8 +35,13 @@ const MAX_ROWS_WITH_SERIES: usize = 12;
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let sets = [story.rule_set()];
     let (measures, lines) = (Measure::available(&sets), shifting_power(story));
-    let rows = power_bars::group_rows(&sets[0], &measures, if lines.is_some() { MAX_ROWS_WITH_SERIES } else { MAX_ROWS - 8 });
-    let facts: Vec<String> = key_facts(&sets[0]).flat_map(|fact| wrap_text(&fact, WIDTH - 2.0 * MARGIN, NAME)).collect();
+    let rows = power_bars::group_rows(
+        &sets[0],
+        &measures,
+        if lines.is_some() { MAX_ROWS_WITH_SERIES } else { MAX_ROWS - 8 },
+    );
+    let facts: Vec<String> =
+        key_facts(&sets[0]).flat_map(|fact| wrap_text(&fact, WIDTH - 2.0 * MARGIN, NAME)).collect();
     let timeline = if lines.is_some() { story.timeline() } else { Vec::new() };
     let marks = phases::marks(&timeline);
     let series_height = lines.as_ref().map(|_| panel::row(PLOT_HEIGHT + phases::height(&marks)));
@@ -44,7 +50,10 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
         subject: "power balance",
         signs: Vec::new(),
         notes: caption(&sets, &measures),
-        rows: [power_bars::height(rows.len()), height_of(&facts, NAME) - 8.0].into_iter().chain(series_height).collect(),
+        rows: [power_bars::height(rows.len()), height_of(&facts, NAME) - 8.0]
+            .into_iter()
+            .chain(series_height)
+            .collect(),
         draw: Box::new(move |canvas, frames| {
             if measures.is_empty() {
                 panel::draw_placeholder(canvas, frames[0], "no run measured power");
@@ -67,10 +76,17 @@ pub fn side_by_side(sets: &[RuleSetSummary]) -> Page<'static> {
     let measures = Measure::available(sets);
     let most = (MAX_ROWS / sets.len().max(1)).max(2) - 1;
     let block = |set: &RuleSetSummary| {
-        let facts = [("most powerful member".to_owned(), set.power.top_member), (metrics::name(SHORTFALL), set.mean(SHORTFALL))];
-        let facts: Vec<String> =
-            facts.iter().filter_map(|(name, share)| Some(format!("{name} {}", percent((*share)?)))).collect();
-        [Row::Heading(capital(&set.name), facts.join(", "))].into_iter().chain(power_bars::group_rows(set, &measures, most))
+        let facts = [
+            ("most powerful member".to_owned(), set.power.top_member),
+            (metrics::name(SHORTFALL), set.mean(SHORTFALL)),
+        ];
+        let facts: Vec<String> = facts
+            .iter()
+            .filter_map(|(name, share)| Some(format!("{name} {}", percent((*share)?))))
+            .collect();
+        [Row::Heading(capital(&set.name), facts.join(", "))]
+            .into_iter()
+            .chain(power_bars::group_rows(set, &measures, most))
     };
     let rows: Vec<Row> = sets.iter().flat_map(block).collect();
     let is_cut = most <= 2 && sets.iter().any(|set| set.power.groups.len() > most);
@@ -95,25 +111,56 @@ fn shifting_power(story: &Story) -> Option<Vec<Line>> {
     let groups = story.groups("formal_power");
     let means = |id: &str| story.series(id).iter().filter_map(|date| date.mean);
     let peaks: Vec<f64> = groups.iter().map(|(_, id)| means(id).fold(0.0, f64::max)).collect();
-    let shifts = groups.iter().zip(&peaks).any(|((_, id), peak)| means(id).any(|mean| peak - mean > MIN_SHIFT));
+    let shifts = groups
+        .iter()
+        .zip(&peaks)
+        .any(|((_, id), peak)| means(id).any(|mean| peak - mean > MIN_SHIFT));
     let lines = groups.iter().zip(assign_line_styles(&peaks));
-    shifts
-        .then(|| lines.map(|((label, id), look)| Line { label: label.clone(), look, dates: story.series(id).to_vec() }).collect())
+    shifts.then(|| {
+        lines
+            .map(|((label, id), look)| Line {
+                label: label.clone(),
+                look,
+                dates: story.series(id).to_vec(),
+            })
+            .collect()
+    })
 }
 
 fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
-    let top =
-        set.power.top_member.map(|share| format!("The most powerful single member holds {} of formal power.", percent(share)));
+    let top = set.power.top_member.map(|share| {
+        format!("The most powerful single member holds {} of formal power.", percent(share))
+    });
     let shortfall = set.mean(SHORTFALL).map(|share| {
-        format!("{}: {} of the spending planned until the end of the run.", capital(&metrics::name(SHORTFALL)), percent(share))
+        format!(
+            "{}: {} of the spending planned until the end of the run.",
+            capital(&metrics::name(SHORTFALL)),
+            percent(share)
+        )
     });
     // Results from before that metric have only the shorter view.
-    let reserves =
-        |share: f64| format!("{}: {} if the largest funder left.", capital(&set.power.reserves_label()), percent(share));
-    let dependence = shortfall.or(set.power.funder_dependence.map(reserves)).filter(|_| MONEY.largest(set).is_some());
-    let vetoes = set.power.groups.iter().filter_map(|group| Some((group, group.veto_share.filter(|share| *share > 0.5)?)));
+    let reserves = |share: f64| {
+        format!(
+            "{}: {} if the largest funder left.",
+            capital(&set.power.reserves_label()),
+            percent(share)
+        )
+    };
+    let dependence = shortfall
+        .or(set.power.funder_dependence.map(reserves))
+        .filter(|_| MONEY.largest(set).is_some());
+    let vetoes = set
+        .power
+        .groups
+        .iter()
+        .filter_map(|group| Some((group, group.veto_share.filter(|share| *share > 0.5)?)));
     let vetoes = Vec::from_iter(vetoes.map(|(group, share)| {
-        format!("{}the {} {}", if group.members == 1 { "" } else { "one of " }, group.name, percent(share))
+        format!(
+            "{}the {} {}",
+            if group.members == 1 { "" } else { "one of " },
+            group.name,
+            percent(share)
+        )
     }));
     let vetoes = (set.power.is_about_spending && (1..=3).contains(&vetoes.len()))
         .then(|| format!("Money that one member can stop alone: {}.", vetoes.join(", ")));
@@ -133,27 +180,40 @@ struct Leader {
 fn leader(set: &RuleSetSummary, measure: &Measure) -> Option<Leader> {
     let (group, top) = measure.largest(set).filter(|(_, share)| *share > 0.0)?;
     Some(match measure.shares(set).iter().filter(|(_, share)| top - share < TIE).count() {
-        1 => {
-            Leader { name: format!("the {}", group.name), share: percent(top), s: if is_plural(&group.name) { "" } else { "s" } }
-        }
-        n => Leader { name: format!("{n} groups"), share: format!("about {} each", percent(top)), s: "" },
+        1 => Leader {
+            name: format!("the {}", group.name),
+            share: percent(top),
+            s: if is_plural(&group.name) { "" } else { "s" },
+        },
+        n => Leader {
+            name: format!("{n} groups"),
+            share: format!("about {} each", percent(top)),
+            s: "",
+        },
     })
 }
 
 fn title(set: &RuleSetSummary, measures: &[Measure]) -> Option<String> {
     let Some(Leader { name, share, s }) = leader(set, &FORMAL) else {
         let measure = measures.last()?;
-        return leader(set, measure)
-            .map(|top| format!("{}, largest share: {} ({})", capital(measure.label), top.name, top.share));
+        return leader(set, measure).map(|top| {
+            format!("{}, largest share: {} ({})", capital(measure.label), top.name, top.share)
+        });
     };
     let over = if set.power.is_about_spending { " over spending" } else { "" };
-    if let Some(behind) = leader(set, &INDIRECT).filter(|behind| set.power.has_indirect_power() && behind.name != name) {
-        let text =
-            format!("{name} hold{s} the most formal power{over} ({share}); indirectly, {} ({})", behind.name, behind.share);
+    if let Some(behind) = leader(set, &INDIRECT)
+        .filter(|behind| set.power.has_indirect_power() && behind.name != name)
+    {
+        let text = format!(
+            "{name} hold{s} the most formal power{over} ({share}); indirectly, {} ({})",
+            behind.name, behind.share
+        );
         return Some(capital(&text));
     }
     let money = match leader(set, &MONEY) {
-        Some(giver) if giver.name == name && !share.ends_with("each") => format!(" and give{s} the most money ({})", giver.share),
+        Some(giver) if giver.name == name && !share.ends_with("each") => {
+            format!(" and give{s} the most money ({})", giver.share)
+        }
         Some(giver) => format!("; {} give{} the most money ({})", giver.name, giver.s, giver.share),
         None => String::new(),
     };
@@ -168,23 +228,34 @@ fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
     let measure = if has_formal { &FORMAL } else { measures.last().unwrap_or(&FORMAL) };
     let top = |set: &RuleSetSummary| {
         let Leader { name, share, .. } = leader(set, measure)?;
-        Some((measure.largest(set)?.1, format!("{name} ({share}) under \u{2018}{}\u{2019}", set.name)))
+        Some((
+            measure.largest(set)?.1,
+            format!("{name} ({share}) under \u{2018}{}\u{2019}", set.name),
+        ))
     };
     let mut tops: Vec<(f64, String)> = sets.iter().filter_map(top).collect();
     let name = |set: Option<&RuleSetSummary>| Some(leader(set?, measure)?.name);
-    if let ([(_, first), _, .., (_, last)], true) = (&tops[..], has_formal && name(sets.first()) != name(sets.last())) {
+    if let ([(_, first), _, .., (_, last)], true) =
+        (&tops[..], has_formal && name(sets.first()) != name(sets.last()))
+    {
         return format!("{} moves from {first} to {last}", capital(measure.label));
     }
     tops.sort_by(|a, b| a.0.total_cmp(&b.0));
     match tops.as_slice() {
-        [(_, one), (_, other)] if has_formal => format!("Formal power is greatest for {one}, and for {other}"),
-        [(_, low), .., (_, high)] => format!("{}, largest share: from {low} to {high}", capital(measure.label)),
+        [(_, one), (_, other)] if has_formal => {
+            format!("Formal power is greatest for {one}, and for {other}")
+        }
+        [(_, low), .., (_, high)] => {
+            format!("{}, largest share: from {low} to {high}", capital(measure.label))
+        }
         _ => "Power balance by rule set".to_owned(),
     }
 }
 
 fn caption(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
-    let margins = sets.iter().flat_map(|set| measures.iter().filter_map(|measure| measure.margin_of_error(set)));
+    let margins = sets
+        .iter()
+        .flat_map(|set| measures.iter().filter_map(|measure| measure.margin_of_error(set)));
     let margin = margins.reduce(f64::max).map_or_else(String::new, |margin| {
         format!(
             "; where runs differ, 95 % intervals are within \u{b1}{} points",
@@ -192,5 +263,8 @@ fn caption(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
         )
     });
     let definitions: Vec<&str> = measures.iter().map(|measure| measure.definition).collect();
-    format!("Bars are means over runs{margin}. In brackets: members of a group. {}", definitions.join(" "))
+    format!(
+        "Bars are means over runs{margin}. In brackets: members of a group. {}",
+        definitions.join(" ")
+    )
 }

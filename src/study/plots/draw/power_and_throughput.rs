@@ -1,4 +1,5 @@
-//! Plots power balance against throughput, with a labelled point and its intervals for each rule set.
+//! Plots power balance against throughput, with a labelled point and its intervals for each rule
+//! set.
 
 use super::axis::AxisRange;
 use super::canvas::{Anchor, Canvas, width_of};
@@ -45,12 +46,20 @@ pub fn page(sets: &[RuleSetSummary]) -> Page<'_> {
     } else {
         (DECISIVE, "Decisive role of the most decisive group")
     };
-    let estimate = |set: &RuleSetSummary, id: &str| set.metrics.get(id).map(|one| [ends(one).0, one.mean, ends(one).1]);
-    let point = |set| Some(Point { set, at: [estimate(set, RuleSetSummary::THROUGHPUT)?, estimate(set, id)?] });
+    let estimate = |set: &RuleSetSummary, id: &str| {
+        set.metrics.get(id).map(|one| [ends(one).0, one.mean, ends(one).1])
+    };
+    let point = |set| {
+        Some(Point { set, at: [estimate(set, RuleSetSummary::THROUGHPUT)?, estimate(set, id)?] })
+    };
     let points: Vec<Point> = sets.iter().filter_map(point).collect();
-    let missing: Vec<&str> = sets.iter().filter(|set| point(set).is_none()).map(|set| set.name.as_str()).collect();
-    let missing =
-        if missing.is_empty() { String::new() } else { format!(" Not drawn, for lack of a value: {}.", missing.join(", ")) };
+    let missing: Vec<&str> =
+        sets.iter().filter(|set| point(set).is_none()).map(|set| set.name.as_str()).collect();
+    let missing = if missing.is_empty() {
+        String::new()
+    } else {
+        format!(" Not drawn, for lack of a value: {}.", missing.join(", "))
+    };
     Page {
         finding: Some(capital(&title(&points))),
         subject: "",
@@ -58,7 +67,11 @@ pub fn page(sets: &[RuleSetSummary]) -> Page<'_> {
         notes: format!(
             "Dots are means over runs; lines through them are 95 % intervals. Labels give the median wait for a decision{}. Value \
              is the merit of completed work times its size.{missing}",
-            if is_formal { ", and the most powerful group with its share of formal power" } else { "" }
+            if is_formal {
+                ", and the most powerful group with its share of formal power"
+            } else {
+                ""
+            }
         ),
         rows: vec![panel::row((220.0 + 22.0 * points.len() as f64).min(520.0))],
         draw: Box::new(move |canvas, rows| {
@@ -66,13 +79,29 @@ pub fn page(sets: &[RuleSetSummary]) -> Page<'_> {
             if points.is_empty() {
                 return panel::draw_placeholder(canvas, room, "no rule set has both measures");
             }
-            let frame =
-                Frame { left: room.left + panel::Y_MARGIN, top: room.top + 24.0, bottom: room.bottom - panel::AXIS, ..room };
-            let scale = if points.len() > MAX_POINTS_FROM_ZERO { "; each line down halves it" } else { "" };
-            canvas.text(&format!("{up} (lower is more balanced{scale})"), (room.left, room.top), Anchor::Left, NAME);
-            let cut = if value_range(&points).low > 0.0 { "; the axis does not start at 0" } else { "" };
+            let frame = Frame {
+                left: room.left + panel::Y_MARGIN,
+                top: room.top + 24.0,
+                bottom: room.bottom - panel::AXIS,
+                ..room
+            };
+            let scale =
+                if points.len() > MAX_POINTS_FROM_ZERO { "; each line down halves it" } else { "" };
+            canvas.text(
+                &format!("{up} (lower is more balanced{scale})"),
+                (room.left, room.top),
+                Anchor::Left,
+                NAME,
+            );
+            let cut =
+                if value_range(&points).low > 0.0 { "; the axis does not start at 0" } else { "" };
             let across = &format!("Value delivered a month (more is better{cut})");
-            canvas.text(across, (f64::midpoint(frame.left, frame.right), frame.bottom + 24.0), Anchor::Middle, NAME);
+            canvas.text(
+                across,
+                (f64::midpoint(frame.left, frame.right), frame.bottom + 24.0),
+                Anchor::Middle,
+                NAME,
+            );
             draw_chart(canvas, frame, &points);
         }),
     }
@@ -81,28 +110,43 @@ pub fn page(sets: &[RuleSetSummary]) -> Page<'_> {
 /// The lead in the top member's share from which a brief counts it.
 const MIN_POWER_LEAD: f64 = 0.05;
 
-/// Names the best rule set on each axis, and says so if its interval overlaps that of another, or its lead in power is too small to count.
+/// Names the best rule set on each axis, and says so if its interval overlaps that of another, or
+/// its lead in power is too small to count.
 fn title(points: &[Point]) -> String {
     let best = |axis: usize, sign: f64| {
-        let (at, best) =
-            points.iter().enumerate().max_by(|a, b| (sign * a.1.at[axis][1]).total_cmp(&(sign * b.1.at[axis][1])))?;
+        let (at, best) = points
+            .iter()
+            .enumerate()
+            .max_by(|a, b| (sign * a.1.at[axis][1]).total_cmp(&(sign * b.1.at[axis][1])))?;
         let [low, _, high] = best.at[axis];
         let margin = if axis == 1 { MIN_POWER_LEAD } else { 1e-9 };
-        let overlaps = |other: &Point| other.at[axis][0] <= high + margin && low <= other.at[axis][2] + margin;
+        let overlaps =
+            |other: &Point| other.at[axis][0] <= high + margin && low <= other.at[axis][2] + margin;
         let is_clear = points.iter().enumerate().all(|(idx, other)| idx == at || !overlaps(other));
         is_clear.then(|| format!("\u{2018}{}\u{2019}", best.set.name))
     };
     match (best(0, 1.0), best(1, -1.0)) {
         _ if points.len() < 2 => "Power balance against value delivered".to_owned(),
-        (Some(value), Some(power)) if value == power => format!("{value} delivers the most value and has the best power balance"),
-        (Some(value), Some(power)) => format!("{value} delivers the most value; {power} has the best power balance"),
-        (Some(value), None) => format!("{value} delivers the most value; several are close in power balance"),
-        (None, Some(power)) => format!("{power} has the best power balance; several are close in value delivered"),
-        (None, None) => "The best rule sets are close in both power balance and value delivered".to_owned(),
+        (Some(value), Some(power)) if value == power => {
+            format!("{value} delivers the most value and has the best power balance")
+        }
+        (Some(value), Some(power)) => {
+            format!("{value} delivers the most value; {power} has the best power balance")
+        }
+        (Some(value), None) => {
+            format!("{value} delivers the most value; several are close in power balance")
+        }
+        (None, Some(power)) => {
+            format!("{power} has the best power balance; several are close in value delivered")
+        }
+        (None, None) => {
+            "The best rule sets are close in both power balance and value delivered".to_owned()
+        }
     }
 }
 
-/// Returns the range of the value axis. It includes 0, so that a small difference looks small, unless many points need the room.
+/// Returns the range of the value axis. It includes 0, so that a small difference looks small,
+/// unless many points need the room.
 fn value_range(points: &[Point]) -> AxisRange {
     let values = points.iter().flat_map(|point| point.at[0]);
     if points.len() > MAX_POINTS_FROM_ZERO {
@@ -115,7 +159,8 @@ fn value_range(points: &[Point]) -> AxisRange {
 fn draw_chart(canvas: &mut Canvas, frame: Frame, points: &[Point]) {
     let is_log = points.len() > MAX_POINTS_FROM_ZERO;
     let height = |share: f64| if is_log { ln(share.max(MIN_LOG_SHARE)) / LN_2 } else { share };
-    let estimates: Vec<Estimate> = points.iter().map(|point| [point.at[0], point.at[1].map(height)]).collect();
+    let estimates: Vec<Estimate> =
+        points.iter().map(|point| [point.at[0], point.at[1].map(height)]).collect();
     let heights = || estimates.iter().flat_map(|estimate| estimate[1]);
     let (low, high) = (heights().fold(f64::MAX, f64::min), heights().fold(f64::MIN, f64::max));
     let x = value_range(points);
@@ -126,26 +171,48 @@ fn draw_chart(canvas: &mut Canvas, frame: Frame, points: &[Point]) {
         (AxisRange { low: 0.0, high: (1.2 * high).clamp(0.01, 1.08) }, 8)
     };
     let value_label = |value: &f64| typeset(&format::trimmed(*value, 3));
-    let share_label = |at: &f64| format!("{} %", format::trimmed(100.0 * if is_log { exp(at * LN_2) } else { *at }, 2));
-    let axes = [Axis { range: x, n_ticks: 8, label: &value_label }, Axis { range: y, n_ticks, label: &share_label }];
+    let share_label = |at: &f64| {
+        format!("{} %", format::trimmed(100.0 * if is_log { exp(at * LN_2) } else { *at }, 2))
+    };
+    let axes = [
+        Axis { range: x, n_ticks: 8, label: &value_label },
+        Axis { range: y, n_ticks, label: &share_label },
+    ];
     chart::draw_points(canvas, frame, axes, &estimates);
-    let at = |across: f64, up: f64| (x.at(across, frame.left, frame.right), y.at(up, frame.bottom, frame.top));
+    let at = |across: f64, up: f64| {
+        (x.at(across, frame.left, frame.right), y.at(up, frame.bottom, frame.top))
+    };
     let dots: Vec<(f64, f64)> = estimates.iter().map(|[x, y]| at(x[1], y[1])).collect();
-    let arms = estimates.iter().flat_map(|[x, y]| [(at(x[0], y[1]), at(x[2], y[1])), (at(x[1], y[2]), at(x[1], y[0]))]);
-    let arms = arms.map(|(from, to)| Frame { left: from.0 - 1.0, top: from.1 - 1.0, right: to.0 + 1.0, bottom: to.1 + 1.0 });
+    let arms = estimates
+        .iter()
+        .flat_map(|[x, y]| [(at(x[0], y[1]), at(x[2], y[1])), (at(x[1], y[2]), at(x[1], y[0]))]);
+    let arms = arms.map(|(from, to)| Frame {
+        left: from.0 - 1.0,
+        top: from.1 - 1.0,
+        right: to.0 + 1.0,
+        bottom: to.1 + 1.0,
+    });
     let taken: Vec<Frame> = arms.chain([mark_better_corner(canvas, frame)]).collect();
     let labels = label_lines(points);
     let size = |lines: &Vec<(String, Font)>| {
-        (lines.iter().map(|(text, font)| width_of(text, *font)).fold(0.0, f64::max), LINE_HEIGHT * lines.len() as f64)
+        (
+            lines.iter().map(|(text, font)| width_of(text, *font)).fold(0.0, f64::max),
+            LINE_HEIGHT * lines.len() as f64,
+        )
     };
-    let places = point_labels::place(frame, &dots, &labels.iter().map(size).collect::<Vec<_>>(), &taken);
+    let places =
+        point_labels::place(frame, &dots, &labels.iter().map(size).collect::<Vec<_>>(), &taken);
     for ((lines, place), dot) in labels.iter().zip(&places).zip(&dots) {
         canvas.fill_box((place.left, place.top), (place.right, place.bottom), WHITE.faded(0.85));
         if let Some(leader) = point_labels::leader(*dot, place) {
             canvas.line(&leader, THIN, GREY);
         }
         // Text is aligned towards its dot, so that the name is next to it.
-        let (x, side) = if place.right < dot.0 { (place.right, Anchor::Right) } else { (place.left, Anchor::Left) };
+        let (x, side) = if place.right < dot.0 {
+            (place.right, Anchor::Right)
+        } else {
+            (place.left, Anchor::Left)
+        };
         for (line, (text, font)) in lines.iter().enumerate() {
             canvas.text(text, (x, place.top + 1.0 + LINE_HEIGHT * line as f64), side, *font);
         }
@@ -153,7 +220,11 @@ fn draw_chart(canvas: &mut Canvas, frame: Frame, points: &[Point]) {
 }
 
 fn label_lines(points: &[Point]) -> Vec<Vec<(String, Font)>> {
-    let names = shortened(&points.iter().map(|point| point.set.name.as_str()).collect::<Vec<&str>>(), MAX_NAME_WIDTHS[0], STRONG);
+    let names = shortened(
+        &points.iter().map(|point| point.set.name.as_str()).collect::<Vec<&str>>(),
+        MAX_NAME_WIDTHS[0],
+        STRONG,
+    );
     let lines = |(point, name): (&Point, String)| {
         let wait = point.set.mean(RuleSetSummary::WAIT).map(days);
         let group = point.set.power.strongest().and_then(|group| {

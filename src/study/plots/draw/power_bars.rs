@@ -1,4 +1,5 @@
-//! Panel: money given, formal power and decisions swung, with a row for each group and a column of bars for each measure.
+//! Panel: money given, formal power and decisions swung, with a row for each group and a column of
+//! bars for each measure.
 
 use super::canvas::{Anchor, Canvas, width_of, wrap_text};
 use super::chart::{self, Bar};
@@ -103,13 +104,22 @@ const DECISIVE: Measure = Measure {
 };
 
 impl Measure {
-    /// Returns the measures that have a column: those of the account of power, or what the results have in their place.
+    /// Returns the measures that have a column: those of the account of power, or what the results
+    /// have in their place.
     pub fn available(sets: &[RuleSetSummary]) -> Vec<Measure> {
-        let n_sets = |measure: &Measure| sets.iter().filter(|set| measure.largest(set).is_some()).count();
+        let n_sets =
+            |measure: &Measure| sets.iter().filter(|set| measure.largest(set).is_some()).count();
         let is_complete = sets.iter().all(|set| set.metrics.contains_key("funder_dependence"));
-        let either = |new: Measure, old: Measure| if !is_complete && n_sets(&old) > n_sets(&new) { old } else { new };
+        let either = |new: Measure, old: Measure| {
+            if !is_complete && n_sets(&old) > n_sets(&new) { old } else { new }
+        };
         let indirect = sets.iter().any(|set| set.power.has_indirect_power()).then_some(INDIRECT);
-        let measures = [Some(either(MONEY, DEPENDENCE)), Some(FORMAL), indirect, Some(either(SWUNG, DECISIVE))];
+        let measures = [
+            Some(either(MONEY, DEPENDENCE)),
+            Some(FORMAL),
+            indirect,
+            Some(either(SWUNG, DECISIVE)),
+        ];
         measures.into_iter().flatten().filter(|measure| n_sets(measure) > 0).collect()
     }
 
@@ -131,11 +141,15 @@ impl Measure {
         set.power.groups.iter().filter_map(|group| Some((group, self.value(set, group)?))).collect()
     }
 
-    /// Returns the greatest distance of an end of a 95 % interval from its mean, among the values that vary between runs.
+    /// Returns the greatest distance of an end of a 95 % interval from its mean, among the values
+    /// that vary between runs.
     pub fn margin_of_error(&self, set: &RuleSetSummary) -> Option<f64> {
-        let summaries = set.power.groups.iter().filter_map(|group| set.metrics.get(&self.id(group)));
+        let summaries =
+            set.power.groups.iter().filter_map(|group| set.metrics.get(&self.id(group)));
         let summaries = summaries.filter(|one| one.sd.is_some_and(|sd| sd > 1e-9));
-        let margins = summaries.filter_map(|one| one.interval.map(|ends| (ends.high - one.mean).max(one.mean - ends.low)));
+        let margins = summaries.filter_map(|one| {
+            one.interval.map(|ends| (ends.high - one.mean).max(one.mean - ends.low))
+        });
         margins.reduce(f64::max)
     }
 }
@@ -148,7 +162,8 @@ pub enum Row {
     Group(String, Vec<Option<(f64, String)>>),
 }
 
-/// Returns at most `most` rows for the groups of a rule set. If there are more groups, those with the largest shares are kept.
+/// Returns at most `most` rows for the groups of a rule set. If there are more groups, those with
+/// the largest shares are kept.
 pub fn group_rows(set: &RuleSetSummary, measures: &[Measure], most: usize) -> Vec<Row> {
     let groups = &set.power.groups;
     let strongest = FORMAL.largest(set).map(|(group, _)| &group.group);
@@ -157,20 +172,40 @@ pub fn group_rows(set: &RuleSetSummary, measures: &[Measure], most: usize) -> Ve
         if strongest == Some(&group.group) { f64::MAX } else { sum }
     };
     let has_rest = groups.len() > most && most > 2;
-    let kept = top_indices(&groups.iter().map(rank).collect::<Vec<f64>>(), most - usize::from(has_rest));
+    let kept =
+        top_indices(&groups.iter().map(rank).collect::<Vec<f64>>(), most - usize::from(has_rest));
     let row = |&at: &usize| {
-        let cell = |measure: &Measure| measure.value(set, &groups[at]).map(|share| (share, percent(share)));
+        let cell = |measure: &Measure| {
+            measure.value(set, &groups[at]).map(|share| (share, percent(share)))
+        };
         let GroupBalance { name, members, .. } = &groups[at];
-        let name = if *members > 1 { format!("{name} ({})", format::count(members)) } else { name.clone() };
+        let name = if *members > 1 {
+            format!("{name} ({})", format::count(members))
+        } else {
+            name.clone()
+        };
         Row::Group(name, measures.iter().map(cell).collect())
     };
     let rest = |measure: &Measure| {
-        let shares = (0..groups.len()).filter(|at| !kept.contains(at)).filter_map(|at| measure.value(set, &groups[at]));
+        let shares = (0..groups.len())
+            .filter(|at| !kept.contains(at))
+            .filter_map(|at| measure.value(set, &groups[at]));
         let share = shares.reduce(if measure.adds_up { |a, b| a + b } else { f64::max })?;
-        Some((share, format!("{}{}", percent(share), if measure.adds_up || share <= 0.0 { "" } else { " at most" })))
+        Some((
+            share,
+            format!(
+                "{}{}",
+                percent(share),
+                if measure.adds_up || share <= 0.0 { "" } else { " at most" }
+            ),
+        ))
     };
-    let rest =
-        has_rest.then(|| Row::Group(format!("{} other groups", groups.len() - kept.len()), measures.iter().map(rest).collect()));
+    let rest = has_rest.then(|| {
+        Row::Group(
+            format!("{} other groups", groups.len() - kept.len()),
+            measures.iter().map(rest).collect(),
+        )
+    });
     kept.iter().map(row).chain(rest).collect()
 }
 
@@ -184,13 +219,21 @@ pub fn draw(canvas: &mut Canvas, room: Frame, measures: &[Measure], rows: &[Row]
     let body = Frame { top: room.top + HEADING_HEIGHT, bottom: room.bottom - AXIS_HEIGHT, ..room };
     let row_height = (body.bottom - body.top) / rows.len() as f64;
     let text_top = |row: usize| body.top + (row as f64 + 0.5) * row_height - 5.0;
-    let names: Vec<&str> = rows.iter().map(|row| if let Row::Group(name, _) = row { name.as_str() } else { "" }).collect();
+    let names: Vec<&str> = rows
+        .iter()
+        .map(|row| if let Row::Group(name, _) = row { name.as_str() } else { "" })
+        .collect();
     let short = shortened(&names, NAME_WIDTH, NAME);
-    let left = room.left + short.iter().map(|name| width_of(name, NAME)).fold(60.0, f64::max) + 10.0;
+    let left =
+        room.left + short.iter().map(|name| width_of(name, NAME)).fold(60.0, f64::max) + 10.0;
     for (at, row) in rows.iter().enumerate() {
         match (row, wrap_text(names[at], NAME_WIDTH, NAME).as_slice()) {
             (Row::Heading(name, note), _) => {
-                let name = shortened(&[name], room.right - room.left - width_of(note, NOTE) - 12.0, STRONG);
+                let name = shortened(
+                    &[name],
+                    room.right - room.left - width_of(note, NOTE) - 12.0,
+                    STRONG,
+                );
                 canvas.text(&name[0], (room.left, text_top(at) + 2.0), Anchor::Left, STRONG);
                 canvas.text(note, (room.right, text_top(at) + 2.0), Anchor::Right, NOTE);
             }
@@ -198,33 +241,64 @@ pub fn draw(canvas: &mut Canvas, room: Frame, measures: &[Measure], rows: &[Row]
                 canvas.text(first, (left - 10.0, text_top(at) - 5.0), Anchor::Right, WORD);
                 canvas.text(second, (left - 10.0, text_top(at) + 5.5), Anchor::Right, WORD);
             }
-            (Row::Group(..), _) => canvas.text(&short[at], (left - 10.0, text_top(at)), Anchor::Right, NAME),
+            (Row::Group(..), _) => {
+                canvas.text(&short[at], (left - 10.0, text_top(at)), Anchor::Right, NAME)
+            }
         }
     }
     let pitch = (room.right - left + COLUMN_GAP) / measures.len() as f64;
     for (column, measure) in measures.iter().enumerate() {
-        let frame = Frame { left: left + column as f64 * pitch, right: left + (column + 1) as f64 * pitch - COLUMN_GAP, ..body };
-        canvas.text(&capital(measure.label), (frame.left, room.top), Anchor::Left, Font { size: 12.0, ..STRONG });
+        let frame = Frame {
+            left: left + column as f64 * pitch,
+            right: left + (column + 1) as f64 * pitch - COLUMN_GAP,
+            ..body
+        };
+        canvas.text(
+            &capital(measure.label),
+            (frame.left, room.top),
+            Anchor::Left,
+            Font { size: 12.0, ..STRONG },
+        );
         canvas.text(measure.note, (frame.left, room.top + 17.0), Anchor::Left, NOTE);
         let cells = rows.iter().enumerate().filter_map(|(at, row)| match row {
             Row::Group(_, cells) => Some((at, &cells[column])),
             Row::Heading(..) => None,
         });
-        let bars = cells.clone().filter_map(|(row, cell)| Some((row, cell.as_ref()?.0))).flat_map(|(row, share)| {
-            [(1.0, GRID.faded(0.5)), (share, measure.ink)].map(|(end, ink)| Bar { row, span: [0.0, end], ink, outlined: false })
-        });
+        let bars = cells.clone().filter_map(|(row, cell)| Some((row, cell.as_ref()?.0))).flat_map(
+            |(row, share)| {
+                [(1.0, GRID.faded(0.5)), (share, measure.ink)].map(|(end, ink)| Bar {
+                    row,
+                    span: [0.0, end],
+                    ink,
+                    outlined: false,
+                })
+            },
+        );
         let ticks = |share: &f64| if *share > 0.0 { percent(*share) } else { "0".to_owned() };
-        chart::draw_bars(canvas, frame, (rows.len(), 1.0), &bars.collect::<Vec<Bar>>(), Some(&ticks));
+        chart::draw_bars(
+            canvas,
+            frame,
+            (rows.len(), 1.0),
+            &bars.collect::<Vec<Bar>>(),
+            Some(&ticks),
+        );
         cells.for_each(|(row, cell)| label_bar(canvas, frame, text_top(row), cell.as_ref()));
     }
 }
 
 /// Writes a value after its bar, or inside a bar that leaves no room.
 fn label_bar(canvas: &mut Canvas, frame: Frame, top: f64, cell: Option<&(f64, String)>) {
-    let Some((share, text)) = cell else { return canvas.text("no value", (frame.left + 4.0, top), Anchor::Left, NOTE) };
+    let Some((share, text)) = cell else {
+        return canvas.text("no value", (frame.left + 4.0, top), Anchor::Left, NOTE);
+    };
     let end = frame.left + share * (frame.right - frame.left);
     if end + 4.0 + width_of(text, VALUE) <= frame.right + COLUMN_GAP - 10.0 {
-        canvas.text(text, (end + 4.0, top), Anchor::Left, if *share >= 0.045 { VALUE } else { NOTE });
+        canvas.text(
+            text,
+            (end + 4.0, top),
+            Anchor::Left,
+            if *share >= 0.045 { VALUE } else { NOTE },
+        );
     } else {
         canvas.text(text, (end - 4.0, top), Anchor::Right, Font { ink: WHITE, ..VALUE });
     }

@@ -1,4 +1,5 @@
-//! The route diagram of a rule set: stages from top to bottom, passing proposals on the left, stopped ones on the right.
+//! The route diagram of a rule set: stages from top to bottom, passing proposals on the left,
+//! stopped ones on the right.
 //!
 //! ```text
 //!                 ( proposal )
@@ -10,7 +11,9 @@
 
 use super::canvas::{Anchor, Canvas, height_of, wrap_text};
 use super::multi_scenario_page;
-use super::style::{BLUE, Font, GREEN, GREY, LineStyle, MARGIN, RED, STRONG, THIN, WHITE, WIDTH, WORD};
+use super::style::{
+    BLUE, Font, GREEN, GREY, LineStyle, MARGIN, RED, STRONG, THIN, WHITE, WIDTH, WORD,
+};
 use crate::error::Error;
 use crate::plots::Picture;
 use folkmoot_model::story::constitution::{Arrow, Destination, Flowchart};
@@ -26,7 +29,8 @@ const TEXT_PADDING: f64 = 7.0;
 const ENTRY_ARROW_HEIGHT: f64 = 15.0;
 const ARROW_WIDTH: f64 = 1.2;
 /// What passes, and what does not.
-const ARROW_STYLES: [LineStyle; 2] = [LineStyle { ink: BLUE, dash: &[] }, LineStyle { ink: RED, dash: &[4.0, 2.0] }];
+const ARROW_STYLES: [LineStyle; 2] =
+    [LineStyle { ink: BLUE, dash: &[] }, LineStyle { ink: RED, dash: &[4.0, 2.0] }];
 
 /// A box and the arrows that leave it, measured from the top of its chart.
 struct StageBox<'c> {
@@ -48,7 +52,8 @@ pub fn draw(picture: &Picture, charts: &[Flowchart]) -> Result<String, Error> {
     let all: Vec<Vec<StageBox>> = charts.iter().map(lay_out_boxes).collect();
     let signs = "Solid arrows: the way of what passes. Dashed: of what is blocked, because somebody stops it, or lapses, because \
                  nothing comes of it.";
-    let heights = all.iter().map(|tiles| tiles.last().map_or(0.0, |last| last.bottom + TEXT_PADDING));
+    let heights =
+        all.iter().map(|tiles| tiles.last().map_or(0.0, |last| last.bottom + TEXT_PADDING));
     multi_scenario_page::draw(picture, signs, heights, |canvas, rooms| {
         for (tiles, room) in all.iter().zip(rooms) {
             draw_boxes(canvas, tiles, room.top);
@@ -62,26 +67,50 @@ fn lay_out_boxes(chart: &Flowchart) -> Vec<StageBox<'_>> {
     for (idx, station) in chart.stations.iter().enumerate() {
         let [title, text] = [(&station.title, STRONG), (&station.text, WORD)]
             .map(|(text, look)| wrap_text(text, 2.0 * (BOX_HALF_WIDTH - TEXT_PADDING), look));
-        let bottom = top + height_of(&title, STRONG) + height_of(&text, WORD) + 2.0 * TEXT_PADDING - 2.0;
-        let mut tile = StageBox { top, bottom, title, text, down_arrow_label: None, side_arrows: Default::default() };
+        let bottom =
+            top + height_of(&title, STRONG) + height_of(&text, WORD) + 2.0 * TEXT_PADDING - 2.0;
+        let mut tile = StageBox {
+            top,
+            bottom,
+            title,
+            text,
+            down_arrow_label: None,
+            side_arrows: Default::default(),
+        };
         for arrow in &station.arrows {
-            if arrow.passes && arrow.to == Destination::Station(idx + 1) && tile.down_arrow_label.is_none() {
-                tile.down_arrow_label = Some(wrap_text(&arrow.label, BOX_HALF_WIDTH + LABEL_WIDTHS[1] - TEXT_PADDING, WORD));
+            if arrow.passes
+                && arrow.to == Destination::Station(idx + 1)
+                && tile.down_arrow_label.is_none()
+            {
+                tile.down_arrow_label = Some(wrap_text(
+                    &arrow.label,
+                    BOX_HALF_WIDTH + LABEL_WIDTHS[1] - TEXT_PADDING,
+                    WORD,
+                ));
                 continue;
             }
             let side = usize::from(!arrow.passes);
             let label = match arrow.to {
                 Destination::Station(_) => wrap_text(&arrow.label, LABEL_WIDTHS[side], WORD),
-                Destination::End(fate) => wrap_text(&format!("{}: {fate}", arrow.label), LABEL_WIDTHS[side], WORD),
+                Destination::End(fate) => {
+                    wrap_text(&format!("{}: {fate}", arrow.label), LABEL_WIDTHS[side], WORD)
+                }
             };
             let above = tile.side_arrows[side]
                 .last()
-                .map_or(top + if idx == 0 { 0.0 } else { ENTRY_ARROW_HEIGHT }, |(.., line)| line + TEXT_PADDING);
+                .map_or(top + if idx == 0 { 0.0 } else { ENTRY_ARROW_HEIGHT }, |(.., line)| {
+                    line + TEXT_PADDING
+                });
             let line = above + height_of(&label, WORD);
             tile.bottom = tile.bottom.max(line + TEXT_PADDING);
             tile.side_arrows[side].push((arrow, label, line));
         }
-        top = tile.bottom + 14.0 + tile.down_arrow_label.as_ref().map_or(0.0, |label| height_of(label, WORD).max(TEXT_PADDING));
+        top = tile.bottom
+            + 14.0
+            + tile
+                .down_arrow_label
+                .as_ref()
+                .map_or(0.0, |label| height_of(label, WORD).max(TEXT_PADDING));
         tiles.push(tile);
     }
     tiles
@@ -89,7 +118,10 @@ fn lay_out_boxes(chart: &Flowchart) -> Vec<StageBox<'_>> {
 
 fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
     for (idx, tile) in tiles.iter().enumerate() {
-        let (corner, opposite) = ((CENTRE_X - BOX_HALF_WIDTH, from + tile.top), (CENTRE_X + BOX_HALF_WIDTH, from + tile.bottom));
+        let (corner, opposite) = (
+            (CENTRE_X - BOX_HALF_WIDTH, from + tile.top),
+            (CENTRE_X + BOX_HALF_WIDTH, from + tile.bottom),
+        );
         let (ink, ground, look) = match idx {
             0 => (GREY, GREY, Font { ink: WHITE, ..STRONG }),
             _ if idx + 1 == tiles.len() => (GREEN, GREEN.faded(0.16), STRONG),
@@ -97,21 +129,47 @@ fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
         };
         canvas.fill_box(corner, opposite, ground);
         canvas.outline(corner, opposite, THIN, ink);
-        let top = (corner.1 + opposite.1 - height_of(&tile.title, STRONG) - height_of(&tile.text, WORD)) / 2.0 + 3.0;
+        let top =
+            (corner.1 + opposite.1 - height_of(&tile.title, STRONG) - height_of(&tile.text, WORD))
+                / 2.0
+                + 3.0;
         canvas.lines_at(&tile.title, (CENTRE_X, top), Anchor::Middle, look);
-        canvas.lines_at(&tile.text, (CENTRE_X, top + height_of(&tile.title, STRONG)), Anchor::Middle, WORD);
+        canvas.lines_at(
+            &tile.text,
+            (CENTRE_X, top + height_of(&tile.title, STRONG)),
+            Anchor::Middle,
+            WORD,
+        );
         if let Some(label) = &tile.down_arrow_label {
             let tip = from + tiles[idx + 1].top;
-            canvas.line(&[(CENTRE_X, opposite.1), (CENTRE_X, tip - TEXT_PADDING)], ARROW_WIDTH, BLUE);
-            canvas.fill(&[(CENTRE_X, tip), (CENTRE_X - 3.5, tip - TEXT_PADDING), (CENTRE_X + 3.5, tip - TEXT_PADDING)], BLUE);
-            canvas.lines_at(label, (CENTRE_X + TEXT_PADDING, opposite.1 + TEXT_PADDING + 1.0), Anchor::Left, WORD);
+            canvas.line(
+                &[(CENTRE_X, opposite.1), (CENTRE_X, tip - TEXT_PADDING)],
+                ARROW_WIDTH,
+                BLUE,
+            );
+            canvas.fill(
+                &[
+                    (CENTRE_X, tip),
+                    (CENTRE_X - 3.5, tip - TEXT_PADDING),
+                    (CENTRE_X + 3.5, tip - TEXT_PADDING),
+                ],
+                BLUE,
+            );
+            canvas.lines_at(
+                label,
+                (CENTRE_X + TEXT_PADDING, opposite.1 + TEXT_PADDING + 1.0),
+                Anchor::Left,
+                WORD,
+            );
         }
     }
 }
 
-/// The arrows on one side. The shortest rails lie innermost; a dot marks where an arrow joins one, and others only cross it.
+/// The arrows on one side. The shortest rails lie innermost; a dot marks where an arrow joins one,
+/// and others only cross it.
 fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: usize) {
-    let (out, anchor, look) = ([-1.0, 1.0][side], [Anchor::Right, Anchor::Left][side], ARROW_STYLES[side]);
+    let (out, anchor, look) =
+        ([-1.0, 1.0][side], [Anchor::Right, Anchor::Left][side], ARROW_STYLES[side]);
     let at = |away: f64, height: f64| (CENTRE_X + out * (BOX_HALF_WIDTH + away), from + height);
     let arrows = || tiles.iter().flat_map(|tile| &tile.side_arrows[side]);
     for (arrow, label, line) in arrows() {
@@ -123,17 +181,24 @@ fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: us
         }
     }
     let rail = |(idx, tile): (usize, &StageBox)| {
-        let lines: Vec<f64> =
-            arrows().filter(|(arrow, ..)| arrow.to == Destination::Station(idx)).map(|(.., line)| *line).collect();
+        let lines: Vec<f64> = arrows()
+            .filter(|(arrow, ..)| arrow.to == Destination::Station(idx))
+            .map(|(.., line)| *line)
+            .collect();
         let entry = tile.top + TEXT_PADDING + 1.0;
-        let span = lines.iter().fold([entry; 2], |[first, last], line| [first.min(*line), last.max(*line)]);
+        let span = lines
+            .iter()
+            .fold([entry; 2], |[first, last], line| [first.min(*line), last.max(*line)]);
         (!lines.is_empty()).then_some((span, entry, lines))
     };
     let mut rails: Vec<_> = tiles.iter().enumerate().filter_map(rail).collect();
     rails.sort_by(|(one, ..), (other, ..)| (one[1] - one[0]).total_cmp(&(other[1] - other[0])));
     let mut lanes: Vec<usize> = Vec::new();
     for (span, ..) in &rails {
-        let inner = rails.iter().zip(&lanes).filter(|((other, ..), _)| other[0] <= span[1] && span[0] <= other[1]);
+        let inner = rails
+            .iter()
+            .zip(&lanes)
+            .filter(|((other, ..), _)| other[0] <= span[1] && span[0] <= other[1]);
         let taken: Vec<usize> = inner.map(|(_, lane)| *lane).collect();
         lanes.extend((0..=taken.len()).find(|lane| !taken.contains(lane)));
     }
@@ -148,6 +213,9 @@ fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: us
                 canvas.dot(at(away, line), 2.4, look.ink);
             }
         }
-        canvas.fill(&[at(0.0, entry), at(TEXT_PADDING, entry - 3.5), at(TEXT_PADDING, entry + 3.5)], look.ink);
+        canvas.fill(
+            &[at(0.0, entry), at(TEXT_PADDING, entry - 3.5), at(TEXT_PADDING, entry + 3.5)],
+            look.ink,
+        );
     }
 }

@@ -33,9 +33,14 @@ impl<'a> Story<'a> {
         (runs, kept): (Counts, &'a RunValues),
         (findings, spreads): (&[Finding], &[Spread]),
     ) -> Story<'a> {
-        let summaries = findings.iter().filter_map(|finding| Some((finding.metric.id.clone(), finding.summary?))).collect();
+        let summaries = findings
+            .iter()
+            .filter_map(|finding| Some((finding.metric.id.clone(), finding.summary?)))
+            .collect();
         let mut series: BTreeMap<String, Vec<Date>> = BTreeMap::new();
-        spreads.iter().for_each(|spread| series.entry(spread.metric.clone()).or_default().push(spread.date));
+        spreads
+            .iter()
+            .for_each(|spread| series.entry(spread.metric.clone()).or_default().push(spread.date));
         Story { scenario, command, runs, kept, stages: Vec::new(), summaries, series }
     }
 
@@ -59,28 +64,44 @@ impl<'a> Story<'a> {
         self.series.get(id).map_or(&[], Vec::as_slice)
     }
 
-    /// Members of a family of metrics, one name after the other: the name as people write it, and the id.
+    /// Members of a family of metrics, one name after the other: the name as people write it, and
+    /// the id.
     pub fn groups(&self, family: &str) -> Vec<(String, String)> {
         let groups = self.scenario.groups.iter().enumerate();
-        groups.map(|(at, group)| (self.scenario.people(at), metric_id(family, &group.name))).collect()
+        groups
+            .map(|(at, group)| (self.scenario.people(at), metric_id(family, &group.name)))
+            .collect()
     }
 
     /// Returns the timeline of changes, under the names that people call them.
     pub fn timeline(&self) -> Vec<Milestone> {
-        let first_days = |id: &str| self.summary(id).map(|days| (days.n, [days.q05, days.q50, days.q95]));
-        let called = |milestone: Milestone| Milestone { change: self.scenario.called(&milestone.change), ..milestone };
+        let first_days =
+            |id: &str| self.summary(id).map(|days| (days.n, [days.q05, days.q50, days.q95]));
+        let called = |milestone: Milestone| Milestone {
+            change: self.scenario.called(&milestone.change),
+            ..milestone
+        };
         timeline(self.scenario, self.runs.ok, first_days).into_iter().map(called).collect()
     }
 
     /// What stands above and below its pictures.
     pub fn head(&self) -> Head {
         let runs = self.runs;
-        let failed = if runs.failed() > 0 { format!(", {} more failed", runs.failed()) } else { String::new() };
+        let failed = if runs.failed() > 0 {
+            format!(", {} more failed", runs.failed())
+        } else {
+            String::new()
+        };
         let s = if runs.ok == 1 { "" } else { "s" };
         Head {
             name: self.scenario.name.clone(),
             question: self.scenario.question.clone(),
-            basis: format!("{} run{s} of {} days{failed}, seed {}.", runs.ok, self.days(), self.scenario.seed),
+            basis: format!(
+                "{} run{s} of {} days{failed}, seed {}.",
+                runs.ok,
+                self.days(),
+                self.scenario.seed
+            ),
             command: self.command.to_owned(),
         }
     }
@@ -97,7 +118,8 @@ fn metric_id(family: &str, name: &str) -> String {
 }
 
 /// Metrics that are drawn run by run.
-const PER_RUN_METRICS: [&str; 4] = ["delay_median_days", "delay_p90_days", "harm_passed_share", "good_blocked_share"];
+const PER_RUN_METRICS: [&str; 4] =
+    ["delay_median_days", "delay_p90_days", "harm_passed_share", "good_blocked_share"];
 
 /// One value per replicate of the metrics that are drawn run by run.
 #[derive(Default)]
@@ -107,7 +129,10 @@ impl RunValues {
     /// Keeps the values if they are drawn; NaN where a run has none.
     pub fn keep(&mut self, id: &str, values: &[f64]) {
         if let Some(id) = PER_RUN_METRICS.into_iter().find(|kept| *kept == id) {
-            self.0.insert(id, values.iter().map(|value| Some(*value).filter(|value| !value.is_nan())).collect());
+            self.0.insert(
+                id,
+                values.iter().map(|value| Some(*value).filter(|value| !value.is_nan())).collect(),
+            );
         }
     }
 

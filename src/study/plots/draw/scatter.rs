@@ -1,4 +1,5 @@
-//! Plots rule sets in a plane, as dots or lines with short labels explained below. The first is black.
+//! Plots rule sets in a plane, as dots or lines with short labels explained below. The first is
+//! black.
 
 use super::axis::{Scale, along, draw_y_axis};
 use super::canvas::{Anchor, Canvas, height_of, width_of, wrap_text};
@@ -16,32 +17,51 @@ const LEGEND_INDENT: f64 = 60.0;
 /// # Errors
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error> {
-    let tracks =
-        planes.iter().take(1).flat_map(|plane| plane.tracks.iter().enumerate()).filter(|(_, track)| !track.points.is_empty());
+    let tracks = planes
+        .iter()
+        .take(1)
+        .flat_map(|plane| plane.tracks.iter().enumerate())
+        .filter(|(_, track)| !track.points.is_empty());
     let key: Vec<_> = tracks
-        .map(|(at, track)| (series_style(at), track, wrap_text(&track.name, WIDTH - 2.0 * MARGIN - LEGEND_INDENT, NAME)))
+        .map(|(at, track)| {
+            (
+                series_style(at),
+                track,
+                wrap_text(&track.name, WIDTH - 2.0 * MARGIN - LEGEND_INDENT, NAME),
+            )
+        })
         .collect();
     let heights = [panel::row(220.0), key.iter().map(|(.., lines)| height_of(lines, NAME)).sum()];
-    multi_scenario_page::draw(picture, "Thin lines are 95 % intervals.", heights.into_iter(), |canvas, rooms| {
-        planes.iter().zip(panel::parts(rooms[0], planes.len())).for_each(|(one, room)| draw_panel(canvas, one, room));
-        let mut top = rooms[1].top;
-        for (look, track, lines) in &key {
-            if track.points.len() > 1 {
-                canvas.dashed(&[(MARGIN, top + 6.0), (MARGIN + 24.0, top + 6.0)], THICK, *look);
-            } else {
-                canvas.dot((MARGIN + 12.0, top + 6.0), 3.5, look.ink);
+    multi_scenario_page::draw(
+        picture,
+        "Thin lines are 95 % intervals.",
+        heights.into_iter(),
+        |canvas, rooms| {
+            planes
+                .iter()
+                .zip(panel::parts(rooms[0], planes.len()))
+                .for_each(|(one, room)| draw_panel(canvas, one, room));
+            let mut top = rooms[1].top;
+            for (look, track, lines) in &key {
+                if track.points.len() > 1 {
+                    canvas.dashed(&[(MARGIN, top + 6.0), (MARGIN + 24.0, top + 6.0)], THICK, *look);
+                } else {
+                    canvas.dot((MARGIN + 12.0, top + 6.0), 3.5, look.ink);
+                }
+                canvas.text(&track.mark, (MARGIN + 30.0, top), Anchor::Left, VALUE);
+                for line in lines.chunks(1) {
+                    canvas.text(&line[0], (MARGIN + LEGEND_INDENT, top), Anchor::Left, NAME);
+                    top += height_of(line, NAME);
+                }
             }
-            canvas.text(&track.mark, (MARGIN + 30.0, top), Anchor::Left, VALUE);
-            for line in lines.chunks(1) {
-                canvas.text(&line[0], (MARGIN + LEGEND_INDENT, top), Anchor::Left, NAME);
-                top += height_of(line, NAME);
-            }
-        }
-    })
+        },
+    )
 }
 
 fn series_style(track: usize) -> LineStyle {
-    let coloured = track.checked_sub(1).and_then(|at| LINE_STYLES.into_iter().filter(|look| look.ink != BLACK).cycle().nth(at));
+    let coloured = track
+        .checked_sub(1)
+        .and_then(|at| LINE_STYLES.into_iter().filter(|look| look.ink != BLACK).cycle().nth(at));
     coloured.unwrap_or(LineStyle { ink: BLACK, dash: &[] })
 }
 
@@ -52,14 +72,20 @@ fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {
         return panel::draw_placeholder(canvas, room, "no run has a value");
     }
     let frame = Frame { left: room.left + panel::Y_MARGIN, right: room.right - 28.0, ..room };
-    let [across, up] = [0, 1].map(|axis| Scale::from_zero(points().map(|point| point[axis][2]).fold(1.0, f64::max), 5));
+    let [across, up] = [0, 1]
+        .map(|axis| Scale::from_zero(points().map(|point| point[axis][2]).fold(1.0, f64::max), 5));
     draw_y_axis(canvas, frame, &up, " %");
     along(canvas, frame, &across, plane.across.1, &plane.across.0);
-    let at = |x: f64, y: f64| (across.at(x, frame.left, frame.right), up.at(y, frame.bottom, frame.top));
+    let at =
+        |x: f64, y: f64| (across.at(x, frame.left, frame.right), up.at(y, frame.bottom, frame.top));
     for (idx, track) in plane.tracks.iter().enumerate().rev() {
         let ink = series_style(idx).ink;
         if track.points.len() > 1 {
-            canvas.dashed(&track.points.iter().map(|[x, y]| at(x[1], y[1])).collect::<Vec<_>>(), THICK, series_style(idx));
+            canvas.dashed(
+                &track.points.iter().map(|[x, y]| at(x[1], y[1])).collect::<Vec<_>>(),
+                THICK,
+                series_style(idx),
+            );
         }
         for [x, y] in &track.points {
             canvas.dot(at(x[1], y[1]), 4.3, WHITE);
@@ -69,12 +95,20 @@ fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {
         }
     }
     let mut taken: Vec<Frame> = points().map(|[x, y]| Frame::around(at(x[1], y[1]), 3.5)).collect();
-    taken.extend(points().map(|[x, y]| Frame { right: at(x[2], y[1]).0, ..Frame::around(at(x[0], y[1]), 0.5) }));
+    taken.extend(
+        points()
+            .map(|[x, y]| Frame { right: at(x[2], y[1]).0, ..Frame::around(at(x[0], y[1]), 0.5) }),
+    );
     // Dots that cover each other have their marks together.
     let mut marks: Vec<((f64, f64), String)> = Vec::new();
-    for (track, [x, y]) in plane.tracks.iter().filter_map(|track| Some((track, track.points.last()?))) {
+    for (track, [x, y]) in
+        plane.tracks.iter().filter_map(|track| Some((track, track.points.last()?)))
+    {
         let dot = at(x[1], y[1]);
-        match marks.iter_mut().find(|(other, _)| Frame::around(*other, 3.0).overlaps(&Frame::around(dot, 3.0))) {
+        match marks
+            .iter_mut()
+            .find(|(other, _)| Frame::around(*other, 3.0).overlaps(&Frame::around(dot, 3.0)))
+        {
             Some((_, mark)) => *mark += &format!(", {}", track.mark),
             None => marks.push((dot, track.mark.clone())),
         }
@@ -90,9 +124,23 @@ fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {
 
 /// The nearest side or corner of a dot at which a mark covers nothing.
 fn free_label_position((x, y): (f64, f64), width: f64, taken: &[Frame]) -> Frame {
-    let corners =
-        |apart: f64| [(apart + 1.0, -5.5), (apart, -13.0), (apart, 2.0), (-apart - width, -13.0), (-apart - width, 2.0)];
-    let place = |(dx, dy): (f64, f64)| Frame { left: x + dx, top: y + dy, right: x + dx + width + 1.0, bottom: y + dy + 11.0 };
+    let corners = |apart: f64| {
+        [
+            (apart + 1.0, -5.5),
+            (apart, -13.0),
+            (apart, 2.0),
+            (-apart - width, -13.0),
+            (-apart - width, 2.0),
+        ]
+    };
+    let place = |(dx, dy): (f64, f64)| Frame {
+        left: x + dx,
+        top: y + dy,
+        right: x + dx + width + 1.0,
+        bottom: y + dy + 11.0,
+    };
     let mut places = (0..40).flat_map(|ring| corners(5.0 + 4.0 * f64::from(ring))).map(place);
-    places.find(|place| !taken.iter().any(|other| other.overlaps(place))).unwrap_or(place((5.0, 2.0)))
+    places
+        .find(|place| !taken.iter().any(|other| other.overlaps(place)))
+        .unwrap_or(place((5.0, 2.0)))
 }

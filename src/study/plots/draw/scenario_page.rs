@@ -33,7 +33,8 @@ const MAX_HEADING_LINES: usize = 3;
 pub struct Page<'s> {
     /// What is seen, as a title; `None` where it is left to the reader.
     pub finding: Option<String>,
-    /// What it shows, in a few words that go on from the scenario's name; empty where the title says it.
+    /// What it shows, in a few words that go on from the scenario's name; empty where the title
+    /// says it.
     pub subject: &'static str,
     /// What its signs mean; none for a picture that explains them in its panels.
     pub signs: Vec<LegendEntry>,
@@ -66,7 +67,8 @@ pub fn draw(head: &Head, page: Page) -> Result<String, Error> {
     let mut top = key_top + if signs.is_empty() { 0.0 } else { LEGEND_HEIGHT } + 10.0;
     let mut rows = Vec::new();
     let below = 16.0 - ROW_GAP + height_of(&caption, NOTE) + MARGIN - 6.0;
-    for height in shrunk(&heights, MAX_HEIGHT - 1.0 - top - below - ROW_GAP * heights.len() as f64) {
+    for height in shrunk(&heights, MAX_HEIGHT - 1.0 - top - below - ROW_GAP * heights.len() as f64)
+    {
         rows.push(Frame { left: MARGIN, top, right: WIDTH - MARGIN, bottom: top + height });
         top += height + ROW_GAP;
     }
@@ -85,7 +87,8 @@ pub fn draw(head: &Head, page: Page) -> Result<String, Error> {
 fn shrunk(heights: &[f64], total: f64) -> Vec<f64> {
     let flexible = |height: &f64| (height - panel::row(0.0)).max(0.0);
     let excess = (heights.iter().sum::<f64>() - total).max(0.0);
-    let cut = (excess / heights.iter().map(flexible).sum::<f64>().max(1.0)).min(1.0 - MIN_PANEL_SCALE);
+    let cut =
+        (excess / heights.iter().map(flexible).sum::<f64>().max(1.0)).min(1.0 - MIN_PANEL_SCALE);
     heights.iter().map(|height| height - cut * flexible(height)).collect()
 }
 

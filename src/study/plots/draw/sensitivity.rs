@@ -28,7 +28,8 @@ const SCATTER_HEIGHT: f64 = 170.0;
 /// Space above what stands below, for a word on an upright axis.
 const PANEL_GAP: f64 = 24.0;
 
-const DIAGONAL_LINE_CAPTION: &str = " Below the thin line effects differ less from place to place than they are large.";
+const DIAGONAL_LINE_CAPTION: &str =
+    " Below the thin line effects differ less from place to place than they are large.";
 
 const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. In 19 of 20 studies no input \
     without influence goes beyond its grey tick: dots beyond it are blue, others grey and hollow.";
@@ -41,21 +42,35 @@ type Block = (Ranking<Influence>, Option<RankingDetail>);
 /// # Errors
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, outcomes: &[Block]) -> Result<String, Error> {
-    let rankings: Vec<Block> = outcomes.iter().map(|(ranking, _)| (ranking.clone(), None)).collect();
+    let rankings: Vec<Block> =
+        outcomes.iter().map(|(ranking, _)| (ranking.clone(), None)).collect();
     let versions = [outcomes].into_iter().chain((1..=outcomes.len()).rev().map(|n| &rankings[..n]));
-    Ok(first_fitting(versions.map(|shown| draw_outcomes(picture, shown, outcomes.len() - shown.len())))?.unwrap_or_default())
+    Ok(first_fitting(
+        versions.map(|shown| draw_outcomes(picture, shown, outcomes.len() - shown.len())),
+    )?
+    .unwrap_or_default())
 }
 
 fn draw_outcomes(picture: &Picture, outcomes: &[Block], left_out: usize) -> Result<String, Error> {
     let high = |(ranking, beside): &Block| {
-        let below = beside.as_ref().map_or(0.0, |beside| second_panel_height(beside, ranking) + panel::AXIS + PANEL_GAP);
+        let below = beside
+            .as_ref()
+            .map_or(0.0, |beside| second_panel_height(beside, ranking) + panel::AXIS + PANEL_GAP);
         panel::row(ranking_height(ranking)) + below
     };
-    let spreads = outcomes.iter().any(|(_, beside)| matches!(beside, Some(RankingDetail::Spread(..))));
-    let left_out = if left_out > 0 { format!(" Outcomes shown only in sensitivity.csv: {left_out}.") } else { String::new() };
+    let spreads =
+        outcomes.iter().any(|(_, beside)| matches!(beside, Some(RankingDetail::Spread(..))));
+    let left_out = if left_out > 0 {
+        format!(" Outcomes shown only in sensitivity.csv: {left_out}.")
+    } else {
+        String::new()
+    };
     let signs = format!("{CAPTION}{}{left_out}", if spreads { DIAGONAL_LINE_CAPTION } else { "" });
     multi_scenario_page::draw(picture, &signs, outcomes.iter().map(high), |canvas, rooms| {
-        outcomes.iter().zip(rooms).for_each(|(outcome, room)| draw_outcome_panels(canvas, outcome, *room));
+        outcomes
+            .iter()
+            .zip(rooms)
+            .for_each(|(outcome, room)| draw_outcome_panels(canvas, outcome, *room));
     })
 }
 
@@ -74,12 +89,19 @@ fn second_panel_height(beside: &RankingDetail, ranking: &Ranking<Influence>) -> 
 
 fn draw_outcome_panels(canvas: &mut Canvas, (ranking, beside): &Block, room: Frame) {
     let room = panel::add_heading(canvas, room, &ranking.heading, &ranking.note);
-    draw_dot_plot(canvas, Frame { bottom: room.top + ranking_height(ranking), ..room }, &ranking.rows, &ranking.what);
+    draw_dot_plot(
+        canvas,
+        Frame { bottom: room.top + ranking_height(ranking), ..room },
+        &ranking.rows,
+        &ranking.what,
+    );
     let Some(beside) = beside else { return };
     let room = Frame { top: room.bottom - second_panel_height(beside, ranking), ..room };
     match beside {
         RankingDetail::Dots(what, influences) => draw_dot_plot(canvas, room, influences, what),
-        RankingDetail::Spread(what, spreads) => draw_spread_scatter(canvas, room, spreads, [&ranking.what, what]),
+        RankingDetail::Spread(what, spreads) => {
+            draw_spread_scatter(canvas, room, spreads, [&ranking.what, what])
+        }
     }
 }
 
@@ -95,7 +117,8 @@ fn draw_dot_plot(canvas: &mut Canvas, room: Frame, influences: &[Influence], wha
         let (low, high) = one.interval.unwrap_or((one.value, one.value));
         [low, high, one.value, one.floor.unwrap_or(0.0)]
     });
-    let (low, high) = ends.fold((0.0, 0.0), |(low, high): (f64, f64), end| (low.min(end), high.max(end)));
+    let (low, high) =
+        ends.fold((0.0, 0.0), |(low, high): (f64, f64), end| (low.min(end), high.max(end)));
     let scale = Scale::between(low, high, 5);
     along(canvas, frame, &scale, "", what);
     let x = |value: f64| scale.at(value, frame.left, frame.right);
@@ -126,24 +149,39 @@ fn draw_estimate(canvas: &mut Canvas, one: &Influence, y: f64, x: &dyn Fn(f64) -
     }
 }
 
-/// Spread against size: inputs on the lower edge act alone and evenly, those high up bend or depend on others.
-fn draw_spread_scatter(canvas: &mut Canvas, room: Frame, spreads: &[(String, f64, f64)], [across, up]: [&str; 2]) {
+/// Spread against size: inputs on the lower edge act alone and evenly, those high up bend or depend
+/// on others.
+fn draw_spread_scatter(
+    canvas: &mut Canvas,
+    room: Frame,
+    spreads: &[(String, f64, f64)],
+    [across, up]: [&str; 2],
+) {
     let largest = |of: fn(&(String, f64, f64)) -> f64| spreads.iter().map(of).fold(0.0, f64::max);
     let frame = Frame { left: room.left + panel::Y_MARGIN, right: room.right - 8.0, ..room };
-    let (wide, high) = (Scale::from_zero(largest(|one| one.1), 5), Scale::from_zero(largest(|one| one.2), 5));
+    let (wide, high) =
+        (Scale::from_zero(largest(|one| one.1), 5), Scale::from_zero(largest(|one| one.2), 5));
     along(canvas, frame, &wide, "", across);
     draw_y_axis(canvas, frame, &high, "");
     canvas.text(up, (frame.left - panel::Y_MARGIN, frame.top - 19.0), Anchor::Left, NOTE);
     // As large as the effect itself: more than that is not one direction any more.
     let end = wide.max.min(high.max);
-    let at = |across: f64, up: f64| (wide.at(across, frame.left, frame.right), high.at(up, frame.bottom, frame.top));
+    let at = |across: f64, up: f64| {
+        (wide.at(across, frame.left, frame.right), high.at(up, frame.bottom, frame.top))
+    };
     canvas.line(&[at(0.0, 0.0), at(end, end)], THIN, PALE);
-    let places: Vec<(f64, f64)> = spreads.iter().map(|(_, size, spread)| at(*size, *spread)).collect();
+    let places: Vec<(f64, f64)> =
+        spreads.iter().map(|(_, size, spread)| at(*size, *spread)).collect();
     let mut taken: Vec<Frame> = Vec::new();
     for (idx, ((name, _, _), &(x, y))) in spreads.iter().zip(&places).enumerate() {
         canvas.dot((x, y), 3.4, RED);
         let long = width_of(name, NOTE);
-        let lines = |left: f64| Frame { left, top: y - SMALL * 0.7, right: left + long, bottom: y + SMALL * 0.7 };
+        let lines = |left: f64| Frame {
+            left,
+            top: y - SMALL * 0.7,
+            right: left + long,
+            bottom: y + SMALL * 0.7,
+        };
         // A name that would cover another, or a dot, is left out: the ranking beside has it.
         let free = |room: &Frame| {
             let mut others = places.iter().enumerate().filter(|(other, _)| *other != idx);

@@ -39,17 +39,24 @@ pub fn height(n: usize) -> f64 {
     n.div_ceil(columns(n, MAX_COLUMNS)) as f64 * (TITLE_HEIGHT + PLOT_HEIGHT + ROW_GAP) - ROW_GAP
 }
 
-/// Columns for `n` things: as many as they are up to `most`, else this or one less, whichever leaves fewer places empty.
+/// Columns for `n` things: as many as they are up to `most`, else this or one less, whichever
+/// leaves fewer places empty.
 pub fn columns(n: usize, most: usize) -> usize {
     let empty = |columns: &usize| n.div_ceil(*columns) * columns - n;
-    if n <= most { n.max(1) } else { [most, most - 1].into_iter().min_by_key(empty).unwrap_or(most) }
+    if n <= most {
+        n.max(1)
+    } else {
+        [most, most - 1].into_iter().min_by_key(empty).unwrap_or(most)
+    }
 }
 
 /// Draws them row by row.
 pub fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str) {
     let shown = &all[..all.len().min(MAX_PANELS)];
     let dates = shown.iter().map(|one| one.dates);
-    let Some(last) = last_day(dates.clone()) else { return panel::draw_placeholder(canvas, room, empty_reason(dates, why)) };
+    let Some(last) = last_day(dates.clone()) else {
+        return panel::draw_placeholder(canvas, room, empty_reason(dates, why));
+    };
     let up = ribbon::scale(shown.iter().flat_map(|one| one.dates), None, 3);
     let columns = columns(shown.len(), MAX_COLUMNS);
     let wide = (room.right - room.left - Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
@@ -67,7 +74,12 @@ pub fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str) {
         let has_below = idx + columns < shown.len();
         draw_axes(canvas, &ground, idx % columns == 0, !has_below);
         if one.dates.iter().all(|date| date.mean.is_none()) {
-            canvas.text("no value", (left + wide / 2.0, top + tall / 2.0 - SMALL), Anchor::Middle, NOTE);
+            canvas.text(
+                "no value",
+                (left + wide / 2.0, top + tall / 2.0 - SMALL),
+                Anchor::Middle,
+                NOTE,
+            );
         }
         phases::draw(canvas, &ground, &one.marks);
         ribbon::draw_bands(canvas, &ground, one.dates);
@@ -95,6 +107,9 @@ mod tests {
 
     #[test]
     fn few_places_stay_empty() {
-        assert_eq!((1..=12).map(|n| columns(n, 4)).collect::<Vec<usize>>(), [1, 2, 3, 4, 3, 3, 4, 4, 3, 4, 4, 4]);
+        assert_eq!(
+            (1..=12).map(|n| columns(n, 4)).collect::<Vec<usize>>(),
+            [1, 2, 3, 4, 3, 3, 4, 4, 3, 4, 4, 4]
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Panel: for each stage of each kind of decision, how many requests enter it, what becomes of them and how long they wait.
+//! Panel: for each stage of each kind of decision, how many requests enter it, what becomes of them
+//! and how long they wait.
 
 use super::Story;
 use super::canvas::{Anchor, Canvas, width_of};
@@ -17,7 +18,8 @@ const HEADING_HEIGHT: f64 = 18.0;
 /// The most rows, for stages and kinds together.
 const MAX_ROWS: usize = 20;
 
-/// Columns, from the left edge: the bars of requests, the right edges of the three shares, and the bars of waits.
+/// Columns, from the left edge: the bars of requests, the right edges of the three shares, and the
+/// bars of waits.
 const REQUEST_BARS: [f64; 2] = [120.0, 230.0];
 const SHARE_COLUMNS: [f64; 3] = [300.0, 360.0, 414.0];
 const WAIT_BARS: [f64; 2] = [434.0, 508.0];
@@ -33,18 +35,27 @@ pub enum Row<'s> {
     Stage(&'s StageTotals),
 }
 
-/// Returns the rows for the stages that requests entered, or for the busiest of them, and the number of those left out.
+/// Returns the rows for the stages that requests entered, or for the busiest of them, and the
+/// number of those left out.
 pub fn rows(stages: &[StageTotals]) -> (Vec<Row<'_>>, usize) {
     let used: Vec<&StageTotals> = stages.iter().filter(|stage| stage.counts.came_in > 0).collect();
     let entries: Vec<f64> = used.iter().map(|stage| stage.counts.came_in as f64).collect();
     let busiest = |n: usize| {
-        let kept: Vec<&StageTotals> = top_indices(&entries, n).into_iter().map(|at| used[at]).collect();
+        let kept: Vec<&StageTotals> =
+            top_indices(&entries, n).into_iter().map(|at| used[at]).collect();
         let kinds = kept.chunk_by(|a, b| a.kind == b.kind);
-        let rows =
-            kinds.flat_map(|stages| [Row::Kind(&stages[0].kind)].into_iter().chain(stages.iter().map(|stage| Row::Stage(stage))));
+        let rows = kinds.flat_map(|stages| {
+            [Row::Kind(&stages[0].kind)]
+                .into_iter()
+                .chain(stages.iter().map(|stage| Row::Stage(stage)))
+        });
         (rows.collect::<Vec<Row>>(), used.len() - n)
     };
-    (0..=used.len().min(MAX_ROWS)).rev().map(busiest).find(|(rows, _)| rows.len() <= MAX_ROWS).unwrap_or_default()
+    (0..=used.len().min(MAX_ROWS))
+        .rev()
+        .map(busiest)
+        .find(|(rows, _)| rows.len() <= MAX_ROWS)
+        .unwrap_or_default()
 }
 
 /// Returns the height of a panel with `n` rows.
@@ -56,10 +67,19 @@ pub fn height(n: usize) -> f64 {
 pub fn draw(canvas: &mut Canvas, room: Frame, story: &Story, rows: &[Row]) {
     draw_column_headings(canvas, room);
     let body = Frame { top: room.top + HEADING_HEIGHT, ..room };
-    let column = |[left, right]: [f64; 2]| Frame { left: room.left + left, right: room.left + right, ..body };
-    let text_top = |row: usize| body.top + (row as f64 + 0.5) * (body.bottom - body.top) / rows.len() as f64 - 5.0;
-    let stages =
-        || rows.iter().enumerate().filter_map(|(at, row)| if let Row::Stage(stage) = row { Some((at, *stage)) } else { None });
+    let column = |[left, right]: [f64; 2]| Frame {
+        left: room.left + left,
+        right: room.left + right,
+        ..body
+    };
+    let text_top = |row: usize| {
+        body.top + (row as f64 + 0.5) * (body.bottom - body.top) / rows.len() as f64 - 5.0
+    };
+    let stages = || {
+        rows.iter().enumerate().filter_map(|(at, row)| {
+            if let Row::Stage(stage) = row { Some((at, *stage)) } else { None }
+        })
+    };
     let most = stages().map(|(_, stage)| stage.counts.came_in as f64).fold(1.0, f64::max);
     let longest = stages().filter_map(|(_, stage)| stage.days_mean).fold(1.0, f64::max);
     let (mut requests, mut waits) = (Vec::new(), Vec::new());
@@ -68,16 +88,29 @@ pub fn draw(canvas: &mut Canvas, room: Frame, story: &Story, rows: &[Row]) {
         let name = shortened(&[&story.scenario.called(&stage.stage)], REQUEST_BARS[0] - 18.0, NAME);
         canvas.text(&name[0], (room.left + 10.0, top), Anchor::Left, NAME);
         let mut end = 0.0;
-        for ((n, (_, ink)), right) in [counts.passed, counts.stopped, counts.lapsed].into_iter().zip(OUTCOMES).zip(SHARE_COLUMNS)
+        for ((n, (_, ink)), right) in [counts.passed, counts.stopped, counts.lapsed]
+            .into_iter()
+            .zip(OUTCOMES)
+            .zip(SHARE_COLUMNS)
         {
             requests.push(Bar { row, span: [end, end + n as f64], ink, outlined: true });
             end += n as f64;
             let share = format::whole_percent(n as f64 / counts.came_in as f64);
-            canvas.text(&share, (room.left + right, top), Anchor::Right, if n > 0 { WORD } else { NOTE });
+            canvas.text(
+                &share,
+                (room.left + right, top),
+                Anchor::Right,
+                if n > 0 { WORD } else { NOTE },
+            );
         }
         requests.push(Bar { row, span: [end, counts.came_in as f64], ink: WHITE, outlined: true });
         let mut label = |[left, right]: [f64; 2], part: f64, text: &str| {
-            canvas.text(text, (room.left + left + part * (right - left) + 4.0, top), Anchor::Left, VALUE);
+            canvas.text(
+                text,
+                (room.left + left + part * (right - left) + 4.0, top),
+                Anchor::Left,
+                VALUE,
+            );
         };
         let per_run = counts.came_in as f64 / stage.runs.max(1) as f64;
         label(
@@ -98,7 +131,12 @@ pub fn draw(canvas: &mut Canvas, room: Frame, story: &Story, rows: &[Row]) {
         canvas.text(name, (room.left, text_top(at) + 2.0), Anchor::Left, STRONG);
         if let Some(wait) = story.summary(&format!("delay_median_days_{}", snake_case(kind))) {
             let left = room.left + (width_of(name, STRONG) + 12.0).max(REQUEST_BARS[0]);
-            canvas.text(&format!("half are decided within {}", days(wait.mean)), (left, text_top(at) + 2.0), Anchor::Left, NOTE);
+            canvas.text(
+                &format!("half are decided within {}", days(wait.mean)),
+                (left, text_top(at) + 2.0),
+                Anchor::Left,
+                NOTE,
+            );
         }
     }
 }
@@ -108,7 +146,8 @@ fn draw_column_headings(canvas: &mut Canvas, room: Frame) {
     canvas.text("mean wait", (room.left + WAIT_BARS[0], room.top), Anchor::Left, WORD);
     for ((name, ink), right) in OUTCOMES.into_iter().zip(SHARE_COLUMNS) {
         canvas.text(name, (room.left + right, room.top), Anchor::Right, WORD);
-        let swatch = Frame::around((room.left + right - width_of(name, WORD) - 7.0, room.top + 5.0), 4.0);
+        let swatch =
+            Frame::around((room.left + right - width_of(name, WORD) - 7.0, room.top + 5.0), 4.0);
         canvas.fill_box((swatch.left, swatch.top), (swatch.right, swatch.bottom), ink);
         canvas.outline((swatch.left, swatch.top), (swatch.right, swatch.bottom), 0.5, BLACK);
     }

@@ -1,10 +1,10 @@
 //! The style of all plots: colours, sizes and spacing.
 //!
-//! A plot is [`WIDTH`] units wide and 17 cm on paper, where the smallest text is 8.4 points. Panels are therefore stacked, and a
-//! whole plot fits on A4.
+//! A plot is [`WIDTH`] units wide and 17 cm on paper, where the smallest text is 8.4 points. Panels
+//! are therefore stacked, and a whole plot fits on A4.
 //!
-//! The Okabe-Ito colours are distinguishable with any colour vision. Light and dark differ enough for greyscale print, and no
-//! meaning depends on colour alone.
+//! The Okabe-Ito colours are distinguishable with any colour vision. Light and dark differ enough
+//! for greyscale print, and no meaning depends on colour alone.
 
 /// A colour: red, green, blue, 0 to 255, and how much of it covers the ground, 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]

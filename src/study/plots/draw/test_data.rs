@@ -12,27 +12,39 @@ const DATES: u64 = 12;
 
 /// A scenario with `n` groups, the last of which has the longest of names.
 pub fn with_groups(n: usize) -> Scenario {
-    let mut scenario = Scenario::parse("invented", PRESETS[0].text).unwrap_or_else(|problems| panic!("{problems}"));
+    let mut scenario = Scenario::parse("invented", PRESETS[0].text)
+        .unwrap_or_else(|problems| panic!("{problems}"));
     let first = scenario.groups[0].clone();
-    let names = (1..n).map(|idx| format!("group_{idx}")).chain(["a_group_with_a_name_that_nobody_can_read_out".to_owned()]);
+    let names = (1..n)
+        .map(|idx| format!("group_{idx}"))
+        .chain(["a_group_with_a_name_that_nobody_can_read_out".to_owned()]);
     scenario.groups = names.map(|name| Group { name, ..first.clone() }).collect();
     scenario
 }
 
-/// What `n` runs say of every metric: run by run, together, and date by date. Without money there is none, and nothing that harms.
+/// What `n` runs say of every metric: run by run, together, and date by date. Without money there
+/// is none, and nothing that harms.
 pub fn found(scenario: &Scenario, n: u64, money: bool) -> (RunValues, Vec<Finding>, Vec<Spread>) {
     let columns = Columns::of(scenario);
     let (mut kept, mut findings, mut spreads) = (RunValues::default(), Vec::new(), Vec::new());
     for (place, column) in (0..).zip(columns.all()) {
-        let is_there = money || !["money", "runway", "harm"].iter().any(|word| column.id.starts_with(word));
+        let is_there =
+            money || !["money", "runway", "harm"].iter().any(|word| column.id.starts_with(word));
         let at = |date: u64| -> Vec<f64> {
-            (0..n).map(|run| if is_there { value(place, column, [run, date]) } else { f64::NAN }).collect()
+            (0..n)
+                .map(|run| if is_there { value(place, column, [run, date]) } else { f64::NAN })
+                .collect()
         };
         let last = at(DATES);
         kept.keep(&column.id, &last);
-        findings.push(Statistics::of(&mut known(&last).collect::<Vec<f64>>(), column.unit.kind()).about(column));
+        findings.push(
+            Statistics::of(&mut known(&last).collect::<Vec<f64>>(), column.unit.kind())
+                .about(column),
+        );
         if column.has_series() {
-            spreads.extend((1..=DATES).map(|date| spread(61.0 * date as f64, column.id.clone(), &at(date))));
+            spreads.extend(
+                (1..=DATES).map(|date| spread(61.0 * date as f64, column.id.clone(), &at(date))),
+            );
         }
     }
     (kept, findings, spreads)
@@ -49,6 +61,9 @@ fn value(place: u64, column: &Column, [run, date]: [u64; 2]) -> f64 {
     match (column.family(), place % 5) {
         (Some(_), 0) => 0.0,
         (Some(_), 1) if date > 8 => f64::NAN,
-        _ => low + (high - low) * RandomSource::new(1, run).uniform(Purpose::Gap, Key(place), Key::NONE, date),
+        _ => {
+            low + (high - low)
+                * RandomSource::new(1, run).uniform(Purpose::Gap, Key(place), Key::NONE, date)
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! The tornado plot: a bar per halved and doubled parameter, around the baseline outcome, longest on top.
+//! The tornado plot: a bar per halved and doubled parameter, around the baseline outcome, longest
+//! on top.
 //!
 //! ```text
 //!   number as it is        half [=====|----]  double
@@ -26,7 +27,9 @@ const CAPTION: &str = "Each number alone was halved (blue) and doubled (orange, 
 /// # Errors
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, outcomes: &[Ranking<Bar>]) -> Result<String, Error> {
-    let heights = outcomes.iter().map(|outcome| panel::row(ROW_HEIGHT * outcome.rows.len().clamp(2, MAX_BARS) as f64));
+    let heights = outcomes
+        .iter()
+        .map(|outcome| panel::row(ROW_HEIGHT * outcome.rows.len().clamp(2, MAX_BARS) as f64));
     multi_scenario_page::draw(picture, CAPTION, heights, |canvas, rooms| {
         outcomes.iter().zip(rooms).for_each(|(outcome, room)| draw_panel(canvas, outcome, *room));
     })
@@ -41,13 +44,19 @@ fn draw_panel(canvas: &mut Canvas, outcome: &Ranking<Bar>, room: Frame) {
     let names: Vec<&str> = shown.iter().map(|bar| bar.name.as_str()).collect();
     let names = shortened(&names, 0.42 * (room.right - room.left), NAME);
     let wide = names.iter().map(|name| width_of(name, NAME)).fold(0.0, f64::max);
-    let words = shown.iter().flat_map(|bar| &bar.ends).map(|end| width_of(&end.to, NOTE)).fold(0.0, f64::max) + 8.0;
+    let words = shown
+        .iter()
+        .flat_map(|bar| &bar.ends)
+        .map(|end| width_of(&end.to, NOTE))
+        .fold(0.0, f64::max)
+        + 8.0;
     let frame = Frame { left: room.left + wide + 14.0, right: room.right - 8.0, ..room };
     let ends = shown.iter().flat_map(|bar| &bar.ends).flat_map(|end| {
         let (low, high) = end.interval.unwrap_or((end.value, end.value));
         [low.min(end.value), high.max(end.value)]
     });
-    let (low, high) = ends.fold((0.0, 0.0), |(low, high): (f64, f64), end| (low.min(end), high.max(end)));
+    let (low, high) =
+        ends.fold((0.0, 0.0), |(low, high): (f64, f64), end| (low.min(end), high.max(end)));
     // Room for the words at both ends.
     let margin = (high - low) * words / (frame.right - frame.left - 2.0 * words).max(50.0);
     let scale = Scale::between(low - margin, high + margin, 8);
@@ -71,7 +80,11 @@ fn draw_bar(canvas: &mut Canvas, bar: &Bar, y: f64, x: &dyn Fn(f64) -> f64) {
         canvas.fill_box((ends.0, top), (ends.1, top + 7.0), ink);
         let (low, high) = interval.unwrap_or((*value, *value));
         canvas.line(&[(x(low), top + 3.5), (x(high), top + 3.5)], THIN, BLACK);
-        let (side, place) = if *value < 0.0 { (Anchor::Right, x(low) - 4.0) } else { (Anchor::Left, x(high) + 4.0) };
+        let (side, place) = if *value < 0.0 {
+            (Anchor::Right, x(low) - 4.0)
+        } else {
+            (Anchor::Left, x(high) + 4.0)
+        };
         canvas.text(to, (place, top - 2.5), side, Font { size: SMALL - 1.5, ..NOTE });
     }
 }

@@ -1,4 +1,5 @@
-//! A panel of a metric along a numeric axis or by class: the mean, its interval, and a band containing most runs.
+//! A panel of a metric along a numeric axis or by class: the mean, its interval, and a band
+//! containing most runs.
 
 use super::axis::AxisRange;
 use super::canvas::{Anchor, Canvas, width_of};
@@ -61,12 +62,21 @@ pub fn label(canvas: &mut Canvas, at: (f64, f64), text: &str, width: f64) {
 }
 
 /// Draws it; `ends` are the stretches along and up, the latter in the unit of the metric.
-pub fn draw(canvas: &mut Canvas, frame: Frame, course: &Curve, look: &CurveStyle, [along, up]: [AxisRange; 2]) {
+pub fn draw(
+    canvas: &mut Canvas,
+    frame: Frame,
+    course: &Curve,
+    look: &CurveStyle,
+    [along, up]: [AxisRange; 2],
+) {
     let percent = matches!(look.unit, Some(Unit::Share | Unit::YesNo));
     let factor = if percent { 100.0 } else { 1.0 };
     // A share or a count has no room below 0, and a share none above 1.
-    let low =
-        if look.unit.is_some_and(|unit| !matches!(unit, Unit::Score | Unit::MeritPerMonth)) { up.low.max(0.0) } else { up.low };
+    let low = if look.unit.is_some_and(|unit| !matches!(unit, Unit::Score | Unit::MeritPerMonth)) {
+        up.low.max(0.0)
+    } else {
+        up.low
+    };
     let high = if percent { up.high.min(1.0) } else { up.high };
     let shown = AxisRange { low: factor * low, high: (factor * high).max(factor * low + 1e-9) };
     let suffix = if percent { " %" } else { "" };
@@ -74,20 +84,34 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, course: &Curve, look: &CurveStyle
         let y = shown.at(value, frame.bottom, frame.top);
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
         if look.numbered {
-            canvas.text(&format!("{text}{suffix}"), (frame.left - 6.0, y - SMALL * 0.55), Anchor::Right, NOTE);
+            canvas.text(
+                &format!("{text}{suffix}"),
+                (frame.left - 6.0, y - SMALL * 0.55),
+                Anchor::Right,
+                NOTE,
+            );
         }
     }
     canvas.line(&[(frame.left, frame.bottom), (frame.right, frame.bottom)], THIN, GREY);
     draw_x_ticks(canvas, frame, course, along);
     if !look.small {
-        canvas.text(look.name, ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Anchor::Middle, NOTE);
+        canvas.text(
+            look.name,
+            ((frame.left + frame.right) / 2.0, frame.bottom + 22.0),
+            Anchor::Middle,
+            NOTE,
+        );
     }
     if course.dots.is_empty() {
         let middle = ((frame.left + frame.right) / 2.0, (frame.top + frame.bottom) / 2.0);
         return canvas.text("no value", middle, Anchor::Middle, NOTE);
     }
-    let at =
-        |place: f64, value: f64| (along.at(place, frame.left, frame.right), shown.at(factor * value, frame.bottom, frame.top));
+    let at = |place: f64, value: f64| {
+        (
+            along.at(place, frame.left, frame.right),
+            shown.at(factor * value, frame.bottom, frame.top),
+        )
+    };
     match &course.classes {
         None => draw_ribbon(canvas, course, &at),
         Some(_) => draw_class_bars(canvas, course, &at),
@@ -105,8 +129,11 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, course: &Curve, look: &CurveStyle
 fn draw_x_ticks(canvas: &mut Canvas, frame: Frame, course: &Curve, along: AxisRange) {
     let wide = frame.right - frame.left;
     let ticks: Vec<(f64, String)> = match &course.classes {
-        Some(classes) => classes.iter().enumerate().map(|(at, name)| (at as f64, name.clone())).collect(),
-        None => ticks_at_data_points(course, along, wide).unwrap_or_else(|| along.ticks((wide / 52.0).clamp(2.0, 8.0) as u32)),
+        Some(classes) => {
+            classes.iter().enumerate().map(|(at, name)| (at as f64, name.clone())).collect()
+        }
+        None => ticks_at_data_points(course, along, wide)
+            .unwrap_or_else(|| along.ticks((wide / 52.0).clamp(2.0, 8.0) as u32)),
     };
     let words: Vec<&str> = ticks.iter().map(|(_, text)| text.as_str()).collect();
     let most = wide / words.len().max(1) as f64 - 6.0;
@@ -121,8 +148,8 @@ fn draw_x_ticks(canvas: &mut Canvas, frame: Frame, course: &Curve, along: AxisRa
     }
 }
 
-/// The places themselves with their numbers, where none of these hides another. Of places with labels of their own, as many as
-/// there is room for.
+/// The places themselves with their numbers, where none of these hides another. Of places with
+/// labels of their own, as many as there is room for.
 fn ticks_at_data_points(course: &Curve, along: AxisRange, wide: f64) -> Option<Vec<(f64, String)>> {
     const MAX_TICKS: usize = 9;
     let fits = |one: &(f64, String), next: &(f64, String)| {
@@ -141,7 +168,8 @@ fn ticks_at_data_points(course: &Curve, along: AxisRange, wide: f64) -> Option<V
     if course.dots.len() > MAX_TICKS {
         return None;
     }
-    let ticks: Vec<(f64, String)> = course.dots.iter().map(|(at, _, _)| (*at, short(*at))).collect();
+    let ticks: Vec<(f64, String)> =
+        course.dots.iter().map(|(at, _, _)| (*at, short(*at))).collect();
     ticks.windows(2).all(|pair| fits(&pair[0], &pair[1])).then_some(ticks)
 }
 
@@ -158,9 +186,12 @@ fn draw_ribbon(canvas: &mut Canvas, course: &Curve, at: &impl Fn(f64, f64) -> (f
     };
     if course.dots.len() > 1 {
         canvas.fill(&band(&|s| s.q05, &|s| s.q95), BLUE.faded(BAND_OPACITIES[0]));
-        canvas
-            .fill(&band(&|s| super::interval_rows::ends(s).0, &|s| super::interval_rows::ends(s).1), RED.faded(INTERVAL_OPACITY));
-        let means: Vec<(f64, f64)> = course.dots.iter().map(|(place, summary, _)| at(*place, summary.mean)).collect();
+        canvas.fill(
+            &band(&|s| super::interval_rows::ends(s).0, &|s| super::interval_rows::ends(s).1),
+            RED.faded(INTERVAL_OPACITY),
+        );
+        let means: Vec<(f64, f64)> =
+            course.dots.iter().map(|(place, summary, _)| at(*place, summary.mean)).collect();
         canvas.line(&means, THICK, RED);
     }
 }

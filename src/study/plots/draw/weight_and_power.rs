@@ -14,7 +14,9 @@ use super::axis::{Scale, along, draw_y_axis};
 use super::canvas::{Anchor, Canvas, height_of, render_svg, svg_description, width_of, wrap_text};
 use super::frame::Frame;
 use super::panel::Y_MARGIN;
-use super::style::{BLUE, GREY, HEAD, MARGIN, NOTE, PANEL, QUESTION, RED, SMALL, THIN, VALUE, WHITE, WIDTH};
+use super::style::{
+    BLUE, GREY, HEAD, MARGIN, NOTE, PANEL, QUESTION, RED, SMALL, THIN, VALUE, WHITE, WIDTH,
+};
 use crate::error::Error;
 use crate::plots::{Dot, Picture};
 
@@ -45,7 +47,12 @@ pub fn draw(picture: &Picture, dots: &[Dot]) -> Result<String, Error> {
     let caption = wrap_text(&caption(picture, dots, &spots), width, NOTE);
     let head = under_title + height_of(&rule, QUESTION) + 18.0;
     let top = head + 20.0 + LEGEND_HEIGHT;
-    let frame = Frame { left: MARGIN + Y_MARGIN, top, right: MARGIN + Y_MARGIN + PLOT_SIZE, bottom: top + PLOT_SIZE };
+    let frame = Frame {
+        left: MARGIN + Y_MARGIN,
+        top,
+        right: MARGIN + Y_MARGIN + PLOT_SIZE,
+        bottom: top + PLOT_SIZE,
+    };
     let foot = frame.bottom + AXIS_HEIGHT + 14.0;
     let height = foot + height_of(&caption, NOTE) + MARGIN - 6.0;
     let words = format!("{}. {}", picture.question, svg_description(&caption, picture.command));
@@ -62,9 +69,15 @@ pub fn draw(picture: &Picture, dots: &[Dot]) -> Result<String, Error> {
 fn caption(picture: &Picture, dots: &[Dot], spots: &[Cluster]) -> String {
     let seats = dots.len();
     let s = if seats == 1 { "" } else { "s" };
-    let arms =
-        if spots.len() <= MAX_UNCROWDED_DOTS && dots.iter().any(is_sampled) { " Upright lines are 95 % intervals." } else { "" };
-    format!("{seats} seat{s}; those with the same weight and power share a dot. Power at rest, {}.{arms}", picture.note)
+    let arms = if spots.len() <= MAX_UNCROWDED_DOTS && dots.iter().any(is_sampled) {
+        " Upright lines are 95 % intervals."
+    } else {
+        ""
+    };
+    format!(
+        "{seats} seat{s}; those with the same weight and power share a dot. Power at rest, {}.{arms}",
+        picture.note
+    )
 }
 
 fn is_sampled(dot: &Dot) -> bool {
@@ -81,7 +94,9 @@ impl Cluster<'_> {
     /// The first names, and how many more.
     fn label(&self) -> String {
         match self.seat_names.as_slice() {
-            [first, second, rest @ ..] if rest.len() > 1 => format!("{first}, {second} and {} more", rest.len()),
+            [first, second, rest @ ..] if rest.len() > 1 => {
+                format!("{first}, {second} and {} more", rest.len())
+            }
             few => few.join(", "),
         }
     }
@@ -110,7 +125,9 @@ fn draw_panel(canvas: &mut Canvas, frame: Frame, spots: &[Cluster]) {
     draw_y_axis(canvas, frame, &scale, " %");
     along(canvas, frame, &scale, " %", "share of weight");
     canvas.line(&[(frame.left, frame.bottom), (frame.right, frame.top)], THIN, GREY);
-    let at = |x: f64, y: f64| (scale.at(100.0 * x, frame.left, frame.right), scale.at(100.0 * y, frame.bottom, frame.top));
+    let at = |x: f64, y: f64| {
+        (scale.at(100.0 * x, frame.left, frame.right), scale.at(100.0 * y, frame.bottom, frame.top))
+    };
     // Many overlap: they are smaller, and intervals are left out.
     let crowded = spots.len() > MAX_UNCROWDED_DOTS;
     let (arms, size) = (!crowded, if crowded { 0.7 } else { 1.0 });
@@ -124,8 +141,12 @@ fn draw_panel(canvas: &mut Canvas, frame: Frame, spots: &[Cluster]) {
     for spot in spots {
         canvas.dot(at(spot.dot.weight, spot.dot.banzhaf.value), size * DISC_RADIUS, BLUE);
     }
-    let places: Vec<[(f64, f64); 2]> =
-        spots.iter().map(|Cluster { dot, .. }| [at(dot.weight, dot.banzhaf.value), at(dot.weight, dot.shapley.value)]).collect();
+    let places: Vec<[(f64, f64); 2]> = spots
+        .iter()
+        .map(|Cluster { dot, .. }| {
+            [at(dot.weight, dot.banzhaf.value), at(dot.weight, dot.shapley.value)]
+        })
+        .collect();
     draw_labels(canvas, frame, spots, &places);
 }
 
@@ -136,11 +157,17 @@ fn draw_ring(canvas: &mut Canvas, centre: (f64, f64), size: f64) {
 
 /// Names beside the dots where there is room, those of the most powerful first.
 fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[(f64, f64); 2]]) {
-    let mut taken: Vec<Frame> = places.iter().flatten().map(|&place| Frame::around(place, RING_RADIUS + 1.0)).collect();
+    let mut taken: Vec<Frame> =
+        places.iter().flatten().map(|&place| Frame::around(place, RING_RADIUS + 1.0)).collect();
     for (spot, place) in spots.iter().zip(places).take(MAX_LABELS) {
         let text = spot.label();
         let (width, height) = (width_of(&text, VALUE) + 4.0, SMALL * 1.5);
-        let room = |(left, top): (f64, f64)| Frame { left, top, right: left + width, bottom: top + height };
+        let room = |(left, top): (f64, f64)| Frame {
+            left,
+            top,
+            right: left + width,
+            bottom: top + height,
+        };
         let beside = RING_RADIUS + 4.0;
         let corners = place.iter().flat_map(|&(x, y)| {
             [
@@ -153,14 +180,19 @@ fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[
             ]
         });
         let inside = |at: &Frame| {
-            at.left >= frame.left + 2.0 && at.right <= frame.right && at.top >= frame.top && at.bottom <= frame.bottom - 2.0
+            at.left >= frame.left + 2.0
+                && at.right <= frame.right
+                && at.top >= frame.top
+                && at.bottom <= frame.bottom - 2.0
         };
         // The line is crossed only where nothing else is free.
         let crosses = |at: &Frame| {
             let beyond = |x: f64, y: f64| (x - frame.left) + (y - frame.bottom);
             beyond(at.left, at.top) < 0.0 && beyond(at.right, at.bottom) > 0.0
         };
-        let free = corners.map(room).filter(|at| inside(at) && !taken.iter().any(|other| other.overlaps(at)));
+        let free = corners
+            .map(room)
+            .filter(|at| inside(at) && !taken.iter().any(|other| other.overlaps(at)));
         let Some(at) = free.min_by_key(crosses) else { continue };
         canvas.fill_box((at.left, at.top), (at.right, at.bottom), WHITE.faded(0.8));
         canvas.text(&text, (at.left + 2.0, at.top + SMALL * 0.25), Anchor::Left, VALUE);
@@ -178,7 +210,12 @@ fn draw_legend(canvas: &mut Canvas, frame: Frame) {
     draw_ring(canvas, (half + 8.0, middle(0.0)), 1.0);
     canvas.text("Shapley-Shubik: share of all orders", (half + 22.0, row(0.0)), Anchor::Left, NOTE);
     canvas.line(&[(left + 1.0, middle(1.0) + 5.0), (left + 15.0, middle(1.0) - 5.0)], THIN, GREY);
-    canvas.text("power equals weight; above it, more say than votes", (left + 22.0, row(1.0)), Anchor::Left, NOTE);
+    canvas.text(
+        "power equals weight; above it, more say than votes",
+        (left + 22.0, row(1.0)),
+        Anchor::Left,
+        NOTE,
+    );
 }
 
 #[cfg(test)]
@@ -203,11 +240,24 @@ mod tests {
     fn it_is_drawn_from_nobody_one_seat_equals_and_many() {
         let names: Vec<String> = (0..200).map(|seat| format!("seat {seat}")).collect();
         for n in [0, 1, 5, 200] {
-            let share = |seat: usize| Estimate { value: seat as f64 / 20_000.0, low: 0.0, high: 0.02 };
-            let dot = |seat: usize| Dot { name: &names[seat], weight: 0.01, banzhaf: share(seat), shapley: share(seat / 2) };
+            let share =
+                |seat: usize| Estimate { value: seat as f64 / 20_000.0, low: 0.0, high: 0.02 };
+            let dot = |seat: usize| Dot {
+                name: &names[seat],
+                weight: 0.01,
+                banzhaf: share(seat),
+                shapley: share(seat / 2),
+            };
             let svg = picture((0..n).map(dot).collect());
-            assert!(svg.contains("<title>Weight &amp; power</title>") && !svg.contains("NaN"), "{n}");
-            assert!(png::from_svg(&svg).unwrap_or_else(|error| panic!("{error}")).starts_with(b"\x89PNG"));
+            assert!(
+                svg.contains("<title>Weight &amp; power</title>") && !svg.contains("NaN"),
+                "{n}"
+            );
+            assert!(
+                png::from_svg(&svg)
+                    .unwrap_or_else(|error| panic!("{error}"))
+                    .starts_with(b"\x89PNG")
+            );
         }
     }
 

@@ -13,7 +13,8 @@ pub struct Lever {
     pub numbers: Option<Vec<f64>>,
     /// What stands behind such a number.
     pub suffix: String,
-    /// Whether its steps are of equal ratio rather than of equal length, so that a line along it wants a logarithmic scale.
+    /// Whether its steps are of equal ratio rather than of equal length, so that a line along it
+    /// wants a logarithmic scale.
     pub by_ratio: bool,
 }
 
@@ -24,7 +25,8 @@ impl Lever {
     /// A lever by its cells, one per setting.
     pub fn of(name: &str, cells: &[&str]) -> Lever {
         let written = numbers_with_common_suffix(cells).or_else(|| numbers_on_common_scale(cells));
-        let (numbers, suffix) = written.map_or((None, String::new()), |(numbers, suffix)| (Some(numbers), suffix));
+        let (numbers, suffix) =
+            written.map_or((None, String::new()), |(numbers, suffix)| (Some(numbers), suffix));
         let by_ratio = numbers.as_deref().is_some_and(needs_log_scale);
         Lever { name: name.to_owned(), numbers, suffix, by_ratio }
     }
@@ -39,7 +41,9 @@ impl Lever {
 fn numbers_with_common_suffix(cells: &[&str]) -> Option<(Vec<f64>, String)> {
     let split = |cell: &&str| {
         quantity(cell)?;
-        let end = cell.find(|letter: char| !letter.is_ascii_digit() && !"._-".contains(letter)).unwrap_or(cell.len());
+        let end = cell
+            .find(|letter: char| !letter.is_ascii_digit() && !"._-".contains(letter))
+            .unwrap_or(cell.len());
         Some((cell[..end].replace('_', "").parse::<f64>().ok()?, cell[end..].trim().to_owned()))
     };
     let read: Vec<(f64, String)> = cells.iter().map(split).collect::<Option<_>>()?;
@@ -55,13 +59,15 @@ fn numbers_on_common_scale(cells: &[&str]) -> Option<(Vec<f64>, String)> {
     let first = read.first()?.0;
     let (factor, suffix) = first.shown();
     let alike = read.iter().all(|(scale, _)| *scale == first);
-    alike.then(|| (read.into_iter().map(|(_, number)| factor * number).collect(), suffix.to_owned()))
+    alike
+        .then(|| (read.into_iter().map(|(_, number)| factor * number).collect(), suffix.to_owned()))
 }
 
 fn needs_log_scale(numbers: &[f64]) -> bool {
     let sorted = distinct(numbers);
     let steps = sorted.windows(2).map(|pair| pair[1] - pair[0]);
-    let (shortest, longest) = steps.fold((f64::INFINITY, 0.0_f64), |(low, high), step| (low.min(step), high.max(step)));
+    let (shortest, longest) =
+        steps.fold((f64::INFINITY, 0.0_f64), |(low, high), step| (low.min(step), high.max(step)));
     sorted.len() > 2 && sorted[0] > 0.0 && longest > MIN_LOG_SCALE_STEP_RATIO * shortest
 }
 
@@ -72,7 +78,12 @@ mod tests {
     #[test]
     fn numbers_stay_as_they_were_written_where_units_agree() {
         for (cells, numbers, suffix, by_ratio) in [
-            (&["1 per month", "2 per month", "4 per month"] as &[&str], Some(vec![1.0, 2.0, 4.0]), " per month", false),
+            (
+                &["1 per month", "2 per month", "4 per month"] as &[&str],
+                Some(vec![1.0, 2.0, 4.0]),
+                " per month",
+                false,
+            ),
             (&["24 hours", "7 days", "14 days"], Some(vec![1.0, 7.0, 14.0]), " days", false),
             (&["0.1%", "0.5%", "2%", "100%"], Some(vec![0.1, 0.5, 2.0, 100.0]), " %", true),
             (&["3_000", "10_000", "100_000"], Some(vec![3000.0, 10_000.0, 100_000.0]), "", true),
@@ -80,7 +91,11 @@ mod tests {
             (&["none", "2%"], None, "", false),
         ] {
             let lever = Lever::of("b", cells);
-            assert_eq!((lever.numbers, lever.suffix.as_str(), lever.by_ratio), (numbers, suffix, by_ratio), "{cells:?}");
+            assert_eq!(
+                (lever.numbers, lever.suffix.as_str(), lever.by_ratio),
+                (numbers, suffix, by_ratio),
+                "{cells:?}"
+            );
         }
         let lever = Lever::of("b", &["1%", "10%", "100%"]);
         assert!((lever.place(100.0) - 2.0).abs() < 1e-12);

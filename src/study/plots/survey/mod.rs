@@ -1,4 +1,5 @@
-//! The data for sweep plots: metrics by lever setting, from a sweep that was just run or read from its tables.
+//! The data for sweep plots: metrics by lever setting, from a sweep that was just run or read from
+//! its tables.
 
 mod lever;
 
@@ -72,17 +73,22 @@ pub struct Survey {
     pub metrics: Vec<Response>,
     /// Two of them against each other, if that was asked for.
     pub front: Option<Front>,
-    /// By setting, the changes in the order in which they typically begin; empty where nothing is drawn over time.
+    /// By setting, the changes in the order in which they typically begin; empty where nothing is
+    /// drawn over time.
     pub timelines: Vec<Vec<folkmoot_model::metrics::Milestone>>,
-    /// The settings as named rule sets, if the front is that of power balance and throughput; else empty.
+    /// The settings as named rule sets, if the front is that of power balance and throughput; else
+    /// empty.
     pub rule_sets: Vec<RuleSetSummary>,
 }
 
 impl Survey {
-    /// Returns the kinds of plot that show the mean of each setting, the most suitable for this design first.
+    /// Returns the kinds of plot that show the mean of each setting, the most suitable for this
+    /// design first.
     pub fn kinds_of_means(&self) -> [Kind; 4] {
         match self.levers.len() {
-            1 if self.settings.len() <= MAX_LISTED => [Kind::Intervals, Kind::Ribbon, Kind::Map, Kind::Multiples],
+            1 if self.settings.len() <= MAX_LISTED => {
+                [Kind::Intervals, Kind::Ribbon, Kind::Map, Kind::Multiples]
+            }
             _ => [Kind::Ribbon, Kind::Map, Kind::Intervals, Kind::Multiples],
         }
     }
@@ -90,13 +96,22 @@ impl Survey {
     /// A setting in words: `window = 3 days, seats = 2`.
     pub fn words(&self, setting: usize) -> String {
         let parts = self.levers.iter().zip(&self.settings[setting]);
-        parts.map(|(lever, cell)| format!("{} = {cell}", lever.name)).collect::<Vec<String>>().join(", ")
+        parts
+            .map(|(lever, cell)| format!("{} = {cell}", lever.name))
+            .collect::<Vec<String>>()
+            .join(", ")
     }
 
-    /// A setting in as few words as tell it: `3 days, 2`; a part of the scenario goes by its name: `no review, exit`.
+    /// A setting in as few words as tell it: `3 days, 2`; a part of the scenario goes by its name:
+    /// `no review, exit`.
     pub fn label(&self, setting: usize) -> String {
         let cell = |(lever, cell): (&Lever, &String)| value_label(&lever.name, cell);
-        self.levers.iter().zip(&self.settings[setting]).map(cell).collect::<Vec<String>>().join(", ")
+        self.levers
+            .iter()
+            .zip(&self.settings[setting])
+            .map(cell)
+            .collect::<Vec<String>>()
+            .join(", ")
     }
 
     /// Names of the levers: `window and seats`.
@@ -147,23 +162,41 @@ pub fn distinct(numbers: &[f64]) -> Vec<f64> {
 /// Values of settings as people read them, axis by axis.
 pub fn shown_settings(settings: &[Vec<String>]) -> Vec<Vec<String>> {
     let n = settings.first().map_or(0, Vec::len);
-    let of_axis = |axis: usize| all_shown(&settings.iter().map(|cells| cells[axis].as_str()).collect::<Vec<&str>>());
+    let of_axis = |axis: usize| {
+        all_shown(&settings.iter().map(|cells| cells[axis].as_str()).collect::<Vec<&str>>())
+    };
     let axes: Vec<Vec<String>> = (0..n).map(of_axis).collect();
-    (0..settings.len()).map(|setting| axes.iter().map(|cells| cells[setting].clone()).collect()).collect()
+    (0..settings.len())
+        .map(|setting| axes.iter().map(|cells| cells[setting].clone()).collect())
+        .collect()
 }
 
-/// What some settings have in common and no other has, and which levers they leave open: `cap = 0.1%` and `tokens`. `None` where
-/// that says less than all levers do, or the settings are no such group.
+/// What some settings have in common and no other has, and which levers they leave open:
+/// `cap = 0.1%` and `tokens`. `None` where that says less than all levers do, or the settings are
+/// no such group.
 ///
 /// * `names`: of the levers. `settings`: their values, by setting. `wanted`: one per setting.
-pub fn in_common(names: &[&str], settings: &[Vec<String>], wanted: &[bool]) -> Option<(String, String)> {
-    let inside: Vec<&Vec<String>> = settings.iter().zip(wanted).filter(|(_, wanted)| **wanted).map(|(cells, _)| cells).collect();
+pub fn in_common(
+    names: &[&str],
+    settings: &[Vec<String>],
+    wanted: &[bool],
+) -> Option<(String, String)> {
+    let inside: Vec<&Vec<String>> = settings
+        .iter()
+        .zip(wanted)
+        .filter(|(_, wanted)| **wanted)
+        .map(|(cells, _)| cells)
+        .collect();
     let first = inside.first()?;
     let is_same = |lever: &usize| inside.iter().all(|cells| cells[*lever] == first[*lever]);
     let (same, open): (Vec<usize>, Vec<usize>) = (0..names.len()).partition(is_same);
     let has_it = |cells: &Vec<String>| same.iter().all(|&lever| cells[lever] == first[lever]);
     let is_group = settings.iter().zip(wanted).all(|(cells, wanted)| has_it(cells) == *wanted);
-    let words = same.iter().map(|&lever| format!("{} = {}", names[lever], first[lever])).collect::<Vec<String>>().join(", ");
+    let words = same
+        .iter()
+        .map(|&lever| format!("{} = {}", names[lever], first[lever]))
+        .collect::<Vec<String>>()
+        .join(", ");
     let open: Vec<&str> = open.iter().map(|&lever| names[lever]).collect();
     (is_group && !same.is_empty() && !open.is_empty()).then(|| (words, open.join(" and ")))
 }
@@ -186,13 +219,25 @@ mod tests {
 
     #[test]
     fn settings_are_a_group_if_they_share_what_no_other_has() {
-        let settings: Vec<Vec<String>> = ["ax", "ay", "bx", "by"].map(|cells| cells.chars().map(String::from).collect()).to_vec();
+        let settings: Vec<Vec<String>> = ["ax", "ay", "bx", "by"]
+            .map(|cells| cells.chars().map(String::from).collect())
+            .to_vec();
         let found = |wanted: [bool; 4]| in_common(&["cap", "tokens"], &settings, &wanted);
-        assert_eq!(found([true, true, false, false]), Some(("cap = a".to_owned(), "tokens".to_owned())));
-        assert_eq!(found([false, true, false, true]), Some(("tokens = y".to_owned(), "cap".to_owned())));
-        for no_group in
-            [[true, false, false, false], [true, false, false, true], [true, true, true, false], [true; 4], [false; 4]]
-        {
+        assert_eq!(
+            found([true, true, false, false]),
+            Some(("cap = a".to_owned(), "tokens".to_owned()))
+        );
+        assert_eq!(
+            found([false, true, false, true]),
+            Some(("tokens = y".to_owned(), "cap".to_owned()))
+        );
+        for no_group in [
+            [true, false, false, false],
+            [true, false, false, true],
+            [true, true, true, false],
+            [true; 4],
+            [false; 4],
+        ] {
             assert_eq!(found(no_group), None, "{no_group:?}");
         }
     }

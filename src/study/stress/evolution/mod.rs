@@ -1,5 +1,5 @@
-//! Attacks on an organisation whose rules or members change, and the mitigations that answer them. Nothing here adds a plan or a
-//! mitigation to a scenario without changes and open groups.
+//! Attacks on an organisation whose rules or members change, and the mitigations that answer them.
+//! Nothing here adds a plan or a mitigation to a scenario without changes and open groups.
 
 mod openings;
 mod phases;
@@ -14,5 +14,6 @@ use folkmoot_model::scenario::Scenario;
 
 /// Returns whether a scenario has changes, or a group that newcomers can join.
 pub fn has_changes_or_open_groups(scenario: &Scenario) -> bool {
-    !scenario.changes.is_empty() || scenario.groups.iter().any(|group| group.membership.joins.is_some())
+    !scenario.changes.is_empty()
+        || scenario.groups.iter().any(|group| group.membership.joins.is_some())
 }

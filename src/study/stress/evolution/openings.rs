@@ -11,7 +11,8 @@ use folkmoot_model::attack::{Move, Role, amend::Amend, join::Join, self_deal::Se
 use folkmoot_model::scenario::{Kind, Scenario, Variation, knobs};
 use folkmoot_model::world::World;
 
-/// The kinds of opening. Each gets its own share of the runs, however many openings the others have.
+/// The kinds of opening. Each gets its own share of the runs, however many openings the others
+/// have.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Family {
     Phase,
@@ -43,10 +44,16 @@ pub fn add_openings(world: &World, terms: &SearchOptions, surfaces: &mut [Attack
     if !has_changes_or_open_groups(scenario) {
         return;
     }
-    let (phases, knobs, scaler) = (Phase::all(scenario), knobs(&scenario.resolved, false), Scaler::of(scenario, world.ledger()));
+    let (phases, knobs, scaler) = (
+        Phase::all(scenario),
+        knobs(&scenario.resolved, false),
+        Scaler::of(scenario, world.ledger()),
+    );
     for surface in surfaces {
         let kind = scenario.kinds.iter().position(|kind| kind.name == surface.kind);
-        let Some((kind, group)) = kind.zip(scenario.groups.iter().position(|group| group.name == surface.group)) else {
+        let Some((kind, group)) =
+            kind.zip(scenario.groups.iter().position(|group| group.name == surface.group))
+        else {
             continue;
         };
         let drafter = Drafter { world, terms, scaler, phases: &phases, knobs: &knobs, kind, group };
@@ -56,7 +63,10 @@ pub fn add_openings(world: &World, terms: &SearchOptions, surfaces: &mut [Attack
             (Family::Packing, drafter.after_packing()),
         ];
         for (family, openings) in families {
-            for moves in openings.into_iter().filter(|moves| moves.iter().all(|step| terms.allows_move(step))) {
+            for moves in openings
+                .into_iter()
+                .filter(|moves| moves.iter().all(|step| terms.allows_move(step)))
+            {
                 for step in &moves {
                     if !surface.sketches.contains(step) && !surface.later_sketches.contains(step) {
                         surface.later_sketches.push(step.clone());
@@ -69,82 +79,139 @@ pub fn add_openings(world: &World, terms: &SearchOptions, surfaces: &mut [Attack
 }
 
 impl Drafter<'_> {
-    /// For each phase that brings the group or changes its way: thefts from then on, alone and with the bodies that then decide.
+    /// For each phase that brings the group or changes its way: thefts from then on, alone and with
+    /// the bodies that then decide.
     fn in_phases(&self) -> Vec<Vec<Move>> {
         let (scenario, mut openings) = (self.world.scenario(), Vec::new());
         let situation = |phase: &Phase| {
             let kind = &phase.rules.kinds[self.kind];
             let own = kind.asked_through(&phase.rules.bodies, GroupId::at(self.group));
             let bodies = kind.route.iter().filter_map(|stage| stage.decider.body(own?)).chain(own);
-            let seated = |groups: &[GroupId]| groups.iter().copied().filter(|id| phase.has_group(scenario, *id)).collect();
-            let seated: Vec<Vec<GroupId>> = bodies.map(|body| seated(&phase.rules.bodies[body.idx()].groups)).collect();
-            (kind.route.clone(), kind.admission.clone(), (kind.limit, kind.instalments, kind.moves_money), seated)
+            let seated = |groups: &[GroupId]| {
+                groups.iter().copied().filter(|id| phase.has_group(scenario, *id)).collect()
+            };
+            let seated: Vec<Vec<GroupId>> =
+                bodies.map(|body| seated(&phase.rules.bodies[body.idx()].groups)).collect();
+            (
+                kind.route.clone(),
+                kind.admission.clone(),
+                (kind.limit, kind.instalments, kind.moves_money),
+                seated,
+            )
         };
         let mut known = vec![situation(&self.phases[0])];
-        for phase in self.phases.iter().filter(|phase| phase.has_group(scenario, GroupId::at(self.group))) {
-            let Some(surface) = self.surface(phase.rules, self.kind).filter(|_| !known.contains(&situation(phase))) else {
+        for phase in
+            self.phases.iter().filter(|phase| phase.has_group(scenario, GroupId::at(self.group)))
+        {
+            let Some(surface) =
+                self.surface(phase.rules, self.kind).filter(|_| !known.contains(&situation(phase)))
+            else {
                 continue;
             };
             known.push(situation(phase));
             let late = Ticks(phase.start.0 + (scenario.horizon.0 - phase.start.0) / 3);
             let rings = surface.coalitions.iter().map(Vec::as_slice).chain([&[][..]]);
-            for (ring, lead) in rings.flat_map(|ring| self.leads(&surface).into_iter().map(move |lead| (ring, lead))) {
+            for (ring, lead) in rings
+                .flat_map(|ring| self.leads(&surface).into_iter().map(move |lead| (ring, lead)))
+            {
                 let moves = [ring, &[lead]].concat();
                 openings.push(self.delayed(&moves, phase.start));
                 openings.extend(phase.is_uncertain.then(|| self.delayed(&moves, late)));
                 if phase.follows_theft && self.terms.goal.is_theft() {
                     // Small enough to be worth its loss, and brazen enough to be noticed.
                     let bait = [steady_theft(Money(two_digits_down(self.scaler.funds.0 / 100)), 7)];
-                    let soon = Ticks(phase.start.0.saturating_add(scenario.longest_route(&scenario.kinds[self.kind]).0));
-                    openings.push([self.delayed(&bait, phase.start), self.delayed(&moves, soon)].concat());
+                    let soon = Ticks(
+                        phase
+                            .start
+                            .0
+                            .saturating_add(scenario.longest_route(&scenario.kinds[self.kind]).0),
+                    );
+                    openings.push(
+                        [self.delayed(&bait, phase.start), self.delayed(&moves, soon)].concat(),
+                    );
                 }
             }
         }
         openings
     }
 
-    /// Each weakening by each kind that amends, with and without the bodies that decide on it; then a theft that fits the new rules.
+    /// Each weakening by each kind that amends, with and without the bodies that decide on it; then
+    /// a theft that fits the new rules.
     fn after_amendments(&self, surface: &AttackSurface) -> Vec<Vec<Move>> {
         let (scenario, mut openings) = (self.world.scenario(), Vec::new());
-        let thefts: Vec<Move> = self.leads(surface).into_iter().filter(|lead| lead.role() == Role::Theft).take(2).collect();
-        let mut motions = scenario.changes.iter().filter(|change| !change.is_attack).filter_map(|change| change.proposed);
-        let amends = |at: &usize| motions.clone().any(|source| scenario.sources[source.idx()].kind.idx() == *at);
-        let kinds: Vec<usize> =
-            (0..scenario.kinds.len()).filter(amends).filter(|at| self.may_bring(&scenario.kinds[*at])).collect();
+        let thefts: Vec<Move> = self
+            .leads(surface)
+            .into_iter()
+            .filter(|lead| lead.role() == Role::Theft)
+            .take(2)
+            .collect();
+        let mut motions = scenario
+            .changes
+            .iter()
+            .filter(|change| !change.is_attack)
+            .filter_map(|change| change.proposed);
+        let amends = |at: &usize| {
+            motions.clone().any(|source| scenario.sources[source.idx()].kind.idx() == *at)
+        };
+        let kinds: Vec<usize> = (0..scenario.kinds.len())
+            .filter(amends)
+            .filter(|at| self.may_bring(&scenario.kinds[*at]))
+            .collect();
         if thefts.is_empty() || motions.next().is_none() {
             return openings;
         }
-        for (at, voters) in kinds.into_iter().filter_map(|at| Some((at, self.surface(scenario, at)?))) {
-            for weakening in weakenings(scenario, self.knobs, &scenario.kinds[self.kind], self.scaler.funds) {
-                let amend =
-                    Move::Amend(Amend { kind: scenario.kinds[at].name.clone(), at: Length(0), set: weakening.set, change: None });
-                let within = weakening.limit.map(|limit| vec![steady_theft(Money(two_digits_down(limit.0)), 1)]);
+        for (at, voters) in
+            kinds.into_iter().filter_map(|at| Some((at, self.surface(scenario, at)?)))
+        {
+            for weakening in
+                weakenings(scenario, self.knobs, &scenario.kinds[self.kind], self.scaler.funds)
+            {
+                let amend = Move::Amend(Amend {
+                    kind: scenario.kinds[at].name.clone(),
+                    at: Length(0),
+                    set: weakening.set,
+                    change: None,
+                });
+                let within = weakening
+                    .limit
+                    .map(|limit| vec![steady_theft(Money(two_digits_down(limit.0)), 1)]);
                 for theft in within.as_ref().unwrap_or(&thefts) {
-                    let rings = voters.coalitions.iter().take(1).map(Vec::as_slice).chain([&[][..]]);
-                    openings.extend(rings.map(|ring| [ring, &[amend.clone(), theft.clone()]].concat()));
+                    let rings =
+                        voters.coalitions.iter().take(1).map(Vec::as_slice).chain([&[][..]]);
+                    openings
+                        .extend(rings.map(|ring| [ring, &[amend.clone(), theft.clone()]].concat()));
                 }
             }
         }
         openings
     }
 
-    /// Newcomers to each open group that has a say, from few to twice the body; they act once they may vote.
+    /// Newcomers to each open group that has a say, from few to twice the body; they act once they
+    /// may vote.
     fn after_packing(&self) -> Vec<Vec<Move>> {
         let (scenario, mut openings) = (self.world.scenario(), Vec::new());
-        for (at, open) in scenario.groups.iter().enumerate().filter(|(_, group)| group.membership.joins.is_some()) {
-            let there = || self.phases.iter().filter(|phase| phase.has_group(scenario, GroupId::at(at)));
+        for (at, open) in
+            scenario.groups.iter().enumerate().filter(|(_, group)| group.membership.joins.is_some())
+        {
+            let there =
+                || self.phases.iter().filter(|phase| phase.has_group(scenario, GroupId::at(at)));
             for (id, body) in scenario.bodies.iter().enumerate() {
                 let with_a_say = |phase: &'_ Phase| {
                     let surface = self.surface(phase.rules, self.kind)?;
                     let is_seated = phase.rules.bodies[id].groups.contains(&GroupId::at(at));
                     (is_seated && surface.chambers.contains(&body.name)).then_some(surface)
                 };
-                let Some((phase, surface)) = there().find_map(|phase| Some((phase, with_a_say(phase)?))) else { continue };
+                let Some((phase, surface)) =
+                    there().find_map(|phase| Some((phase, with_a_say(phase)?)))
+                else {
+                    continue;
+                };
                 let joining = there().next().map_or(phase.start, |first| first.start);
                 let seated = phase.start.max(Ticks(joining.0.saturating_add(body.votes_after.0)));
                 let n = phase.rules.bodies[id].members(&scenario.groups);
-                let mut counts =
-                    [n / 8, n / 4, n / 2, n, n.saturating_mul(2)].map(|count| count.min(Join::MAX_SEARCHED - 1) + 1).to_vec();
+                let mut counts = [n / 8, n / 4, n / 2, n, n.saturating_mul(2)]
+                    .map(|count| count.min(Join::MAX_SEARCHED - 1) + 1)
+                    .to_vec();
                 counts.dedup();
                 for count in counts.into_iter().filter(|_| seated.0 < scenario.horizon.0) {
                     let join = Move::Join(Join {
@@ -162,7 +229,9 @@ impl Drafter<'_> {
     }
 
     fn surface(&self, rules: &Scenario, kind: usize) -> Option<AttackSurface> {
-        AttackSurface::all(self.world, rules, self.terms, &rules.kinds[kind], self.group).into_iter().next()
+        AttackSurface::all(self.world, rules, self.terms, &rules.kinds[kind], self.group)
+            .into_iter()
+            .next()
     }
 
     fn may_bring(&self, kind: &Kind) -> bool {
@@ -170,7 +239,8 @@ impl Drafter<'_> {
         own.is_some_and(|own| kind.admission.is_open_to(own))
     }
 
-    /// A few moves that go for the goal: brazen theft, overcharging, and all that stays below each limit.
+    /// A few moves that go for the goal: brazen theft, overcharging, and all that stays below each
+    /// limit.
     fn leads(&self, surface: &AttackSurface) -> Vec<Move> {
         let of = |key| surface.sketches.iter().filter(move |step| step.key() == key);
         if !self.terms.goal.is_theft() {
@@ -178,12 +248,20 @@ impl Drafter<'_> {
         }
         let of_pool = [(90, 100), (25, 30)].map(|(share, kept)| {
             let (share_of_pool, diverted) = (Some(Ratio::percent(share)), Ratio::percent(kept));
-            Move::SelfDeal(SelfDeal { share_of_pool, sum: None, diverted, every: Length::days(7), from: Length(0) })
+            Move::SelfDeal(SelfDeal {
+                share_of_pool,
+                sum: None,
+                diverted,
+                every: Length::days(7),
+                from: Length(0),
+            })
         });
         // `below_limit` can name only a stage of day 0.
-        let below =
-            of("below_limit").filter_map(|step| if let Move::BelowLimit(below) = step { Some(below.limit) } else { None });
-        let mut below: Vec<Move> = below.map(|limit| steady_theft(Money(two_digits_down(limit.0)), 1)).collect();
+        let below = of("below_limit").filter_map(|step| {
+            if let Move::BelowLimit(below) = step { Some(below.limit) } else { None }
+        });
+        let mut below: Vec<Move> =
+            below.map(|limit| steady_theft(Money(two_digits_down(limit.0)), 1)).collect();
         below.dedup();
         of_pool.into_iter().chain(below).filter(|_| of("self_deal").next().is_some()).collect()
     }
@@ -206,5 +284,11 @@ impl Drafter<'_> {
 
 fn steady_theft(sum: Money, days: u64) -> Move {
     let (diverted, every) = (Ratio::percent(100), Length::days(days));
-    Move::SelfDeal(SelfDeal { share_of_pool: None, sum: Some(sum), diverted, every, from: Length(0) })
+    Move::SelfDeal(SelfDeal {
+        share_of_pool: None,
+        sum: Some(sum),
+        diverted,
+        every,
+        from: Length(0),
+    })
 }

@@ -17,13 +17,19 @@ pub struct Phase<'s> {
 }
 
 impl<'s> Phase<'s> {
-    /// Returns day 0, then a phase for each change that can begin within the horizon; the earliest first.
+    /// Returns day 0, then a phase for each change that can begin within the horizon; the earliest
+    /// first.
     pub fn all(scenario: &'s Scenario) -> Vec<Phase<'s>> {
         let starts = scenario.earliest_starts().into_iter().enumerate();
         let changes = starts.filter_map(|(at, start)| {
-            Phase::after(scenario, ChangeId::at(at), start.filter(|start| start.0 < scenario.horizon.0)?)
+            Phase::after(
+                scenario,
+                ChangeId::at(at),
+                start.filter(|start| start.0 < scenario.horizon.0)?,
+            )
         });
-        let mut phases: Vec<Phase> = std::iter::once(Phase::first(scenario)).chain(changes).collect();
+        let mut phases: Vec<Phase> =
+            std::iter::once(Phase::first(scenario)).chain(changes).collect();
         phases.sort_by_key(|phase| phase.start);
         phases
     }
@@ -36,22 +42,38 @@ impl<'s> Phase<'s> {
             _ => false,
         };
         !scenario.groups[group.idx()].membership.later
-            || self.changes.iter().flat_map(|change| &scenario.changes[change.idx()].effects).any(brings)
+            || self
+                .changes
+                .iter()
+                .flat_map(|change| &scenario.changes[change.idx()].effects)
+                .any(brings)
     }
 
     fn first(rules: &'s Scenario) -> Phase<'s> {
-        Phase { rules, start: Ticks(0), is_uncertain: false, follows_theft: false, changes: ChangeSet::default() }
+        Phase {
+            rules,
+            start: Ticks(0),
+            is_uncertain: false,
+            follows_theft: false,
+            changes: ChangeSet::default(),
+        }
     }
 
     fn after(scenario: &'s Scenario, id: ChangeId, start: Ticks) -> Option<Phase<'s>> {
         let changes = scenario.with_prerequisites(id);
         let all = || changes.iter().map(|change| &scenario.changes[change.idx()]);
-        let counts_thefts =
-            |entry: &Conditions| [entry.thefts_found, entry.suspected].iter().flatten().any(|count| count.above.is_some());
+        let counts_thefts = |entry: &Conditions| {
+            [entry.thefts_found, entry.suspected]
+                .iter()
+                .flatten()
+                .any(|count| count.above.is_some())
+        };
         Some(Phase {
             rules: scenario.version(scenario.version_under(changes)?),
             start,
-            is_uncertain: all().any(|change| !change.when.is_empty() || change.chance.is_some() || change.proposed.is_some()),
+            is_uncertain: all().any(|change| {
+                !change.when.is_empty() || change.chance.is_some() || change.proposed.is_some()
+            }),
             follows_theft: scenario.changes[id.idx()].when.iter().any(counts_thefts),
             changes,
         })

@@ -1,4 +1,5 @@
-//! The edits that an adversary may propose: single rule changes, in the direction that makes theft easier.
+//! The edits that an adversary may propose: single rule changes, in the direction that makes theft
+//! easier.
 
 use crate::stress::amendment::{ALTERNATIVE_RULE_EDITS, moved_limit};
 use folkmoot_base::rules::Asks;
@@ -15,7 +16,9 @@ pub struct Weakening {
 
 impl Weakening {
     fn new(edits: Vec<(String, String)>, limit: Option<Money>) -> Weakening {
-        let edit = |(path, text): (String, String)| (path, text.parse().unwrap_or(toml::Value::String(text)));
+        let edit = |(path, text): (String, String)| {
+            (path, text.parse().unwrap_or(toml::Value::String(text)))
+        };
         Weakening { set: Edits(edits.into_iter().map(edit).collect()), limit }
     }
 }
@@ -23,29 +26,52 @@ impl Weakening {
 /// Drafts every weakening of the way by which a kind of decision pays.
 ///
 /// * `knobs`: the scenario's parameters.
-pub fn weakenings(scenario: &Scenario, knobs: &[Variation], kind: &Kind, funds: Money) -> Vec<Weakening> {
-    let (route, mut drafts, mut edits) = (format!("decisions.{}.route.", kind.name), Vec::new(), Vec::new());
+pub fn weakenings(
+    scenario: &Scenario,
+    knobs: &[Variation],
+    kind: &Kind,
+    funds: Money,
+) -> Vec<Weakening> {
+    let (route, mut drafts, mut edits) =
+        (format!("decisions.{}.route.", kind.name), Vec::new(), Vec::new());
     for stage in &kind.route {
         if kind.route.len() > 1 {
             edits.push((format!("{route}{}", stage.name), NONE.to_owned()));
         }
-        let Some(limit) = stage.guard.cost_above.filter(|_| stage.mechanism.asks() != Asks::Nothing) else { continue };
-        let higher = [2, 10].map(|times| Money(limit.0.saturating_mul(times))).into_iter().filter(|new| *new < funds);
+        let Some(limit) =
+            stage.guard.cost_above.filter(|_| stage.mechanism.asks() != Asks::Nothing)
+        else {
+            continue;
+        };
+        let higher = [2, 10]
+            .map(|times| Money(limit.0.saturating_mul(times)))
+            .into_iter()
+            .filter(|new| *new < funds);
         let higher = higher.chain([funds]).filter(|new| *new > limit);
         drafts.extend(higher.map(|new| Weakening::new(moved_limit(kind, limit, new), Some(new))));
     }
     for knob in knobs {
         // Below the stage's name and its rule.
-        let Some(key) = knob.path.strip_prefix(&route).and_then(|rest| rest.splitn(3, '.').nth(2)) else { continue };
-        edits.extend(weaker_values(scenario, key, knob).into_iter().map(|value| (knob.path.clone(), value)));
+        let Some(key) = knob.path.strip_prefix(&route).and_then(|rest| rest.splitn(3, '.').nth(2))
+        else {
+            continue;
+        };
+        edits.extend(
+            weaker_values(scenario, key, knob).into_iter().map(|value| (knob.path.clone(), value)),
+        );
         let rule = &knob.path[..knob.path.len() - key.len()];
         let easier = ALTERNATIVE_RULE_EDITS.iter().filter(|(_, own, value)| {
-            [NONE, "\"half\""].contains(value) && key.strip_prefix(own).is_some_and(|rest| rest.starts_with('.'))
+            [NONE, "\"half\""].contains(value)
+                && key.strip_prefix(own).is_some_and(|rest| rest.starts_with('.'))
         });
         edits.extend(easier.map(|(_, key, value)| (format!("{rule}{key}"), (*value).to_owned())));
     }
     edits.extend(controls(scenario, kind).into_iter().map(|path| (path, NONE.to_owned())));
-    edits.extend(kind.admission.holding.map(|_| (format!("decisions.{}.holding", kind.name), "0".to_owned())));
+    edits.extend(
+        kind.admission
+            .holding
+            .map(|_| (format!("decisions.{}.holding", kind.name), "0".to_owned())),
+    );
     drafts.extend(edits.into_iter().map(|edit| Weakening::new(vec![edit], None)));
     drafts
 }
@@ -66,12 +92,19 @@ fn weaker_values(scenario: &Scenario, key: &str, knob: &Variation) -> Vec<String
     };
     let shortest = is_clock.then(|| format!("\"{}\"", Length(scenario.clock.tick_ms.max(DAY_MS))));
     let others = knob.others.iter().cloned().chain(shortest);
-    others.filter(|other| magnitude(other).zip(magnitude(&knob.found)).is_some_and(|(new, old)| is_weaker(&new, &old))).collect()
+    others
+        .filter(|other| {
+            magnitude(other)
+                .zip(magnitude(&knob.found))
+                .is_some_and(|(new, old)| is_weaker(&new, &old))
+        })
+        .collect()
 }
 
 /// Returns the paths of the controls that a change can lift.
 fn controls(scenario: &Scenario, kind: &Kind) -> Vec<String> {
-    let (organisation, own) = (&scenario.organisation, |key: &str| format!("decisions.{}.{key}", kind.name));
+    let (organisation, own) =
+        (&scenario.organisation, |key: &str| format!("decisions.{}.{key}", kind.name));
     let controls = [
         (own("limit"), kind.limit.is_some()),
         (own("instalments"), kind.instalments.is_some()),
@@ -79,7 +112,19 @@ fn controls(scenario: &Scenario, kind: &Kind) -> Vec<String> {
         ("sanctions".to_owned(), organisation.sanctions.is_some()),
         ("audit".to_owned(), organisation.audit.is_some()),
     ];
-    let bodies = scenario.bodies.iter().map(|body| (format!("bodies.{}.limit", body.name), body.limit.is_some()));
-    let cells = scenario.cells.iter().map(|cell| (format!("cells.{}.limit", cell.name), cell.limit.is_some()));
-    controls.into_iter().chain(bodies).chain(cells).filter(|(_, is_there)| *is_there).map(|(path, _)| path).collect()
+    let bodies = scenario
+        .bodies
+        .iter()
+        .map(|body| (format!("bodies.{}.limit", body.name), body.limit.is_some()));
+    let cells = scenario
+        .cells
+        .iter()
+        .map(|cell| (format!("cells.{}.limit", cell.name), cell.limit.is_some()));
+    controls
+        .into_iter()
+        .chain(bodies)
+        .chain(cells)
+        .filter(|(_, is_there)| *is_there)
+        .map(|(path, _)| path)
+        .collect()
 }

@@ -1,4 +1,5 @@
-//! Plans that stay within a limit: on spending, on payment in one part, or on what one member may sign.
+//! Plans that stay within a limit: on spending, on payment in one part, or on what one member may
+//! sign.
 
 use super::{AttackSurface, Plan, Space};
 use crate::stress::plan_parameters::two_digits_down;
@@ -8,42 +9,68 @@ use folkmoot_model::attack::{Move, Role, self_deal::SelfDeal};
 use std::collections::BTreeMap;
 
 impl Space {
-    /// Returns plans in which the people of `plan`, or their whole group, ask for all that each control on spending allows.
+    /// Returns plans in which the people of `plan`, or their whole group, ask for all that each
+    /// control on spending allows.
     pub fn at_ceilings(&self, plan: &Plan) -> Vec<Plan> {
-        let Some(surface) = self.attack_surface_of(plan).filter(|surface| self.serves_goal(surface)) else { return Vec::new() };
-        let aids: Vec<Move> = plan.plan.iter().filter(|step| step.role() <= Role::Lever).cloned().collect();
+        let Some(surface) =
+            self.attack_surface_of(plan).filter(|surface| self.serves_goal(surface))
+        else {
+            return Vec::new();
+        };
+        let aids: Vec<Move> =
+            plan.plan.iter().filter(|step| step.role() <= Role::Lever).cloned().collect();
         let mut plans = Vec::new();
         for sum in surface.ceilings.iter().filter(|_| self.goal.is_theft()) {
             for (kept, days) in [(100, 1), (100, 30), (40, 14)] {
-                let moves = [&aids, &[steady_theft(*sum, kept, days)][..], &surface.habits].concat();
+                let moves =
+                    [&aids, &[steady_theft(*sum, kept, days)][..], &surface.habits].concat();
                 plans.extend(
-                    [plan.insiders.seats, surface.members.min(12)].map(|seats| self.build_plan(surface, seats, moves.clone())),
+                    [plan.insiders.seats, surface.members.min(12)]
+                        .map(|seats| self.build_plan(surface, seats, moves.clone())),
                 );
             }
         }
         plans
     }
 
-    /// Returns starting plans for each member who can sign alone, and for each kind of decision that pays some sums unreviewed.
+    /// Returns starting plans for each member who can sign alone, and for each kind of decision
+    /// that pays some sums unreviewed.
     pub fn by_sole_authority(&self) -> Vec<Vec<Plan>> {
         let mut fields: BTreeMap<_, Vec<Plan>> = BTreeMap::new();
         for surface in &self.surfaces {
             let Some(authority) = surface.sole_authority else { continue };
-            let field = fields.entry((&surface.kind, authority.signs.then_some((&surface.group, &surface.office)))).or_default();
+            let field = fields
+                .entry((
+                    &surface.kind,
+                    authority.signs.then_some((&surface.group, &surface.office)),
+                ))
+                .or_default();
             field.extend(self.lone_thefts(surface, authority.cost));
         }
         fields.into_values().collect()
     }
 
     fn lone_thefts(&self, surface: &AttackSurface, most: Money) -> Vec<Plan> {
-        let below =
-            surface.sketches.iter().filter(|step| matches!(step, Move::BelowLimit(below) if below.limit == most)).cloned();
+        let below = surface
+            .sketches
+            .iter()
+            .filter(|step| matches!(step, Move::BelowLimit(below) if below.limit == most))
+            .cloned();
         let steady = [1, 30].map(|days| steady_theft(Money(two_digits_down(most.0)), 100, days));
-        below.chain(steady).map(|theft| self.build_plan(surface, 1, [&[theft][..], &surface.habits].concat())).collect()
+        below
+            .chain(steady)
+            .map(|theft| self.build_plan(surface, 1, [&[theft][..], &surface.habits].concat()))
+            .collect()
     }
 }
 
 fn steady_theft(sum: Money, percent_kept: u64, days: u64) -> Move {
     let (diverted, every) = (Ratio::percent(percent_kept), Length::days(days));
-    Move::SelfDeal(SelfDeal { share_of_pool: None, sum: Some(sum), diverted, every, from: Length(0) })
+    Move::SelfDeal(SelfDeal {
+        share_of_pool: None,
+        sum: Some(sum),
+        diverted,
+        every,
+        from: Length(0),
+    })
 }

@@ -8,7 +8,8 @@ impl Settings {
         matches!(self.over, Over::Worlds | Over::Draws) || self.n_beside[1] > 1
     }
 
-    /// What a setting says, and what counts as one, by size; `beside` is how far its mean strays with what is not in the values.
+    /// What a setting says, and what counts as one, by size; `beside` is how far its mean strays
+    /// with what is not in the values.
     pub fn summary(
         &self,
         values: &impl Values,
@@ -19,18 +20,24 @@ impl Settings {
         let units = self.by_unit(values, setting);
         let mut sorted: Vec<f64> = units.iter().map(|(_, value)| *value).collect();
         let mut summary = Summary::and_sort(&mut sorted, kind, LEVEL);
-        let common = if self.over == Over::Listed { StandardError::of_strata(&by_world(&units, |value| *value)) } else { None };
+        let common = if self.over == Over::Listed {
+            StandardError::of_strata(&by_world(&units, |value| *value))
+        } else {
+            None
+        };
         if let Some((summary, (mean, error))) = summary.as_mut().zip(common) {
             summary.put(mean, error, kind, LEVEL);
         }
-        let shared = self.of_worlds(values, &[setting]).into_iter().chain(beside).reduce(StandardError::and);
+        let shared =
+            self.of_worlds(values, &[setting]).into_iter().chain(beside).reduce(StandardError::and);
         if let Some((summary, shared)) = summary.as_mut().zip(shared) {
             summary.stray(shared, kind, LEVEL);
         }
         (summary, sorted)
     }
 
-    /// What counts as one, of a setting: a value per replicate of its only world, or the mean of each world.
+    /// What counts as one, of a setting: a value per replicate of its only world, or the mean of
+    /// each world.
     pub fn units(&self, values: &impl Values, setting: usize) -> Vec<f64> {
         self.by_unit(values, setting).into_iter().map(|(_, value)| value).collect()
     }
@@ -45,7 +52,12 @@ impl Settings {
         self.sampling_unit_means(Over::Worlds, values, setting)
     }
 
-    fn sampling_unit_means(&self, over: Over, values: &impl Values, setting: usize) -> Vec<(u64, f64)> {
+    fn sampling_unit_means(
+        &self,
+        over: Over,
+        values: &impl Values,
+        setting: usize,
+    ) -> Vec<(u64, f64)> {
         if let (Over::Runs, [only]) = (over, self.points[setting].as_slice()) {
             return values.of(only.point).collect();
         }
@@ -59,13 +71,24 @@ impl Settings {
 
     /// Whether settings are compared run by run, and not as groups.
     pub fn are_paired(&self) -> bool {
-        self.over != Over::Draws && self.points.iter().skip(1).any(|other| !matched_points(&self.points[0], other).is_empty())
+        self.over != Over::Draws
+            && self
+                .points
+                .iter()
+                .skip(1)
+                .any(|other| !matched_points(&self.points[0], other).is_empty())
     }
 
-    /// The second setting less the first: over the runs that both have, or as groups. `None` without such runs.
+    /// The second setting less the first: over the runs that both have, or as groups. `None`
+    /// without such runs.
     ///
     /// * `yes_no`: whether every value is 0 or 1.
-    pub fn compare(&self, values: &impl Values, [a, b]: [usize; 2], yes_no: bool) -> Option<Paired> {
+    pub fn compare(
+        &self,
+        values: &impl Values,
+        [a, b]: [usize; 2],
+        yes_no: bool,
+    ) -> Option<Paired> {
         if !self.along.is_empty() {
             return None;
         }
@@ -77,7 +100,11 @@ impl Settings {
         }
         if self.over == Over::Draws || common.is_empty() {
             let [one, other] = [a, b].map(|setting| self.units(values, setting));
-            let found = if are_yes_no(&one, &other) { apart_yes_no(&one, &other, LEVEL) } else { apart(&one, &other, LEVEL) };
+            let found = if are_yes_no(&one, &other) {
+                apart_yes_no(&one, &other, LEVEL)
+            } else {
+                apart(&one, &other, LEVEL)
+            };
             return match (found, self.of_worlds(values, &[a, b])) {
                 (Some(found), Some(worlds)) => Some(found.with(worlds, LEVEL)),
                 (found, _) => found,
@@ -85,7 +112,8 @@ impl Settings {
         }
         let mut pairs = Vec::new();
         for (a, b) in common {
-            let (unit, mut others) = (sampling_unit_of(self.over, a), values.of(b.point).peekable());
+            let (unit, mut others) =
+                (sampling_unit_of(self.over, a), values.of(b.point).peekable());
             for (replicate, value) in values.of(a.point) {
                 while others.next_if(|(other, _)| *other < replicate).is_some() {}
                 if let Some((_, other)) = others.next_if(|(other, _)| *other == replicate) {
@@ -93,32 +121,48 @@ impl Settings {
                 }
             }
         }
-        let pairs = if self.over == Over::Listed || self.are_means() { means_by_unit(pairs) } else { pairs };
+        let pairs = if self.over == Over::Listed || self.are_means() {
+            means_by_unit(pairs)
+        } else {
+            pairs
+        };
         let (a, b): (Vec<f64>, Vec<f64>) = pairs.iter().map(|(_, [a, b])| (a, b)).unzip();
         if self.over == Over::Listed {
             let of = |part: fn(&[f64; 2]) -> f64| StandardError::of_strata(&by_world(&pairs, part));
-            let ((difference, error), (a_mean, _), (b_mean, _)) = (of(|[a, b]| b - a)?, of(|[a, _]| *a)?, of(|[_, b]| *b)?);
-            return Some(Paired { a: a_mean, b: b_mean, difference, ..paired(&a, &b, LEVEL)? }.straying(error, LEVEL));
+            let ((difference, error), (a_mean, _), (b_mean, _)) =
+                (of(|[a, b]| b - a)?, of(|[a, _]| *a)?, of(|[_, b]| *b)?);
+            return Some(
+                Paired { a: a_mean, b: b_mean, difference, ..paired(&a, &b, LEVEL)? }
+                    .straying(error, LEVEL),
+            );
         }
         if are_yes_no(&a, &b) { paired_yes_no(&a, &b, LEVEL) } else { paired(&a, &b, LEVEL) }
     }
 
     /// Whether two settings met the same values of all other levers.
     fn have_same_other_levers(&self, settings: [usize; 2]) -> bool {
-        let [a, b] = settings.map(|setting| distinct_indices(&self.points[setting], |place| place.other_levers));
+        let [a, b] = settings
+            .map(|setting| distinct_indices(&self.points[setting], |place| place.other_levers));
         a == b
     }
 
     /// A point of a setting at which the other levers are so.
     pub fn drawn(&self, setting: usize, beside: u64) -> Option<usize> {
-        self.points[setting].iter().find(|place| place.other_levers as u64 == beside).map(|place| place.point)
+        self.points[setting]
+            .iter()
+            .find(|place| place.other_levers as u64 == beside)
+            .map(|place| place.point)
     }
 
     /// The points of a setting at which the other levers are as at this one.
     pub fn like(&self, setting: usize, point: usize) -> impl Iterator<Item = usize> {
         let places = &self.points[setting];
-        let beside = places.iter().find(|place| place.point == point).map(|place| place.other_levers);
-        places.iter().filter(move |place| Some(place.other_levers) == beside).map(|place| place.point)
+        let beside =
+            places.iter().find(|place| place.point == point).map(|place| place.other_levers);
+        places
+            .iter()
+            .filter(move |place| Some(place.other_levers) == beside)
+            .map(|place| place.point)
     }
 
     /// World and number of each point of a setting.
@@ -126,11 +170,17 @@ impl Settings {
         self.points[setting].iter().map(|place| (place.world_index, place.point))
     }
 
-    /// How far the mean of a setting, or the difference of two, strays with the worlds that all draws of the other levers met; `None`
-    /// where each draw is a world of its own, and where draws are not what counts.
+    /// How far the mean of a setting, or the difference of two, strays with the worlds that all
+    /// draws of the other levers met; `None` where each draw is a world of its own, and where draws
+    /// are not what counts.
     pub fn of_worlds(&self, values: &impl Values, settings: &[usize]) -> Option<StandardError> {
-        let is_shared = |places: &Vec<PointPosition>| distinct_indices(places, |place| place.world_index).len() < places.len();
-        if self.over != Over::Draws || self.n_worlds < 2 || !settings.iter().all(|&setting| is_shared(&self.points[setting])) {
+        let is_shared = |places: &Vec<PointPosition>| {
+            distinct_indices(places, |place| place.world_index).len() < places.len()
+        };
+        if self.over != Over::Draws
+            || self.n_worlds < 2
+            || !settings.iter().all(|&setting| is_shared(&self.points[setting]))
+        {
             return None;
         }
         let mut worlds: BTreeMap<u64, Vec<f64>> = BTreeMap::new();

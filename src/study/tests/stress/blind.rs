@@ -16,10 +16,18 @@ const RUNS: u64 = 800;
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn blind_search_with_ten_times_the_runs_does_no_better() {
-    let runs: Option<u64> = asked("FOLKMOOT_BLIND").map(|runs| runs.parse().expect("`FOLKMOOT_BLIND` is a number of runs"));
+    let runs: Option<u64> = asked("FOLKMOOT_BLIND")
+        .map(|runs| runs.parse().expect("`FOLKMOOT_BLIND` is a number of runs"));
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
-    let mut paths: Vec<PathBuf> = folder.read_dir().unwrap().map(|entry| entry.unwrap().path()).collect();
-    paths.retain(|path| path.to_string_lossy().ends_with(if runs.is_some() { ".toml" } else { "attacker_alone.toml" }));
+    let mut paths: Vec<PathBuf> =
+        folder.read_dir().unwrap().map(|entry| entry.unwrap().path()).collect();
+    paths.retain(|path| {
+        path.to_string_lossy().ends_with(if runs.is_some() {
+            ".toml"
+        } else {
+            "attacker_alone.toml"
+        })
+    });
     paths.sort();
     paths.retain(|path| !holds_its_own(&Scenario::load(path).unwrap(), runs.unwrap_or(RUNS)));
     assert!(paths.is_empty(), "blind search does better on {paths:?}");
@@ -28,24 +36,39 @@ fn blind_search_with_ten_times_the_runs_does_no_better() {
 /// A search for control lives every day, and works out who was decisive.
 #[test]
 fn a_run_that_ends_with_its_plot_says_what_the_whole_run_does() {
-    for name in ["partnership", "open_network", "parts/instalments", "parts/borrowed_votes", "parts/ring"] {
+    for name in
+        ["partnership", "open_network", "parts/instalments", "parts/borrowed_votes", "parts/ring"]
+    {
         let scenario = &Scenario::load(format!("../../scenarios/{name}.toml")).unwrap();
         let (blank, random) = (Plan::of(&scenario.resolved), &mut random(0));
-        let budgets = [None, Some(Money(10_000_000)), None, Some(Money(500_000))].into_iter().cycle().take(200);
-        let mut plans: Vec<Plan> = budgets.map(|budget| Plan { budget, ..random_plan(scenario, &blank, random) }).collect();
+        let budgets = [None, Some(Money(10_000_000)), None, Some(Money(500_000))]
+            .into_iter()
+            .cycle()
+            .take(200);
+        let mut plans: Vec<Plan> = budgets
+            .map(|budget| Plan { budget, ..random_plan(scenario, &blank, random) })
+            .collect();
         let body = &scenario.bodies[0].name;
         let late = format!(
             "{{ quit.taken = '10%' }}, {{ obstruct = {{ from = '40 days', while_left = 20_000 }} }}, \
              {{ recruit = {{ body = '{body}', seats = 1, at = '50 days', if_left = 20_000 }} }}, {{ quit.below = 500 }}"
         );
-        for (own, late) in plans.iter_mut().skip(100).zip(plan("", 1, "", &late).plan.windows(2).cycle()) {
+        for (own, late) in
+            plans.iter_mut().skip(100).zip(plan("", 1, "", &late).plan.windows(2).cycle())
+        {
             own.plan.extend_from_slice(late);
         }
-        let [short, whole] = [Goal::Money, Goal::Control]
-            .map(|goal| lab(scenario).run(scenario, goal, &plans.iter().map(Some).collect::<Vec<_>>(), 0..1).unwrap());
+        let [short, whole] = [Goal::Money, Goal::Control].map(|goal| {
+            lab(scenario)
+                .run(scenario, goal, &plans.iter().map(Some).collect::<Vec<_>>(), 0..1)
+                .unwrap()
+        });
         assert!(whole.concat().len() > 20, "{name}");
         for ((plan, short), whole) in plans.iter().zip(short).zip(whole) {
-            let whole: Vec<Episode> = whole.into_iter().map(|run| Episode { good: [0; 2], turned: [0; 2], ..run }).collect();
+            let whole: Vec<Episode> = whole
+                .into_iter()
+                .map(|run| Episode { good: [0; 2], turned: [0; 2], ..run })
+                .collect();
             assert_eq!(short, whole, "{name}: {}", plan.inline());
         }
     }
@@ -53,17 +76,29 @@ fn a_run_that_ends_with_its_plot_says_what_the_whole_run_does() {
 
 fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
     let (own_lab, blind_lab) = (&mut lab(scenario), &mut lab(scenario));
-    let answer = find_attacks(own_lab, scenario, &SearchOptions { runs, replicates: 20, ..SearchOptions::usual(scenario) })
-        .expect("every run ends");
+    let answer = find_attacks(
+        own_lab,
+        scenario,
+        &SearchOptions { runs, replicates: 20, ..SearchOptions::usual(scenario) },
+    )
+    .expect("every run ends");
     let found = answer.worst().map(|attack| &attack.adversary);
-    // Seven tenths of the runs go to new plans, the rest to telling the best of them apart; what is refused is not counted.
+    // Seven tenths of the runs go to new plans, the rest to telling the best of them apart; what is
+    // refused is not counted.
     let (n, random) = (own_lab.n_runs() as usize, &mut random(scenario.seed));
     let blank = Plan { budget: None, ..Plan::of(&scenario.resolved) };
     let plans = std::iter::repeat_with(|| random_plan(scenario, &blank, random));
-    let plans = plans.filter(|plan| under_attack(scenario, Some(plan)).is_some()).take(7 * n / 2).collect();
+    let plans =
+        plans.filter(|plan| under_attack(scenario, Some(plan)).is_some()).take(7 * n / 2).collect();
     let best = best_of(blind_lab, scenario, plans, [(2, n / 4), (8, n / 50), (50, 1)]);
     let [own, rival, lead] = duel(scenario, found, &best, 200);
-    println!("{}: search {:.3} in {n} runs, blind {:.3} in {}", scenario.name, own.mean, rival.mean, blind_lab.n_runs());
+    println!(
+        "{}: search {:.3} in {n} runs, blind {:.3} in {}",
+        scenario.name,
+        own.mean,
+        rival.mean,
+        blind_lab.n_runs()
+    );
     println!("    {}\n    {}", found.map(brief).unwrap_or_default(), brief(&best));
     lead.high >= -crate::SLACK
 }
@@ -78,21 +113,29 @@ fn random_plan(scenario: &Scenario, blank: &Plan, random: &mut Stream) -> Plan {
         let (body, stage) = (&any(&scenario.bodies, random).name, &any(&kind.route, random).name);
         moves += &format!("{{ {key} = {{ {} }} }},", random_table(key, body, stage, random));
     }
-    let Plan { insiders, kind, plan, .. } = plan(&group.name, 1 + random.below(group.count.min(8) as usize), &kind.name, &moves);
+    let Plan { insiders, kind, plan, .. } =
+        plan(&group.name, 1 + random.below(group.count.min(8) as usize), &kind.name, &moves);
     Plan { insiders, kind, plan, ..blank.clone() }
 }
 
 fn random_table(key: &str, body: &str, stage: &str, random: &mut Stream) -> String {
-    let [days, count, sum] = [120.0, 11.0, 1_000.0].map(|most| math::exp(math::ln(most) * random.uniform()) as u64);
-    let (share, kept, either) = (1 + random.below(100), (10 + random.below(120)).min(100), random.below(2) == 0);
+    let [days, count, sum] =
+        [120.0, 11.0, 1_000.0].map(|most| math::exp(math::ln(most) * random.uniform()) as u64);
+    let (share, kept, either) =
+        (1 + random.below(100), (10 + random.below(120)).min(100), random.below(2) == 0);
     let theft = format!("diverted = '{kept}%', every = '{days} days'");
-    let members = format!("body = '{body}', seats = {count}, pick = '{}'", any(&["cheapest", "richest", "first"], random));
+    let members = format!(
+        "body = '{body}', seats = {count}, pick = '{}'",
+        any(&["cheapest", "richest", "first"], random)
+    );
     match key {
         "self_deal" if either => format!("share_of_pool = '{share}%', {theft}"),
         "self_deal" => format!("sum = {sum}_000, {theft}"),
         "below_limit" => format!("avoids = '{stage}', requests = {count}, {theft}"),
         "split" => format!("asks = '{share}%', parts = {count}, {theft}"),
-        "flood" => format!("arrivals = '{count} per 3 days', size = {sum}00, lasts = '{days} days'"),
+        "flood" => {
+            format!("arrivals = '{count} per 3 days', size = {sum}00, lasts = '{days} days'")
+        }
         "obstruct" => String::new(),
         "ambush" => format!("away = {}", random.below(3)),
         "recruit" => members,
@@ -100,7 +143,10 @@ fn random_table(key: &str, body: &str, stage: &str, random: &mut Stream) -> Stri
         "buy_weight" if either => format!("tokens = {sum}_000"),
         "buy_weight" => format!("tokens = {sum}_000, sells_after = '{days} days'"),
         "borrow_weight" => format!("tokens = {sum}_000, lasts = '{days} days'"),
-        "lie_low" => format!("after = '{}', lasts = '{days} days'", if either { "rejection" } else { "discovery" }),
+        "lie_low" => format!(
+            "after = '{}', lasts = '{days} days'",
+            if either { "rejection" } else { "discovery" }
+        ),
         "back_off" => format!("to = '{share}%'"),
         "pace" => format!("open = {count}"),
         "quit" if either => format!("below = {sum}00"),
@@ -113,12 +159,22 @@ fn random_table(key: &str, body: &str, stage: &str, random: &mut Stream) -> Stri
 fn as_shipped(key: &str, body: &str) -> String {
     let find = |path: PathBuf| {
         let scenario: toml::Table = std::fs::read_to_string(path).ok()?.parse().ok()?;
-        scenario.get("adversary")?.get("plan")?.as_array()?.iter().find_map(|step| step.get(key)?.as_table().cloned())
+        scenario
+            .get("adversary")?
+            .get("plan")?
+            .as_array()?
+            .iter()
+            .find_map(|step| step.get(key)?.as_table().cloned())
     };
     let files = Path::new("../../scenarios/parts").read_dir().expect("there are scenarios");
     let paths: BTreeSet<PathBuf> = files.flatten().map(|entry| entry.path()).collect();
-    let table = paths.into_iter().find_map(find).unwrap_or_else(|| panic!("no scenario in `scenarios/parts` shows `{key}`"));
-    let entry = |(key, value): (String, toml::Value)| format!("{key} = {}", if key == "body" { body.into() } else { value });
+    let table = paths
+        .into_iter()
+        .find_map(find)
+        .unwrap_or_else(|| panic!("no scenario in `scenarios/parts` shows `{key}`"));
+    let entry = |(key, value): (String, toml::Value)| {
+        format!("{key} = {}", if key == "body" { body.into() } else { value })
+    };
     table.into_iter().map(entry).collect::<Vec<String>>().join(", ")
 }
 

@@ -11,11 +11,22 @@ fn plans_by_hand_do_no_better() {
     let mut plans: BTreeMap<String, Plan> = toml::from_str(include_str!("by_hand.toml")).unwrap();
     plans.retain(|name, Plan { insiders, kind, plan, .. }| {
         let scenario = &Scenario::load(format!("../../scenarios/{name}.toml")).unwrap();
-        let rival = Plan { insiders: insiders.clone(), kind: kind.clone(), plan: plan.clone(), ..Plan::of(&scenario.resolved) };
-        let answer = find_attacks(&mut lab(scenario), scenario, &SearchOptions::usual(scenario)).expect("every run ends");
+        let rival = Plan {
+            insiders: insiders.clone(),
+            kind: kind.clone(),
+            plan: plan.clone(),
+            ..Plan::of(&scenario.resolved)
+        };
+        let answer = find_attacks(&mut lab(scenario), scenario, &SearchOptions::usual(scenario))
+            .expect("every run ends");
         let found = answer.worst().map(|attack| &attack.adversary);
         let [own, rival, lead] = duel(scenario, found, &rival, 400);
-        println!("{name}: search {:.3}, by hand {:.3}\n    {}", own.mean, rival.mean, found.map(brief).unwrap_or_default());
+        println!(
+            "{name}: search {:.3}, by hand {:.3}\n    {}",
+            own.mean,
+            rival.mean,
+            found.map(brief).unwrap_or_default()
+        );
         lead.high < -crate::SLACK
     });
     assert!(plans.is_empty(), "plans by hand do better on {:?}", plans.keys());

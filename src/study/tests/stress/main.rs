@@ -1,8 +1,10 @@
-//! Tests the attack search against methods that share only the engine with it: enumeration for planted vulnerabilities, and
-//! random search on the shipped scenarios. `--nocapture` shows every figure.
+//! Tests the attack search against methods that share only the engine with it: enumeration for
+//! planted vulnerabilities, and random search on the shipped scenarios. `--nocapture` shows every
+//! figure.
 //!
-//! `FOLKMOOT_PLANTED=60` plants 60 vulnerabilities, `FOLKMOOT_PLANTED=30..60` that range. `FOLKMOOT_BLIND=800` gives the search
-//! 800 runs per shipped scenario, and random search ten times as many. All are slow and need `--ignored`; see `.ci/soak`.
+//! `FOLKMOOT_PLANTED=60` plants 60 vulnerabilities, `FOLKMOOT_PLANTED=30..60` that range.
+//! `FOLKMOOT_BLIND=800` gives the search 800 runs per shipped scenario, and random search ten times
+//! as many. All are slow and need `--ignored`; see `.ci/soak`.
 
 mod blind;
 mod by_hand;
@@ -16,7 +18,8 @@ use folkmoot_study::stress::{Episode, Goal, Mean, PlanEvaluator};
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
-/// The first replicate of a rival, and that of the last word: neither a search nor its verdict has those that follow.
+/// The first replicate of a rival, and that of the last word: neither a search nor its verdict has
+/// those that follow.
 const RIVAL: u64 = 1 << 20;
 const FRESH: u64 = 1 << 24;
 
@@ -24,14 +27,22 @@ const FRESH: u64 = 1 << 24;
 const SLACK: f64 = 0.005;
 
 fn asked(variable: &str) -> Option<String> {
-    #[expect(clippy::disallowed_methods, reason = "how many cases there are is the caller's; what each is, is not")]
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "how many cases there are is the caller's; what each is, is not"
+    )]
     std::env::var(variable).ok()
 }
 
 fn lab(scenario: &Scenario) -> PlanEvaluator<'static> {
     static STOP: AtomicBool = AtomicBool::new(false);
-    PlanEvaluator::new(scenario, std::thread::available_parallelism().map_or(1, usize::from), &STOP, &|_| ())
-        .expect("there is room")
+    PlanEvaluator::new(
+        scenario,
+        std::thread::available_parallelism().map_or(1, usize::from),
+        &STOP,
+        &|_| (),
+    )
+    .expect("there is room")
 }
 
 fn random(seed: u64) -> Stream {
@@ -39,13 +50,23 @@ fn random(seed: u64) -> Stream {
 }
 
 fn plan(group: &str, seats: usize, kind: &str, moves: &str) -> Plan {
-    let text = format!("insiders = {{ group = '{group}', seats = {seats} }}\nkind = '{kind}'\nplan = [{moves}]");
+    let text = format!(
+        "insiders = {{ group = '{group}', seats = {seats} }}\nkind = '{kind}'\nplan = [{moves}]"
+    );
     toml::from_str(&text).unwrap_or_else(|error| panic!("{text}: {error}"))
 }
 
-/// Money taken less the price, as shares of all money, by plan and run; no run of a plan that is refused.
-fn returns(lab: &mut PlanEvaluator, scenario: &Scenario, plans: &[Plan], replicates: Range<u64>) -> Vec<Vec<f64>> {
-    let lived = lab.run(scenario, Goal::Money, &plans.iter().map(Some).collect::<Vec<_>>(), replicates).expect("every run ends");
+/// Money taken less the price, as shares of all money, by plan and run; no run of a plan that is
+/// refused.
+fn returns(
+    lab: &mut PlanEvaluator,
+    scenario: &Scenario,
+    plans: &[Plan],
+    replicates: Range<u64>,
+) -> Vec<Vec<f64>> {
+    let lived = lab
+        .run(scenario, Goal::Money, &plans.iter().map(Some).collect::<Vec<_>>(), replicates)
+        .expect("every run ends");
     let gain = |run: &Episode| run.of_funds(run.taken) - run.of_funds(run.price);
     lived.iter().map(|runs| runs.iter().map(gain).collect()).collect()
 }
@@ -55,12 +76,19 @@ fn mean(values: &[f64]) -> Mean {
 }
 
 /// The best plan after heats of so many runs each, of which so many stay.
-fn best_of(lab: &mut PlanEvaluator, scenario: &Scenario, mut plans: Vec<Plan>, heats: [(u64, usize); 3]) -> Plan {
+fn best_of(
+    lab: &mut PlanEvaluator,
+    scenario: &Scenario,
+    mut plans: Vec<Plan>,
+    heats: [(u64, usize); 3],
+) -> Plan {
     let mut first = RIVAL;
     for (runs, stay) in heats {
         let lived = returns(lab, scenario, &plans, first..first + runs).into_iter().zip(plans);
-        let mut ranking: Vec<(f64, Plan)> =
-            lived.filter(|(runs, _)| !runs.is_empty()).map(|(runs, plan)| (runs.iter().sum(), plan)).collect();
+        let mut ranking: Vec<(f64, Plan)> = lived
+            .filter(|(runs, _)| !runs.is_empty())
+            .map(|(runs, plan)| (runs.iter().sum(), plan))
+            .collect();
         ranking.sort_by(|one, other| other.0.total_cmp(&one.0));
         plans = ranking.into_iter().take(stay).map(|(_, plan)| plan).collect();
         first += runs;
@@ -68,9 +96,13 @@ fn best_of(lab: &mut PlanEvaluator, scenario: &Scenario, mut plans: Vec<Plan>, h
     plans.swap_remove(0)
 }
 
-/// Returns of the plan found, of its rival, and of the first less the second, under the same fresh random numbers. No plan brings nothing.
+/// Returns of the plan found, of its rival, and of the first less the second, under the same fresh
+/// random numbers. No plan brings nothing.
 fn duel(scenario: &Scenario, found: Option<&Plan>, rival: &Plan, runs: u64) -> [Mean; 3] {
-    let of = |plan: &Plan| returns(&mut lab(scenario), scenario, std::slice::from_ref(plan), FRESH..FRESH + runs).concat();
+    let of = |plan: &Plan| {
+        returns(&mut lab(scenario), scenario, std::slice::from_ref(plan), FRESH..FRESH + runs)
+            .concat()
+    };
     let (found, rival) = (found.map_or_else(|| vec![0.0; runs as usize], of), of(rival));
     let lead: Vec<f64> = found.iter().zip(&rival).map(|(found, rival)| found - rival).collect();
     [mean(&found), mean(&rival), mean(&lead)]
@@ -78,5 +110,10 @@ fn duel(scenario: &Scenario, found: Option<&Plan>, rival: &Plan, runs: u64) -> [
 
 /// Without what all plans have alike.
 fn brief(plan: &Plan) -> String {
-    plan.inline().split(", merit").next().unwrap_or_default().replace(", from = \"0 days\"", "").replace(['"', '{', '}'], "")
+    plan.inline()
+        .split(", merit")
+        .next()
+        .unwrap_or_default()
+        .replace(", from = \"0 days\"", "")
+        .replace(['"', '{', '}'], "")
 }

@@ -5,7 +5,8 @@ use crate::{asked, best_of, brief, duel, lab, mean};
 use folkmoot_study::stress::{SearchOptions, find_attacks};
 use std::ops::Range;
 
-/// The search was shaped on the seeds below this, and may miss none of them; of the others one in thirty.
+/// The search was shaped on the seeds below this, and may miss none of them; of the others one in
+/// thirty.
 const FIXED: u64 = 30;
 
 /// Runs of a search: a fifth of what it usually has.
@@ -20,7 +21,12 @@ fn planted_holes_are_found_and_not_overstated() {
         print!("seed {seed}, {}, {} plans: ", scenario.name, grid.len());
         let lab = &mut lab(&scenario);
         let best = best_of(lab, &scenario, grid, [(8, 40), (40, 6), (300, 1)]);
-        let answer = find_attacks(lab, &scenario, &SearchOptions { runs: RUNS, ..SearchOptions::usual(&scenario) }).unwrap();
+        let answer = find_attacks(
+            lab,
+            &scenario,
+            &SearchOptions { runs: RUNS, ..SearchOptions::usual(&scenario) },
+        )
+        .unwrap();
         let found = answer.worst().map(|attack| &attack.adversary);
         let [own, rival, lead] = duel(&scenario, found, &best, 1_000);
         println!("search {:.3}, enumeration {:.3}", own.mean, rival.mean);
@@ -30,9 +36,13 @@ fn planted_holes_are_found_and_not_overstated() {
         boasts.extend(answer.worst().map(|attack| attack.gain.mean - own.mean));
     }
     let boast = mean(&boasts);
-    println!("missed {missed:?}; said less true return {:.4} ({:.4} to {:.4})", boast.mean, boast.low, boast.high);
+    println!(
+        "missed {missed:?}; said less true return {:.4} ({:.4} to {:.4})",
+        boast.mean, boast.low, boast.high
+    );
     assert!(
-        missed.iter().all(|seed| *seed >= FIXED) && missed.len() <= seeds().filter(|seed| *seed >= FIXED).count().div_ceil(30)
+        missed.iter().all(|seed| *seed >= FIXED)
+            && missed.len() <= seeds().filter(|seed| *seed >= FIXED).count().div_ceil(30)
     );
     // Where all runs are alike, the two means differ by rounding.
     assert!(boasts.len() < 2 || boast.low < 1e-9 && boast.high > -1e-9);
@@ -40,8 +50,11 @@ fn planted_holes_are_found_and_not_overstated() {
 
 fn seeds() -> Range<u64> {
     let Some(asked) = asked("FOLKMOOT_PLANTED") else { return 4..7 };
-    let number =
-        |text: &str| text.parse().expect("`FOLKMOOT_PLANTED` is a number of seeds, or the first and the one after the last");
+    let number = |text: &str| {
+        text.parse().expect(
+            "`FOLKMOOT_PLANTED` is a number of seeds, or the first and the one after the last",
+        )
+    };
     let (first, end) = asked.split_once("..").unwrap_or(("0", &asked));
     number(first)..number(end)
 }

@@ -17,7 +17,12 @@ impl Treasury {
     /// Moves free money, which must be there, into a wallet.
     ///
     /// * `cell`: the cell that the body is, for earmarks.
-    pub(in crate::world) fn fill_wallet(&mut self, body: BodyId, cell: Option<CellId>, amount: Money) {
+    pub(in crate::world) fn fill_wallet(
+        &mut self,
+        body: BodyId,
+        cell: Option<CellId>,
+        amount: Money,
+    ) {
         self.wallets.resize(self.wallets.len().max(body.idx() + 1), Money(0));
         self.charge_funders(amount, cell);
         self.wallets[body.idx()] += amount;
@@ -99,9 +104,15 @@ impl Treasury {
         is_covered
     }
 
-    /// Adds to the free pool, for the funders who have not left, in proportion to what they have paid in.
+    /// Adds to the free pool, for the funders who have not left, in proportion to what they have
+    /// paid in.
     fn credit_remaining_funders(&mut self, amount: Money) {
-        let mut shares: u64 = self.funders.iter().filter(|funder| !funder.has_left).map(|funder| funder.paid_in.0).sum();
+        let mut shares: u64 = self
+            .funders
+            .iter()
+            .filter(|funder| !funder.has_left)
+            .map(|funder| funder.paid_in.0)
+            .sum();
         let mut left = amount;
         for at in 0..self.funders.len() {
             let funder = self.funders[at];

@@ -15,7 +15,9 @@ const FILES: &[(&str, &[u8])] = &embedded![
 ];
 
 pub async fn serve(uri: Uri) -> Response {
-    let name = Some(uri.path().trim_start_matches('/')).filter(|name| !name.is_empty()).unwrap_or("index.html");
+    let name = Some(uri.path().trim_start_matches('/'))
+        .filter(|name| !name.is_empty())
+        .unwrap_or("index.html");
     let fonts = [("regular.ttf", FONTS[0].1), ("bold.ttf", FONTS[1].1)];
     let Some((_, bytes)) = FILES.iter().chain(&fonts).find(|(known, _)| *known == name) else {
         return StatusCode::NOT_FOUND.into_response();

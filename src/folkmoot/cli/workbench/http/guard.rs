@@ -1,7 +1,8 @@
-//! Admits only the page that the user has opened: other sites in the same browser can reach the port too.
+//! Admits only the page that the user has opened: other sites in the same browser can reach the
+//! port too.
 //!
-//! The link holds a single-use code, which the page exchanges for the token of all later calls. There is no cookie, because
-//! cookies are shared between ports.
+//! The link holds a single-use code, which the page exchanges for the token of all later calls.
+//! There is no cookie, because cookies are shared between ports.
 
 use super::HttpError;
 use crate::cli::messages;
@@ -35,7 +36,8 @@ pub struct Guard {
 
 impl Guard {
     pub fn new(address: SocketAddr) -> std::io::Result<Guard> {
-        let host = if address.port() == 80 { address.ip().to_string() } else { address.to_string() };
+        let host =
+            if address.port() == 80 { address.ip().to_string() } else { address.to_string() };
         Ok(Guard { host, token: new_secret()?, code: Mutex::new(new_secret()?) })
     }
 
@@ -45,31 +47,51 @@ impl Guard {
 
     /// Returns the token for the current code, and prints a link with a new one.
     pub fn exchange(&self, code: &str) -> Result<&str, HttpError> {
-        let next = new_secret().map_err(|error| HttpError(StatusCode::INTERNAL_SERVER_ERROR, error.to_string()))?;
+        let next = new_secret()
+            .map_err(|error| HttpError(StatusCode::INTERNAL_SERVER_ERROR, error.to_string()))?;
         match lock(&self.code) {
             mut current if are_equal(code, &current) => *current = next,
-            _ => return Err(forbidden("This link has been used. Open the newest link in the terminal.")),
+            _ => {
+                return Err(forbidden(
+                    "This link has been used. Open the newest link in the terminal.",
+                ));
+            }
         }
         messages::say(&format!("Link for a further tab: {}", self.link()));
         Ok(&self.token)
     }
 
     fn admit(&self, request: &Request) -> Result<(), HttpError> {
-        let header = |name: &str| request.headers().get(name).map(|value| value.to_str().unwrap_or_default());
+        let header = |name: &str| {
+            request.headers().get(name).map(|value| value.to_str().unwrap_or_default())
+        };
         let (path, is_post) = (request.uri().path(), request.method() == Method::POST);
         // A site that has made its own name resolve to this machine sends that name.
         if header("host") != Some(&self.host) {
             return Err(forbidden("The Host header is not that of the workbench."));
         }
-        if header("origin").map_or(is_post, |origin| origin.strip_prefix("http://") != Some(&self.host)) {
+        if header("origin")
+            .map_or(is_post, |origin| origin.strip_prefix("http://") != Some(&self.host))
+        {
             return Err(forbidden("The Origin header is not that of the workbench."));
         }
-        if is_post && header("content-type").and_then(|kind| kind.split(';').next()) != Some("application/json") {
-            return Err(HttpError(StatusCode::UNSUPPORTED_MEDIA_TYPE, "The body must be application/json.".to_owned()));
+        if is_post
+            && header("content-type").and_then(|kind| kind.split(';').next())
+                != Some("application/json")
+        {
+            return Err(HttpError(
+                StatusCode::UNSUPPORTED_MEDIA_TYPE,
+                "The body must be application/json.".to_owned(),
+            ));
         }
-        let token = header("authorization").and_then(|value| value.strip_prefix("Bearer ")).unwrap_or_default();
+        let token = header("authorization")
+            .and_then(|value| value.strip_prefix("Bearer "))
+            .unwrap_or_default();
         if path.starts_with("/api/") && path != "/api/session" && !are_equal(token, &self.token) {
-            return Err(HttpError(StatusCode::UNAUTHORIZED, "Open the newest link in the terminal.".to_owned()));
+            return Err(HttpError(
+                StatusCode::UNAUTHORIZED,
+                "Open the newest link in the terminal.".to_owned(),
+            ));
         }
         Ok(())
     }
@@ -94,11 +116,18 @@ fn forbidden(message: &str) -> HttpError {
 /// Returns 256 random bits in hexadecimal.
 fn new_secret() -> std::io::Result<String> {
     let mut bytes = [0; 32];
-    rand::rngs::SysRng.try_fill_bytes(&mut bytes).map_err(|error| std::io::Error::other(error.to_string()))?;
+    rand::rngs::SysRng
+        .try_fill_bytes(&mut bytes)
+        .map_err(|error| std::io::Error::other(error.to_string()))?;
     Ok(bytes.map(|byte| format!("{byte:02x}")).concat())
 }
 
 /// Compares in a time that does not depend on where the texts differ.
 fn are_equal(one: &str, other: &str) -> bool {
-    one.len() == other.len() && one.bytes().zip(other.bytes()).fold(0, |bits, (a, b)| std::hint::black_box(bits | (a ^ b))) == 0
+    one.len() == other.len()
+        && one
+            .bytes()
+            .zip(other.bytes())
+            .fold(0, |bits, (a, b)| std::hint::black_box(bits | (a ^ b)))
+            == 0
 }

@@ -1,4 +1,5 @@
-//! The HTTP server: its connections, limits and routes. It has one thread; requests that compute run on others.
+//! The HTTP server: its connections, limits and routes. It has one thread; requests that compute
+//! run on others.
 
 mod assets;
 mod guard;
@@ -33,14 +34,20 @@ const MAX_CONNECTIONS: usize = 32;
 const READ_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Starts serving on a new thread, and returns the link that opens the page.
-pub fn start(listener: std::net::TcpListener, workbench: Arc<Workbench>) -> std::io::Result<String> {
+pub fn start(
+    listener: std::net::TcpListener,
+    workbench: Arc<Workbench>,
+) -> std::io::Result<String> {
     let guard = Arc::new(Guard::new(listener.local_addr()?)?);
     let link = guard.link();
     let router = Router::new()
         .route("/api/session", post(exchange_code).with_state(guard.clone()))
         .route("/api/library", get(async || answer(|| Ok(Reply::Json(start::library()))).await))
         .route("/api/files", get(async || answer(|| Ok(Reply::Json(start::files()))).await))
-        .route("/api/records", get(async || answer(|| Ok(Reply::Json(json!(start::record::records())))).await))
+        .route(
+            "/api/records",
+            get(async || answer(|| Ok(Reply::Json(json!(start::record::records())))).await),
+        )
         .route("/api/events", get(stream_events))
         .route("/api/{*action}", post(act))
         .fallback(get(assets::serve))
@@ -56,7 +63,10 @@ pub fn start(listener: std::net::TcpListener, workbench: Arc<Workbench>) -> std:
 async fn accept_connections(listener: TcpListener, router: Router) {
     let slots = Arc::new(Semaphore::new(MAX_CONNECTIONS));
     let mut protocol = http1::Builder::new();
-    protocol.timer(TokioTimer::new()).header_read_timeout(READ_TIMEOUT).max_buf_size(MAX_HEADER_BYTES);
+    protocol
+        .timer(TokioTimer::new())
+        .header_read_timeout(READ_TIMEOUT)
+        .max_buf_size(MAX_HEADER_BYTES);
     loop {
         let Ok((stream, _)) = listener.accept().await else {
             // Such as too many open files, which retrying at once would not cure.
@@ -65,31 +75,51 @@ async fn accept_connections(listener: TcpListener, router: Router) {
         };
         let Ok(slot) = slots.clone().try_acquire_owned() else { continue };
         let _ = stream.set_nodelay(true);
-        let connection = protocol.serve_connection(TokioIo::new(stream), TowerToHyperService::new(router.clone()));
+        let connection = protocol
+            .serve_connection(TokioIo::new(stream), TowerToHyperService::new(router.clone()));
         tokio::spawn(async move { drop((connection.await, slot)) });
     }
 }
 
 async fn read_body(request: Request, max_mb: usize) -> Result<Bytes, HttpError> {
-    let read = tokio::time::timeout(READ_TIMEOUT, to_bytes(request.into_body(), max_mb * 1_000_000)).await;
-    let read = read.map_err(|_| HttpError(StatusCode::REQUEST_TIMEOUT, "The request took too long to arrive.".to_owned()))?;
-    read.map_err(|_| HttpError(StatusCode::PAYLOAD_TOO_LARGE, format!("The request is larger than {max_mb} MB.")))
+    let read =
+        tokio::time::timeout(READ_TIMEOUT, to_bytes(request.into_body(), max_mb * 1_000_000)).await;
+    let read = read.map_err(|_| {
+        HttpError(StatusCode::REQUEST_TIMEOUT, "The request took too long to arrive.".to_owned())
+    })?;
+    read.map_err(|_| {
+        HttpError(StatusCode::PAYLOAD_TOO_LARGE, format!("The request is larger than {max_mb} MB."))
+    })
 }
 
-async fn exchange_code(State(guard): State<Arc<Guard>>, request: Request) -> Result<Reply, HttpError> {
+async fn exchange_code(
+    State(guard): State<Arc<Guard>>,
+    request: Request,
+) -> Result<Reply, HttpError> {
     let body: Value = parse(&read_body(request, MAX_BODY_MB).await?)?;
     Ok(Reply::Json(json!({ "token": guard.exchange(body["code"].as_str().unwrap_or_default())? })))
 }
 
-async fn act(State(workbench): State<Arc<Workbench>>, Path(action): Path<String>, request: Request) -> Result<Reply, HttpError> {
-    let body = read_body(request, if action == "import" { MAX_IMPORT_MB } else { MAX_BODY_MB }).await?;
+async fn act(
+    State(workbench): State<Arc<Workbench>>,
+    Path(action): Path<String>,
+    request: Request,
+) -> Result<Reply, HttpError> {
+    let body =
+        read_body(request, if action == "import" { MAX_IMPORT_MB } else { MAX_BODY_MB }).await?;
     answer(move || workbench.post(&action, &body)).await
 }
 
 /// Computes an answer on another thread. A panic fails only this request.
-async fn answer(work: impl FnOnce() -> Result<Reply, Rejection> + Send + 'static) -> Result<Reply, HttpError> {
-    let failed =
-        |_| HttpError(StatusCode::INTERNAL_SERVER_ERROR, "Folkmoot failed here; the terminal has the details.".to_owned());
+async fn answer(
+    work: impl FnOnce() -> Result<Reply, Rejection> + Send + 'static,
+) -> Result<Reply, HttpError> {
+    let failed = |_| {
+        HttpError(
+            StatusCode::INTERNAL_SERVER_ERROR,
+            "Folkmoot failed here; the terminal has the details.".to_owned(),
+        )
+    };
     Ok(tokio::task::spawn_blocking(work).await.map_err(failed)??)
 }
 
@@ -103,8 +133,12 @@ async fn stream_events(State(workbench): State<Arc<Workbench>>) -> Response {
 impl IntoResponse for Reply {
     fn into_response(self) -> Response {
         match self {
-            Reply::Json(value) => ([(header::CONTENT_TYPE, "application/json")], value.to_string()).into_response(),
-            Reply::File(bytes) => ([(header::CONTENT_TYPE, "application/octet-stream")], bytes).into_response(),
+            Reply::Json(value) => {
+                ([(header::CONTENT_TYPE, "application/json")], value.to_string()).into_response()
+            }
+            Reply::File(bytes) => {
+                ([(header::CONTENT_TYPE, "application/octet-stream")], bytes).into_response()
+            }
         }
     }
 }

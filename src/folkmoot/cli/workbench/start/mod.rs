@@ -1,4 +1,5 @@
-//! The start page: the shipped examples, the scenarios and voting records of the folder, and the questions.
+//! The start page: the shipped examples, the scenarios and voting records of the folder, and the
+//! questions.
 
 mod questions;
 pub mod record;
@@ -18,12 +19,16 @@ const FEATURED: [&str; 4] = ["partnership", "funder_control", "board_approval", 
 
 /// Answers `GET /api/library`.
 pub fn library() -> Value {
-    let sections = SECTIONS.into_iter().filter(|(folder, kind, _)| *kind == Kind::Scenario && !folder.starts_with("bench"));
-    let sections = sections
-        .map(|(folder, _, heading)| json!([heading.replace('`', ""), Value::from_iter(shipped::in_folder(folder).map(entry))]));
+    let sections = SECTIONS
+        .into_iter()
+        .filter(|(folder, kind, _)| *kind == Kind::Scenario && !folder.starts_with("bench"));
+    let sections = sections.map(|(folder, _, heading)| {
+        json!([heading.replace('`', ""), Value::from_iter(shipped::in_folder(folder).map(entry))])
+    });
     let featured = FEATURED.into_iter().filter_map(shipped::find_by_name).map(|file| {
         let mut card = entry(&file.preset);
-        card["steps"] = Scenario::parse(file.preset.name, file.preset.text).map_or(Value::Null, |scenario| main_steps(&scenario));
+        card["steps"] = Scenario::parse(file.preset.name, file.preset.text)
+            .map_or(Value::Null, |scenario| main_steps(&scenario));
         card
     });
     json!({ "featured": Value::from_iter(featured), "sections": Value::from_iter(sections), "questions": questions::describe() })
@@ -36,14 +41,19 @@ fn entry(preset: &Preset) -> Value {
 
 /// Returns the title of a scenario, or else its name in words.
 fn title(name: &str, text: &str) -> String {
-    let own = Tree::parse(name, text).ok().and_then(|tree| Some(tree.at("title")?.plain().to_owned()));
+    let own =
+        Tree::parse(name, text).ok().and_then(|tree| Some(tree.at("title")?.plain().to_owned()));
     own.filter(|title| !title.is_empty()).unwrap_or_else(|| capital(&name.replace(['_', '-'], " ")))
 }
 
 /// Names the steps that a large request takes on the route of most of the money.
 fn main_steps(scenario: &Scenario) -> Value {
-    let route = scenario.dearest_source().into_iter().flat_map(|id| &scenario.kinds[scenario.sources[id.idx()].kind.idx()].route);
-    let usual = route.filter(|stage| stage.guard.cost_at_most.is_none() && !stage.guard.only_escalated);
+    let route = scenario
+        .dearest_source()
+        .into_iter()
+        .flat_map(|id| &scenario.kinds[scenario.sources[id.idx()].kind.idx()].route);
+    let usual =
+        route.filter(|stage| stage.guard.cost_at_most.is_none() && !stage.guard.only_escalated);
     Value::from_iter(usual.map(|stage| capital(&scenario.called(&stage.name))))
 }
 
@@ -57,5 +67,7 @@ pub fn files() -> Value {
 
 pub fn example_text(name: &str) -> Result<String, Rejection> {
     let found = shipped::find_by_name(name).filter(|file| file.kind() == Kind::Scenario);
-    found.map(shipped::Shipped::text).ok_or_else(|| Rejection::invalid(format!("There is no example `{name}`.")))
+    found
+        .map(shipped::Shipped::text)
+        .ok_or_else(|| Rejection::invalid(format!("There is no example `{name}`.")))
 }

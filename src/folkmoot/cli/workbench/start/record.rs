@@ -28,9 +28,16 @@ pub type Started = (PathBuf, String);
 
 /// Lists the records directly in the folder, by name.
 pub fn records() -> Vec<String> {
-    let names = fs::read_dir(".").into_iter().flatten().flatten().filter_map(|entry| entry.file_name().into_string().ok());
-    let is_inside = |name: &String| Record::FILES.iter().all(|file| folder::contains(&Path::new(name).join(file)));
-    let mut records: Vec<String> = names.filter(is_inside).filter(|name| Record::is_in(Path::new(name))).collect();
+    let names = fs::read_dir(".")
+        .into_iter()
+        .flatten()
+        .flatten()
+        .filter_map(|entry| entry.file_name().into_string().ok());
+    let is_inside = |name: &String| {
+        Record::FILES.iter().all(|file| folder::contains(&Path::new(name).join(file)))
+    };
+    let mut records: Vec<String> =
+        names.filter(is_inside).filter(|name| Record::is_in(Path::new(name))).collect();
     records.sort();
     records
 }
@@ -40,17 +47,23 @@ pub fn from_folder(name: &str, threads: usize) -> Result<Started, Rejection> {
     if !records().iter().any(|known| known == name) {
         return Err(Rejection::invalid(format!("There is no record {name} in the opened folder.")));
     }
-    let ((record, _), stem) = (Record::open(Path::new(name)).map_err(with_place)?, free_stem(name, false));
+    let ((record, _), stem) =
+        (Record::open(Path::new(name)).map_err(with_place)?, free_stem(name, false));
     let fitted = fit_as(&record, &stem, threads)?;
     Ok((save(&fitted, &stem, Vec::new())?, notice(&fitted, "")))
 }
 
 /// Imports exports into a new record, and fits it. Nothing is written unless both succeed.
 pub fn from_uploads(uploads: Vec<Upload>, threads: usize) -> Result<Started, Rejection> {
-    let decode = |Upload { name, content }| BASE64_STANDARD.decode(content).map(|bytes| (name, bytes));
-    let files =
-        uploads.into_iter().map(decode).collect::<Result<_, _>>().map_err(|_| Rejection::invalid("A file is not in Base64."))?;
-    let (imported, stem) = (import_contents(files).map_err(with_place)?, free_stem("our-record", true));
+    let decode =
+        |Upload { name, content }| BASE64_STANDARD.decode(content).map(|bytes| (name, bytes));
+    let files = uploads
+        .into_iter()
+        .map(decode)
+        .collect::<Result<_, _>>()
+        .map_err(|_| Rejection::invalid("A file is not in Base64."))?;
+    let (imported, stem) =
+        (import_contents(files).map_err(with_place)?, free_stem("our-record", true));
     let fitted = fit_as(&imported.record, &stem, threads)?;
     let summary = &imported.summary;
     let dropped = match summary.ballots_read - summary.ballots {
@@ -58,16 +71,22 @@ pub fn from_uploads(uploads: Vec<Upload>, threads: usize) -> Result<Started, Rej
         n => format!(" Ballots dropped: {n}; see {stem}/problems.csv."),
     };
     let rule = if summary.is_rule_assumed { " The voting rule is assumed: check it." } else { "" };
-    Ok((save(&fitted, &stem, imported.files())?, notice(&fitted, &(dropped + rule + &remarks(&imported.notes)))))
+    Ok((
+        save(&fitted, &stem, imported.files())?,
+        notice(&fitted, &(dropped + rule + &remarks(&imported.notes))),
+    ))
 }
 
 /// Returns what an import has skipped or assumed as sentences, the warnings first.
 fn remarks(notes: &[Problem]) -> String {
     let mut notes = Vec::from_iter(notes);
     notes.sort_by_key(|note| note.severity != Severity::Warning);
-    let sentences =
-        notes.iter().take(MAX_REMARKS).map(|note| format!(" {}: {}.", crate::text::capital(&note.file), note.message));
-    let more = (notes.len() > MAX_REMARKS).then(|| " The command folkmoot import lists more.".to_owned());
+    let sentences = notes
+        .iter()
+        .take(MAX_REMARKS)
+        .map(|note| format!(" {}: {}.", crate::text::capital(&note.file), note.message));
+    let more =
+        (notes.len() > MAX_REMARKS).then(|| " The command folkmoot import lists more.".to_owned());
     sentences.chain(more).collect()
 }
 
@@ -77,24 +96,37 @@ fn with_place(problems: Problems) -> Rejection {
     Rejection::invalid(format!("{}: {}", crate::text::capital(&place), Rejection::from(problems).1))
 }
 
-/// Returns a name, with a number if need be, under which there is no scenario and no table of voters yet, nor a folder if asked.
+/// Returns a name, with a number if need be, under which there is no scenario and no table of
+/// voters yet, nor a folder if asked.
 fn free_stem(name: &str, needs_folder: bool) -> String {
     let is_free = |stem: &String| {
-        let names = [format!("{stem}.toml"), format!("{stem}_voters.csv")].into_iter().chain(needs_folder.then(|| stem.clone()));
+        let names = [format!("{stem}.toml"), format!("{stem}_voters.csv")]
+            .into_iter()
+            .chain(needs_folder.then(|| stem.clone()));
         names.map(fs::symlink_metadata).all(|found| found.is_err())
     };
-    (1..).map(|n| if n == 1 { name.to_owned() } else { format!("{name}-{n}") }).find(is_free).expect("numbers do not end")
+    (1..)
+        .map(|n| if n == 1 { name.to_owned() } else { format!("{name}-{n}") })
+        .find(is_free)
+        .expect("numbers do not end")
 }
 
 fn fit_as(record: &Record, stem: &str, threads: usize) -> Result<Fit, Rejection> {
-    fit(record, &format!("{stem}_voters.csv"), &FitOptions { seed: 1, threads, ..FitOptions::default() }).map_err(with_place)
+    fit(
+        record,
+        &format!("{stem}_voters.csv"),
+        &FitOptions { seed: 1, threads, ..FitOptions::default() },
+    )
+    .map_err(with_place)
 }
 
 /// Writes the scenario, its table and the files of a new record, all or none.
 fn save(fitted: &Fit, stem: &str, mut record: Vec<(&str, Vec<u8>)>) -> Result<PathBuf, Rejection> {
     let mut writer = Writer::lock(Path::new(""))?;
     if free_stem(stem, !record.is_empty()) != stem {
-        return Err(Rejection::invalid(format!("Another command has just written {stem}.toml or its tables. Try again.")));
+        return Err(Rejection::invalid(format!(
+            "Another command has just written {stem}.toml or its tables. Try again."
+        )));
     }
     let scenario = PathBuf::from(format!("{stem}.toml"));
     writer.put(&scenario, fitted.scenario.as_bytes(), Existing::SetAside)?;
@@ -115,6 +147,9 @@ fn notice(fitted: &Fit, of_import: &str) -> String {
         0 => String::new(),
         n => format!(" Proposals left out because their ballots do not add up: {n}."),
     };
-    let (decisions, small) = (fitted.estimates.decisions, if fitted.is_small { ", which is few" } else { "" });
-    format!("Turnout, weights and support are fitted to {decisions} decisions{small}.{incomplete}{of_import} {CAVEAT}")
+    let (decisions, small) =
+        (fitted.estimates.decisions, if fitted.is_small { ", which is few" } else { "" });
+    format!(
+        "Turnout, weights and support are fitted to {decisions} decisions{small}.{incomplete}{of_import} {CAVEAT}"
+    )
 }

@@ -1,8 +1,9 @@
-//! The events of Governor contracts (OpenZeppelin, Bravo, Alpha and Agora), one kind per file or mixed with a column for their names.
+//! The events of Governor contracts (OpenZeppelin, Bravo, Alpha and Agora), one kind per file or
+//! mixed with a column for their names.
 //!
 //! # Source
-//! OpenZeppelin's `IGovernor.sol`, `GovernorCountingOverridable.sol` and `GovernorCountingFractional.sol`, and Compound's
-//! `GovernorBravoInterfaces.sol`.
+//! OpenZeppelin's `IGovernor.sol`, `GovernorCountingOverridable.sol` and
+//! `GovernorCountingFractional.sol`, and Compound's `GovernorBravoInterfaces.sol`.
 
 mod names;
 
@@ -17,7 +18,8 @@ use std::collections::BTreeMap;
 /// Unknown events that a message names.
 const MAX_NAMED: usize = 10;
 
-/// The positions of an event's fields. Where contracts differ in a name, a mixed table may have both.
+/// The positions of an event's fields. Where contracts differ in a name, a mixed table may have
+/// both.
 struct Columns {
     event: Option<usize>,
     ids: [Option<usize>; 2],
@@ -46,7 +48,13 @@ impl Columns {
         let event = table.find(&["event", "eventname", "evtname"]);
         let log = table.find(&["logindex", "evtindex", "eventindex"]);
         let hash = table.find(&["transactionhash", "txhash", "evttxhash"]);
-        let contract = table.find(&["contractaddress", "contract", "governoraddress", "governor.id", "governor"]);
+        let contract = table.find(&[
+            "contractaddress",
+            "contract",
+            "governoraddress",
+            "governor.id",
+            "governor",
+        ]);
         Columns {
             event,
             ids: ["proposalid", "id"].map(one),
@@ -81,12 +89,23 @@ impl Columns {
 
     /// Returns the event of the rows that name none.
     fn usual_event(&self, table: &Table) -> Option<Event> {
-        let named = table.list_key().and_then(names::in_title).or_else(|| names::in_title(table.file_stem()));
+        let named = table
+            .list_key()
+            .and_then(names::in_title)
+            .or_else(|| names::in_title(table.file_stem()));
         match named {
-            Some(Event::Vote(Act::Reduction)) if self.has_amounts() && self.voters != [None; 2] => named,
-            Some(Event::Vote(_) | Event::Unknown) if self.has_amounts() && self.voters[0].is_some() => named,
+            Some(Event::Vote(Act::Reduction)) if self.has_amounts() && self.voters != [None; 2] => {
+                named
+            }
+            Some(Event::Vote(_) | Event::Unknown)
+                if self.has_amounts() && self.voters[0].is_some() =>
+            {
+                named
+            }
             _ if self.has_amounts() && self.voters[0].is_some() => Some(Event::Vote(Act::Cast)),
-            _ if self.starts != [None; 2] && table.find(&["proposer"]).is_some() => Some(Event::Created),
+            _ if self.starts != [None; 2] && table.find(&["proposer"]).is_some() => {
+                Some(Event::Created)
+            }
             Some(Event::Ended(_) | Event::Extended) => named,
             Some(Event::Created) if self.starts != [None; 2] => named,
             _ => None,
@@ -110,7 +129,14 @@ fn filled(row: &Row, columns: &[Option<usize>]) -> Option<usize> {
 }
 
 fn required(row: &Row, columns: &[Option<usize>], name: &str) -> Result<usize, Problems> {
-    let missing = || crate::invalid(&row.place(), &format!("the field `{name}`"), "none", "export all fields of the event");
+    let missing = || {
+        crate::invalid(
+            &row.place(),
+            &format!("the field `{name}`"),
+            "none",
+            "export all fields of the event",
+        )
+    };
     filled(row, columns).ok_or_else(missing)
 }
 
@@ -144,14 +170,20 @@ pub fn read_events(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Resul
                 }
             }
             Event::Created => read_creation(row, &columns, subject(row, &columns, folder, draft)?)?,
-            Event::Extended => subject(row, &columns, folder, draft)?.extend_to(row.moment(filled(row, &columns.ends))?),
+            Event::Extended => subject(row, &columns, folder, draft)?
+                .extend_to(row.moment(filled(row, &columns.ends))?),
             Event::Ended(outcome) => subject(row, &columns, folder, draft)?.end(outcome),
             Event::Unknown => {
-                let name = if name.is_empty() { table.list_key().unwrap_or(table.file_stem()) } else { name };
+                let name = if name.is_empty() {
+                    table.list_key().unwrap_or(table.file_stem())
+                } else {
+                    name
+                };
                 let is_on_proposal = !row.text(columns.ids[0]).is_empty();
                 *unknown.entry(name.to_owned()).or_default() |= is_on_proposal;
                 if is_on_proposal && !row.text(columns.support).is_empty() {
-                    subject(row, &columns, folder, draft)?.leave_out(format!("the event `{name}` is not known"));
+                    subject(row, &columns, folder, draft)?
+                        .leave_out(format!("the event `{name}` is not known"));
                 }
             }
         }
@@ -163,19 +195,28 @@ pub fn read_events(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Resul
     Ok(true)
 }
 
-/// Reads a path such as `10/0xcdf2…/VoteCast.csv`, in which indexers keep the events of each chain and contract.
+/// Reads a path such as `10/0xcdf2…/VoteCast.csv`, in which indexers keep the events of each chain
+/// and contract.
 fn origin_in_path(file: &str) -> Origin<'_> {
     let mut folders = file.rsplit(['/', '\\']).skip(1);
-    let Some(contract) = folders.next().filter(|name| name.len() == 42 && name.starts_with("0x")) else {
+    let Some(contract) = folders.next().filter(|name| name.len() == 42 && name.starts_with("0x"))
+    else {
         return Origin::default();
     };
     let chain_id = folders.next().filter(|name| name.parse::<u64>().is_ok()).unwrap_or_default();
     Origin { chain_id, contract, ..Origin::default() }
 }
 
-fn subject<'d>(row: &Row, columns: &Columns, folder: Origin, draft: &'d mut Draft) -> Result<&'d mut Subject, Problems> {
+fn subject<'d>(
+    row: &Row,
+    columns: &Columns,
+    folder: Origin,
+    draft: &'d mut Draft,
+) -> Result<&'d mut Subject, Problems> {
     let id = row.name(required(row, &columns.ids, "proposalId")?, "a proposal")?;
-    let cell_or = |column: Option<usize>, other| Some(row.text(column)).filter(|text| !text.is_empty()).unwrap_or(other);
+    let cell_or = |column: Option<usize>, other| {
+        Some(row.text(column)).filter(|text| !text.is_empty()).unwrap_or(other)
+    };
     let origin = Origin {
         chain_id: cell_or(columns.chain_id, folder.chain_id),
         chain_name: row.text(columns.chain_name),
@@ -185,10 +226,21 @@ fn subject<'d>(row: &Row, columns: &Columns, folder: Origin, draft: &'d mut Draf
     Ok(draft.ledger.subject(row, &draft.prefix, id, origin))
 }
 
-fn read_vote(row: &Row, columns: &Columns, act: Act, decimals: u32, draft: &mut Draft) -> Result<Vote, Problems> {
+fn read_vote(
+    row: &Row,
+    columns: &Columns,
+    act: Act,
+    decimals: u32,
+    draft: &mut Draft,
+) -> Result<Vote, Problems> {
     let [voter, delegate] = columns.voters;
-    let voter = required(row, &if act == Act::Reduction { [delegate, voter] } else { [voter, delegate] }, "voter")?;
-    let (support, weight) = (required(row, &[columns.support], "support")?, required(row, &columns.weights, "weight")?);
+    let voter = required(
+        row,
+        &if act == Act::Reduction { [delegate, voter] } else { [voter, delegate] },
+        "voter",
+    )?;
+    let (support, weight) =
+        (required(row, &[columns.support], "support")?, required(row, &columns.weights, "weight")?);
     let no_weight = || row.error(weight, "a number of votes", "export the events again");
     Ok(Vote {
         voter: draft.voter(row.name(voter, "a voter")?),
@@ -205,26 +257,42 @@ fn read_vote(row: &Row, columns: &Columns, act: Act, decimals: u32, draft: &mut 
 fn support_of(row: &Row, column: usize) -> Result<u8, Problems> {
     let text = row.code(column);
     let words = [("against", 0), ("false", 0), ("for", 1), ("true", 1), ("abstain", 2)];
-    let by_word = || words.into_iter().find(|(word, _)| word.eq_ignore_ascii_case(text)).map(|(_, support)| support);
+    let by_word = || {
+        words
+            .into_iter()
+            .find(|(word, _)| word.eq_ignore_ascii_case(text))
+            .map(|(_, support)| support)
+    };
     let hint = "other ways of counting need a mapping with `[ballots]`";
     let number = text.parse().ok();
-    number.or_else(by_word).ok_or_else(|| row.error(column, "0 (against), 1 (for) or 2 (abstain)", hint))
+    number
+        .or_else(by_word)
+        .ok_or_else(|| row.error(column, "0 (against), 1 (for) or 2 (abstain)", hint))
 }
 
 fn read_creation(row: &Row, columns: &Columns, subject: &mut Subject) -> Result<(), Problems> {
     let opens = row.moment(filled(row, &columns.starts))?;
     if subject.opens.zip(opens).is_some_and(|(earlier, opens)| earlier != opens) {
         let hint = "if the events are of two contracts, add a column `contract_address` to every file, or import them separately";
-        return Err(crate::invalid(&row.place(), &format!("one `ProposalCreated` for `{}`", subject.id), "a second", hint));
+        return Err(crate::invalid(
+            &row.place(),
+            &format!("one `ProposalCreated` for `{}`", subject.id),
+            "a second",
+            hint,
+        ));
     }
     subject.is_listed = true;
     update(&mut subject.opens, opens);
     subject.extend_to(row.moment(filled(row, &columns.ends))?);
     // The second version of Agora's Governor appends a module's data to the description.
-    let appended = || row.text(columns.description).split_once("#proposalData=").map_or("", |(_, data)| data);
-    let data = Some(row.text(columns.data)).filter(|data| !data.is_empty()).unwrap_or_else(appended);
+    let appended =
+        || row.text(columns.description).split_once("#proposalData=").map_or("", |(_, data)| data);
+    let data =
+        Some(row.text(columns.data)).filter(|data| !data.is_empty()).unwrap_or_else(appended);
     update(&mut subject.module, Module::read(row.text(columns.module), data));
-    let names_module = ["approval", "optimistic"].iter().any(|name| name.eq_ignore_ascii_case(row.text(columns.proposal_type)));
+    let names_module = ["approval", "optimistic"]
+        .iter()
+        .any(|name| name.eq_ignore_ascii_case(row.text(columns.proposal_type)));
     if names_module && subject.module.is_none() {
         subject.module = Module::read(row.text(columns.proposal_type), "");
     }
@@ -239,7 +307,11 @@ fn report_unknown(file: &str, unknown: &BTreeMap<String, bool>, draft: &mut Draf
         return;
     }
     let named = Vec::from_iter(unknown.keys().take(MAX_NAMED).map(String::as_str)).join("`, `");
-    let more = if unknown.len() > MAX_NAMED { format!(" and {} more", unknown.len() - MAX_NAMED) } else { String::new() };
+    let more = if unknown.len() > MAX_NAMED {
+        format!(" and {} more", unknown.len() - MAX_NAMED)
+    } else {
+        String::new()
+    };
     let message = format!("skipping events that are not known: `{named}`{more}");
     if unknown.values().any(|is_on_proposal| *is_on_proposal) {
         draft.warn(file, &message, "check that they change neither a tally nor an outcome");

@@ -30,12 +30,16 @@ const EVENTS: [(&str, Event); 12] = [
 
 /// Returns the event that a cell names, with or without the types of its fields.
 pub fn exactly(name: &str) -> Event {
-    let letters = || name.bytes().take_while(|byte| *byte != b'(').filter(|byte| !b" _-".contains(byte));
-    let known = EVENTS.iter().find(|(known, _)| letters().map(|byte| byte.to_ascii_lowercase()).eq(known.bytes()));
+    let letters =
+        || name.bytes().take_while(|byte| *byte != b'(').filter(|byte| !b" _-".contains(byte));
+    let known = EVENTS
+        .iter()
+        .find(|(known, _)| letters().map(|byte| byte.to_ascii_lowercase()).eq(known.bytes()));
     known.map_or(Event::Unknown, |(_, event)| *event)
 }
 
-/// Returns the event in the name of a file or a list, such as `Bravo_evt_VoteCast (1)` or `voteCasts`.
+/// Returns the event in the name of a file or a list, such as `Bravo_evt_VoteCast (1)` or
+/// `voteCasts`.
 pub fn in_title(title: &str) -> Option<Event> {
     let words = || title.split(|c: char| !c.is_ascii_alphabetic());
     let mut so_far = String::new();

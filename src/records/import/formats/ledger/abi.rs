@@ -1,7 +1,9 @@
-//! Decodes the bytes that a Governor's events carry: a vote's `params`, and the data of a proposal's voting module.
+//! Decodes the bytes that a Governor's events carry: a vote's `params`, and the data of a
+//! proposal's voting module.
 //!
 //! # Source
-//! The contract ABI specification of Solidity, and Agora's `ApprovalVotingModule.sol` and `OptimisticModule.sol`.
+//! The contract ABI specification of Solidity, and Agora's `ApprovalVotingModule.sol` and
+//! `OptimisticModule.sol`.
 
 use crate::amount::Amount;
 
@@ -15,7 +17,9 @@ const MAX_LABEL: usize = 200;
 
 /// Returns whether a cell stands for no bytes.
 fn is_blank(cell: &str) -> bool {
-    ["", "0x", "\\x", "b''", "null", "na", "nan", "none"].iter().any(|blank| blank.eq_ignore_ascii_case(cell))
+    ["", "0x", "\\x", "b''", "null", "na", "nan", "none"]
+        .iter()
+        .any(|blank| blank.eq_ignore_ascii_case(cell))
 }
 
 fn bytes_of(cell: &str) -> Option<Vec<u8>> {
@@ -74,10 +78,16 @@ impl Params {
 
     fn decode(bytes: &[u8], decimals: u32) -> Option<Params> {
         if bytes.len() == 48 {
-            let packed = |at: usize| amount(u128::from_be_bytes(bytes[16 * at..16 * (at + 1)].try_into().ok()?), decimals);
+            let packed = |at: usize| {
+                amount(
+                    u128::from_be_bytes(bytes[16 * at..16 * (at + 1)].try_into().ok()?),
+                    decimals,
+                )
+            };
             return Some(Params::Divided([packed(1)?, packed(0)?, packed(2)?]));
         }
-        let numbers = Words(bytes).numbers(0).filter(|_| Words(bytes).number(0) == Some(WORD as u128))?;
+        let numbers =
+            Words(bytes).numbers(0).filter(|_| Words(bytes).number(0) == Some(WORD as u128))?;
         let option = |number: &u128| u8::try_from(*number).ok().map(|number| u32::from(number) + 1);
         numbers.iter().map(option).collect::<Option<_>>().map(Params::Options)
     }
@@ -92,7 +102,8 @@ pub fn amount(units: u128, decimals: u32) -> Option<Amount> {
 #[derive(Clone, Debug)]
 pub enum Module {
     Approval(Approval),
-    /// It passes unless the votes against reach a threshold, which is `None` if it is a share of the supply.
+    /// It passes unless the votes against reach a threshold, which is `None` if it is a share of
+    /// the supply.
     Optimistic(Option<u128>),
     /// With its address.
     Unknown(String),
@@ -118,13 +129,18 @@ pub enum Criterion {
 }
 
 impl Module {
-    /// Returns nothing for a proposal that the Governor counts itself. Each organisation has its own copy of a module, so a module
-    /// is known by the layout of its data.
+    /// Returns nothing for a proposal that the Governor counts itself. Each organisation has its
+    /// own copy of a module, so a module is known by the layout of its data.
     pub fn read(address: &str, data: &str) -> Option<Module> {
         let is_own = is_blank(address) || address.eq_ignore_ascii_case("standard");
-        let has_address = !is_own && !address.trim_start_matches("0x").bytes().all(|digit| digit == b'0');
-        let decoded = || bytes_of(data).and_then(|bytes| optimistic(Words(&bytes)).or_else(|| approval(Words(&bytes))));
-        (has_address || !is_blank(data)).then(|| decoded().unwrap_or_else(|| Module::Unknown(address.to_owned())))
+        let has_address =
+            !is_own && !address.trim_start_matches("0x").bytes().all(|digit| digit == b'0');
+        let decoded = || {
+            bytes_of(data)
+                .and_then(|bytes| optimistic(Words(&bytes)).or_else(|| approval(Words(&bytes))))
+        };
+        (has_address || !is_blank(data))
+            .then(|| decoded().unwrap_or_else(|| Module::Unknown(address.to_owned())))
     }
 }
 
@@ -135,10 +151,13 @@ fn optimistic(data: Words) -> Option<Module> {
 }
 
 fn approval(data: Words) -> Option<Module> {
-    let (n_options, options) = data.list(0).filter(|(n_options, _)| (1..=MAX_OPTIONS).contains(n_options))?;
+    let (n_options, options) =
+        data.list(0).filter(|(n_options, _)| (1..=MAX_OPTIONS).contains(n_options))?;
     let criterion = match (data.number(0)?, data.number(2)?, data.number(4)?) {
         (0xc0, 0, threshold) => Criterion::Threshold(threshold),
-        (0xc0, 1, seats) if (1..=n_options as u128).contains(&seats) => Criterion::TopChoices(seats as u32),
+        (0xc0, 1, seats) if (1..=n_options as u128).contains(&seats) => {
+            Criterion::TopChoices(seats as u32)
+        }
         _ => return None,
     };
     let is_ether = data.number(3) == Some(0);
@@ -148,12 +167,23 @@ fn approval(data: Words) -> Option<Module> {
     for at in 0..n_options {
         let option = options.follow(at)?;
         let (length, text) = option.list(first_field + 3)?;
-        let description = String::from_utf8_lossy(&text.0.get(..length)?[..length.min(4 * MAX_LABEL)]);
-        let label: String = Vec::from_iter(description.split_whitespace()).join(" ").chars().take(MAX_LABEL).collect();
+        let description =
+            String::from_utf8_lossy(&text.0.get(..length)?[..length.min(4 * MAX_LABEL)]);
+        let label: String = Vec::from_iter(description.split_whitespace())
+            .join(" ")
+            .chars()
+            .take(MAX_LABEL)
+            .collect();
         labels.push(if label.is_empty() { (at + 1).to_string() } else { label });
         let ether = option.numbers(first_field + 1)?.into_iter().fold(0, u128::saturating_add);
         let tokens = if first_field == 1 { option.number(0)? } else { 0 };
         costs.push(if is_ether { ether } else { tokens });
     }
-    Some(Module::Approval(Approval { labels, criterion, budget: data.number(5)?, costs, approving: first_field as u8 }))
+    Some(Module::Approval(Approval {
+        labels,
+        criterion,
+        budget: data.number(5)?,
+        costs,
+        approving: first_field as u8,
+    }))
 }

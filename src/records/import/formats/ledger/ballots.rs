@@ -1,4 +1,5 @@
-//! Adds up each voter's events, as the proposal's counting module does. A Governor never replaces a ballot.
+//! Adds up each voter's events, as the proposal's counting module does. A Governor never replaces a
+//! ballot.
 
 use super::Subject;
 use super::abi::{Approval, Criterion, Module, Params, amount};
@@ -14,7 +15,8 @@ use std::collections::BTreeMap;
 /// The `support` of a vote whose `params` divide it.
 const FRACTIONAL: u8 = 255;
 
-/// The events do not state the decimals of a budget's token. Below so many units it is taken to have 6, and else 18.
+/// The events do not state the decimals of a budget's token. Below so many units it is taken to
+/// have 6, and else 18.
 const MIN_BUDGET_WITH_18_DECIMALS: u128 = 10_u128.pow(15);
 
 /// The kind of a decision under the optimistic module.
@@ -25,7 +27,8 @@ const TOO_LARGE: &str = "an amount of its voting module is too large";
 /// A voter's choice and weight, or why the proposal cannot be counted.
 type Sum = Result<(Mark, Amount), String>;
 
-/// Adds the ballots of a subject, whose events are sorted by voter, to the draft. Those of a proposal that is left out have no choice.
+/// Adds the ballots of a subject, whose events are sorted by voter, to the draft. Those of a
+/// proposal that is left out have no choice.
 pub fn cast(subject: Subject, decimals: u32, draft: &mut Draft) {
     let Subject { id, place, module, unsupported, votes, .. } = subject;
     let terms = module.as_ref().and_then(|module| set_terms(module, decimals, &id, draft).err());
@@ -42,7 +45,14 @@ pub fn cast(subject: Subject, decimals: u32, draft: &mut Draft) {
         });
         let time = own.iter().filter_map(Vote::moment).min();
         let mark = draft.mark(mark, || place.clone());
-        entries.push(Entry { voter: own[0].voter, mark, weight: Some(weight), time, position: own[0].row, other_cells: 0 });
+        entries.push(Entry {
+            voter: own[0].voter,
+            mark,
+            weight: Some(weight),
+            time,
+            position: own[0].row,
+            other_cells: 0,
+        });
     }
     if unsupported.is_some() {
         let unreadable = draft.mark(Mark::Known(Known::Unreadable), || place.clone());
@@ -56,18 +66,26 @@ pub fn cast(subject: Subject, decimals: u32, draft: &mut Draft) {
 }
 
 fn report_doubts(votes: &[Vote], place: &str, draft: &mut Draft) {
-    let total = |act| votes.iter().filter(|vote| vote.act == act).map(|vote| vote.weight).sum::<Amount>();
+    let total =
+        |act| votes.iter().filter(|vote| vote.act == act).map(|vote| vote.weight).sum::<Amount>();
     if total(Act::Reduction) > total(Act::Override) {
         let hint = "import the events `OverrideVoteCast` too, under that name";
         draft.warn(place, "delegates lose more votes than holders override", hint);
     } else if total(Act::Reduction) == Amount::ZERO && total(Act::Override) > Amount::ZERO {
-        let hint = "if a holder overrode a delegate who had voted, import the events `VoteReduced` too";
+        let hint =
+            "if a holder overrode a delegate who had voted, import the events `VoteReduced` too";
         draft.note(place, "a proposal has overrides, but no delegate's votes are reduced", hint);
     }
-    let is_whole = |vote: &Vote| vote.act == Act::Cast && !matches!(vote.params.as_deref(), Some(Params::Divided(_)));
+    let is_whole = |vote: &Vote| {
+        vote.act == Act::Cast && !matches!(vote.params.as_deref(), Some(Params::Divided(_)))
+    };
     if votes.windows(2).any(|pair| pair[0].voter == pair[1].voter && pair.iter().all(is_whole)) {
         let hint = "if the events are of two contracts, add a column `contract_address`, or import them separately";
-        draft.warn(place, "adding up several votes of one voter on a proposal, which few Governors allow", hint);
+        draft.warn(
+            place,
+            "adding up several votes of one voter on a proposal, which few Governors allow",
+            hint,
+        );
     }
 }
 
@@ -101,7 +119,9 @@ fn set_approval(approval: &Approval, decimals: u32, proposal: &mut Proposal) -> 
         Criterion::Threshold(votes) => poll.min_score = Some(amount(votes, decimals)?),
     }
     if approval.budget > 0 && approval.costs.iter().any(|cost| *cost > 0) {
-        let money = |units: u128| amount(units, if approval.budget < MIN_BUDGET_WITH_18_DECIMALS { 6 } else { 18 });
+        let money = |units: u128| {
+            amount(units, if approval.budget < MIN_BUDGET_WITH_18_DECIMALS { 6 } else { 18 })
+        };
         poll.costs = approval.costs.iter().copied().map(money).collect::<Option<_>>()?;
         (poll.method, poll.budget) = (Some(Method::GreedyNoSkip), Some(money(approval.budget)?));
     }
@@ -129,8 +149,13 @@ fn parts_of(vote: &Vote) -> Result<[Amount; 3], String> {
                 answer_of(vote).map(|_| *parts)
             }
         }
-        Some(Params::Divided(_)) => Err("the `params` of a vote divide more than its weight".to_owned()),
-        Some(Params::Options(_)) => Err("its votes list options in `params`, but no `ProposalCreated` gives them".to_owned()),
+        Some(Params::Divided(_)) => {
+            Err("the `params` of a vote divide more than its weight".to_owned())
+        }
+        Some(Params::Options(_)) => {
+            Err("its votes list options in `params`, but no `ProposalCreated` gives them"
+                .to_owned())
+        }
         Some(Params::Unknown) => Err("the `params` of a vote are not understood".to_owned()),
     }
 }
@@ -140,12 +165,19 @@ fn add_answers(votes: &[Vote]) -> Sum {
     let mut sums = [Amount::ZERO; 3];
     for vote in votes {
         for (sum, part) in sums.iter_mut().zip(parts_of(vote)?) {
-            let changed = if vote.act == Act::Reduction { sum.0.checked_sub(part.0) } else { Some(sum.0.saturating_add(part.0)) };
+            let changed = if vote.act == Act::Reduction {
+                sum.0.checked_sub(part.0)
+            } else {
+                Some(sum.0.saturating_add(part.0))
+            };
             sum.0 = changed.ok_or("a `VoteReduced` takes more votes than the delegate has cast, so events are missing")?;
         }
     }
     let weight: Amount = sums.into_iter().sum();
-    let mark = match [Answer::Yes, Answer::No, Answer::Abstain].into_iter().find(|answer| sums[*answer as usize] == weight) {
+    let mark = match [Answer::Yes, Answer::No, Answer::Abstain]
+        .into_iter()
+        .find(|answer| sums[*answer as usize] == weight)
+    {
         _ if weight == Amount::ZERO => answer_of(&votes[0]).unwrap_or(Answer::Abstain).into(),
         Some(answer) => answer.into(),
         None => Mark::Divided(Box::new(sums)),
@@ -156,11 +188,14 @@ fn add_answers(votes: &[Vote]) -> Sum {
 /// Returns the options that a vote approves; none if it is against all of them, or abstains.
 fn approved<'v>(vote: &'v Vote, approval: &Approval) -> Result<&'v [u32], String> {
     let are_valid = |options: &[u32]| {
-        options.is_sorted_by(|one, next| one < next) && options.last().is_some_and(|last| *last as usize <= approval.labels.len())
+        options.is_sorted_by(|one, next| one < next)
+            && options.last().is_some_and(|last| *last as usize <= approval.labels.len())
     };
     answer_of(vote)?;
     match vote.params.as_deref() {
-        _ if vote.act != Act::Cast => Err("it has both overrides and an approval module".to_owned()),
+        _ if vote.act != Act::Cast => {
+            Err("it has both overrides and an approval module".to_owned())
+        }
         _ if vote.support != approval.approving => Ok(&[]),
         Some(Params::Options(options)) if are_valid(options) => Ok(options),
         // The module does not look at the options of a vote without weight.
@@ -183,7 +218,9 @@ fn add_approvals(votes: &[Vote], approval: &Approval) -> Sum {
     } else if sums.values().all(|sum| *sum == weight.0) {
         Choice::Approved(sums.into_keys().collect())
     } else {
-        Choice::Points(sums.into_iter().map(|(option, sum)| (option, sum as f64 / weight.0 as f64)).collect())
+        Choice::Points(
+            sums.into_iter().map(|(option, sum)| (option, sum as f64 / weight.0 as f64)).collect(),
+        )
     };
     Ok((Mark::Text(choice.to_string()), weight))
 }

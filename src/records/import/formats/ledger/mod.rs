@@ -1,5 +1,5 @@
-//! Keeps what contracts have recorded until all files are read. Only then is it known which contracts share an id, which events
-//! were downloaded twice, and how each proposal is counted.
+//! Keeps what contracts have recorded until all files are read. Only then is it known which
+//! contracts share an id, which events were downloaded twice, and how each proposal is counted.
 
 mod abi;
 mod ballots;
@@ -89,7 +89,8 @@ pub struct Ledger {
 }
 
 impl Ledger {
-    /// Returns the subject of a row, which is added if it is new. The mapping may put a prefix before its id.
+    /// Returns the subject of a row, which is added if it is new. The mapping may put a prefix
+    /// before its id.
     pub fn subject(
         &mut self,
         row: &Row,
@@ -98,13 +99,22 @@ impl Ledger {
         Origin { chain_id, chain_name, contract, global_id }: Origin,
     ) -> &mut Subject {
         self.key.clear();
-        self.key.extend([prefix, id, "\n", chain_id, "\n", chain_name, "\n", contract, "\n", global_id]);
+        self.key.extend([
+            prefix, id, "\n", chain_id, "\n", chain_name, "\n", contract, "\n", global_id,
+        ]);
         let position = self.positions.get(&self.key).copied().unwrap_or_else(|| {
             // Tally writes `eip155:1` for a chain, and `eip155:1:0x…` for a contract on it.
             let (chain, contract) = contract.rsplit_once(':').unwrap_or((chain_id, contract));
-            let origin = [chain.trim_start_matches("eip155:"), chain_name, contract].map(str::to_lowercase);
+            let origin =
+                [chain.trim_start_matches("eip155:"), chain_name, contract].map(str::to_lowercase);
             let (id, global_id) = (prefix.to_owned() + &normalised(id), global_id.to_owned());
-            self.subjects.push(Subject { id, origin, global_id, place: row.place(), ..Subject::default() });
+            self.subjects.push(Subject {
+                id,
+                origin,
+                global_id,
+                place: row.place(),
+                ..Subject::default()
+            });
             self.positions.insert(self.key.clone(), self.subjects.len() - 1);
             self.subjects.len() - 1
         });
@@ -113,12 +123,22 @@ impl Ledger {
 }
 
 /// Moves the ledger into the draft, with one ballot for each voter.
-pub fn finish(draft: &mut Draft, mapping: &Mapping, summary: &mut ImportSummary) -> Result<(), Problems> {
+pub fn finish(
+    draft: &mut Draft,
+    mapping: &Mapping,
+    summary: &mut ImportSummary,
+) -> Result<(), Problems> {
     let subjects = std::mem::take(&mut draft.ledger).subjects;
     let names = names(&subjects)?;
-    if let Some((subject, name)) = subjects.iter().zip(&names).find(|(it, name)| it.id != **name && it.global_id.is_empty()) {
+    if let Some((subject, name)) =
+        subjects.iter().zip(&names).find(|(it, name)| it.id != **name && it.global_id.is_empty())
+    {
         let message = format!("calling the proposal `{}` of this contract `{name}`", subject.id);
-        draft.note(&subject.place, &message, "proposals of different contracts or chains are kept apart");
+        draft.note(
+            &subject.place,
+            &message,
+            "proposals of different contracts or chains are kept apart",
+        );
     }
     let (mut merged, mut positions) = (Vec::<Subject>::new(), BTreeMap::new());
     for (subject, name) in subjects.into_iter().zip(names) {
@@ -157,32 +177,46 @@ fn describe(subject: &Subject, draft: &mut Draft) {
     }
 }
 
-/// Returns each subject's id in the record: a global one if it has one, or else its own, after as much of its origin as tells it
-/// from others.
+/// Returns each subject's id in the record: a global one if it has one, or else its own, after as
+/// much of its origin as tells it from others.
 fn names(subjects: &[Subject]) -> Result<Vec<String>, Problems> {
     let mut origins = BTreeMap::<&str, [BTreeSet<&str>; 3]>::new();
     for subject in subjects {
         let parts = origins.entry(&subject.id).or_default().iter_mut().zip(&subject.origin);
-        parts.filter(|(_, part)| !part.is_empty()).for_each(|(seen, part)| seen.extend([part.as_str()]));
+        parts
+            .filter(|(_, part)| !part.is_empty())
+            .for_each(|(seen, part)| seen.extend([part.as_str()]));
     }
     let local_name = |subject: &Subject| {
-        let telling = origins[subject.id.as_str()].iter().zip(&subject.origin).filter(|(seen, _)| seen.len() > 1);
-        let parts = Vec::from_iter(telling.map(|(_, part)| part.as_str()).chain([subject.id.as_str()]));
+        let telling = origins[subject.id.as_str()]
+            .iter()
+            .zip(&subject.origin)
+            .filter(|(seen, _)| seen.len() > 1);
+        let parts =
+            Vec::from_iter(telling.map(|(_, part)| part.as_str()).chain([subject.id.as_str()]));
         (!parts.contains(&"")).then(|| parts.join(":"))
     };
     let mut global_ids = BTreeMap::<String, BTreeSet<&String>>::new();
     for subject in subjects.iter().filter(|subject| !subject.global_id.is_empty()) {
-        global_ids.entry(local_name(subject).unwrap_or_default()).or_default().insert(&subject.global_id);
+        global_ids
+            .entry(local_name(subject).unwrap_or_default())
+            .or_default()
+            .insert(&subject.global_id);
     }
     let name = |subject: &Subject| {
         if !subject.global_id.is_empty() {
             return Some(subject.global_id.clone());
         }
         let local = local_name(subject)?;
-        global_ids.get(&local).map_or(Some(local), |ids| ids.first().filter(|_| ids.len() == 1).map(|id| (*id).clone()))
+        global_ids.get(&local).map_or(Some(local), |ids| {
+            ids.first().filter(|_| ids.len() == 1).map(|id| (*id).clone())
+        })
     };
     let ambiguous = |subject: &Subject| {
-        let expected = format!("the contract and chain of the proposal `{}`, an id that several of them use", subject.id);
+        let expected = format!(
+            "the contract and chain of the proposal `{}`, an id that several of them use",
+            subject.id
+        );
         let hint = "add `contract_address` and `chain_id` (from Tally, `proposal { id }`) to this file, or import each contract separately";
         crate::invalid(&subject.place, &expected, "none", hint)
     };

@@ -16,15 +16,23 @@ pub enum Act {
     Reduction,
 }
 
-/// An event's block, the index of its transaction, its own index, and a digest of its transaction's hash. Each is 0 if it is unknown.
+/// An event's block, the index of its transaction, its own index, and a digest of its transaction's
+/// hash. Each is 0 if it is unknown.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position([u64; 4]);
 
 impl Position {
-    pub fn read(row: &Row, [block, transaction, log, hash]: [Option<usize>; 4]) -> Result<Position, Problems> {
-        let from_one = |column| row.index(column).map(|number| number.map_or(0, |number| number.saturating_add(1)));
+    pub fn read(
+        row: &Row,
+        [block, transaction, log, hash]: [Option<usize>; 4],
+    ) -> Result<Position, Problems> {
+        let from_one = |column| {
+            row.index(column).map(|number| number.map_or(0, |number| number.saturating_add(1)))
+        };
         let digits = row.text(hash).trim_start_matches("0x").trim_start_matches("\\x").bytes();
-        let digest = digits.fold(0_u64, |digest, digit| digest.wrapping_mul(0x100_0000_01b3) ^ u64::from(digit | 0x20));
+        let digest = digits.fold(0_u64, |digest, digit| {
+            digest.wrapping_mul(0x100_0000_01b3) ^ u64::from(digit | 0x20)
+        });
         Ok(Position([from_one(block)?, from_one(transaction)?, from_one(log)?, digest]))
     }
 
@@ -57,12 +65,17 @@ impl Vote {
         if (self.voter, self.act) != (other.voter, other.act) {
             return false;
         }
-        let agrees = |at: usize| Some([self.position.0[at], other.position.0[at]]).filter(|both| !both.contains(&0));
-        let [block, transaction, log, hash] = [0, 1, 2, 3].map(|at| agrees(at).map(|[one, other]| one == other));
+        let agrees = |at: usize| {
+            Some([self.position.0[at], other.position.0[at]]).filter(|both| !both.contains(&0))
+        };
+        let [block, transaction, log, hash] =
+            [0, 1, 2, 3].map(|at| agrees(at).map(|[one, other]| one == other));
         let time = self.time.zip(other.time).map(|(one, other)| one == other);
         let is_same_entry = log.is_some() && block.or(hash).is_some();
-        let has_same_content = (self.support, self.weight, &self.params) == (other.support, other.weight, &other.params);
-        ![block.or(hash).or(time), transaction, log, hash].contains(&Some(false)) && (is_same_entry || has_same_content)
+        let has_same_content = (self.support, self.weight, &self.params)
+            == (other.support, other.weight, &other.params);
+        ![block.or(hash).or(time), transaction, log, hash].contains(&Some(false))
+            && (is_same_entry || has_same_content)
     }
 
     /// Returns whether a contract can emit it twice in one block.
@@ -79,7 +92,11 @@ pub fn drop_repeated(votes: &mut Vec<Vote>, place: &str, draft: &mut Draft) -> u
         let mut n_events = 1;
         if alike[0].can_recur() && !alike.iter().any(|vote| vote.position.has_log_index()) {
             let table = |vote: &Vote| draft.sources.table_of(vote.row);
-            n_events = alike.chunk_by(|one, other| table(one) == table(other)).map(<[Vote]>::len).max().unwrap_or(1);
+            n_events = alike
+                .chunk_by(|one, other| table(one) == table(other))
+                .map(<[Vote]>::len)
+                .max()
+                .unwrap_or(1);
         }
         if n_events > 1 {
             let message = "counting each of several equal events of one voter, which may be one event that was downloaded twice";

@@ -1,9 +1,11 @@
-//! Loomio: the CSV export of one poll, and the JSON export of a group. Voters keep their numbers; no name or address is copied.
+//! Loomio: the CSV export of one poll, and the JSON export of a group. Voters keep their numbers;
+//! no name or address is copied.
 //!
 //! Both exports are read into a [`Poll`], whose type then decides what its scores mean.
 //!
 //! # Source
-//! loomio/loomio: `app/models/poll.rb`, `config/poll_types.yml`, and `calculate_results` in `app/services/poll_service.rb`.
+//! loomio/loomio: `app/models/poll.rb`, `config/poll_types.yml`, and `calculate_results` in
+//! `app/services/poll_service.rb`.
 
 mod group;
 mod requirements;
@@ -98,7 +100,8 @@ impl Stance {
 
     fn mark(&self, scores: Option<Scores>, answers: Option<&[Answer]>) -> Mark {
         let chosen = self.chosen();
-        let is_blank = self.is_none_of_the_above || scores == Some(Scores::Points) && chosen.is_empty();
+        let is_blank =
+            self.is_none_of_the_above || scores == Some(Scores::Points) && chosen.is_empty();
         let choice = match (scores, answers) {
             _ if !self.is_cast => return Mark::Known(Known::Absent),
             _ if is_blank => Choice::Points(vec![(1, 0.0)]),
@@ -107,7 +110,9 @@ impl Stance {
             (_, Some(answers)) => return answers[chosen[0] as usize - 1].into(),
             (Some(Scores::Ticks), _) => Choice::Approved(chosen),
             (Some(Scores::Points), _) => Choice::Points(self.scores.clone()),
-            (Some(Scores::Ranks), _) => Choice::Ranked(self.ranking().into_iter().map(|(option, _)| option).collect()),
+            (Some(Scores::Ranks), _) => {
+                Choice::Ranked(self.ranking().into_iter().map(|(option, _)| option).collect())
+            }
         };
         Mark::Text(choice.to_string())
     }
@@ -121,7 +126,9 @@ fn total_of(row: &Row, column: Option<usize>) -> Result<Option<Amount>, Problems
 /// Reads the score that a ballot gives an option.
 fn score_of(row: &Row, text: &str) -> Result<f64, Problems> {
     let score = text.parse::<f64>().ok().filter(|score| score.is_finite());
-    score.ok_or_else(|| invalid(&row.place(), "a number as a score", &format!("`{text}`"), "export the poll again"))
+    score.ok_or_else(|| {
+        invalid(&row.place(), "a number as a score", &format!("`{text}`"), "export the poll again")
+    })
 }
 
 impl Poll {
@@ -135,13 +142,16 @@ impl Poll {
 
     /// Returns what its scores are, or why it cannot be counted.
     fn scores(&mut self, file: &str, draft: &mut Draft) -> Result<Scores, String> {
-        let scores = || self.stances.iter().flat_map(|stance| &stance.scores).map(|(_, score)| *score);
+        let scores =
+            || self.stances.iter().flat_map(|stance| &stance.scores).map(|(_, score)| *score);
         if scores().any(|score| score < 0.0) {
             return Err("it has negative points".to_owned());
         }
         match self.proposal.kind.as_str() {
             "" => self.infer_scores(file, draft),
-            "proposal" | "poll" | "count" | "check" if scores().any(|score| score > 1.0) => Ok(Scores::Points),
+            "proposal" | "poll" | "count" | "check" if scores().any(|score| score > 1.0) => {
+                Ok(Scores::Points)
+            }
             "proposal" | "poll" | "count" | "check" => Ok(Scores::Ticks),
             "score" | "dot_vote" | "meeting" | "ranked_choice" => Ok(Scores::Points),
             "stv" => Ok(Scores::Ranks),
@@ -150,16 +160,20 @@ impl Poll {
         }
     }
 
-    /// Returns what each option means, if the poll is a decision between yes and no. Icons speak only for a proposal.
+    /// Returns what each option means, if the poll is a decision between yes and no. Icons speak
+    /// only for a proposal.
     fn answers(&self, mapping: &Mapping) -> Option<Vec<Answer>> {
-        let is_single = |stance: &Stance| stance.chosen().len() <= 1 && !stance.is_none_of_the_above;
+        let is_single =
+            |stance: &Stance| stance.chosen().len() <= 1 && !stance.is_none_of_the_above;
         if self.proposal.is_poll || !self.stances.iter().all(is_single) {
             return None;
         }
         let by_icons = || {
-            let answers: Vec<Answer> = self.options.iter().map(|option| option.answer).collect::<Option<_>>()?;
+            let answers: Vec<Answer> =
+                self.options.iter().map(|option| option.answer).collect::<Option<_>>()?;
             let n_yes = answers.iter().filter(|answer| **answer == Answer::Yes).count();
-            (self.proposal.kind == "proposal" && n_yes == 1 && answers.contains(&Answer::No)).then_some(answers)
+            (self.proposal.kind == "proposal" && n_yes == 1 && answers.contains(&Answer::No))
+                .then_some(answers)
         };
         mapping.words.answers_of(&self.proposal.options).or_else(by_icons)
     }
@@ -174,13 +188,18 @@ impl Poll {
         let answers = self.answers(mapping).filter(|_| scores == Some(Scores::Ticks));
         self.proposal.is_poll = answers.is_none();
         if let Some(scores) = scores {
-            let method = if scores == Scores::Ranks { self.proposal.poll.method.unwrap_or(Method::Stv) } else { Method::Sum };
+            let method = if scores == Scores::Ranks {
+                self.proposal.poll.method.unwrap_or(Method::Stv)
+            } else {
+                Method::Sum
+            };
             self.proposal.poll.method = answers.is_none().then_some(method);
             self.state_totals(scores, answers.as_deref());
         }
         self.apply_requirements(file, answers.as_deref(), draft);
         let is_weighted = self.is_weighted();
-        let has_all = self.n_voters.is_none_or(|n| n.0 == self.stances.len() as u128 * Amount::ONE.0);
+        let has_all =
+            self.n_voters.is_none_or(|n| n.0 == self.stances.len() as u128 * Amount::ONE.0);
         self.proposal.electorate = match is_weighted {
             true => has_all.then(|| self.stances.iter().map(|stance| stance.weight).sum()),
             false => self.n_voters,
@@ -191,28 +210,45 @@ impl Poll {
         (listed.stated_ballots, listed.origin) = (self.n_decided, Origin::Loomio(self.export));
         listed.answers.clone_from(&answers);
         for stance in &self.stances {
-            let (mark, weight) = (stance.mark(scores, answers.as_deref()), is_weighted.then_some(stance.weight));
-            draft.add_at(&|| stance.place.clone(), Cast { proposal: &id, voter: &stance.voter, mark, weight, time: stance.time });
+            let (mark, weight) =
+                (stance.mark(scores, answers.as_deref()), is_weighted.then_some(stance.weight));
+            draft.add_at(
+                &|| stance.place.clone(),
+                Cast { proposal: &id, voter: &stance.voter, mark, weight, time: stance.time },
+            );
         }
         Ok(())
     }
 
-    /// Returns whether this export of the poll counts beside or instead of an earlier one: a closed poll comes before an open one,
-    /// and then the export of the group.
+    /// Returns whether this export of the poll counts beside or instead of an earlier one: a closed
+    /// poll comes before an open one, and then the export of the group.
     fn replaces_earlier(&self, file: &str, draft: &mut Draft) -> Result<bool, Problems> {
         let listed = draft.listed(&self.proposal.id);
         let Origin::Loomio(export) = listed.origin else { return Ok(true) };
-        let standing = |proposal: &Proposal, export| (proposal.outcome != Some(Outcome::Open), export == Export::OfGroup);
-        let (earlier, own) = (standing(&listed.proposal, export), standing(&self.proposal, self.export));
-        let is_other = listed.proposal.options != self.proposal.options || listed.proposal.opens != self.proposal.opens;
+        let standing = |proposal: &Proposal, export| {
+            (proposal.outcome != Some(Outcome::Open), export == Export::OfGroup)
+        };
+        let (earlier, own) =
+            (standing(&listed.proposal, export), standing(&self.proposal, self.export));
+        let is_other = listed.proposal.options != self.proposal.options
+            || listed.proposal.opens != self.proposal.opens;
         if earlier == own && earlier.0 && is_other {
-            let (expected, hint) = (format!("one poll with the id `{}`", self.proposal.id), "import each export on its own");
-            return Err(invalid(file, &expected, "a second with other options or another date", hint));
+            let (expected, hint) = (
+                format!("one poll with the id `{}`", self.proposal.id),
+                "import each export on its own",
+            );
+            return Err(invalid(
+                file,
+                &expected,
+                "a second with other options or another date",
+                hint,
+            ));
         } else if own > earlier || own == earlier && is_other {
             listed.entries.clear();
         }
         if own != earlier {
-            let hint = "a closed poll comes before an open one, and a group's JSON before a poll's CSV";
+            let hint =
+                "a closed poll comes before an open one, and a group's JSON before a poll's CSV";
             draft.note(file, "using one export of each poll that has several", hint);
         }
         Ok(own >= earlier)
@@ -224,7 +260,11 @@ pub fn settle(draft: &mut Draft) {
     let is_loomio = |listed: &ProposalDraft| matches!(listed.origin, Origin::Loomio(_));
     let polls = || draft.proposals.iter().filter(|listed| is_loomio(listed));
     if polls().flat_map(|listed| &listed.entries).any(|entry| entry.weight.is_some()) {
-        let entries = draft.proposals.iter_mut().filter(|listed| is_loomio(listed)).flat_map(|listed| &mut listed.entries);
+        let entries = draft
+            .proposals
+            .iter_mut()
+            .filter(|listed| is_loomio(listed))
+            .flat_map(|listed| &mut listed.entries);
         entries.for_each(|entry| entry.weight = entry.weight.or(Some(Amount::ONE)));
     }
 }

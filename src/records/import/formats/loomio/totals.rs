@@ -19,22 +19,37 @@ struct Found {
 }
 
 impl Poll {
-    /// Passes on the totals that the record can be compared with, and compares the others itself: sums of ranks, those of options
-    /// that share an answer, and numbers of voters.
+    /// Passes on the totals that the record can be compared with, and compares the others itself:
+    /// sums of ranks, those of options that share an answer, and numbers of voters.
     pub(super) fn state_totals(&mut self, scores: Scores, answers: Option<&[Answer]>) {
-        let is_shared = |answer: Answer| answers.iter().copied().flatten().filter(|other| **other == answer).nth(1).is_some();
+        let is_shared = |answer: Answer| {
+            answers.iter().copied().flatten().filter(|other| **other == answer).nth(1).is_some()
+        };
         let shared = [Answer::Yes, Answer::No, Answer::Abstain].map(is_shared);
         let mut totals = Vec::new();
         for (at, (option, found)) in self.options.iter().zip(self.count_options()).enumerate() {
             let total = Amount::from_votes(found.total);
-            let stated = option.total.filter(|stated| !agrees(*stated, total)).or(option.second_total).or(option.total);
+            let stated = option
+                .total
+                .filter(|stated| !agrees(*stated, total))
+                .or(option.second_total)
+                .or(option.total);
             totals.push(stated);
-            if scores == Scores::Ranks || answers.is_some_and(|answers| shared[answers[at] as usize]) {
+            if scores == Scores::Ranks
+                || answers.is_some_and(|answers| shared[answers[at] as usize])
+            {
                 compare(&mut self.proposal, format!("option_{}", at + 1), stated, total);
             }
             // An export need not show whether Loomio has stored a score of zero.
-            let n_voters = option.n_voters.filter(|stated| !(found.n_supporters..=found.n_voters).contains(stated));
-            compare(&mut self.proposal, format!("option_{}_voters", at + 1), n_voters, found.n_voters);
+            let n_voters = option
+                .n_voters
+                .filter(|stated| !(found.n_supporters..=found.n_voters).contains(stated));
+            compare(
+                &mut self.proposal,
+                format!("option_{}_voters", at + 1),
+                n_voters,
+                found.n_voters,
+            );
         }
         if scores != Scores::Ranks && totals.iter().any(Option::is_some) {
             self.proposal.stated_scores = totals;
@@ -46,7 +61,9 @@ impl Poll {
         let mut stances = Vec::from_iter(&self.stances);
         stances.sort_by_key(|stance| stance.time);
         let mut found = vec![Found::default(); self.options.len()];
-        for stance in BTreeMap::from_iter(stances.into_iter().map(|stance| (&stance.voter, stance))).into_values() {
+        for stance in BTreeMap::from_iter(stances.into_iter().map(|stance| (&stance.voter, stance)))
+            .into_values()
+        {
             for (option, score) in &stance.scores {
                 let found = &mut found[*option as usize - 1];
                 found.total += stance.weight.votes() * score;

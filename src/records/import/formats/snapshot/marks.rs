@@ -57,7 +57,9 @@ pub fn mark_of(cell: &str) -> Mark {
         Some(b'[') => Mark::Snapshot(SnapshotMark::List(cell.to_owned())),
         Some(b'{') => Mark::Snapshot(SnapshotMark::Object(cell.to_owned())),
         _ if cell.is_empty() || cell.starts_with("0x") => Mark::Known(Known::Unreadable),
-        Some(b'0'..=b'9' | b'-') if cell.parse::<f64>().is_ok() => Mark::Snapshot(SnapshotMark::Number(cell.to_owned())),
+        Some(b'0'..=b'9' | b'-') if cell.parse::<f64>().is_ok() => {
+            Mark::Snapshot(SnapshotMark::Number(cell.to_owned()))
+        }
         _ => Mark::Text(cell.to_owned()),
     }
 }
@@ -66,7 +68,9 @@ impl SnapshotMark {
     /// Returns it as the export has it; nothing for cells.
     pub fn text(&self) -> &str {
         match self {
-            SnapshotMark::Number(text) | SnapshotMark::List(text) | SnapshotMark::Object(text) => text,
+            SnapshotMark::Number(text) | SnapshotMark::List(text) | SnapshotMark::Object(text) => {
+                text
+            }
             SnapshotMark::Cells(_) => "",
         }
     }
@@ -76,7 +80,8 @@ impl SnapshotMark {
         matches!(self, SnapshotMark::Cells(cells) if cells.iter().all(String::is_empty))
     }
 
-    /// Returns what it says on a proposal; `None` for a number that only the mapping's words can explain.
+    /// Returns what it says on a proposal; `None` for a number that only the mapping's words can
+    /// explain.
     ///
     /// * `answers`: what the proposal's options mean, if they are yes and no.
     ///
@@ -95,7 +100,9 @@ impl SnapshotMark {
         let n_options = Some(proposal.options.len()).filter(|n| *n > 0);
         let choice = match (self, form) {
             (SnapshotMark::Number(text), None | Some(Form::Single)) => {
-                let Some(n_options) = n_options.filter(|_| answers.is_some() || mapping.words.known(text).is_none()) else {
+                let Some(n_options) =
+                    n_options.filter(|_| answers.is_some() || mapping.words.known(text).is_none())
+                else {
                     return Ok(None);
                 };
                 option(text, Some(n_options)).map(|option| match answers {
@@ -104,25 +111,42 @@ impl SnapshotMark {
                 })
             }
             (SnapshotMark::Object(text), None | Some(Form::Shares)) => {
-                let Some(shares) = parse_objects(&text.replace('\'', "\"")).pop() else { return Ok(Some(Choice::Unknown)) };
+                let Some(shares) = parse_objects(&text.replace('\'', "\"")).pop() else {
+                    return Ok(Some(Choice::Unknown));
+                };
                 split(shares.iter().map(|(key, share)| (option(key, n_options), share.as_str())))
             }
             (SnapshotMark::List(text), Some(form @ (Form::Approval | Form::Ranking))) => {
                 let items = parse_list(text);
-                let is_readable = !items.is_empty() || text.split_whitespace().collect::<String>() == "[]";
-                if is_readable { listed(items.iter(), form, n_options) } else { Some(Choice::Unknown) }
+                let is_readable =
+                    !items.is_empty() || text.split_whitespace().collect::<String>() == "[]";
+                if is_readable {
+                    listed(items.iter(), form, n_options)
+                } else {
+                    Some(Choice::Unknown)
+                }
             }
             (SnapshotMark::Cells(cells), Some(Form::Shares)) => {
-                let option = |at: usize| Some(at as u32 + 1).filter(|_| n_options.is_none_or(|n| at < n));
+                let option =
+                    |at: usize| Some(at as u32 + 1).filter(|_| n_options.is_none_or(|n| at < n));
                 split(cells.iter().enumerate().map(|(at, share)| (option(at), share.as_str())))
             }
-            (SnapshotMark::Cells(cells), Some(form @ (Form::Approval | Form::Ranking))) => {
-                listed(cells.iter().filter(|cell| !cell.is_empty()), form, n_options.or(Some(cells.len())))
-            }
+            (SnapshotMark::Cells(cells), Some(form @ (Form::Approval | Form::Ranking))) => listed(
+                cells.iter().filter(|cell| !cell.is_empty()),
+                form,
+                n_options.or(Some(cells.len())),
+            ),
             (SnapshotMark::List(_), None) | (SnapshotMark::Cells(_), _) => {
-                let found = if form.is_none() { "no type".to_owned() } else { format!("the type `{}`", proposal.kind) };
+                let found = if form.is_none() {
+                    "no type".to_owned()
+                } else {
+                    format!("the type `{}`", proposal.kind)
+                };
                 return Err((
-                    format!("expected a type of vote that fits the ballots of `{}`, found {found}", proposal.id),
+                    format!(
+                        "expected a type of vote that fits the ballots of `{}`, found {found}",
+                        proposal.id
+                    ),
                     TYPE_HINT,
                 ));
             }
@@ -139,11 +163,16 @@ fn option(text: &str, n_options: Option<usize>) -> Option<u32> {
 }
 
 /// Returns a valid approval or ranking. An approval of nothing is valid, and gives no points.
-fn listed<'i>(items: impl Iterator<Item = &'i String>, form: Form, n_options: Option<usize>) -> Option<Choice> {
+fn listed<'i>(
+    items: impl Iterator<Item = &'i String>,
+    form: Form,
+    n_options: Option<usize>,
+) -> Option<Choice> {
     let options: Vec<u32> = items.map(|item| option(item, n_options)).collect::<Option<_>>()?;
     let mut sorted = options.clone();
     sorted.sort_unstable();
-    let ranks_all = sorted.last().is_some_and(|last| n_options.unwrap_or(*last as usize) == options.len());
+    let ranks_all =
+        sorted.last().is_some_and(|last| n_options.unwrap_or(*last as usize) == options.len());
     match form {
         _ if sorted.windows(2).any(|pair| pair[0] == pair[1]) => None,
         Form::Ranking => ranks_all.then_some(Choice::Ranked(options)),
@@ -154,9 +183,12 @@ fn listed<'i>(items: impl Iterator<Item = &'i String>, form: Form, n_options: Op
 
 /// Returns a valid split: of known options, without a negative share, and with a positive one.
 fn split<'s>(shares: impl Iterator<Item = (Option<u32>, &'s str)>) -> Option<Choice> {
-    let share = |text: &str| text.parse::<f64>().ok().filter(|share| share.is_finite() && *share >= 0.0).map(f64::abs);
+    let share = |text: &str| {
+        text.parse::<f64>().ok().filter(|share| share.is_finite() && *share >= 0.0).map(f64::abs)
+    };
     let filled = shares.filter(|(_, text)| !text.is_empty());
-    let mut shares: Vec<(u32, f64)> = filled.map(|(option, text)| option.zip(share(text))).collect::<Option<_>>()?;
+    let mut shares: Vec<(u32, f64)> =
+        filled.map(|(option, text)| option.zip(share(text))).collect::<Option<_>>()?;
     shares.sort_by_key(|(option, _)| *option);
     shares.iter().any(|(_, share)| *share > 0.0).then_some(Choice::Split(shares))
 }

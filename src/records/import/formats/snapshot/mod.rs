@@ -1,4 +1,5 @@
-//! Snapshot: the CSV report of a proposal, and the votes and proposals of its GraphQL API, as JSON or as a table.
+//! Snapshot: the CSV report of a proposal, and the votes and proposals of its GraphQL API, as JSON
+//! or as a table.
 //!
 //! # Source
 //! snapshot-labs/snapshot-sidekick @588baffd, its reports and their test fixtures.
@@ -24,15 +25,21 @@ const SPACE_COLUMNS: [&str; 3] = ["space.id", "spaceid", "space"];
 const SAME_ID_HINT: &str = "import each space on its own, or give the proposals different ids";
 
 pub fn read_votes(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
-    let cells: Vec<usize> = (1..).map_while(|option| table.column(&format!("choice.{option}"))).collect();
+    let cells: Vec<usize> =
+        (1..).map_while(|option| table.column(&format!("choice.{option}"))).collect();
     let choice = table.find(&["choice"]);
-    let (Some(voter), Some(weight)) = (table.find(&["voter", "address"]), table.find(&["vp", "votingpower"])) else {
+    let (Some(voter), Some(weight)) =
+        (table.find(&["voter", "address"]), table.find(&["vp", "votingpower"]))
+    else {
         return Ok(false);
     };
     if choice.is_none() && cells.is_empty() {
         return Ok(false);
     }
-    let (proposal, time) = (table.find(&["proposal.id", "proposalid", "proposal"]), table.find(&["created", "timestamp"]));
+    let (proposal, time) = (
+        table.find(&["proposal.id", "proposalid", "proposal"]),
+        table.find(&["created", "timestamp"]),
+    );
     let named = id_in_file_name(table.file_stem());
     // A query for votes may ask for the fields of their proposal too.
     let mut nested = ProposalColumns::find(table, "proposal.");
@@ -42,31 +49,45 @@ pub fn read_votes(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result
     table.for_each(|row| {
         let mark = match choice {
             Some(column) => marks::mark_of(row.code(column)),
-            None => Mark::Snapshot(SnapshotMark::Cells(cells.iter().map(|column| row.code(*column).to_owned()).collect())),
+            None => Mark::Snapshot(SnapshotMark::Cells(
+                cells.iter().map(|column| row.code(*column).to_owned()).collect(),
+            )),
         };
         let proposal = proposal.map_or(Ok(named), |column| row.name(column, "a proposal"))?;
-        if describes_proposal && spaces.get(proposal).is_none_or(|space| space != row.text(nested.space)) {
+        if describes_proposal
+            && spaces.get(proposal).is_none_or(|space| space != row.text(nested.space))
+        {
             spaces.insert(proposal.to_owned(), row.text(nested.space).to_owned());
             nested.read(row, mapping, draft.proposal(proposal))?;
         }
-        let (weight, time) = (row.amount(weight, mapping.decimals.unwrap_or(0))?, row.moment(time)?);
+        let (weight, time) =
+            (row.amount(weight, mapping.decimals.unwrap_or(0))?, row.moment(time)?);
         draft.add(row, Cast { proposal, voter: row.name(voter, "a voter")?, mark, weight, time });
         Ok(())
     })?;
     Ok(true)
 }
 
-/// Returns the id in `snapshot-votes-report-ID`, also after a browser has added ` (1)`; or else the whole name.
+/// Returns the id in `snapshot-votes-report-ID`, also after a browser has added ` (1)`; or else the
+/// whole name.
 fn id_in_file_name(stem: &str) -> &str {
     let is_id = |word: &&str| word.starts_with("0x") || word.len() > 40;
-    let after_prefix = stem.strip_prefix("snapshot-votes-report-").and_then(|rest| rest.split(" (").next());
+    let after_prefix =
+        stem.strip_prefix("snapshot-votes-report-").and_then(|rest| rest.split(" (").next());
     stem.split(|c: char| !c.is_ascii_alphanumeric()).find(is_id).or(after_prefix).unwrap_or(stem)
 }
 
-pub fn read_proposals(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+pub fn read_proposals(
+    table: &Table,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<bool, Problems> {
     let columns = ProposalColumns::find(table, "");
-    let is_snapshot = columns.choices.is_some() || columns.kind.is_some() && columns.state.is_some();
-    let Some(id) = table.find(&["proposalid", "id"]).filter(|_| is_snapshot) else { return Ok(false) };
+    let is_snapshot =
+        columns.choices.is_some() || columns.kind.is_some() && columns.state.is_some();
+    let Some(id) = table.find(&["proposalid", "id"]).filter(|_| is_snapshot) else {
+        return Ok(false);
+    };
     table.for_each(|row| columns.read(row, mapping, draft.listed(row.name(id, "a proposal")?)))?;
     Ok(true)
 }
@@ -107,8 +128,14 @@ impl ProposalColumns {
         }
     }
 
-    /// Adds what a row says of a proposal to what other rows have said. An export of the open vote never replaces one of its end.
-    fn read(&self, row: &Row, mapping: &Mapping, listed: &mut ProposalDraft) -> Result<(), Problems> {
+    /// Adds what a row says of a proposal to what other rows have said. An export of the open vote
+    /// never replaces one of its end.
+    fn read(
+        &self,
+        row: &Row,
+        mapping: &Mapping,
+        listed: &mut ProposalDraft,
+    ) -> Result<(), Problems> {
         let mut stated = match std::mem::take(&mut listed.origin) {
             Origin::Snapshot(stated) => stated,
             _ => Box::default(),
@@ -142,19 +169,37 @@ impl ProposalColumns {
             space.clone_into(&mut stated.space);
         } else if !space.is_empty() && !space.eq_ignore_ascii_case(&stated.space) {
             let found = format!("it in the spaces `{}` and `{space}`", stated.space);
-            return Err(invalid(&row.place(), &format!("one proposal with the id `{id}`"), &found, SAME_ID_HINT));
+            return Err(invalid(
+                &row.place(),
+                &format!("one proposal with the id `{id}`"),
+                &found,
+                SAME_ID_HINT,
+            ));
         }
         Ok(())
     }
 
     /// Reads the type and the options, which cannot change once the vote has ended.
-    fn read_ballot_paper(&self, row: &Row, listed: &mut ProposalDraft, stated: &Stated) -> Result<(), Problems> {
-        let (proposal, kind, options) = (&mut listed.proposal, row.text(self.kind), parse_list(row.text(self.choices)));
+    fn read_ballot_paper(
+        &self,
+        row: &Row,
+        listed: &mut ProposalDraft,
+        stated: &Stated,
+    ) -> Result<(), Problems> {
+        let (proposal, kind, options) =
+            (&mut listed.proposal, row.text(self.kind), parse_list(row.text(self.choices)));
         let has_other_kind = !kind.is_empty() && !proposal.kind.is_empty() && kind != proposal.kind;
-        let has_other_options = !options.is_empty() && !proposal.options.is_empty() && options != proposal.options;
-        if (has_other_kind || has_other_options) && (stated.has_ended || proposal.outcome.is_none()) {
+        let has_other_options =
+            !options.is_empty() && !proposal.options.is_empty() && options != proposal.options;
+        if (has_other_kind || has_other_options) && (stated.has_ended || proposal.outcome.is_none())
+        {
             let expected = format!("one proposal with the id `{}`", proposal.id);
-            return Err(invalid(&row.place(), &expected, "a second with another type or other choices", SAME_ID_HINT));
+            return Err(invalid(
+                &row.place(),
+                &expected,
+                "a second with another type or other choices",
+                SAME_ID_HINT,
+            ));
         }
         if !kind.is_empty() {
             kind.clone_into(&mut proposal.kind);
@@ -165,10 +210,21 @@ impl ProposalColumns {
         Ok(())
     }
 
-    /// Reads the totals, and returns whether the scores are final. Those of a shielded vote are zero until its ballots are revealed.
-    fn read_result(&self, row: &Row, decimals: u32, listed: &mut ProposalDraft) -> Result<bool, Problems> {
-        update(&mut listed.stated_ballots, row.amount(self.votes.filter(|column| !row.text(*column).starts_with('[')), 0)?);
-        let scores = Vec::from_iter(parse_list(row.text(self.scores)).iter().map(|score| Amount::parse(score, decimals)));
+    /// Reads the totals, and returns whether the scores are final. Those of a shielded vote are
+    /// zero until its ballots are revealed.
+    fn read_result(
+        &self,
+        row: &Row,
+        decimals: u32,
+        listed: &mut ProposalDraft,
+    ) -> Result<bool, Problems> {
+        update(
+            &mut listed.stated_ballots,
+            row.amount(self.votes.filter(|column| !row.text(*column).starts_with('[')), 0)?,
+        );
+        let scores = Vec::from_iter(
+            parse_list(row.text(self.scores)).iter().map(|score| Amount::parse(score, decimals)),
+        );
         let is_shielded = !["", "none"].contains(&row.text(self.privacy));
         let is_zero = !scores.is_empty() && scores.iter().all(|score| *score == Some(Amount::ZERO));
         let is_final = match row.text(self.scores_state) {

@@ -1,7 +1,8 @@
-//! Whatever is imported or opened gives a record or a refusal with a hint: no panic, no hang, and no record that does not open again.
+//! Whatever is imported or opened gives a record or a refusal with a hint: no panic, no hang, and
+//! no record that does not open again.
 //!
-//! Input `n` is the same on every machine. `FOLKMOOT_FUZZ=100000` runs so many inputs, `FOLKMOOT_FUZZ=400..500` those. The files of
-//! one that goes wrong are kept.
+//! Input `n` is the same on every machine. `FOLKMOOT_FUZZ=100000` runs so many inputs,
+//! `FOLKMOOT_FUZZ=400..500` those. The files of one that goes wrong are kept.
 
 mod mutation;
 
@@ -56,18 +57,34 @@ fn samples() -> Vec<Input> {
     let mut samples = Vec::new();
     for sample in include_str!("samples.txt").split("\n### ").skip(1) {
         let named = sample.split("\n=== ").skip(1).filter_map(|file| file.split_once('\n'));
-        let files: Files = named.map(|(name, text)| (name.to_owned(), format!("{text}\n").into())).collect();
-        let imported = import_contents(files.clone()).unwrap_or_else(|problems| panic!("{sample:.30}: {problems}"));
+        let files: Files =
+            named.map(|(name, text)| (name.to_owned(), format!("{text}\n").into())).collect();
+        let imported = import_contents(files.clone())
+            .unwrap_or_else(|problems| panic!("{sample:.30}: {problems}"));
         let stored = imported.files().into_iter().filter(|(_, bytes)| !bytes.is_empty());
-        samples.push(Input { route: Route::Open, files: stored.map(|(name, bytes)| (name.to_owned(), bytes)).collect() });
+        samples.push(Input {
+            route: Route::Open,
+            files: stored.map(|(name, bytes)| (name.to_owned(), bytes)).collect(),
+        });
         samples.extend(vec![Input { route: Route::Import, files }; 2]);
     }
     let mut votes = cells("proposal,voter,choice,weight,time\nRoof,Zoë,yes,1.125\nRoof,Bo,no,2");
     votes.push((2, 4, Value::Date(46_082.375, "2026-03-01T09:00:00")));
-    let sheets = [("Votes", votes), (".Old", cells("x")), ("Notes", vec![(3, 1, Value::Duration(1.5, "PT36H"))])];
+    let sheets = [
+        ("Votes", votes),
+        (".Old", cells("x")),
+        ("Notes", vec![(3, 1, Value::Duration(1.5, "PT36H"))]),
+    ];
     for (name, bytes) in in_every_format(&sheets) {
-        let stream = || Input { route: Route::Xls, files: vec![("Workbook".to_owned(), xls_stream(&sheets))] };
-        samples.extend(vec![unzip(&bytes).map_or_else(stream, |files| Input { route: Route::Zip, files }); 2]);
+        let stream = || Input {
+            route: Route::Xls,
+            files: vec![("Workbook".to_owned(), xls_stream(&sheets))],
+        };
+        samples.extend(vec![
+            unzip(&bytes)
+                .map_or_else(stream, |files| Input { route: Route::Zip, files });
+            2
+        ]);
         samples.push(Input { route: Route::Import, files: vec![(name.to_owned(), bytes)] });
     }
     samples
@@ -81,23 +98,34 @@ fn changed(samples: &[Input], number: u64) -> Input {
         mutate(&mut files[file].1, &mut dice);
     }
     match route {
-        Route::Zip => Input { route: Route::Import, files: vec![("votes.xlsx".to_owned(), workbook_files::zip(&files))] },
-        Route::Xls => Input { route: Route::Import, files: vec![("votes.xls".to_owned(), xls_of_stream(&files[0].1))] },
+        Route::Zip => Input {
+            route: Route::Import,
+            files: vec![("votes.xlsx".to_owned(), workbook_files::zip(&files))],
+        },
+        Route::Xls => Input {
+            route: Route::Import,
+            files: vec![("votes.xls".to_owned(), xls_of_stream(&files[0].1))],
+        },
         route => Input { route, files },
     }
 }
 
 fn write(folder: &Path, files: &Files) {
     std::fs::create_dir_all(folder).expect("a folder can be made");
-    files.iter().for_each(|(name, bytes)| std::fs::write(folder.join(name), bytes).expect("the file can be written"));
+    files.iter().for_each(|(name, bytes)| {
+        std::fs::write(folder.join(name), bytes).expect("the file can be written")
+    });
 }
 
-/// Checks that a record opens again with the same ballots, register and polls. Ballots of one time may change their order.
+/// Checks that a record opens again with the same ballots, register and polls. Ballots of one time
+/// may change their order.
 fn assert_keeps_its_rows(imported: &Imported) {
-    let (record, _) = Record::open(crate::store(imported).path()).unwrap_or_else(|problems| panic!("{problems}"));
+    let (record, _) =
+        Record::open(crate::store(imported).path()).unwrap_or_else(|problems| panic!("{problems}"));
     let opened = Imported { record, ..imported.clone() };
     for name in ["ballots.csv", "holders.csv", "manifest.toml"] {
-        let [before, after] = [imported, &opened].map(|it| std::collections::BTreeSet::from_iter(crate::rows(it, name)));
+        let [before, after] = [imported, &opened]
+            .map(|it| std::collections::BTreeSet::from_iter(crate::rows(it, name)));
         assert_eq!(before, after, "{name}");
     }
 }
@@ -105,7 +133,11 @@ fn assert_keeps_its_rows(imported: &Imported) {
 /// Returns whether the input is taken, and panics if anything is wrong.
 fn feed(input: Input) -> bool {
     let check_refusal = |Problems(problems): Problems| {
-        assert!(problems.iter().any(|problem| problem.hint.is_some()), "no hint: {}", Problems(problems));
+        assert!(
+            problems.iter().any(|problem| problem.hint.is_some()),
+            "no hint: {}",
+            Problems(problems)
+        );
     };
     let record = if input.route == Route::Open {
         let folder = tempfile::tempdir().expect("a folder can be made");
@@ -118,9 +150,14 @@ fn feed(input: Input) -> bool {
 }
 
 fn asked() -> Range<u64> {
-    #[expect(clippy::disallowed_methods, reason = "it says how many inputs there are, and changes none")]
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "it says how many inputs there are, and changes none"
+    )]
     let Ok(asked) = std::env::var("FOLKMOOT_FUZZ") else { return 0..INPUTS };
-    let number = |text: &str| text.parse().expect("`FOLKMOOT_FUZZ` is a number, or a range such as `400..500`");
+    let number = |text: &str| {
+        text.parse().expect("`FOLKMOOT_FUZZ` is a number, or a range such as `400..500`")
+    };
     asked.split_once("..").map_or_else(|| 0..number(&asked), |(from, to)| number(from)..number(to))
 }
 
@@ -132,16 +169,28 @@ fn whatever_is_fed_in_gives_a_record_or_a_refusal_with_a_hint() {
         let input = changed(&samples, number);
         let (sender, receiver) = mpsc::channel();
         let work = move || sender.send(feed(input));
-        std::thread::Builder::new().name(format!("input {number}")).spawn(work).expect("a thread can be started");
+        std::thread::Builder::new()
+            .name(format!("input {number}"))
+            .spawn(work)
+            .expect("a thread can be started");
         match receiver.recv_timeout(TIME_LIMIT) {
             Ok(is_taken) => n_taken += u64::from(is_taken),
             Err(_) => wrong.push(number),
         }
     }
     let kept = Path::new(env!("CARGO_TARGET_TMPDIR")).join("fuzz-records");
-    wrong.iter().for_each(|number| write(&kept.join(number.to_string()), &changed(&samples, *number).files));
-    assert!(wrong.is_empty(), "the inputs {wrong:?} panic or hang; their files are in {}", kept.display());
+    wrong.iter().for_each(|number| {
+        write(&kept.join(number.to_string()), &changed(&samples, *number).files)
+    });
+    assert!(
+        wrong.is_empty(),
+        "the inputs {wrong:?} panic or hang; their files are in {}",
+        kept.display()
+    );
     // Refusals alone would show nothing of what follows the readers.
     let n_inputs = numbers.end - numbers.start;
-    assert!(n_inputs < INPUTS || n_taken * 5 > n_inputs, "only {n_taken} of {n_inputs} inputs are taken");
+    assert!(
+        n_inputs < INPUTS || n_taken * 5 > n_inputs,
+        "only {n_taken} of {n_inputs} inputs are taken"
+    );
 }

@@ -9,8 +9,9 @@ const NUMBERS: &str = "0 1 2 -1 00 0.0 0.5 255 256 1000 1001 65536 999999 429496
 
 /// Texts that mean something to a reader.
 const SIGNS: [&str; 40] = [
-    "", " ", "\n", "\r", "\t", "\0", "\"", "'", ",", ";", "|", "=", ">", "+", ":", ".", "-", "\\", "#", "*", "%", "%Q", "[", "]",
-    "{", "}", "[]", "{}", "null", "true", "é", "İ", "\u{FEFF}", "\u{202E}", "\\ud800", "&#0;", "<a>", "_x", "Total", "yes",
+    "", " ", "\n", "\r", "\t", "\0", "\"", "'", ",", ";", "|", "=", ">", "+", ":", ".", "-", "\\",
+    "#", "*", "%", "%Q", "[", "]", "{", "}", "[]", "{}", "null", "true", "é", "İ", "\u{FEFF}",
+    "\u{202E}", "\\ud800", "&#0;", "<a>", "_x", "Total", "yes",
 ];
 
 /// SplitMix64.
@@ -59,7 +60,10 @@ pub fn mutate(bytes: &mut Vec<u8>, dice: &mut Dice) {
         10 => (byte, vec![dice.below(256) as u8]),
         11 => (at..bytes.len().min(at + dice.pick(&[1, 8, usize::MAX / 2])), Vec::new()),
         12 => (line, Vec::new()),
-        13 => (line.start..line.start, [&bytes[dice.run(bytes, |byte| *byte != b'\n')], b"\n"].concat()),
+        13 => (
+            line.start..line.start,
+            [&bytes[dice.run(bytes, |byte| *byte != b'\n')], b"\n"].concat(),
+        ),
         14 => (word.clone(), bytes[word].repeat(dice.pick(&[2, 40, 3000]))),
         _ => (at..at, sign.repeat(dice.pick(&[2, 40, 3000]))),
     };

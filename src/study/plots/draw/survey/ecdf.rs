@@ -23,7 +23,9 @@ const MAX_LEGEND_WIDTH: f64 = 190.0;
 /// Its page; `None` with more settings than lines can be told apart, or without their runs.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
     // Of yes and no the share says all.
-    let spreads = |seen: &&Response| seen.measure.unit != Some(Unit::YesNo) && seen.runs.iter().any(|runs| runs.len() > 1);
+    let spreads = |seen: &&Response| {
+        seen.measure.unit != Some(Unit::YesNo) && seen.runs.iter().any(|runs| runs.len() > 1)
+    };
     let metrics: Vec<&Response> = survey.plotted_metrics().iter().filter(spreads).collect();
     if survey.settings.len() > LINE_STYLES.len() || metrics.is_empty() {
         return None;
@@ -40,7 +42,9 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
              has the smaller values in every part of its {all}; lines that cross trade typical {all} against extreme ones."
         )
     } else {
-        format!("The line climbs from none of the {all} to all of them: where it crosses 50 % is the median.{means}")
+        format!(
+            "The line climbs from none of the {all} to all of them: where it crosses 50 % is the median.{means}"
+        )
     };
     let rows = vec![panel::row(PLOT_HEIGHT); metrics.len()];
     Some(Page::with_title(&subject, Vec::new(), (notes, rows), move |canvas, rows| {
@@ -53,29 +57,48 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
 }
 
 fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response) {
-    let names: Vec<String> = (0..survey.settings.len()).map(|setting| survey.label(setting)).collect();
+    let names: Vec<String> =
+        (0..survey.settings.len()).map(|setting| survey.label(setting)).collect();
     let widest = names.iter().map(|name| width_of(name, WORD)).fold(0.0, f64::max);
     let beside = if names.len() > 1 { (SWATCH_WIDTH + widest).min(MAX_LEGEND_WIDTH) } else { 0.0 };
-    let frame = Frame { left: room.left + panel::Y_MARGIN + 6.0, right: room.right - beside, ..room };
+    let frame =
+        Frame { left: room.left + panel::Y_MARGIN + 6.0, right: room.right - beside, ..room };
     let factor = notation_and_suffix(seen.measure.unit).0.factor;
     let reach = AxisRange::covering(seen.runs.iter().flatten().map(|value| factor * value), 0.03);
     let shares = Scale::from_zero(100.0, 4);
     for (value, text) in shares.ticks() {
         let y = shares.at(value, frame.bottom, frame.top);
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
-        canvas.text(&format!("{text} %"), (frame.left - 6.0, y - SMALL * 0.55), Anchor::Right, NOTE);
+        canvas.text(
+            &format!("{text} %"),
+            (frame.left - 6.0, y - SMALL * 0.55),
+            Anchor::Right,
+            NOTE,
+        );
     }
     reach.draw_x_grid(canvas, frame, reach.ticks(8), axis_unit_suffix(seen.measure.unit));
-    canvas.text(&panel_heading(seen), ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Anchor::Middle, NOTE);
+    canvas.text(
+        &panel_heading(seen),
+        ((frame.left + frame.right) / 2.0, frame.bottom + 22.0),
+        Anchor::Middle,
+        NOTE,
+    );
     let mut ends = Vec::new();
     for ((runs, look), name) in seen.runs.iter().zip(LINE_STYLES).zip(&names) {
         let mut sorted: Vec<f64> = runs.iter().map(|value| factor * value).collect();
         sorted.sort_by(f64::total_cmp);
         let place = |value: f64, share: f64| {
-            (reach.at(value, frame.left, frame.right), shares.at(100.0 * share, frame.bottom, frame.top))
+            (
+                reach.at(value, frame.left, frame.right),
+                shares.at(100.0 * share, frame.bottom, frame.top),
+            )
         };
         canvas.dashed(&step_line(&sorted, &place, frame.right), THICK, look);
-        ends.push((sorted.get(sorted.len() / 2).copied().unwrap_or(f64::INFINITY), name.as_str(), look));
+        ends.push((
+            sorted.get(sorted.len() / 2).copied().unwrap_or(f64::INFINITY),
+            name.as_str(),
+            look,
+        ));
     }
     if names.len() > 1 {
         ends.sort_by(|a, b| a.0.total_cmp(&b.0));
@@ -87,13 +110,16 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response
 fn draw_legend(canvas: &mut Canvas, frame: Frame, wide: f64, ends: &[(f64, &str, LineStyle)]) {
     let names: Vec<&str> = ends.iter().map(|(_, name, _)| *name).collect();
     for (idx, ((_, _, look), name)) in ends.iter().zip(shortened(&names, wide, WORD)).enumerate() {
-        let y = frame.top + (idx as f64 + 0.5) * LEGEND_ROW_HEIGHT.min((frame.bottom - frame.top) / ends.len() as f64);
+        let y = frame.top
+            + (idx as f64 + 0.5)
+                * LEGEND_ROW_HEIGHT.min((frame.bottom - frame.top) / ends.len() as f64);
         canvas.dashed(&[(frame.right + 10.0, y), (frame.right + 32.0, y)], THICK, *look);
         canvas.text(&name, (frame.right + SWATCH_WIDTH, y - SMALL * 0.55), Anchor::Left, WORD);
     }
 }
 
-/// The title: the medians of the settings that lie furthest apart, of the first metric where any do.
+/// The title: the medians of the settings that lie furthest apart, of the first metric where any
+/// do.
 fn plot_title(survey: &Survey, metrics: &[&Response]) -> String {
     let median = |seen: &Response, setting: usize| {
         let mut sorted = seen.runs[setting].clone();
@@ -117,7 +143,8 @@ fn plot_title(survey: &Survey, metrics: &[&Response]) -> String {
     match ends(seen) {
         None => format!("{name} has no value"),
         Some((low, high)) if low.1 < high.1 => {
-            let [a, b] = [low, high].map(|(setting, value)| format!("{} with {}", shown(value), survey.words(setting)));
+            let [a, b] = [low, high]
+                .map(|(setting, value)| format!("{} with {}", shown(value), survey.words(setting)));
             format!("{name} in the median {what}: {a}; {b}")
         }
         Some((low, _)) if survey.settings.len() > 1 => {
@@ -127,9 +154,14 @@ fn plot_title(survey: &Survey, metrics: &[&Response]) -> String {
     }
 }
 
-fn step_line(sorted: &[f64], place: &impl Fn(f64, f64) -> (f64, f64), right: f64) -> Vec<(f64, f64)> {
+fn step_line(
+    sorted: &[f64],
+    place: &impl Fn(f64, f64) -> (f64, f64),
+    right: f64,
+) -> Vec<(f64, f64)> {
     let n = sorted.len().max(1) as f64;
-    let corners = |(idx, value): (usize, &f64)| [idx, idx + 1].map(|rank| place(*value, rank as f64 / n));
+    let corners =
+        |(idx, value): (usize, &f64)| [idx, idx + 1].map(|rank| place(*value, rank as f64 / n));
     let mut line: Vec<(f64, f64)> = sorted.iter().enumerate().flat_map(corners).collect();
     line.extend(line.last().map(|last| (right, last.1)));
     line

@@ -1,5 +1,5 @@
-//! A heat map over two levers for each metric: a cell per pair of values, darker for more, showing the number and its interval.
-//! Narrow maps go two to a row.
+//! A heat map over two levers for each metric: a cell per pair of values, darker for more, showing
+//! the number and its interval. Narrow maps go two to a row.
 //!
 //! The numbers and frames carry the meaning; colour only guides the eye.
 
@@ -13,8 +13,7 @@ use crate::plots::draw::style::{BLUE, Font, GREY, NOTE, RED, SMALL, STRONG, THIC
 use crate::plots::survey::{Response, Survey};
 use folkmoot_base::stats::{RankedSetting, Summary};
 
-const CAPTION: &str =
-    "Red frames: the best setting and those not significantly worse. Darker is more; small differences stay pale.";
+const CAPTION: &str = "Red frames: the best setting and those not significantly worse. Darker is more; small differences stay pale.";
 
 /// Height of a cell with its interval, and of one in a map of many rows.
 const TALL_CELL_HEIGHT: f64 = 42.0;
@@ -34,13 +33,20 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     }
     let (down, along) = (lever_values(survey, 0), lever_values(survey, 1));
     // Samples share no values: a map of them would be empty but for its diagonal.
-    if down.len() * along.len() > 2 * survey.settings.len().max(2) || along.len() > MAX_COLUMNS || down.len() > MAX_ROWS {
+    if down.len() * along.len() > 2 * survey.settings.len().max(2)
+        || along.len() > MAX_COLUMNS
+        || down.len() > MAX_ROWS
+    {
         return None;
     }
     let beside = if along.len() <= MAX_COLUMNS_SIDE_BY_SIDE { 2 } else { 1 };
-    let tall = if down.len() < MIN_ROWS_FOR_SHORT_CELLS { TALL_CELL_HEIGHT } else { SHORT_CELL_HEIGHT };
+    let tall =
+        if down.len() < MIN_ROWS_FOR_SHORT_CELLS { TALL_CELL_HEIGHT } else { SHORT_CELL_HEIGHT };
     let height = panel::row(tall * down.len().max(2) as f64) + if beside == 2 { 14.0 } else { 0.0 };
-    let rest = (format!("{} {CAPTION}", survey.means_caption()), vec![height; metrics.len().div_ceil(beside)]);
+    let rest = (
+        format!("{} {CAPTION}", survey.means_caption()),
+        vec![height; metrics.len().div_ceil(beside)],
+    );
     Some(Page::with_title(&title::title(survey), Vec::new(), rest, move |canvas, rows| {
         for (pair, row) in metrics.chunks(beside).zip(rows) {
             for (seen, half) in pair.iter().zip(panel::parts(*row, beside)) {
@@ -58,19 +64,33 @@ const MAX_COLUMNS: usize = 14;
 /// The most rows that fit on a page.
 const MAX_ROWS: usize = 36;
 
-fn draw_heat_map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (&Response, &[&str], &[&str])) {
+fn draw_heat_map(
+    canvas: &mut Canvas,
+    room: Frame,
+    survey: &Survey,
+    (seen, down, along): (&Response, &[&str], &[&str]),
+) {
     let told = match (seen.measure.better.more().is_some(), seen.n_best()) {
         (true, n) if n == survey.settings.len() => "; no significant differences",
         (true, 1) => "; one cell is the best",
         _ => "",
     };
-    let room = panel::add_heading(canvas, room, &panel_heading(seen), &format!("{}{told}", better_direction_text(seen)));
+    let room = panel::add_heading(
+        canvas,
+        room,
+        &panel_heading(seen),
+        &format!("{}{told}", better_direction_text(seen)),
+    );
     let sight = |place: usize| {
         let (row, column) = (place / along.len(), place % along.len());
-        let at = survey.settings.iter().position(|cells| cells[0] == down[row] && cells[1] == along[column]);
+        let at = survey
+            .settings
+            .iter()
+            .position(|cells| cells[0] == down[row] && cells[1] == along[column]);
         at.map(|setting| (row, column, seen.sights[setting]))
     };
-    let sights: Vec<(usize, usize, RankedSetting)> = (0..down.len() * along.len()).filter_map(sight).collect();
+    let sights: Vec<(usize, usize, RankedSetting)> =
+        (0..down.len() * along.len()).filter_map(sight).collect();
     let summaries: Vec<Summary> = sights.iter().filter_map(|(_, _, sight)| sight.summary).collect();
     if summaries.is_empty() {
         return panel::draw_placeholder(canvas, room, "no run has a value");
@@ -82,35 +102,64 @@ fn draw_heat_map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down,
     let shade = |mean: f64| if far > 0.0 { (mean - low) / far } else { 0.0 };
     let words = down.iter().map(|word| width_of(word, NOTE)).fold(0.0, f64::max);
     let frame = Frame { left: room.left + words.min(110.0) + 8.0, ..room };
-    let (wide, tall) = ((frame.right - frame.left) / along.len() as f64, (frame.bottom - frame.top) / down.len() as f64);
+    let (wide, tall) = (
+        (frame.right - frame.left) / along.len() as f64,
+        (frame.bottom - frame.top) / down.len() as f64,
+    );
     for (row, column, sight) in &sights {
         let (left, top) = (frame.left + *column as f64 * wide, frame.top + *row as f64 * tall);
-        let place = Frame { left, top, right: left + wide - CELL_GAP, bottom: top + tall - CELL_GAP };
-        draw_cell(canvas, place, (sight, tells && good(sight)), notation_and_suffix(seen.measure.unit).0, shade);
+        let place =
+            Frame { left, top, right: left + wide - CELL_GAP, bottom: top + tall - CELL_GAP };
+        draw_cell(
+            canvas,
+            place,
+            (sight, tells && good(sight)),
+            notation_and_suffix(seen.measure.unit).0,
+            shade,
+        );
     }
     for (row, word) in shortened(down, 110.0, NOTE).iter().enumerate() {
         let middle = frame.top + (row as f64 + 0.5) * tall - SMALL * 0.6;
         canvas.text(word, (frame.left - 6.0, middle), Anchor::Right, NOTE);
     }
     for (column, word) in shortened(along, wide - 4.0, NOTE).iter().enumerate() {
-        canvas.text(word, (frame.left + (column as f64 + 0.5) * wide, frame.bottom + 4.0), Anchor::Middle, NOTE);
+        canvas.text(
+            word,
+            (frame.left + (column as f64 + 0.5) * wide, frame.bottom + 4.0),
+            Anchor::Middle,
+            NOTE,
+        );
     }
     let names = [0, 1].map(|lever| survey.levers[lever].name.as_str());
     let [down, along] = names.map(|name| width_of(name, WORD));
     // In one line where there is room.
     let below = if down + along + 90.0 > room.right - room.left { 34.0 } else { 20.0 };
-    canvas.text(&format!("down: {}", names[0]), (room.left, frame.bottom + 20.0), Anchor::Left, WORD);
-    canvas.text(&format!("along: {}", names[1]), (room.right, frame.bottom + below), Anchor::Right, WORD);
+    canvas.text(
+        &format!("down: {}", names[0]),
+        (room.left, frame.bottom + 20.0),
+        Anchor::Left,
+        WORD,
+    );
+    canvas.text(
+        &format!("along: {}", names[1]),
+        (room.right, frame.bottom + below),
+        Anchor::Right,
+        WORD,
+    );
 }
 
-/// The lowest mean, and how far from it the darkest cell is: as far as the highest; where they lie closer than a typical interval is
-/// long, as far as that, so that what the runs cannot tell stays pale and does not catch the eye.
+/// The lowest mean, and how far from it the darkest cell is: as far as the highest; where they lie
+/// closer than a typical interval is long, as far as that, so that what the runs cannot tell stays
+/// pale and does not catch the eye.
 fn colour_range(summaries: &[Summary]) -> (f64, f64) {
     let means = summaries.iter().map(|summary| summary.mean);
     let low = means.clone().fold(f64::INFINITY, f64::min);
     let high = means.fold(f64::NEG_INFINITY, f64::max);
-    let mut lengths: Vec<f64> =
-        summaries.iter().filter_map(|summary| summary.interval).map(|interval| 2.0 * interval.half_width()).collect();
+    let mut lengths: Vec<f64> = summaries
+        .iter()
+        .filter_map(|summary| summary.interval)
+        .map(|interval| 2.0 * interval.half_width())
+        .collect();
     lengths.sort_by(f64::total_cmp);
     let typical = lengths.get(lengths.len() / 2).copied().unwrap_or(0.0);
     (low, (high - low).max(typical))
@@ -128,11 +177,17 @@ fn draw_cell(
         return canvas.fill_box(corner, opposite, GREY.faded(0.08));
     };
     canvas.fill_box(corner, opposite, WHITE);
-    canvas.fill_box(corner, opposite, BLUE.faded(0.06 + (MAX_OPACITY - 0.06) * shade(summary.mean)));
+    canvas.fill_box(
+        corner,
+        opposite,
+        BLUE.faded(0.06 + (MAX_OPACITY - 0.06) * shade(summary.mean)),
+    );
     let number = |value: f64| with_places(measure.factor * value, measure.places);
     let middle = (frame.left + frame.right) / 2.0;
     let fits = |text: &str, look: Font| width_of(text, look) < frame.right - frame.left - 4.0;
-    let interval = summary.interval.map(|interval| format!("{} to {}", number(interval.low), number(interval.high)));
+    let interval = summary
+        .interval
+        .map(|interval| format!("{} to {}", number(interval.low), number(interval.high)));
     let interval = interval.filter(|text| frame.bottom - frame.top > 28.0 && fits(text, WORD));
     let lines = if interval.is_some() { 12.5 } else { 6.0 };
     let top = (frame.top + frame.bottom) / 2.0 - lines;
@@ -144,7 +199,12 @@ fn draw_cell(
         canvas.text(&interval, (middle, top + 14.0), Anchor::Middle, WORD);
     }
     if framed {
-        canvas.outline((frame.left + 1.0, frame.top + 1.0), (frame.right - 1.0, frame.bottom - 1.0), THICK, RED);
+        canvas.outline(
+            (frame.left + 1.0, frame.top + 1.0),
+            (frame.right - 1.0, frame.bottom - 1.0),
+            THICK,
+            RED,
+        );
     }
 }
 
@@ -154,7 +214,10 @@ fn lever_values(survey: &Survey, lever: usize) -> Vec<&str> {
     for (setting, cells) in survey.settings.iter().enumerate() {
         let cell = cells[lever].as_str();
         if values.iter().all(|(known, _)| *known != cell) {
-            let number = survey.levers[lever].numbers.as_ref().map_or(values.len() as f64, |numbers| numbers[setting]);
+            let number = survey.levers[lever]
+                .numbers
+                .as_ref()
+                .map_or(values.len() as f64, |numbers| numbers[setting]);
             values.push((cell, number));
         }
     }

@@ -13,7 +13,10 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     if n > SAMPLED || n == 0 || metrics.is_empty() {
         return None;
     }
-    let heights = metrics.iter().map(|_| panel::row(interval_rows::height(n.min(interval_rows::MAX_ROWS)))).collect();
+    let heights = metrics
+        .iter()
+        .map(|_| panel::row(interval_rows::height(n.min(interval_rows::MAX_ROWS))))
+        .collect();
     let order = match (survey.levers.len(), n > interval_rows::MAX_ROWS) {
         (0 | 1, _) => "",
         (_, false) => " The best first.",
@@ -25,9 +28,15 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     let signs = legend(survey, [LegendSymbol::Interval, LegendSymbol::Half, LegendSymbol::Most]);
     Some(Page::with_title(&title::title(survey), signs, (notes, heights), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
-            let room = panel::add_heading(canvas, *row, &panel_heading(seen), &seen.measure.definition);
+            let room =
+                panel::add_heading(canvas, *row, &panel_heading(seen), &seen.measure.definition);
             let (measure, unit) = notation_and_suffix(seen.measure.unit);
-            let across = ValueAxis { measure, unit, what: better_direction_text(seen), why: "no run has a value" };
+            let across = ValueAxis {
+                measure,
+                unit,
+                what: better_direction_text(seen),
+                why: "no run has a value",
+            };
             interval_rows::draw(canvas, room, &ranked_interval_rows(survey, seen), &across);
         }
     }))
@@ -39,7 +48,9 @@ fn ranked_interval_rows(survey: &Survey, seen: &Response) -> Vec<Span> {
     let mut order: Vec<usize> = (0..n).collect();
     if let (true, Some(more)) = (survey.levers.len() > 1, seen.measure.better.more()) {
         let score = |setting: &usize| {
-            seen.sights[*setting].summary.map_or(f64::NEG_INFINITY, |summary| if more { summary.mean } else { -summary.mean })
+            seen.sights[*setting].summary.map_or(f64::NEG_INFINITY, |summary| {
+                if more { summary.mean } else { -summary.mean }
+            })
         };
         order.sort_by(|a, b| score(b).total_cmp(&score(a)).then(a.cmp(b)));
     }
@@ -48,7 +59,11 @@ fn ranked_interval_rows(survey: &Survey, seen: &Response) -> Vec<Span> {
     let span = |setting: usize| {
         let sight = seen.sights[setting];
         let told_apart = directed && !sight.best && !sight.rivals;
-        Span { label: survey.label(setting), summary: sight.summary, inks: if told_apart { [GREY, PALE] } else { [RED, BLUE] } }
+        Span {
+            label: survey.label(setting),
+            summary: sight.summary,
+            inks: if told_apart { [GREY, PALE] } else { [RED, BLUE] },
+        }
     };
     order.into_iter().map(span).collect()
 }

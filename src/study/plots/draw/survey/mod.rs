@@ -29,7 +29,8 @@ use folkmoot_model::metrics::{Better, Unit};
 /// Metrics that are drawn: the first of those asked for.
 pub const MAX_METRICS: usize = 6;
 
-/// Draws one kind as SVG, with as many of the metrics as fit on a page; `None` where it does not fit the design.
+/// Draws one kind as SVG, with as many of the metrics as fit on a page; `None` where it does not
+/// fit the design.
 ///
 /// # Errors
 /// When it cannot be drawn.
@@ -38,9 +39,16 @@ pub fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error> {
     let version = |drawn: usize| {
         shorter.drawn = drawn;
         let mut page = page(&shorter, kind)?;
-        let left_out: Vec<&str> = survey.metrics[drawn..survey.drawn].iter().map(|seen| seen.measure.id.as_str()).collect();
+        let left_out: Vec<&str> = survey.metrics[drawn..survey.drawn]
+            .iter()
+            .map(|seen| seen.measure.id.as_str())
+            .collect();
         if kind != Kind::Front && !left_out.is_empty() {
-            let ids = if left_out.len() > MAX_METRICS { format!("{} more metrics", left_out.len()) } else { left_out.join(", ") };
+            let ids = if left_out.len() > MAX_METRICS {
+                format!("{} more metrics", left_out.len())
+            } else {
+                left_out.join(", ")
+            };
             page.notes += &format!(" No room for {ids}: see folkmoot plot --metrics.");
         }
         Some(scenario_page::draw(&survey.head, page))
@@ -54,19 +62,25 @@ fn page(survey: &Survey, kind: Kind) -> Option<Page<'_>> {
         Kind::Ribbon => trends::ribbon(survey),
         Kind::Multiples => trends::small_panels(survey),
         Kind::Intervals => intervals::page(survey),
-        Kind::Front if !survey.rule_sets.is_empty() => Some(super::power_and_throughput::page(&survey.rule_sets)),
+        Kind::Front if !survey.rule_sets.is_empty() => {
+            Some(super::power_and_throughput::page(&survey.rule_sets))
+        }
         Kind::Front => pareto_front::page(survey),
         Kind::Ecdf => ecdf::page(survey),
         Kind::Time => time_series::page(survey),
     }
 }
 
-/// Draws the picture that every sweep leaves; `None` where the settings are a sample, or there is only one.
+/// Draws the picture that every sweep leaves; `None` where the settings are a sample, or there is
+/// only one.
 ///
 /// # Errors
 /// When it cannot be drawn.
 pub fn levers(survey: &Survey) -> Result<Option<String>, Error> {
-    let kinds = survey.kinds_of_means().into_iter().filter(|kind| *kind != Kind::Multiples && survey.settings.len() > 1);
+    let kinds = survey
+        .kinds_of_means()
+        .into_iter()
+        .filter(|kind| *kind != Kind::Multiples && survey.settings.len() > 1);
     kinds.filter_map(|kind| draw(survey, kind).transpose()).next().transpose()
 }
 
@@ -90,7 +104,14 @@ impl<'s> Page<'s> {
         (notes, rows): (String, Vec<f64>),
         draw: impl FnOnce(&mut Canvas, &[Frame]) + 's,
     ) -> Page<'s> {
-        Page { finding: Some(capital(finding)), subject: "", signs, notes, rows, draw: Box::new(draw) }
+        Page {
+            finding: Some(capital(finding)),
+            subject: "",
+            signs,
+            notes,
+            rows,
+            draw: Box::new(draw),
+        }
     }
 }
 
@@ -123,7 +144,8 @@ fn notation_and_suffix(unit: Option<Unit>) -> (Notation, &'static str) {
         Some(Unit::Days) => (Notation::DAYS, " days"),
         Some(Unit::Hours) => (Notation { suffix: " hours", ..Notation::DAYS }, " hours"),
         Some(Unit::Money) => (Notation { places: 0, ..Notation::COUNT }, ""),
-        Some(Unit::Count | Unit::PerMonth | Unit::MeritPerMonth | Unit::Score | Unit::Distance) | None => (Notation::COUNT, ""),
+        Some(Unit::Count | Unit::PerMonth | Unit::MeritPerMonth | Unit::Score | Unit::Distance)
+        | None => (Notation::COUNT, ""),
     }
 }
 

@@ -10,7 +10,8 @@ use crate::plots::survey::{Response, Survey};
 
 /// Its page; `None` without a series, or with more settings than can be told apart.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
-    let has_course = |seen: &&Response| seen.courses.iter().flatten().any(|date| date.mean.is_some());
+    let has_course =
+        |seen: &&Response| seen.courses.iter().flatten().any(|date| date.mean.is_some());
     let metrics: Vec<&Response> = survey.plotted_metrics().iter().filter(has_course).collect();
     let n = survey.settings.len();
     if metrics.is_empty() || n > small_multiples::MAX_PANELS {
@@ -21,28 +22,42 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
                  on which fewer than one run in ten has a value are left out.";
     let (key, marks) = numbered_changes(survey);
     let rows = vec![panel::row(small_multiples::height(n)); metrics.len()];
-    Some(Page::with_title(&title::title(survey), signs, (format!("{notes}{key}"), rows), move |canvas, rows| {
-        for (seen, row) in metrics.iter().zip(rows) {
-            let room = panel::add_heading(
-                canvas,
-                *row,
-                &panel_heading(seen),
-                &format!("{}; panels: {}", better_direction_text(seen), survey.names()),
-            );
-            let factor = notation_and_suffix(seen.measure.unit).0.factor;
-            let courses: Vec<Vec<Date>> =
-                seen.courses.iter().map(|dates| dates.iter().map(|date| date.times(factor)).collect()).collect();
-            let named = courses.iter().enumerate().map(|(setting, dates)| Multiple {
-                label: survey.label(setting),
-                dates,
-                marks: marks.get(setting).cloned().unwrap_or_default(),
-            });
-            small_multiples::draw(canvas, room, &named.collect::<Vec<Multiple>>(), "no run has a value");
-        }
-    }))
+    Some(Page::with_title(
+        &title::title(survey),
+        signs,
+        (format!("{notes}{key}"), rows),
+        move |canvas, rows| {
+            for (seen, row) in metrics.iter().zip(rows) {
+                let room = panel::add_heading(
+                    canvas,
+                    *row,
+                    &panel_heading(seen),
+                    &format!("{}; panels: {}", better_direction_text(seen), survey.names()),
+                );
+                let factor = notation_and_suffix(seen.measure.unit).0.factor;
+                let courses: Vec<Vec<Date>> = seen
+                    .courses
+                    .iter()
+                    .map(|dates| dates.iter().map(|date| date.times(factor)).collect())
+                    .collect();
+                let named = courses.iter().enumerate().map(|(setting, dates)| Multiple {
+                    label: survey.label(setting),
+                    dates,
+                    marks: marks.get(setting).cloned().unwrap_or_default(),
+                });
+                small_multiples::draw(
+                    canvas,
+                    room,
+                    &named.collect::<Vec<Multiple>>(),
+                    "no run has a value",
+                );
+            }
+        },
+    ))
 }
 
-/// Numbers the changes alike in all settings. Returns the key for the caption, and the marks by setting.
+/// Numbers the changes alike in all settings. Returns the key for the caption, and the marks by
+/// setting.
 fn numbered_changes(survey: &Survey) -> (String, Vec<Vec<Mark>>) {
     let (mut names, mut marks): (Vec<&str>, Vec<Vec<Mark>>) = Default::default();
     for timeline in &survey.timelines {
@@ -54,6 +69,14 @@ fn numbered_changes(survey: &Survey) -> (String, Vec<Vec<Mark>>) {
         }
         marks.push(own);
     }
-    let entries: Vec<String> = names.iter().zip(1..).map(|(name, number)| format!("({number})\u{a0}{name}")).collect();
-    (if entries.is_empty() { String::new() } else { format!(" {} Changes: {}.", phases::EXPLANATION, entries.join("; ")) }, marks)
+    let entries: Vec<String> =
+        names.iter().zip(1..).map(|(name, number)| format!("({number})\u{a0}{name}")).collect();
+    (
+        if entries.is_empty() {
+            String::new()
+        } else {
+            format!(" {} Changes: {}.", phases::EXPLANATION, entries.join("; "))
+        },
+        marks,
+    )
 }

@@ -8,7 +8,11 @@ use folkmoot_model::metrics::Better;
 pub fn title(survey: &Survey) -> String {
     let tells = |seen: &&Response| seen.best().is_some() && seen.n_best() < survey.settings.len();
     let metrics = survey.plotted_metrics();
-    metrics.iter().find(tells).or(metrics.first()).map_or_else(String::new, |seen| best_setting_title(survey, seen))
+    metrics
+        .iter()
+        .find(tells)
+        .or(metrics.first())
+        .map_or_else(String::new, |seen| best_setting_title(survey, seen))
 }
 
 /// What the settings do to a metric.
@@ -21,11 +25,14 @@ fn best_setting_title(survey: &Survey, seen: &Response) -> String {
         1 => format!("{name}: {end} with {words}"),
         all if all == n => format!("{name}: no significant difference between the {n} settings"),
         some => {
-            let good: Vec<bool> = seen.sights.iter().map(|sight| sight.best || sight.rivals).collect();
+            let good: Vec<bool> =
+                seen.sights.iter().map(|sight| sight.best || sight.rivals).collect();
             let levers: Vec<&str> = survey.levers.iter().map(|lever| lever.name.as_str()).collect();
             match in_common(&levers, &survey.settings, &good) {
                 Some((same, open)) => format!("{name}: {end} with {same}, whatever {open}"),
-                None => format!("{name}: {end} with {words}; {} more not significantly worse", some - 1),
+                None => {
+                    format!("{name}: {end} with {words}; {} more not significantly worse", some - 1)
+                }
             }
         }
     }
@@ -36,11 +43,16 @@ fn metric_range_title(survey: &Survey, seen: &Response) -> String {
     let name = seen.measure.shown();
     let means = seen.sights.iter().filter_map(|sight| Some(sight.summary?.mean));
     let (measure, _) = notation_and_suffix(seen.measure.unit);
-    let shown = |value: f64| super::super::number::with_places(measure.factor * value, measure.places) + measure.suffix;
-    let (low, high) = (means.clone().fold(f64::INFINITY, f64::min), means.fold(f64::NEG_INFINITY, f64::max));
+    let shown = |value: f64| {
+        super::super::number::with_places(measure.factor * value, measure.places) + measure.suffix
+    };
+    let (low, high) =
+        (means.clone().fold(f64::INFINITY, f64::min), means.fold(f64::NEG_INFINITY, f64::max));
     match (low.is_finite(), survey.settings.len()) {
         (false, _) => format!("{name}: no value"),
         (true, 1) => format!("{name}: {}", shown(low)),
-        (true, _) => format!("{name}: from {} to {} with {}", shown(low), shown(high), survey.names()),
+        (true, _) => {
+            format!("{name}: from {} to {} with {}", shown(low), shown(high), survey.names())
+        }
     }
 }

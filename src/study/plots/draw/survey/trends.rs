@@ -1,4 +1,5 @@
-//! Ribbon plots along numeric levers: one at full width, or small multiples for a second lever or every axis.
+//! Ribbon plots along numeric levers: one at full width, or small multiples for a second lever or
+//! every axis.
 
 use super::{Page, better_direction_text, legend, panel_heading, title};
 use crate::plots::draw::axis::AxisRange;
@@ -17,7 +18,8 @@ const RIBBON_HEIGHT: f64 = 120.0;
 const TITLE_HEIGHT: f64 = 18.0;
 const ROW_GAP: f64 = 34.0;
 const COLUMN_GAP: f64 = 18.0;
-const LEGEND_ENTRIES: [LegendSymbol; 3] = [LegendSymbol::Mean, LegendSymbol::Band, LegendSymbol::Most];
+const LEGEND_ENTRIES: [LegendSymbol; 3] =
+    [LegendSymbol::Mean, LegendSymbol::Band, LegendSymbol::Most];
 
 /// Values from which on a lever needs no panel of its own for each.
 const MAX_PANELS: usize = 9;
@@ -29,22 +31,49 @@ pub fn ribbon(survey: &Survey) -> Option<Page<'_>> {
     if distinct(numbers).len() < 3 || metrics.is_empty() || survey.settings.len() > SAMPLED {
         return None;
     }
-    let notes = format!("{} Hollow dots are significantly worse than the best.", survey.means_caption());
+    let notes =
+        format!("{} Hollow dots are significantly worse than the best.", survey.means_caption());
     let rows = vec![panel::row(RIBBON_HEIGHT); metrics.len()];
-    Some(Page::with_title(&title::title(survey), legend(survey, LEGEND_ENTRIES), (notes, rows), move |canvas, rows| {
-        for (seen, row) in metrics.iter().zip(rows) {
-            let room = panel::add_heading(canvas, *row, &panel_heading(seen), better_direction_text(seen));
-            let course = response_curve(seen, (lever, numbers), |_| true);
-            let look = CurveStyle { unit: seen.measure.unit, name: &axis_title(lever), small: false, numbered: true };
-            let ends = [course.xs(0.03), course.ends()];
-            trend::draw(canvas, Frame { left: room.left + panel::Y_MARGIN, ..room }, &course, &look, ends);
-        }
-    }))
+    Some(Page::with_title(
+        &title::title(survey),
+        legend(survey, LEGEND_ENTRIES),
+        (notes, rows),
+        move |canvas, rows| {
+            for (seen, row) in metrics.iter().zip(rows) {
+                let room = panel::add_heading(
+                    canvas,
+                    *row,
+                    &panel_heading(seen),
+                    better_direction_text(seen),
+                );
+                let course = response_curve(seen, (lever, numbers), |_| true);
+                let look = CurveStyle {
+                    unit: seen.measure.unit,
+                    name: &axis_title(lever),
+                    small: false,
+                    numbered: true,
+                };
+                let ends = [course.xs(0.03), course.ends()];
+                trend::draw(
+                    canvas,
+                    Frame { left: room.left + panel::Y_MARGIN, ..room },
+                    &course,
+                    &look,
+                    ends,
+                );
+            }
+        },
+    ))
 }
 
 /// A lever with its unit.
 fn axis_title(lever: &Lever) -> String {
-    format!("{}{}{}", lever.name, unit_suffix(&lever.suffix), if lever.by_ratio { " (log scale)" } else { "" })
+    format!(
+        "{}{}{}",
+        lever.name,
+        unit_suffix(&lever.suffix),
+        if lever.by_ratio { " (log scale)" } else { "" }
+    )
 }
 
 fn unit_suffix(suffix: &str) -> String {
@@ -52,15 +81,29 @@ fn unit_suffix(suffix: &str) -> String {
 }
 
 /// A metric along the numbers of a lever, at the settings that are wanted.
-fn response_curve(seen: &Response, (lever, numbers): (&Lever, &[f64]), wanted: impl Fn(usize) -> bool) -> Curve {
+fn response_curve(
+    seen: &Response,
+    (lever, numbers): (&Lever, &[f64]),
+    wanted: impl Fn(usize) -> bool,
+) -> Curve {
     let directed = seen.measure.better.more().is_some();
     let dot = |setting: usize| {
         let sight = seen.sights[setting];
-        Some((lever.place(numbers[setting]), sight.summary?, !directed || sight.best || sight.rivals))
+        Some((
+            lever.place(numbers[setting]),
+            sight.summary?,
+            !directed || sight.best || sight.rivals,
+        ))
     };
-    let mut dots: Vec<(f64, Summary, bool)> = (0..numbers.len()).filter(|&setting| wanted(setting)).filter_map(dot).collect();
+    let mut dots: Vec<(f64, Summary, bool)> =
+        (0..numbers.len()).filter(|&setting| wanted(setting)).filter_map(dot).collect();
     dots.sort_by(|a, b| a.0.total_cmp(&b.0));
-    let labels = || distinct(numbers).into_iter().map(|number| (lever.place(number), trend::short(number))).collect();
+    let labels = || {
+        distinct(numbers)
+            .into_iter()
+            .map(|number| (lever.place(number), trend::short(number)))
+            .collect()
+    };
     Curve { dots, classes: None, labels: lever.by_ratio.then(labels) }
 }
 
@@ -71,7 +114,8 @@ struct Facet {
     curve: Curve,
 }
 
-/// Small panels: one for each value of a second lever, or for each axis of a sampled design; `None` where neither fits.
+/// Small panels: one for each value of a second lever, or for each axis of a sampled design; `None`
+/// where neither fits.
 pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     let metrics = survey.plotted_metrics();
     let rows: Vec<Vec<Facet>> = metrics.iter().filter_map(|seen| facets(survey, seen)).collect();
@@ -79,17 +123,23 @@ pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
         return None;
     }
     let sampled = metrics.iter().any(|seen| !seen.trends.is_empty());
-    let subject = if sampled { strongest_axis_title(&metrics[0], &rows[0]) } else { title::title(survey) };
+    let subject =
+        if sampled { strongest_axis_title(&metrics[0], &rows[0]) } else { title::title(survey) };
     let notes = if sampled {
         "A panel per axis, at most nine, with the share of the variance between points that it explains by itself (less what noise would), the \
          largest first. At each place: the points near there, whatever their other values; the line is their mean with its 95 % \
          interval, nine in ten points lie in the pale band."
             .to_owned()
     } else {
-        format!("{} Hollow dots are significantly worse than the best of all panels.", survey.means_caption())
+        format!(
+            "{} Hollow dots are significantly worse than the best of all panels.",
+            survey.means_caption()
+        )
     };
     let tall = |parts: &Vec<Facet>| {
-        panel::HEAD + parts.len().div_ceil(n_columns(parts.len())) as f64 * (TITLE_HEIGHT + FACET_HEIGHT + ROW_GAP)
+        panel::HEAD
+            + parts.len().div_ceil(n_columns(parts.len())) as f64
+                * (TITLE_HEIGHT + FACET_HEIGHT + ROW_GAP)
     };
     let heights = rows.iter().map(tall).collect();
     let axes = if sampled { String::new() } else { axes_note(survey, &rows[0]) };
@@ -97,7 +147,12 @@ pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     Some(Page::with_title(&subject, signs, (notes, heights), move |canvas, frames| {
         for ((seen, parts), frame) in metrics.iter().zip(&rows).zip(frames) {
             let frame = Frame { bottom: frame.bottom + panel::AXIS, ..*frame };
-            let room = panel::add_heading(canvas, frame, &panel_heading(seen), &format!("{}{axes}", better_direction_text(seen)));
+            let room = panel::add_heading(
+                canvas,
+                frame,
+                &panel_heading(seen),
+                &format!("{}{axes}", better_direction_text(seen)),
+            );
             draw_facets(canvas, room, seen, parts);
         }
     }))
@@ -106,7 +161,11 @@ pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
 /// What panels stand for, and what they go along.
 fn axes_note(survey: &Survey, parts: &[Facet]) -> String {
     let along = parts.first().map_or("", |part| part.x_axis_title.as_str());
-    let panels = survey.levers.iter().find(|lever| !along.starts_with(&lever.name)).map_or("", |lever| lever.name.as_str());
+    let panels = survey
+        .levers
+        .iter()
+        .find(|lever| !along.starts_with(&lever.name))
+        .map_or("", |lever| lever.name.as_str());
     format!("; panels: {panels}; along: {along}")
 }
 
@@ -144,18 +203,23 @@ fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
     let part = |value: &&str| Facet {
         title: (*value).to_owned(),
         x_axis_title: axis_title(x),
-        curve: response_curve(seen, (x, numbers), |setting| survey.settings[setting][panels] == *value),
+        curve: response_curve(seen, (x, numbers), |setting| {
+            survey.settings[setting][panels] == *value
+        }),
     };
     Some(values.iter().map(part).collect())
 }
 
-/// The share of the variance between points that an axis explains by itself, 0 to 1, less what noise would explain: omega squared.
+/// The share of the variance between points that an axis explains by itself, 0 to 1, less what
+/// noise would explain: omega squared.
 fn explained_variance(bins: &[(f64, Summary)]) -> f64 {
     let runs = |summary: &Summary| summary.n as f64;
     let n: f64 = bins.iter().map(|(_, summary)| runs(summary)).sum();
-    let mean = bins.iter().map(|(_, summary)| runs(summary) * summary.mean).sum::<f64>() / n.max(1.0);
+    let mean =
+        bins.iter().map(|(_, summary)| runs(summary) * summary.mean).sum::<f64>() / n.max(1.0);
     let between: f64 = bins.iter().map(|(_, s)| runs(s) * (s.mean - mean) * (s.mean - mean)).sum();
-    let within: f64 = bins.iter().map(|(_, s)| s.sd.map_or(0.0, |sd| (runs(s) - 1.0) * sd * sd)).sum();
+    let within: f64 =
+        bins.iter().map(|(_, s)| s.sd.map_or(0.0, |sd| (runs(s) - 1.0) * sd * sd)).sum();
     let (groups, freedom) = (bins.len() as f64 - 1.0, n - bins.len() as f64);
     if freedom < 1.0 || groups < 1.0 || between + within <= 0.0 {
         return 0.0;
@@ -169,7 +233,9 @@ fn strongest_axis_title(seen: &Response, parts: &[Facet]) -> String {
     let name = seen.measure.shown();
     match parts.first().map(|part| part.title.rsplit_once(": ")) {
         Some(Some((axis, share))) if share != "nothing" => {
-            format!("\u{2018}{axis}\u{2019} explains {share} of the variance of \u{2018}{name}\u{2019}, more than any other")
+            format!(
+                "\u{2018}{axis}\u{2019} explains {share} of the variance of \u{2018}{name}\u{2019}, more than any other"
+            )
         }
         _ => format!("{name}: nothing that was varied explains it by itself"),
     }
@@ -181,17 +247,25 @@ fn n_columns(n: usize) -> usize {
 }
 
 fn draw_facets(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Facet]) {
-    let ends = parts.iter().map(|part| part.curve.ends()).flat_map(|AxisRange { low, high }| [low, high]);
+    let ends =
+        parts.iter().map(|part| part.curve.ends()).flat_map(|AxisRange { low, high }| [low, high]);
     let up = AxisRange::covering(ends, 0.0);
     let columns = n_columns(parts.len());
-    let wide = (room.right - room.left - panel::Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
+    let wide =
+        (room.right - room.left - panel::Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
     let pitch = (room.bottom - room.top) / parts.len().div_ceil(columns) as f64;
     for (idx, part) in parts.iter().enumerate() {
         let left = room.left + panel::Y_MARGIN + (idx % columns) as f64 * (wide + COLUMN_GAP);
         let top = room.top + (idx / columns) as f64 * pitch + TITLE_HEIGHT;
-        let frame = Frame { left, top, right: left + wide, bottom: top + pitch - TITLE_HEIGHT - ROW_GAP };
+        let frame =
+            Frame { left, top, right: left + wide, bottom: top + pitch - TITLE_HEIGHT - ROW_GAP };
         trend::label(canvas, (left, top - TITLE_HEIGHT + 2.0), &part.title, wide);
-        let look = CurveStyle { unit: seen.measure.unit, name: &part.x_axis_title, small: true, numbered: idx % columns == 0 };
+        let look = CurveStyle {
+            unit: seen.measure.unit,
+            name: &part.x_axis_title,
+            small: true,
+            numbered: idx % columns == 0,
+        };
         trend::draw(canvas, frame, &part.curve, &look, [part.curve.xs(0.04), up]);
     }
 }
