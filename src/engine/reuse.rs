@@ -47,13 +47,15 @@ macro_rules! emptied {
     ($old:ident as $kind:ident: $($list:ident),* $(; $($whole:ident),*)?) => {
         $crate::reuse::emptied!($old as $kind: $($list),*; $($($whole),*)?; ..$kind::default())
     };
-    ($old:ident as $kind:ident: $($list:ident),*; $($whole:ident),*; ..$rest:expr) => {
-        $kind {
+    ($old:ident as $kind:ident: $($list:ident),*; $($whole:ident),*; ..$rest:expr) => {{
+        #[allow(clippy::needless_update, reason = "there may be no rest")]
+        let new = $kind {
             $($list: $crate::reuse::ReusableBuffer::emptied(&mut $old.$list),)*
             $($whole: std::mem::take(&mut $old.$whole),)*
             ..$rest
-        }
-    };
+        };
+        new
+    }};
 }
 pub(crate) use emptied;
 
@@ -61,7 +63,6 @@ pub(crate) use emptied;
 macro_rules! reusable {
     ($kind:ident: $($list:ident),*) => {
         impl $crate::reuse::ReusableBuffer for $kind {
-            #[allow(clippy::needless_update, reason = "there may be no rest")]
             fn empty(&mut self) {
                 *self = $crate::reuse::emptied!(self as $kind: $($list),*);
             }

@@ -687,6 +687,7 @@ fn refused(name: &str, edit: (&str, &str), said: &str) {
 }
 
 #[test]
+#[expect(clippy::too_many_lines, reason = "a table of cases")]
 fn what_cannot_be_is_refused_in_its_place() {
     let late = format!("{VOTE}.late");
     for (name, path, value, said) in [

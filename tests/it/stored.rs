@@ -22,11 +22,10 @@ pub fn copy(from: &Path, to: &Path) {
     for entry in
         fs::read_dir(from).expect("the fixture is there").map(|entry| entry.expect("readable"))
     {
-        match entry.path().is_dir() {
-            true => copy(&entry.path(), &to.join(entry.file_name())),
-            false => {
-                drop(fs::copy(entry.path(), to.join(entry.file_name())).expect("it can be copied"))
-            }
+        if entry.path().is_dir() {
+            copy(&entry.path(), &to.join(entry.file_name()));
+        } else {
+            fs::copy(entry.path(), to.join(entry.file_name())).expect("it can be copied");
         }
     }
 }

@@ -131,9 +131,9 @@ fn only_its_own_folder_writes_a_part_of_the_world() {
         {
             let is_assignment = [" = ", " += ", " -= ", " *= ", " |= ", " &= ", " ^= "]
                 .iter()
-                .any(|sign| line.contains(sign));
+                .any(|sign| format!("{line} ").contains(sign));
             assert!(
-                !is_assignment || line.contains("_ = "),
+                !is_assignment || line.contains("_ ="),
                 "{}: `{line}` belongs in a method of the part",
                 path.display()
             );

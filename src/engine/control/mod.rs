@@ -11,6 +11,7 @@
 //! # Ok::<(), folkmoot_engine::scenario::Problems>(())
 //! ```
 
+mod caveats;
 mod delegation;
 #[doc(hidden)]
 pub mod flows;

@@ -179,8 +179,7 @@ mod tests {
             ),
         ] {
             let problems = Scenario::parse_with_tables("a", TEXT, &[], &[table])
-                .err()
-                .expect("the table is refused");
+                .expect_err("the table is refused");
             let is_expected = |problem: &Problem| {
                 problem.place().starts_with(place) && problem.message.contains(message)
             };

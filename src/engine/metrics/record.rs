@@ -55,7 +55,7 @@ pub struct Record<'s> {
     pub groups: Groups,
     /// Voting weight in the stage that matters most.
     pub weights: Weights,
-    /// How far the lead funder draws the course to itself.
+    /// How far the lead funder shifts the organisation's direction.
     pub pull: Pull,
     /// The moment after the last tick observed.
     pub now: Tick,

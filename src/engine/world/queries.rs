@@ -15,7 +15,6 @@ use folkmoot_base::units::{
 
 impl<'s> World<'s> {
     /// What this is a run of.
-
     pub fn scenario(&self) -> &'s Scenario {
         self.run.day_zero
     }

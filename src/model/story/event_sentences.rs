@@ -9,13 +9,11 @@ use super::change_conditions::the_group;
 use super::change_sentences::describe_reading;
 use super::control_sentences::describe_charge;
 use super::event_grouping::Moment;
-use super::minutes::change_of;
 use super::scene::Scene;
 use super::stage_outcome;
 use super::stage_tally::Tally;
-use super::words::{self, after, count, counted, few};
-use crate::event::{Ballot, Event, Outcome, Reason};
-use crate::scenario::Pays;
+use super::words::{self, count, counted, few};
+use crate::event::{Ballot, Event, Reason};
 use folkmoot_base::rules::{Asks, Ending, Stage};
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
 
@@ -321,72 +319,6 @@ impl Scene<'_> {
         )
     }
 
-    fn describe_submission(&self, p: ProposalId) -> String {
-        let table = self.world.proposals();
-        if let Some(aim) = self.motion_aim(p) {
-            let (who, name) =
-                (self.names.party(table.proposer()[p.idx()]), self.names.proposal(self.world, p));
-            let is_attack = table.adversary()[p.idx()] && change_of(self.world, p).is_some();
-            let who = if is_attack { format!("the adversary, through {who},") } else { who };
-            return format!("{who} brings a motion {aim} ({name}; {})", self.motion_merit(p));
-        }
-        let (source, at) = (self.names.source(self.world, p), p.idx());
-        let who = match source.pays {
-            Pays::Work(cell) if !table.adversary()[at] && source.own_body == source.body => {
-                format!("cell {}", self.cell_name(cell))
-            }
-            _ => self.names.party(table.proposer()[at]),
-        };
-        let what = match source.pays {
-            Pays::Work(cell) if source.own_body != source.body => {
-                format!(
-                    "asks for {} for a task of cell {}",
-                    self.names.fmt_money(table.cost()[at]),
-                    self.cell_name(cell)
-                )
-            }
-            Pays::Work(_) | Pays::AtOnce => {
-                format!("asks for {}", self.names.fmt_money(table.cost()[at]))
-            }
-            Pays::Budgets if source.refills.is_some() => {
-                format!("asks to refill a wallet with {}", self.names.fmt_money(table.cost()[at]))
-            }
-            Pays::Budgets => {
-                format!("asks for budgets of {}", self.names.fmt_money(table.cost()[at]))
-            }
-            Pays::Nothing => "makes a proposal".to_owned(),
-        };
-        let name = self.names.proposal(self.world, p);
-        if table.adversary()[at] {
-            let hollow = match table.diverted()[at] {
-                Money(0) => "; it only uses up attention".to_owned(),
-                part => format!(", of which {} would be diverted", self.names.fmt_money(part)),
-            };
-            return format!(
-                "the adversary, through {who}, {what}{hollow} ({name}, {})",
-                self.worth(p)
-            );
-        }
-        format!("{who} {what} ({name}, {})", self.worth(p))
-    }
-
-    /// What nobody inside knows: whether its first draft serves the purpose.
-    pub fn worth(&self, p: ProposalId) -> String {
-        describe_worth(self.world.proposals().first_worth()[p.idx()])
-    }
-
-    /// The same of its latest draft; `None` if no revision has changed that.
-    pub(super) fn revised_worth(&self, p: ProposalId) -> Option<String> {
-        let table = self.world.proposals();
-        Some(describe_worth(table.worth()[p.idx()])).filter(|revised| *revised != self.worth(p))
-    }
-
-    fn describe_revision(&self, p: ProposalId) -> String {
-        let worth =
-            self.revised_worth(p).map_or_else(String::new, |worth| format!(" (now {worth})"));
-        format!("it goes back to its proposer, who concedes half{worth}")
-    }
-
     fn describe_ballot(
         &self,
         p: ProposalId,
@@ -448,40 +380,6 @@ impl Scene<'_> {
     fn group_name(&self, group: GroupId) -> String {
         format!("all of {}", self.names.group(group))
     }
-
-    fn describe_outcome(&self, p: ProposalId, outcome: Outcome) -> String {
-        let after = self.time_since_submission(p);
-        if let Some(aim) = self.motion_aim(p) {
-            return format!("the motion {aim} is {} {after}", words::motion_outcome(outcome));
-        }
-        match outcome {
-            Outcome::Executed => match self.names.source(self.world, p).pays {
-                Pays::Work(_) => format!("it is accepted {after} and waits for its cell"),
-                Pays::Budgets => match self.names.source(self.world, p).refills {
-                    Some(body) => format!(
-                        "it is accepted {after} and refills the wallet of {}",
-                        self.names.body(body)
-                    ),
-                    None => format!("it is accepted {after} and fills the cells' budgets"),
-                },
-                Pays::AtOnce | Pays::Nothing => format!("it is carried out {after}"),
-            },
-            Outcome::Unfunded if self.is_over_limit(p) => {
-                format!("it is accepted {after}, but not paid")
-            }
-            Outcome::Unfunded => format!("it is accepted {after}, but there is no money for it"),
-            Outcome::Rejected => format!("it is rejected {after}"),
-            Outcome::Lapsed => format!("it lapses {after}"),
-            Outcome::Withdrawn if self.has_cell_closed(p) => format!("it is withdrawn {after}"),
-            Outcome::Withdrawn => format!("its proposer withdraws it {after}"),
-        }
-    }
-
-    /// Time since it was submitted.
-    fn time_since_submission(&self, p: ProposalId) -> String {
-        let submitted = self.world.proposals().submitted()[p.idx()];
-        after(self.names.scenario.clock, self.now.since(submitted))
-    }
 }
 
 fn describe_meeting(body: &str, present: u32, is_quorate: bool) -> String {
@@ -512,9 +410,4 @@ fn describe_ruling(
         (n, _) => format!(" by {}", counted(n, "judge")),
     };
     format!("the {noun} of {who} {are} {ruling}{by}")
-}
-
-fn describe_worth(worth: f64) -> String {
-    let word = if worth < 0.0 { "harmful" } else { "good" };
-    format!("{word}: worth {worth:.2} on the merit scale")
 }

@@ -31,6 +31,7 @@ mod minutes;
 mod names;
 mod narrator;
 mod power_scope;
+mod proposal_sentences;
 mod rule_summary;
 mod scene;
 mod stage_outcome;

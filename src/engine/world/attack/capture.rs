@@ -30,8 +30,8 @@ impl Attack {
             return;
         }
         let mut harm = false;
-        for at in 0..events.len() {
-            if let Event::Decided(proposal, outcome) = events[at] {
+        for event in events.iter() {
+            if let Event::Decided(proposal, outcome) = *event {
                 let row = proposal.idx();
                 let harmful =
                     decisions.proposals.adversary()[row] && decisions.proposals.worth()[row] < 0.0;

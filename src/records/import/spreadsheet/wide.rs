@@ -111,26 +111,25 @@ pub fn read(
         }
         Ok(())
     })?;
-    if let Some(first) = skipped.first() {
-        let [ignore, keep] = ["ignore", "keep"].map(|key| line(key, [first.as_str()]));
-        let weights = if role == Role::Proposal {
-            "`weight` names a column of weights"
-        } else {
-            "a row called `Shares` gives weights"
-        };
-        let hint = format!(
-            "under `[ballots]`, {ignore} confirms it, {keep} reads it as ballots, and {weights}"
-        );
-        draft.warn(
-            table.file,
-            &format!(
-                "leaving out what seems to be neither a motion nor a voter: {}",
-                listed(&skipped)
-            ),
-            &hint,
-        );
-    }
+    warn_of_skipped(table, &skipped, role, draft);
     Ok(true)
+}
+
+/// Names the rows and columns that were left out. `role`: what the headings name.
+fn warn_of_skipped(table: &Table, skipped: &[String], role: Role, draft: &mut Draft) {
+    let Some(first) = skipped.first() else { return };
+    let [ignore, keep] = ["ignore", "keep"].map(|key| line(key, [first.as_str()]));
+    let weights = if role == Role::Proposal {
+        "`weight` names a column of weights"
+    } else {
+        "a row called `Shares` gives weights"
+    };
+    let message =
+        format!("leaving out what seems to be neither a motion nor a voter: {}", listed(skipped));
+    let hint = format!(
+        "under `[ballots]`, {ignore} confirms it, {keep} reads it as ballots, and {weights}"
+    );
+    draft.warn(table.file, &message, &hint);
 }
 
 struct Sheet<'t> {
