@@ -11,6 +11,9 @@ pub mod math;
 
 pub mod random;
 
+#[doc(hidden)]
+pub mod sort;
+
 pub mod format;
 
 pub mod text;

@@ -12,6 +12,7 @@ use crate::fit::{
 use crate::record::{LeftOut, Record};
 use crate::scores::brier;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
+use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use folkmoot_model::scenario::Problems;
 use serde::Serialize;
@@ -218,7 +219,7 @@ fn compare(
         own / other.max(1e-12)
     });
     let mut ratios: Vec<f64> = resampled.collect();
-    ratios.sort_by(f64::total_cmp);
+    sort_numbers(&mut ratios);
     Comparison {
         score,
         ratio,

@@ -8,6 +8,7 @@ use crate::polls::PollResult;
 use crate::record::{LeftOut, Outcome, PollTerms, Proposal, Record};
 use crate::rule::Rules;
 use folkmoot_base::rules::turnout::next_usual;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Ratio;
 use folkmoot_model::scenario::Problems;
 use serde::Serialize;
@@ -211,7 +212,7 @@ pub fn recount(
         decisive,
     }));
     let rank = |voter: &DecisiveVoter| std::cmp::Reverse(voter.decisive[0].max(voter.decisive[1]));
-    decisive.sort_by(|one, other| (rank(one), &one.voter).cmp(&(rank(other), &other.voter)));
+    decisive.stable_sort_by(|one, other| (rank(one), &one.voter).cmp(&(rank(other), &other.voter)));
     let [reproduction, reproduction_of_incomplete] = reproductions;
     let passed =
         [0, 1].map(|rule| decisions.iter().filter(|decision| decision.counts[rule].passes).count());

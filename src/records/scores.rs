@@ -4,6 +4,8 @@
 //! Gneiting and Raftery, "Strictly Proper Scoring Rules, Prediction, and Estimation", JASA 102(477)
 //! (2007).
 
+use folkmoot_base::sort::sort_numbers;
+
 /// The ends of the central 80 % of a distribution.
 const INTERVAL: [f64; 2] = [0.1, 0.9];
 
@@ -19,7 +21,7 @@ pub struct Sample {
 impl Sample {
     pub fn new(values: impl Iterator<Item = f64>) -> Sample {
         let mut sorted: Vec<f64> = values.collect();
-        sorted.sort_by(f64::total_cmp);
+        sort_numbers(&mut sorted);
         let running = sorted.iter().scan(0.0, |sum, value| {
             *sum += value;
             Some(*sum)

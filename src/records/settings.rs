@@ -23,9 +23,9 @@ pub fn parse<T: DeserializeOwned>(name: &str, text: &str, hint: &str) -> Result<
         return Err(crate::invalid(name, "keys and their values", "none", hint));
     }
     let document = Document::parse(name, text)?;
-    let parsed = toml::from_str(text).map_err(|error| {
-        let problem = document.worded(&error, None);
-        Problem { hint: problem.hint.clone().or(Some(hint.to_owned())), ..problem }
+    let parsed = document.deserialize().map_err(|Problems(mut problems)| {
+        problems[0].hint.get_or_insert_with(|| hint.to_owned());
+        Problems(problems)
     })?;
     let doubt = ambiguity_warnings(&document).next();
     doubt.map_or(Ok(parsed), |doubt| {

@@ -1,5 +1,7 @@
 //! Holm's correction of p values for multiple comparisons.
 
+use crate::sort::StableSort;
+
 /// Holm's adjusted p values, in the order given.
 ///
 /// The probability that any true "no difference" gets a value at or below `x` is at most `x`,
@@ -11,7 +13,7 @@
 /// is multiplied by `m - k + 1`, and never falls below the one before.
 pub fn holm(values: &[f64]) -> Vec<f64> {
     let mut order: Vec<usize> = (0..values.len()).collect();
-    order.sort_by(|&a, &b| values[a].total_cmp(&values[b]).then(a.cmp(&b)));
+    order.stable_sort_by(|&a, &b| values[a].total_cmp(&values[b]).then(a.cmp(&b)));
     let mut adjusted = vec![0.0; values.len()];
     let mut least = 0.0_f64;
     for (rank, at) in order.into_iter().enumerate() {

@@ -3,6 +3,7 @@
 use folkmoot_base::power::Participants;
 use folkmoot_base::rules::Side;
 use folkmoot_base::rules::delegation::liquid::Passing;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, Weight};
 
 /// Leaves only the voters in a stage, each with the votes entrusted to it.
@@ -14,7 +15,7 @@ pub(super) fn delegate_votes(
     delegates: &[Option<PartyId>],
 ) {
     let seats = &mut stage.assembly.seats;
-    seats.sort_by_key(|(party, _)| *party);
+    seats.stable_sort_by_key(|(party, _)| *party);
     let seat_of =
         |delegate: PartyId| seats.binary_search_by_key(&delegate, |(party, _)| *party).ok();
     let next =

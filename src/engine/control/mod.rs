@@ -31,6 +31,7 @@ use crate::world::World;
 use folkmoot_base::power::{Acts, Compound, Estimate, PowerTable};
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_base::rules::{Route, Stage};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, PartyId, SourceId, StageId, Weight};
 use proposal_case::ProposalCase;
 use serde::Serialize;
@@ -185,7 +186,7 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
         }
         // Of the sources that share a procedure the first is analysed, and only one that pays shows
         // the limits.
-        sources.sort_by_key(|source| scenario.sources[source.idx()].pays == Pays::Nothing);
+        sources.stable_sort_by_key(|source| scenario.sources[source.idx()].pays == Pays::Nothing);
         let may_be_free =
             sources.iter().any(|source| scenario.sources[source.idx()].cost.median() <= 0.0);
         for band in bands(&kind.route)
@@ -197,7 +198,7 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
                     .iter()
                     .flat_map(|id| ProposalCase::new(sim.world(), *id, band).by_proposer()),
             );
-            cases.sort_by_key(ProposalCase::key);
+            cases.stable_sort_by_key(ProposalCase::key);
             cases.dedup_by_key(|case| case.key());
             all.extend(cases.iter().map(ProposalCase::analyse_procedure));
         }
@@ -210,7 +211,7 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
         let mut cases = Vec::from_iter(
             amendments.into_iter().map(|id| ProposalCase::of_motion(sim.world(), id).by_own_cell()),
         );
-        cases.sort_by_key(ProposalCase::key);
+        cases.stable_sort_by_key(ProposalCase::key);
         cases.dedup_by_key(|case| case.key());
         all.extend(cases.iter().map(ProposalCase::analyse_procedure));
     }

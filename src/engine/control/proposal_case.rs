@@ -9,6 +9,7 @@ use folkmoot_base::power::{Acts, Assembly, Compound, Participants, Seat, Seating
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Next, Route, Stage, Vote};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId, Weight};
 
 /// What is asked for, and by whom.
@@ -278,7 +279,7 @@ impl<'w> ProposalCase<'w> {
             stages.push((stage, participants.clone()));
             participants
         });
-        stages.sort_by_key(|(stage, _)| *stage);
+        stages.stable_sort_by_key(|(stage, _)| *stage);
         (stages, game)
     }
 

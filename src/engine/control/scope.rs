@@ -8,6 +8,7 @@ use super::request::Representation;
 use crate::engine::Simulation;
 use crate::scenario::Scenario;
 use crate::world::World;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::name;
 use folkmoot_base::units::{BodyId, KindId, SourceId};
 
@@ -58,7 +59,7 @@ impl Scope {
         let rate = |kind: KindId| {
             scenario.sources.iter().filter(|it| it.kind == kind).map(|it| it.per_day).sum::<f64>()
         };
-        kinds.sort_by(|one, other| rate(*other).total_cmp(&rate(*one)));
+        kinds.stable_sort_by(|one, other| rate(*other).total_cmp(&rate(*one)));
         for kind in kinds {
             // The kind that carries most weight is what the figure describes, except for those of
             // its proposals that pay nothing.
@@ -81,7 +82,7 @@ impl Scope {
         }
         let mut motions = Vec::from_iter((0..scenario.sources.len()).map(SourceId::at));
         motions.retain(|source| scenario.change_moved_by(*source).is_some());
-        motions.sort_by_key(|source| scenario.sources[source.idx()].kind);
+        motions.stable_sort_by_key(|source| scenario.sources[source.idx()].kind);
         motions.dedup_by_key(|source| scenario.sources[source.idx()].kind);
         let cases = Vec::from_iter(
             motions.into_iter().map(|source| ProposalCase::of_motion(world, source)),

@@ -4,6 +4,7 @@
 use crate::world::World;
 use folkmoot_base::power::ElectedSeats;
 use folkmoot_base::rules::election::Ballot;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Weight};
 use std::collections::BTreeMap;
 
@@ -86,7 +87,7 @@ impl StandIns {
                 n_vacant -= 1;
             }
         }
-        places.sort_by_key(|place| place.member);
+        places.stable_sort_by_key(|place| place.member);
         let first = parties.active().len()
             + self.elections.iter().map(|election| election.seats.len()).sum::<usize>();
         let mut seats = Vec::new();

@@ -3,6 +3,7 @@
 use crate::scenario::{Body, Length, Scenario};
 use crate::world::World;
 use folkmoot_base::rules::{Asks, Facts, GroupFacts, Side, Stage, Verdict};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, SourceId, StageId, Ticks, Weight};
 
 /// A stage as the proposals of one source meet it.
@@ -39,7 +40,7 @@ impl<'s> StageContext<'s> {
             .filter(|at| counts(SourceId::at(*at)))
             .flat_map(of_source)
             .collect();
-        all.sort_by_key(StageContext::key);
+        all.stable_sort_by_key(StageContext::key);
         all.dedup_by_key(|venue| venue.key());
         all
     }

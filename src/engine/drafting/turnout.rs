@@ -10,6 +10,7 @@ use crate::scenario::{Body, Length, Scenario, has_deadline};
 use folkmoot_base::format::percent;
 use folkmoot_base::rules::quorum::QuorumBase;
 use folkmoot_base::rules::{Asks, Defect, Flaw, Next, QuorumCheck, Stage};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::wilson;
 use folkmoot_base::units::{Money, Ratio, Ticks};
 
@@ -161,7 +162,7 @@ fn unmet_quorum_defect(
         return None;
     }
     let mut had: Vec<Ratio> = hurdles.iter().map(|hurdle| hurdle.had).collect();
-    had.sort_by(|one, other| one.value().total_cmp(&other.value()));
+    had.stable_sort_by(|one, other| one.value().total_cmp(&other.value()));
     let chance = match met {
         0 => format!("below {}", percent(wilson(0, n, 0.95)?.high.max(0.001))),
         _ => format!("of about {}", percent(met as f64 / n as f64)),

@@ -8,6 +8,7 @@ use crate::world::World;
 use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Defect, Electors, Federation, Flaw, Mechanism, Next, Verdict};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, SourceId, Weight, gcd};
 use std::cmp::Reverse;
 
@@ -26,7 +27,7 @@ pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     }
     let mut found = Vec::from_iter(weightless_group_defect(venue, body, &seats));
     // The best case: the heaviest are drawn, and the lightest proposes.
-    seats.sort_by_key(|(.., weight)| Reverse(*weight));
+    seats.stable_sort_by_key(|(.., weight)| Reverse(*weight));
     let n_seats =
         scenario.panel(stage, 0).map_or(seats.len(), |panel| seats.len().min(panel as usize));
     found.extend(mechanism_defects(venue, body, &seats[..n_seats]));

@@ -4,6 +4,7 @@ use super::quality::share_that;
 use super::{Better, History, Metric, Record, Topic, Unit, Value};
 use crate::event::Outcome;
 use crate::scenario::Pays;
+use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::units::share_of;
 
@@ -188,7 +189,7 @@ pub fn median(values: impl Iterator<Item = f64>) -> Option<f64> {
 
 fn sorted_values(values: impl Iterator<Item = f64>) -> Vec<f64> {
     let mut values: Vec<f64> = values.collect();
-    values.sort_by(f64::total_cmp);
+    sort_numbers(&mut values);
     values
 }
 

@@ -2,6 +2,7 @@
 
 use super::evolution::{BEGAN_DAY, own_changes};
 use crate::scenario::Scenario;
+use folkmoot_base::sort::StableSort;
 use serde::Serialize;
 
 /// The start of the id of a change's first day.
@@ -43,6 +44,6 @@ pub fn timeline(
     let mut milestones: Vec<Milestone> =
         changes.map(|(_, change)| milestone(&change.name)).collect();
     let day = |milestone: &Milestone| milestone.median_day.unwrap_or(f64::INFINITY);
-    milestones.sort_by(|one, other| day(one).total_cmp(&day(other)));
+    milestones.stable_sort_by(|one, other| day(one).total_cmp(&day(other)));
     milestones
 }

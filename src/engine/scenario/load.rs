@@ -7,6 +7,7 @@ use super::result_tables::Tables;
 use super::{NONE, Scenario, read, report, write};
 use crate::attack::Move;
 use crate::problem::{Problem, Problems, Severity};
+use folkmoot_base::sort::StableSort;
 use folkmoot_parser::defaults;
 use folkmoot_parser::load::{MemberTables, read_scenario};
 use folkmoot_parser::versions::{VersionFiles, freeze};
@@ -109,7 +110,7 @@ impl<'s> Template<'s> {
 /// In the order of the files, the scenario's first; what concerns a file as a whole comes before
 /// its lines.
 pub fn sort(problems: &mut [Problem], shown: &str) {
-    problems.sort_by_key(|problem| {
+    problems.stable_sort_by_key(|problem| {
         (
             report::is_note(problem),
             problem.file != shown,

@@ -3,11 +3,12 @@
 use super::distribution::DistributionSpec;
 use super::{default_days, work};
 use crate::attack::{Move, Pick};
+use crate::syntax::deserializer::from_node;
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use toml::de::{DeTable, ValueDeserializer};
+use toml::de::DeTable;
 
 /// An attacker who tries to capture the organisation.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
@@ -51,8 +52,7 @@ impl AdversaryFile {
         };
         let adversary = in_text(resolved)
             .or_else(|| in_text("adversary = { insiders = { seats = 0 }, plan = [] }"));
-        let read = adversary
-            .and_then(|node| AdversaryFile::deserialize(ValueDeserializer::from(node)).ok());
+        let read = adversary.and_then(|node| from_node(&node).ok());
         read.expect("what was written can be read")
     }
 

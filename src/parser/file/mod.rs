@@ -31,6 +31,7 @@ use crate::settings::{
     Audit, CaptureConditions, Feelings, Leverage, Participation, Prices, ProposedFile, Sanctions,
     TreasuryPolicy, Vigilance, default_days, default_percent, with_defaults,
 };
+use crate::syntax::deserializer::from_node;
 use folkmoot_base::rules::{Exit, Reputation};
 use folkmoot_base::units::{Point, Ratio};
 use schemars::{JsonSchema, Schema, SchemaGenerator};
@@ -193,8 +194,11 @@ impl ScenarioFile {
     /// Returns the file with another adversary, given as an inline table, or with none. `None` if
     /// the table cannot be read.
     pub fn with_adversary(&self, plan: Option<&str>) -> Option<ScenarioFile> {
-        let read = |plan| AdversaryFile::deserialize(toml::de::ValueDeserializer::parse(plan)?);
-        Some(ScenarioFile { adversary: plan.map(read).transpose().ok()?, ..self.clone() })
+        let adversary = match plan {
+            Some(plan) => Some(from_node(&toml::de::DeValue::parse(plan).ok()?).ok()?),
+            None => None,
+        };
+        Some(ScenarioFile { adversary, ..self.clone() })
     }
 }
 

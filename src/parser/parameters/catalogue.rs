@@ -6,6 +6,7 @@ use crate::file::archetype::Archetype;
 use crate::file::{Length, Rate};
 use crate::schema::{SCHEMA, Way, ways};
 use crate::syntax::document::{Node, entries};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::Threshold;
 use serde::{Deserialize, Serialize};
@@ -195,7 +196,7 @@ impl Term {
         for (key, value) in shape["properties"].as_object().into_iter().flatten() {
             self.settings.push(Term::from_schema(path, key, value, place(key).is_some()));
         }
-        self.settings.sort_by_key(|setting| place(&setting.name).unwrap_or(usize::MAX));
+        self.settings.stable_sort_by_key(|setting| place(&setting.name).unwrap_or(usize::MAX));
         self.details = description(shape);
         let required = self.settings.iter().filter(|setting| setting.required);
         inline_table(

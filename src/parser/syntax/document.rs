@@ -13,7 +13,9 @@ use crate::diagnostics::key_examples::{example, way_out, whole_words};
 use crate::diagnostics::syntax_hints::{SyntaxHint, syntax_hint};
 use crate::file::MECHANISMS;
 use crate::problem::{Problem, Problems};
+use crate::syntax::deserializer::from_node;
 use folkmoot_base::rules::Defect;
+use folkmoot_base::sort::StableSort;
 use std::borrow::Cow;
 use std::ops::Range;
 use toml::Spanned;
@@ -112,8 +114,18 @@ impl<'t> Document<'t> {
 
     /// A deserialiser's error as a problem; one without a span gets the given one.
     pub fn worded(&self, error: &toml::de::Error, otherwise: Option<Range<usize>>) -> Problem {
-        let (message, hint) = error_messages::reworded(error.message());
-        let span = error.span().or(otherwise);
+        self.reword(error.message(), error.span().or(otherwise))
+    }
+
+    /// Reads the whole document as one value.
+    #[doc(hidden)]
+    pub fn deserialize<T: serde::de::DeserializeOwned>(&self) -> Result<T, Problems> {
+        from_node(&Spanned::new(0..0, DeValue::Table(self.root.clone())))
+            .map_err(|error| self.reword(&error.message, error.span).into())
+    }
+
+    pub(crate) fn reword(&self, original: &str, span: Option<Range<usize>>) -> Problem {
+        let (message, hint) = error_messages::reworded(original);
         let mut path = span.as_ref().map_or_else(Vec::new, |span| self.key_path_at_span(span));
         path.extend(
             message.strip_prefix("missing key ").map(|key| key.trim_matches('`').to_owned()),
@@ -123,7 +135,7 @@ impl<'t> Document<'t> {
         // words of which some take a value.
         let sure = |hint: &String| {
             ["did you", "leave", "write `"].iter().any(|start| hint.starts_with(start))
-                || error.message().contains('\n')
+                || original.contains('\n')
         };
         let is_word = |example: &String| {
             message.starts_with("unknown word")
@@ -282,7 +294,7 @@ pub fn in_order<'n, 't>(
     table: &'n DeTable<'t>,
 ) -> impl Iterator<Item = (&'n Spanned<Cow<'t, str>>, &'n Node<'t>)> {
     let mut entries: Vec<_> = table.iter().collect();
-    entries.sort_by_key(|(key, _)| key.span().start);
+    entries.stable_sort_by_key(|(key, _)| key.span().start);
     entries.into_iter()
 }
 

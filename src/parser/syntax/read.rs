@@ -7,12 +7,13 @@ use crate::diagnostics::key_examples::example;
 use crate::file::{ByName, DecisionFile, ScenarioFile, StageFile};
 use crate::problem::{Problem, Problems, Severity};
 use crate::report;
+use crate::syntax::deserializer::from_node;
 use crate::syntax::document::{Document, MOST_STAGES, Node, entries, entry_around};
 use crate::syntax::set::{SECTIONS, SETTINGS};
 use serde::de::DeserializeOwned;
 use std::ops::Range;
 use toml::Spanned;
-use toml::de::{DeArray, DeTable, DeValue, ValueDeserializer};
+use toml::de::{DeArray, DeTable, DeValue};
 
 /// The format that this version reads.
 const SCHEMA_VERSION: u64 = 1;
@@ -193,7 +194,8 @@ impl<'d, 't> SectionReader<'d, 't> {
         // The stand-ins replace every required key, so reading fails only where it stopped at too
         // many errors.
         file.unwrap_or_else(|| {
-            toml::from_str(PLACEHOLDER_TOML).expect("the stand-in has every required key")
+            from_node(&Spanned::new(0..0, DeValue::Table(stand_in)))
+                .expect("the stand-in has every required key")
         })
     }
 
@@ -283,16 +285,17 @@ impl<'d, 't> SectionReader<'d, 't> {
         let mut removed: Vec<String> = Vec::new();
         let mut lost = false;
         while !self.is_error_list_full() {
-            let error = match T::deserialize(ValueDeserializer::from(rest.clone())) {
+            let error = match from_node(&rest) {
                 Ok(read) => return (!lost || !stand_in.is_empty()).then_some(read),
                 Err(error) => error,
             };
-            if removed.iter().any(|key| error.message() == format!("missing field `{key}`")) {
+            if removed.iter().any(|key| error.message == format!("missing field `{key}`")) {
                 return None;
             }
-            let problem = self.document.worded(&error, Some(span.clone()));
+            let problem =
+                self.document.reword(&error.message, error.span.clone().or(Some(span.clone())));
             self.add_problem(self.with_missing_key_hint(problem));
-            let around = error.span().filter(|error| *error != span);
+            let around = error.span.filter(|error| *error != span);
             let (key, _) = around
                 .as_ref()
                 .and_then(|error| entry_around(rest.get_ref().as_table()?, error))?;
@@ -300,7 +303,7 @@ impl<'d, 't> SectionReader<'d, 't> {
             let unknown = table
                 .get_key_value(key.as_str())
                 .is_some_and(|(key, _)| Some(key.span()) == around);
-            lost |= !(unknown && error.message().starts_with("unknown field"));
+            lost |= !(unknown && error.message.starts_with("unknown field"));
             table.remove(key.as_str());
             if let Some((needed, value)) = stand_in.get_key_value(key.as_str()) {
                 table.insert(needed.clone(), value.clone());

@@ -5,6 +5,7 @@ use crate::edits::ChangeSet;
 use crate::problem::Problem;
 use crate::syntax::document::{Document, split_path};
 use crate::versions::declared::{Declared, MAX_CHANGES};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::ChangeId;
 
 /// Versions that a scenario may have.
@@ -63,7 +64,7 @@ impl<'d> ChangeOrder<'d> {
     /// Returns the changes of a set in the order in which their edits apply.
     pub fn sorted(&self, set: ChangeSet) -> Vec<ChangeId> {
         let mut sorted: Vec<ChangeId> = set.iter().collect();
-        sorted.sort_by_key(|change| self.earlier[change.idx()].iter().count());
+        sorted.stable_sort_by_key(|change| self.earlier[change.idx()].iter().count());
         sorted
     }
 
@@ -104,7 +105,7 @@ impl<'d> ChangeOrder<'d> {
                 ]);
             }
         }
-        sets.sort_by_key(|set| set.iter().count());
+        sets.stable_sort_by_key(|set| set.iter().count());
         Ok(sets.split_off(1))
     }
 

@@ -6,6 +6,7 @@ use crate::invalid;
 use crate::record::{LeftOut, Proposal, Record};
 use crate::rule::Weights;
 use folkmoot_base::rules::weight::Curve;
+use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_model::scenario::Problems;
 use std::collections::BTreeMap;
 
@@ -83,7 +84,7 @@ pub fn classes<'r>(
     let threshold = |at: &usize| history[*at].terms.threshold.unwrap_or_default();
     let mut classes = Vec::new();
     for (kind, mut members) in by_kind {
-        members.sort_by_key(threshold);
+        members.stable_sort_by_key(threshold);
         let mut groups: Vec<&[usize]> =
             members.chunk_by(|one, other| threshold(one) == threshold(other)).collect();
         if groups.len() > MAX_THRESHOLDS {
@@ -110,7 +111,7 @@ pub fn period_days(history: &[Observed]) -> Option<f64> {
         .iter()
         .filter_map(|Observed { proposal, .. }| proposal.closes?.days_since(proposal.opens?));
     let mut days = Vec::from_iter(days.filter(|days| *days > 0.0));
-    days.sort_by(f64::total_cmp);
+    sort_numbers(&mut days);
     days.get(days.len() / 2).map(|days| days.round().clamp(1.0, 365.0))
 }
 

@@ -6,6 +6,7 @@ use crate::amount::Amount;
 use crate::ballot::Ballot;
 use crate::record::{ANONYMOUS, Proposal, Record};
 use crate::rule::Weights;
+use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_model::scenario::repeated;
 use std::borrow::Cow;
 
@@ -76,7 +77,7 @@ fn counted<'o>(observed: &'o Observed) -> impl Iterator<Item = (&'o Ballot, Amou
 
 fn sort_by_weight(members: &mut [Member]) {
     let size = |member: &Member| (member.weight, member.holding);
-    members.sort_by(|one, other| {
+    members.stable_sort_by(|one, other| {
         size(other)
             .partial_cmp(&size(one))
             .expect("weights are numbers")
@@ -305,7 +306,7 @@ fn share_anonymous_ballots(
     let largest_turnout = fullest.tally.n_ballots() as usize;
     let limit = largest_turnout.max(MAX_SECRET_VOTERS);
     let mut weights = Vec::from_iter(anonymous(fullest));
-    weights.sort_by(f64::total_cmp);
+    sort_numbers(&mut weights);
     let n_missing =
         n_members.unwrap_or(0).clamp(largest_turnout, limit).saturating_sub(members.len());
     members.extend((1..=n_missing).zip(weights.into_iter().cycle()).map(|(number, weight)| {

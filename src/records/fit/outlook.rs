@@ -6,6 +6,7 @@ use super::forecast::Request;
 use crate::amount::Amount;
 use crate::count::{Tally, Terms};
 use folkmoot_base::math;
+use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::units::Ratio;
 
 /// The engine runs at factors that lie `STEP` standard deviations apart, and at most `REACH` steps
@@ -40,7 +41,7 @@ impl Model<'_> {
         let factor = |e: f64| level * math::exp(prospect.spread * e);
         let nearest = |e: f64| factor((e / STEP).round().clamp(-REACH, REACH) * STEP);
         let mut scores = Vec::from_iter(normal_scores().take(prospect.draws));
-        scores.sort_by(f64::total_cmp);
+        sort_numbers(&mut scores);
         let strata = Vec::from_iter(
             scores.chunk_by(|one, other| nearest(*one).total_cmp(&nearest(*other)).is_eq()),
         );

@@ -14,6 +14,7 @@ use crate::amount::{Amount, PLACES};
 use crate::ballot::{Answer, Choice};
 use crate::moment::Moment;
 use crate::record::Proposal;
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Problem, Problems};
 use std::collections::BTreeSet;
 
@@ -204,6 +205,6 @@ fn in_order(proposals: Vec<Proposal>) -> Vec<Proposal> {
             .or(latest);
         (latest, proposal)
     }));
-    timed.sort_by_key(|(time, _)| *time);
+    timed.stable_sort_by_key(|(time, _)| *time);
     timed.into_iter().map(|(_, proposal)| proposal).collect()
 }

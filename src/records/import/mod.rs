@@ -34,6 +34,7 @@ use crate::rule::{Counts, Rules};
 use crate::table::{Content, Notation, Table, Writer, plain_name};
 use crate::{invalid, settings};
 use draft::Draft;
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::input::{Limit, decode, is_workbook};
 use folkmoot_model::scenario::{Problem, Problems, Severity, nearest_or_all};
 use mapping::Mapping;
@@ -307,7 +308,7 @@ fn files_in(folder: &Path, depth: usize) -> Result<Vec<PathBuf>, Problems> {
         |entry: &std::fs::DirEntry| !entry.file_name().to_string_lossy().starts_with(['.', '~']);
     let mut paths: Vec<PathBuf> =
         entries.flatten().filter(is_visible).map(|entry| entry.path()).collect();
-    paths.sort_by_key(|path| (path.as_os_str().len(), path.clone()));
+    paths.stable_sort_by_key(|path| (path.as_os_str().len(), path.clone()));
     let mut files = Vec::new();
     for path in paths {
         if path.is_dir() && depth < MAX_FOLDER_DEPTH && !Record::is_in(&path) {

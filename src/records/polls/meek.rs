@@ -6,6 +6,7 @@
 //! Shares have nine decimals and are rounded up.
 
 use crate::amount::Amount;
+use folkmoot_base::sort::StableSort;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -54,7 +55,7 @@ pub fn count(
     while count.elected.len() < seats && !continuing.is_empty() {
         votes = count.settled_votes();
         let (active, n_open) = (votes.iter().sum::<u128>(), seats - count.elected.len());
-        continuing.sort_by_key(|at| (Reverse(votes[*at]), Reverse(*at)));
+        continuing.stable_sort_by_key(|at| (Reverse(votes[*at]), Reverse(*at)));
         let n_above_quota =
             continuing.iter().filter(|at| votes[**at] * (count.seats + 1) > active).count();
         let n_elected =

@@ -10,6 +10,7 @@ use crate::invalid;
 use crate::method::Method;
 use crate::record::{PollTerms, Proposal};
 use crate::rule::{Keys, Ranked, Rules};
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::Problems;
 use scores::Ballots;
 use std::cmp::Reverse;
@@ -185,7 +186,7 @@ pub fn count(
     // A tie decides what else fits a budget, so it is broken as the source broke it.
     let funded =
         BTreeSet::from_iter(proposal.stated_winners.iter().filter(|_| terms.budget.is_some()));
-    scores.sort_by_key(|(option, score)| (Reverse(*score), !funded.contains(option)));
+    scores.stable_sort_by_key(|(option, score)| (Reverse(*score), !funded.contains(option)));
     let eligible = &scores
         [..scores.partition_point(|(_, score)| *score >= terms.min_score.unwrap_or_default())];
     let n_places = terms.seats.map_or(eligible.len(), |_| seats.min(eligible.len()));

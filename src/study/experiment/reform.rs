@@ -14,6 +14,7 @@ use super::tornado::LEVEL;
 use crate::error::Error;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
 use crate::stress::{Amendment, single_changes};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Paired};
 use folkmoot_model::metrics::{Better, Column};
 use folkmoot_model::scenario::Scenario;
@@ -151,7 +152,7 @@ fn rank_changes(
     chosen.retain(|at| !stalls[*at]);
     let mut n_stalling = changes.len() - chosen.len();
     chosen.retain(|at| screening[*at].goal_improvement(goal) > 0.0);
-    chosen.sort_by(|a, b| {
+    chosen.stable_sort_by(|a, b| {
         screening[*b].goal_improvement(goal).total_cmp(&screening[*a].goal_improvement(goal))
     });
     // Adjacent changes with identical effects, or of the same parameter, count as one finalist.
@@ -167,7 +168,7 @@ fn rank_changes(
         .filter_map(|(one, stalls)| (!stalls).then_some(one))
         .collect();
     n_stalling += chosen.len() - finalists.len();
-    finalists.sort_by(|a, b| {
+    finalists.stable_sort_by(|a, b| {
         b.helps()
             .cmp(&a.helps())
             .then(b.goal_improvement(goal).total_cmp(&a.goal_improvement(goal)))

@@ -17,6 +17,7 @@ use super::replicates::Replicates;
 use super::scenario_files::{self, ScenarioFile};
 use super::section::{Section, read_section};
 use super::value::{Value, value};
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::input::read_toml;
 use folkmoot_model::scenario::{
     Document, Length, NONE, Node, Problem, Problems, Seed, Severity, ambiguity_warnings, entries,
@@ -209,7 +210,7 @@ impl<'t> Experiment<'t> {
         let mut edits: Vec<(String, String)> =
             fixed.chain(varied.skip(usize::from(self.levers.lists_scenarios))).collect();
         // What is taken out goes last: other axes may speak of its parts.
-        edits.sort_by_key(|(_, text)| text.trim_matches('"') == NONE);
+        edits.stable_sort_by_key(|(_, text)| text.trim_matches('"') == NONE);
         let seed = of_world
             .or(self.top.seed.map(|seed| seed.0))
             .map(|seed| ("seed".to_owned(), seed_as_toml(seed)));

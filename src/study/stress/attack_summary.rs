@@ -5,6 +5,7 @@ use super::plan_evaluator::under_attack;
 use super::successive_halving::{Idea, Search, is_alone, usual_way};
 use super::{Goal, Halt, Plan};
 use crate::runs::variants::Variant;
+use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::{self, Kind, quantile};
 use folkmoot_base::units::{Money, Ticks};
 use folkmoot_model::attack::Move;
@@ -137,7 +138,7 @@ impl Search<'_, '_> {
             let mut days = all(&|episode| {
                 of(episode).map_or(f64::INFINITY, |tick| self.rules.clock.days(Ticks(tick)))
             });
-            days.sort_by(f64::total_cmp);
+            sort_numbers(&mut days);
             quantile(&days, 0.5).filter(|day| day.is_finite())
         };
         let doubters = || {
@@ -149,7 +150,7 @@ impl Search<'_, '_> {
         let first_to_doubt = (0..self.rules.groups.len())
             .max_by_key(|group| doubters().filter(|own| own == group).count());
         let mut harmful: Vec<usize> = (0..damage.len()).filter(|run| damage[*run] > 0.0).collect();
-        harmful.sort_by(|one, other| damage[*one].total_cmp(&damage[*other]));
+        harmful.stable_sort_by(|one, other| damage[*one].total_cmp(&damage[*other]));
         let first_theft_day = day(|episode| episode.first_theft);
         let is_on_time = |run: &&usize| {
             episodes[**run].first_theft.map(|tick| self.rules.clock.days(Ticks(tick)))

@@ -7,6 +7,7 @@ use super::{Goal, Plan, SearchOptions, two_digits};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Decider, Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, Ratio, Weight};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{
@@ -376,7 +377,7 @@ fn build_target(
     let ends = kind.route.iter().filter_map(|stage| Some((stage.guard.cost_at_most?, None)));
     let mut limits: Vec<_> =
         begins.chain(ends).filter(|(limit, _)| *limit > Money(0) && *limit < funds).collect();
-    limits.sort_by_key(|(limit, _)| *limit);
+    limits.stable_sort_by_key(|(limit, _)| *limit);
     limits.dedup_by_key(|(limit, _)| *limit);
     let count = kind.admission.holding.is_some()
         || kind.route.iter().any(|stage| stage.mechanism.weighting().basis.reads(Measure::Tokens));

@@ -9,6 +9,7 @@ use folkmoot_base::power::passes;
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Asks, Count, Facts, GameForm, Side, Stage, Verdict, Weighting};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{Money, SourceId, StageId, Ticks, Weight};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
@@ -62,7 +63,7 @@ pub fn bounds(scenario: &Scenario) -> Vec<StageBound> {
             }
         }
     }
-    all.sort_by_key(|bound| scenario.kinds.iter().position(|kind| kind.name == bound.kind));
+    all.stable_sort_by_key(|bound| scenario.kinds.iter().position(|kind| kind.name == bound.kind));
     all
 }
 
@@ -139,7 +140,7 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
         holders.map(|(_, party, weight)| (weight, world.price_of_insider(party).major())).collect();
     let votes_per_price =
         |(weight, price): &(Weight, f64)| weight.votes() / price.max(Money(1).major());
-    seats.sort_by(|one, other| votes_per_price(other).total_cmp(&votes_per_price(one)));
+    seats.stable_sort_by(|one, other| votes_per_price(other).total_cmp(&votes_per_price(one)));
     let (mut side, mut price) = (Side::default(), 0.0);
     while !is_enough(side) {
         let (weight, own) = seats.get(side.seats as usize)?;

@@ -19,6 +19,7 @@ use super::plan_evaluator::{PlanEvaluator, under_attack};
 use super::plan_parameters::two_digits;
 use super::successive_halving::{Contender, FIRST_REPLICATE, Objective, Search};
 use super::{Halt, Plan, SearchOptions, Vulnerabilities, contender_plans};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
@@ -161,12 +162,12 @@ pub(super) fn truncate_candidates(field: &mut Vec<Candidate>, most: usize, alike
 }
 
 fn sort_by_benefit(mut changes: Vec<Remedy>) -> Vec<Remedy> {
-    changes.sort_by(|one, other| other.relief.mean.total_cmp(&one.relief.mean));
+    changes.stable_sort_by(|one, other| other.relief.mean.total_cmp(&one.relief.mean));
     let rivals = changes
         .iter()
         .take_while(|one| one.helps() && one.relief.mean > changes[0].relief.mean - MIN_RELIEF)
         .count();
-    changes[..rivals].sort_by(|one, other| {
+    changes[..rivals].stable_sort_by(|one, other| {
         one.burden.tie_break_cost().total_cmp(&other.burden.tie_break_cost())
     });
     changes
@@ -202,7 +203,9 @@ impl MitigationSearch<'_, '_> {
         let mut field: Vec<_> = burdens[1..].iter().zip(field).collect();
         let mut verdicts = are_acceptable.into_iter().skip(1);
         field.retain(|_| verdicts.next() == Some(true));
-        field.sort_by(|one, other| one.0.tie_break_cost().total_cmp(&other.0.tie_break_cost()));
+        field.stable_sort_by(|one, other| {
+            one.0.tie_break_cost().total_cmp(&other.0.tie_break_cost())
+        });
         Ok(field.into_iter().map(|(_, candidate)| candidate).collect())
     }
 
@@ -273,7 +276,7 @@ impl MitigationSearch<'_, '_> {
                 *top_plans = contender_plans(&ranking).into_iter().next();
             }
         }
-        field.sort_by(|one, other| one.adversary_score.total_cmp(&other.adversary_score));
+        field.stable_sort_by(|one, other| one.adversary_score.total_cmp(&other.adversary_score));
         Ok(())
     }
 

@@ -41,6 +41,7 @@ pub use plan_evaluator::{JournalEntry, PlanEvaluator, under_attack};
 pub use plan_parameters::two_digits;
 
 use crate::error::{Error, refusal};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
 use folkmoot_model::attack::{MOVES, Move};
 use folkmoot_model::engine::Simulation;
@@ -228,7 +229,7 @@ pub fn holes_with_preview(
     holes.extend(
         surprise.filter(|one| holes.iter().all(|hole| hole.gain.high < one.gain.low)).cloned(),
     );
-    holes.sort_by(|one, other| other.gain.mean.total_cmp(&one.gain.mean));
+    holes.stable_sort_by(|one, other| other.gain.mean.total_cmp(&one.gain.mean));
     let least_price = |of: fn(&Attack) -> f64| {
         let all = spare().chain(&holes).filter(|attack| of(attack) > 0.0);
         all.min_by(|one, other| {

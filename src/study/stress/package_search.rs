@@ -13,6 +13,7 @@ use super::mitigations::Remedy;
 use super::plan_evaluator::under_attack;
 use super::successive_halving::{Objective, Search};
 use super::{Halt, controls};
+use folkmoot_base::sort::StableSort;
 use std::collections::BTreeSet;
 
 /// Packages of one size that are extended.
@@ -62,7 +63,8 @@ impl MitigationSearch<'_, '_> {
             self.sift_packages(&mut field, runs / 4)?;
             field.truncate(2 * N_SHORTLISTED);
             let mut field = self.drop_burdensome(unchanged, field)?;
-            field.sort_by(|one, other| one.adversary_score.total_cmp(&other.adversary_score));
+            field
+                .stable_sort_by(|one, other| one.adversary_score.total_cmp(&other.adversary_score));
             field.truncate(N_SHORTLISTED);
             for round in ["first", "second"] {
                 let (step, n) = (format!("{round} answers to {size}"), field.len().min(BEAM_WIDTH));
@@ -156,7 +158,7 @@ impl MitigationSearch<'_, '_> {
             *adversary_score +=
                 ranking.first().map_or(0.0, |first| EXPOSURE_WEIGHT * search.score(first));
         }
-        field.sort_by(|one, other| one.adversary_score.total_cmp(&other.adversary_score));
+        field.stable_sort_by(|one, other| one.adversary_score.total_cmp(&other.adversary_score));
         Ok(())
     }
 
@@ -174,7 +176,7 @@ impl MitigationSearch<'_, '_> {
             let ranking = search.run_round(leaders, (each / 2).max(6))?;
             *adversary_score = ranking.first().map_or(0.0, |first| search.score(first));
         }
-        field.sort_by(|one, other| one.adversary_score.total_cmp(&other.adversary_score));
+        field.stable_sort_by(|one, other| one.adversary_score.total_cmp(&other.adversary_score));
         Ok(())
     }
 }

@@ -9,6 +9,7 @@ use super::plan_parameters::Scaler;
 use super::{Goal, Plan, SearchOptions};
 use folkmoot_base::math;
 use folkmoot_base::random::Stream;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{
@@ -448,7 +449,7 @@ impl Space {
 
     /// People and votes are won before anything is asked for.
     fn build_plan(&self, surface: &AttackSurface, seats: u32, mut moves: Vec<Move>) -> Plan {
-        moves.sort_by_key(|step| step.role());
+        moves.stable_sort_by_key(|step| step.role());
         let pick = surface.pick.filter(|_| seats < surface.members);
         let (group, office) = (surface.group.clone(), surface.office.clone());
         let insiders = InsidersFile {

@@ -20,6 +20,7 @@
 use super::plan_space::Space;
 use super::successive_halving::{Contender, Objective, Search, best_per_idea, select_survivors};
 use super::{Halt, Plan};
+use folkmoot_base::sort::StableSort;
 use std::collections::BTreeSet;
 
 /// Ideas that are refined, round by round: with few runs, and with many.
@@ -237,7 +238,7 @@ impl Search<'_, '_> {
             ((self.score(&one) <= 0.0, front), one)
         };
         let mut places: Vec<_> = self.ranking(field).into_iter().map(place).collect();
-        places.sort_by_key(|(place, _)| *place);
+        places.stable_sort_by_key(|(place, _)| *place);
         places.into_iter().map(|(_, one)| one).collect()
     }
 

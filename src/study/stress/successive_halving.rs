@@ -13,6 +13,7 @@ use super::plan_space::Space;
 use super::{Goal, Halt, Plan, SearchOptions};
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::attack::{Move, Role, recruit::Recruit};
 use folkmoot_model::scenario::Scenario;
 use std::collections::{BTreeMap, BTreeSet};
@@ -304,7 +305,7 @@ impl<'s, 'a> Search<'s, 'a> {
             .filter(|one| !one.episodes.is_empty())
             .map(|one| (self.score(&one), one))
             .collect();
-        scores.sort_by(|one, other| other.0.total_cmp(&one.0));
+        scores.stable_sort_by(|one, other| other.0.total_cmp(&one.0));
         scores.into_iter().map(|(_, contender)| contender).collect()
     }
 

@@ -2,6 +2,7 @@
 //! possible.
 
 use crate::plan::Role;
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Scale, quantity};
 use std::collections::BTreeSet;
 
@@ -46,7 +47,7 @@ impl Axis {
         });
         if let Levels::Numbers(..) = &levels {
             let number = |cell: &&str| quantity(cell).map_or(0.0, |(_, number)| number);
-            distinct.sort_by(|a, b| number(a).total_cmp(&number(b)));
+            distinct.stable_sort_by(|a, b| number(a).total_cmp(&number(b)));
         }
         Axis {
             path: path.to_owned(),

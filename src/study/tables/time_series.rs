@@ -4,6 +4,7 @@ use super::read::{self, CsvTable, number};
 use super::{Settings, Tables};
 use crate::error::Error;
 use crate::folder::{Date, SERIES};
+use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{mean, quantile};
 use std::collections::BTreeMap;
 
@@ -93,7 +94,7 @@ fn setting_series(settings: &Settings, setting: usize, points: &[Vec<Date>]) -> 
         }
         let mut means: Vec<f64> = worlds.values().filter_map(|values| mean(values)).collect();
         let middle = mean(&means);
-        means.sort_by(f64::total_cmp);
+        sort_numbers(&mut means);
         // Of one world the settings of other levers are averaged over, which says nothing of how
         // runs spread.
         let spread = |p: f64| quantile(&means, p).filter(|_| settings.over == super::Over::Worlds);

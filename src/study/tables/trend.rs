@@ -3,6 +3,7 @@
 
 use super::{Axis, Levels, Tables};
 use crate::folder::LEVEL;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Summary, mean};
 use folkmoot_model::scenario::Scale;
 
@@ -31,7 +32,7 @@ pub fn course(tables: &Tables, axis: &Axis, values: &[Option<f64>], kind: Kind) 
         .enumerate()
         .filter_map(|(point, mean)| Some((place(point), (*mean)?)))
         .collect();
-    dots.sort_by(|a, b| a.0.total_cmp(&b.0));
+    dots.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
     let groups = if axis.cells.len() <= MAX_DISTINCT || !axis.is_numeric() {
         by_x(&dots)
     } else {

@@ -1,5 +1,6 @@
 //! The content of a TOML text without its layout, and the differences between two such contents.
 
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Document, Node, Problems, split_path};
 use toml::de::{DeTable, DeValue};
 
@@ -29,7 +30,7 @@ impl Tree {
     /// Converts a table whose spans point into `source`.
     pub(super) fn of_table(table: &DeTable, source: &str) -> Tree {
         let mut entries = Vec::from_iter(table);
-        entries.sort_by_key(|(key, _)| key.span().start);
+        entries.stable_sort_by_key(|(key, _)| key.span().start);
         Tree::Table(
             entries
                 .into_iter()

@@ -4,6 +4,7 @@
 use super::values::{display, example, form, has_short_form, names, option_example, term_at};
 use crate::edit::{Tree, join, quoted};
 use crate::session::Pair;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::{Basis, MECHANISMS, Scenario, Term, number, split_path};
 use serde::{Deserialize, Serialize};
@@ -151,7 +152,7 @@ impl<'p> Form<'p> {
             || !controls.iter().any(|it| it.is_common && it.path != path);
         let is_unused =
             |path: &str| self.pair.sides.iter().all(|side| side.resolved.at(path).is_none());
-        controls.sort_by_key(|it| {
+        controls.stable_sort_by_key(|it| {
             (!it.is_common, it.is_common.then(|| (is_unused(&it.path), it.has_assumed_default)))
         });
         controls.iter_mut().enumerate().for_each(|(at, control)| {
@@ -415,7 +416,7 @@ impl<'p> Form<'p> {
             .filter_map(|text| Some((number(text)?, text)))
             .collect();
         let are_equal = |one: f64, other: f64| (one - other).abs() < 1e-9;
-        stops.sort_by(|one, other| one.0.total_cmp(&other.0));
+        stops.stable_sort_by(|one, other| one.0.total_cmp(&other.0));
         stops.dedup_by(|one, other| are_equal(one.0, other.0));
         let stop = |(size, text): (f64, &str)| {
             self.choice(text.to_owned(), text.to_owned(), path, |tree| {

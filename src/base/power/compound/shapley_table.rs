@@ -4,6 +4,7 @@
 use super::{RequestGame, add_votes};
 use crate::math;
 use crate::rules::Side;
+use crate::sort::StableSort;
 use crate::units::Weight;
 use std::cmp::Reverse;
 
@@ -30,7 +31,7 @@ pub(super) fn count_shapley(
     by_class: &mut [f64],
 ) {
     // Heavy players first: they decide whole blocks of the table.
-    classes.sort_by_key(|class| Reverse(&game.votes[class.first]));
+    classes.stable_sort_by_key(|class| Reverse(&game.votes[class.first]));
     let alone = table(game, &classes, None);
     let helped = outsiders.map(|outsiders| table(game, &classes, Some(outsiders)));
     let helped = helped.as_ref().unwrap_or(&alone);

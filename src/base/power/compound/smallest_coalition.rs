@@ -9,6 +9,7 @@ use super::{Compound, add_tallies, subtract_tallies};
 use crate::power::Acts;
 use crate::rules::Side;
 use crate::rules::quorum::least;
+use crate::sort::StableSort;
 use crate::units::PartyId;
 use std::cmp::Reverse;
 
@@ -92,7 +93,7 @@ impl Compound {
                 .all(|less| self.votes[one].iter().any(|more| more.0 == less.0 && more.1 >= less.1))
         };
         let mut players: Vec<usize> = (0..self.votes.len()).collect();
-        players.sort_by_key(|player| Reverse(&self.votes[*player]));
+        players.stable_sort_by_key(|player| Reverse(&self.votes[*player]));
         let mut chains: Vec<DominanceChain> = Vec::new();
         for player in players {
             let fits = |chain: &DominanceChain| {
@@ -112,7 +113,7 @@ impl Compound {
             tallies.push(add_tallies(&tallies[players.len()], &self.tally_players([player])));
             players.push(player);
         }
-        chains.sort_by_key(|chain| chain.players.len());
+        chains.stable_sort_by_key(|chain| chain.players.len());
         Some(chains)
     }
 }

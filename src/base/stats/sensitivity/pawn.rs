@@ -1,5 +1,6 @@
 //! PAWN: how far an input moves the distribution of the outcome, whatever its shape.
 
+use crate::sort::{StableSort, sort_numbers};
 use crate::stats::{mean, quantile};
 
 /// Rows in a slice at least, and slices at most.
@@ -12,7 +13,7 @@ const MAX_SLICES: usize = 10;
 /// belonging to the slice above.
 pub fn slices(values: &[f64]) -> Vec<usize> {
     let mut sorted = values.to_vec();
-    sorted.sort_by(f64::total_cmp);
+    sort_numbers(&mut sorted);
     let mut cuts = sorted.clone();
     cuts.dedup_by(|a, b| a.total_cmp(b).is_eq());
     let most = (values.len() / MIN_ROWS_PER_SLICE).clamp(2, MAX_SLICES);
@@ -27,7 +28,7 @@ pub fn slices(values: &[f64]) -> Vec<usize> {
 /// The rows in order of their outcome, those with the same outcome together.
 pub fn steps(outcomes: &[f64]) -> Vec<Vec<usize>> {
     let mut order: Vec<usize> = (0..outcomes.len()).collect();
-    order.sort_by(|a, b| outcomes[*a].total_cmp(&outcomes[*b]));
+    order.stable_sort_by(|a, b| outcomes[*a].total_cmp(&outcomes[*b]));
     order
         .chunk_by(|a, b| outcomes[*a].total_cmp(&outcomes[*b]).is_eq())
         .map(<[usize]>::to_vec)

@@ -5,6 +5,7 @@
 use super::{ALPHA_LEVEL, Cell, Luck, Z_95};
 use crate::math;
 use crate::random::{Key, Purpose, Stream};
+use crate::sort::sort_numbers;
 use crate::stats::{Crossing, mean, quantile, sd, student_quantile};
 
 /// Resamples of an estimate, and shuffles for a floor.
@@ -101,7 +102,7 @@ const MIN_VALID_RESAMPLES: usize = 100;
 pub fn middle(mut values: Vec<f64>, n: usize) -> Option<(f64, f64)> {
     let freedom = n as f64 - 1.0;
     let tail = math::normal_cdf(-student_quantile(0.95, freedom) * math::sqrt(n as f64 / freedom));
-    values.sort_by(f64::total_cmp);
+    sort_numbers(&mut values);
     (values.len() >= MIN_VALID_RESAMPLES)
         .then(|| quantile(&values, tail).zip(quantile(&values, 1.0 - tail)))
         .flatten()
@@ -132,7 +133,7 @@ pub fn floors(shuffles: &[Vec<f64>], level: f64) -> Vec<Option<f64>> {
         let far = values.iter().map(|value| if sd > 0.0 { (value - mean) / sd } else { 0.0 });
         largest.iter_mut().zip(far).for_each(|(largest, far)| *largest = largest.max(far));
     }
-    largest.sort_by(f64::total_cmp);
+    sort_numbers(&mut largest);
     let far = quantile(&largest, level);
     scales
         .into_iter()

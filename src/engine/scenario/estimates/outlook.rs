@@ -2,6 +2,7 @@
 
 use crate::scenario::expected_merit::submitted_by;
 use crate::scenario::{ChangeSet, Effect, Group, Movement, Pays, Scenario, Source};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, Ticks};
 
 /// Days in a month, as scenario files count them.
@@ -220,7 +221,7 @@ impl Scenario {
         let id = self.groups.iter().position(|other| other.name == group.name).map(GroupId::at);
         let mut arrivals =
             id.map_or_else(Vec::new, |id| self.arrivals(id, &self.earliest_starts()));
-        arrivals.sort_by_key(|(at, _)| *at);
+        arrivals.stable_sort_by_key(|(at, _)| *at);
         let mut pledges = group.members.iter().map(|member| member.pledge.unwrap_or(mean));
         let brought = arrivals.iter().map(|&(at, count)| {
             let listed: Vec<f64> = pledges.by_ref().take(count as usize).collect();

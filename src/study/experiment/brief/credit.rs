@@ -5,6 +5,7 @@
 use super::criterion::Criterion;
 use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Exit;
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Dues, Group, Income, Pays, Scenario, Tranches};
 
 /// Meetings hardly ever reach their quorum if more than this share of them miss it.
@@ -76,7 +77,7 @@ impl Funding {
             Pledges { count: group.count, each: group.pledge, listed, tranches: group.tranches }
         };
         let mut pledges = Vec::from_iter(scenario.groups.iter().filter(gives).map(pledges));
-        pledges.sort_by(|one, other| {
+        pledges.stable_sort_by(|one, other| {
             one.each.median().total_cmp(&other.each.median()).then(one.count.cmp(&other.count))
         });
         let mut terms = Vec::from_iter(scenario.all_versions().map(|(.., rules)| {
@@ -89,7 +90,7 @@ impl Funding {
             .iter()
             .filter(|it| it.per_day > 0.0 && matches!(it.pays, Pays::Work(_) | Pays::AtOnce));
         let mut requests = Vec::from_iter(paying.map(|source| (source.per_day, source.cost)));
-        requests.sort_by(|one, other| {
+        requests.stable_sort_by(|one, other| {
             one.0.total_cmp(&other.0).then(one.1.median().total_cmp(&other.1.median()))
         });
         Funding { pledges, terms, requests }

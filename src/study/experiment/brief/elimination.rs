@@ -5,6 +5,7 @@
 use super::credit::{Evidence, Funding, hardly_ever_has_quorum};
 use super::criterion::{Criterion, EveryValue};
 use super::priority::Priorities;
+use folkmoot_base::sort::StableSort;
 
 /// A rule set does not work if it delivers less than this share of the best positive value.
 const MIN_VALUE_SHARE: f64 = 0.5;
@@ -62,7 +63,7 @@ pub(super) fn eliminate(
     {
         let mut ranked: Vec<(usize, f64)> =
             shortlist.sets.iter().filter_map(|set| Some((*set, cost(row, *set)?))).collect();
-        ranked.sort_by(|one, other| one.1.total_cmp(&other.1));
+        ranked.stable_sort_by(|one, other| one.1.total_cmp(&other.1));
         let is_beaten = |(set, own): (usize, f64), (leader, least): (usize, f64)| {
             let is_worse = match row {
                 Criterion::Quorum => hardly_ever_has_quorum(Some(own)),

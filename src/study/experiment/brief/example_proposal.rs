@@ -5,6 +5,7 @@ use super::BriefRequest;
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, Worker};
 use folkmoot_base::rules::route::{Ending, Stage};
+use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::units::{Money, ProposalId, Tick};
 use folkmoot_model::event::{Event, Outcome};
 use folkmoot_model::scenario::{Body, Scenario};
@@ -146,7 +147,7 @@ fn most_typical_attempt(found: Vec<Attempt>, fates: &[Vec<bool>]) -> Option<Atte
     let alike: Vec<&Attempt> = alike().filter(|attempt| comes_out(attempt) == mostly).collect();
     let median = |set: usize| {
         let mut days: Vec<f64> = alike.iter().map(|attempt| attempt.ends[set].days).collect();
-        days.sort_by(f64::total_cmp);
+        sort_numbers(&mut days);
         days[days.len() / 2]
     };
     let medians: Vec<f64> = (0..usual.len()).map(median).collect();

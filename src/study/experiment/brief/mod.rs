@@ -43,6 +43,7 @@ use crate::error::Error;
 use crate::runs::Pool;
 use crate::runs::variants::{Halt, unless_interrupted};
 use assumptions::{Assumption, questions};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::Paired;
 use folkmoot_model::scenario::{Parameter, Scenario};
 use screening::Screening;
@@ -249,8 +250,9 @@ fn analyse_rule_sets(
         reversals.extend(find_reversal(question, inquiry.steps.clone(), best));
         asked.push(inquiry);
     }
-    reversals
-        .sort_by(|(a, _), (b, _)| a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake)));
+    reversals.stable_sort_by(|(a, _), (b, _)| {
+        a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake))
+    });
     let sought = reversals
         .iter()
         .enumerate()

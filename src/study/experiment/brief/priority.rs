@@ -3,6 +3,7 @@
 
 use super::criterion::Criterion;
 use crate::error::{Error, refusal};
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::nearest_or_all;
 use serde::Serialize;
 use std::path::Path;
@@ -117,7 +118,7 @@ impl Priorities {
     /// Returns the order with `first` moved to the front.
     #[must_use]
     pub fn with_first(mut self, first: Priority) -> Priorities {
-        self.0.sort_by_key(|priority| *priority != first);
+        self.0.stable_sort_by_key(|priority| *priority != first);
         self
     }
 

@@ -6,6 +6,7 @@ use super::trials::{PowerDetail, TrialRunner, Trials};
 use super::{BriefRequest, DecisiveAssumption, MAX_ANSWER_REPLICATES, bounds};
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::{Halt, Variant};
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Parameter, Scenario};
 use folkmoot_model::story::rules;
 
@@ -54,7 +55,7 @@ pub(super) fn find_best(
             ));
         }
     }
-    candidates.sort_by(|one, other| one.0.total_cmp(&other.0));
+    candidates.stable_sort_by(|one, other| one.0.total_cmp(&other.0));
     let trials = request.trials.min(MAX_ANSWER_REPLICATES);
     for (_, rule, [as_assumed, changed]) in candidates {
         let found = runner.run(

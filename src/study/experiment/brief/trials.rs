@@ -5,6 +5,7 @@ use super::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use super::priority::Priorities;
 use crate::error::Error;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
+use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
 use folkmoot_base::text::snake_case;
 use folkmoot_model::metrics::{
@@ -337,7 +338,7 @@ impl Trials {
         let sample = &self.samples[set];
         timeline(scenario, sample.runs.len() as u64 - sample.n_failed(), |id| {
             let mut days = sample.values(id);
-            days.sort_by(f64::total_cmp);
+            sort_numbers(&mut days);
             Some((
                 days.len(),
                 [quantile(&days, 0.05)?, quantile(&days, 0.5)?, quantile(&days, 0.95)?],

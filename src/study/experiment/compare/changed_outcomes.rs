@@ -2,6 +2,7 @@
 //! submitted under both.
 
 use super::proposal_history::{ProposalOutcome, StageResult};
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::event::Outcome;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::{ended, outcome_word, words};
@@ -112,7 +113,7 @@ impl Changes {
     /// The kinds of change, the most frequent first.
     pub fn kinds(&self) -> Vec<&Change> {
         let mut kinds: Vec<&Change> = self.kinds.iter().collect();
-        kinds.sort_by_key(|change| std::cmp::Reverse(change.n));
+        kinds.stable_sort_by_key(|change| std::cmp::Reverse(change.n));
         kinds
     }
 

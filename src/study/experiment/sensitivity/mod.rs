@@ -19,6 +19,7 @@ use crate::plan::{
 };
 use crate::tables::Measure as Column;
 use folkmoot_base::random::{Key, RandomSource};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::mean;
 use folkmoot_base::stats::sensitivity::{
     self as stats, BLOCKS, Cell, Estimate, Input, Luck, Measure, ROWS, WALKS,
@@ -319,6 +320,6 @@ fn rank_inputs(estimates: &[Estimate], inputs: usize) -> Vec<usize> {
         ))
     };
     let mut ranked: Vec<(usize, f64)> = (0..inputs).filter_map(value).collect();
-    ranked.sort_by(|a, b| b.1.total_cmp(&a.1));
+    ranked.stable_sort_by(|a, b| b.1.total_cmp(&a.1));
     ranked.into_iter().map(|(input, _)| input).collect()
 }

@@ -4,6 +4,7 @@ use crate::error::{Error, refusal};
 use crate::experiment::{origin, stored};
 use crate::folder::{Manifest, SHARDS, State};
 use crate::plan::{EXPERIMENT, Plan, Shard};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::quoted;
 use rayon::prelude::*;
 use std::borrow::Cow;
@@ -38,7 +39,7 @@ impl Parts {
                 shards.push(read_shard(folder)?.ok_or_else(none)?);
             }
         }
-        shards.sort_by_key(|(_, _, shard)| shard.number);
+        shards.stable_sort_by_key(|(_, _, shard)| shard.number);
         let parts = Parts { shards };
         parts.validate_shards(folders)?;
         Ok(parts)

@@ -14,6 +14,7 @@ pub use perturbations::{Direction, moved_together};
 
 use crate::error::Error;
 use crate::runs::variants::{Evaluator, Sample, holm_adjusted, unless_interrupted};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{self, Kind, Paired};
 use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::{Parameter, Scenario};
@@ -150,6 +151,6 @@ fn metric_sensitivity(metric: Column, steps: &[Perturbation], samples: &[Sample]
     let moves =
         |end: &SwingEnd| end.paired.difference.abs() > 0.0 || end.paired.variance_ratio.is_some();
     bars.retain(|bar| bar.ends.iter().any(moves));
-    bars.sort_by(|a, b| b.size().total_cmp(&a.size()));
+    bars.stable_sort_by(|a, b| b.size().total_cmp(&a.size()));
     Outcome { base: stats::mean(&samples[0].values(&metric.id)), metric, bars }
 }

@@ -4,6 +4,7 @@ use super::context::Context;
 use super::{Aspect, Cell};
 use super::{control_costs, criteria, finding, power};
 use crate::experiment::brief::{Criterion, Priority};
+use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::text::capital;
 
@@ -31,7 +32,7 @@ pub fn cells(context: &Context, row: Criterion) -> Vec<Cell> {
     let trials = context.trials;
     let range = |set: usize| {
         let mut values = trials.values(set, row);
-        values.sort_by(f64::total_cmp);
+        sort_numbers(&mut values);
         let has_range = values.len() > 1
             && !matches!(row, Criterion::Failed | Criterion::RunsOut | Criterion::Blockers);
         quantile(&values, 0.05).zip(quantile(&values, 0.95)).filter(|_| has_range)

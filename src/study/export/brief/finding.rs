@@ -8,6 +8,7 @@ use super::{control_costs, power};
 use crate::experiment::brief::{Criterion, Priorities, Trials};
 use folkmoot_base::format;
 use folkmoot_base::format::distinct;
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::story::words::{joined, list};
 
 /// The most gains that the title names.
@@ -49,7 +50,7 @@ pub fn losses(context: &Context) -> Vec<(Criterion, usize)> {
     let mut found: Vec<(Criterion, usize)> =
         rows.filter_map(|row| Some((row, rival(row)?))).collect();
     // A standstill is never among those left out for lack of space.
-    found.sort_by_key(|(row, _)| *row != Criterion::Failed);
+    found.stable_sort_by_key(|(row, _)| *row != Criterion::Failed);
     found
 }
 

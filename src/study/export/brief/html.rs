@@ -9,6 +9,7 @@ use askama::Template;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use folkmoot_base::format::whole_percent;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::{count, visible_lines};
 
 /// The embedded TrueType fonts, by weight.
@@ -86,7 +87,7 @@ fn slide_rows<'a>(rows: &[&'a Aspect]) -> Vec<&'a Aspect> {
         (!row.leads, !row.is_drawback, !has_lead(row), repeats)
     };
     let mut chosen: Vec<usize> = (0..rows.len()).collect();
-    chosen.sort_by_key(rank);
+    chosen.stable_sort_by_key(rank);
     chosen.truncate(MAX_SLIDE_ROWS);
     chosen.sort_unstable();
     chosen.into_iter().map(|at| rows[at]).collect()

@@ -5,6 +5,7 @@ use super::Power;
 use super::context::Context;
 use folkmoot_base::format::distinct;
 use folkmoot_base::format::{self, whole_percent};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::{capital, is_plural};
 use folkmoot_model::control::veto_holders;
 use folkmoot_model::metrics::{GroupBalance, PowerBalance};
@@ -50,13 +51,13 @@ pub fn power_chart(context: &Context) -> Power {
     let mut names = distinct(all().map(|group| group.name.as_str()));
     names.retain(|name| (0..columns.len()).any(|column| largest(name, column) > 0.0));
     let weight = |name: &str| (0..columns.len()).map(|column| largest(name, column)).sum::<f64>();
-    names.sort_by(|one, other| weight(other).total_cmp(&weight(one)));
+    names.stable_sort_by(|one, other| weight(other).total_cmp(&weight(one)));
     // Groups that give no money are merged first, but never the most powerful one.
     let is_strongest = |name: &str| {
         context.balances.iter().filter_map(PowerBalance::strongest).any(|group| group.name == name)
     };
     let mut rest = names.clone();
-    rest.sort_by_key(|name| (!is_strongest(name), largest(name, 0) <= 0.0));
+    rest.stable_sort_by_key(|name| (!is_strongest(name), largest(name, 0) <= 0.0));
     let rest =
         rest.split_off(if names.len() > MAX_CHART_ROWS { MAX_CHART_ROWS - 1 } else { names.len() });
     names.retain(|name| !rest.contains(name));
@@ -113,7 +114,7 @@ fn describe_veto_shares(context: &Context) -> String {
             context.balances[set].groups.iter().filter_map(|it| Some((it, it.veto_share?))),
         );
         groups.retain(|(_, share)| *share >= MIN_VETO_SHARE);
-        groups.sort_by(|one, other| other.1.total_cmp(&one.1));
+        groups.stable_sort_by(|one, other| other.1.total_cmp(&one.1));
         let one = |(group, share): &(&GroupBalance, f64)| {
             format!(
                 "{}the {} {}",

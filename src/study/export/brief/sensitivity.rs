@@ -7,6 +7,7 @@ use super::{criteria, finding};
 use crate::experiment::brief::{AssumptionResult, Brief, Criterion, DecisiveAssumption, LostLead};
 use folkmoot_base::format;
 use folkmoot_base::format::distinct;
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::story::words;
 
 /// The most reversing assumptions that are named beside the one in the chart.
@@ -132,7 +133,7 @@ pub fn describe_certainty(context: &Context, quick: bool) -> String {
 /// such case: the nearest value of the first assumption that readers can judge.
 fn lost_leads(context: &Context) -> Vec<(String, LostLead)> {
     let mut asked = Vec::from_iter(&context.brief.asked);
-    asked.sort_by_key(|asked| asked.asker);
+    asked.stable_sort_by_key(|asked| asked.asker);
     let case = |row: Criterion| {
         asked.iter().find_map(|asked| {
             let assumed = asked.steps.iter().position(|step| step.assumed)?;

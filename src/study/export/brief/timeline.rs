@@ -4,6 +4,7 @@ use super::TimelineRow;
 use super::context::Context;
 use folkmoot_base::format;
 use folkmoot_base::format::distinct;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::Milestone;
 
@@ -13,7 +14,7 @@ pub fn timeline_rows(context: &Context) -> Vec<TimelineRow> {
     let timelines: Vec<Vec<Milestone>> =
         sets.map(|(set, scenario)| context.trials.timeline(set, scenario)).collect();
     let mut all: Vec<&Milestone> = timelines.iter().flatten().collect();
-    all.sort_by(|one, other| {
+    all.stable_sort_by(|one, other| {
         one.median_day
             .unwrap_or(f64::INFINITY)
             .total_cmp(&other.median_day.unwrap_or(f64::INFINITY))

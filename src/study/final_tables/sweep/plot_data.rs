@@ -6,6 +6,7 @@ use crate::plan::Plan;
 use crate::plots::survey::{Lever, Response, Survey, shown_settings};
 use crate::plots::{Head, RuleSetSummary};
 use crate::tables::Measure;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::RankedSetting;
 
 impl Survey {
@@ -34,7 +35,7 @@ impl Survey {
         };
         let has_rule_sets = matches!(levers.as_slice(), [only] if only.numbers.is_none());
         if has_rule_sets && metrics.iter().filter(|seen| is_on_front(seen)).count() == 2 {
-            metrics.sort_by_key(is_on_front);
+            metrics.stable_sort_by_key(is_on_front);
         }
         Survey {
             head: Head {

@@ -3,6 +3,7 @@
 
 use super::{Sample, Source};
 use folkmoot_base::random::{Key, Purpose};
+use folkmoot_base::sort::StableSort;
 
 /// `n` samples, one in each of the `n` slices of every axis, in random order and at a random place
 /// within the slice.
@@ -16,7 +17,7 @@ pub fn latin_hypercube(n: usize, source: &Source) -> Vec<Sample> {
     for key in source.axis_rng_keys() {
         let mut order = random.stream(Purpose::Design, key, Key::of("slices"), 0);
         let mut slices: Vec<(f64, usize)> = (0..n).map(|slice| (order.uniform(), slice)).collect();
-        slices.sort_by(|a, b| a.0.total_cmp(&b.0));
+        slices.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
         let mut within = random.stream(Purpose::Design, key, Key::of("within"), 0);
         for (sample, (_, slice)) in samples.iter_mut().zip(slices) {
             sample.push((slice as f64 + within.uniform()) / n as f64);

@@ -3,6 +3,7 @@
 
 use super::{Sample, Source};
 use folkmoot_base::random::{Key, Purpose};
+use folkmoot_base::sort::StableSort;
 
 /// Levels that an axis is cut into.
 pub const LEVELS: usize = 4;
@@ -26,7 +27,7 @@ pub fn morris(walks: usize, source: &Source) -> Vec<Sample> {
             .collect();
         let mut order: Vec<(f64, usize)> =
             source.axis_rng_keys().map(|key| draw("order", key)).zip(0..).collect();
-        order.sort_by(|a, b| a.0.total_cmp(&b.0));
+        order.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
         samples.push(level_midpoints(&levels));
         for (_, axis) in order {
             levels[axis] =

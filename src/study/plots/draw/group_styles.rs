@@ -1,6 +1,7 @@
 //! Chooses which groups get their own line in a plot, and its style.
 
 use super::style::{LINE_STYLES, LineStyle};
+use folkmoot_base::sort::StableSort;
 
 /// The most groups that get their own line style; more lines could not be followed.
 const MAX_STYLED: usize = 3;
@@ -9,7 +10,7 @@ const MAX_STYLED: usize = 3;
 /// the greatest.
 pub fn assign_line_styles(weights: &[f64]) -> Vec<Option<LineStyle>> {
     let mut shown = top_indices(weights, MAX_STYLED);
-    shown.sort_by(|&a, &b| weights[b].total_cmp(&weights[a]));
+    shown.stable_sort_by(|&a, &b| weights[b].total_cmp(&weights[a]));
     let mut looks = vec![None; weights.len()];
     shown
         .into_iter()
@@ -22,7 +23,7 @@ pub fn assign_line_styles(weights: &[f64]) -> Vec<Option<LineStyle>> {
 /// Numbers of those with the highest scores, `most` at most, in their order.
 pub fn top_indices(scores: &[f64], most: usize) -> Vec<usize> {
     let mut ranked: Vec<usize> = (0..scores.len()).collect();
-    ranked.sort_by(|&a, &b| scores[b].total_cmp(&scores[a]));
+    ranked.stable_sort_by(|&a, &b| scores[b].total_cmp(&scores[a]));
     ranked.truncate(most);
     ranked.sort_unstable();
     ranked

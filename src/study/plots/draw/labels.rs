@@ -4,6 +4,7 @@
 use super::canvas::{Anchor, Canvas, width_of};
 use super::frame::Frame;
 use super::style::{Font, LineStyle, SMALL, THICK, THIN, WORD};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::text;
 
 /// Space right of a frame that the signs before the words take.
@@ -28,7 +29,7 @@ pub fn width<'t>(texts: impl Iterator<Item = &'t str>, most: f64) -> f64 {
 
 /// Draws labels right of a frame, in a space of this width.
 pub fn draw(canvas: &mut Canvas, frame: Frame, width: f64, mut labels: Vec<Label>) {
-    labels.sort_by(|a, b| a.y.total_cmp(&b.y));
+    labels.stable_sort_by(|a, b| a.y.total_cmp(&b.y));
     let ends: Vec<f64> = labels.iter().map(|label| label.y).collect();
     let places = spread_positions(&ends, MIN_LABEL_GAP, (frame.top, frame.bottom));
     let texts: Vec<&str> = labels.iter().map(|label| label.text.as_str()).collect();

@@ -2,6 +2,7 @@
 
 use super::frame::Frame;
 use folkmoot_base::math::sqrt;
+use folkmoot_base::sort::StableSort;
 
 type Point = (f64, f64);
 
@@ -28,7 +29,7 @@ pub fn place(
         dots.iter().map(|other| 1.0 / (20.0 + distance(dots[*at], *other))).sum::<f64>()
     };
     let mut order: Vec<usize> = (0..dots.len()).collect();
-    order.sort_by(|a, b| crowding(b).total_cmp(&crowding(a)));
+    order.stable_sort_by(|a, b| crowding(b).total_cmp(&crowding(a)));
     let mut placed: Vec<(usize, Frame)> = Vec::new();
     // In the second round each label may move again, now that it knows the others.
     for &at in order.iter().chain(&order) {
@@ -65,7 +66,7 @@ pub fn place(
         }
         placed.push((at, best.1));
     }
-    placed.sort_by_key(|(at, _)| *at);
+    placed.stable_sort_by_key(|(at, _)| *at);
     placed.into_iter().map(|(_, place)| place).collect()
 }
 
@@ -93,7 +94,7 @@ fn candidates(frame: Frame, dot: Point, (width, height): (f64, f64)) -> Vec<(f64
     let mut places: Vec<(f64, Frame)> = places
         .map(|place| (distance(dot, anchor(dot, &place)) + 0.3 * offset(&place), place))
         .collect();
-    places.sort_by(|a, b| a.0.total_cmp(&b.0));
+    places.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
     places
 }
 

@@ -13,6 +13,7 @@ use super::scenario_page::Page;
 use super::style::{MARGIN, NAME, WIDTH};
 use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::{capital, is_plural};
 use folkmoot_model::metrics;
 
@@ -240,7 +241,7 @@ fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
     {
         return format!("{} moves from {first} to {last}", capital(measure.label));
     }
-    tops.sort_by(|a, b| a.0.total_cmp(&b.0));
+    tops.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
     match tops.as_slice() {
         [(_, one), (_, other)] if has_formal => {
             format!("Formal power is greatest for {one}, and for {other}")

@@ -16,6 +16,7 @@ use super::style::{
 };
 use crate::error::Error;
 use crate::plots::Picture;
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::story::constitution::{Arrow, Destination, Flowchart};
 
 const CENTRE_X: f64 = WIDTH / 2.0 - 10.0;
@@ -192,7 +193,9 @@ fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: us
         (!lines.is_empty()).then_some((span, entry, lines))
     };
     let mut rails: Vec<_> = tiles.iter().enumerate().filter_map(rail).collect();
-    rails.sort_by(|(one, ..), (other, ..)| (one[1] - one[0]).total_cmp(&(other[1] - other[0])));
+    rails.stable_sort_by(|(one, ..), (other, ..)| {
+        (one[1] - one[0]).total_cmp(&(other[1] - other[0]))
+    });
     let mut lanes: Vec<usize> = Vec::new();
     for (span, ..) in &rails {
         let inner = rails

@@ -19,6 +19,7 @@ use super::style::{
 };
 use crate::error::Error;
 use crate::plots::{Dot, Picture};
+use folkmoot_base::sort::StableSort;
 
 /// Edge of the square that the dots are in.
 const PLOT_SIZE: f64 = 500.0;
@@ -108,7 +109,7 @@ fn cluster_dots<'s>(dots: &[Dot<'s>]) -> Vec<Cluster<'s>> {
     let mut spots: Vec<Cluster> = Vec::new();
     let mut sorted: Vec<&Dot> = dots.iter().collect();
     // Shares are not negative, and then bits are in the order of the numbers. The sort is stable.
-    sorted.sort_by_key(|dot| std::cmp::Reverse(place(dot)));
+    sorted.stable_sort_by_key(|dot| std::cmp::Reverse(place(dot)));
     for dot in sorted {
         match spots.last_mut() {
             Some(spot) if place(&spot.dot) == place(dot) => spot.seat_names.push(dot.name),

@@ -8,6 +8,7 @@ pub use lever::Lever;
 use super::{Head, RuleSetSummary};
 use crate::folder::{Date, Kind};
 use crate::tables::{Measure, Over, Standing};
+use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{RankedSetting, Summary};
 use folkmoot_model::scenario::{NONE, UNCHANGED, all_shown};
 
@@ -154,7 +155,7 @@ pub fn value_label(lever: &str, cell: &str) -> String {
 /// Numbers by size, each once.
 pub fn distinct(numbers: &[f64]) -> Vec<f64> {
     let mut sorted = numbers.to_vec();
-    sorted.sort_by(f64::total_cmp);
+    sort_numbers(&mut sorted);
     sorted.dedup_by(|a, b| (*a - *b).abs() < 1e-12);
     sorted
 }

@@ -1,5 +1,6 @@
 //! The versions of the rules that an adversary can wait for, and when each begins at the earliest.
 
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{ChangeId, GroupId, Ticks};
 use folkmoot_model::scenario::{ChangeSet, Conditions, Effect, Movement, Scenario};
 
@@ -30,7 +31,7 @@ impl<'s> Phase<'s> {
         });
         let mut phases: Vec<Phase> =
             std::iter::once(Phase::first(scenario)).chain(changes).collect();
-        phases.sort_by_key(|phase| phase.start);
+        phases.stable_sort_by_key(|phase| phase.start);
         phases
     }
 

@@ -13,6 +13,7 @@ use crate::import::summary::named;
 use crate::method::Method;
 use crate::record::{ANONYMOUS, Outcome};
 use crate::table::{Row, Table, parse_list, parse_objects};
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::Problems;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -347,7 +348,7 @@ impl Rows {
     /// repeats counts once.
     fn joined(mut self, choices: &BTreeMap<BallotId, ScoresById>) -> Poll {
         let (mut poll, mut numbers) = (self.poll, BTreeMap::new());
-        self.options.sort_by(|one, other| {
+        self.options.stable_sort_by(|one, other| {
             (one.0, one.1.len(), &one.1).cmp(&(other.0, other.1.len(), &other.1))
         });
         let is_ordered =

@@ -25,6 +25,7 @@ use crate::method::Method;
 use crate::moment::Moment;
 use crate::record::{Outcome, Proposal};
 use crate::table::Row;
+use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::Problems;
 use requirements::Requirement;
 
@@ -90,7 +91,7 @@ impl Stance {
     /// Returns the options by rising score.
     fn ranking(&self) -> Vec<(u32, f64)> {
         let mut ranking = self.scores.clone();
-        ranking.sort_by(|one, other| one.1.total_cmp(&other.1));
+        ranking.stable_sort_by(|one, other| one.1.total_cmp(&other.1));
         ranking
     }
 

@@ -7,6 +7,7 @@ use super::{Poll, Scores};
 use crate::amount::Amount;
 use crate::ballot::Answer;
 use crate::import::checks::{agrees, compare};
+use folkmoot_base::sort::StableSort;
 use std::collections::BTreeMap;
 
 /// What the ballots give an option.
@@ -59,7 +60,7 @@ impl Poll {
     /// Counts each voter's last ballot: an export may repeat a row.
     fn count_options(&self) -> Vec<Found> {
         let mut stances = Vec::from_iter(&self.stances);
-        stances.sort_by_key(|stance| stance.time);
+        stances.stable_sort_by_key(|stance| stance.time);
         let mut found = vec![Found::default(); self.options.len()];
         for stance in BTreeMap::from_iter(stances.into_iter().map(|stance| (&stance.voter, stance)))
             .into_values()

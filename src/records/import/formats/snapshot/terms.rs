@@ -13,6 +13,7 @@ use crate::import::words::Meaning;
 use crate::method::Method;
 use crate::record::{Outcome, Proposal};
 use crate::rule::{Counts, Keys, OwnThreshold};
+use folkmoot_base::sort::StableSort;
 
 /// What the exports say of a proposal beyond what a record keeps.
 #[derive(Default)]
@@ -203,7 +204,7 @@ fn settle_ballots(name: &str, listed: &mut ProposalDraft, draft: &mut Draft) {
     if n_unreadable > 0 && listed.entries.iter().all(|entry| entry.time.is_some()) {
         // Of two exports of one ballot, the later in the list counts: that must be the one with a
         // choice.
-        listed.entries.sort_by_key(|entry| !is_unreadable(entry));
+        listed.entries.stable_sort_by_key(|entry| !is_unreadable(entry));
     }
     let is_copeland = listed.proposal.poll.method == Some(Method::Copeland);
     let is_blank_report = n_unreadable == listed.entries.len()

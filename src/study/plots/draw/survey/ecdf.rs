@@ -10,6 +10,7 @@ use crate::plots::draw::panel;
 use crate::plots::draw::style::{GRID, LINE_STYLES, LineStyle, NOTE, SMALL, THICK, THIN, WORD};
 use crate::plots::survey::{Response, Survey};
 use crate::tables::Over;
+use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::quantile;
 use folkmoot_model::metrics::Unit;
 
@@ -86,7 +87,7 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response
     let mut ends = Vec::new();
     for ((runs, look), name) in seen.runs.iter().zip(LINE_STYLES).zip(&names) {
         let mut sorted: Vec<f64> = runs.iter().map(|value| factor * value).collect();
-        sorted.sort_by(f64::total_cmp);
+        sort_numbers(&mut sorted);
         let place = |value: f64, share: f64| {
             (
                 reach.at(value, frame.left, frame.right),
@@ -101,7 +102,7 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response
         ));
     }
     if names.len() > 1 {
-        ends.sort_by(|a, b| a.0.total_cmp(&b.0));
+        ends.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
         draw_legend(canvas, frame, beside - SWATCH_WIDTH, &ends);
     }
 }
@@ -123,7 +124,7 @@ fn draw_legend(canvas: &mut Canvas, frame: Frame, wide: f64, ends: &[(f64, &str,
 fn plot_title(survey: &Survey, metrics: &[&Response]) -> String {
     let median = |seen: &Response, setting: usize| {
         let mut sorted = seen.runs[setting].clone();
-        sorted.sort_by(f64::total_cmp);
+        sort_numbers(&mut sorted);
         Some((setting, quantile(&sorted, 0.5)?))
     };
     let ends = |seen: &Response| {

@@ -11,6 +11,7 @@ use crate::plots::draw::number::{Notation, with_places};
 use crate::plots::draw::panel;
 use crate::plots::draw::style::{BLUE, Font, GREY, NOTE, RED, SMALL, STRONG, THICK, WHITE, WORD};
 use crate::plots::survey::{Response, Survey};
+use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::{RankedSetting, Summary};
 
 const CAPTION: &str = "Red frames: the best setting and those not significantly worse. Darker is more; small differences stay pale.";
@@ -160,7 +161,7 @@ fn colour_range(summaries: &[Summary]) -> (f64, f64) {
         .filter_map(|summary| summary.interval)
         .map(|interval| 2.0 * interval.half_width())
         .collect();
-    lengths.sort_by(f64::total_cmp);
+    sort_numbers(&mut lengths);
     let typical = lengths.get(lengths.len() / 2).copied().unwrap_or(0.0);
     (low, (high - low).max(typical))
 }
@@ -221,6 +222,6 @@ fn lever_values(survey: &Survey, lever: usize) -> Vec<&str> {
             values.push((cell, number));
         }
     }
-    values.sort_by(|a, b| a.1.total_cmp(&b.1));
+    values.stable_sort_by(|a, b| a.1.total_cmp(&b.1));
     values.into_iter().map(|(cell, _)| cell).collect()
 }

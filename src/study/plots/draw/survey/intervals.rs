@@ -6,6 +6,7 @@ use crate::plots::draw::legend::LegendSymbol;
 use crate::plots::draw::panel;
 use crate::plots::draw::style::{BLUE, GREY, PALE, RED};
 use crate::plots::survey::{Response, SAMPLED, Survey};
+use folkmoot_base::sort::StableSort;
 
 /// Its page; `None` with more settings than can be told one by one.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
@@ -52,7 +53,7 @@ fn ranked_interval_rows(survey: &Survey, seen: &Response) -> Vec<Span> {
                 if more { summary.mean } else { -summary.mean }
             })
         };
-        order.sort_by(|a, b| score(b).total_cmp(&score(a)).then(a.cmp(b)));
+        order.stable_sort_by(|a, b| score(b).total_cmp(&score(a)).then(a.cmp(b)));
     }
     order.truncate(interval_rows::MAX_ROWS);
     let directed = seen.measure.better.more().is_some() && n > 1;

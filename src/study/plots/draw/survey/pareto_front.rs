@@ -10,6 +10,7 @@ use crate::plots::draw::style::{
 use crate::plots::draw::{interval_rows, panel};
 use crate::plots::survey::{Front, Survey};
 use crate::tables::Standing;
+use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::Summary;
 
 const PLOT_HEIGHT: f64 = 400.0;
@@ -128,7 +129,7 @@ fn axis_range(of: Vec<Summary>, factor: f64) -> AxisRange {
     let reach = AxisRange::covering(of.iter().map(|summary| factor * summary.mean), 0.14);
     let mut lengths: Vec<f64> =
         of.iter().map(interval_rows::ends).map(|(low, high)| factor * (high - low)).collect();
-    lengths.sort_by(f64::total_cmp);
+    sort_numbers(&mut lengths);
     let lacking = lengths
         .get(lengths.len() / 2)
         .map_or(0.0, |typical| 1.4 * typical - (reach.high - reach.low))

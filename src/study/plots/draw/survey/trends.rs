@@ -9,6 +9,7 @@ use crate::plots::draw::legend::LegendSymbol;
 use crate::plots::draw::trend::{self, Curve, CurveStyle};
 use crate::plots::draw::{panel, small_multiples};
 use crate::plots::survey::{Lever, Response, SAMPLED, Survey, Trend, distinct};
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::Summary;
 
 /// Height of a small panel, and of a large one.
@@ -97,7 +98,7 @@ fn response_curve(
     };
     let mut dots: Vec<(f64, Summary, bool)> =
         (0..numbers.len()).filter(|&setting| wanted(setting)).filter_map(dot).collect();
-    dots.sort_by(|a, b| a.0.total_cmp(&b.0));
+    dots.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
     let labels = || {
         distinct(numbers)
             .into_iter()
@@ -172,7 +173,9 @@ fn axes_note(survey: &Survey, parts: &[Facet]) -> String {
 fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
     if !seen.trends.is_empty() {
         let mut trends: Vec<&Trend> = seen.trends.iter().collect();
-        trends.sort_by(|a, b| explained_variance(&b.bins).total_cmp(&explained_variance(&a.bins)));
+        trends.stable_sort_by(|a, b| {
+            explained_variance(&b.bins).total_cmp(&explained_variance(&a.bins))
+        });
         let share = |trend: &Trend| match 100.0 * explained_variance(&trend.bins) {
             share if share < 0.5 => "nothing".to_owned(),
             share => format!("{share:.0} %"),
