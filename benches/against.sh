@@ -113,9 +113,6 @@ if wanted 'first attacks'; then
 fi
 cost 'million, engine' workload engine benches/million.toml 1
 cost 'million, ten metrics' workload metrics benches/million.toml 1
-cost 'million, run' folkmoot run benches/million.toml --replicates 1
-cost 'memory, 500 replicates' folkmoot run $partnership --replicates 500
-cost 'memory, 10 000 replicates' folkmoot run $partnership --replicates 10000
 growth 'growth, 3 000 members'
 growth 'growth, ten times the members' people.members.count=30000
 growth 'growth, ten times the horizon' 'horizon="2000 days"'
