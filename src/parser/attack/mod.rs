@@ -47,6 +47,7 @@ pub trait Tactic {
     fn turn(&self, _lookout: &AdversaryView, _does: &mut dyn FnMut(Action)) {}
 
     /// What it makes of a dishonest request of any move; `None` holds it back.
+    #[inline]
     fn shape(&self, _lookout: &AdversaryView, request: Request) -> Option<Request> {
         Some(request)
     }
@@ -157,6 +158,15 @@ macro_rules! moves {
             /// Where a search begins, with every move.
             pub fn sketches(target: &Target) -> Vec<Move> {
                 std::iter::empty()$(.chain($key::$tactic::sketches(target).into_iter().map(Move::$tactic)))*.collect()
+            }
+
+            /// [`Tactic::shape`] without an indirect call: every request passes through every move.
+            #[doc(hidden)]
+            #[inline]
+            pub fn shape(&self, view: &AdversaryView, request: Request) -> Option<Request> {
+                match self {
+                    $(Move::$tactic(tactic) => tactic.shape(view, request),)*
+                }
             }
 
             /// Its key in a scenario.

@@ -120,7 +120,8 @@ pub struct Draft {
     pub sources: Sources,
     pub size: super::size::Size,
     pub voters: Vec<String>,
-    voter_positions: BTreeMap<String, u32>,
+    #[expect(clippy::disallowed_types, reason = "it is only looked up, once for every ballot")]
+    voter_positions: std::collections::HashMap<String, u32>,
     n_anonymous: usize,
     /// Each with the place where it was first seen.
     pub marks: Vec<(Mark, String)>,
