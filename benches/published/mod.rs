@@ -3,7 +3,7 @@
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
-use folkmoot::metrics::{History, Record, Unit};
+use folkmoot::metrics::{History, Recorder, Unit};
 use folkmoot::rules::Asks;
 use folkmoot::scenario::Scenario;
 use folkmoot::stats::{mean, quantile};
@@ -238,7 +238,7 @@ impl Study {
     fn live(&self, scenario: &Scenario, replicate: u64) -> Vec<Vec<f64>> {
         let mut sim = Simulation::new(scenario, replicate);
         let (mut record, mut events, mut closings) =
-            (Record::new(scenario), Vec::new(), Vec::new());
+            (Recorder::new(scenario), Vec::new(), Vec::new());
         while sim.step() {
             record.observe(sim.world(), sim.events());
             events.extend(sim.events().iter().map(|event| (record.days(), *event)));
@@ -284,7 +284,7 @@ impl Anchor {
 struct Run<'s> {
     scenario: &'s Scenario,
     world: &'s World<'s>,
-    record: Record<'s>,
+    record: Recorder<'s>,
     /// Days from the start, and what happened.
     events: Vec<(f64, Event)>,
     closings: Vec<Closing>,

@@ -2,11 +2,11 @@
 //! work gets decided and done, which harmful proposals get through, which good ones are stopped.
 //!
 //! ```
-//! use folkmoot::{engine::Simulation, metrics::{self, Record}, scenario::Scenario};
+//! use folkmoot::{engine::Simulation, metrics::{self, Recorder}, scenario::Scenario};
 //!
 //! let scenario = Scenario::load("scenarios/partnership.toml")?;
 //! let mut sim = Simulation::new(&scenario, 0);
-//! let mut record = Record::new(&scenario);
+//! let mut record = Recorder::new(&scenario);
 //! while sim.step() {
 //!     record.observe(sim.world(), sim.events());
 //! }

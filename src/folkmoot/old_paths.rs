@@ -32,7 +32,7 @@ pub mod experiment {
         Dates, MODEL_VERSION, Order, Pool, Run, Status, Worker, in_order, in_order_within, said,
     };
     #[doc(hidden)]
-    pub type Ended = Conclusion<RunResults>;
+    pub type Ended = Completion<RunResults>;
 
     pub mod compare {
         pub use folkmoot_study::experiment::compare::*;
@@ -64,7 +64,7 @@ pub mod experiment {
             REPORTED, Replicates, Role, SCENARIO, STARTER, Shard, Target, Way, is_experiment,
         };
         #[doc(hidden)]
-        pub type Ended = super::Conclusion<SweepResults>;
+        pub type Ended = super::Completion<SweepResults>;
     }
 
     pub mod tornado {

@@ -6,14 +6,15 @@
 //! A [`Scenario`] describes an organisation and its rules. [`PRESETS`] holds the built-in ones, and
 //! [`Problems`] lists the errors of an invalid one. A [`Simulation`] advances one replicate tick by
 //! tick; after each tick you can read the state ([`World`]) and what happened ([`Event`], with an
-//! [`Outcome`] for each decided proposal). A [`Record`] collects what a [`Metric`] from [`metrics`]
+//! [`Outcome`] for each decided proposal). A [`Recorder`] collects what a [`Metric`] from
+//! [`metrics`]
 //! needs.
 //!
 //! ```
 //! use folkmoot::prelude::*;
 //!
 //! let scenario = Scenario::parse(PRESETS[0].name, PRESETS[0].text)?;
-//! let (mut simulation, mut record) = (Simulation::new(&scenario, 0), Record::new(&scenario));
+//! let (mut simulation, mut record) = (Simulation::new(&scenario, 0), Recorder::new(&scenario));
 //! let mut executed = 0;
 //! while simulation.step() {
 //!     let world: &World = simulation.world();
@@ -72,7 +73,7 @@
 //! # Write a result folder
 //!
 //! [`run_scenario`] does what `folkmoot run` does. A [`RunRequest`] names the scenario,
-//! [`RunOptions`] holds the options, and the [`Conclusion`] carries the [`RunResults`] unless the
+//! [`RunOptions`] holds the options, and the [`Completion`] carries the [`RunResults`] unless the
 //! experiment was stopped.
 //!
 //! ```
@@ -85,8 +86,8 @@
 //! let how = RunOptions { plots: Plots::None, ..RunOptions::new("my-program", &out) };
 //! let request = RunRequest { scenario: &scenario, replicates: 2, how };
 //!
-//! let conclusion: Conclusion<RunResults> = run_scenario(&request, &AtomicBool::new(false), &mut |_progress| ())?;
-//! assert!(matches!(conclusion, Conclusion::Finished(results) if results.runs.ok == 2));
+//! let conclusion: Completion<RunResults> = run_scenario(&request, &AtomicBool::new(false), &mut |_progress| ())?;
+//! assert!(matches!(conclusion, Completion::Finished(results) if results.runs.ok == 2));
 //! assert!(out.join("runs.csv").is_file());
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
@@ -117,8 +118,8 @@
 //! let plan = Plan::load(&experiment, Overrides { replicates: Some(2), ..Overrides::default() })?;
 //! let how = RunOptions { plots: Plots::None, ..RunOptions::new("my-program", &out) };
 //! let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
-//! let conclusion: Conclusion<SweepResults> = sweep(&request, &AtomicBool::new(false), &mut |_progress| ())?;
-//! assert!(matches!(conclusion, Conclusion::Finished(results) if results.runs.ok == 4));
+//! let conclusion: Completion<SweepResults> = sweep(&request, &AtomicBool::new(false), &mut |_progress| ())?;
+//! assert!(matches!(conclusion, Completion::Finished(results) if results.runs.ok == 4));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
@@ -175,8 +176,8 @@ pub use crate::engine::Simulation;
 pub use crate::event::{Event, Outcome};
 pub use crate::experiment::compare::{CompareRequest, Comparison, compare};
 pub use crate::experiment::sweep::{SweepRequest, SweepResults, sweep};
-pub use crate::experiment::{Conclusion, RunOptions, RunRequest, RunResults, run_scenario};
-pub use crate::metrics::{self, Metric, Record};
+pub use crate::experiment::{Completion, RunOptions, RunRequest, RunResults, run_scenario};
+pub use crate::metrics::{self, Metric, Recorder};
 pub use crate::plan::{Overrides, Plan};
 pub use crate::power::{Banzhaf, Game, Shapley};
 pub use crate::runs::{Ensemble, Run};
@@ -188,6 +189,7 @@ pub use crate::world::World;
 #[allow(deprecated, reason = "the old names stay available")]
 #[doc(hidden)]
 pub use crate::{
-    experiment::{How, compare::Contest, conduct},
+    experiment::{Conclusion, How, compare::Contest, conduct},
+    metrics::Record,
     plan::Instead,
 };

@@ -3,13 +3,14 @@
 //! The deserialiser of `toml` has four kinds of map, so every struct of the file format would be
 //! compiled four times. This one has one kind, and borrows the tree. It gives the same messages.
 
-use crate::syntax::document::Node;
 use serde::de::value::StrDeserializer;
 use serde::de::{self, DeserializeOwned, DeserializeSeed, Error as _, Visitor};
 use std::fmt::Display;
 use std::ops::Range;
 use toml::Spanned;
 use toml::de::{DeString, DeTable, DeValue};
+
+type Node<'t> = Spanned<DeValue<'t>>;
 
 /// Reads a value from a node.
 pub fn from_node<T: DeserializeOwned>(node: &Node) -> Result<T, Error> {
@@ -25,7 +26,7 @@ pub struct Error {
 }
 
 impl Error {
-    fn or_at(self, span: Range<usize>) -> Error {
+    fn with_default_span(self, span: Range<usize>) -> Error {
         Error { span: self.span.or(Some(span)), ..self }
     }
 }
@@ -41,11 +42,11 @@ struct NodeDeserializer<'n, 't>(&'n Node<'t>);
 
 impl NodeDeserializer<'_, '_> {
     fn error(self, message: impl Display) -> Error {
-        Error::custom(message).or_at(self.0.span())
+        Error::custom(message).with_default_span(self.0.span())
     }
 
     fn located<T>(self, result: Result<T, Error>) -> Result<T, Error> {
-        result.map_err(|error| error.or_at(self.0.span()))
+        result.map_err(|error| error.with_default_span(self.0.span()))
     }
 
     /// Serde has no dates: one is passed as the table with one entry that it serialises to.
@@ -67,7 +68,7 @@ impl<'de> de::Deserializer<'de> for NodeDeserializer<'_, '_> {
             DeValue::String(text) => visitor.visit_str(text),
             DeValue::Boolean(value) => visitor.visit_bool(*value),
             DeValue::Integer(number) => {
-                match integer(number).map_err(|error| error.or_at(self.0.span()))? {
+                match integer(number).map_err(|error| error.with_default_span(self.0.span()))? {
                     Integer::Signed(number) => visitor.visit_i64(number),
                     Integer::Unsigned(number) => visitor.visit_u64(number),
                     Integer::Wide(number) => visitor.visit_i128(number),
@@ -146,7 +147,7 @@ type Key<'t> = Spanned<DeString<'t>>;
 
 fn read_key<'de, S: DeserializeSeed<'de>>(seed: S, key: &Key) -> Result<S::Value, Error> {
     seed.deserialize(StrDeserializer::<Error>::new(key.get_ref()))
-        .map_err(|error| error.or_at(key.span()))
+        .map_err(|error| error.with_default_span(key.span()))
 }
 
 struct Elements<'n, 't>(std::slice::Iter<'n, Node<'t>>);

@@ -12,6 +12,7 @@ pub mod attack;
 pub mod ambiguous_numbers;
 #[doc(hidden)]
 pub mod defaults;
+mod deserializer;
 #[doc(hidden)]
 pub mod diagnostics;
 #[doc(hidden)]

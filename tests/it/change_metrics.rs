@@ -2,7 +2,7 @@
 //! report them.
 
 use folkmoot::engine::Simulation;
-use folkmoot::metrics::{Columns, Record};
+use folkmoot::metrics::{Columns, Recorder};
 use folkmoot::scenario::Scenario;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -47,7 +47,7 @@ fn parse(text: &str, sets: &[(&str, &str)]) -> Scenario {
 
 /// Returns the metrics of the first replicate that have a value.
 fn metrics(scenario: &Scenario) -> BTreeMap<String, f64> {
-    let (mut sim, mut record) = (Simulation::new(scenario, 0), Record::new(scenario));
+    let (mut sim, mut record) = (Simulation::new(scenario, 0), Recorder::new(scenario));
     while sim.step() {
         record.observe(sim.world(), sim.events());
     }

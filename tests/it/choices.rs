@@ -3,7 +3,7 @@
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
-use folkmoot::metrics::{Columns, Record};
+use folkmoot::metrics::{Columns, Recorder};
 use folkmoot::rules::choice::Mark;
 use folkmoot::rules::route::Ending;
 use folkmoot::scenario::Scenario;
@@ -131,7 +131,7 @@ struct Year {
 
 fn year(text: &str) -> Year {
     let scenario = load(text);
-    let (mut sim, mut record) = (Simulation::new(&scenario, 0), Record::new(&scenario));
+    let (mut sim, mut record) = (Simulation::new(&scenario, 0), Recorder::new(&scenario));
     let mut year = Year {
         passed: 0,
         ballots: BTreeMap::new(),

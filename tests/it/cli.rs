@@ -2,7 +2,7 @@
 //! that survives whatever happens to the process that writes it.
 
 use expect_test::{Expect, expect};
-use folkmoot::experiment::{Conclusion, Progress, RunOptions, RunRequest, run_scenario};
+use folkmoot::experiment::{Completion, Progress, RunOptions, RunRequest, run_scenario};
 use folkmoot::export::Plots;
 use folkmoot::folder::Mode;
 use folkmoot::metrics::{self, Columns};
@@ -394,7 +394,7 @@ fn conduct_until(place: &Place, out: &str, order: Order, replicates: u64, rows: 
         stop.store(seen >= rows, Ordering::Relaxed);
     });
     let finished =
-        !matches!(ended.unwrap_or_else(|error| panic!("{error}")), Conclusion::Stopped(_));
+        !matches!(ended.unwrap_or_else(|error| panic!("{error}")), Completion::Stopped(_));
     assert_eq!(
         finished,
         fs::metadata(out.join("runs.partial")).is_err(),

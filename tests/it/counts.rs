@@ -5,7 +5,7 @@ use crate::cli::{Place, stdout};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
 use folkmoot::experiment::brief::{Criterion, Trials};
-use folkmoot::metrics::{Columns, Record};
+use folkmoot::metrics::{Columns, Recorder};
 use folkmoot::scenario::Scenario;
 use std::fs;
 use std::sync::atomic::AtomicBool;
@@ -49,7 +49,7 @@ fn run<const N: usize>(
 ) -> (Vec<Event>, [Option<f64>; N]) {
     let scenario = parse(text);
     let (mut sim, mut record, mut events) =
-        (Simulation::new(&scenario, replicate), Record::new(&scenario), Vec::new());
+        (Simulation::new(&scenario, replicate), Recorder::new(&scenario), Vec::new());
     while sim.step() {
         record.observe(sim.world(), sim.events());
         events.extend_from_slice(sim.events());

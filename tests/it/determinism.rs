@@ -3,7 +3,7 @@
 
 use crate::registry::{FAMILIES, METRICS};
 use folkmoot::engine::Simulation;
-use folkmoot::metrics::{Column, Columns, Record};
+use folkmoot::metrics::{Column, Columns, Recorder};
 use folkmoot::scenario::Scenario;
 use sha2::{Digest, Sha256};
 use std::fmt::Write;
@@ -12,7 +12,7 @@ use std::sync::LazyLock;
 /// A hash of everything that happened in one replicate: every event, the course after every tick,
 /// every published metric. A new metric moves no hash, so that it cannot hide a run that has
 /// changed.
-fn story(sim: &mut Simulation, record: &mut Record, columns: &Columns, replicate: u64) -> String {
+fn story(sim: &mut Simulation, record: &mut Recorder, columns: &Columns, replicate: u64) -> String {
     sim.reset(replicate);
     record.reset();
     let mut hash = Sha256::new();
@@ -41,7 +41,7 @@ fn story(sim: &mut Simulation, record: &mut Record, columns: &Columns, replicate
 /// Replicates in turn, in the buffers of those before them.
 fn in_turn(scenario: &Scenario, replicates: impl IntoIterator<Item = u64>) -> Vec<String> {
     let mut sim = Simulation::new(scenario, 0);
-    let mut record = Record::new(scenario);
+    let mut record = Recorder::new(scenario);
     let columns = Columns::of(scenario);
     replicates
         .into_iter()
@@ -144,7 +144,7 @@ fn observing_changes_nothing() {
     let mut unseen = Simulation::new(&scenario, 1);
     while unseen.step() {}
     let mut seen = Simulation::new(&scenario, 1);
-    let mut record = Record::new(&scenario);
+    let mut record = Recorder::new(&scenario);
     let columns = Columns::of(&scenario);
     while seen.step() {
         record.observe(seen.world(), seen.events());
@@ -178,7 +178,7 @@ fn independent_readers_who_regain_a_seat_read_as_in_the_released_model() {
         ]"#;
     let scenario =
         Scenario::parse("regained", text).unwrap_or_else(|problems| panic!("{problems}"));
-    let (mut sim, mut record) = (Simulation::new(&scenario, 0), Record::new(&scenario));
+    let (mut sim, mut record) = (Simulation::new(&scenario, 0), Recorder::new(&scenario));
     while sim.step() {
         record.observe(sim.world(), sim.events());
     }

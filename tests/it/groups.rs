@@ -2,7 +2,7 @@
 //! runs on a scenario with one thing changed, where it must fail.
 
 use folkmoot::engine::Simulation;
-use folkmoot::metrics::{Columns, Record};
+use folkmoot::metrics::{Columns, Recorder};
 use folkmoot::scenario::Scenario;
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 fn columns(text: &str) -> BTreeMap<String, [Option<f64>; 2]> {
     let scenario = Scenario::parse("groups", text)
         .unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false)));
-    let (mut sim, mut record) = (Simulation::new(&scenario, 0), Record::new(&scenario));
+    let (mut sim, mut record) = (Simulation::new(&scenario, 0), Recorder::new(&scenario));
     while sim.step() {
         record.observe(sim.world(), sim.events());
     }

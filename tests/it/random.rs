@@ -12,7 +12,7 @@ use crate::determinism::shipped;
 use folkmoot::attack::MOVES;
 use folkmoot::engine::Simulation;
 use folkmoot::event::Event;
-use folkmoot::metrics::{Columns, Record, Unit};
+use folkmoot::metrics::{Columns, Recorder, Unit};
 use folkmoot::random::{Key, Purpose, RandomSource};
 use folkmoot::scenario::{MECHANISMS, Scenario};
 use std::fmt::Write;
@@ -910,7 +910,7 @@ fn adversary(c: &mut Choices, text: &mut String, cast: &Cast) {
 fn run(text: &str) -> Result<(), String> {
     let scenario = Scenario::parse("random", text).map_err(|problems| problems.render(false))?;
     let mut sim = Simulation::new(&scenario, 0);
-    let mut record = Record::new(&scenario);
+    let mut record = Recorder::new(&scenario);
     let sets = [("report_every", "1 day"), ("warm_up", "0 days")]
         .map(|(path, value)| (path.to_owned(), value.to_owned()));
     let (daily, _) =

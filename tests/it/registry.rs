@@ -2,7 +2,7 @@
 //! entries here when they are published.
 
 use folkmoot::engine::Simulation;
-use folkmoot::metrics::{self, Column, Columns, Record, Unit};
+use folkmoot::metrics::{self, Column, Columns, Recorder, Unit};
 use folkmoot::random::Purpose;
 use folkmoot::scenario::Scenario;
 use std::collections::BTreeMap;
@@ -382,7 +382,7 @@ fn no_metric_leaves_the_range_of_its_unit() {
         .map(|entry| entry.expect("a readable entry").path());
     for path in entries.filter(|path| path.is_file()) {
         let scenario = Scenario::load(&path).unwrap_or_else(|problems| panic!("{problems}"));
-        let (mut sim, mut record) = (Simulation::new(&scenario, 0), Record::new(&scenario));
+        let (mut sim, mut record) = (Simulation::new(&scenario, 0), Recorder::new(&scenario));
         let mut twin = scenario.unmoved.as_deref().map(|unmoved| Simulation::new(unmoved, 0));
         let columns = Columns::of(&scenario);
         for replicate in 0..5 {

@@ -2,7 +2,7 @@
 //! those with other metrics.
 
 use crate::cli::{Place, assert_same, code, stderr, stdout};
-use folkmoot::experiment::Conclusion;
+use folkmoot::experiment::Completion;
 use folkmoot::experiment::RunOptions;
 use folkmoot::experiment::sweep::{SweepRequest, sweep};
 use folkmoot::plan::{Overrides, Plan};
@@ -396,7 +396,7 @@ fn an_interrupted_sweep_without_a_new_metric_keeps_its_rows() {
         seen += 1;
         stop.store(seen > 6, Ordering::Relaxed);
     });
-    let Ok(Conclusion::Stopped(there)) = stopped else { panic!("it was not stopped") };
+    let Ok(Completion::Stopped(there)) = stopped else { panic!("it was not stopped") };
     exits(&place, "sweep w.toml --replicates 20 --resume --out old", 0);
     assert_eq!(place.manifest("old")["parts"][2]["from"], there.total());
     exits(&place, "sweep w.toml --replicates 20 --out new", 0);

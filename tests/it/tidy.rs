@@ -124,6 +124,20 @@ fn the_world_has_under_200_methods() {
 #[test]
 fn only_its_own_folder_writes_a_part_of_the_world() {
     forbid("src/engine/world", &["&mut World"]);
+    let parts = "Attack Attention Attitudes Bodies Decisions Evolution Finance Members Work";
+    for writer in parts.split(' ') {
+        // The table of shared columns in `world/mod.rs`.
+        let shared = match writer {
+            "Attention" => "Decisions",
+            "Attack" | "Attitudes" | "Finance" => "Members",
+            _ => "",
+        };
+        for other in parts.split(' ').filter(|other| ![writer, shared].contains(other)) {
+            let borrows = [",", ")"].map(|end| format!("&mut {other}{end}"));
+            let folder = format!("src/engine/world/{}", writer.to_lowercase());
+            forbid(&folder, &borrows.each_ref().map(String::as_str));
+        }
+    }
     for path in sources("src/engine/world/procedures") {
         for line in code(&path)
             .iter()

@@ -4,7 +4,7 @@ use expect_test::{Expect, expect};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Ballot, Event, Outcome};
 use folkmoot::event::{Means, Reason};
-use folkmoot::metrics::{self, Record};
+use folkmoot::metrics::{self, Recorder};
 use folkmoot::rules::optimistic::Ground;
 use folkmoot::rules::route::Ending;
 use folkmoot::scenario::Scenario;
@@ -209,7 +209,8 @@ fn the_story_of_every_proposal_ends_as_the_proposal_did() {
 fn the_story_of_a_run_explains_the_shares_of_the_summary() {
     let scenario = load(PARTNERSHIP);
     for replicate in 0..5 {
-        let (mut sim, mut record) = (Simulation::new(&scenario, replicate), Record::new(&scenario));
+        let (mut sim, mut record) =
+            (Simulation::new(&scenario, replicate), Recorder::new(&scenario));
         let mut teller = Narrator::new(&scenario, Focus::Everything);
         let mut told = Vec::new();
         while sim.step() {

@@ -2,7 +2,7 @@
 
 use crate::cli::{Place, assert_same, code, refused, stderr, stdout};
 use expect_test::expect;
-use folkmoot::experiment::{Conclusion, Progress, RunOptions, RunRequest, run_scenario};
+use folkmoot::experiment::{Completion, Progress, RunOptions, RunRequest, run_scenario};
 use folkmoot::scenario::Scenario;
 use serde_json::Value;
 use std::fs;
@@ -149,7 +149,7 @@ fn runs_without_the_rule_go_on_where_they_were_stopped() {
         stop.store(seen >= 5, Ordering::Relaxed);
     });
     assert!(
-        matches!(ended, Ok(Conclusion::Stopped(runs)) if runs.total() == 150)
+        matches!(ended, Ok(Completion::Stopped(runs)) if runs.total() == 150)
             && (5..150).contains(&seen)
     );
     let kept = fs::read_to_string(out.join("compare.partial")).expect("they are kept");

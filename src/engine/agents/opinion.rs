@@ -16,8 +16,8 @@ pub fn is_blatant(loss: f64) -> bool {
     loss < SELF_DEALING_THRESHOLD
 }
 
-/// A judgement in units of merit, split by what it rests on. The parts add up to `m` of the model:
-/// `v + p + g (h - p) + g sigma e - (alpha / 2)(1 - g) tau^2`.
+/// A judgement in units of merit, in the six parts that add up to `m` under "Judgement" in the
+/// manual.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Opinion {
     /// What the new course is worth.
@@ -35,7 +35,7 @@ pub struct Opinion {
 }
 
 impl Opinion {
-    /// The opinion of a party of this crowd.
+    /// The opinion of a member of this group.
     #[inline]
     pub fn of(crowd: &GroupView, sight: &Perception) -> Opinion {
         let evidence = &sight.evidence;

@@ -9,6 +9,12 @@ const HONEST_GAIN: f64 = 0.9;
 /// Probability that a reader opposes a theft, and an honest proposal.
 const OPPOSES_THEFT: f64 = 0.5;
 const OPPOSES_HONEST: f64 = 0.02;
+/// Probability that an honest reader opposes a large theft.
+const OPPOSES_LARGE_THEFT: f64 = 0.9;
+/// Probability that a colleague of the proposer goes along with a theft, and that anybody else
+/// does.
+const COLLEAGUE_COLLUDES: f64 = 0.8;
+const OUTSIDER_COLLUDES: f64 = 0.5;
 /// Largest effect that members credit a change with, in units of merit.
 const MAX_EFFECT: f64 = 2.0;
 
@@ -34,10 +40,11 @@ pub fn chances_to_pass(n_seats: u32, reach: f64, n_to_stop: u32) -> [f64; 2] {
         .map(|opposes| binomial_below(n_seats, reach * opposes, n_to_stop))
 }
 
-/// Returns one term of the forecast `f`:
-/// `size (2.5 t Δstop(0.5) - (1 - t) (0.9 Δstop(0.02) + delay_per_day Δdays))`.
+/// Returns one term of the forecast: `size_j (gain_j - loss_j)`, where
+/// `gain_j = suspect_j 2.5 Δstop(0.5)` and
+/// `loss_j = (1 - suspect_j) (0.9 Δstop(0.02) + delay_per_day Δdays)`.
 ///
-/// * `theft`: `t`, the probability that the proposal was a theft.
+/// * `theft`: `suspect_j`, the probability that the proposal was a theft.
 #[inline]
 pub fn effect_on_proposal(
     size: f64,
@@ -51,7 +58,7 @@ pub fn effect_on_proposal(
     size * (protection - (1.0 - theft) * hindrance)
 }
 
-/// Returns what members credit a change with, in units of merit: `clamp(f, -2, 2)`.
+/// Returns what members credit a change with, in units of merit: `clamp(forecast, -2, 2)`.
 #[inline]
 pub fn credited_effect(forecast: f64) -> f64 {
     forecast.clamp(-MAX_EFFECT, MAX_EFFECT)
@@ -64,10 +71,28 @@ pub fn prior(distrust: f64) -> f64 {
     -THEFT_LOSS * distrust
 }
 
+/// Returns the probability that so many members outside the proposer's team go along with a theft.
+#[inline]
+pub(crate) fn chance_outsiders_collude(n: u32) -> f64 {
+    math::pow(OUTSIDER_COLLUDES, f64::from(n))
+}
+
+/// Returns the probability that so many of the proposer's colleagues go along with a theft.
+#[inline]
+pub(crate) fn chance_colleagues_collude(n: u32) -> f64 {
+    math::pow(COLLEAGUE_COLLUDES, f64::from(n))
+}
+
+/// Returns the probability that too few honest members object to a large theft.
+#[inline]
+pub(crate) fn chance_to_miss_large_theft(n_honest: u32, reach: f64, n_to_stop: u32) -> f64 {
+    binomial_below(n_honest, reach * OPPOSES_LARGE_THEFT, n_to_stop)
+}
+
 /// Returns the probability that fewer than `k` of `n` do something that each does with probability
 /// `p`, which is below 1.
 #[inline]
-pub(crate) fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
+fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
     if k == 0 || k > n || p <= 0.0 {
         return f64::from(k > 0);
     }

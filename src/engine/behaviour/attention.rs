@@ -14,22 +14,22 @@ pub fn urgency(stakes: f64, materiality: f64, alarm: f64, distrust: f64) -> f64 
     for_stakes * for_distrust
 }
 
-/// Returns the interest that all members take in a proposal, for a standard normal `e`:
-/// `z = exp(salience e)`.
+/// Returns the interest that all members take in a proposal, for a standard normal `N`:
+/// `interest = exp(salience N)`.
 #[inline]
 pub fn interest(salience: f64, normal: f64) -> f64 {
     math::exp(salience * normal)
 }
 
-/// Returns what a given turnout `p` becomes at the interest `z`: `1 - (1 - p)^z`, and exactly `p`
-/// at 1.
+/// Returns what a given `turnout` becomes: `1 - (1 - turnout)^interest`, and exactly `turnout` at
+/// an interest of 1.
 #[inline]
 pub fn turnout(usual: f64, interest: f64) -> f64 {
     if interest.total_cmp(&1.0).is_eq() { usual } else { 1.0 - math::pow(1.0 - usual, interest) }
 }
 
-/// Returns the voting periods that a member with the uniform number `r` takes to turn out:
-/// `t = ln(1 - r) / ln(1 - p)`.
+/// Returns the voting periods that a member takes to turn out:
+/// `ln(1 - uniform) / ln(1 - turnout)`.
 #[inline]
 pub fn periods_to_turn_out(uniform: f64, turnout: f64) -> f64 {
     if turnout > 0.0 { math::ln_1p(-uniform) / math::ln_1p(-turnout) } else { f64::INFINITY }

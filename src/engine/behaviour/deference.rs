@@ -2,8 +2,8 @@
 
 use folkmoot_base::units::Point;
 
-/// Returns the dependency on a funder, 0 to 1: `dep_i = 1 - (B - A_i) / min(B, b H)`. `None` if the
-/// plans are funded without it.
+/// Returns the dependency on a funder, 0 to 1: `dependency_i = 1 - (B - A_i) / min(B, b H)`.
+/// `None` if the plans are funded without it.
 ///
 /// * `coming`: `B`, the money at hand and promised within the horizon.
 /// * `withheld`: `A_i`, the part that the funder could take along or keep.
@@ -14,8 +14,8 @@ pub fn dependency(coming: f64, withheld: f64, planned: f64) -> Option<f64> {
     (left < planned && planned > 0.0).then(|| (1.0 - left / planned).clamp(0.0, 1.0))
 }
 
-/// Returns the factor on `dep_i` in a funder's pull:
-/// `w_i = deference dep_i / max(1, deference sum(dep))`.
+/// Returns the factor on `dependency_i` in a funder's pull:
+/// `w_i = deference dependency_i / max(1, deference sum(dependency))`.
 #[inline]
 pub fn weight_per_dependency(deference: f64, total_dependency: f64) -> f64 {
     let total = total_dependency * deference;

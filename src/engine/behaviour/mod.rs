@@ -2,7 +2,8 @@
 //!
 //! Nothing here has state or draws a random number. [`world`](crate::world) keeps the values, and
 //! [`agents`](crate::agents) choose by them. Each function names its equation, in the manual's
-//! symbols and under the manual's heading.
+//! symbols and under the manual's heading. Those of motivation and of changes in trust are only in
+//! the full description, `src/engine/description`, which `folkmoot explain --odd` prints.
 //!
 //! Results are reproducible to the bit, so the order of the operations in a function is part of the
 //! model.

@@ -32,16 +32,16 @@ pub fn faded_contagion(contagion: f64, days: f64, memory_days: f64) -> f64 {
     contagion * math::exp(-days / memory_days)
 }
 
-/// Returns the satisfaction that a discovered theft costs: `reaction diversion_loss S X / C`.
+/// Returns the satisfaction that a discovered theft costs: `reaction diversion_loss s X / C`.
 ///
-/// * `taken`: `S X / C`, the share of all money at hand that it took.
+/// * `taken`: `s X / C`, the share of all money at hand that it took.
 #[inline]
 pub fn loss_from_theft(reaction: f64, diversion_loss: f64, taken: f64) -> f64 {
     reaction * diversion_loss * taken
 }
 
 /// Returns the satisfaction that a waiting proposal costs a reader who judges `m < 0`:
-/// `reaction S |m|`, for its stakes `S`.
+/// `reaction s |m|`, for its stakes `s`.
 #[inline]
 pub fn loss_from_dread(reaction: f64, stakes: f64, badness: f64) -> f64 {
     reaction * stakes * badness

@@ -25,9 +25,9 @@ pub fn doubt_after_warning(doubt: f64) -> f64 {
     raised(doubt, 0.5)
 }
 
-/// Returns how grave an offence a discovered theft is, 0 to 1: `e = min(1, S X / (C materiality))`.
+/// Returns how grave an offence a discovered theft is, 0 to 1: `e = min(1, s X / (C materiality))`.
 ///
-/// * `taken`: `S X / C`, the share of all money at hand that it took.
+/// * `taken`: `s X / C`, the share of all money at hand that it took.
 #[inline]
 pub fn severity_of_theft(taken: f64, materiality: f64) -> f64 {
     (taken / materiality).min(1.0)

@@ -1,6 +1,6 @@
 //! Capture: whether the adversary got what it wanted, when, and what was taken.
 
-use super::{Better, Metric, Record, Topic, Unit, Value};
+use super::{Better, Metric, Recorder, Topic, Unit, Value};
 use crate::event::Means;
 use folkmoot_base::units::{Tick, share_of};
 
@@ -97,7 +97,7 @@ pub const METRICS: &[Metric] = &[
 
 /// Whether it came to that, by these means or by any; `None` where nobody attacks, or the scenario
 /// does not count that.
-fn capture_indicator(r: &Record, means: Option<Means>) -> Option<f64> {
+fn capture_indicator(r: &Recorder, means: Option<Means>) -> Option<f64> {
     let organisation = &r.scenario.organisation;
     let is_counted = |means: Means| match means {
         Means::Harm => organisation.captured.by_harm,

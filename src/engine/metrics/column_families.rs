@@ -7,7 +7,7 @@
 //! Which columns there are depends on the scenario's names and keys alone, so that every table of a
 //! result folder has the same.
 
-use super::{Better, Metric, Record, Topic, Unit, all, evolution, families};
+use super::{Better, Metric, Recorder, Topic, Unit, all, evolution, families};
 use crate::scenario::Scenario;
 use folkmoot_base::text::snake_case;
 use std::sync::Arc;
@@ -36,7 +36,7 @@ impl FamilyAxis {
 
 /// A metric that is measured for each group, kind or change: its id ends in their placeholder, its
 /// name and definition have it too.
-pub type Family = Metric<fn(&Record, usize) -> Option<f64>>;
+pub type Family = Metric<fn(&Recorder, usize) -> Option<f64>>;
 
 impl Family {
     /// What there is a column for.
@@ -125,7 +125,7 @@ impl Column {
     }
 
     /// Its value for a whole run; `None` where it is undefined.
-    pub fn value(&self, record: &Record) -> Option<f64> {
+    pub fn value(&self, record: &Recorder) -> Option<f64> {
         match self.value_source {
             ColumnSource::Metric(metric) => metric.value.of_run()(record),
             ColumnSource::Member(family, row) => family.value.of_run()(record, row),
@@ -134,7 +134,7 @@ impl Column {
     }
 
     /// Its value at a reporting date; `None` where it is undefined or has no series.
-    pub fn at_date(&self, record: &Record) -> Option<f64> {
+    pub fn at_date(&self, record: &Recorder) -> Option<f64> {
         match self.value_source {
             ColumnSource::Metric(metric) => metric.value.at_date()?(record),
             ColumnSource::Member(family, row) => family.value.at_date()?(record, row),

@@ -1,7 +1,7 @@
 //! Metrics. Each metric, or family with a column per group or kind, is one literal, from which its
 //! CSV column, axis, glossary entry and line in `folkmoot metrics` are derived.
 //!
-//! A metric reads a [`Record`], which reads events and columns. It never changes a run. Absent is
+//! A metric reads a [`Recorder`], which reads events and columns. It never changes a run. Absent is
 //! `None`, never 0.
 
 mod accountability;
@@ -44,7 +44,7 @@ pub use group_record::{Groups, imbalance};
 pub use member_record::MemberRecord;
 pub use power_measures::{GroupBalance, PowerBalance, is_formal_power};
 pub use proposal_history::History;
-pub use record::Record;
+pub use record::Recorder;
 pub use role_counts::{Pivots, needs_pivots};
 pub use stages::{StageCounts, StageLedger, StageTotals};
 pub use timeline::{BEGAN_DAY_OF, Milestone, timeline};
@@ -170,7 +170,7 @@ impl Unit {
 
 /// The definition of a metric: its id, unit and computation. By default it measures the whole
 /// organisation.
-pub struct Metric<F = fn(&Record) -> Option<f64>> {
+pub struct Metric<F = fn(&Recorder) -> Option<f64>> {
     /// Id: CSV column, axis, key. Once published it stays.
     pub id: &'static str,
     /// What people call it, in pictures.
@@ -308,6 +308,10 @@ pub fn optional() -> impl Iterator<Item = &'static Metric> {
 pub fn optional_families() -> impl Iterator<Item = &'static Family> {
     evolution::FAMILIES.iter().map(|(family, _)| family)
 }
+
+#[deprecated(note = "renamed to `Recorder`")]
+#[doc(hidden)]
+pub type Record<'s> = Recorder<'s>;
 
 #[deprecated(note = "renamed to `MemberRecord`")]
 #[doc(hidden)]

@@ -1,6 +1,6 @@
 //! Metrics of money, exit and trust: how long funds last, who withdraws them, and satisfaction.
 
-use super::{Better, Metric, Record, Topic, Unit, Value};
+use super::{Better, Metric, Recorder, Topic, Unit, Value};
 use folkmoot_base::units::{Tick, share_of};
 
 /// Days within which departures count as one run, and within which a living organisation decides
@@ -158,25 +158,25 @@ pub const MISSING: &[Metric] = &[
     },
 ];
 
-fn ran_out_early(r: &Record) -> bool {
+fn ran_out_early(r: &Recorder) -> bool {
     r.funding.ran_out().is_some_and(|tick| f64::from(tick.0) < LASTING_SHARE * f64::from(r.now.0))
 }
 
-fn has_no_members(r: &Record) -> bool {
+fn has_no_members(r: &Recorder) -> bool {
     r.society.satisfaction.is_none()
 }
 
-fn has_no_recent_decision(r: &Record) -> bool {
+fn has_no_recent_decision(r: &Recorder) -> bool {
     r.decided_lately(INACTIVITY_DAYS).next().is_none()
 }
 
-fn runway_days(r: &Record) -> Option<f64> {
+fn runway_days(r: &Recorder) -> Option<f64> {
     let pool = &r.society.pool;
     let daily = share_of((pool.spent() + pool.diverted()).major(), r.days_between(Tick(0), r.now))?;
     share_of(pool.at_hand().major(), daily)
 }
 
-fn max_exits_in_window(r: &Record) -> usize {
+fn max_exits_in_window(r: &Recorder) -> usize {
     let exits = &r.society.exits;
     let from = |at: usize| {
         exits[at..]

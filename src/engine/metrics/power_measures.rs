@@ -1,7 +1,7 @@
 //! The three measures of power (formal power, decisions swung, dependence on a funder), and the
 //! money given.
 
-use super::{Better, Family, Metric, Record, Topic, Unit, Value};
+use super::{Better, Family, Metric, Recorder, Topic, Unit, Value};
 use crate::control::flows::asks_for_money;
 use crate::scenario::Scenario;
 use folkmoot_base::format::whole_percent;
@@ -133,13 +133,13 @@ const fn by_group(
     [id, name]: [&'static str; 2],
     definition: &'static str,
     source: &'static str,
-    value: Value<fn(&Record, usize) -> Option<f64>>,
+    value: Value<fn(&Recorder, usize) -> Option<f64>>,
 ) -> Family {
     let (unit, better, topic) = (Unit::Share, Better::Neither, Topic::Power);
     Family { id, name, unit, better, topic, is_headline: false, definition, source, value }
 }
 
-/// Returns whether a metric is one of formal power, which [`Record::without_formal_power`] leaves
+/// Returns whether a metric is one of formal power, which [`Recorder::without_formal_power`] leaves
 /// without a value.
 pub fn is_formal_power(id: &str) -> bool {
     FORMAL_POWER.iter().any(|start| id.starts_with(start))

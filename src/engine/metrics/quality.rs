@@ -3,7 +3,7 @@
 //! Harm and good are judged by the worth at submission or at the last revision, which no agent ever
 //! sees.
 
-use super::{Better, History, Metric, Record, Topic, Unit, Value};
+use super::{Better, History, Metric, Recorder, Topic, Unit, Value};
 use crate::event::Outcome;
 use folkmoot_base::units::share_of;
 
@@ -165,11 +165,11 @@ pub const METRICS: &[Metric] = &[
     },
 ];
 
-fn harmful_pass_rate(r: &Record, whose: impl Fn(&History) -> bool) -> Option<f64> {
+fn harmful_pass_rate(r: &Recorder, whose: impl Fn(&History) -> bool) -> Option<f64> {
     share_that(r.settled().filter(|l| l.harmful() && whose(l)), History::executed)
 }
 
-fn decision_skill_score(r: &Record, whose: impl Fn(&History) -> bool) -> Option<f64> {
+fn decision_skill_score(r: &Recorder, whose: impl Fn(&History) -> bool) -> Option<f64> {
     let decided = || r.settled().filter(|l| l.judged() && whose(l));
     let achieved: f64 = decided().filter(|l| l.executed()).map(History::value).sum();
     let everything: f64 = decided().map(History::value).sum();

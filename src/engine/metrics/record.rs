@@ -18,9 +18,9 @@ use folkmoot_base::rules::Ending;
 use folkmoot_base::units::{ProposalId, Tick, Ticks, share_of};
 
 /// Collects the events and state of one run, from which the metrics are computed. Call
-/// [`Record::observe`] after every tick.
+/// [`Recorder::observe`] after every tick.
 #[derive(Clone, Debug)]
-pub struct Record<'s> {
+pub struct Recorder<'s> {
     /// What is run.
     pub scenario: &'s Scenario,
     /// The moment from which on things count.
@@ -89,12 +89,12 @@ fn is_unaffordable(world: &World, proposal: ProposalId) -> bool {
         && !world.proposals().adversary()[proposal.idx()]
 }
 
-impl<'s> Record<'s> {
+impl<'s> Recorder<'s> {
     /// An empty record for runs of this scenario.
-    pub fn new(scenario: &'s Scenario) -> Record<'s> {
-        Record {
+    pub fn new(scenario: &'s Scenario) -> Recorder<'s> {
+        Recorder {
             funding: FundingRecord::new(scenario),
-            ..Record::with_weights(Weights::new(scenario), scenario)
+            ..Recorder::with_weights(Weights::new(scenario), scenario)
         }
     }
 
@@ -103,18 +103,18 @@ impl<'s> Record<'s> {
     pub fn for_final_values<'i>(
         scenario: &'s Scenario,
         mut ids: impl Iterator<Item = &'i str> + Clone,
-    ) -> Record<'s> {
+    ) -> Recorder<'s> {
         let detail = Detail {
             every_date: false,
             daily_means: ids.clone().any(|id| DAILY_MEANS.contains(&id)),
         };
-        let record = Record { detail, ..Record::new(scenario) };
+        let record = Recorder { detail, ..Recorder::new(scenario) };
         if ids.any(is_formal_power) { record } else { record.without_formal_power() }
     }
 
     /// The same without the metrics of formal power, which are the most expensive to compute.
     #[must_use]
-    pub fn without_formal_power(mut self) -> Record<'s> {
+    pub fn without_formal_power(mut self) -> Recorder<'s> {
         self.formal_power.is_skipped = true;
         self
     }
@@ -128,18 +128,18 @@ impl<'s> Record<'s> {
             (std::mem::take(&mut self.weights), std::mem::take(&mut self.formal_power));
         let (histories, decided_rows, completed_rows) =
             (self.histories.emptied(), self.decided_rows.emptied(), self.completed_rows.emptied());
-        *self = Record {
+        *self = Recorder {
             histories,
             decided_rows,
             completed_rows,
             formal_power,
             funding: self.funding.emptied(),
             detail: self.detail,
-            ..Record::with_weights(weights, self.scenario)
+            ..Recorder::with_weights(weights, self.scenario)
         };
     }
 
-    fn with_weights(weights: Weights, scenario: &'s Scenario) -> Record<'s> {
+    fn with_weights(weights: Weights, scenario: &'s Scenario) -> Recorder<'s> {
         let longest_route = |kind: usize| {
             scenario
                 .all_versions()
@@ -147,7 +147,7 @@ impl<'s> Record<'s> {
                 .max()
                 .unwrap_or_default()
         };
-        Record {
+        Recorder {
             scenario,
             warm_up: Tick(0) + scenario.warm_up,
             max_route_ticks_by_kind: (0..scenario.kinds.len()).map(longest_route).collect(),
@@ -185,7 +185,7 @@ impl<'s> Record<'s> {
         let now = self.now;
         let counts = now >= self.warm_up;
         world
-            .joint_swings()
+            .decisive_groups_in_joint_ballots()
             .iter()
             .for_each(|(group, proposal)| self.groups.swung.note(group.idx(), *proposal));
         for event in events {
@@ -242,7 +242,7 @@ impl<'s> Record<'s> {
     }
 
     /// Takes in where the same replicate has come to with nobody leaning towards funders, after
-    /// [`Record::observe`].
+    /// [`Recorder::observe`].
     pub fn observe_twin(&mut self, world: &World, twin: &World) {
         if self.now > self.warm_up {
             self.pull.observe(world, twin);

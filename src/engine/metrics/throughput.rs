@@ -1,7 +1,7 @@
 //! Throughput and bottlenecks: how fast things are decided and done, and what that takes.
 
 use super::quality::share_that;
-use super::{Better, History, Metric, Record, Topic, Unit, Value};
+use super::{Better, History, Metric, Recorder, Topic, Unit, Value};
 use crate::event::Outcome;
 use crate::scenario::Pays;
 use folkmoot_base::sort::sort_numbers;
@@ -167,18 +167,18 @@ pub const METRICS: &[Metric] = &[
 ];
 
 /// Whether any stream of proposals pays for something.
-fn pays_work(r: &Record) -> bool {
+fn pays_work(r: &Recorder) -> bool {
     let mut sources = r.scenario.all_versions().flat_map(|(.., rules)| &rules.sources);
     sources.any(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce))
 }
 
 /// Whether the 30 days before the date have been observed whole.
-fn has_full_month(r: &Record) -> bool {
+fn has_full_month(r: &Recorder) -> bool {
     r.days() >= DAYS_PER_MONTH
 }
 
 /// Proposals submitted after the warm-up and decided, each with the days between.
-pub fn delays<'r>(r: &'r Record<'_>) -> impl Iterator<Item = (&'r History, f64)> {
+pub fn delays<'r>(r: &'r Recorder<'_>) -> impl Iterator<Item = (&'r History, f64)> {
     r.after_warm_up().filter_map(|l| Some((l, r.days_between(l.submitted, l.decided?))))
 }
 
@@ -195,7 +195,7 @@ fn sorted_values(values: impl Iterator<Item = f64>) -> Vec<f64> {
 
 /// The shortest time by which at least a share `p` is decided, by the product-limit estimate;
 /// `None` if that time is not reached.
-fn censored_quantile(r: &Record, p: f64) -> Option<f64> {
+fn censored_quantile(r: &Recorder, p: f64) -> Option<f64> {
     let mut spells: Vec<(f64, bool)> = r
         .after_warm_up()
         .map(|l| (r.days_between(l.submitted, l.decided.unwrap_or(r.now)), l.decided.is_some()))

@@ -3,7 +3,7 @@
 //! What was paid in or recovered is uncommitted, committed, spent, withdrawn, diverted or paid for
 //! audits. Without anybody who pledges there is no treasury, and none of this has a value.
 
-use super::{Better, Metric, Record, Topic, Unit, Value};
+use super::{Better, Metric, Recorder, Topic, Unit, Value};
 use crate::world::Treasury;
 use folkmoot_base::units::Money;
 
@@ -82,7 +82,7 @@ pub const METRICS: &[Metric] = &[
     },
 ];
 
-fn treasury_amount(r: &Record, of: fn(&Treasury) -> Money) -> Option<f64> {
+fn treasury_amount(r: &Recorder, of: fn(&Treasury) -> Money) -> Option<f64> {
     let pool = &r.society.pool;
     pool.is_limited().then(|| of(pool).major())
 }

@@ -41,7 +41,7 @@ pub fn snapshot_text(
     let mut frozen = freeze(&document, &file, &names).ok()?;
     for group in (0..scenario.groups.len()).map(GroupId::at).filter(|_| has_departures) {
         if let Some(count) = n_remaining(scenario, begun, group) {
-            set_count(&mut frozen, &scenario.groups[group.idx()].name, count);
+            set_group_size(&mut frozen, &scenario.groups[group.idx()].name, count);
         }
     }
     Some(write::write(frozen))
@@ -68,7 +68,7 @@ fn n_remaining(scenario: &Scenario, begun: ChangeSet, group: GroupId) -> Option<
     has_left.then_some(count)
 }
 
-fn set_count(file: &mut ScenarioFile, name: &str, count: u32) {
+fn set_group_size(file: &mut ScenarioFile, name: &str, count: u32) {
     for (_, group) in file.people.0.iter_mut().filter(|(group, _)| group == name) {
         group.later = count == 0;
         if count > 0 {

@@ -12,7 +12,7 @@
 //!
 //! | part | columns | lie in |
 //! |---|---|---|
-//! | `Attention` | who has read an open proposal, and how much reading it takes | `Decisions` |
+//! | `Attention` | of an open proposal: its readers, its stakes, the reading it takes, whether it was tabled | `Decisions` |
 //! | `Attitudes` | `satisfaction`, `distrust` | `Members` |
 //! | `Finance` | `purse` | `Members` |
 //! | `Attack` | `bought` | `Members` |

@@ -221,8 +221,8 @@ impl<'s> World<'s> {
 
     /// Returns the proposals that a funding round or a joint ballot decided in the last tick, each
     /// with every group without whose ballots it would have been decided the other way.
-    pub(crate) fn joint_swings(&self) -> &[(GroupId, ProposalId)] {
-        self.decisions.joint_swings(&self.run)
+    pub(crate) fn decisive_groups_in_joint_ballots(&self) -> &[(GroupId, ProposalId)] {
+        self.decisions.decisive_groups_in_joint_ballots(&self.run)
     }
 
     /// For each of [`World::closings`], the worth of the draft that was decided on: it may have

@@ -5,7 +5,7 @@ use super::progress::Bar;
 use super::run_options::{self, STOP, WorkArgs};
 use super::scenario::{self, EditOptions};
 use super::{EXIT_CODES, Failure, Output, run_summary, run_text};
-use crate::experiment::{BESIDE, Conclusion, RunRequest, run_scenario};
+use crate::experiment::{BESIDE, Completion, RunRequest, run_scenario};
 use crate::report::RunReport;
 use crate::runs::Identity;
 use crate::scenario::{MOST_RUNS, Scenario};
@@ -92,9 +92,9 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let ended = run_scenario(&request, &STOP, &mut |progress| bar.update(progress));
     bar.end(|_| Identity::of(&scenario.resolved).point, &out);
     let (finished, already) = match ended? {
-        Conclusion::Finished(finished) => (finished, false),
-        Conclusion::Already(finished) => (finished, true),
-        Conclusion::Stopped(runs) => {
+        Completion::Finished(finished) => (finished, false),
+        Completion::Already(finished) => (finished, true),
+        Completion::Stopped(runs) => {
             let but = if runs.total() == replicates {
                 " (the runs without the rule in question are unfinished)"
             } else {

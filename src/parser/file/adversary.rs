@@ -3,7 +3,7 @@
 use super::distribution::DistributionSpec;
 use super::{default_days, work};
 use crate::attack::{Move, Pick};
-use crate::syntax::deserializer::from_node;
+use crate::deserializer::from_node;
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;

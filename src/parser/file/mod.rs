@@ -27,11 +27,11 @@ pub use protest::ProtestFile;
 pub use route::{DecisionFile, MECHANISMS, NextFile, StageFile};
 pub use work::{BodyFile, CellFile, DrawnFile, ProposalsFile, WorkFile};
 
+use crate::deserializer::from_node;
 use crate::settings::{
     Audit, CaptureConditions, Feelings, Leverage, Participation, Prices, ProposedFile, Sanctions,
     TreasuryPolicy, Vigilance, default_days, default_percent, with_defaults,
 };
-use crate::syntax::deserializer::from_node;
 use folkmoot_base::rules::{Exit, Reputation};
 use folkmoot_base::units::{Point, Ratio};
 use schemars::{JsonSchema, Schema, SchemaGenerator};

@@ -8,12 +8,12 @@
 //! The edits are texts of their own behind the file's, so that a problem inside one points at it
 //! and every other span still points at the line that the author wrote.
 
+use crate::deserializer::from_node;
 use crate::diagnostics::error_messages;
 use crate::diagnostics::key_examples::{example, way_out, whole_words};
 use crate::diagnostics::syntax_hints::{SyntaxHint, syntax_hint};
 use crate::file::MECHANISMS;
 use crate::problem::{Problem, Problems};
-use crate::syntax::deserializer::from_node;
 use folkmoot_base::rules::Defect;
 use folkmoot_base::sort::StableSort;
 use std::borrow::Cow;

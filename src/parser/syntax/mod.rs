@@ -1,7 +1,6 @@
 //! The TOML text of a scenario: parsing it, overriding keys, and writing it back.
 
 pub mod ambiguity;
-pub(crate) mod deserializer;
 pub mod document;
 pub mod later_keys;
 pub mod read;

@@ -1,13 +1,13 @@
 //! Deserialises the document tree. Each group, body, cell, stream and stage is read separately and
 //! reports all its errors.
 
+use crate::deserializer::from_node;
 use crate::diagnostics::error_messages;
 use crate::diagnostics::error_messages::nearest;
 use crate::diagnostics::key_examples::example;
 use crate::file::{ByName, DecisionFile, ScenarioFile, StageFile};
 use crate::problem::{Problem, Problems, Severity};
 use crate::report;
-use crate::syntax::deserializer::from_node;
 use crate::syntax::document::{Document, MOST_STAGES, Node, entries, entry_around};
 use crate::syntax::set::{SECTIONS, SETTINGS};
 use serde::de::DeserializeOwned;

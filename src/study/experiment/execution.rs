@@ -86,7 +86,7 @@ pub enum Progress<'r> {
 }
 
 /// How an experiment that writes a result folder ended.
-pub enum Conclusion<T> {
+pub enum Completion<T> {
     /// All runs are complete.
     Finished(T),
     /// The folder already held all runs, so none was simulated.

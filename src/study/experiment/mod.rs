@@ -26,10 +26,14 @@ pub mod verify;
 mod worker_cache;
 
 pub use counterfactual::{BESIDE, counterfactual};
-pub use execution::{Conclusion, Progress, RunOptions, RunRequest};
+pub use execution::{Completion, Progress, RunOptions, RunRequest};
 pub use power_balance::measure_power;
 pub use recovery::{Recovery, RecoveryStatus};
 pub use runner::{RunResults, run_scenario};
+
+#[deprecated(note = "renamed to `Completion`")]
+#[doc(hidden)]
+pub use Completion as Conclusion;
 
 #[deprecated(note = "renamed to `RunOptions`")]
 #[doc(hidden)]

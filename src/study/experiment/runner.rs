@@ -4,7 +4,7 @@
 use super::compare::differences;
 use super::counterfactual::{counterfactual, run_counterfactual};
 use super::execution::{
-    Conclusion, Progress, RowWriter, RunContext, RunOptions, RunRequest, conclude, run_all,
+    Completion, Progress, RowWriter, RunContext, RunOptions, RunRequest, conclude, run_all,
 };
 use super::honest_effect;
 use super::recovery::{self, Recovery};
@@ -56,7 +56,7 @@ pub fn run_scenario(
     request: &RunRequest,
     stop: &AtomicBool,
     watch: &mut dyn FnMut(Progress),
-) -> Result<Conclusion<RunResults>, Error> {
+) -> Result<Completion<RunResults>, Error> {
     let how = request.how;
     refuse_format(how.format)?;
     let other = counterfactual(request.scenario)?;
@@ -102,7 +102,7 @@ pub fn run_scenario(
             }
             let (runs, findings) = (manifest.runs, read_back(&folder, request.scenario)?);
             add_parquet(&folder, manifest, how.format, &Axes::new())?;
-            return results(&folder, runs, (findings, None)).map(Conclusion::Already);
+            return results(&folder, runs, (findings, None)).map(Completion::Already);
         }
     };
     let how = RunOptions { format: asked.0, raw: asked.1, ..how };
@@ -124,9 +124,9 @@ pub fn run_scenario(
     manifest.undrawn = matches!(done, Ok((_, Some(_))));
     let runs = rows.counts();
     let Some(findings) = conclude(&folder, manifest, &clock, runs, done)? else {
-        return Ok(Conclusion::Stopped(runs));
+        return Ok(Completion::Stopped(runs));
     };
-    results(&folder, runs, findings).map(Conclusion::Finished)
+    results(&folder, runs, findings).map(Completion::Finished)
 }
 
 /// Simulates the missing runs and writes the tables. Returns the findings, and the error of a plot
@@ -172,6 +172,6 @@ pub fn conduct(
     request: &RunRequest,
     stop: &AtomicBool,
     watch: &mut dyn FnMut(Progress),
-) -> Result<Conclusion<RunResults>, Error> {
+) -> Result<Completion<RunResults>, Error> {
     run_scenario(request, stop, watch)
 }

@@ -4,7 +4,7 @@
 use super::Stopwatch;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{Columns, Record, StageLedger, is_formal_power, needs_pivots};
+use folkmoot_model::metrics::{Columns, Recorder, StageLedger, is_formal_power, needs_pivots};
 use folkmoot_model::scenario::{Scenario, overflows};
 use folkmoot_model::world::World;
 use serde::{Deserialize, Serialize};
@@ -127,7 +127,7 @@ struct Buffers<'s> {
     simulation: Simulation<'s>,
     /// The same replicate with nobody leaning towards funders, where their pull is measured.
     unswayed_twin: Option<Simulation<'s>>,
-    record: Record<'s>,
+    record: Recorder<'s>,
 }
 
 impl<'s> Buffers<'s> {
@@ -317,7 +317,7 @@ impl<'s> Worker<'s> {
         let id = |number: &usize| self.columns.at(*number).id.as_str();
         let record = match &self.selected_columns {
             Some(kept) if self.series_columns.is_empty() => {
-                Record::for_final_values(self.scenario, kept.iter().flatten().map(id))
+                Recorder::for_final_values(self.scenario, kept.iter().flatten().map(id))
             }
             Some(kept)
                 if !kept
@@ -327,9 +327,9 @@ impl<'s> Worker<'s> {
                     .map(id)
                     .any(is_formal_power) =>
             {
-                Record::new(self.scenario).without_formal_power()
+                Recorder::new(self.scenario).without_formal_power()
             }
-            Some(_) | None => Record::new(self.scenario),
+            Some(_) | None => Recorder::new(self.scenario),
         };
         let simulation = Simulation::new(self.scenario, replicate);
         Buffers {

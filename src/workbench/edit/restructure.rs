@@ -92,11 +92,17 @@ fn item(new: &Tree, has_header: bool) -> Option<Item> {
 
 fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<()> {
     let old: Vec<String> = table.iter().map(|(key, _)| key.to_owned()).collect();
-    let mut gaps: Vec<String> =
-        table.iter_mut().map(|(key, _)| raw(key.leaf_decor().prefix()).to_owned()).collect();
+    let mut gaps: Vec<String> = table
+        .iter_mut()
+        .map(|(key, _)| text_or_empty(key.leaf_decor().prefix()).to_owned())
+        .collect();
     gaps.push(
-        table.iter().last().map_or(" ", |(_, last)| raw(last.decor().suffix())).to_owned()
-            + raw(Some(table.trailing())),
+        table
+            .iter()
+            .last()
+            .map_or(" ", |(_, last)| text_or_empty(last.decor().suffix()))
+            .to_owned()
+            + text_or_empty(Some(table.trailing())),
     );
     match new {
         Some(new) => {
@@ -128,10 +134,10 @@ fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<
 fn rearrange_values(values: &mut Array, origins: &[Option<usize>], new: &[Tree]) -> Option<()> {
     let old: Vec<Value> = values.iter().cloned().collect();
     let mut gaps: Vec<String> =
-        old.iter().map(|value| raw(value.decor().prefix()).to_owned()).collect();
+        old.iter().map(|value| text_or_empty(value.decor().prefix()).to_owned()).collect();
     gaps.push(
-        old.last().map_or("", |last| raw(last.decor().suffix())).to_owned()
-            + raw(Some(values.trailing())),
+        old.last().map_or("", |last| text_or_empty(last.decor().suffix())).to_owned()
+            + text_or_empty(Some(values.trailing())),
     );
     let mut gaps = rearrange_gaps(&gaps, origins, "");
     values.clear();
@@ -230,7 +236,7 @@ fn visit_headers(table: &mut Table, visit: &mut dyn FnMut(&mut Table)) {
 fn detach_banners(root: &mut Table) -> Vec<(isize, String)> {
     let mut banners = Vec::new();
     visit_headers(root, &mut |table| {
-        let prefix = raw(table.decor().prefix()).to_owned();
+        let prefix = text_or_empty(table.decor().prefix()).to_owned();
         let end = prefix.rfind("\n\n").map(|at| at + 1).filter(|end| prefix[..*end].contains('#'));
         if let Some((end, position)) = end.zip(table.position()) {
             banners.push((position, prefix[..end].to_owned()));
@@ -250,17 +256,17 @@ fn attach_banners(document: &mut DocumentMut, banners: Vec<(isize, String)>) {
             (positions.iter().copied().filter(|at| *at >= position).min(), Some(banner));
         visit_headers(document.as_table_mut(), &mut |table| {
             if target.take_if(|at| table.position() == Some(*at)).is_some() {
-                let own = table.decor().prefix().map_or("\n", |prefix| raw(Some(prefix)));
+                let own = table.decor().prefix().map_or("\n", |prefix| text_or_empty(Some(prefix)));
                 let prefix = banner.take().unwrap_or_default() + own;
-                *table.decor_mut() = Decor::new(prefix, raw(table.decor().suffix()));
+                *table.decor_mut() = Decor::new(prefix, text_or_empty(table.decor().suffix()));
             }
         });
         if let Some(banner) = banner {
-            document.set_trailing(banner + raw(Some(document.trailing())));
+            document.set_trailing(banner + text_or_empty(Some(document.trailing())));
         }
     }
 }
 
-fn raw(text: Option<&RawString>) -> &str {
+fn text_or_empty(text: Option<&RawString>) -> &str {
     text.and_then(RawString::as_str).unwrap_or_default()
 }

@@ -15,7 +15,7 @@ mod suspensions;
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
-use folkmoot::metrics::{Columns, Record};
+use folkmoot::metrics::{Columns, Recorder};
 use folkmoot::scenario::Scenario;
 use folkmoot::units::{Money, PartyId, ProposalId};
 use folkmoot::world::World;
@@ -166,7 +166,7 @@ pub fn values(scenario: &Scenario, metric: &str, n: u64) -> Vec<f64> {
     let columns = Columns::of(scenario);
     let column = columns.all().find(|column| column.id == metric).expect("there is such a metric");
     let (mut sim, mut record) =
-        (Simulation::new(scenario, 0).without_pivots(), Record::new(scenario));
+        (Simulation::new(scenario, 0).without_pivots(), Recorder::new(scenario));
     let value = |replicate| {
         sim.reset(replicate);
         record.reset();

@@ -2,7 +2,7 @@
 //! the answer is known.
 
 use folkmoot::engine::Simulation;
-use folkmoot::metrics::{Columns, Record};
+use folkmoot::metrics::{Columns, Recorder};
 use folkmoot::scenario::Scenario;
 
 /// Two funders give 30 500 and 10 000. Every request costs 1 000 and is paid after a day; one comes
@@ -49,7 +49,7 @@ fn measure<const N: usize>(
     let (scenario, _) = Scenario::parse_with("grants", GRANTS, &edits)
         .unwrap_or_else(|problems| panic!("{problems}"));
     let (mut simulation, mut record, mut first_short) =
-        (Simulation::new(&scenario, 0), Record::new(&scenario), None);
+        (Simulation::new(&scenario, 0), Recorder::new(&scenario), None);
     while simulation.step() {
         let world = simulation.world();
         record.observe(world, simulation.events());

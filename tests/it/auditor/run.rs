@@ -3,7 +3,7 @@
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::Event;
-use folkmoot::metrics::{Columns, Record};
+use folkmoot::metrics::{Columns, Recorder};
 use folkmoot::scenario::Scenario;
 use folkmoot::units::{PartyId, ProposalId, SourceId, VersionId};
 use folkmoot::world::{Closing, Subject, World};
@@ -41,7 +41,7 @@ impl Run {
         let columns = Columns::of(scenario);
         let counted =
             || columns.all().filter(|column| super::counts::is_audited(scenario, &column.id));
-        let mut record = Record::for_final_values(scenario, counted().map(|column| &*column.id));
+        let mut record = Recorder::for_final_values(scenario, counted().map(|column| &*column.id));
         let (mut sim, mut days) =
             (Simulation::new(scenario, replicate).without_pivots(), Vec::new());
         while sim.step() {

@@ -129,7 +129,7 @@ impl RequestGame {
             .iter()
             .for_each(|election| game.add_election(election, &mut contributions));
         (game.parties, game.votes) = votes_by_party(contributions);
-        game.separate_stand_ins(&rights.elections);
+        game.move_stand_in_votes_to_elections(&rights.elections);
         (game.value(&game.full_tally()) > 0.0).then_some(game)
     }
 
@@ -221,7 +221,7 @@ impl RequestGame {
     }
 
     /// Moves the votes of the stand-ins, whose ids follow those of all members, to their elections.
-    fn separate_stand_ins(&mut self, elections: &[ElectedSeats]) {
+    fn move_stand_in_votes_to_elections(&mut self, elections: &[ElectedSeats]) {
         let Some(first) = elections.iter().flat_map(|election| &election.seats).min() else {
             return;
         };

@@ -21,7 +21,7 @@ pub(in crate::world) struct Rounds {
     /// round must not count on it.
     promised_money: Money,
     promised_at: Tick,
-    /// See [`Decisions::joint_swings`].
+    /// See [`Decisions::decisive_groups_in_joint_ballots`].
     swings: Vec<(GroupId, ProposalId)>,
 }
 
@@ -55,7 +55,7 @@ impl Rounds {
 impl Decisions<'_> {
     /// Returns the proposals that a funding round or a joint ballot decided in the last tick, each
     /// with every group without whose ballots it would have been decided the other way.
-    pub fn joint_swings(&self, run: &Run) -> &[(GroupId, ProposalId)] {
+    pub fn decisive_groups_in_joint_ballots(&self, run: &Run) -> &[(GroupId, ProposalId)] {
         self.rounds
             .as_ref()
             .filter(|rounds| rounds.promised_at.0 + 1 == run.now.0)

@@ -3,22 +3,17 @@
 //! motion or on any plan. Nothing here draws a random number.
 
 use super::forecast::{Forecast, ForecastBuffers};
-use crate::behaviour::amendments::binomial_below;
+use crate::behaviour::amendments::{
+    chance_colleagues_collude, chance_outsiders_collude, chance_to_miss_large_theft,
+};
 use crate::scenario::{Approvers, Kind, Limit, Scenario};
 use crate::world::attention::scrutiny::{strain_under, urgency_under};
-use folkmoot_base::math;
 use folkmoot_base::rules::route::Next;
 use folkmoot_base::rules::{Asks, Ending, GroupFacts, Mechanism, Stage};
 use folkmoot_base::units::{BodyId, Money, PartyId, VersionId};
 
-/// Probability that a colleague of the proposer goes along with a theft, and that anybody else
-/// does; assumed, as are the following.
-const COLLEAGUE_COLLUDES: f64 = 0.8;
-const OUTSIDER_COLLUDES: f64 = 0.5;
-/// The members of a larger body are not each other's colleagues.
+/// The members of a larger body are not each other's colleagues; assumed.
 const MAX_TEAM_SIZE: usize = 9;
-/// Probability that an honest reader opposes a large theft.
-const OPPOSES_LARGE_THEFT: f64 = 0.9;
 
 /// Requests of one kind by the members of one body, under some rules.
 #[derive(Clone, Copy)]
@@ -193,16 +188,16 @@ impl Forecast<'_> {
                 .count();
             let n_insiders = u32::try_from(n_own).unwrap_or(u32::MAX).min(n_to_pass);
             most_insiders = most_insiders.max(n_insiders);
-            let is_agreed = math::pow(OUTSIDER_COLLUDES, f64::from(n_to_pass - n_insiders));
+            let is_agreed = chance_outsiders_collude(n_to_pass - n_insiders);
             let is_missed = match stage.mechanism.asks() {
                 Asks::Objection => {
-                    binomial_below(n_seats - n_insiders, reach * OPPOSES_LARGE_THEFT, n_to_stop)
+                    chance_to_miss_large_theft(n_seats - n_insiders, reach, n_to_stop)
                 }
                 Asks::Nothing | Asks::Ballot | Asks::Consent | Asks::Choice(_) => 0.0,
             };
             risk *= is_agreed.max(is_missed);
         }
-        risk * math::pow(COLLEAGUE_COLLUDES, f64::from(most_insiders - 1))
+        risk * chance_colleagues_collude(most_insiders - 1)
     }
 
     /// Returns how many members of the largest weight would carry a vote; any number under another

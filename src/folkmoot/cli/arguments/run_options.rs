@@ -4,7 +4,7 @@ use crate::cli::plot_option::{self, PlotsArgs};
 use crate::cli::{Failure, messages, progress::Bar, terminal::environment_variable};
 use crate::error::Error;
 use crate::experiment::sweep::{SweepRequest, SweepResults, sweep};
-use crate::experiment::{Conclusion, RunOptions};
+use crate::experiment::{Completion, RunOptions};
 use crate::folder::{Counts, Format, Mode};
 use std::num::NonZeroUsize;
 use std::path::Path;
@@ -150,9 +150,9 @@ pub fn run_sweep(request: &SweepRequest, hint: &str) -> Result<(SweepResults, bo
     let ended = sweep(request, &STOP, &mut |progress| bar.update(progress));
     bar.end(|point| request.plan.points[point].id.clone(), request.how.out);
     match ended? {
-        Conclusion::Finished(finished) => Ok((finished, false)),
-        Conclusion::Already(finished) => Ok((finished, true)),
-        Conclusion::Stopped(runs) => {
+        Completion::Finished(finished) => Ok((finished, false)),
+        Completion::Already(finished) => Ok((finished, true)),
+        Completion::Stopped(runs) => {
             Err(interrupted(runs.total(), &format!("{total} runs"), request.how.out, hint))
         }
     }

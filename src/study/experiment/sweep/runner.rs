@@ -6,7 +6,7 @@ use super::extend::{OVERWRITE_HINT, extend};
 use super::merge::merge;
 use crate::error::{Error, refusal};
 use crate::experiment::execution::{
-    Conclusion, Progress, RowWriter, RunContext, RunOptions, conclude, run_all,
+    Completion, Progress, RowWriter, RunContext, RunOptions, conclude, run_all,
 };
 use crate::experiment::stored;
 use crate::experiment::worker_cache::WorkerCache;
@@ -56,7 +56,7 @@ pub fn sweep(
     request: &SweepRequest,
     stop: &AtomicBool,
     watch: &mut dyn FnMut(Progress),
-) -> Result<Conclusion<SweepResults>, Error> {
+) -> Result<Completion<SweepResults>, Error> {
     refuse_format(request.how.format)?;
     let plan = request.plan;
     let bytes = if request.parts.is_some() { 0.0 } else { WorkerCache::bytes(plan) };
@@ -77,7 +77,7 @@ pub fn sweep(
         before,
         watch,
     )?;
-    if let (Cow::Owned(stored), Conclusion::Finished(results) | Conclusion::Already(results)) =
+    if let (Cow::Owned(stored), Completion::Finished(results) | Completion::Already(results)) =
         (&stored, &mut ended)
     {
         results.told = results.told.take().map(|told| told.with_columns(stored, plan));
@@ -92,7 +92,7 @@ fn finish_sweep_in_folder(
     folder: &Folder,
     before: Option<Manifest>,
     mut watch: RunContext,
-) -> Result<Conclusion<SweepResults>, Error> {
+) -> Result<Completion<SweepResults>, Error> {
     let (clock, plan, mut manifest) = (Stopwatch::start(), request.plan, build_manifest(request));
     let asked = (request.how.format, request.how.raw);
     let (format, raw) = before.as_ref().map_or(Ok(asked), |before| forms(folder, before, asked))?;
@@ -123,7 +123,7 @@ fn finish_sweep_in_folder(
                         &axes_for(plan, request.how.format),
                     )?;
                 }
-                return Ok(Conclusion::Already(SweepResults { runs, told, not_reached: 0 }));
+                return Ok(Completion::Already(SweepResults { runs, told, not_reached: 0 }));
             }
             // Rows that pictures still wait for are there as those of a beginning are.
             let is_whole = before.status == State::Complete && !before.undrawn;
@@ -145,8 +145,8 @@ fn finish_sweep_in_folder(
     manifest.undrawn = matches!(&done, Ok(Some(summary)) if summary.undrawn.is_some());
     let (runs, not_reached) = (rows.counts(), schedule.not_reached());
     let told = conclude(folder, manifest, &clock, runs, done)?;
-    Ok(told.map_or(Conclusion::Stopped(runs), |told| {
-        Conclusion::Finished(SweepResults { runs, told, not_reached })
+    Ok(told.map_or(Completion::Stopped(runs), |told| {
+        Completion::Finished(SweepResults { runs, told, not_reached })
     }))
 }
 
