@@ -7,8 +7,7 @@
 //! [`Problems`] lists the errors of an invalid one. A [`Simulation`] advances one replicate tick by
 //! tick; after each tick you can read the state ([`World`]) and what happened ([`Event`], with an
 //! [`Outcome`] for each decided proposal). A [`Recorder`] collects what a [`Metric`] from
-//! [`metrics`]
-//! needs.
+//! [`metrics`] needs.
 //!
 //! ```
 //! use folkmoot::prelude::*;
