@@ -9,12 +9,12 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 cp "$root/benches/million.toml" .
-for name in partnership funder_control where_it_fails --votes; do "$program" new "$name" >/dev/null; done
+for name in partnership funder_control where_it_fails --votes; do "$program" new "$name" >log 2>&1; done
 
 row() {
   [[ $* =~ $pattern ]] || return 0
   /usr/bin/time -o time -f '%U %S %M' "$program" "$@" >log 2>&1 || { cat log >&2; return 1; }
-  awk -v name="$*" '{ printf "| `%s` | %.*f | %.0f |\n", name, ($1 + $2 < 10) ? 1 : 0, $1 + $2, $3 / 1000 }' time
+  awk -v name="$*" '{ printf "| `%s` | %.*f | %.0f |\n", name, ($1 + $2 < 1) + ($1 + $2 < 10), $1 + $2, $3 / 1000 }' time
 }
 
 row check partnership.toml

@@ -6,9 +6,9 @@ use super::box_selection::excess;
 use super::cases::{CaseCount, Cases};
 use super::sorted_inputs::SortedInputs;
 use super::trajectory::{PeelOptions, Step, peel_and_paste};
+use crate::parallel;
 use crate::random::RandomSource;
 use crate::theory::binomial;
-use rayon::prelude::*;
 
 /// A limited input of a box.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -79,7 +79,7 @@ fn permutation_p_value(
 /// The share of so many shuffles in which something comes up again, the one in which it was seen
 /// among them.
 pub fn share(shuffles: u64, comes_up: impl Fn(u64) -> bool + Sync) -> f64 {
-    let times = (0..shuffles).into_par_iter().filter(|shuffle| comes_up(*shuffle)).count();
+    let times = parallel::map(shuffles, &comes_up).into_iter().filter(|again| *again).count();
     (1 + times) as f64 / (shuffles + 1) as f64
 }
 
