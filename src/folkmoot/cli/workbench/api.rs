@@ -21,7 +21,12 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
-use std::sync::atomic::AtomicBool;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+/// Drafting checks wait this long after an edit. They leave the cores to the first numbers, and are
+/// not begun while a slider is being dragged.
+const CHECK_DELAY: Duration = Duration::from_millis(200);
 
 /// The body of `POST /api/open`.
 #[derive(Deserialize)]
@@ -86,7 +91,11 @@ impl Workbench {
         board.publish("editor", &Value::Null);
         let (mut runner, results, warnings) =
             (results::Runner::default(), board.clone(), board.clone());
-        let checks = Worker::spawn(move |Pair { revision, path, sides: [_, draft] }, _| {
+        let checks = Worker::spawn(move |Pair { revision, path, sides: [_, draft] }, stop| {
+            std::thread::sleep(CHECK_DELAY);
+            if stop.load(Ordering::Relaxed) {
+                return;
+            }
             if let Ok((_, found, _)) = Scenario::review_text(&path, &draft.text, &[]) {
                 warnings.publish("warnings", &json!({ "revision": revision, "problems": editor::problems(&found, &draft.text) }));
             }
