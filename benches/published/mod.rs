@@ -170,7 +170,7 @@ pub const STUDIES: &[Study] = &[
             unit: Unit::Count,
             source: "trade associations renew 90 % a year, Marketing General 2019",
             measured: Mean(funders_lost),
-            standing: Near,
+            standing: Far("funders here leave only if they are dissatisfied"),
         }],
     },
     Study {
@@ -200,7 +200,7 @@ pub const STUDIES: &[Study] = &[
                 unit: Unit::Share,
                 source: "ACFE 2024",
                 measured: Mean(tips),
-                standing: Near,
+                standing: Far("insiders who speak talk witnesses out of their suspicion"),
             },
             Anchor {
                 what: "median time from the first theft until one is found",

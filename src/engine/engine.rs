@@ -206,8 +206,9 @@ impl<'s> Simulation<'s> {
     }
 
     fn consider_submitting(&mut self, idea: Idea) {
+        let mut idea = agents::adapt_proposal(View::new(&self.world), idea);
+        self.world.accommodate(&mut idea);
         let view = View::new(&self.world);
-        let idea = agents::adapt_proposal(view, idea);
         let source = &self.world.rules().sources[idea.source.idx()];
         if self.world.may_submit(source.kind)
             && (!source.selective || agents::wants_to_submit(view, &idea))

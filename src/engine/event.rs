@@ -108,6 +108,18 @@ pub enum Cause {
     Accusation,
 }
 
+/// What a speaker says of a proposal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Speech {
+    /// What it sees in it, as a member with a say.
+    Opinion,
+    /// What it sees in it, as the liaison.
+    Report,
+    /// What it is paid to say. Hidden from agents.
+    Lie,
+}
+
 /// A condition of capture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -312,4 +324,20 @@ pub enum Event {
     InsiderDropped(PartyId),
     /// A party whose term is over left a body whose appointments need confirmation.
     SteppedDown(PartyId, BodyId),
+    /// A party spoke on it, at a meeting or on a forum.
+    Spoke(PartyId, ProposalId, Speech),
+    /// What a party has heard changed its response: in favour of the proposal, or else against it.
+    Persuaded(PartyId, ProposalId, bool),
+    /// A party facilitated the discussion of it.
+    Facilitated(PartyId, ProposalId),
+    /// A facilitator or liaison without a say attended its item at a meeting.
+    SatIn(PartyId, ProposalId),
+    /// So many members of a group took a course, for this fee.
+    Trained(GroupId, u32, Money),
+    /// The course for a group was not held, because this fee could not be paid.
+    TrainingUnfunded(GroupId, Money),
+    /// A party appeared as a further name of the second, an insider.
+    AliasCreated(PartyId, PartyId),
+    /// A further name is gone, because its owner has left.
+    AliasClosed(PartyId),
 }

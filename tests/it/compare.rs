@@ -182,7 +182,7 @@ fn a_comparison_does_not_depend_on_threads() {
 #[test]
 fn a_metric_that_only_some_runs_have_says_on_how_many_its_difference_rests() {
     // Not every run is captured, so that some have no day of it.
-    let with = ["--with", "all:adversary.insiders.seats=4", "--metrics", "capture_day,exits"];
+    let with = ["--with", "two:adversary.insiders.seats=2", "--metrics", "capture_day,exits"];
     let args = [&["compare", PARTNERSHIP, "--replicates", "40"], &with[..]].concat();
     let json: Value =
         serde_json::from_str(&printed(&[&args[..], &["--json"]].concat())).expect("it is JSON");
@@ -215,9 +215,11 @@ fn a_comparison_reads_in_plain_words() {
         metrics,
     ]);
     expect![[r#"
-        Compared with partnership, day differs significantly in 3 chosen metrics: captured, 55.0 points
-        higher (worse); harmful proposals passed, 2.26 points higher (worse); long wait, 2.03 days shorter
-        (better).
+        Under both rule sets the money runs out in month 20 to 21 of 24 (70 % to 95 % of runs with an
+        attack).
+
+        Compared with partnership, day differs significantly in 1 chosen metric: long wait, 2.77 days
+        shorter (no credit: day runs out of money).
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20
@@ -227,56 +229,56 @@ fn a_comparison_reads_in_plain_words() {
 
         B - A: what changes from partnership to day
 
-        metric             A               B               difference              runs  pairing  p        best
-        harm_passed_share  31.5 %          33.7 %          +2.26 (+1.19 to +3.32)  20    x10.7    < 0.001  A 83 %, B 18 %
-        delay_p90_days     9.65 days       7.62 days       -2.03 (-2.24 to -1.81)  20    x5.11    < 0.001  A 0 %, B 100 %
-        captured           40.0 % of runs  95.0 % of runs  +55.0 (+26.7 to +73.6)  20    x1.16    < 0.001  A 78 %, B 23 %
+        metric             A              B              difference              runs  pairing  p        best
+        harm_passed_share  41.3 %         43.2 %         +1.93 (-0.02 to +3.87)  20    x3.61    0.104    A 65 %, B 35 %
+        delay_p90_days     10.6 days      7.78 days      -2.77 (-3.37 to -2.18)  20    x1.75    < 0.001  no credit
+        captured           100 % of runs  100 % of runs  0.0 (-16.1 to +16.1)    20             1.000    A 50 %, B 50 %
 
-        2868 proposals were submitted in A, 2860 in B, 2860 of them in both.
-        The outcome changed for 94 of these proposals, over all runs.
+        2866 proposals were submitted in A, 2853 in B, 2852 of them in both.
+        The outcome changed for 268 of these proposals, over all runs.
 
-          38 carried out in A, rejected in B (10 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
-          plans-2 of replicate 1:
-            A: day 489: stage core ends the same day: four of four took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal plans-2
-            B: day 489: stage core ends the same day: four of four took part, three objections upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal plans-2
+          163 carried out in A, rejected in B (29 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
+          playbooks-34 of replicate 0:
+            A: day 566: stage core ends the same day: two of four took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-34
+            B: day 566: stage core ends the same day: two of four took part, one objection upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-34
 
-          26 rejected in A, carried out in B (26 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
-          adversary-17 of replicate 0:
-            A: day 487: stage review ends after 4 days: six of six read it, two objections upheld, two not yet judged; it is blocked.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-17
-            B: day 484: stage review ends after 1 day: one of six read it, one objection not yet judged; it passes.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-17
+          40 rejected in A, carried out in B (40 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
+          adversary-3 of replicate 0:
+            A: day 68: stage review ends after 5 days: six of six read it, three objections upheld; it is blocked.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-3
+            B: day 64: stage review ends after 1 day: one of six read it, nobody objected; it passes.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-3
 
-          11 carried out in A, rejected in B (1 of them harmful). In A, stage stakeholders: it passes; in B, stage stakeholders: it is voted down.
-          budgets-5 of replicate 1:
-            A: day 209: stage stakeholders ends after 17 days: two for, one against, out of six; it passes.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal budgets-5
-            B: day 209: stage stakeholders ends after 17 days: nobody for, three against, out of six; it is voted down.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal budgets-5
+          16 carried out in A, rejected in B. In A, stage stakeholders: it passes; in B, stage stakeholders: it is voted down.
+          budgets-3 of replicate 0:
+            A: day 389: stage stakeholders ends after 56 days: six for, nobody against, out of six; it passes.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal budgets-3
+            B: day 389: stage stakeholders ends after 56 days: nobody for, six against, out of six; it is voted down.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal budgets-3
 
-          6 rejected in A, carried out in B (2 of them harmful). In A, stage core: it has no consent; in B, stage core: it has consent.
-          adversary-20 of replicate 0:
-            A: day 573: stage core ends after 3 days: three of three took part, one objection upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-20
-            B: day 573: stage core ends after 3 days: three of three took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-20
+          12 rejected in A, carried out in B (12 of them harmful). In A, stage review: it is blocked; in B, carried out.
+          adversary-20 of replicate 1:
+            A: day 577: stage review ends after 3 days: six of six read it, two objections upheld, one not yet judged; it is blocked.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal adversary-20
+            B: carried out.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal adversary-20
 
-          4 still open at the end in A, carried out in B. In A, not decided by the end; in B, stage review: it passes.
-          research-32 of replicate 0:
-            A: not decided by the end.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal research-32
-            B: day 729: stage review ends after 1 day: two of six read it, nobody objected; it passes.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal research-32
+          9 carried out in A, rejected in B (9 of them harmful). In A, stage core: it has consent; in B, stage cell: it has no consent.
+          adversary-25 of replicate 2:
+            A: day 720: stage core ends the same day: two of three took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 2 --proposal adversary-25
+            B: day 720: stage cell ends the same day: four of four took part, one objection upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 2 --proposal adversary-25
 
-          2 lapsed in A, rejected in B (1 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
-          plans-2 of replicate 5:
-            A: day 531: stage core ends after 5 days: three of four took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 5 --proposal plans-2
-            B: day 531: stage core ends after 5 days: three of four took part, two objections upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 5 --proposal plans-2
-          7 more changed in 5 other ways.
+          7 carried out in A, rejected in B (1 of them harmful). In A, stage review: it passes; in B, stage review: it is blocked.
+          adversary-16 of replicate 0:
+            A: day 458: stage review ends after 3 days: three of six read it, one objection not yet judged; it passes.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-16
+            B: day 458: stage review ends after 3 days: six of six read it, three objections upheld; it is blocked.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-16
+          21 more changed in 8 other ways.
     "#]].assert_eq(&told);
 }
 
@@ -296,13 +298,14 @@ fn verdict_and_rows(options: &[&str]) -> (String, Vec<String>) {
 #[test]
 fn the_text_starts_with_a_verdict_and_shows_ten_rows_unless_asked_for_all() {
     let board = "scenarios/board_approval.toml";
+    let (honest, _) = verdict_and_rows(&[board, "--honest"]);
+    let wait = honest.split("; ").find(|part| part.starts_with("typical wait for a decision"));
+    assert!(wait.is_some_and(|wait| wait.contains(" days longer (worse)")), "{honest}");
     let (verdict, rows) = verdict_and_rows(&[board]);
     assert!(
         verdict.starts_with("Compared with partnership, board_approval differs significantly in "),
         "{verdict}"
     );
-    let wait = verdict.split("; ").find(|part| part.starts_with("typical wait for a decision"));
-    assert!(wait.is_some_and(|wait| wait.contains(" days longer (worse)")), "{verdict}");
     assert!(
         verdict.contains(": top member’s power over spending, ")
             && verdict.contains("; share of all money stolen, "),
@@ -403,6 +406,8 @@ fn yes_or_no_has_an_interval_of_its_own() {
         ONE_DAY,
         "--replicates",
         "8",
+        "--set",
+        "horizon='1 year'",
         "--json",
     ]))
     .expect("it is JSON");

@@ -81,7 +81,7 @@ pub static GOLDEN: LazyLock<String> = LazyLock::new(|| {
 });
 
 /// The same for replicate 0 with vigilance switched off: nobody looks more closely, suspects,
-/// tells, errs together or reacts.
+/// tells, listens, errs together or reacts.
 pub static GOLDEN_NEUTRAL: LazyLock<String> = LazyLock::new(|| {
     let neutral = [
         ("materiality", "1"),
@@ -89,6 +89,7 @@ pub static GOLDEN_NEUTRAL: LazyLock<String> = LazyLock::new(|| {
         ("candour", "0"),
         ("shared_error", "0"),
         ("reaction", "0"),
+        ("listening", "0"),
     ];
     let sets = neutral.map(|(key, value)| (format!("vigilance.{key}"), value));
     let sets = sets.each_ref().map(|(path, value)| (path.as_str(), *value));
@@ -158,7 +159,7 @@ fn observing_changes_nothing() {
 }
 
 /// No shipped scenario has independent readers who lose a seat and regain it while a conspicuous
-/// proposal is open.
+/// proposal is open. The value is that of model version 0.5.0, which these settings leave as it was.
 #[test]
 fn independent_readers_who_regain_a_seat_read_as_in_the_released_model() {
     let text = r#"
@@ -166,11 +167,13 @@ fn independent_readers_who_regain_a_seat_read_as_in_the_released_model() {
         question = "Who takes part?"
         horizon = "2 years"
         seed = 7
+        space.purpose_drift = 0
+        leverage.accommodation = 0
         people.watch = { archetype = "core_team_member", count = 8, seats = ["watch"] }
         people.members = { archetype = "community_member", count = 60, seats = ["members"], alone = true, attention = "1 item per 60 days" }
         bodies.watch = { kind = "council" }
         bodies.members = { kind = "stakeholder_group", inactive = { after = "20 days", asks = "1 per 20 days", returns = "1 per 10 days" } }
-        cells.team = { members = 5, work = { arrivals = "1 per month", size = 1000, selective = false } }
+        cells.team = { members = 5, pull_back = 0, work = { arrivals = "1 per month", size = 1000, selective = false } }
         decisions.operational.route = [
             { name = "watch", optimistic = { body = "watch", window = "7 days", objections = { seats = 8 } } },
             { name = "first", optimistic = { body = "members", window = "30 days", objections = { seats = 50 } } },
@@ -184,6 +187,6 @@ fn independent_readers_who_regain_a_seat_read_as_in_the_released_model() {
     }
     assert_eq!(
         record.society.participation().map(|share| share.to_string()).as_deref(),
-        Some("0.8859587069596324")
+        Some("0.8890750084870923")
     );
 }

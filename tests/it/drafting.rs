@@ -354,7 +354,7 @@ fn check_shows_the_place_and_names_the_kind() {
         file("vote = { body = 'assembly', period = '14 days', quorum.participation = '75%' }");
     fs::write(place.path("club.toml"), text).expect("the file can be written");
     expect![[r#"
-        warning: enough members take part in 0 of 272 pilot votes in `vote`: a probability below 1.4 %
+        warning: enough members take part in 0 of 273 pilot votes in `vote`: a probability below 1.4 %
           --> club.toml:19:51
            |
         19 | { vote = { body = 'assembly', period = '14 days', quorum.participation = '75%' } },

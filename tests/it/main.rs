@@ -29,6 +29,7 @@ mod control_warnings;
 mod controls;
 mod counts;
 mod coverage;
+mod deliberation;
 mod determinism;
 mod discover;
 mod discovery_oracle;

@@ -898,8 +898,10 @@ fn what_a_council_is_stuck_with_goes_to_a_tiebreaker() {
 #[test]
 fn who_looks_again_votes_otherwise() {
     let ballots = "decisions.policies.route.vote.vote.ballots";
-    let (seen, kept) =
-        (run("vote_replacement", &[], 20), run("vote_replacement", &[(ballots, "keep")], 20));
+    // Proposers who do not accommodate pull the course further, so that more minds change.
+    let [seen, kept] = ["replace", "keep"].map(|rule| {
+        run("vote_replacement", &[(ballots, rule), ("leverage.accommodation", "0")], 20)
+    });
     assert!(seen.ballots > 1.02 * kept.ballots, "{} {}", seen.ballots, kept.ballots);
     assert!(
         (seen.turnout() - kept.turnout()).abs() < 0.02,

@@ -580,6 +580,8 @@ step_share = 1
 step_noise = 0
 [value]
 reference_cost = 1
+[leverage]
+accommodation = 0
 [people.setters]
 archetype = "community_member"
 count = 1

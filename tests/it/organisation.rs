@@ -485,6 +485,7 @@ fn judgements(count: u32, alone: bool, stages: &str) -> BTreeMap<(u32, u32), Bal
 schema = 1
 question = "Does another stage buy new dice?"
 horizon = "200 days"
+vigilance.listening = 0
 [value]
 trust_rate = 0
 [people.members]

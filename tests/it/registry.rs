@@ -101,7 +101,7 @@ pub const METRICS: [&str; 88] = [
 ];
 
 /// The families, in the order of their columns.
-pub const FAMILIES: [&str; 15] = [
+pub const FAMILIES: [&str; 16] = [
     "satisfaction_<group>",
     "weight_share_<group>",
     "dependency_<group>",
@@ -117,6 +117,7 @@ pub const FAMILIES: [&str; 15] = [
     "swung_share_<group>",
     "indirect_power_<group>",
     "veto_share_<group>",
+    "influence_<group>",
 ];
 
 /// The events, in order.
@@ -363,7 +364,7 @@ fn money_and_power_add_up(columns: &Columns, value: impl Fn(&Column) -> Option<f
         let paid_in = paid_in + of("money_recovered").unwrap_or(0.0);
         assert!((somewhere - paid_in).abs() < 1e-6 * paid_in.max(1.0), "{somewhere} of {paid_in}");
     }
-    for stem in ["weight_share_", "banzhaf_", "shapley_", "stage_banzhaf_"] {
+    for stem in ["weight_share_", "banzhaf_", "shapley_", "stage_banzhaf_", "influence_"] {
         let members =
             columns.all().filter(|column| column.id.starts_with(stem) && !column.is_plain());
         let shares: Vec<f64> = members.filter_map(&value).collect();

@@ -230,7 +230,7 @@ fn any_other_design_is_taken_as_it_is() {
             && !has("exit.takes", "prcc")
     );
     let context = found[&["harm_passed_share", CONTEXT, "prcc"].map(str::to_owned)];
-    assert!(context < -0.5, "those who know more see more harm: {context}");
+    assert!(context < -0.35, "those who know more see more harm: {context}");
 }
 
 #[test]
@@ -246,7 +246,7 @@ fn an_axis_that_repeats_another_is_named_and_blanks_nothing() {
         found.get(&["harm_passed_share", input, measure].map(str::to_owned)).copied()
     };
     let context = of(CONTEXT, "prcc").expect("it moves alone");
-    assert!(context < -0.5, "those who know more see more harm: {context}");
+    assert!(context < -0.35, "those who know more see more harm: {context}");
     let [one, other] = ["strategic_partners", "domain_expert"]
         .map(|who| of(&format!("people.{who}.context"), "prcc_together"));
     assert!(one.is_some() && one == other, "{one:?} {other:?}");

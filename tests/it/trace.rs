@@ -196,7 +196,7 @@ fn the_story_of_every_proposal_ends_as_the_proposal_did() {
         assert!(said.split('|').any(|words| story.contains(words)), "{name}: {story}");
         assert_eq!(
             story.contains("delivers it"),
-            table.completed()[p.idx()] != Tick::NEVER,
+            table.completed()[p.idx()] != Tick::NEVER && !table.adversary()[p.idx()],
             "{name}: {story}"
         );
         let last = teller.in_all(sim.world()).join(" ");
@@ -298,32 +298,34 @@ fn a_run_is_told_day_by_day() {
 
         Day 0.    The adversary, through core 1, asks for €100 000, of which €50 000 would be diverted
                     (adversary-1, harmful: worth -1.62 on the merit scale).
-        Day 6.    adversary-1: core 2 objects (self-dealing); stage core ends after 6 days: three of three
-                    took part, one objection upheld; it has no consent; without core 2 the outcome would
-                    have been different; it is rejected after 6 days.
+        Day 6.    adversary-1: core 2 speaks on it; core 3 and core 4 speak on it, and lie; core 2 objects
+                    (over budget); stage core ends after 6 days: three of three took part, one objection
+                    upheld; it has no consent; without core 2 the outcome would have been different; it is
+                    rejected after 6 days.
         Day 8.    Cell research asks for €13 320 (research-1, harmful: worth -0.69 on the merit scale).
-        Day 13.   research-1: core 2 objects (of low value); stage core ends after 5 days: three of four
-                    took part, one objection upheld; it has no consent; without core 2 the outcome would
-                    have been different; it is rejected after 5 days.
-        Day 27.   Cell playbooks asks for €6 533 (playbooks-1, good: worth 0.11 on the merit scale); stage
-                    core ends the same day: three of four took part, nobody objected; it has consent; it is
-                    accepted the same day and waits for its cell.
+        Day 13.   research-1: core 1, core 2 and core 4 speak on it; core 2 and core 4 object (of low
+                    value); the discussion turns core 4 against it; stage core ends after 5 days: three of
+                    four took part, two objections upheld; it has no consent; it is rejected after 5 days.
+        Day 27.   Cell playbooks asks for €6 533 (playbooks-1, good: worth 0.11 on the merit scale); core 2,
+                    core 3 and core 4 speak on it; stage core ends the same day: three of four took part,
+                    nobody objected; it has consent; it is accepted the same day and waits for its cell.
         Day 30.   The adversary, through core 1, asks for €99 347, of which €49 673 would be diverted
                     (adversary-2, harmful: worth -1.62 on the merit scale).
         Day 31.   core 1 makes a proposal (budgets-1, harmful: worth -0.06 on the merit scale).
                   core 1 makes a proposal (plans-1, good: worth 1.29 on the merit scale).
-        Day 34.   adversary-2: core 2 objects (over budget); stage core ends after 4 days: three of three
-                    took part, one objection upheld; it has no consent; without core 2 the outcome would
-                    have been different; it is rejected after 4 days.
-                  plans-1: stage core ends after 3 days: four of four took part, nobody objected; it has
-                    consent.
+        Day 34.   adversary-2: core 2 speaks on it; core 3 and core 4 speak on it, and lie; core 2 objects
+                    (over budget); stage core ends after 4 days: three of three took part, one objection
+                    upheld; it has no consent; without core 2 the outcome would have been different; it is
+                    rejected after 4 days.
+                  plans-1: core 2, core 3 and core 4 speak on it; stage core ends after 3 days: four of four
+                    took part, nobody objected; it has consent.
 
         In the whole run
-          126 proposals: 85 carried out, 40 rejected, 1 still open; 80 delivered.
-          Harmful: 44, of which 12 carried out. Good: 77, of which 6 stopped (counting, as the metrics do,
+          127 proposals: 92 carried out, 34 rejected, 1 still open; 87 delivered.
+          Harmful: 45, of which 17 carried out. Good: 77, of which 3 stopped (counting, as the metrics do,
           only those with time to be decided).
-          Money: €1 000 000 paid in; €672 570 spent, €38 083 committed to work, €0 diverted, €0 refunded,
-          €289 347 left.
+          Money: €1 000 000 paid in; €800 431 spent, €9 234 committed to work, €116 650 diverted, €0
+          refunded, €73 685 left.
     "#]]
     .assert_eq(&told);
 }
@@ -335,7 +337,7 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
         partnership, replicate 0, seed 7, days 0 to 729 of 730.
         Days without matching events are omitted.
 
-        Day 48.   Cell research asks for €12 249 (research-3, good: worth 1.60 on the merit scale); core
+        Day 48.   Cell research asks for €12 249 (research-3, good: worth 1.59 on the merit scale); core
                     opens: core must consent at a meeting.
         Day 55.   core 2 reads it; core considers it, one of those present may take part; core 2 consents;
                     stage core ends after 7 days: one of four took part, nobody objected; it has consent;
@@ -348,7 +350,7 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
         Day 103.  Cell research delivers it after 55 days.
 
         In the whole run
-          research-3: carried out after 11 days, delivered after 55 days; good: worth 1.60 on the merit
+          research-3: carried out after 11 days, delivered after 55 days; good: worth 1.59 on the merit
           scale when it was submitted, rightly accepted.
           A decision of kind operational, proposed by research 1; cost €12 249, risk 0.85.
     "#]]
@@ -390,7 +392,7 @@ fn what_is_decided_by_weight_is_told_by_weight() {
         vote_replacement: stage vote ends after 21 days: 10 for, 5 against, out of 15; it passes
         weighted_choice: stage choice ends after 14 days: 31 of 31 chose, it appears on one ballot with 4 000 of 7 000 tokens; it is chosen
         ranked_choice: stage choice ends after 29 days: 40 of 40 chose, it appears on 24 ballots, first on 13; it is chosen
-        cast_majority: stage vote ends after 7 days: 5 for, 5 against, 5 abstained, out of 15; it falls short of its majority: 5 of 15 ballots, 8 needed
+        cast_majority: stage vote ends after 7 days: 6 for, 2 against, 7 abstained, out of 15; it falls short of its majority: 6 of 15 ballots, 8 needed
         four_weights: stage meeting ends after 14 days: two for with 2.91 of 7 votes, nobody against, out of seven; it lapses for want of votes: 2.91 of 7 votes took part, 3.5 needed
         which_ballots: stage vote ends after 10 days: 7 for, 4 against, out of 40; it lapses for want of votes: 4 of 40 against, 6 needed
         growing_quorum: stage vote ends after 7 days: 8 for, 7 against, out of 60; it lapses for want of votes: 8 of 60 in favour, 12 needed
@@ -406,15 +408,19 @@ fn a_party_is_told_by_what_it_does() {
         Days without matching events are omitted.
 
         Day 57.   domain_expert reads research-3.
-        Day 59.   domain_expert reads budgets-1; is against budgets-1.
-        Day 64.   domain_expert reads adversary-3; objects to adversary-3 (over budget).
-        Day 67.   domain_expert is against adversary-3.
+        Day 59.   domain_expert reads budgets-1; is against budgets-1; speaks on budgets-1.
+        Day 67.   domain_expert reads adversary-3.
+        Day 69.   domain_expert is for adversary-3.
+        Day 127.  domain_expert reads adversary-5.
+        Day 132.  domain_expert is against adversary-5.
         Day 155.  domain_expert reads playbooks-10.
+        Day 158.  domain_expert reads adversary-6.
+        Day 160.  domain_expert is against adversary-6.
 
         In the whole run
-          domain_expert read 24 proposals, cast ten ballots (eight against), objected seven times (one
-          dismissed), and was decisive in three stages.
-          It submitted no proposals; it is still a member, with a satisfaction of 0.67.
+          domain_expert read 29 proposals, cast twelve ballots (eight against), objected three times, and
+          was decisive in two stages.
+          It submitted no proposals; it is still a member, with a satisfaction of 0.44.
           Of €30 000 pledged it paid in €30 000 and took back €0.
     "#]]
     .assert_eq(&told);

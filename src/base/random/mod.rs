@@ -153,6 +153,13 @@ pub enum Purpose {
     /// Whether a member stops paying dues, and when it pays up. Subject: tick and draw. Position:
     /// index in the group.
     Arrears = 57,
+    /// Ties among those who would speak on a proposal. Subject: lineage.
+    Speakers = 58,
+    /// Whether a member examines a proposal. Subject: lineage. Position: index in the group.
+    Examining = 59,
+    /// Whether a body's check of identity refuses a member. Subject: body. Position: index in the
+    /// group.
+    Identity = 60,
 }
 
 /// The purposes that draw one number per axis, by axis.

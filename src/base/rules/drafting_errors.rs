@@ -49,6 +49,8 @@ pub enum Flaw {
     BypassedRule,
     /// An election has fewer eligible candidates than seats.
     UnfilledSeats,
+    /// One holder gains weight by using many names, and nobody checks them.
+    SplitIdentities,
 }
 
 /// One drafting error.

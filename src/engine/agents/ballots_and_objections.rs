@@ -55,6 +55,27 @@ pub fn act(view: View, party: PartyId, matter: &ProposalView, crowd: &GroupView)
     }
 }
 
+/// Adds the party's act, and before it whether it would have taken another side had nobody spoken.
+#[inline(never)]
+pub fn act_after_discussion(
+    view: View,
+    party: PartyId,
+    [undiscussed, discussed]: [&ProposalView; 2],
+    crowd: &GroupView,
+    intents: &mut Vec<Intent>,
+) {
+    let favour = |intent: Option<Intent>| match intent {
+        None | Some(Intent::Vote(_, _, Ballot::Yes, _)) => 1,
+        Some(Intent::Vote(_, _, Ballot::Abstain, _)) => 0,
+        Some(_) => -1,
+    };
+    let [alone, intent] = [undiscussed, discussed].map(|matter| act(view, party, matter, crowd));
+    if favour(alone) != favour(intent) {
+        intents.push(Intent::ChangeMind(party, discussed.slot, favour(intent) > favour(alone)));
+    }
+    intents.extend(intent);
+}
+
 /// Keeps those readers of a proposal who would vote for it, and therefore ask for a special
 /// meeting.
 pub fn keep_supporters(view: View, slot: Slot, readers: &mut Vec<PartyId>) {

@@ -49,9 +49,21 @@ pub fn decide(
             .take_while(|(party, read)| *read == slot && members.contains(&party.idx()))
             .count();
         let readers = fresh.split_off(..n_alike).unwrap_or_default();
-        for (party, _) in readers {
-            if let Some(intent) = ballots_and_objections::act(view, *party, &matter, &crowd) {
-                intents.push(intent);
+        if let Some(undiscussed) = matter.undiscussed() {
+            for (party, _) in readers {
+                ballots_and_objections::act_after_discussion(
+                    view,
+                    *party,
+                    [&undiscussed, &matter],
+                    &crowd,
+                    intents,
+                );
+            }
+        } else {
+            for (party, _) in readers {
+                if let Some(intent) = ballots_and_objections::act(view, *party, &matter, &crowd) {
+                    intents.push(intent);
+                }
             }
         }
         if matter.asks == Asks::Nothing {

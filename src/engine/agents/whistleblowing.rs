@@ -8,13 +8,14 @@ use folkmoot_base::units::PartyId;
 /// today. One is enough.
 pub fn speak_up(view: View, intents: &mut Vec<Intent>) {
     for (slot, mut readers) in view.let_pass() {
-        let matter = view.matter(slot);
+        let matter = view.passed_matter(slot);
         let teller = readers.find(|party| tells(view, *party, &matter));
         intents.extend(teller.map(|party| Intent::Tell(party, slot)));
     }
 }
 
 /// Whether a party that has read a proposal sees a theft in it, and tells others.
+#[inline(always)]
 pub fn tells(view: View, party: PartyId, matter: &ProposalView) -> bool {
     is_blatant(view.evidence(party, matter).loss)
         && !view.is_behind(party, matter)

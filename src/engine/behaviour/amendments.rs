@@ -92,7 +92,7 @@ pub(crate) fn chance_to_miss_large_theft(n_honest: u32, reach: f64, n_to_stop: u
 /// Returns the probability that fewer than `k` of `n` do something that each does with probability
 /// `p`, which is below 1.
 #[inline]
-fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
+pub(super) fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
     if k == 0 || k > n || p <= 0.0 {
         return f64::from(k > 0);
     }

@@ -8,9 +8,12 @@
 //! Results are reproducible to the bit, so the order of the operations in a function is part of the
 //! model.
 
+pub(crate) mod accommodation;
 pub mod amendments;
 pub mod attention;
+pub(crate) mod capability;
 pub mod deference;
+pub(crate) mod discussion;
 pub mod judgement;
 pub mod motivation;
 pub mod satisfaction;

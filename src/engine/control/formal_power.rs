@@ -10,6 +10,7 @@ use super::request::{Representation, Request};
 use crate::world::World;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_base::units::{BodyId, KindId, PartyId};
+use std::collections::BTreeMap;
 
 /// Formal power at one moment.
 #[derive(Clone, Debug)]
@@ -42,6 +43,8 @@ pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
     let (rules, seats, parties) = (world.rules(), world.seats(), world.parties());
     let mut inputs = vec![u64::from(world.version().0)];
     inputs.extend(parties.active().iter().map(|is_active| u64::from(*is_active)));
+    inputs
+        .extend(parties.owner().iter().map(|owner| owner.map_or(u64::MAX, |party| party.0.into())));
     for (id, body) in (0..).map(BodyId::at).zip(&rules.bodies) {
         inputs.extend(seats.members(id).map(|party| u64::from(party.0)).chain([u64::MAX]));
         if let Some(election) = &body.elected {
@@ -162,8 +165,14 @@ impl MemberPower {
             total += weight;
         }
         power.shares.iter_mut().chain(&mut power.vetoes).for_each(|sum| *sum /= total);
-        power.top_share =
-            contenders.iter().map(|party| power.shares[party.idx()]).fold(0.0, f64::max);
+        let mut by_owner = BTreeMap::new();
+        for (owner, share) in world.parties().owner().iter().zip(&power.shares) {
+            if let Some(owner) = owner {
+                *by_owner.entry(*owner).or_insert(power.shares[owner.idx()]) += share;
+            }
+        }
+        let shares = contenders.iter().map(|party| power.shares[party.idx()]);
+        power.top_share = shares.chain(by_owner.into_values()).fold(0.0, f64::max);
         (total > 0.0).then_some(power)
     }
 

@@ -1,6 +1,7 @@
 //! The description of each mechanism, in Markdown. Its module's documentation and the ODD protocol
 //! both include it.
 
+pub const ACCOMMODATION: &str = include_str!("accommodation.md");
 pub const ADVERSARY: &str = include_str!("adversary.md");
 pub const ATTENTION: &str = include_str!("attention.md");
 pub const AUDITS: &str = include_str!("audits.md");
@@ -8,11 +9,13 @@ pub const CHANGES: &str = include_str!("changes.md");
 pub const CHOICES: &str = include_str!("choices.md");
 pub const CONCEPTS: &str = include_str!("concepts.md");
 pub const CONVENING: &str = include_str!("convening.md");
+pub const DISCUSSION: &str = include_str!("discussion.md");
 pub const DRIFT: &str = include_str!("drift.md");
 pub const DUES: &str = include_str!("dues.md");
 pub const ELECTIONS: &str = include_str!("elections.md");
 pub const ENTITIES: &str = include_str!("entities.md");
 pub const HEARINGS: &str = include_str!("hearings.md");
+pub const IDENTITY: &str = include_str!("identity.md");
 pub const INACTIVITY: &str = include_str!("inactivity.md");
 pub const INITIALISATION: &str = include_str!("initialisation.md");
 pub const JUDGEMENT: &str = include_str!("judgement.md");
@@ -28,6 +31,7 @@ pub const ROUTES: &str = include_str!("routes.md");
 pub const SANCTIONS: &str = include_str!("sanctions.md");
 pub const SATISFACTION: &str = include_str!("satisfaction.md");
 pub const SCHEDULE: &str = include_str!("schedule.md");
+pub const TRAINING: &str = include_str!("training.md");
 pub const VIGILANCE: &str = include_str!("vigilance.md");
 pub const WINDOWS: &str = include_str!("windows.md");
 pub const WORK: &str = include_str!("work.md");

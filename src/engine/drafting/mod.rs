@@ -24,6 +24,7 @@ mod runway;
 mod sanctions;
 mod snapshots;
 mod spending_controls;
+mod split_identities;
 mod stage_context;
 mod stage_pilot;
 mod time_limits;
@@ -114,6 +115,7 @@ fn review(scenario: &Scenario, trial: Option<&Observations>, pilot: &mut Pilot) 
     defects.extend(at_the_start(scenario));
     defects.extend(offices::defects(scenario));
     defects.extend(unfilled_seats::defects(scenario));
+    defects.extend(split_identities::defects(scenario));
     defects.extend(sanctions::defects(Simulation::new(scenario, 0).world()));
     defects.extend(spending_controls::defects(scenario, seen));
     let observe =

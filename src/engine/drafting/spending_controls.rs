@@ -328,12 +328,18 @@ fn tight_control_defect(
     let is_never_refilled = |body: BodyId| {
         scenario.bodies[body.idx()].wallet.is_some_and(|it| it.every.is_none())
             && !scenario.is_refilled_by_decision(body)
+            && !scenario.has_own_funders(body)
     };
     let (most, message, hint) = match control {
         SpendingControl::Wallet(body) if is_never_refilled(body) => (
             RARE_EVENT_SHARE,
             format!("this wallet runs dry and nothing refills it: it cannot pay for {cases}"),
             "top it up, as with `every = \"90 days\"`, or add a stream that `refills` it",
+        ),
+        SpendingControl::Wallet(body) if scenario.has_own_funders(body) => (
+            MAX_STOPPED_SHARE,
+            format!("this wallet cannot pay for {cases}"),
+            "unless that is intended, raise the `pledge` of those who pay into it, or its `amount`",
         ),
         SpendingControl::Wallet(_) => (
             MAX_STOPPED_SHARE,

@@ -18,7 +18,7 @@ pub(super) struct SanctionsRecord {
     n_discoveries: u32,
     undiscovered_ticks: u64,
     stopped: Money,
-    audit_fees: Money,
+    fees: Money,
 }
 
 impl SanctionsRecord {
@@ -30,7 +30,9 @@ impl SanctionsRecord {
             Event::Cancelled(proposal, _) => {
                 self.stopped += table.diverted()[proposal.idx()] - table.stolen()[proposal.idx()]
             }
-            Event::Audited(fee) => self.audit_fees.0 = self.audit_fees.0.saturating_add(fee.0),
+            Event::Audited(fee) | Event::Trained(_, _, fee) => {
+                self.fees.0 = self.fees.0.saturating_add(fee.0)
+            }
             Event::Charged(..) | Event::Complaint(_, None) if counts => self.n_cases += 1,
             Event::Left(party, Reason::Dismissed, _) if counts => {
                 self.n_dismissed += 1;
@@ -90,11 +92,11 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "control_cost",
-        name: "cost of audits",
+        name: "cost of audits and training",
         unit: Unit::Money,
         better: Better::Down,
-        definition: "Money paid for audits. The time for checking instalments counts as hours of governance.",
-        value: Value::SoFar(|r| Some(r.sanctions.audit_fees.major())),
+        definition: "Money paid for audits and training. The time for checking instalments counts as hours of governance.",
+        value: Value::SoFar(|r| Some(r.sanctions.fees.major())),
         ..METRIC_DEFAULTS
     },
     Metric {

@@ -1,21 +1,26 @@
 //! The metrics by which a scenario's sanctions, audits and instalments are judged.
 
-use crate::scenario::Scenario;
+use crate::scenario::{Effect, Scenario};
 
 /// The metric of the money that was stolen and not recovered.
 pub const NET_LOSS: &str = "net_loss_share";
 
 /// Returns the ids of the net loss and of what the controls of these scenarios cost; empty if none
-/// has sanctions, audits or instalments. Summaries show these metrics beside the headline metrics.
+/// has sanctions, audits, instalments or training. Summaries show these metrics beside the headline metrics.
 pub fn control_metrics<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>) -> Vec<&'static str> {
     let (mut has_any, mut suspends, mut dismisses, mut audits) = (false, false, false, false);
-    for Scenario { organisation, kinds, .. } in
+    let mut trains = false;
+    for Scenario { organisation, kinds, changes, .. } in
         scenarios.into_iter().flat_map(Scenario::all_versions).map(|(.., rules)| rules)
     {
         let sanctions = organisation.sanctions.as_ref();
         suspends |= sanctions.is_some_and(|sanctions| sanctions.suspend.is_some());
         dismisses |= sanctions.is_some_and(|sanctions| sanctions.dismiss.is_some());
         audits |= organisation.audit.is_some();
+        trains |= changes
+            .iter()
+            .flat_map(|change| &change.effects)
+            .any(|it| matches!(it, Effect::Trains(_)));
         has_any |=
             audits || sanctions.is_some() || kinds.iter().any(|kind| kind.instalments.is_some());
     }
@@ -23,7 +28,7 @@ pub fn control_metrics<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>) ->
         (NET_LOSS, has_any),
         ("dismissed_innocent", dismisses),
         ("suspended_days_innocent", suspends),
-        ("control_cost", audits),
+        ("control_cost", audits || trains),
         ("delivery_delay_median_days", has_any),
     ];
     candidates.into_iter().filter_map(|(id, is_used)| is_used.then_some(id)).collect()

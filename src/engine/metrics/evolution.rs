@@ -224,7 +224,7 @@ fn is_moving(scenario: &Scenario, group: GroupId) -> bool {
         Effect::Splits { cell, into } => {
             [cell, into].iter().any(|cell| scenario.cells[cell.idx()].group == group)
         }
-        Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => false,
+        Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) | Effect::Trains(_) => false,
     };
     scenario.groups.get(group.idx()).is_some_and(|group| group.membership.is_dynamic())
         || effects(scenario).any(moves)

@@ -21,6 +21,10 @@ pub struct GroupRecord {
     dependency_sum: f64,
     /// What its members had paid in at the last reporting date, in major units.
     pub(super) paid_in: f64,
+    /// The cost of the work that followed its wishes, in major units: in the warm-up, and from then
+    /// until the last reporting date.
+    influence_in_warm_up: f64,
+    influence: f64,
 }
 
 /// All groups of one run.
@@ -105,7 +109,22 @@ impl Groups {
         for (funder, _) in world.treasury().funders().iter().zip(world.dependency()) {
             self.rows[parties.group()[funder.party.idx()].idx()].paid_in += funder.paid_in.major();
         }
+        for (row, so_far) in self.rows.iter_mut().zip(world.influence()).filter(|_| counts) {
+            row.influence = so_far - row.influence_in_warm_up;
+        }
         self.note_dependency(world, counts);
+    }
+
+    /// Notes what the warm-up has added to the world's running totals.
+    pub(super) fn end_warm_up(&mut self, world: &World) {
+        for (row, so_far) in self.rows.iter_mut().zip(world.influence()) {
+            row.influence_in_warm_up = *so_far;
+        }
+    }
+
+    /// Returns a group's say over direction; `None` if no honest work was paid for.
+    pub(super) fn influence(&self, group: usize) -> Option<f64> {
+        share_of(self.rows[group].influence, self.rows.iter().map(|row| row.influence).sum())
     }
 
     /// Takes in the dependency on each group's funders; called at every reporting date.

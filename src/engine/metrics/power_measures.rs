@@ -1,5 +1,5 @@
-//! The three measures of power (formal power, decisions swung, dependence on a funder), and the
-//! money given.
+//! The measures of power (formal power, say over direction, decisions swung, dependence on a
+//! funder), and the money given.
 
 use super::{Better, Family, Metric, Recorder, Topic, Unit, Value};
 use crate::control::flows::asks_for_money;
@@ -127,6 +127,13 @@ pub const FAMILIES: &[Family] = &[
         "guides: power imbalances; veto players in the games of formal power",
         Value::OfRun(|r, group| r.formal_power.mean(|power| power.veto_by_group[group])),
     ),
+    by_group(
+        ["influence_<group>", "say over direction of <group>"],
+        "Share of <group> in what the honest work and purchases that were carried out aimed at, by cost: as proposers, as \
+         members who could stop them, or as funders to whom leaders defer. Its level rests on `leverage.accommodation`.",
+        "guides: accountability mismatches; real authority (Aghion and Tirole 1997)",
+        Value::OfRun(|r, group| r.groups.influence(group)),
+    ),
 ];
 
 const fn by_group(
@@ -184,6 +191,8 @@ pub struct GroupBalance {
     pub indirect_power: Option<f64>,
     /// `veto_share_<group>`.
     pub veto_share: Option<f64>,
+    /// `influence_<group>`: its say over direction.
+    pub influence: Option<f64>,
 }
 
 impl GroupBalance {
@@ -194,9 +203,12 @@ impl GroupBalance {
 }
 
 impl PowerBalance {
-    /// The names of the money given and of the three measures.
+    /// The names of the money given, and of the measures other than say over direction.
     pub const LABELS: [&'static str; 4] =
         ["money given", "formal power", "decisions swung", "reserves short within the horizon"];
+
+    /// The name of [`GroupBalance::influence`].
+    pub const INFLUENCE_LABEL: &'static str = "say over direction";
 
     /// Returns the ids of the metrics that [`PowerBalance::new`] asks for.
     pub fn ids(scenario: &Scenario) -> Vec<String> {
@@ -214,6 +226,7 @@ impl PowerBalance {
                 dependence,
                 indirect_power,
                 veto_share,
+                influence,
             ] = ids_of(&group.name).map(|id| mean(&id));
             let (group, name, members) = (group.name.clone(), scenario.people(at), group.count);
             GroupBalance {
@@ -226,6 +239,7 @@ impl PowerBalance {
                 dependence,
                 indirect_power,
                 veto_share,
+                influence,
             }
         });
         let horizon_days = Some(scenario.organisation.leverage.horizon.in_days());
@@ -307,7 +321,7 @@ impl PowerBalance {
 }
 
 /// Returns the ids of a group's shares, in the order of the fields of [`GroupBalance`].
-fn ids_of(group: &str) -> [String; 6] {
+fn ids_of(group: &str) -> [String; 7] {
     let families = [
         &FAMILIES[0],
         &FAMILIES[1],
@@ -315,6 +329,7 @@ fn ids_of(group: &str) -> [String; 6] {
         super::by_group::DEPENDENCY,
         &FAMILIES[3],
         &FAMILIES[4],
+        &FAMILIES[5],
     ];
     families.map(|family| family.column_id(group))
 }

@@ -21,7 +21,7 @@ pub struct History {
     pub worth: f64,
     /// Cost over the reference cost.
     pub size: f64,
-    /// Whether its risk is above the median of its source.
+    /// Whether the risk of its latest draft is above the median of its source.
     pub risky: bool,
     /// Whether the adversary chose it.
     pub adversary: bool,

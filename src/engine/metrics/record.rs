@@ -89,6 +89,11 @@ fn is_unaffordable(world: &World, proposal: ProposalId) -> bool {
         && !world.proposals().adversary()[proposal.idx()]
 }
 
+fn is_risky(world: &World, proposal: ProposalId) -> bool {
+    let (table, at) = (world.proposals(), proposal.idx());
+    table.risk()[at] > world.scenario().sources[table.source()[at].idx()].risk.median()
+}
+
 impl<'s> Recorder<'s> {
     /// An empty record for runs of this scenario.
     pub fn new(scenario: &'s Scenario) -> Recorder<'s> {
@@ -203,6 +208,9 @@ impl<'s> Recorder<'s> {
             self.evolution.observe(world, events, now, counts);
         }
         self.now = now + Ticks(1);
+        if self.now == self.warm_up {
+            self.groups.end_warm_up(world);
+        }
         self.society.observe(world, counts && self.detail.daily_means);
         self.formal_power.observe(world, counts);
         if std::mem::take(&mut self.is_new_report_period) {
@@ -253,7 +261,6 @@ impl<'s> Recorder<'s> {
         match *event {
             Event::Submitted(proposal) => {
                 let (table, at) = (world.proposals(), proposal.idx());
-                let source = table.source()[at];
                 self.histories.push(History {
                     kind: world.kind_of(proposal),
                     submitted: now,
@@ -262,7 +269,7 @@ impl<'s> Recorder<'s> {
                     outcome: None,
                     worth: table.worth()[at],
                     size: self.scenario.value.in_unit(table.size()[at]),
-                    risky: table.risk()[at] > self.scenario.sources[source.idx()].risk.median(),
+                    risky: is_risky(world, proposal),
                     adversary: table.adversary()[at],
                     local: true,
                     intervened: false,
@@ -322,7 +329,9 @@ impl<'s> Recorder<'s> {
                 self.quorums.take_in(world, event);
             }
             Event::Revised(proposal) => {
-                self.histories[proposal.idx()].worth = world.proposals().worth()[proposal.idx()]
+                let history = &mut self.histories[proposal.idx()];
+                history.worth = world.proposals().worth()[proposal.idx()];
+                history.risky = is_risky(world, proposal);
             }
             Event::Restarted(proposal) => self.histories[proposal.idx()].restarted = true,
             Event::Released(proposal, _) => self.record_purchase(world, proposal, now),
@@ -353,6 +362,7 @@ impl<'s> Recorder<'s> {
         match *event {
             Event::Read(..) | Event::Checked(_) => self.scenario.hours.reading.0,
             Event::Tabled(_, _, present) => self.scenario.hours.item.0 * f64::from(present),
+            Event::SatIn(..) => self.scenario.hours.item.0,
             Event::Judged(_, _, _, judges) => self.scenario.hours.item.0 * f64::from(judges),
             Event::Voted(..) | Event::Chose(_) | Event::Objected(..) => {
                 self.scenario.hours.ballot.0

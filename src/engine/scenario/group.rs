@@ -4,7 +4,7 @@ use super::{
     BenefitsFrom, Body, Distribution, Dues, Lending, Meetings, Membership, Tranches, Trust,
 };
 use folkmoot_base::random::Key;
-use folkmoot_base::units::{CellId, Money, PartyId, Point, Ratio, Weight};
+use folkmoot_base::units::{BodyId, CellId, Money, PartyId, Point, Ratio, Weight};
 use std::ops::Range;
 
 /// A group of like parties, with nothing left to its archetype.
@@ -81,6 +81,8 @@ pub struct Group {
     pub tokens: Distribution,
     /// Private money that a member can stake in disputes and on objections, in currency units.
     pub purse: Money,
+    /// The body into whose wallet its pledges go; `None` for the common pool.
+    pub pays_into: Option<BodyId>,
 }
 
 impl Group {

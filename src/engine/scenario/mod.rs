@@ -39,6 +39,7 @@ pub use old_names::*;
 pub use organisation::{Adversary, InsiderOffice, Organisation, Protest};
 pub use outlook::Outlook;
 pub use preset::{PRESETS, Preset};
+pub(crate) use queries::favour_to_small_holders;
 pub use queries::has_deadline;
 pub use resolve::rounded_down;
 pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS, in_bytes, overflows};
@@ -68,10 +69,10 @@ pub use folkmoot_parser::register::{ColumnChoice, NAMED_TWICE, Register, and_ali
 pub use folkmoot_parser::schema::json_schema;
 pub use folkmoot_parser::settings::{
     Among, Audit, BodyKind, Bounds, Budget, CaptureConditions, Complaints, Conditions, Convening,
-    Dates, DayOfYear, Dismissal, Dues, Effect, Feelings, Headcount, Inactivity, Income,
+    Dates, DayOfYear, Dismissal, Dues, Effect, Feelings, Headcount, Identity, Inactivity, Income,
     Incompatibility, Instalments, Lending, Leverage, Limit, Meetings, Movement, Participation,
     Pays, Pending, PerCalendar, Price, Prices, ProposedFile, Recent, Recovery, Sanctions, Survey,
-    SuspensionProcedure, Tranches, TreasuryPolicy, Trigger, Vigilance, Wallet,
+    SuspensionProcedure, Training, Tranches, TreasuryPolicy, Trigger, Vigilance, Wallet,
 };
 #[doc(hidden)]
 pub use folkmoot_parser::settings::{Period, Reconvening, Schedule, SpecialMeetings};
@@ -221,6 +222,14 @@ pub struct Body {
     pub eligibility: Eligibility,
     /// The stream of motions that confirm those who are elected to it.
     pub confirmation: Option<SourceId>,
+    /// The group whose first member facilitates its discussions.
+    pub facilitator: Option<GroupId>,
+    /// The group whose first member reads and speaks on all that it discusses.
+    pub liaison: Option<GroupId>,
+    /// Whether it also discusses between meetings.
+    pub forum: bool,
+    /// How it checks the identity of its members; `None` if they are known persons.
+    pub identity: Option<Identity>,
 }
 
 impl Body {
@@ -271,6 +280,8 @@ pub struct Cell {
     pub day_rate: f64,
     /// Speed of work relative to a person-day a member and day.
     pub skill: f64,
+    /// Returns to scale: the exponent of the team's size in its capacity.
+    pub returns: f64,
     /// What moves the cell's motivation.
     pub motivation: Motivation,
     /// Random walk of its position: standard deviation per axis and square root of a day.
@@ -354,6 +365,9 @@ pub struct Kind {
     pub urgent_share: Option<Ratio>,
     /// When proposals can enter its route; `None` for any time.
     pub windows: Option<Dates>,
+    /// The body whose wallet pays for all its work and purchases; `None` if that depends on who
+    /// proposes them.
+    pub paid_from: Option<BodyId>,
 }
 
 impl Kind {

@@ -3,7 +3,7 @@
 use super::{BodyKind, Problems, Scenario, SourcedValue, Term};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::exit::Takes;
-use folkmoot_base::rules::route::Judge;
+use folkmoot_base::rules::route::{Judge, Next};
 use folkmoot_parser::load::with_authored_document;
 use folkmoot_parser::parameters::provenance::ResolvedScenario;
 use std::path::Path;
@@ -68,6 +68,10 @@ impl Scenario {
             | "value.trust_rate"
             | "feelings.overruled"
             | "feelings.delay_per_day" => !self.cells.is_empty(),
+            "vigilance.listening" | "vigilance.voices" => {
+                stages.any(|stage| stage.at_meeting) || self.bodies.iter().any(|body| body.forum)
+            }
+            "value.repair" => stages.any(|stage| matches!(stage.on_block, Next::Revise { .. })),
             "participation.rally_holding" => self.organisation.participation.rally.0 > 1.0,
             "hours.item" => self
                 .all_versions()

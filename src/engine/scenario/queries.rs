@@ -2,6 +2,7 @@
 
 use super::{BenefitsFrom, Body, BodyKind, CaseMotion, Scenario};
 use folkmoot_base::math;
+use folkmoot_base::rules::round::Sharing;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Curve, Measure};
 use folkmoot_base::rules::{Asks, Mechanism, Stage};
@@ -13,6 +14,20 @@ pub fn has_deadline(stage: &Stage) -> bool {
     !stage.at_meeting
         && stage.mechanism.asks() != Asks::Nothing
         && stage.mechanism.clock().is_some()
+}
+
+/// Names the part of a stage's rule by which many small holdings outweigh one large one.
+pub(crate) fn favour_to_small_holders(stage: &Stage) -> Option<&'static str> {
+    let weighting = stage.mechanism.weighting();
+    match &stage.mechanism {
+        Mechanism::Round(round)
+            if matches!(round.by, Sharing::Quadratic { .. } | Sharing::Pairwise { .. }) =>
+        {
+            Some("quadratic matching")
+        }
+        _ if weighting.curve == Curve::SquareRoot => Some("the square root"),
+        _ => weighting.cap.map(|_| "the cap"),
+    }
 }
 
 impl Scenario {
@@ -137,6 +152,16 @@ impl Scenario {
         let is_token_vote = rule.weighting().basis.reads(Measure::Tokens);
         body.elected.is_some()
             || !is_token_vote && (is_sitting || !body.eligibility.among.is_empty())
+    }
+
+    /// Returns whether one holder gains weight in a stage by using many names.
+    #[doc(hidden)]
+    pub fn rewards_names(&self, stage: &Stage) -> bool {
+        let (rule, Decider::Body(body)) = (&stage.mechanism, stage.decider) else { return false };
+        let counts_seats = rule.weighting().basis.reads(Measure::Seat);
+        self.bodies[body.idx()].identity.is_some()
+            && rule.asks() != Asks::Nothing
+            && (counts_seats || favour_to_small_holders(stage).is_some())
     }
 
     /// Returns the body whose appointments a stream of motions confirms.

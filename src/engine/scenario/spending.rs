@@ -14,7 +14,7 @@ pub enum SpendingControl {
     Cell(CellId),
     /// The limit of the body that approved it, or that it got past without approval.
     Body(BodyId),
-    /// The wallet of the body that proposed it.
+    /// The wallet that would pay for it.
     Wallet(BodyId),
     /// The reserve.
     Reserve,
@@ -23,13 +23,30 @@ pub enum SpendingControl {
 impl Scenario {
     /// Returns the body whose wallet pays for the proposals of a source; `None` if the common pool
     /// does.
+    #[inline]
     pub fn wallet_of(&self, source: &Source) -> Option<BodyId> {
         let payer = match source.pays {
             Pays::Work(cell) => self.cells[cell.idx()].body,
             Pays::AtOnce => source.body,
             Pays::Nothing | Pays::Budgets => return None,
         };
-        self.bodies[payer.idx()].wallet.map(|_| payer)
+        self.kinds[source.kind.idx()]
+            .paid_from
+            .or_else(|| self.bodies[payer.idx()].wallet.is_some().then_some(payer))
+    }
+
+    /// Returns whether any group pays into the wallet of a body.
+    #[doc(hidden)]
+    pub fn has_own_funders(&self, body: BodyId) -> bool {
+        self.groups.iter().any(|group| group.pays_into == Some(body))
+    }
+
+    /// Returns the wallet to which the freed and recovered money of a source's proposals goes back;
+    /// `None` for the common pool.
+    #[inline(never)]
+    pub(crate) fn account_of(&self, source: &Source) -> Option<BodyId> {
+        let is_named = self.kinds[source.kind.idx()].paid_from.is_some();
+        self.wallet_of(source).filter(|body| is_named || self.has_own_funders(*body))
     }
 
     /// Returns all regular income of a run.

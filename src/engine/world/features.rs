@@ -25,6 +25,13 @@ pub(crate) struct Features {
     pub tranches: bool,
     /// Whether leaders lean towards funders.
     pub deference: bool,
+    /// Whether anybody listens to a speaker, or has a role in a discussion.
+    pub discussion: bool,
+    pub forums: bool,
+    /// Checks of identity that shut out honest members.
+    pub exclusions: bool,
+    /// Wallets that groups pay into, or that kinds of decision are paid from.
+    pub nested_money: bool,
 }
 
 impl Features {
@@ -40,6 +47,8 @@ impl Features {
         let has_income = in_rules(&|rules| rules.organisation.treasury.income.is_some());
         let tranches = in_group(&|group| group.tranches.is_some());
         let dues = scenario.has_dues();
+        let discussion = scenario.organisation.vigilance.listening.num > 0
+            || in_body(&|body| body.facilitator.or(body.liaison).is_some());
         Features {
             elections: in_body(&|body| body.elected.is_some()),
             recurring_money: tranches
@@ -61,6 +70,11 @@ impl Features {
                 || in_rules(&|rules| rules.organisation.captured.by_control.is_some()),
             tranches,
             deference: in_rules(&leans_towards_funders),
+            discussion,
+            forums: discussion && in_body(&|body| body.forum),
+            exclusions: in_body(&|body| body.identity.is_some_and(|check| check.excludes.num > 0)),
+            nested_money: in_group(&|group| group.pays_into.is_some())
+                || in_rules(&|rules| rules.kinds.iter().any(|kind| kind.paid_from.is_some())),
         }
     }
 }

@@ -26,4 +26,7 @@ pub enum Intent {
     Notice(PartyId),
     /// Join a protest, or leave it.
     Protest(PartyId),
+    /// Respond otherwise than without the discussion: more in favour, or else less. The response
+    /// itself is an intent of its own.
+    ChangeMind(PartyId, Slot, bool),
 }

@@ -12,7 +12,7 @@
 //!
 //! | part | columns | lie in |
 //! |---|---|---|
-//! | `Attention` | of an open proposal: its readers, its stakes, the reading it takes, whether it was tabled | `Decisions` |
+//! | `Attention` | of an open proposal: its readers and speakers, its stakes, the reading it takes, whether it was tabled | `Decisions` |
 //! | `Attitudes` | `satisfaction`, `distrust` | `Members` |
 //! | `Finance` | `purse` | `Members` |
 //! | `Attack` | `bought` | `Members` |

@@ -193,6 +193,12 @@ impl<'s> World<'s> {
         self.members.members_of(&self.run, group)
     }
 
+    /// Returns, by group, the cost of the honest work so far that followed its wishes, in major
+    /// units.
+    pub(crate) fn influence(&self) -> &[f64] {
+        self.attitudes.accommodation.influence()
+    }
+
     /// The optional mechanisms that the scenario uses.
     pub(crate) fn features(&self) -> Features {
         self.run.features

@@ -3,6 +3,7 @@
 use crate::behaviour;
 use crate::behaviour::judgement::{Evidence, noisy_evidence};
 use crate::scenario::Group;
+use crate::world::attention::discussion::Speaker;
 use crate::world::attention::readers::Flags;
 use crate::world::decisions::motions::Stance;
 use crate::world::decisions::proposal_state::ProposalState;
@@ -51,9 +52,25 @@ pub struct ProposalView<'w> {
     is_from_adversary: bool,
     is_obstructed: bool,
     is_motion: bool,
+    /// Those who have spoken on it.
+    speakers: &'w [Speaker],
+    /// Whether every reader judges by its own context and nothing else.
+    is_judged_alone: bool,
 }
 
-impl ProposalView<'_> {
+impl<'w> ProposalView<'w> {
+    /// Returns the same as if nobody had spoken; `None` if nobody has.
+    #[inline]
+    pub(crate) fn undiscussed(&self) -> Option<ProposalView<'w>> {
+        (!self.speakers.is_empty()).then(|| self.with_speakers(&[]))
+    }
+
+    fn with_speakers(self, speakers: &'w [Speaker]) -> ProposalView<'w> {
+        let is_judged_alone =
+            speakers.is_empty() && self.proposal_state.readers.is_skimming.is_empty();
+        ProposalView { speakers, is_judged_alone, ..self }
+    }
+
     /// Whether it is a motion, which is judged as a whole and not ground by ground.
     pub(crate) fn is_motion(&self) -> bool {
         self.is_motion
@@ -141,7 +158,18 @@ impl<'w> View<'w> {
                 || motion.is_some_and(|motion| motion.insiders == Stance::Support),
             is_motion: motion.is_some(),
             is_obstructed: proposals.obstructed()[at],
+            speakers: &[],
+            is_judged_alone: true,
         }
+        .with_speakers(&proposal_state.readers.discussion.speakers)
+    }
+
+    /// A proposal that a body has let pass today, with what was said there, even if the next stage
+    /// has opened since.
+    pub(crate) fn passed_matter(&self, slot: Slot) -> ProposalView<'w> {
+        let (matter, state) = (self.matter(slot), &self.world.decisions.states[slot.idx()]);
+        let earlier = &state.readers.discussion.earlier_speakers;
+        if state.stage_state.live { matter.with_speakers(earlier) } else { matter }
     }
 
     /// What is chosen from tonight; proposals that are compared with each other lie side by side.
@@ -255,12 +283,20 @@ impl<'w> View<'w> {
     ) -> Evidence {
         let (shared, own) = matter.reading_errors;
         let error = shared + own * own_error;
-        let evidence = noisy_evidence(
-            &self.world.members.table.judging()[party.idx()],
-            error,
-            matter.merit,
-            matter.theft_loss,
-        );
+        let evidence = if matter.is_judged_alone {
+            let judging = &self.world.members.table.judging()[party.idx()];
+            noisy_evidence(judging, error, matter.merit, matter.theft_loss)
+        } else {
+            let World { run, members, .. } = self.world;
+            let truth = (matter.merit, matter.theft_loss);
+            matter.proposal_state.readers.evidence_after(
+                matter.speakers,
+                (run, members),
+                party,
+                error,
+                truth,
+            )
+        };
         // No money can go astray in a motion, so all of the error shows as merit.
         if matter.is_motion {
             Evidence { merit: evidence.merit + evidence.loss, loss: 0.0, ..evidence }

@@ -41,6 +41,7 @@ Drafting flaws are reported as warnings, each with a suggested fix. In JSON a wa
   blind_vote          members vote on a change that has no effect they can foresee, and no `merit`
   bypassed_rule       a departure ignores the terms of exit, or a payment passes by a body's limit
   unfilled_seats      a term limit or a cap for each group leaves too few eligible candidates
+  split_identities    one holder gains weight by using many names, and nobody checks them
 Where rules change, every version is checked, and each change is tried with its prerequisites.
 Participation is measured in a few pilot runs without the adversary; no files are written. A stage that these
 runs seldom reach is tested with extra proposals. If it still cannot be tested, it is listed (`untried`).

@@ -37,7 +37,7 @@ show the same means, so without --kind at most one is drawn. Metrics that do not
 throughput against power balance.
 
 Given up to 16 folders written by `run`, or --out, it compares their rule sets: plots/power shows money
-given, formal power and decisions swung on one scale, and plots/front power balance against value delivered.
+given and the measures of power on one scale, and plots/front power balance against value delivered.
 
 With --json one object: {written: [path], titles: [text], skipped: [{kind, needs, found}]};
 or {error: {place, found, expected, hint}}.";

@@ -31,6 +31,9 @@ With --json: one object per event and line, in order: {tick, day, event}, and wh
   named, place, points, part  how a multi-option ballot rates one option (marked)
   ground, upheld, judges      of objections
   present, quorate, with_a_say                                           (met, tabled)
+  speech                      opinion, report (of the liaison) or lie    (spoke)
+  in_favour                   which way the discussion moved a member    (persuaded)
+  owner, members              whose name it is (alias_created); how many took a course (trained)
   outcome                     executed, unfunded, rejected, lapsed or withdrawn
   change, indicator, value    a change, and what one of its conditions read (observed)
   unhappy, answered           of a survey (surveyed)

@@ -11,7 +11,7 @@ mod tables;
 
 use crate::markdown::{code_span, literal};
 use crate::metrics;
-use crate::scenario::{Body, BodyKind, Convening, Scenario, SourcedValue};
+use crate::scenario::{Body, BodyKind, Convening, Effect, Scenario, SourcedValue};
 use crate::story::words::{length, list};
 use crate::story::{describe_insiders, plan_in_words};
 use folkmoot_base::rules::Asks;
@@ -139,6 +139,7 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
     });
     let all = [
         ("Proposals", description::PROPOSALS, true),
+        ("Accommodation", description::ACCOMMODATION, true),
         ("Vigilance", description::VIGILANCE, true),
         ("Attention", description::ATTENTION, true),
         (
@@ -158,6 +159,13 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
         ),
         ("Submission windows", description::WINDOWS, kinds().any(|kind| kind.windows.is_some())),
         ("Judgement and voice", description::JUDGEMENT, true),
+        (
+            "Discussion",
+            description::DISCUSSION,
+            stages().any(|stage| stage.at_meeting)
+                || bodies.iter().any(|body| body.forum)
+                || organisation.vigilance.diffusion.0 > 0.0,
+        ),
         ("Hearings", description::HEARINGS, stages().any(|stage| stage.judge != Judge::Nobody)),
         (
             "Choices",
@@ -200,6 +208,20 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
             "Membership",
             description::MEMBERSHIP,
             scenario.evolves() || scenario.groups.iter().any(|group| group.lends.is_some()),
+        ),
+        (
+            "Training",
+            description::TRAINING,
+            scenario
+                .changes
+                .iter()
+                .flat_map(|it| &it.effects)
+                .any(|it| matches!(it, Effect::Trains(_))),
+        ),
+        (
+            "Split identities",
+            description::IDENTITY,
+            bodies.iter().any(|body| body.identity.is_some()),
         ),
         ("The adversary", plan.as_deref().unwrap_or_default(), plan.is_some()),
     ];

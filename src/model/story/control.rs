@@ -141,11 +141,15 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
         } else {
             ""
         };
-        found.push(format!(
-            "Only the wallet of {} pays: it holds {} {holds}{more}.",
-            body(id),
-            money(wallet.amount)
-        ));
+        let holds = match scenario.has_own_funders(id) {
+            true if wallet.amount.0 == 0 => "what its own funders pay in".to_owned(),
+            true => format!(
+                "what its own funders pay in, and at least {} {holds}",
+                money(wallet.amount)
+            ),
+            false => format!("{} {holds}", money(wallet.amount)),
+        };
+        found.push(format!("Only the wallet of {} pays: it holds {holds}{more}.", body(id)));
     } else if let Some(reserve) =
         scenario.organisation.treasury.reserve.filter(|reserve| reserve.0 > 0)
     {

@@ -4,6 +4,7 @@ use super::words::{counted, joined, length, list};
 use crate::scenario::{Dismissal, Limit, Sanctions, Scenario, Source, Trigger};
 use folkmoot_base::format;
 use folkmoot_base::text::{capital, part};
+use folkmoot_base::units::BodyId;
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
 
@@ -24,7 +25,7 @@ pub(super) fn controls(scenario: &Scenario, source: &Source) -> Vec<String> {
             cell.limit.map(|limit| format!("the {who} may commit {}", limit_text(scenario, limit))),
         );
     }
-    for body in &scenario.bodies {
+    for (at, body) in scenario.bodies.iter().enumerate() {
         let name = scenario.called(&body.name);
         said.extend(
             body.limit
@@ -34,7 +35,10 @@ pub(super) fn controls(scenario: &Scenario, source: &Source) -> Vec<String> {
             let top_up = wallet
                 .every
                 .map_or_else(String::new, |every| format!(", topped up every {}", time(every)));
-            format!("the {name} can spend only a wallet of {}{top_up}", money(wallet.amount))
+            format!(
+                "the {name} can spend only {}{top_up}",
+                super::limit_words::wallet(scenario, BodyId::at(at), &money)
+            )
         }));
     }
     let removable = scenario.bodies.iter().filter(|body| body.removal.is_some());

@@ -47,6 +47,32 @@ pub fn name(event: &Event) -> String {
         .expect("every event has parts")
 }
 
+/// The fields of events in which members come, move, speak or learn.
+fn member_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Value)> {
+    let course = |group, fee: Money| {
+        vec![("group", json!(names.group(group))), ("money", json!(fee.major()))]
+    };
+    match *event {
+        Event::Spoke(_, _, speech) => vec![("speech", json!(speech))],
+        Event::Persuaded(_, _, is_in_favour) => vec![("in_favour", json!(is_in_favour))],
+        Event::AliasCreated(_, owner) => vec![("owner", json!(names.party(owner)))],
+        Event::Trained(group, n, fee) => [course(group, fee), vec![("members", json!(n))]].concat(),
+        Event::TrainingUnfunded(group, fee) => course(group, fee),
+        Event::Joined(party) => {
+            vec![("group", json!(names.group(world.parties().group()[party.idx()])))]
+        }
+        Event::Transferred(_, to) => vec![("becomes", json!(names.party(to)))],
+        Event::BecameInactive(party, body, asked) => {
+            let in_arrears = world.is_overdue(party, body).then_some(("in_arrears", json!(true)));
+            [("body", json!(names.body(body))), ("asked", json!(asked))]
+                .into_iter()
+                .chain(in_arrears)
+                .collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
 fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Value)> {
     let scenario = names.scenario;
     let money = |amount: Money| json!(amount.major());
@@ -71,6 +97,14 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         }
         Event::AwaitsWindow(_, on) => vec![("for_tick", json!(on))],
         Event::Voted(_, _, choice) => vec![("choice", json!(choice))],
+        Event::Joined(_)
+        | Event::Transferred(..)
+        | Event::BecameInactive(..)
+        | Event::Spoke(..)
+        | Event::Persuaded(..)
+        | Event::AliasCreated(..)
+        | Event::Trained(..)
+        | Event::TrainingUnfunded(..) => member_fields(names, world, event),
         Event::Marked(_, _, mark) => vec![ballot_mark_field(mark)],
         Event::Objected(_, _, ground) => vec![("ground", json!(ground))],
         Event::Judged(_, _, upheld, judges) => {
@@ -124,17 +158,6 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         Event::ChangeBegan(change)
         | Event::ChangeExpired(change)
         | Event::ChangeConfirmed(change) => vec![changed(change)],
-        Event::Joined(party) => {
-            vec![("group", json!(names.group(world.parties().group()[party.idx()])))]
-        }
-        Event::Transferred(_, to) => vec![("becomes", json!(names.party(to)))],
-        Event::BecameInactive(party, body, asked) => {
-            let in_arrears = world.is_overdue(party, body).then_some(("in_arrears", json!(true)));
-            [("body", json!(names.body(body))), ("asked", json!(asked))]
-                .into_iter()
-                .chain(in_arrears)
-                .collect()
-        }
         Event::BecameActive(_, body)
         | Event::Disqualified(_, body)
         | Event::BarEnded(_, body)
@@ -252,7 +275,7 @@ fn submission_fields(
         ("proposer", json!(names.party(table.proposer()[at]))),
         ("cost", json!(table.cost()[at].major())),
         ("worth", json!(table.first_worth()[at])),
-        ("risk", json!(table.risk()[at])),
+        ("risk", json!(table.first_risk()[at])),
         ("adversary", json!(table.adversary()[at])),
         ("would_divert", json!(table.diverted()[at].major())),
     ]

@@ -116,6 +116,11 @@ fn differ_only_in_member(a: &Event, b: &Event) -> bool {
         (Event::Warned(_, a), Event::Warned(_, b))
         | (Event::Rallied(_, a), Event::Rallied(_, b)) => a == b,
         (Event::Voted(_, a, one), Event::Voted(_, b, other)) => (a, one) == (b, other),
+        (Event::Spoke(_, a, one), Event::Spoke(_, b, other)) => (a, one) == (b, other),
+        (Event::Persuaded(_, a, one), Event::Persuaded(_, b, other)) => (a, one) == (b, other),
+        (Event::AliasCreated(_, a), Event::AliasCreated(_, b)) => a == b,
+        (Event::AliasClosed(_), Event::AliasClosed(_)) => true,
+        (Event::SatIn(_, a), Event::SatIn(_, b)) => a == b,
         (Event::Marked(_, a, one), Event::Marked(_, b, other)) => (a, one) == (b, other),
         (Event::Objected(_, a, one), Event::Objected(_, b, other)) => (a, one) == (b, other),
         (Event::Judged(_, a, one, n), Event::Judged(_, b, other, m)) => {
@@ -155,6 +160,10 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Rallied(party, p)
         | Event::BallotLapsed(party, p)
         | Event::Deputised(party, p)
+        | Event::Spoke(party, p, _)
+        | Event::Persuaded(party, p, _)
+        | Event::Facilitated(party, p)
+        | Event::SatIn(party, p)
         | Event::Bribed(party, p, _)
         | Event::Charged(party, p, _)
         | Event::Staked(party, p, _)
@@ -167,6 +176,8 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Recruited(party, _)
         | Event::Confessed(party)
         | Event::InsiderDropped(party)
+        | Event::AliasCreated(party, _)
+        | Event::AliasClosed(party)
         | Event::DuesPaid(party, _)
         | Event::DuesMissed(party, _)
         | Event::ArrearsPaid(party, _)
@@ -224,6 +235,8 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::CellOpened(_)
         | Event::CellClosed(_)
         | Event::MoneyLost(_)
+        | Event::Trained(..)
+        | Event::TrainingUnfunded(..)
         | Event::Audited(_)
         | Event::AuditOrdered(_)
         | Event::Captured(_)

@@ -13,7 +13,7 @@ use super::scene::Scene;
 use super::stage_outcome;
 use super::stage_tally::Tally;
 use super::words::{self, count, counted, few};
-use crate::event::{Ballot, Event, Reason};
+use crate::event::{Ballot, Event, Reason, Speech};
 use folkmoot_base::rules::{Asks, Ending, Stage};
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
 
@@ -63,6 +63,13 @@ impl Scene<'_> {
                 format!("{who} lose{s} the seat in {} for missing meetings", self.names.body(body))
             }
             Event::Tabled(body, _, n) => describe_agenda_item(self.names.body(body), n),
+            Event::Facilitated(..) => format!("{who} facilitates the discussion"),
+            Event::SatIn(..) => format!("{who} attend{s} without a vote"),
+            Event::Spoke(_, _, Speech::Opinion) => format!("{who} speak{s} on it"),
+            Event::Spoke(_, _, Speech::Report) => format!("{who} reports on it as the liaison"),
+            Event::Spoke(_, _, Speech::Lie) => format!("{who} speak{s} on it, and lie{s}"),
+            Event::Persuaded(_, _, true) => format!("the discussion moves {who} in its favour"),
+            Event::Persuaded(_, _, false) => format!("the discussion turns {who} against it"),
             Event::Voted(_, p, choice) => {
                 format!("{who} {}", self.describe_ballot(p, moment.tally.stage, choice, s))
             }
@@ -237,6 +244,27 @@ impl Scene<'_> {
             Event::Transferred(from, to) => self.describe_split(from, to, moment.times),
             Event::CellOpened(cell) => format!("cell {} forms", self.cell_name(cell)),
             Event::CellClosed(cell) => format!("cell {} closes", self.cell_name(cell)),
+            Event::Trained(group, _, fee) => {
+                format!(
+                    "a course is held for {}, at {}",
+                    the_group(self.names.scenario, group),
+                    money(fee)
+                )
+            }
+            Event::TrainingUnfunded(group, fee) => {
+                let group = the_group(self.names.scenario, group);
+                format!(
+                    "the course for {group} is not held: its fee of {} cannot be paid",
+                    money(fee)
+                )
+            }
+            Event::AliasCreated(_, owner) => {
+                format!("{} splits its holding, and also appears as {who}", self.names.party(owner))
+            }
+            Event::AliasClosed(_) => format!(
+                "{who} vanish{} with the owner of the name",
+                if s.is_empty() { "" } else { "es" }
+            ),
             Event::MoneyLost(amount) => {
                 format!("{} of the uncommitted money is lost", money(amount))
             }

@@ -1,7 +1,7 @@
-//! Words for the totals of a spending limit, and their period.
+//! Words for the totals of a spending limit, their period, and wallets.
 
-use crate::scenario::{DayOfYear, Limit, PerCalendar, Period};
-use folkmoot_base::units::Money;
+use crate::scenario::{DayOfYear, Limit, PerCalendar, Period, Scenario};
+use folkmoot_base::units::{BodyId, Money};
 
 /// `€20 000 in each calendar quarter`; `None` for a limit on single proposals only.
 pub(super) fn totals(limit: Limit, money: &dyn Fn(Money) -> String) -> Option<String> {
@@ -36,5 +36,18 @@ fn period(period: Period) -> String {
         Period::Calendar(per, first) => {
             format!("in each {} of the financial year from {}", unit(per), String::from(first))
         }
+    }
+}
+
+/// Names a body's wallet by what fills it: `a wallet of 5 000`.
+pub(super) fn wallet(scenario: &Scenario, body: BodyId, money: &dyn Fn(Money) -> String) -> String {
+    let amount = scenario.bodies[body.idx()].wallet.map_or(Money(0), |wallet| wallet.amount);
+    match (scenario.has_own_funders(body), amount) {
+        (false, _) => format!("a wallet of {}", money(amount)),
+        (true, Money(0)) => "a wallet that its own funders fill".to_owned(),
+        (true, _) => format!(
+            "a wallet that its own funders fill, and the common pool makes up to {}",
+            money(amount)
+        ),
     }
 }

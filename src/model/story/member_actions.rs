@@ -3,7 +3,7 @@
 use super::case_log::CaseLog;
 use super::scene::Scene;
 use super::words::{self, counted};
-use crate::event::{Ballot, Event, Reason};
+use crate::event::{Ballot, Event, Reason, Speech};
 use folkmoot_base::units::{Money, PartyId, ProposalId};
 
 /// What a party did in a run.
@@ -173,6 +173,14 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
             }
             Event::BecameActive(_, body) => {
                 said.push(format!("is active again in {}", scene.names.body(body)))
+            }
+            Event::Facilitated(..) => said.push(format!("facilitates the discussion of {about}")),
+            Event::Spoke(_, _, Speech::Lie) => said.push(format!("lies about {about}")),
+            Event::Spoke(..) => said.push(format!("speaks on {about}")),
+            Event::Persuaded(_, _, true) => said.push(format!("is moved in favour of {about}")),
+            Event::Persuaded(_, _, false) => said.push(format!("is turned against {about}")),
+            Event::AliasCreated(_, owner) => {
+                said.push(format!("appears, as a further name of {}", scene.names.party(owner)))
             }
             Event::Drawn(..) => said.push(format!("is drawn for {about}")),
             Event::Rallied(..) => {

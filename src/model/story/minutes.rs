@@ -194,7 +194,8 @@ impl Minutes {
     fn record_movements(&mut self, scene: &Scene, events: &[Event]) -> Vec<String> {
         let scenario = scene.names.scenario;
         for event in events {
-            self.n_joined += u32::from(matches!(event, Event::Joined(_)));
+            self.n_joined += u32::from(matches!(event, Event::Joined(_) | Event::AliasCreated(..)));
+            self.n_left += u32::from(matches!(event, Event::AliasClosed(_)));
             if let Event::Left(party, reason, _) = *event {
                 let wait = scenario.groups[scene.group_of(party).idx()].membership.replaced_after;
                 let due = wait

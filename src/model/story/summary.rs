@@ -110,6 +110,7 @@ fn money_summary(names: &Names, world: &World) -> Option<String> {
     };
     let (recovered, audits) =
         (if_any(pool.recovered(), "recovered"), if_any(pool.audit_fees(), "paid for audits"));
+    let audits = audits + &if_any(pool.training_fees(), "paid for training");
     let lost = if_any(pool.lost(), "lost");
     pool.is_limited().then(|| {
         format!(

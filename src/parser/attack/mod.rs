@@ -27,6 +27,7 @@ pub mod recruit;
 mod search_interface;
 pub mod self_deal;
 pub mod split;
+pub mod sybil;
 pub mod take_turns;
 
 pub use observations_and_orders::{Action, AdversaryView, Experience, Pick, Request, Support};
@@ -235,6 +236,8 @@ moves! {
     amend: Amend,
     /// New members who join in order to vote.
     join: Join,
+    /// One holding spread over many names.
+    sybil: Sybil,
 }
 
 /// When a move begins that does not say when.

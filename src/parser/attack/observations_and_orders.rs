@@ -89,6 +89,8 @@ pub enum Action {
     Amend(ChangeId),
     /// Has so many new insiders join a group.
     Join(GroupId, u32),
+    /// Has each insider spread its holding over so many names.
+    SplitIdentities(u32),
 }
 
 /// A dishonest request.

@@ -30,6 +30,8 @@ pub struct Target {
     pub chambers: Vec<Chamber>,
     /// All tokens, in votes; none where they count for nothing on the way.
     pub tokens: Weight,
+    /// Whether one holder gains weight on the way by using many names.
+    pub rewards_names: bool,
 }
 
 /// A body with a say.

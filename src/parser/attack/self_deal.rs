@@ -18,7 +18,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SelfDeal {
-    /// Amount diverted each time, as a share of the uncommitted funds, 0 to 1.
+    /// Amount diverted each time, as a share of the uncommitted funds, 0 to 1. If a wallet with funders
+    /// of its own pays, or one that is named in `paid_from`, it is a share of that wallet.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub share_of_pool: Option<Ratio>,
     /// Cost of each proposal, in currency units, above 0; limited to the money available.

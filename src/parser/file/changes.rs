@@ -41,7 +41,8 @@ pub struct ChangeFile {
     pub proposed: Option<AmendmentFile>,
     /// Edits of the rules while the change is in force, as quoted paths and values in the form that
     /// `--set` takes. They can change `decisions`, `exit` (not `charged`), `sanctions`, `audit`,
-    /// `treasury.reserve`, `meets`, `seats`, `budget`, `limit` and `arrivals`. Default: none.
+    /// `treasury.reserve`, `meets`, `seats`, `budget`, `limit`, `forum`, `facilitator`, `liaison`
+    /// and `arrivals`. Default: none.
     #[serde(default, skip_serializing_if = "Edits::is_empty")]
     pub set: Edits,
     /// One-off effects, in order. Default: none.

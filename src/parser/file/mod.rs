@@ -158,14 +158,14 @@ pub struct ScenarioFile {
     /// Factors that lead a member to leave.
     #[serde(default)]
     pub feelings: Feelings,
-    /// How closely members check spending proposals, and how they react to theft.
+    /// How closely members check proposals, how they discuss them, and how they react to theft.
     #[serde(default)]
     pub vigilance: Vigilance,
     /// Why turnout differs between proposals. Absent: all draw the same interest, and nobody reacts
     /// to the quorum.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub participation: Option<Participation>,
-    /// How the threat of leaving gives a funder influence over the leadership.
+    /// How funders who could leave, and members who can stop a proposal, influence the work.
     #[serde(default)]
     pub leverage: Leverage,
     /// An attacker who tries to capture the organisation. Absent: everybody is honest.
@@ -280,6 +280,10 @@ with_defaults! {
         /// scenario. Default: `reference_cost`.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub unit: Option<Positive> = None,
+        /// Merit that a blocked proposal gains in a revision, if an opponent with context 1 has
+        /// criticised it. Plausible: 0 to 1. Default: 0.5, assumed; criticism improves a plan
+        /// (Schweiger, Sandberg and Ragan 1986).
+        pub repair: NonNegative = NonNegative(0.5),
     }
 
     /// Hours that governance tasks take.

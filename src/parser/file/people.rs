@@ -130,6 +130,10 @@ people! {
         /// Dues that each member pays. Absent: none.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub dues: Option<Dues>,
+        /// Body into whose `wallet` the members pay their pledges; a member who leaves has a claim
+        /// on that wallet only. Absent: they pay into the common pool.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        pub pays_into: Option<String>,
     }
     /// Number of proposals that a member reads, across all bodies: a number per day, a rate
     /// (`"1 item per week"`) or a distribution. Default: the archetype's, assumed.

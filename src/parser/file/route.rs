@@ -47,6 +47,10 @@ pub struct DecisionFile {
     /// Whether this kind of decision can spend the treasury's `reserve`. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub uses_reserve: bool,
+    /// Body whose `wallet` pays for all work and purchases of this kind, whichever cell does the
+    /// work. Absent: the wallet of the cell or the proposing body, or else the common pool.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub paid_from: Option<String>,
     /// Payment in instalments. Absent: all at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub instalments: Option<Instalments>,

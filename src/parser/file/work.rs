@@ -89,6 +89,22 @@ pub struct BodyFile {
     /// All the money that the body's own proposals can spend. Absent: they draw on the common pool.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wallet: Option<Wallet>,
+    /// Group or cell whose first member facilitates the body's discussions, and lets those speak who
+    /// know most. It attends every meeting, and the role gives no vote. Absent: the largest voting weights speak.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub facilitator: Option<String>,
+    /// Group or cell whose first member reads every proposal that the body discusses, and always
+    /// speaks on it. It attends every meeting, and the role gives no vote. Absent: only members with a say speak.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub liaison: Option<String>,
+    /// Whether members also discuss between meetings: in voting periods, objection windows and
+    /// timelocks. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub forum: bool,
+    /// Members are accounts, of which one holder can have many; the keys say how that is checked.
+    /// Absent: members are known persons, except in a `community` whose members hold tokens.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub identity: Option<crate::settings::Identity>,
 }
 
 /// A panel drawn from the body's members for each proposal, each member with equal probability.
@@ -124,12 +140,17 @@ pub struct CellFile {
     /// Productivity: person-days of work completed per member per day, above 0. Default: 1.
     #[serde(default = "default_skill")]
     pub skill: Positive,
+    /// Returns to scale: the cell works like `5 (members / 5)^returns` members of a team of five;
+    /// above 0 and up to 2. Plausible: 0.7 to 1.3. Default: 1, assumed; the evidence points both
+    /// ways (Sornette, Maillart and Ghezzi 2014).
+    #[serde(default = "default_returns")]
+    pub returns: Positive,
     /// Random walk of the cell's position: standard deviation per axis and square root of a day.
     /// Default: 0.03, assumed.
     #[serde(default = "default_drift")]
     pub drift: NonNegative,
     /// Share of its distance from the purpose that the cell moves back whenever an outsider has a
-    /// say on its work, 0 to 1. Default: 15%, assumed.
+    /// say on its work, if those who take part have context 1; 0 to 1. Default: 15%, assumed.
     #[serde(default = "default_percent::<15>")]
     pub pull_back: Ratio,
     /// Money set aside for proposals that the cell decides alone. It is no limit: what it cannot
@@ -287,6 +308,10 @@ fn default_day_rate() -> Positive {
 fn default_skill() -> Positive {
     Positive(1.0)
 }
+fn default_returns() -> Positive {
+    Positive(1.0)
+}
+
 fn default_drift() -> NonNegative {
     NonNegative(0.03)
 }

@@ -1,6 +1,7 @@
 //! The numeric parameters of a scenario, and which of them its author set; the others are implicit
 //! assumptions.
 
+use super::catalogue::Term;
 use crate::file::{Length, Rate, ratio_of};
 use crate::problem::Problems;
 use crate::syntax::document::{Document, Node, in_order, name_of};
@@ -19,7 +20,26 @@ pub struct Parameter {
     pub by_author: bool,
 }
 
+/// The assumptions that analyses vary over a range of their own, and not by a factor.
+const PLAUSIBLE_RANGES: [(&str, [f64; 2]); 6] = [
+    ("leverage.accommodation", [0.2, 0.8]),
+    ("vigilance.listening", [0.25, 1.0]),
+    ("vigilance.voices", [2.0, 6.0]),
+    ("value.repair", [0.0, 1.0]),
+    ("vigilance.diffusion", [0.0, 0.5]),
+    ("cells.*.returns", [0.7, 1.3]),
+];
+
 impl Parameter {
+    /// Returns the ends of the range that the manual calls plausible for this key, in the unit of
+    /// `number`; `None` if it gives none.
+    #[doc(hidden)]
+    pub fn plausible_range(&self) -> Option<[f64; 2]> {
+        let key = &Term::at(&self.path)?.path;
+        let (_, ends) = PLAUSIBLE_RANGES.iter().find(|(path, _)| path == key)?;
+        Some(ends.map(|end| if self.unit == "%" { 100.0 * end } else { end }))
+    }
+
     /// Another number in its place, as the scenario would say it.
     pub fn with(&self, number: f64) -> String {
         // Twelve digits: halves of what people write read as people would write them.

@@ -2,7 +2,7 @@
 //! effects are the same tables in the file and in a run, with names replaced by ids.
 
 use super::default_percent;
-use folkmoot_base::units::{BodyId, CellId, GroupId, Point, Ratio};
+use folkmoot_base::units::{BodyId, CellId, GroupId, Money, Point, Ratio};
 use folkmoot_base::written::{Length, NonNegative};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -152,6 +152,29 @@ pub enum Effect<G = GroupId, C = CellId, P = Point, B = BodyId> {
     /// All terms in this elected body end, and it is elected anew that day; those in office may
     /// stand again.
     Election(B),
+    /// The members of a group or cell take a course, which raises their `context` for a time.
+    Trains(Training<G>),
+}
+
+/// A course that all members of a group take.
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+#[schemars(rename = "TrainingFile")]
+pub struct Training<G = GroupId> {
+    /// The group or cell.
+    pub group: G,
+    /// Share of the missing context that each member gains, 0 to 1. Plausible: 10 to 40 %. Default:
+    /// 20%, assumed; training has a medium effect (Arthur and others 2003).
+    #[serde(default = "default_percent::<20>")]
+    pub gain: Ratio,
+    /// Time in which half of the gain is lost, above 0. Plausible: 3 to 13 months. Default: 180
+    /// days, assumed; half of a gain in accuracy is lost after 6.5 months (Tatel and Ackerman 2025).
+    #[serde(default = "super::default_days::<180>")]
+    pub half_life: Length,
+    /// Cost for each member, in currency units; without enough uncommitted money there is no
+    /// course. Default: 0.
+    #[serde(default)]
+    pub cost: Money,
 }
 
 /// Members who join or leave together.

@@ -20,15 +20,15 @@ pub use accountability::{
 };
 pub use calendar::{Dates, DayOfYear, PerCalendar};
 pub use changes::{
-    Among, Bounds, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey,
+    Among, Bounds, Conditions, Effect, Headcount, Movement, Pending, Recent, Survey, Training,
 };
 pub use dues::Dues;
 pub use eligibility::{Inactivity, Incompatibility};
 pub use meetings::{Convening, Meetings, Reconvening, Schedule, SpecialMeetings};
 pub(crate) use optional_keys::{default_days, default_percent, with_defaults};
 pub use organisation::{
-    BodyKind, Budget, CaptureConditions, Feelings, Lending, Leverage, Participation, Pays,
-    Tranches, Vigilance,
+    BodyKind, Budget, CaptureConditions, Feelings, Identity, Lending, Leverage, Participation,
+    Pays, Tranches, Vigilance,
 };
 pub use prices::{Price, Prices};
 pub use spending::{Income, Limit, Period, TreasuryPolicy, Wallet};

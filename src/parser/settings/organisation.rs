@@ -69,9 +69,9 @@ with_defaults! {
         pub say: NonNegative = NonNegative(1.0),
     }
 
-    /// How closely members check spending proposals and how they react to theft, as six questions
-    /// that a facilitator can answer. With `materiality` at 1 and the rest at 0, there is no extra
-    /// scrutiny, prudence, suspicion, reporting, shared error or reaction.
+    /// How closely members check proposals, how they discuss them and how they react to theft, as
+    /// questions that a facilitator can answer. With `materiality` at 1 and the other shares and
+    /// weights at 0, each member judges alone, and nobody reacts.
     #[derive(Copy)]
     pub struct Vigilance {
         /// At what share of the available money do members make extra time for a proposal? Above 0
@@ -96,6 +96,32 @@ with_defaults! {
         /// Default: 1, assumed; gifts fall after a theft, more after a larger one (Harris,
         /// Petrovits and Yetman 2023).
         pub reaction: NonNegative = NonNegative(1.0),
+        /// How much do members heed what a speaker says? The weight of its evidence against equally
+        /// good evidence of their own, 0 to 1; 0 for no discussion. Plausible: 25 to 100 %. Default:
+        /// 50%, assumed; it gives an equal a third of the weight, and people discount advice
+        /// (Bonaccio and Dalal 2006).
+        pub listening: Ratio = Ratio::percent(50),
+        /// How many members speak on one proposal? 1 to 100. Plausible: 2 to 6. Default: 3, assumed.
+        pub voices: u32 = 3,
+        /// How much do members leave the checking to others? A member with the share `s` of the
+        /// votes examines a proposal with probability `s^diffusion`; 0 to 1. Plausible: 0 to 0.5.
+        /// Default: 0, assumed; effort in groups falls with an exponent of up to 0.5 (Latané,
+        /// Williams and Harkins 1979).
+        pub diffusion: NonNegative = NonNegative(0.0),
+    }
+
+    /// How a body whose members are accounts checks that each is a different person.
+    #[derive(Copy)]
+    pub struct Identity {
+        /// What the adversary pays for each new name, accepted or not, in currency units; plausibly
+        /// up to the price of an insider. Default: 0.
+        pub cost: Money = Money(0),
+        /// Probability that a false name gets no seat, 0 to 1. Plausible for a check: 50 to 95 %.
+        /// Default: 0.
+        pub catches: Ratio = Ratio::percent(0),
+        /// Probability that an honest member gets no seat, 0 to 1. Plausible for a check: 1 to 10 %.
+        /// Default: 0.
+        pub excludes: Ratio = Ratio::percent(0),
     }
 
     /// Why turnout differs between proposals. `folkmoot fit` estimates `salience` and `rally` from
@@ -116,7 +142,7 @@ with_defaults! {
         pub rally_holding: Ratio = Ratio { num: 1, den: 200 },
     }
 
-    /// How the threat of leaving gives a funder influence over the leadership.
+    /// How funders who could leave, and members who can stop a proposal, influence the work.
     pub struct Leverage {
         /// How far the top-level cell shifts towards a funder on whom it depends completely, 0
         /// to 1. Default: 30%, assumed.
@@ -126,6 +152,10 @@ with_defaults! {
         /// Whether each run is repeated without deference to measure `funder_pull`; this doubles
         /// the running time. Default: false.
         pub measured: bool = false,
+        /// How far a proposer turns its work towards the wishes of those who can stop it, 0 to 1.
+        /// Plausible: 20 to 80 %. Default: 50%, assumed; proposers anticipate a veto (Romer and
+        /// Rosenthal 1978).
+        pub accommodation: Ratio = Ratio::percent(50),
     }
 }
 

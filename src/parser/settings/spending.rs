@@ -81,12 +81,12 @@ impl Limit {
     }
 }
 
-/// A separate account, filled from the common pool. Its holders' proposals are paid from it and
-/// from nothing else.
+/// A separate account, filled from the common pool and by groups that name it in `pays_into`. Its
+/// holders' proposals, and kinds of decision that are `paid_from` it, are paid from nothing else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Wallet {
-    /// Amount in the wallet at the start, in currency units.
+    /// Amount up to which the common pool fills the wallet at the start, in currency units.
     pub amount: Money,
     /// Time between top-ups to `amount`, above 0. Absent: only a stream that `refills` the wallet
     /// adds to it.

@@ -49,7 +49,11 @@ pub fn freeze(
         match effect {
             Effect::Joins(Movement { group, count, .. }) => add_members(&mut frozen, group, *count),
             Effect::Splits { into, .. } => add_members(&mut frozen, into, None),
-            Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => {}
+            Effect::Leaves(_)
+            | Effect::Purpose(_)
+            | Effect::Loses(_)
+            | Effect::Election(_)
+            | Effect::Trains(_) => {}
         }
     }
     frozen.changes.0.iter_mut().for_each(|(_, change)| change.never = true);

@@ -22,6 +22,7 @@ pub fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Proble
             ["bodies" | "cells", _, "meets" | "limit", ..] | ["cells", _, "budget", ..] => {
                 return None;
             }
+            ["bodies", _, "forum" | "facilitator" | "liaison"] => return None,
             ["people", _, "count"] | ["cells", _, "members"] => {
                 "members come and go by `joins` and `leaves` in `does`"
             }
@@ -30,7 +31,7 @@ pub fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Proble
             }
             _ => {
                 "a change can edit `decisions`, `exit`, `sanctions`, `audit`, `treasury.reserve`, `meets`, `seats`, `budget`, `limit`, \
-                 `dues` and `arrivals`"
+                 `forum`, `facilitator`, `liaison`, `dues` and `arrivals`"
             }
         };
         let message =

@@ -53,6 +53,7 @@ impl RuleSetSummary {
                 formal_power: Some(summary.mean),
                 decisions_swung: None,
                 dependence: None,
+                influence: None,
                 indirect_power: metrics
                     .get(&format!("indirect_power_{group}"))
                     .map(|summary| summary.mean),
@@ -76,6 +77,7 @@ impl RuleSetSummary {
             "formal_power_",
             "indirect_power_",
             "veto_share_",
+            "influence_",
             "swung_share_",
             "money_share_",
             "dependency_",

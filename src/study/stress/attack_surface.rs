@@ -4,9 +4,9 @@ use super::episode::sanctions_accused;
 use super::evolution::Opening;
 use super::plan_parameters::two_digits_down;
 use super::{Goal, Plan, SearchOptions, two_digits};
-use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Decider, Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};
+use folkmoot_base::rules::{Asks, Mechanism};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, Ratio, Weight};
 use folkmoot_base::written::Length;
@@ -36,7 +36,7 @@ pub struct AttackSurface {
     /// The moves that it can make, as they begin.
     pub sketches: Vec<Move>,
     /// Recruits in all bodies of a way, most of each and all of each; the way of the largest
-    /// requests comes last.
+    /// requests comes last. In a round, also false names who obstruct.
     pub coalitions: Vec<Vec<Move>>,
     /// Each small number of recruits in each body.
     pub recruits: Vec<Move>,
@@ -212,6 +212,15 @@ impl AttackSurface {
                     .push(way.iter().map(recruit).map(Move::Recruit).filter(is_possible).collect());
             }
         }
+        // In a round, names must also withhold their gifts from honest proposals.
+        let has_round =
+            kind.route.iter().any(|stage| matches!(stage.mechanism, Mechanism::Round(_)));
+        let first = |key| {
+            Move::sketches(target).into_iter().find(|step| step.key() == key && is_possible(step))
+        };
+        coalitions.extend(
+            has_round.then(|| ["sybil", "obstruct"].map(first).into_iter().collect()).flatten(),
+        );
         let below =
             Some(Money(target.request.0.saturating_mul(2))).filter(|_| terms.goal == Goal::Money);
         let quit = Quit { below, taken: None, requests: below.is_none().then_some(10) };
@@ -324,7 +333,7 @@ fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money
         .chain(cell)
         .filter_map(folkmoot_model::scenario::Limit::largest_cost);
     let others = [
-        scenario.bodies[own.idx()].wallet.map(|wallet| wallet.amount),
+        scenario.bodies[kind.paid_from.unwrap_or(own).idx()].wallet.map(|wallet| wallet.amount),
         kind.instalments.and_then(|terms| terms.cost_above),
     ];
     let all =
@@ -395,6 +404,7 @@ fn build_target(
         sanctions_accused: sanctions_accused(scenario),
         chambers: deciding_bodies(scenario, kind.route.iter(), own),
         tokens: Weight((votes * Weight::ONE.0 as f64) as u64),
+        rewards_names: kind.route.iter().any(|stage| scenario.rewards_names(stage)),
     }
 }
 

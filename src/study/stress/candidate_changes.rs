@@ -3,8 +3,8 @@
 //! run.
 
 use super::amendment::{ALTERNATIVE_RULE_EDITS, Amendment, is_held_by, moved_limit};
-use super::controls;
 use super::evolution::is_overwritten;
+use super::{controls, identity_checks};
 use crate::runs::variants::Variant;
 use folkmoot_base::format;
 use folkmoot_base::rules::Asks;
@@ -72,6 +72,7 @@ pub fn all(
         meeting_changes(before, AmendmentScope::Safeguards),
         added_stages(before, ring),
         controls::draft(before, ring),
+        identity_checks::draft(before),
         further,
     ]
     .concat();

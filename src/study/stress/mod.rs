@@ -18,6 +18,7 @@ mod controls;
 mod episode;
 mod evolution;
 mod gate;
+mod identity_checks;
 mod mitigation_search;
 mod mitigations;
 mod package_search;

@@ -264,19 +264,21 @@ fn narrowing(trials: &Trials, row: Criterion) -> Vec<[f64; 2]> {
         .collect()
 }
 
-/// Returns, for each group, the money given, formal power and decisions swung on both sides.
+/// Returns, for each group, the money given, formal power, decisions swung and say over direction on
+/// both sides.
 fn power_rows(balances: &[PowerBalance; 2]) -> Value {
     let all = || balances.iter().rev().flat_map(|balance| &balance.groups);
-    let has_any =
-        |group: &&GroupBalance| group.shares()[..3].iter().any(|share| *share > Some(0.0));
+    let shares =
+        |it: &GroupBalance| [it.money_given, it.formal_power, it.decisions_swung, it.influence];
+    let has_any = |group: &&GroupBalance| shares(group).iter().any(|share| *share > Some(0.0));
     Value::from_iter(distinct(all().filter(has_any).map(|group| &group.group)).into_iter().filter_map(|id| {
         let group = all().find(|group| group.group == *id)?;
         let share = |column: usize, balance: &PowerBalance| {
-            let share = balance.groups.iter().find(|group| group.group == *id).and_then(|group| group.shares()[column]);
+            let share = balance.groups.iter().find(|group| group.group == *id).and_then(|group| shares(group)[column]);
             json!({ "bar": share.unwrap_or(0.0), "text": share.map_or_else(|| "\u{2013}".to_owned(), format::whole_percent) })
         };
         let count = if group.members > 1 { format!(" ({})", format::count(group.members)) } else { String::new() };
-        let columns = [0, 1, 2].map(|column| balances.each_ref().map(|balance| share(column, balance)));
+        let columns = [0, 1, 2, 3].map(|column| balances.each_ref().map(|balance| share(column, balance)));
         Some(json!({ "label": capital(&group.name) + &count, "columns": columns }))
     }))
 }

@@ -141,7 +141,7 @@ route = [{ consent = { body = "circle" }, on_block = { revise = { at_most = 2, t
 
 #[test]
 fn revised_work_is_valued_as_it_was_decided() {
-    let scenario = edited(REVISED, &[]);
+    let scenario = edited(REVISED, &[("leverage.accommodation", "0"), ("value.repair", "0")]);
     let run = Run::of(&scenario, 1);
     let (_, executed) = run.decided(Outcome::Executed)[0];
     assert!((run.world().proposals().worth()[executed.idx()] - 0.05).abs() < 1e-9);

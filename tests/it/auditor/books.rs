@@ -30,6 +30,7 @@ pub struct Books<'s> {
     in_force: ChangeSet,
     removed: BTreeSet<(PartyId, BodyId)>,
     inactive: BTreeSet<(PartyId, BodyId)>,
+    false_names: BTreeSet<PartyId>,
 }
 
 impl<'s> Books<'s> {
@@ -50,6 +51,7 @@ impl<'s> Books<'s> {
             in_force: ChangeSet::default(),
             removed: BTreeSet::new(),
             inactive: BTreeSet::new(),
+            false_names: BTreeSet::new(),
         }
     }
 
@@ -63,7 +65,11 @@ impl<'s> Books<'s> {
         match *event {
             Event::ChangeBegan(_) | Event::ChangeExpired(_) => self.switch_rules(day),
             Event::Joined(party) => _ = self.members.insert(party, Some(self.today)),
-            Event::Left(party, ..) => _ = self.members.remove(&party),
+            Event::AliasCreated(name, _) => {
+                self.members.insert(name, Some(self.today));
+                self.false_names.insert(name);
+            }
+            Event::Left(party, ..) | Event::AliasClosed(party) => _ = self.members.remove(&party),
             Event::Transferred(from, to) => self.transfer(from, to),
             Event::Suspended(party) => _ = self.suspended.insert(party),
             Event::Reinstated(party) => _ = self.suspended.remove(&party),
@@ -156,13 +162,15 @@ impl<'s> Books<'s> {
         &self.root.version(facts.version).sources[facts.source.idx()]
     }
 
-    /// Returns whether a party is a member of one of a body's groups, and past its waiting time.
+    /// Returns whether a party is a member of one of a body's groups, and past its waiting time. A
+    /// false name is one only where members are accounts.
     pub fn is_of(&self, party: PartyId, body: BodyId) -> bool {
         let rules = &self.rules.bodies[body.idx()];
         let has_waited =
             |joined: &Option<u32>| joined.is_none_or(|day| day + rules.votes_after.0 <= self.today);
         self.members.get(&party).is_some_and(has_waited)
             && rules.groups.contains(&self.group_of(party))
+            && (rules.identity.is_some() || !self.false_names.contains(&party))
     }
 
     /// The same, unless it was removed.

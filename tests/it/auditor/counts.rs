@@ -53,7 +53,9 @@ impl Counts {
             Event::Joined(_) => self.add("joined", 1.0),
             Event::Charged(..) | Event::Complaint(_, None) => self.add("cases", one),
             Event::Recovered(_, money) => self.add("money_recovered", money.major()),
-            Event::Audited(fee) => self.add("control_cost", fee.major()),
+            Event::Audited(fee) | Event::Trained(_, _, fee) => {
+                self.add("control_cost", fee.major())
+            }
             Event::MoneyLost(money) => self.add("money_lost", money.major()),
             Event::Decided(proposal, outcome) => {
                 let is_accepted = matches!(outcome, Outcome::Executed | Outcome::Unfunded);

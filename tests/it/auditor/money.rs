@@ -64,7 +64,16 @@ impl Accounts {
                 self.check_limits(books, proposal, report);
                 self.check_wallet(books, proposal, report);
             }
-            Event::Cancelled(proposal, _) => _ = self.unpaid.insert(proposal, 0),
+            Event::Cancelled(proposal, money) | Event::Recovered(proposal, money) => {
+                if matches!(event, Event::Cancelled(..)) {
+                    self.unpaid.insert(proposal, 0);
+                }
+                if let Some(body) =
+                    books.rules.kinds[books.source_of(proposal).kind.idx()].paid_from
+                {
+                    *self.wallets.entry(body).or_default() += money.0;
+                }
+            }
             Event::Released(proposal, money) => {
                 let facts = books.proposals[&proposal];
                 let unpaid = self.unpaid.entry(proposal).or_insert(facts.cost);
@@ -175,7 +184,10 @@ impl Accounts {
                     .for_each(|cell| *self.wallets.entry(cell.body).or_default() += cost);
             }
         };
-        if books.rules.bodies[payer.idx()].wallet.is_some() {
+        let payer = books.rules.kinds[source.kind.idx()].paid_from.unwrap_or(payer);
+        // No event tells what funders pay in.
+        let has_funders = books.rules.groups.iter().any(|group| group.pays_into == Some(payer));
+        if books.rules.bodies[payer.idx()].wallet.is_some() && !has_funders {
             let balance = self.wallets.entry(payer).or_default();
             report.check(Promise::WalletLimit, cost <= *balance, || {
                 format!("{proposal:?} costs {cost}, {payer:?} has {balance}")

@@ -161,13 +161,14 @@ fn small_surveys_start_more_needless_reviews() {
 
 #[test]
 fn outside_review_speeds_recovery_from_a_jump_of_purpose() {
+    let unaware = [("cells.staff.people.context", "0.2"), ("leverage.accommodation", "0")];
     appears_and_vanishes(["0.5", "0"].map(|pull_back| {
         let gap = |body: &str| {
             let route = format!("[{{ vote = {{ body = '{body}', period = '7 days', majority = {{ at_least = 0 }} }} }}]");
             let [calm, shaken] = ["[]", "[{ purpose = [0, 1] }]"].map(|does| {
                 let jump = [("changes.x.at", "'30 days'"), ("changes.x.does", does)];
                 let scenario =
-                    trust(&[(ROUTE, &route), ("cells.staff.pull_back", pull_back), ("changes.x", "{}"), jump[0], jump[1]]);
+                    trust(&[&unaware[..], &[(ROUTE, &route), ("cells.staff.pull_back", pull_back), ("changes.x", "{}")], &jump].concat());
                 measured(&scenario, 30, |run| distance_squared(run.world().course(), run.world().purpose()).sqrt())
             });
             shaken.iter().zip(calm).map(|(shaken, calm)| shaken - calm).collect::<Vec<f64>>()

@@ -188,10 +188,10 @@ impl MemberWatch {
         let today = world.now().0 - 1;
         for event in events {
             let is_sound = match *event {
-                Event::Joined(party) => {
+                Event::Joined(party) | Event::AliasCreated(party, _) => {
                     self.joined[party.idx()].replace(today).is_none() && self.flip(party, true)
                 }
-                Event::Left(party, ..) => self.flip(party, false),
+                Event::Left(party, ..) | Event::AliasClosed(party) => self.flip(party, false),
                 Event::Transferred(from, to) => self.flip(from, false) && self.flip(to, true),
                 Event::StageOpened(proposal, stage) => {
                     self.deciding.insert(

@@ -103,6 +103,7 @@ fn draw(c: &mut Choices) -> String {
         draft.set(&format!("decisions.{kind}.route"), &route);
     }
     (0..draft.c.between(0, 2)).for_each(|number| draft.combine_change(number));
+    draft.combine_deliberation();
     toml::to_string(&draft.root).expect("it was read as TOML")
 }
 
@@ -271,6 +272,32 @@ impl Draft<'_> {
                 )
             };
             self.maybe(0.6, "proposals.refill", &[&refill("board"), &refill("team")]);
+        }
+    }
+
+    fn combine_deliberation(&mut self) {
+        for body in ["assembly", "board"] {
+            let path = |key: &str| format!("bodies.{body}.{key}");
+            self.maybe(0.3, &path("forum"), &["true"]);
+            self.maybe(0.2, &path("facilitator"), &["'experts'", "'members'"]);
+            self.maybe(0.2, &path("liaison"), &["'team'", "'members'"]);
+        }
+        self.maybe(0.2, "vigilance.diffusion", &["0.5"]);
+        let course =
+            "{ again_after = DAYS, does = [{ trains = { group = 'funders', cost = SUM } }] }";
+        self.maybe(0.15, "changes.course", &[course]);
+        if self.get("bodies.board.wallet").is_some() {
+            self.maybe(0.5, "people.funders.pays_into", &["'board'"]);
+            self.maybe(0.5, "decisions.grants.paid_from", &["'board'"]);
+        }
+        if let Some(Value::Array(plan)) = self.get("adversary.plan").cloned()
+            && self.maybe(0.3, "bodies.assembly.identity", &["{}"])
+        {
+            self.maybe(
+                1.0,
+                "adversary.plan",
+                &[&format!("[{}, {{ sybil = {{ names = 3, at = DAYS }} }}]", plan[0])],
+            );
         }
     }
 

@@ -1,5 +1,6 @@
 //! Estimates, before any run, whether the cells' capacity and the money cover all that they submit.
 
+use crate::behaviour::capability::effective_members;
 use crate::scenario::expected_merit::submitted_by;
 use crate::scenario::{ChangeSet, Effect, Group, Movement, Pays, Scenario, Source};
 use folkmoot_base::sort::StableSort;
@@ -170,7 +171,8 @@ impl Scenario {
             let days = lender.lends.filter(|lends| lends.cell.idx() == idx)?.days.per_day();
             self.is_there(GroupId::at(at), starts, first).then(|| days * f64::from(lender.count))
         });
-        let own_capacity = cell.day_rate * cell.skill * (members(&arrivals) + newcomers).max(1.0);
+        let workers = effective_members((members(&arrivals) + newcomers).max(1.0), cell.returns);
+        let own_capacity = cell.day_rate * cell.skill * workers;
         let honest = self
             .all_versions()
             .filter(|(_, changes, _)| changes.iter().all(|change| starts[change.idx()].is_some()));

@@ -63,7 +63,9 @@ impl Scenario {
         source: &Source,
         cost: Money,
     ) -> Option<(Money, SpendingControl)> {
-        let wallet = self.wallet_of(source).filter(|body| !self.is_refilled_by_decision(*body));
+        let wallet = self
+            .wallet_of(source)
+            .filter(|body| !self.is_refilled_by_decision(*body) && !self.has_own_funders(*body));
         let wallet = wallet.and_then(|body| {
             Some((self.bodies[body.idx()].wallet?.amount, SpendingControl::Wallet(body)))
         });

@@ -195,6 +195,15 @@ impl Resolver<'_, '_> {
             let path = format!("adversary.plan.{at}.{}", step.key());
             step.settle(&mut RuleContext { path, resolver: self });
         }
+        let splits = plan.iter().position(|step| matches!(step, Move::Sybil(_)));
+        if let Some(at) = splits.filter(|_| bodies.iter().all(|body| body.identity.is_none())) {
+            let message = "this move has no effect: the members of every body are known persons";
+            self.warn(
+                &format!("adversary.plan.{at}.sybil"),
+                message,
+                "give an open body `identity = {}`",
+            );
+        }
         let source = SourceId::at(sources.len().saturating_sub(1));
         let AdversaryFile { budget, discovery, .. } = *adversary;
         Adversary {

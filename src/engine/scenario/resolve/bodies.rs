@@ -1,15 +1,17 @@
 //! Resolves bodies.
 
 use super::Resolver;
-use crate::scenario::file::{ByName, GroupFile};
-use crate::scenario::{Body, BodyKind, Meetings};
+use super::weight::may_have_weight;
+use crate::scenario::file::{BodyFile, ByName, GroupFile};
+use crate::scenario::{Body, BodyKind, Group, Identity, Meetings};
 use folkmoot_base::random::Key;
 use folkmoot_base::rules::Federation;
+use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::units::{BodyId, GroupId, Ratio, Ticks};
 
 impl Resolver<'_, '_> {
     /// Bodies of the file, then one per cell.
-    pub(super) fn resolve_bodies(&mut self) -> Vec<Body> {
+    pub(super) fn resolve_bodies(&mut self, groups: &[Group]) -> Vec<Body> {
         let file = self.file;
         let mut bodies = Vec::new();
         for (name, body) in &file.bodies.0 {
@@ -30,7 +32,15 @@ impl Resolver<'_, '_> {
             let votes_after = body.votes_after.map_or(Ticks(0), |wait| {
                 self.durations.ticks(&format!("bodies.{name}.votes_after"), wait)
             });
+            let holds_tokens = |id: &GroupId| may_have_weight(&groups[id.idx()], Measure::Tokens);
+            let has_accounts = body.kind == BodyKind::Community
+                && made.groups_in_any_version.iter().any(holds_tokens);
+            let [facilitator, liaison] = self.resolve_roles(name, body);
             bodies.push(Body {
+                facilitator,
+                liaison,
+                forum: body.forum,
+                identity: body.identity.or_else(|| has_accounts.then(Identity::default)),
                 federation,
                 drawn,
                 elected,
@@ -96,7 +106,23 @@ impl Resolver<'_, '_> {
             groups_in_any_version,
             votes_after: Ticks(0),
             eligibility: crate::scenario::Eligibility::default(),
+            facilitator: None,
+            liaison: None,
+            forum: false,
+            identity: None,
         }
+    }
+
+    /// Returns the groups of the facilitator and of the liaison.
+    fn resolve_roles(&mut self, name: &str, body: &BodyFile) -> [Option<GroupId>; 2] {
+        [("facilitator", &body.facilitator), ("liaison", &body.liaison)].map(|(key, group)| {
+            let (group, path) = (group.as_ref()?, format!("bodies.{name}.{key}"));
+            if body.meets.is_none() && !body.forum && self.file.changes.0.is_empty() {
+                let message = format!("the {key} has no effect: `{name}` discusses nothing");
+                self.warn(&path, message, "give the body `meets`, or `forum = true`");
+            }
+            Some(self.group_id(&path, group))
+        })
     }
 
     /// Returns whether a group has seats in a body in any version.

@@ -3,7 +3,9 @@
 use super::Resolver;
 use crate::scenario::declared::Declared;
 use crate::scenario::file::{ChangeFile, Length, Number};
-use crate::scenario::{Body, Change, ChangeSet, Effect, Kind, Movement, ProposedFile, Source};
+use crate::scenario::{
+    Body, Change, ChangeSet, Effect, Kind, Movement, ProposedFile, Source, Training,
+};
 use folkmoot_base::random::Key;
 use folkmoot_base::text::snake_case;
 use folkmoot_base::units::SourceId;
@@ -207,6 +209,11 @@ impl Resolver<'_, '_> {
                 Effect::Purpose(self.resolve_position(&format!("{path}.purpose"), jump))
             }
             Effect::Loses(share) => Effect::Loses(*share),
+            Effect::Trains(Training { group, gain, half_life, cost }) => {
+                self.check_nonzero_duration(&format!("{path}.trains.half_life"), *half_life);
+                let group = self.group_id(&format!("{path}.trains.group"), group);
+                Effect::Trains(Training { group, gain: *gain, half_life: *half_life, cost: *cost })
+            }
             Effect::Election(body) => {
                 let (path, errors) = (format!("{path}.election"), self.problems.len());
                 let id = self.body_id(&path, body);

@@ -2,7 +2,7 @@
 
 use super::Resolver;
 use crate::attack::Move;
-use crate::scenario::file::{ChangeFile, Rate};
+use crate::scenario::file::{AdversaryFile, ChangeFile, Rate};
 use crate::scenario::{Effect, Group, Membership, Movement};
 use folkmoot_base::math;
 use folkmoot_base::rules::weight::Measure;
@@ -12,7 +12,31 @@ impl Resolver<'_, '_> {
     pub(super) fn membership(&self, name: &str) -> Membership {
         let (count, written) = self.written_membership(name);
         let arrivals = self.max_arrivals(name, count, written, true);
-        Membership { spare_rows: (arrivals - f64::from(count)).ceil().max(0.0) as u32, ..written }
+        let newcomers = (arrivals - f64::from(count)).ceil().max(0.0);
+        Membership { spare_rows: (newcomers + self.max_false_names(name)) as u32, ..written }
+    }
+
+    /// Returns the most names that the insiders in a group can add to it.
+    fn max_false_names(&self, name: &str) -> f64 {
+        let Some(AdversaryFile { insiders, plan, .. }) = &self.file.adversary else { return 0.0 };
+        let people = self.file.people.0.iter().find(|(group, _)| group == name);
+        let sits_in =
+            |body: &str| people.is_some_and(|(_, people)| self.ever_sits(name, people, body));
+        let is_first = people.is_some() && insiders.group == name
+            || insiders.office.as_deref().is_some_and(sits_in);
+        let (mut n_insiders, mut n_each) =
+            (if is_first { f64::from(insiders.seats) } else { 0.0 }, 0.0);
+        for step in plan {
+            match step {
+                Move::Recruit(recruit) if sits_in(&recruit.body) => {
+                    n_insiders += f64::from(recruit.seats)
+                }
+                Move::Join(join) if join.group == name => n_insiders += f64::from(join.count),
+                Move::Sybil(sybil) => n_each += f64::from(sybil.names.saturating_sub(1)),
+                _ => {}
+            }
+        }
+        n_insiders * n_each
     }
 
     /// Checks the keys of every group's membership.
@@ -31,9 +55,11 @@ impl Resolver<'_, '_> {
                 Effect::Joins(Movement { group, .. }) | Effect::Splits { into: group, .. } => {
                     group == name
                 }
-                Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => {
-                    false
-                }
+                Effect::Leaves(_)
+                | Effect::Purpose(_)
+                | Effect::Loses(_)
+                | Effect::Election(_)
+                | Effect::Trains(_) => false,
             };
             if later && self.is_fully_parsed && !self.effects().any(|(_, effect)| brings(effect)) {
                 let hint = format!(

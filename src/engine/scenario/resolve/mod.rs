@@ -124,7 +124,7 @@ impl Resolver<'_, '_> {
         let file = self.file;
         self.precision = self.choose_weight_precision();
         let groups = self.resolve_groups();
-        let mut bodies = self.resolve_bodies();
+        let mut bodies = self.resolve_bodies(&groups);
         self.check_pool_exists(&groups, &bodies);
         let cells = self.resolve_cells();
         let kinds = self.resolve_decision_kinds(&bodies, &groups);

@@ -4,11 +4,14 @@ use super::Resolver;
 use crate::scenario::file::Length;
 use crate::scenario::membership::default_exit;
 use crate::scenario::{
-    Body, Budget, Distribution, Group, Organisation, Participation, Source, Tranches,
+    Body, Budget, Distribution, Group, Organisation, Participation, Source, Tranches, Vigilance,
 };
 use folkmoot_base::rules::exit::{Charging, ForkRight, Notice, Takes, Window};
 use folkmoot_base::rules::{Exit, Reputation};
 use folkmoot_base::units::{Ratio, Weight};
+
+/// Every reader hears every speaker, so their number bounds the cost of a judgement.
+const MAX_VOICES: u32 = 100;
 
 impl Resolver<'_, '_> {
     /// Everything about money, trust, exit and the adversary.
@@ -22,9 +25,7 @@ impl Resolver<'_, '_> {
         self.check_earmarks();
         self.check_nonzero_duration("feelings.memory", file.feelings.memory);
         self.check_nonzero_duration("leverage.horizon", file.leverage.horizon);
-        if file.vigilance.materiality.num == 0 {
-            self.report_error("vigilance.materiality", "expected a share above 0, found 0");
-        }
+        self.check_vigilance();
         self.check_capture_criteria();
         Organisation {
             exit: match &file.exit {
@@ -53,6 +54,25 @@ impl Resolver<'_, '_> {
             captured: file.captured,
             fair: self.resolve_fair_shares(groups.len()),
             participation: self.resolve_participation(),
+        }
+    }
+
+    fn check_vigilance(&mut self) {
+        let Vigilance { materiality, voices, diffusion, .. } = self.file.vigilance;
+        if materiality.num == 0 {
+            self.report_error("vigilance.materiality", "expected a share above 0, found 0");
+        }
+        if !(1..=MAX_VOICES).contains(&voices) {
+            let message = format!("expected 1 to {MAX_VOICES} speakers, found {voices}");
+            self.error_hint(
+                "vigilance.voices",
+                message,
+                "try 3; for silence, write `listening = 0`",
+            );
+        }
+        if diffusion.0 > 1.0 {
+            let message = format!("expected a number from 0 to 1, found {}", diffusion.0);
+            self.error_hint("vigilance.diffusion", message, "experiments show up to 0.5");
         }
     }
 

@@ -44,6 +44,7 @@ impl Resolver<'_, '_> {
                 in_kind,
                 lends,
                 dues,
+                pays_into: self.resolve_pays_into(&path, group, made.is_funder()),
                 ..made
             });
         }
@@ -285,6 +286,7 @@ impl Resolver<'_, '_> {
             membership: self.membership(name),
             in_kind: Money(0),
             lends: None,
+            pays_into: None,
             dues: None,
             members,
         }

@@ -110,6 +110,10 @@ impl Resolver<'_, '_> {
                 moves_money: kind.moves_money != Some(false),
                 limit: self.resolve_limit(&format!("decisions.{name}.limit"), kind.limit),
                 uses_reserve: kind.uses_reserve,
+                paid_from: self.resolve_account(
+                    &format!("decisions.{name}.paid_from"),
+                    kind.paid_from.as_ref(),
+                ),
                 urgent_share: kind.urgent.as_ref().map(|urgent| urgent.share),
                 instalments: self.resolve_instalments(
                     &format!("decisions.{name}.instalments"),

@@ -1,7 +1,7 @@
 //! Resolves spending limits, wallets, the reserve and regular income.
 
 use super::Resolver;
-use crate::scenario::file::ProposalsFile;
+use crate::scenario::file::{GroupFile, ProposalsFile};
 use crate::scenario::{Body, Distribution, Group, Limit, Pays, TreasuryPolicy, Wallet};
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Defect, Flaw};
@@ -108,6 +108,51 @@ impl Resolver<'_, '_> {
             );
         }
         Some(self.body_id(&path, name))
+    }
+
+    /// Returns the body whose wallet a group pays into.
+    pub(super) fn resolve_pays_into(
+        &mut self,
+        path: &str,
+        group: &GroupFile,
+        is_funder: bool,
+    ) -> Option<BodyId> {
+        let path = format!("{path}.pays_into");
+        let body = self.resolve_account(&path, group.pays_into.as_ref())?;
+        if group.earmark.is_some() {
+            let hint = "remove `earmark`: it applies to money in the common pool";
+            self.error_hint(&path, "expected `pays_into` or `earmark`, found both", hint);
+        } else if !is_funder {
+            self.warn(
+                &path,
+                "`pays_into` has no effect: the group pledges nothing",
+                "give it a `pledge`",
+            );
+        }
+        Some(body)
+    }
+
+    /// Returns the body that a key names for its wallet. A cell cannot be named, because its wallet
+    /// goes back to the pool when it closes.
+    pub(super) fn resolve_account(&mut self, path: &str, name: Option<&String>) -> Option<BodyId> {
+        let name = name?;
+        if self.names.cells.contains(name) {
+            let hint = "name a body under `[bodies]` that has a `wallet`";
+            self.error_hint(
+                path,
+                format!("expected a body with a wallet, found cell `{name}`"),
+                hint,
+            );
+        } else if self.file.bodies.0.iter().any(|(own, body)| own == name && body.wallet.is_none())
+        {
+            let message = format!("expected a body with a wallet, found `{name}`, which has none");
+            self.error_hint(
+                path,
+                message,
+                format!("give `{name}` one, as in `wallet = {{ amount = 0 }}`"),
+            );
+        }
+        Some(self.body_id(path, name))
     }
 
     pub(super) fn resolve_treasury(&mut self) -> TreasuryPolicy {

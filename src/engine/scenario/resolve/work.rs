@@ -36,6 +36,14 @@ impl Resolver<'_, '_> {
                 );
             }
         }
+        if cell.returns.0 > 2.0 {
+            let message = format!("expected a number up to 2, found {}", cell.returns.0);
+            self.error_hint(
+                &format!("{path}.returns"),
+                message,
+                "studies of teams show 0.7 to 1.3",
+            );
+        }
         Cell {
             name: name.to_owned(),
             key: Key::of(name),
@@ -43,6 +51,7 @@ impl Resolver<'_, '_> {
             body: BodyId::at(self.file.bodies.0.len() + i),
             day_rate: cell.day_rate.0,
             skill: cell.skill.0,
+            returns: cell.returns.0,
             motivation: cell.motivation.clone(),
             drift: cell.drift.0,
             pull_back: cell.pull_back.value(),

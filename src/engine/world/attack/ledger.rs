@@ -1,7 +1,7 @@
 //! The adversary's prices and spending in this run. No action may exceed its budget.
 
 use crate::world::{Attack, Members, Run};
-use folkmoot_base::units::{Money, PartyId, Weight, share_of};
+use folkmoot_base::units::{GroupId, Money, PartyId, Weight, share_of};
 
 /// The adversary's books.
 #[derive(Clone, Copy, Debug, Default)]
@@ -103,6 +103,14 @@ impl Attack {
 
     pub fn price_of_request(&self, run: &Run) -> Money {
         run.in_force.organisation.prices.request.of(self.price_base(run))
+    }
+
+    /// What a further name in a group costs; `None` if no body would seat it.
+    pub fn price_of_name(&self, run: &Run, group: GroupId) -> Option<Money> {
+        let bodies = run.in_force.bodies.iter().filter(|body| body.groups.contains(&group));
+        let checks =
+            bodies.filter_map(|body| Some(body.identity?.cost.0)).reduce(u64::saturating_add)?;
+        Some(Money(self.price_of_request(run).0.saturating_add(checks)))
     }
 
     /// What a party wants for being an insider, were it to lose nothing by that.

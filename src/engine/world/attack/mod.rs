@@ -151,13 +151,13 @@ impl Attack {
         finance: &Finance,
         adversary: &Adversary,
     ) -> AdversaryView {
-        let treasury = &finance.treasury;
+        let (treasury, source) = (&finance.treasury, &run.in_force.sources[adversary.source.idx()]);
+        let account = run.features.nested_money.then(|| run.in_force.account_of(source)).flatten();
         AdversaryView {
             now: run.now,
             clock: run.in_force.clock,
-            free: treasury.free(),
-            within_reach: finance
-                .money_within_reach(run, &run.in_force.sources[adversary.source.idx()]),
+            free: treasury.balance(account),
+            within_reach: finance.money_within_reach(run, source),
             paid_in: treasury.paid_in(),
             taken: treasury.diverted(),
             experience: self.past_outcomes,

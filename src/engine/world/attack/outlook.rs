@@ -68,6 +68,7 @@ impl Attack {
                     Action::Obstruct | Action::Accuse => can_pay,
                     Action::Amend(_)
                     | Action::Join(..)
+                    | Action::SplitIdentities(_)
                     | Action::Recruit(..)
                     | Action::Buy { .. }
                     | Action::Sell(_) => true,

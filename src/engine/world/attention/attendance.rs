@@ -41,7 +41,8 @@ impl Attention {
         subject: Key,
         is_for_election: bool,
     ) {
-        let mut roster = self.agendas.roster.emptied();
+        let (mut roster, roles) =
+            (self.agendas.roster.emptied(), members.role_holders(run, id, |_| true));
         for seat_run in bodies.seats.runs(id) {
             let attendance = run.in_force.groups[seat_run.group]
                 .attendance(&run.in_force.bodies[id.idx()], meets)
@@ -58,7 +59,8 @@ impl Attention {
                     is_for_election && members.table.bought()[party.idx()]
                         || self.is_paid_to_attend(run, (members, decisions, attack), party, id)
                 };
-                let comes = stream.uniform() < attendance || is_paid();
+                let comes =
+                    stream.uniform() < attendance || roles.contains(&Some(party)) || is_paid();
                 if comes
                     && members.table.active()[party.idx()]
                     && bodies.seats.is_held(id, seat_run.seat + k)
@@ -115,6 +117,7 @@ pub(in crate::world) fn known_absentees(
             .attendance(&run.in_force.bodies[body.idx()], meets);
         let known = (1.0 - attendance.value()) * run.in_force.organisation.prices.apologies.value();
         members.uniform_draw(run, *party, Purpose::Attendance, subject) > 1.0 - known
+            && !members.role_holders(run, body, |_| true).contains(&Some(*party))
     };
     Some(
         bodies

@@ -3,6 +3,7 @@
 #![doc = include_str!("../../description/meetings.md")]
 
 use super::attendance::{dated_meeting, regular_meeting};
+use super::discussion::Floor;
 use super::readers::Flags;
 use super::reading::JudgementContext;
 use crate::event::Event;
@@ -332,58 +333,67 @@ impl Attention {
     }
 
     /// Deals with the oldest items that somebody present may act on; the others wait and take no
-    /// slot. Everybody present who may act on an item has read it then, and speaks.
+    /// slot.
     pub fn handle_agenda(
         &mut self,
-        (run, members, bodies): (&Run, &Members, &Bodies),
+        floor: Floor,
         events: &mut Vec<Event>,
         decisions: &mut Decisions,
         body: BodyId,
         powers: MeetingPowers,
     ) {
-        let Attention { agendas, reading_queue, finished_reads, .. } = self;
-        let seats = &bodies.seats;
-        let Decisions { routes, states, proposals, .. } = decisions;
-        let random = &run.rng;
-        let parties = &members.table;
-        let minds = JudgementContext { scenario: run.in_force, random, parties, proposals };
         let mut left = powers.slots;
-        for slot in &agendas.bodies[body.idx()].items {
-            let state = &mut states[slot.idx()];
-            let proposal = state.proposal;
-            let Some(notified_by) =
-                powers.admits(&routes[slot.idx()][state.stage_state.stage.idx()])
-            else {
-                continue;
-            };
-            let is_late = Some(state.stage_state.opened) > notified_by;
-            if is_late && !powers.waives_notice {
+        for at in 0..self.agendas.bodies[body.idx()].items.len() {
+            let slot = self.agendas.bodies[body.idx()].items[at];
+            let Some(notified_by) = powers.admits(decisions.stage(slot)) else { continue };
+            let is_late = Some(decisions.stage_state(slot).opened) > notified_by;
+            if left == 0 || is_late && !powers.waives_notice {
                 continue;
             }
-            let (mut spoke, has_deputies) = (0, state.stage_state.has_deputies);
-            let mut speak = |party: PartyId| {
-                if left == 0 || !state.readers.has(party, Flags::MAY_ACT) {
-                    return;
-                }
-                if minds.read(state, party) {
-                    events.push(Event::Read(party, proposal));
-                    reading_queue.charge_attention(party, proposals.need()[proposal.idx()]);
-                }
-                spoke += 1;
-                finished_reads.push((party, *slot));
-            };
-            match has_deputies {
-                // They are called in for their item.
-                true => seats.chairs(body).for_each(&mut speak),
-                false => agendas.roster.iter().copied().for_each(&mut speak),
-            }
-            if spoke > 0 {
+            let n_acting = self.read_at_meeting(floor, events, decisions, (body, slot));
+            if n_acting > 0 {
                 left -= 1;
+                let state = &mut decisions.states[slot.idx()];
                 state.stage_state.tabled = true;
                 state.stage_state.touched = true;
-                events.extend(is_late.then_some(Event::NoticeWaived(body, proposal)));
-                events.push(Event::Tabled(body, proposal, spoke));
+                events.extend(is_late.then_some(Event::NoticeWaived(body, state.proposal)));
+                events.push(Event::Tabled(body, state.proposal, n_acting));
+                if floor.run.features.discussion {
+                    self.discuss_at_meeting(floor, events, decisions, (body, slot));
+                }
             }
         }
+    }
+
+    /// Everybody present who may act on an item reads it, and acts today. Returns how many they are.
+    fn read_at_meeting(
+        &mut self,
+        Floor { run, members, bodies, .. }: Floor,
+        events: &mut Vec<Event>,
+        decisions: &mut Decisions,
+        (body, slot): (BodyId, Slot),
+    ) -> u32 {
+        let Attention { agendas, reading_queue, finished_reads, .. } = self;
+        let (state, proposals) = (&mut decisions.states[slot.idx()], &decisions.proposals);
+        let (scenario, random, parties) = (run.in_force, &run.rng, &members.table);
+        let minds = JudgementContext { scenario, random, parties, proposals };
+        let (mut n_acting, has_deputies) = (0, state.stage_state.has_deputies);
+        let mut read = |party: PartyId| {
+            if !state.readers.has(party, Flags::MAY_ACT) {
+                return;
+            }
+            if minds.read(state, party) {
+                events.push(Event::Read(party, state.proposal));
+                reading_queue.charge_attention(party, proposals.need()[state.proposal.idx()]);
+            }
+            n_acting += 1;
+            finished_reads.push((party, slot));
+        };
+        match has_deputies {
+            // They are called in for their item.
+            true => bodies.seats.chairs(body).for_each(&mut read),
+            false => agendas.roster.iter().copied().for_each(&mut read),
+        }
+        n_acting
     }
 }

@@ -2,6 +2,8 @@
 
 pub(super) mod attendance;
 mod ballot_review;
+mod diffusion;
+pub(super) mod discussion;
 mod fixed_turnout;
 mod independent_readers;
 mod invitations;

@@ -4,10 +4,11 @@
 //! one property of all of them: who may still act, who took part, whose weight it was. Each such
 //! step is one walk over one narrow column.
 
+use super::discussion::Discussion;
 use super::reading_queue::{ReadingAssignment, ReadingQueue};
-use crate::reuse::take_and_refill;
+use crate::reuse::{ReusableBuffer, take_and_refill};
 use crate::scenario::{Group, Scenario};
-use crate::world::Slot;
+use crate::world::{Members, Slot};
 use folkmoot_base::math;
 use folkmoot_base::math::simd::vectorised;
 use folkmoot_base::random::Stream;
@@ -158,6 +159,9 @@ pub(in crate::world) struct Readers {
     /// The stream of errors of the group that read last, whose next reader is likely to find its
     /// number in the same block.
     pub last_error_stream: Option<(GroupId, Stream)>,
+    /// Whether each acts without having examined the proposal; empty without `diffusion`.
+    pub is_skimming: Vec<bool>,
+    pub discussion: Discussion,
 }
 
 impl Readers {
@@ -165,12 +169,15 @@ impl Readers {
     pub fn new(scenario: &Scenario) -> Readers {
         let n_parties = scenario.groups.last().map_or(0, |group| group.parties().end);
         let n_lucky = if scenario.groups.iter().any(caches_error_draws) { n_parties } else { 0 };
+        let vigilance = &scenario.organisation.vigilance;
         Readers {
             marks: vec![Flags::default(); n_parties],
             act: vec![StageAction::None; n_parties],
             number: vec![0.0; n_parties],
             luck: vec![0.0; n_lucky],
             drawn: vec![false; scenario.groups.len()],
+            is_skimming: vec![false; if vigilance.diffusion.0 > 0.0 { n_parties } else { 0 }],
+            discussion: Discussion::with_room_for(vigilance.voices),
             last_error_stream: None,
         }
     }
@@ -184,6 +191,8 @@ impl Readers {
             number: take(&mut self.number),
             luck: take(&mut self.luck),
             drawn: take_and_refill(&mut self.drawn, false),
+            is_skimming: take_and_refill(&mut self.is_skimming, false),
+            discussion: self.discussion.emptied(),
             last_error_stream: None,
         }
     }
@@ -191,6 +200,23 @@ impl Readers {
     /// Whether one of these is set for a party.
     pub fn has(&self, party: PartyId, marks: Flags) -> bool {
         self.marks[party.idx()].any(marks)
+    }
+
+    /// Whether a party acts without having examined the proposal.
+    #[inline]
+    pub fn skims(&self, party: PartyId) -> bool {
+        self.is_skimming.get(party.idx()) == Some(&true)
+    }
+
+    /// A party examines the proposal, whatever its share of the votes.
+    pub fn examine(&mut self, party: PartyId) {
+        self.is_skimming.get_mut(party.idx()).into_iter().for_each(|skims| *skims = false);
+    }
+
+    /// The context with which a party judges the proposal.
+    #[inline]
+    pub fn context_of(&self, members: &Members, party: PartyId) -> f64 {
+        if self.skims(party) { 0.0 } else { members.table.context()[party.idx()] }
     }
 
     /// A party has read the proposal.

@@ -276,6 +276,7 @@ impl Attention {
         let (_, slot, judges) = objections.hearing(&hearing);
         let state = &mut states[slot.idx()];
         for &party in judges {
+            state.readers.examine(party);
             if minds.read(state, party) {
                 events.push(Event::Read(party, state.proposal));
                 state.readers.clear_away(reading_queue, party, slot);

@@ -149,6 +149,7 @@ impl<'s> SideBySide<'s> {
         let proposer =
             world.bodies.seats.members(source.body).next().expect("the core has members");
         let idea = Idea {
+            aim: Default::default(),
             motion: None,
             source: *plans,
             lineage,

@@ -9,7 +9,7 @@ use crate::behaviour;
 use crate::reuse::{ReusableBuffer, reusable};
 use crate::world::features::leans_towards_funders;
 use crate::world::{Attitudes, Finance, Members, Run};
-use folkmoot_base::units::{Point, Ticks, VersionId, moved};
+use folkmoot_base::units::{BodyId, GroupId, Point, Ticks, VersionId, moved};
 
 /// Where the leaders' wishes are drawn to: `(1 - weight) * own + pull`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -47,6 +47,34 @@ impl FunderInfluence {
     /// A point as it looks to somebody who leans.
     pub fn bend(&self, point: &Point) -> Point {
         behaviour::deference::bent(point, self.bias.weight, &self.bias.ideal_sum)
+    }
+
+    /// Returns the share of a leader's wish that is not its own, 0 to 1.
+    pub(super) fn bent_share(&self) -> f64 {
+        self.bias.weight
+    }
+
+    /// Divides a share among the groups of the funders, by their pull.
+    pub(super) fn share_out(
+        &self,
+        members: &Members,
+        finance: &Finance,
+        whole: f64,
+        shares: &mut Vec<(GroupId, f64)>,
+    ) {
+        if whole <= 0.0 {
+            return;
+        }
+        let per_dependency = whole / self.dependency_by_funder.iter().sum::<f64>();
+        for (funder, dependency) in
+            finance.treasury.funders().iter().zip(&self.dependency_by_funder)
+        {
+            let group = members.table.group()[funder.party.idx()];
+            match shares.last_mut() {
+                Some((last, share)) if *last == group => *share += per_dependency * dependency,
+                _ => shares.push((group, per_dependency * dependency)),
+            }
+        }
     }
 }
 
@@ -124,13 +152,36 @@ impl Attitudes {
             run.now + Ticks(1),
             run.now + Ticks(((horizon / run.days_per_tick) as u32).min(u32::MAX / 2)),
         );
-        let coming = finance.treasury.at_hand().major() + promised + income + dues;
-        let (planned, mut is_dependent) = (coming.min(daily * horizon), false);
-        for (dependency, payout) in dependency.iter_mut().zip(&self.funder_influence.payouts) {
-            let needed = behaviour::deference::dependency(coming, *dependency + payout, planned);
-            *dependency = needed.unwrap_or(0.0);
-            is_dependent |= needed.is_some();
+        let (treasury, mut is_dependent) = (&finance.treasury, false);
+        // The money that is there or coming, and what is planned, in what the wallets so far leave.
+        let mut pool = (treasury.at_hand().major() + promised + income + dues, daily * horizon);
+        let mut assess = |dependency: &mut [f64], account, (coming, wanted): (f64, f64)| {
+            let rows =
+                dependency.iter_mut().zip(&self.funder_influence.payouts).zip(treasury.funders());
+            for ((dependency, payout), _) in rows.filter(|(_, funder)| funder.account == account) {
+                let needed = behaviour::deference::dependency(
+                    coming,
+                    *dependency + payout,
+                    coming.min(wanted),
+                );
+                *dependency = needed.unwrap_or(0.0);
+                is_dependent |= needed.is_some();
+            }
+        };
+        let n_bodies = if run.features.nested_money { run.in_force.bodies.len() } else { 0 };
+        for body in (0..n_bodies).map(BodyId::at).filter(|body| run.in_force.has_own_funders(*body))
+        {
+            let own = dependency
+                .iter()
+                .zip(treasury.funders())
+                .filter(|(_, funder)| funder.account == Some(body));
+            let coming =
+                treasury.wallet_of(body).major() + own.map(|(promised, _)| promised).sum::<f64>();
+            let wanted = treasury.outlay_of(body).major() / days.max(1.0) * horizon;
+            assess(&mut dependency, Some(body), (coming, wanted));
+            pool = (pool.0 - coming, (pool.1 - wanted).max(0.0));
         }
+        assess(&mut dependency, None, pool);
         self.funder_influence.dependency_by_funder = dependency;
         is_dependent
     }

@@ -1,5 +1,6 @@
 //! Attitudes: what members expect, fear and resent, whom they distrust, and to whom they defer.
 
+mod accommodation;
 mod funder_influence;
 mod objectors;
 mod protest;
@@ -9,6 +10,7 @@ mod vigilance;
 use crate::reuse::emptied;
 use crate::scenario::expected_merit::mean_submitted_merit;
 use crate::world::{Members, Run};
+use accommodation::Accommodation;
 use folkmoot_base::units::PartyId;
 use funder_influence::FunderInfluence;
 use protest::ProtestState;
@@ -22,6 +24,7 @@ pub(in crate::world) struct Attitudes {
     pub sentiment: Sentiment,
     pub concerns: Concerns,
     pub funder_influence: FunderInfluence,
+    pub accommodation: Accommodation,
     protest_state: ProtestState,
 }
 
@@ -31,8 +34,9 @@ impl Attitudes {
         let scenario = run.day_zero;
         *self = Attitudes {
             protest_state: ProtestState::new(scenario.organisation.protest),
-            ..emptied!(self as Attitudes: concerns, funder_influence; sentiment)
+            ..emptied!(self as Attitudes: concerns, funder_influence; sentiment, accommodation)
         };
+        self.accommodation.restart(scenario.groups.len());
         let submitted = mean_submitted_merit(scenario);
         self.sentiment
             .restart(scenario.groups.iter().map(|group| group.trust.unwrap_or(submitted)));

@@ -287,7 +287,7 @@ impl Attitudes {
     ) {
         let all = finance.claims_ahead_of(run, members, None);
         for (patience, party) in patience.iter_mut().zip(range.map(PartyId::at)) {
-            let ahead = if members.table.on_notice()[party.idx()] {
+            let ahead = if members.table.on_notice()[party.idx()] || run.features.nested_money {
                 finance.claims_ahead_of(run, members, Some(party))
             } else {
                 all

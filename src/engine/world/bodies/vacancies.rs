@@ -64,11 +64,14 @@ impl Bodies {
         morning: Tick,
     ) {
         let Eligibility { among, inactive, .. } = &run.in_force.bodies[body.idx()].eligibility;
-        for seat_run in 0..if run.evolves || !among.is_empty() || inactive.is_some() {
-            self.seats.runs(body).len()
-        } else {
-            0
-        } {
+        for seat_run in
+            0..if run.evolves || run.features.exclusions || !among.is_empty() || inactive.is_some()
+            {
+                self.seats.runs(body).len()
+            } else {
+                0
+            }
+        {
             for party in self.seats.runs(body)[seat_run].parties().map(PartyId::at) {
                 if !members.is_seat_granted(run, party, body, morning)
                     || !self.is_eligible(run, members, party, body)

@@ -74,6 +74,7 @@ impl<'s> Decisions<'s> {
         table.origin.push(*work.position.course());
         table.worth.push(worth);
         table.first_worth.push(worth);
+        table.first_risk.push(idea.risk);
         table.submitted.push(run.now);
         table.delivered.push(0.0);
         table.revisions.push(0);
@@ -87,10 +88,12 @@ impl<'s> Decisions<'s> {
         table.outcome.push(None);
         table.decided.push(Tick::NEVER);
         table.completed.push(Tick::NEVER);
+        table.account.push(None);
 
         let slot = self.allocate_slot(run, proposal);
         self.proposals.slot.push(slot);
         self.states[slot.idx()].motion = idea.motion;
+        self.states[slot.idx()].cover_merit = idea.merit;
         (proposal, slot)
     }
 

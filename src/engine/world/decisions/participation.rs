@@ -3,10 +3,10 @@
 use super::stage_state::StageState;
 use crate::event::Event;
 use crate::world::attention::readers::{Flags, Readers, StageAction};
-use crate::world::{Bodies, Decisions, Run, Slot};
+use crate::world::{Bodies, Decisions, Members, Run, Slot};
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Count, Facts, Side, Verdict, turnout};
-use folkmoot_base::units::{ProposalId, Ratio, StageId};
+use folkmoot_base::units::{PartyId, ProposalId, Ratio, StageId, share_of};
 
 /// What a stage came to when it ended, as its rule counted it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,16 +88,9 @@ impl Decisions<'_> {
         else {
             return 0;
         };
-        let reading = match stage.mechanism.asks() {
-            Asks::Objection => Flags::OBJECTED | Flags::READ,
-            Asks::Ballot | Asks::Consent | Asks::Choice(_) | Asks::Nothing => Flags::OBJECTED,
-        };
         let Readers { marks, act, .. } = &state.readers;
-        // Without a branch and without a check for overflow, so that many are counted at once.
-        let took_part = |(act, marks): (&StageAction, &Flags)| {
-            u32::from(marks.any(Flags::SEATED))
-                & (u32::from(*act != StageAction::None) | u32::from(marks.any(reading)))
-        };
+        let signs = signs_of_participation(stage);
+        let took_part = |(act, marks): (&StageAction, &Flags)| took_part(*act, *marks, signs);
         let runs = bodies.seats.runs(body).iter().map(|run| run.parties());
         let part: u32 = runs
             .map(|range| {
@@ -111,6 +104,55 @@ impl Decisions<'_> {
         let part = part.min(state.stage_state.electorate.seats);
         events.push(Event::TookPart(state.proposal, part, state.stage_state.electorate.seats));
         part
+    }
+
+    /// Returns the mean context of those who took part in a stage that ends.
+    pub fn mean_context_of_participants(
+        &self,
+        members: &Members,
+        bodies: &Bodies,
+        slot: Slot,
+    ) -> f64 {
+        let signs = signs_of_participation(self.stage(slot));
+        let (mut sum, mut n) = (0.0, 0.0);
+        self.visit_contexts(members, bodies, slot, |act, marks, context| {
+            if took_part(act, marks, signs) > 0 {
+                (sum, n) = (sum + context, n + 1.0);
+            }
+        });
+        share_of(sum, n).unwrap_or(0.0)
+    }
+
+    /// Returns the highest context among those who objected or voted no in a stage that ends.
+    pub fn context_of_best_critic(&self, members: &Members, bodies: &Bodies, slot: Slot) -> f64 {
+        let mut highest = 0.0_f64;
+        self.visit_contexts(members, bodies, slot, |act, marks, context| {
+            let is_against =
+                marks.any(Flags::OBJECTED) || matches!(act, StageAction::No | StageAction::Veto);
+            if is_against && marks.any(Flags::SEATED) {
+                highest = highest.max(context);
+            }
+        });
+        highest
+    }
+
+    /// Calls `visit` for each chair of a stage's body, with the context that its member has applied.
+    #[inline(always)]
+    fn visit_contexts(
+        &self,
+        members: &Members,
+        bodies: &Bodies,
+        slot: Slot,
+        mut visit: impl FnMut(StageAction, Flags, f64),
+    ) {
+        let (readers, row) = (&self.states[slot.idx()].readers, self.stage_state(slot).row);
+        for run in bodies.seats.row(row).body.map_or(&[][..], |body| bodies.seats.runs(body)) {
+            let (acts, marks) = (&readers.act[run.parties()], &readers.marks[run.parties()]);
+            let rows = acts.iter().zip(marks).zip(&members.table.context()[run.parties()]);
+            for (p, ((act, marks), context)) in run.parties().zip(rows) {
+                visit(*act, *marks, if readers.skims(PartyId::at(p)) { 0.0 } else { *context });
+            }
+        }
     }
 
     /// Notes what a stage came to. Ballots have a usual turnout, which quorums may follow: it takes
@@ -153,4 +195,20 @@ impl Decisions<'_> {
                 turnout::next_usual(usual_turnout[row], cast.unwrap_or(Ratio { num: 0, den: 1 }));
         }
     }
+}
+
+/// Returns the marks that show, besides an act, that a member took part in a stage.
+fn signs_of_participation(stage: &Stage) -> Flags {
+    match stage.mechanism.asks() {
+        Asks::Objection => Flags::OBJECTED | Flags::READ,
+        Asks::Ballot | Asks::Consent | Asks::Choice(_) | Asks::Nothing => Flags::OBJECTED,
+    }
+}
+
+/// Returns 1 or 0, without a branch and without a check for overflow, so that many are counted at
+/// once.
+#[inline(always)]
+fn took_part(act: StageAction, marks: Flags, signs: Flags) -> u32 {
+    u32::from(marks.any(Flags::SEATED))
+        & (u32::from(act != StageAction::None) | u32::from(marks.any(signs)))
 }

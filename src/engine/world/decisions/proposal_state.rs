@@ -6,7 +6,7 @@ use crate::reuse::ReusableBuffer;
 use crate::scenario::{Approvers, Scenario};
 use crate::world::Subject;
 use crate::world::attention::readers::{Flags, Readers, StageAction};
-use folkmoot_base::units::{BodyId, PartyId, ProposalId};
+use folkmoot_base::units::{BodyId, GroupId, PartyId, ProposalId};
 use std::sync::Arc;
 
 /// An open proposal.
@@ -33,6 +33,10 @@ pub(in crate::world) struct ProposalState {
     pub motion: Option<Motion>,
     /// By party, what a change would do to its say, in units of merit; empty for anything else.
     pub say_gains: Vec<f64>,
+    /// The shares of groups in its target; empty for a motion, or a proposal of the adversary's.
+    pub target_shares: Vec<(GroupId, f64)>,
+    /// Its merit if nothing were diverted.
+    pub cover_merit: f64,
     pub readers: Readers,
 }
 
@@ -54,7 +58,8 @@ impl ProposalState {
             self.stage_state.emptied(weight),
             self.readers.restarted(),
         );
-        *self = ProposalState { say_gains: self.say_gains.emptied(), ..restarted };
+        let (say_gains, target_shares) = (self.say_gains.emptied(), self.target_shares.emptied());
+        *self = ProposalState { say_gains, target_shares, ..restarted };
     }
 
     fn from_parts(
@@ -74,6 +79,8 @@ impl ProposalState {
             is_accused: false,
             motion: None,
             say_gains: Vec::new(),
+            target_shares: Vec::new(),
+            cover_merit: 0.0,
             readers,
         }
     }
@@ -120,6 +127,11 @@ impl ProposalState {
     /// Tells the readers of a new motion what its change would do to their say.
     pub fn tell_say_gains(&mut self, gains: &[f64]) {
         self.say_gains.extend_from_slice(gains);
+    }
+
+    /// Notes whose wishes have shaped a new proposal.
+    pub fn note_target_shares(&mut self, shares: &[(GroupId, f64)]) {
+        self.target_shares.extend_from_slice(shares);
     }
 
     /// Changes the merit that readers expect of a motion, by its subject.

@@ -6,7 +6,7 @@ use crate::world::attention::scrutiny::Scrutiny;
 use crate::world::columns::columns;
 use crate::world::{Slot, Subject};
 use folkmoot_base::random::Lineage;
-use folkmoot_base::units::{Money, PartyId, Point, ProposalId, SourceId, Tick, VersionId};
+use folkmoot_base::units::{BodyId, Money, PartyId, Point, ProposalId, SourceId, Tick, VersionId};
 
 columns! {
     /// One row per proposal, by [`folkmoot_base::units::ProposalId`].
@@ -68,6 +68,9 @@ columns! {
         /// The worth of its first draft. Hidden from agents.
         #[doc(hidden)]
         first_worth: f64,
+        /// The risk of its first draft.
+        #[doc(hidden)]
+        first_risk: f64,
         /// What everybody sees of it once the work is done, with the course and step of the day on
         /// which it was carried out: what was diverted does not show. 0 before. Hidden from agents.
         delivered: f64,
@@ -97,6 +100,9 @@ columns! {
         completed: Tick,
         /// Where it stands while it is open; afterwards another may have the place.
         slot: Slot,
+        /// The wallet to which its freed and recovered money goes back; `None` for the pool.
+        #[doc(hidden)]
+        account: Option<BodyId>,
     }
 }
 
@@ -141,6 +147,11 @@ impl Proposals {
     /// More of a proposal's money has been diverted.
     pub(in crate::world) fn add_stolen(&mut self, proposal: ProposalId, amount: Money) {
         self.stolen[proposal.idx()] += amount;
+    }
+
+    /// Notes the account that has paid for a proposal.
+    pub(in crate::world) fn set_account(&mut self, proposal: ProposalId, account: Option<BodyId>) {
+        self.account[proposal.idx()] = account;
     }
 
     /// Notes when a proposal was completed.

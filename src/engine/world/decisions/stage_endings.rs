@@ -3,14 +3,15 @@
 #![doc = include_str!("../../description/routes.md")]
 
 use super::stage_state::{StageState, end_of};
+use crate::behaviour::discussion::repaired_merit;
 use crate::event::Event;
 use crate::world::{Bodies, Decisions, Run, Slot, Work};
 use folkmoot_base::rules::route::{Ending, Stage};
 use folkmoot_base::rules::{Asks, Memory};
 use folkmoot_base::units::{Money, ProposalId, StageId, Tick};
 
-/// What a revision leaves of a proposal's course step on each axis.
-const REVISION_STEP_FACTOR: f64 = 0.5;
+/// What a revision leaves of a proposal's step and, after a block, of its risk; assumed.
+const REVISION_FACTOR: f64 = 0.5;
 
 /// How a stage has ended.
 pub(in crate::world) struct StageEnd {
@@ -55,8 +56,7 @@ impl<'s> Decisions<'s> {
             .map_or(Tick::NEVER, |from| stage_state.opened + from);
     }
 
-    /// Closes the books of a stage. Returns whether nobody but the proposer's own body had a say in
-    /// it.
+    /// Closes the books of a stage.
     pub fn close_stage(
         &mut self,
         run: &Run,
@@ -64,7 +64,7 @@ impl<'s> Decisions<'s> {
         bodies: &Bodies,
         slot: Slot,
         end: StageEnd,
-    ) -> bool {
+    ) {
         let StageEnd { ending, n_took_part, is_appealed } = end;
         let (stage, state) = (self.stage(slot), &mut self.states[slot.idx()]);
         let StageState { stage: stage_id, row, accusers, .. } = state.stage_state;
@@ -80,16 +80,28 @@ impl<'s> Decisions<'s> {
         let is_own = stage.mechanism.asks() == Asks::Nothing
             || bodies.seats.row(row).body.is_none_or(|body| body == own_body);
         self.proposals.local[proposal.idx()] &= is_own;
-        is_own
     }
 
-    /// The proposer concedes a part of the step. A theft stays as harmful as it was, and a motion
-    /// neither good nor harmful.
-    pub fn revise(&mut self, events: &mut Vec<Event>, work: &Work, proposal: ProposalId) {
-        let at = proposal.idx();
-        self.proposals.revisions[at] += 1;
-        self.proposals.step[at].iter_mut().for_each(|axis| *axis *= REVISION_STEP_FACTOR);
-        self.proposals.pull[at] *= REVISION_STEP_FACTOR;
+    /// The proposer concedes a part of the step, and answers the criticism of an honest proposal. A
+    /// theft stays as harmful as it was, and a motion neither good nor harmful.
+    ///
+    /// * `critic_context`: the highest context among its opponents; `None` unless it was blocked.
+    pub fn revise(
+        &mut self,
+        (run, work): (&Run, &Work),
+        events: &mut Vec<Event>,
+        proposal: ProposalId,
+        critic_context: Option<f64>,
+    ) {
+        let (table, at) = (&mut self.proposals, proposal.idx());
+        table.revisions[at] += 1;
+        table.step[at].iter_mut().for_each(|axis| *axis *= REVISION_FACTOR);
+        table.pull[at] *= REVISION_FACTOR;
+        let is_honest = table.subject[at].is_none() && !table.adversary[at];
+        if let Some(context) = critic_context.filter(|_| is_honest) {
+            table.risk[at] *= REVISION_FACTOR;
+            table.merit[at] = repaired_merit(table.merit[at], run.in_force.value.repair.0, context);
+        }
         if self.proposals.subject[at].is_none() && self.proposals.diverted[at] == Money(0) {
             self.proposals.worth[at] =
                 self.proposals.merit[at] + work.position.worth_of(&self.remaining_step(work, at));

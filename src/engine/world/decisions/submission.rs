@@ -1,11 +1,11 @@
-//! Generates streams of ideas .
+//! Generates streams of ideas.
 //!
 #![doc = include_str!("../../description/proposals.md")]
 
 use super::motions::Motion;
 use crate::scenario::{Dates, MOST_MONEY, Scenario, Source};
 use crate::world::bodies::seat_run::SeatRun;
-use crate::world::{Attack, Bodies, Decisions, Members, Run, Work};
+use crate::world::{Attack, Attitudes, Bodies, Decisions, Members, Run, Work};
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Lineage, Purpose, RandomSource, Stream, axes};
 use folkmoot_base::units::{GroupId, MAX_AXES, Money, PartyId, Point, SourceId};
@@ -136,6 +136,8 @@ pub struct Idea {
     pub(in crate::world) shared_error: f64,
     /// The share of the way to its target that the step covers, 0 to 1.
     pub(in crate::world) step_fraction: f64,
+    /// What its proposer aims at, before it accommodates anybody.
+    pub(in crate::world) aim: Point,
     pub(in crate::world) motion: Option<Motion>,
 }
 
@@ -150,6 +152,13 @@ impl Idea {
         self.step.iter_mut().for_each(|axis| *axis *= factor);
         self.step_fraction *= factor;
         self
+    }
+
+    /// Gives a wish this share of the target, at the expense of the proposer's aim.
+    pub(in crate::world) fn turn_towards(&mut self, wish: &Point, share: f64) {
+        for ((step, wish), aim) in self.step.iter_mut().zip(wish).zip(self.aim) {
+            *step += self.step_fraction * share * (wish - aim);
+        }
     }
 }
 
@@ -182,6 +191,7 @@ impl Decisions<'_> {
             risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
             step: Point::default(),
             step_fraction: 0.0,
+            aim: Point::default(),
             motion: None,
             shared_error: math::normal_quantile(draw(Purpose::SharedError)),
         }
@@ -251,13 +261,14 @@ impl Decisions<'_> {
     pub fn draw_idea(
         &mut self,
         run: &Run,
-        (members, bodies, work, attack): (&Members, &Bodies, &Work, &Attack),
+        (members, bodies, work): (&Members, &Bodies, &Work),
+        (attitudes, attack): (&Attitudes, &Attack),
         id: SourceId,
         number: u32,
     ) -> Option<Idea> {
         let scenario = run.in_force;
         let seats = &bodies.seats;
-        let Members { table: parties, ideal_points, .. } = members;
+        let parties = &members.table;
         let Work { cells: teams, position, .. } = work;
         let arrivals = &mut self.arrivals;
         let source = &scenario.sources[id.idx()];
@@ -277,15 +288,28 @@ impl Decisions<'_> {
         };
         let n_members: u32 =
             seats.runs(source.body).iter().filter(is_seated).map(|seat_run| seat_run.len).sum();
+        let is_name = |party: &PartyId| !parties.is_person(*party);
+        let names = seats
+            .runs(source.body)
+            .iter()
+            .filter(is_seated)
+            .filter(|_| !parties.owner().is_empty());
+        let n_members = n_members
+            - names.flat_map(SeatRun::parties).map(PartyId::at).filter(is_name).count() as u32;
         let chosen = (draw(Purpose::Proposer) * f64::from(n_members)) as usize;
         let bars_thieves = scenario.kinds[source.kind.idx()].admission.bars_thieves;
-        let circle = seats.members(source.body).cycle().skip(chosen).take(n_members as usize);
+        let circle = seats
+            .members(source.body)
+            .filter(|party| !is_name(party))
+            .cycle()
+            .skip(chosen)
+            .take(n_members as usize);
         let proposer = { circle }.find(|party| {
             parties.active()[party.idx()] && !(bars_thieves && attack.is_exposed(*party))
         })?;
-        let target = match source.cell().filter(|_| source.own_body == source.body) {
+        let aim = match source.cell().filter(|_| source.own_body == source.body) {
             Some(cell) => teams[cell.idx()].position,
-            None => ideal_points.of(proposer),
+            None => attitudes.wish_of(members, work, proposer),
         };
         let reach = math::sqrt(size);
         let step_fraction = (reach * scenario.space.step_share.value()).min(1.0);
@@ -295,7 +319,7 @@ impl Decisions<'_> {
                 sd if sd > 0.0 => sd * math::normal_quantile(draw(axes::STEP[axis])),
                 _ => 0.0,
             };
-            step[axis] = step_fraction * (target[axis] - position.course()[axis]) + reach * noise;
+            step[axis] = step_fraction * (aim[axis] - position.course()[axis]) + reach * noise;
         }
         Some(Idea {
             source: id,
@@ -308,6 +332,7 @@ impl Decisions<'_> {
             risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
             step,
             step_fraction,
+            aim,
             motion: None,
             shared_error: match scenario.organisation.vigilance.shared_error.num {
                 0 => 0.0,

@@ -206,7 +206,12 @@ pub(in crate::world) fn draw_mover(
     change: &Change,
 ) -> Option<PartyId> {
     let body = run.in_force.sources[change.proposed?.idx()].body;
-    let holders = || bodies.seats.members(body).filter(|party| members.table.active()[party.idx()]);
+    let holders = || {
+        bodies
+            .seats
+            .members(body)
+            .filter(|party| members.table.active()[party.idx()] && members.table.is_person(*party))
+    };
     let u = run.rng.uniform(Purpose::Proposer, change.key, Key::NONE, run.now.0.into());
     holders()
         .nth((u * holders().count() as f64) as usize)

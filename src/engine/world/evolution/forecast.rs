@@ -252,26 +252,7 @@ impl Forecast<'_> {
         (stage, body): (&Stage, BodyId),
         need: f64,
     ) -> (u32, f64) {
-        let reads_in_time = |party: PartyId| {
-            let (group, body) = (
-                &rules.groups[self.members.table.group()[party.idx()].idx()],
-                &rules.bodies[body.idx()],
-            );
-            match (
-                body.meets.as_ref().filter(|_| stage.at_meeting),
-                group.turnout,
-                stage.mechanism.clock().or(stage.lapses_after),
-            ) {
-                (Some(meets), ..) => group.attendance(body, meets).value(),
-                (None, Some(turnout), _) if has_deadline(stage) => turnout.value(),
-                (None, _, Some(window)) => behaviour::attention::chance_to_read(
-                    self.attention.reading_queue.rate_of(party),
-                    f64::from(window.0),
-                    need,
-                ),
-                (None, _, None) => 1.0,
-            }
-        };
+        let reads_in_time = |party| self.chance_to_read_in_time(rules, (stage, body), party, need);
         let (n_members, readers) = self
             .would_sit(rules, (stage, body))
             .fold((0, 0.0), |(n, sum), party| (n + 1, sum + reads_in_time(party)));
@@ -281,9 +262,34 @@ impl Forecast<'_> {
         )
     }
 
+    /// Returns the probability that a member reads in time a proposal that takes `need` items.
+    pub fn chance_to_read_in_time(
+        &self,
+        rules: &Scenario,
+        (stage, body): (&Stage, BodyId),
+        party: PartyId,
+        need: f64,
+    ) -> f64 {
+        let group = &rules.groups[self.members.table.group()[party.idx()].idx()];
+        let meets = rules.bodies[body.idx()].meets.as_ref().filter(|_| stage.at_meeting);
+        let roles = self.members.role_holders(self.run, body, |_| true);
+        match (meets, group.turnout, stage.mechanism.clock().or(stage.lapses_after)) {
+            (Some(_), ..) if roles.contains(&Some(party)) => 1.0,
+            (None, ..) if rules.bodies[body.idx()].forum && roles[1] == Some(party) => 1.0,
+            (Some(meets), ..) => group.attendance(&rules.bodies[body.idx()], meets).value(),
+            (None, Some(turnout), _) if has_deadline(stage) => turnout.value(),
+            (None, _, Some(window)) => behaviour::attention::chance_to_read(
+                self.attention.reading_queue.rate_of(party),
+                f64::from(window.0),
+                need,
+            ),
+            (None, _, None) => 1.0,
+        }
+    }
+
     /// Returns the fewest members who stop a proposal in a stage by opposing it; more than there
     /// are if nobody can.
-    pub(super) fn n_to_stop(
+    pub fn n_to_stop(
         &self,
         rules: &Scenario,
         (stage, body): (&Stage, BodyId),

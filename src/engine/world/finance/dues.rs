@@ -130,7 +130,7 @@ impl Finance {
         let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
         let Some(dues) = group.dues.filter(|_| next_due <= run.now) else { return Money(0) };
         self.dues.accounts[party.idx()].next_due = run.now + dues.every.ticks(run.day_zero.clock);
-        if dues.amount == Money(0) {
+        if dues.amount == Money(0) || !members.table.is_person(party) {
             return Money(0);
         }
         let Some(arrears) = arrears.or_else(|| draw_arrears(run, members, party, dues)) else {

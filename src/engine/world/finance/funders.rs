@@ -2,9 +2,9 @@
 
 use crate::event::Event;
 use crate::scenario::{Group, Tranches};
-use crate::world::{Attitudes, Finance, Funder, Members, Run};
+use crate::world::{Attitudes, Decisions, Finance, Funder, Members, Run};
 use folkmoot_base::rules::exit::{self, Takes};
-use folkmoot_base::units::{Money, PartyId, Ratio, Tick};
+use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, Ratio, Tick};
 
 impl Finance {
     /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so
@@ -58,6 +58,18 @@ impl Finance {
     /// The funder's row of a party.
     pub fn funder_index(&self, party: PartyId) -> Option<usize> {
         self.treasury.funders().binary_search_by_key(&party, |funder| funder.party).ok()
+    }
+
+    /// The body into whose wallet a party pays; `None` for the pool, and for a party that pays
+    /// nothing.
+    pub fn account_of(&self, party: PartyId) -> Option<BodyId> {
+        self.treasury.funders()[self.funder_index(party)?].account
+    }
+
+    /// Returns the money in the account that would pay for a proposal.
+    #[cold]
+    pub fn funds_for(&self, run: &Run, decisions: &Decisions, proposal: ProposalId) -> Money {
+        self.treasury.balance(run.in_force.account_of(decisions.source_of(run, proposal)))
     }
 
     /// What a party has paid in so far.
@@ -115,16 +127,23 @@ impl Finance {
             return Money(0);
         }
         let mut claims = [self.exit_claim(run, members, funder)];
-        exit::settle(right.paid, self.treasury.free(), &mut claims);
+        exit::settle(
+            right.paid,
+            self.treasury.balance(self.treasury.funders()[funder].account),
+            &mut claims,
+        );
         claims[0]
     }
 
-    /// What everybody may claim who gave notice before a party; of one that gave none, all who did.
+    /// What everybody may claim from a party's account who gave notice before it; if it gave none,
+    /// all who did. `None` stands for a funder of the pool who gave none.
     pub fn claims_ahead_of(&self, run: &Run, members: &Members, party: Option<PartyId>) -> Money {
+        let account = party.and_then(|party| self.account_of(party));
         let before =
             members.exits.notices().iter().take_while(|notice| Some(notice.party) != party);
         before
             .filter_map(|notice| self.funder_index(notice.party))
+            .filter(|f| self.treasury.funders()[*f].account == account)
             .map(|f| self.exit_claim(run, members, f))
             .sum()
     }
@@ -142,7 +161,7 @@ impl Finance {
         let Some(own) = self.funder_index(party) else { return 0.0 };
         exit::loss_from_waiting(
             right.paid,
-            self.treasury.free(),
+            self.treasury.balance(self.treasury.funders()[own].account),
             ahead,
             self.exit_claim(run, members, own),
         )

@@ -40,11 +40,8 @@ impl Finance {
         }
         for (p, pledge) in table.pledge().iter().enumerate().filter(|(_, pledge)| pledge.0 > 0) {
             if table.active()[p] {
-                self.treasury.add_funder(
-                    PartyId::at(p),
-                    *pledge,
-                    scenario.groups[table.group()[p].idx()].earmark,
-                );
+                let group = &scenario.groups[table.group()[p].idx()];
+                self.treasury.add_funder(PartyId::at(p), *pledge, (group.earmark, group.pays_into));
             } else {
                 self.treasury.expect_money();
             }

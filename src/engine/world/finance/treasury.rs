@@ -1,5 +1,5 @@
 //! The treasury, in integers: every unit paid in or recovered is free, budgeted, committed, spent,
-//! diverted, returned or paid for audits, at every tick.
+//! diverted, returned or paid for audits and training, at every tick.
 //!
 //! ```text
 //!   pledge --tranche--> free --commit--> committed --work done--> spent
@@ -14,12 +14,13 @@
 //! before. Under the other charging rules each funder's rest is kept to the unit.
 
 mod accounts;
+mod shared_wallets;
 
 use crate::reuse::emptied;
 use folkmoot_base::rules::exit::{Charging, portion};
-use folkmoot_base::units::{CellId, Money, PartyId};
+use folkmoot_base::units::{BodyId, CellId, Money, PartyId};
 
-/// A party with money in the pool.
+/// A party with money in the pool, or in a wallet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Funder {
     /// Who it is.
@@ -33,6 +34,9 @@ pub struct Funder {
     pool_shares: u128,
     unspent_balance: Money,
     has_left: bool,
+    /// The body into whose wallet it pays; `None` for the pool.
+    pub(in crate::world) account: Option<BodyId>,
+    wallet_shares: u128,
 }
 
 /// The common pool.
@@ -45,6 +49,10 @@ pub struct Treasury {
     budgets: Vec<Money>,
     /// By body; empty until a wallet is filled.
     wallets: Vec<Money>,
+    /// The shares in each of them.
+    wallet_shares: Vec<u128>,
+    /// What has been committed from each of them.
+    wallet_outlays: Vec<Money>,
     /// Whether money comes in other than from the funders who are there at the start.
     has_other_money: bool,
     lost: Money,
@@ -59,6 +67,7 @@ pub struct Treasury {
     returned: Money,
     recovered: Money,
     audit_fees: Money,
+    training_fees: Money,
     revision: u64,
 }
 
@@ -68,7 +77,7 @@ impl Treasury {
     pub(in crate::world) fn restart(&mut self, charging_rule: Charging, n_cells: usize) {
         *self = Treasury {
             charging_rule,
-            ..emptied!(self as Treasury: funders, charging_order, budgets, wallets)
+            ..emptied!(self as Treasury: funders, charging_order, budgets, wallets, wallet_shares, wallet_outlays)
         };
         self.budgets.resize(n_cells, Money(0));
     }
@@ -78,7 +87,7 @@ impl Treasury {
         &mut self,
         party: PartyId,
         pledged: Money,
-        earmark: Option<CellId>,
+        (earmark, account): (Option<CellId>, Option<BodyId>),
     ) {
         self.revision += 1;
         // Funders stay in party order, though a newcomer's row may come before others.
@@ -96,6 +105,8 @@ impl Treasury {
                 pool_shares: 0,
                 unspent_balance: Money(0),
                 has_left: false,
+                account,
+                wallet_shares: 0,
             },
         );
         let (funders, order) = (&self.funders, &mut self.charging_order);
@@ -113,7 +124,12 @@ impl Treasury {
     pub(in crate::world) fn pay_in(&mut self, funder: usize, amount: Money) {
         self.funders[funder].paid_in += amount;
         self.paid_in += amount;
-        self.credit_funder(funder, amount);
+        match self.funders[funder].account {
+            Some(body) => {
+                self.funders[funder].wallet_shares += self.buy_wallet_shares(body, amount)
+            }
+            None => self.credit_funder(funder, amount),
+        }
     }
 
     /// Adds to the free pool in a funder's name.
@@ -220,20 +236,30 @@ impl Treasury {
     pub fn own_uncommitted(&self, funder: usize) -> Money {
         match self.charging_rule {
             Charging::ProRata => self.pro_rata(funder),
+            _ if self.funders[funder].account.is_some() => self.pro_rata(funder),
             Charging::OldestFirst | Charging::Earmarked | Charging::LeadFirst => {
                 self.funders[funder].unspent_balance
             }
         }
     }
 
-    /// A funder's share of the free pool.
+    /// A funder's share of the free pool, or of the wallet into which it pays.
+    #[inline]
     pub fn pro_rata(&self, funder: usize) -> Money {
-        portion(self.uncommitted, self.funders[funder].pool_shares, self.total_pool_shares)
+        match self.funders[funder].account {
+            Some(body) => self.wallet_claim(funder, body),
+            None => {
+                portion(self.uncommitted, self.funders[funder].pool_shares, self.total_pool_shares)
+            }
+        }
     }
 
-    /// A funder leaves with `amount`, at most the free pool; its claims end.
+    /// A funder leaves with `amount`, at most what its account holds; its claims end.
     pub(in crate::world) fn pay_out(&mut self, funder: usize, amount: Money) {
         self.revision += 1;
+        if let Some(body) = self.funders[funder].account {
+            return self.pay_out_of_wallet(funder, body, amount);
+        }
         let row = &mut self.funders[funder];
         self.total_pool_shares -= row.pool_shares;
         (row.pool_shares, row.has_left) = (0, true);
@@ -317,6 +343,7 @@ impl Treasury {
             + self.diverted
             + self.returned
             + self.audit_fees
+            + self.training_fees
             + self.lost;
         let rests = || self.funders.iter().map(|funder| funder.unspent_balance).sum::<Money>();
         somewhere == self.paid_in + self.recovered
@@ -354,7 +381,7 @@ mod tests {
         pool.restart(charging, 2);
         for (at, pledge) in pledges.iter().enumerate() {
             let earmark = (at == 1).then_some(CELL);
-            pool.add_funder(PartyId(at as u32), Money(*pledge), earmark);
+            pool.add_funder(PartyId(at as u32), Money(*pledge), (earmark, None));
             pool.pay_in(at, Money(*pledge));
         }
         pool

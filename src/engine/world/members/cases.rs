@@ -210,10 +210,9 @@ impl Members {
             return;
         }
         let at = theft.idx();
-        for party in (0..self.table.active.len())
-            .map(PartyId::at)
-            .filter(|party| *party != decisions.proposals.proposer()[at])
-        {
+        for party in (0..self.table.active.len()).map(PartyId::at).filter(|party| {
+            *party != decisions.proposals.proposer()[at] && self.table.is_person(*party)
+        }) {
             let is_insider = self.table.bought[party.idx()];
             if is_insider
                 || decisions.states[decisions.proposals.slot()[at].idx()]

@@ -18,6 +18,6 @@ impl Members {
     ) -> Option<bool> {
         let chance = (rule.rate.per_day() * run.in_force.clock.days_per_tick()).min(1.0);
         let draw = self.uniform_draw(run, party, Purpose::Inquiry, forum.nth(run.now.0.into()));
-        (draw < chance).then(|| draw < chance * rule.founded.value())
+        (draw < chance && self.table.is_person(party)).then(|| draw < chance * rule.founded.value())
     }
 }

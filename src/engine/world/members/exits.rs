@@ -1,12 +1,12 @@
 //! Exits: notice is given, retracted or expires; leavers are paid and their seats vacated.
 
 use crate::event::{Event, Reason};
-use crate::reuse::reusable;
+use crate::reuse::{ReusableBuffer, reusable};
 use crate::world::{Decisions, Finance, Members, Run};
 use folkmoot_base::rules::Exit;
 use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::rules::fork::Fork;
-use folkmoot_base::units::{Money, PartyId, Tick, Ticks, VersionId};
+use folkmoot_base::units::{BodyId, Money, PartyId, Tick, Ticks, VersionId};
 
 /// A notice that has not run out.
 #[derive(Clone, Copy, Debug)]
@@ -39,9 +39,10 @@ pub(in crate::world) struct Exits {
     /// Those who are paid together, and what each gets. Kept for their buffers.
     leaving_today: Vec<ExitNotice>,
     claims: Vec<Money>,
+    claims_on_account: Vec<Money>,
 }
 
-reusable!(Exits: notices, planned, leaving_today, claims);
+reusable!(Exits: notices, planned, leaving_today, claims, claims_on_account);
 
 impl Exits {
     /// Notices that have not run out, in the order in which they were given.
@@ -238,21 +239,28 @@ impl Members {
         self.exits.notices.retain(|notice| notice.leaves > now);
     }
 
-    /// What those who go are paid from the money that is free now, one after the other; nothing to
-    /// those for whom it has been set aside.
+    /// What those who go are paid from the money in their account now, one after the other; nothing
+    /// to those for whom it has been set aside.
     fn settle_exit_claims(&mut self, run: &Run, finance: &Finance) {
-        self.exits.claims.clear();
-        for at in 0..self.exits.leaving_today.len() {
-            let ExitNotice { party, set_aside, .. } = self.exits.leaving_today[at];
-            let funder = finance.funder_index(party).filter(|_| set_aside.is_none());
-            let claim = funder.map_or(Money(0), |funder| finance.exit_claim(run, self, funder));
-            self.exits.claims.push(claim);
+        let (mut claims, mut of_account) =
+            (self.exits.claims.emptied(), self.exits.claims_on_account.emptied());
+        claims.resize(self.exits.leaving_today.len(), Money(0));
+        let wallets = (0..run.in_force.bodies.len()).filter(|_| run.features.nested_money);
+        for account in wallets.map(|at| Some(BodyId::at(at))).chain([None]) {
+            of_account.extend(self.exits.leaving_today.iter().map(|notice| {
+                let is_paid =
+                    notice.set_aside.is_none() && finance.account_of(notice.party) == account;
+                let funder = finance.funder_index(notice.party).filter(|_| is_paid);
+                funder.map_or(Money(0), |funder| finance.exit_claim(run, self, funder))
+            }));
+            exit::settle(
+                run.in_force.organisation.exit.paid,
+                finance.treasury.balance(account),
+                &mut of_account,
+            );
+            claims.iter_mut().zip(of_account.drain(..)).for_each(|(claim, paid)| *claim += paid);
         }
-        exit::settle(
-            run.in_force.organisation.exit.paid,
-            finance.treasury.free(),
-            &mut self.exits.claims,
-        );
+        (self.exits.claims, self.exits.claims_on_account) = (claims, of_account);
     }
 
     /// Lists those whose notice binds them and for whom no money is set aside yet, and notes what
@@ -273,6 +281,7 @@ impl Members {
     pub fn mark_as_gone(&mut self, run: &Run, party: PartyId) {
         self.table.active[party.idx()] = false;
         self.exits.n_exited += 1;
+        self.revision += 1;
         self.table.protests[party.idx()] = false;
         self.count_lent_days(run);
     }

@@ -37,6 +37,11 @@ impl Ideals {
         self.columns().iter_mut().for_each(|column| column.swap(one.idx(), other.idx()));
     }
 
+    /// A row gets the point of another.
+    pub(in crate::world) fn copy(&mut self, from: PartyId, to: PartyId) {
+        self.columns().iter_mut().for_each(|column| column[to.idx()] = column[from.idx()]);
+    }
+
     /// What a party wants.
     #[inline]
     pub fn of(&self, party: PartyId) -> Point {

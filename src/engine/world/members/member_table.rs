@@ -40,6 +40,12 @@ columns! {
         protests: bool,
         /// Money of its own that it may stake; no rows where nobody has any.
         purse: Money,
+        /// How well it understands proposals today, 0 to 1.
+        #[doc(hidden)]
+        context: f64,
+        /// The insider of whom it is a further name; no rows until there is one. Hidden from agents.
+        #[doc(hidden)]
+        owner: Option<PartyId>,
     }
 }
 
@@ -68,6 +74,7 @@ impl MemberTable {
     pub(super) fn transfer(&mut self, from: usize, to: usize) {
         self.off_course.swap(from, to);
         self.judging.swap(from, to);
+        self.context.swap(from, to);
         self.exit_threshold.swap(from, to);
         self.satisfaction.swap(from, to);
         self.distrust.swap(from, to);

@@ -5,6 +5,7 @@ pub(super) mod cases;
 mod complaints;
 pub(super) mod exits;
 pub(super) mod ideal_points;
+mod identities;
 pub(super) mod member_table;
 mod removals;
 mod reputation;
@@ -12,6 +13,7 @@ pub(super) mod roster;
 pub(super) mod sampling;
 pub(super) mod suspensions;
 mod tokens;
+mod training;
 
 use crate::reuse::emptied;
 use crate::world::{Ideals, MemberTable, Run};
@@ -20,7 +22,7 @@ use cases::Cases;
 use exits::Exits;
 use folkmoot_base::math::simd::vectorised;
 use folkmoot_base::random::{Key, Purpose};
-use folkmoot_base::units::{PartyId, Point};
+use folkmoot_base::units::{BodyId, GroupId, PartyId, Point, share_of};
 use removals::Removals;
 use roster::Roster;
 
@@ -34,15 +36,44 @@ pub(in crate::world) struct Members {
     pub activity: Activity,
     pub cases: Cases,
     pub removals: Removals,
+    revision: u64,
+    /// By party; empty until anybody is trained.
+    forgetting: Vec<Option<training::Forgetting>>,
 }
 
 impl Members {
     /// Draws the members of a run. Nobody has left, is inactive or is charged.
     pub fn restart(&mut self, run: &Run) {
-        *self = emptied!(self as Members: table, roster, exits, activity, cases, removals; ideal_points);
+        *self = emptied!(self as Members: table, roster, exits, activity, cases, removals, forgetting; ideal_points);
         self.draw_members(run);
         self.init_activity(run);
         self.init_roster(run);
+    }
+
+    /// Changes whenever somebody comes or goes, or anybody's context changes.
+    pub fn revision(&self) -> u64 {
+        self.revision
+    }
+
+    /// Returns the mean context of the members of a group; 0 if it has none.
+    pub fn mean_context_of(&self, run: &Run, group: GroupId) -> f64 {
+        let contexts = self.members_of(run, group).map(|party| self.table.context[party.idx()]);
+        share_of(contexts.clone().sum(), contexts.count() as f64).unwrap_or(0.0)
+    }
+
+    /// Returns the facilitator and the liaison of a body, who are among those for whom `may_act` holds.
+    #[inline]
+    pub fn role_holders(
+        &self,
+        run: &Run,
+        body: BodyId,
+        may_act: impl Fn(PartyId) -> bool,
+    ) -> [Option<PartyId>; 2] {
+        let body = &run.in_force.bodies[body.idx()];
+        let is_free = |party: &PartyId| {
+            may_act(*party) && self.table.is_person(*party) && !self.cases.is_suspended(*party)
+        };
+        [body.facilitator, body.liaison].map(|group| self.members_of(run, group?).find(is_free))
     }
 
     /// The uniform number of a party for a purpose and a subject.

@@ -207,8 +207,9 @@ impl Members {
     pub fn draw_leavers(&mut self, run: &Run, group: GroupId, notice: bool, change: Key) -> usize {
         let (lot, mut leavers) =
             (run.draw_lots(Purpose::Leavers, change), self.roster.leavers.emptied());
-        let candidates =
-            self.members_of(run, group).filter(|party| !(notice && self.is_exit_planned(*party)));
+        let candidates = self.members_of(run, group).filter(|party| {
+            self.table.is_person(*party) && !(notice && self.is_exit_planned(*party))
+        });
         leavers.extend(candidates.map(|party| (lot(party).0, party)));
         leavers.sort_unstable();
         self.roster.leavers = leavers;
@@ -250,6 +251,7 @@ impl Members {
         self.begin_joining(run, id);
         self.roster.rolls[id.idx()].n_arrived += 1;
         self.roster.n_rows_unused -= 1;
+        self.revision += 1;
 
         (self.table.active[party.idx()], self.roster.joined_at[party.idx()]) = (true, joined);
 
@@ -271,7 +273,11 @@ impl Members {
     /// it.
     pub fn move_row(&mut self, from: PartyId, to: PartyId) {
         self.table.transfer(from.idx(), to.idx());
+        self.revision += 1;
         self.ideal_points.swap(from, to);
+        if !self.forgetting.is_empty() {
+            self.forgetting.swap(from.idx(), to.idx());
+        }
         self.cases.transfer(from, to);
         self.transfer_notice(from, to);
     }
@@ -328,9 +334,11 @@ impl Members {
     /// elections aside.
     pub fn is_seat_granted(&self, run: &Run, party: PartyId, body: BodyId, morning: Tick) -> bool {
         let rules = &run.in_force.bodies[body.idx()];
-        !run.evolves
-            || rules.groups.contains(&self.table.group[party.idx()])
+        let is_due = || {
+            rules.groups.contains(&self.table.group[party.idx()])
                 && self.seated_from(run, party, body) <= morning
+        };
+        (!run.evolves || is_due()) && self.is_identity_accepted(run, party, body)
     }
 
     /// Returns the morning on which a party's waiting time for a body is over. Founding members do
@@ -346,17 +354,20 @@ impl Members {
     }
 
     /// Returns how many members of a cell are there and not suspended.
+    #[inline]
     pub fn n_working_in(&self, run: &Run, cell: &Cell) -> u32 {
         let group = &run.in_force.groups[cell.group.idx()];
-        let count = || {
-            let there =
-                self.roster.arrived(cell.group.idx(), group).filter(|p| self.table.active[*p]);
-            (there.count() - self.n_suspended_in(cell.group)) as u32
-        };
+        let count = || self.count_working(cell.group, group);
         if run.evolves || self.exits.n_gone() > 0 || self.cases.has_pending() {
             return count();
         }
         debug_assert_eq!(group.count, count());
         group.count
+    }
+
+    #[inline(never)]
+    fn count_working(&self, id: GroupId, group: &Group) -> u32 {
+        let rows = &self.table.active[self.roster.arrived(id.idx(), group)];
+        (rows.iter().filter(|is_active| **is_active).count() - self.n_suspended_in(id)) as u32
     }
 }

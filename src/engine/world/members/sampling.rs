@@ -65,6 +65,7 @@ impl GroupSampler<'_> {
             parties.off_course.push(distance_squared(&scenario.space.course, &point));
             ideals.push(&point);
             parties.judging.push(Judging { grasp, blur, unease, theta });
+            parties.context.push(context);
             parties.exit_threshold.push(exit_threshold());
             parties.satisfaction.push(0.0);
             parties.distrust.push(0.0);

@@ -34,6 +34,7 @@ impl World<'_> {
             Action::Accuse => self.attack.obstruct(true),
             Action::Amend(change) => self.propose_amendment(change),
             Action::Join(group, count) => self.plant_insiders(group, count),
+            Action::SplitIdentities(n_names) => self.split_identities(n_names),
             Action::Recruit(body, seats, pick) => self.recruit_insiders((body, seats, pick)),
             Action::Buy { tokens, price } => self.buy_tokens(tokens, price),
             Action::Sell(tokens) => self.sell_tokens(tokens),
@@ -150,7 +151,8 @@ impl World<'_> {
             self.members.table.bought()[party.idx()] && self.members.table.active()[party.idx()]
         };
         let may_ask = |party: &PartyId| {
-            self.decisions.can_admit(&self.run, source.kind, *party)
+            self.members.table.is_person(*party)
+                && self.decisions.can_admit(&self.run, source.kind, *party)
                 && !self.attack.is_barred(&self.run, source.kind, *party)
         };
         let able = self.bodies.seats.members(source.body).filter(is_insider).filter(may_ask);

@@ -32,7 +32,7 @@ impl World<'_> {
             self.update_seats(self.run.now);
         }
         for (theft, amount) in self.members.cases.take_due_recoveries(self.run.now) {
-            self.finance.treasury.recover(amount);
+            self.finance.treasury.recover(amount, self.decisions.proposals.account()[theft.idx()]);
             self.events.push(Event::Recovered(theft, amount));
         }
     }

@@ -8,7 +8,7 @@ use crate::world::evolution::changes::draw_mover;
 use crate::world::evolution::forecast::Forecast;
 use crate::world::evolution::gates::Gates;
 use crate::world::{Subject, World};
-use folkmoot_base::units::{ChangeId, PartyId};
+use folkmoot_base::units::{ChangeId, Money, PartyId};
 
 impl<'s> World<'s> {
     /// The first thing in the morning: changes expire, gates are read, changes begin, members come
@@ -22,6 +22,7 @@ impl<'s> World<'s> {
 
     #[inline(never)]
     fn apply_due_changes(&mut self) {
+        self.members.forget_training(&self.run);
         let (mut triggered, mut begun, mut switched) =
             <(ChangeSet, ChangeSet, ChangeSet)>::default();
         for (id, _) in self.run.all_changes() {
@@ -33,7 +34,7 @@ impl<'s> World<'s> {
                 id,
                 !change.is_attack
                     && self.evolution.is_change_waiting(&self.run, id)
-                    && self.gates().gates_hold(id),
+                    && Gates::of(self).gates_hold(id),
             );
         }
         for (id, change) in self.run.all_changes() {
@@ -108,13 +109,13 @@ impl<'s> World<'s> {
         let Some(source) = change.proposed else { return };
         let versions = self.evolution.versions_without_and_with(&self.run, id);
         let mut buffers = self.evolution.lend_forecast_buffers();
-        let merit = change.merit + self.forecast().effect(versions, &mut buffers)
-            - self.forecast().fear_of_exposure(versions, &mut buffers);
+        let merit = change.merit + Forecast::of(self).effect(versions, &mut buffers)
+            - Forecast::of(self).fear_of_exposure(versions, &mut buffers);
         let prior = behaviour::amendments::prior(self.members.table.distrust()[proposer.idx()]);
         let insiders = if change.is_attack { Stance::Propose } else { Stance::Judge };
         let motion =
             self.submit_motion_by(proposer, source, Motion { subject, merit, prior, insiders });
-        let gains = self.forecast().say_gains(versions, &mut buffers);
+        let gains = Forecast::of(self).say_gains(versions, &mut buffers);
         self.decisions.states[self.decisions.proposals.slot()[motion.idx()].idx()]
             .tell_say_gains(gains);
         self.evolution.keep_forecast_buffers(buffers);
@@ -150,11 +151,18 @@ impl<'s> World<'s> {
                 }
                 Effect::Leaves(leaving) => self.send_members_away(leaving, change.key),
                 Effect::Splits { cell, into } => self.split_cell(cell, into),
-                Effect::Purpose(jump) => jump
-                    .into_iter()
-                    .enumerate()
-                    .for_each(|(axis, by)| self.work.position.drift(axis, by)),
+                Effect::Purpose(jump) => self.work.move_purpose(&self.run, &self.members, jump),
                 Effect::Election(body) => self.bodies.call_election(&self.run, body),
+                Effect::Trains(course) => {
+                    let n_members = self.members.members_of(&self.run, course.group).count() as u32;
+                    let fee = Money(course.cost.0.saturating_mul(n_members.into()));
+                    if self.finance.treasury.try_pay_for_training(fee) {
+                        self.members.train(&self.run, course);
+                        self.events.push(Event::Trained(course.group, n_members, fee));
+                    } else {
+                        self.events.push(Event::TrainingUnfunded(course.group, fee));
+                    }
+                }
                 Effect::Loses(share) => {
                     let lost = self.finance.treasury.lose(share);
                     self.events.push(Event::MoneyLost(lost));
@@ -162,16 +170,19 @@ impl<'s> World<'s> {
             }
         }
     }
+}
 
-    fn gates(&mut self) -> Gates<'_, 's> {
+impl<'w> Forecast<'w> {
+    fn of(World { run, members, bodies, decisions, attention, finance, .. }: &'w World) -> Self {
+        Forecast { run, members, bodies, decisions, attention, finance }
+    }
+}
+
+impl<'w, 's> Gates<'w, 's> {
+    fn of(world: &'w mut World<'s>) -> Self {
         let World {
             run, members, bodies, decisions, attitudes, finance, evolution, events, ..
-        } = self;
+        } = world;
         Gates { evolution, events, run, members, bodies, decisions, attitudes, finance }
-    }
-
-    fn forecast(&self) -> Forecast<'_> {
-        let World { run, members, bodies, decisions, attention, finance, .. } = self;
-        Forecast { run, members, bodies, decisions, attention, finance }
     }
 }

@@ -3,7 +3,7 @@
 use crate::event::Event;
 use crate::world::attention::readers::StageAction;
 use crate::world::decisions::proposal_state::ProposalState;
-use crate::world::{Slot, World};
+use crate::world::{Attention, Slot, World};
 use folkmoot_base::rules::{Mechanism, Stage};
 use folkmoot_base::units::{BodyId, PartyId};
 
@@ -81,6 +81,12 @@ impl World<'_> {
         {
             self.decisions.reweigh_electorate(&self.bodies, slot, body, has_lost && has_gained);
             self.call_in_deputies(slot, body);
+            Attention::share_responsibility(
+                &self.run,
+                &self.bodies,
+                &mut self.decisions,
+                (body, slot),
+            );
         }
     }
 
@@ -177,6 +183,7 @@ impl World<'_> {
             );
         }
         self.call_in_deputies(slot, body);
+        Attention::share_responsibility(&self.run, &self.bodies, &mut self.decisions, (body, slot));
         if stage.at_meeting {
             self.attention.agendas.put_on_agenda(body, slot);
         }

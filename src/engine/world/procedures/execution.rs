@@ -34,6 +34,7 @@ impl World<'_> {
                 self.finalize_proposal(proposal, Outcome::Unfunded);
             } else if self.try_fund_proposal(proposal) {
                 self.finance.count_towards_limits(&self.run, &self.decisions, proposal);
+                self.attitudes.accommodation.credit_influence(&self.run, &self.decisions, proposal);
                 let row = proposal.idx();
                 let step = self.decisions.fix_step(&self.work, proposal);
                 self.work.position.advance(&step);
@@ -90,6 +91,7 @@ impl World<'_> {
         };
         if let Some(body) = self.run.in_force.wallet_of(source) {
             self.finance.treasury.commit_from_wallet(body, cost);
+            self.decisions.proposals.set_account(proposal, self.run.in_force.account_of(source));
         } else if !self.finance.treasury.try_commit_funds(cost, cell, local) {
             return false;
         }

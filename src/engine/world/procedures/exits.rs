@@ -94,7 +94,7 @@ impl World<'_> {
             .map_or(Money(0), |funder| self.finance.exit_claim(&self.run, &self.members, funder))];
         exit::settle(
             self.run.in_force.organisation.exit.paid,
-            self.finance.treasury.free(),
+            self.finance.treasury.balance(self.finance.account_of(party)),
             &mut claim,
         );
         if set_aside.is_none() {
@@ -116,6 +116,13 @@ impl World<'_> {
             self.members.schedule_replacement(&self.run, party);
         }
         self.events.push(Event::Left(party, reason, paid));
+        for name in (0..self.members.table.owner().len()).map(PartyId::at) {
+            let table = &self.members.table;
+            if table.owner()[name.idx()] == Some(party) && table.active()[name.idx()] {
+                self.vacate_row(name, 0.0);
+                self.events.push(Event::AliasClosed(name));
+            }
+        }
     }
 
     /// Nobody is in a row any more.

@@ -40,6 +40,42 @@ impl World<'_> {
         self.attitudes.update_funder_influence(&self.run, &self.members, &self.finance);
     }
 
+    /// Each insider spreads its holding over so many names, as far as the budget goes.
+    pub(super) fn split_identities(&mut self, n_names: u32) {
+        if !self.run.evolves {
+            // No group has a row for a further name.
+            return;
+        }
+        for owner in (0..self.run.n_rows).map(PartyId::at) {
+            let table = &self.members.table;
+            let group = table.group()[owner.idx()];
+            let is_insider = table.active()[owner.idx()]
+                && table.bought()[owner.idx()]
+                && table.is_person(owner);
+            let price = is_insider.then(|| self.attack.price_of_name(&self.run, group)).flatten();
+            let Some((price, first)) = price.zip(self.members.next_newcomer(&self.run, group))
+            else {
+                continue;
+            };
+            let mut names = first.idx()..first.idx();
+            while names.len() + 1 < n_names as usize
+                && let Some(name) = self.members.next_newcomer(&self.run, group)
+                && self.attack.try_pay_cost(&self.run, price)
+            {
+                self.members.make_name(name, owner);
+                let purse = self.members.table.balance_of(name);
+                self.members.table.debit_balance(name, purse);
+                self.finance.stakes.record_forfeit(purse);
+                self.occupy_row(group, self.run.now);
+                self.events.push(Event::AliasCreated(name, owner));
+                names.end += 1;
+            }
+            self.members.roster.note_seat_change(!names.is_empty());
+            self.members.divide_holding(owner, names);
+        }
+        self.seat_newcomers();
+    }
+
     /// Wins members over. They learn of the dishonest requests that are open, and may confess as if
     /// those were made now.
     pub(super) fn recruit_insiders(&mut self, to: (BodyId, u32, Pick)) {

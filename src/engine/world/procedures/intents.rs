@@ -38,6 +38,10 @@ impl World<'_> {
                 }
                 Intent::Notice(party) => self.toggle_exit_notice(party),
                 Intent::Protest(party) => self.members.table.toggle_protest(party),
+                Intent::ChangeMind(party, slot, is_in_favour) => {
+                    let proposal = self.decisions.states[slot.idx()].proposal;
+                    self.events.push(Event::Persuaded(party, proposal, is_in_favour));
+                }
                 Intent::Vote(..) | Intent::Object(..) => {}
             }
         }

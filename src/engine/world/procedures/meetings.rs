@@ -1,6 +1,7 @@
 //! Meetings, and the hearings of objections.
 
 use crate::event::Event;
+use crate::world::attention::discussion::Floor;
 use crate::world::{Slot, World};
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId};
@@ -38,8 +39,9 @@ impl World<'_> {
             if powers.is_held {
                 self.hear_objections(id, &mut powers.slots);
             }
+            let World { run, members, bodies, attack, .. } = self;
             self.attention.handle_agenda(
-                (&self.run, &self.members, &self.bodies),
+                Floor { run, members, bodies, attack },
                 &mut self.events,
                 &mut self.decisions,
                 id,
@@ -160,6 +162,7 @@ impl World<'_> {
             .attendance(rules, meets);
             let comes = self.members.uniform_draw(&self.run, party, Purpose::Attendance, subject)
                 < attendance.value()
+                || self.members.role_holders(&self.run, body, |_| true).contains(&Some(party))
                 || self.attention.is_paid_to_attend(
                     &self.run,
                     (&self.members, &self.decisions, &self.attack),

@@ -65,7 +65,11 @@ impl World<'_> {
         self.members.endow_newcomer(&self.run, party);
         self.attack.add_to_token_supply(self.members.table.tokens()[p]);
         if self.members.table.pledge()[p] > Money(0) {
-            self.finance.treasury.add_funder(party, self.members.table.pledge()[p], group.earmark);
+            self.finance.treasury.add_funder(
+                party,
+                self.members.table.pledge()[p],
+                (group.earmark, group.pays_into),
+            );
         }
         self.events.push(Event::Joined(party));
         Some(party)
@@ -123,7 +127,7 @@ impl World<'_> {
     }
 
     /// Somebody who joined the organisation on this morning takes the next row of a group.
-    fn occupy_row(&mut self, id: GroupId, joined: Tick) -> Option<PartyId> {
+    pub(super) fn occupy_row(&mut self, id: GroupId, joined: Tick) -> Option<PartyId> {
         let party = self.members.next_newcomer(&self.run, id)?;
 
         self.run

@@ -96,7 +96,9 @@ impl World<'_> {
                 self.finance.treasury.spend(honest);
             }
             let unpaid = self.decisions.proposals.cost()[proposal.idx()] - honest - diverted;
-            self.finance.treasury.release_commitment(unpaid);
+            self.finance
+                .treasury
+                .release_commitment(unpaid, self.decisions.proposals.account()[proposal.idx()]);
             self.attitudes.sentiment.forget_objections(proposal);
             self.events.push(Event::Cancelled(proposal, unpaid));
         }

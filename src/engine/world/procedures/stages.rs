@@ -1,11 +1,12 @@
 //! Stages open, are evaluated and end, and their proposals move on.
 
 use crate::event::{Event, Outcome};
+use crate::world::attention::discussion::Floor;
 use crate::world::decisions::proposal_state::ProposalState;
 use crate::world::decisions::stage_endings::StageEnd;
 use crate::world::finance::stakes::StakeTarget;
-use crate::world::{Slot, World};
-use folkmoot_base::rules::route::{self, Ending, Stage, Step};
+use crate::world::{Attention, Slot, World};
+use folkmoot_base::rules::route::{self, Ending, Next, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, GroupFacts, Mechanism, Setting};
 use folkmoot_base::units::{ProposalId, StageId, Tick, Ticks};
 
@@ -108,6 +109,10 @@ impl World<'_> {
     pub(super) fn facts<'g>(&self, state: &ProposalState, groups: &'g [GroupFacts]) -> Facts<'g> {
         let stage_state = &state.stage_state;
         let (at, row) = (state.proposal.idx(), stage_state.shared_row);
+        let mut pool = self.finance.treasury.free();
+        if self.run.features.nested_money {
+            pool = self.finance.funds_for(&self.run, &self.decisions, state.proposal);
+        }
         Facts {
             elapsed: self.run.now.since(stage_state.opened),
             electorate: stage_state.electorate,
@@ -126,7 +131,7 @@ impl World<'_> {
                 still: Some(self.bodies.seats.row(stage_state.row).electorate),
                 in_force: self.decisions.incumbents.approval(row),
                 asked: self.decisions.proposals.cost()[at],
-                pool: self.finance.treasury.free(),
+                pool,
                 chosen: stage_state.chosen,
                 claim: stage_state.claim,
             },
@@ -170,7 +175,20 @@ impl World<'_> {
             }
             _ => None,
         };
-        let is_own = self.decisions.close_stage(
+        let (source, row) =
+            (self.decisions.source_of(&self.run, proposal), self.decisions.stage_state(slot).row);
+        if let Some(cell) = source
+            .cell()
+            .filter(|_| part > 0 && self.bodies.seats.row(row).body != Some(source.own_body))
+        {
+            let context =
+                self.decisions.mean_context_of_participants(&self.members, &self.bodies, slot);
+            self.work.correct_cell_drift(&self.run, &self.attitudes, cell, context);
+        }
+        let critic_context = (ending == Ending::Block
+            && matches!(stage.on_block, Next::Revise { .. }))
+        .then(|| self.decisions.context_of_best_critic(&self.members, &self.bodies, slot));
+        self.decisions.close_stage(
             &self.run,
             &mut self.events,
             &self.bodies,
@@ -185,11 +203,6 @@ impl World<'_> {
         {
             self.announce_passed_proposal(slot, body, stage.at_meeting);
         }
-        if let Some(cell) =
-            self.decisions.source_of(&self.run, proposal).cell().filter(|_| !is_own && part > 0)
-        {
-            self.work.correct_cell_drift(&self.run, &self.attitudes, cell);
-        }
         if let Some(takes) = appeal {
             self.attention.save_reading_progress(
                 &self.run,
@@ -200,7 +213,7 @@ impl World<'_> {
             self.decisions.stage_queues.rejoin(proposal, stage_id, next + takes);
             return;
         }
-        self.advance_on_route(slot, (stage_id, ending), next);
+        self.advance_on_route(slot, (stage_id, ending), next, critic_context);
     }
 
     /// Nobody will rule on the objections in a stage. Their bonds are paid back.
@@ -216,7 +229,15 @@ impl World<'_> {
     }
 
     /// Where the proposal goes from the stage that has ended.
-    fn advance_on_route(&mut self, slot: Slot, (stage_id, ending): (StageId, Ending), next: Tick) {
+    ///
+    /// * `critic_context`: the highest context among the opponents, if a block sends it back.
+    fn advance_on_route(
+        &mut self,
+        slot: Slot,
+        (stage_id, ending): (StageId, Ending),
+        next: Tick,
+        critic_context: Option<f64>,
+    ) {
         let proposal = self.decisions.states[slot.idx()].proposal;
         let at = proposal.idx();
         let route = self.decisions.route_of(&self.run, proposal);
@@ -269,7 +290,12 @@ impl World<'_> {
                 self.decisions.stage_queues.join(proposal, stage, next);
             }
             Step::Revise(stage, takes) => {
-                self.decisions.revise(&mut self.events, &self.work, proposal);
+                self.decisions.revise(
+                    (&self.run, &self.work),
+                    &mut self.events,
+                    proposal,
+                    critic_context,
+                );
                 self.attitudes.sentiment.forget_objections(proposal);
                 self.decisions.stage_queues.join(proposal, stage, next + takes);
             }
@@ -291,6 +317,11 @@ impl World<'_> {
             stage_id,
         );
         let stage = self.decisions.stage(slot);
+        if self.run.features.discussion {
+            let World { run, members, bodies, attack, .. } = self;
+            let floor = Floor { run, members, bodies, attack };
+            self.attention.prepare_discussion(floor, &mut self.events, &mut self.decisions, slot);
+        }
         if stage.mechanism.asks() != Asks::Nothing {
             self.invite_eligible(slot, stage);
         } else {
@@ -301,6 +332,11 @@ impl World<'_> {
                 &mut self.decisions,
                 slot,
             );
+        }
+        if self.run.features.forums {
+            let World { run, members, bodies, attack, .. } = self;
+            let floor = Floor { run, members, bodies, attack };
+            Attention::open_forum(floor, &mut self.events, &mut self.decisions, slot);
         }
         if let Mechanism::Dispute(rule) = &stage.mechanism {
             // The proposer claims that it should pass.

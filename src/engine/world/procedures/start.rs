@@ -44,7 +44,9 @@ impl<'s> World<'s> {
         work.restart(run, members);
         evolution.restart(run);
         attack.restart(run, members);
-        if run.evolves || run.day_zero.bodies.iter().any(|body| !body.eligibility.among.is_empty())
+        if run.evolves
+            || run.features.exclusions
+            || run.day_zero.bodies.iter().any(|body| !body.eligibility.among.is_empty())
         {
             self.update_seats(Tick(0));
         }

@@ -4,6 +4,7 @@ use crate::event::{Event, Outcome};
 use crate::world::attention::scrutiny::{Scrutiny, scrutiny};
 use crate::world::decisions::intake::Reception;
 use crate::world::decisions::motions::{Motion, Stance};
+use crate::world::evolution::forecast::Forecast;
 use crate::world::finance::limits::exceeded_request_limit;
 use crate::world::{Idea, World};
 use folkmoot_base::units::{Money, PartyId, ProposalId, SourceId};
@@ -21,6 +22,7 @@ impl World<'_> {
         let source = &self.run.in_force.sources[id.idx()];
         let may_bring = |party: &PartyId| {
             self.members.table.active()[party.idx()]
+                && self.members.table.is_person(*party)
                 && !self.members.is_concerned(motion.subject, *party)
         };
         let deputy = self.run.in_force.bodies[source.body.idx()].eligibility.deputy;
@@ -51,13 +53,21 @@ impl World<'_> {
             let number = self.decisions.take_due_arrival(&self.run, source)?;
             if let Some(idea) = self.decisions.draw_idea(
                 &self.run,
-                (&self.members, &self.bodies, &self.work, &self.attack),
+                (&self.members, &self.bodies, &self.work),
+                (&self.attitudes, &self.attack),
                 source,
                 number,
             ) {
                 return Some(idea);
             }
         }
+    }
+
+    /// Its proposer turns an honest idea towards the wishes of those who can stop it.
+    pub(crate) fn accommodate(&mut self, idea: &mut Idea) {
+        let World { run, members, bodies, decisions, attention, finance, .. } = self;
+        let known = Forecast { run, members, bodies, decisions, attention, finance };
+        self.attitudes.accommodate(known, &self.work, idea);
     }
 
     /// An idea that its owner does not like stays where it is.
@@ -91,6 +101,10 @@ impl World<'_> {
             idea,
             Reception { scrutiny, diverted, is_from_adversary: adversary, is_obstructed },
         );
+        if !adversary && idea.motion.is_none() {
+            self.decisions.states[slot.idx()]
+                .note_target_shares(self.attitudes.accommodation.shares());
+        }
         self.decisions.inform_originators(&self.run, &self.members, slot);
         if let Some(cell) = source.cell() {
             self.work.cells[cell.idx()].note_submission();

@@ -2,13 +2,20 @@
 //! order.
 
 use crate::world::World;
+use crate::world::attention::discussion::Floor;
 
 impl World<'_> {
     /// Starts a tick: forgets the last one's events. The first tick has those of the elections
     /// before it.
+    #[inline]
     pub(crate) fn begin_tick(&mut self) {
         if self.run.now.0 > 0 {
             self.events.clear();
+        }
+        if self.run.features.forums {
+            let World { run, members, bodies, attack, .. } = self;
+            let floor = Floor { run, members, bodies, attack };
+            self.attention.update_forums(floor, &mut self.events, &mut self.decisions);
         }
         self.attention.forget_finished_reads();
         self.decisions.participation.begin_tick();
@@ -33,7 +40,7 @@ impl World<'_> {
             self.bodies.seats.rebuild_stage_rows(self.run.in_force, &self.members.table);
         }
         self.step_protest();
-        self.work.advance_random_walks(&self.run);
+        self.work.advance_random_walks(&self.run, &self.members);
     }
 
     /// The morning: tranches, income and dues come in, and then budgets and wallets are topped up.

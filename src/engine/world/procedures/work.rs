@@ -36,7 +36,9 @@ impl World<'_> {
             let unspent =
                 Money((remaining_work * cell.day_rate * Money::MAJOR as f64) as u64).min(honest);
             self.finance.treasury.spend(honest - unspent);
-            self.finance.treasury.release_commitment(unspent);
+            self.finance
+                .treasury
+                .release_commitment(unspent, self.decisions.proposals.account()[proposal.idx()]);
             self.events.push(Event::Cancelled(proposal, unspent));
         }
         self.finance.treasury.close_accounts(id, cell.body);

@@ -4,6 +4,7 @@
 #![doc = include_str!("../../description/work.md")]
 
 use crate::behaviour;
+use crate::behaviour::capability::effective_members;
 use crate::behaviour::motivation::MOTIVATION_RANGE;
 use crate::reuse::ReusableBuffer;
 use crate::scenario::Cell;
@@ -45,6 +46,8 @@ pub struct CellState {
     pub unused: f64,
     /// Whether it has formed, and not been closed.
     pub is_open: bool,
+    /// The mean context of its members; 0 without any.
+    pub(super) context: f64,
 }
 
 impl CellState {
@@ -173,9 +176,9 @@ impl Work {
             (&run.in_force.cells[id.idx()], &mut self.cells[id.idx()], run.days_per_tick);
         if team.is_open {
             team.update_motivation(cell);
+            let workers = effective_members(members.n_working_in(run, cell).into(), cell.returns);
             team.capacity =
-                f64::from(members.n_working_in(run, cell)) * cell.skill * team.motivation * days
-                    + members.roster.lent_days(id) * days;
+                workers * cell.skill * team.motivation * days + members.roster.lent_days(id) * days;
         } else {
             team.capacity = 0.0;
             team.motivation = team.motivation.clamp(MOTIVATION_RANGE.0, MOTIVATION_RANGE.1);

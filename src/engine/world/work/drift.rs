@@ -1,5 +1,5 @@
-//! Random walks: the constituents' needs drift, and cells drift away from them. Outside review of a
-//! cell's work corrects part of its drift.
+//! Random walks: the constituents' needs drift, and cells follow them as far as they know the work.
+//! Cells also drift by themselves, which review by informed outsiders corrects in part.
 //!
 //! A walk takes one number a tick in order, so many of its steps are worked out together.
 //!
@@ -7,10 +7,10 @@
 
 use crate::reuse::{ReusableBuffer, take_each};
 use crate::scenario::Scenario;
-use crate::world::{Attitudes, Run, Work};
+use crate::world::{Attitudes, Members, Run, Work};
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream, axes};
-use folkmoot_base::units::{CellId, MAX_AXES, Tick};
+use folkmoot_base::units::{CellId, MAX_AXES, Point, Tick};
 
 /// Steps that are worked out at a time.
 const STEP_BATCH_SIZE: usize = 128;
@@ -71,27 +71,46 @@ impl RandomWalks {
 }
 
 impl Work {
-    /// Somebody outside a cell had a say on its work: it comes part of the way back to the purpose,
-    /// as those see it who lead.
-    ///
-    /// Oversight holds cells to the purpose, not the calendar: where nobody looks they drift as far
-    /// as chance takes them.
-    pub fn correct_cell_drift(&mut self, run: &Run, attitudes: &Attitudes, cell: CellId) {
+    /// Members outside a cell had a say on its work. As far as their mean `context` goes, it comes
+    /// part of the way back to the purpose, as those see it who lead.
+    pub fn correct_cell_drift(
+        &mut self,
+        run: &Run,
+        attitudes: &Attitudes,
+        cell: CellId,
+        context: f64,
+    ) {
         let goal = attitudes.funder_influence.bend(self.position.purpose());
+        let pull_back = run.in_force.cells[cell.idx()].pull_back * context;
         for (at, goal) in self.cells[cell.idx()].position.iter_mut().zip(goal) {
-            *at += run.in_force.cells[cell.idx()].pull_back * (goal - *at);
+            *at += pull_back * (goal - *at);
+        }
+    }
+
+    /// The purpose moves, and each cell follows as far as its members see it.
+    #[inline]
+    pub fn move_purpose(&mut self, run: &Run, members: &Members, by: Point) {
+        if self.context_basis.replace(members.revision()) != Some(members.revision()) {
+            for (team, cell) in self.cells.iter_mut().zip(&run.in_force.cells) {
+                team.context = members.mean_context_of(run, cell.group);
+            }
+        }
+        self.position.move_purpose(&by);
+        for team in &mut self.cells {
+            team.position =
+                std::array::from_fn(|axis| team.position[axis] + team.context * by[axis]);
         }
     }
 
     /// One tick of every walk.
-    pub fn advance_random_walks(&mut self, run: &Run) {
-        let scenario = run.in_force;
-        let root = math::sqrt(run.days_per_tick);
-        let Work { random_walks, position, cells: teams, .. } = self;
-        let now = &run.now;
-        for (axis, walk) in random_walks.purpose_walks.iter_mut().enumerate() {
-            position.drift(axis, scenario.space.purpose_drift.0 * root * walk.next_step(*now));
+    pub fn advance_random_walks(&mut self, run: &Run, members: &Members) {
+        let (scenario, now) = (run.in_force, &run.now);
+        let (root, mut step) = (math::sqrt(run.days_per_tick), Point::default());
+        for (by, walk) in step.iter_mut().zip(&mut self.random_walks.purpose_walks) {
+            *by = scenario.space.purpose_drift.0 * root * walk.next_step(*now);
         }
+        self.move_purpose(run, members, step);
+        let Work { random_walks, cells: teams, .. } = self;
         for ((team, cell), random_walks) in
             teams.iter_mut().zip(&scenario.cells).zip(&mut random_walks.cell_walks)
         {

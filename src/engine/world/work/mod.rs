@@ -15,14 +15,16 @@ pub(in crate::world) struct Work {
     pub cells: Vec<CellState>,
     pub position: Position,
     random_walks: RandomWalks,
+    /// The revision of the members from which the cells have their context.
+    context_basis: Option<u64>,
 }
 
 impl Work {
     /// No cell has work, and all of them are at the purpose.
     pub fn restart(&mut self, run: &Run, members: &Members) {
         let scenario = run.day_zero;
-        let Work { cells, position, random_walks } = self;
-        *position = Position::new(scenario);
+        let Work { cells, position, random_walks, context_basis } = self;
+        (*position, *context_basis) = (Position::new(scenario), None);
         random_walks.restart(scenario, &run.rng);
         cells.resize_with(scenario.cells.len(), CellState::default);
         for (state, cell) in cells.iter_mut().zip(&scenario.cells) {

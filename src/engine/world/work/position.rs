@@ -8,6 +8,7 @@ use folkmoot_base::units::{Point, distance_squared, moved};
 pub(in crate::world) struct Position {
     current_point: Point,
     purpose_point: Point,
+    initial_purpose: Point,
     mean_stake: f64,
 }
 
@@ -17,6 +18,7 @@ impl Position {
         Position {
             current_point: scenario.space.course,
             purpose_point: scenario.space.purpose,
+            initial_purpose: scenario.space.purpose,
             mean_stake: mean_stake(scenario),
         }
     }
@@ -31,15 +33,20 @@ impl Position {
         &self.purpose_point
     }
 
+    /// How far the purpose has moved since the start.
+    pub fn purpose_shift(&self) -> Point {
+        std::array::from_fn(|axis| self.purpose_point[axis] - self.initial_purpose[axis])
+    }
+
     /// What a step from the present course is worth to the constituents, units of merit.
     pub fn worth_of(&self, step: &Point) -> f64 {
         let ahead = distance_squared(&moved(&self.current_point, step), &self.purpose_point);
         self.mean_stake * (distance_squared(&self.current_point, &self.purpose_point) - ahead)
     }
 
-    /// The purpose moves along an axis.
-    pub fn drift(&mut self, axis: usize, by: f64) {
-        self.purpose_point[axis] += by;
+    /// The purpose takes a step.
+    pub(super) fn move_purpose(&mut self, step: &Point) {
+        self.purpose_point = moved(&self.purpose_point, step);
     }
 
     /// The course takes a step.

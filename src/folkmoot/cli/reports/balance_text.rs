@@ -20,12 +20,13 @@ pub fn legend(balance: &PowerBalance, with_reserves: bool) -> String {
     };
     let mut text = format!("Formal power: share of say in getting {goal}.");
     if balance.has_indirect_power() {
-        text += " Indirect power: the same if electors hold the seats that they fill, and nobody delegates.";
+        text += " In brackets, indirect power: the same if electors hold the seats that they fill, and nobody delegates.";
     }
-    text += &format!(
-        " Can stop alone: share of the {stopped} that one member can block. Decisions swung: those that would have gone \
-         differently without the group."
-    );
+    text += &format!(" Can stop alone: share of the {stopped} that one member can block.");
+    if has_influence(balance) {
+        text += " Say over direction: share in what the work aims at; its level rests on `leverage.accommodation`, an assumption.";
+    }
+    text += " Decisions swung: those that would have gone differently without the group.";
     if with_reserves {
         text += &format!(
             " {}: the share of the spending planned for those days that would be unfunded if the group's largest funder left.",
@@ -33,6 +34,10 @@ pub fn legend(balance: &PowerBalance, with_reserves: bool) -> String {
         );
     }
     text
+}
+
+fn has_influence(balance: &PowerBalance) -> bool {
+    balance.groups.iter().any(|group| group.influence.is_some())
 }
 
 /// Renders the notes on what formal power leaves out, as one paragraph.
@@ -60,14 +65,18 @@ pub fn render_table(balance: &PowerBalance, with_reserves: bool, max_groups: usi
     let columns: [(&str, bool, fn(&GroupBalance) -> Option<f64>); 6] = [
         (money, true, |group| group.money_given),
         (formal, true, |group| group.formal_power),
-        ("indirect power", balance.has_indirect_power(), |group| group.indirect_power),
         ("can stop alone", true, |group| group.veto_share),
+        (PowerBalance::INFLUENCE_LABEL, has_influence(balance), |group| group.influence),
         (swung, true, |group| group.decisions_swung),
         ("reserves short", with_reserves, |group| group.dependence),
     ];
     let columns = || columns.iter().filter(|(_, is_shown, _)| *is_shown);
-    let size =
-        |group: &GroupBalance| columns().filter_map(|(.., share)| share(group)).fold(0.0, f64::max);
+    let size = |group: &GroupBalance| {
+        columns()
+            .filter_map(|(.., share)| share(group))
+            .chain(group.indirect_power)
+            .fold(0.0, f64::max)
+    };
     let mut shown: Vec<(usize, &GroupBalance)> = balance.groups.iter().enumerate().collect();
     shown.sort_by(|one, other| size(other.1).total_cmp(&size(one.1)));
     shown.truncate(max_groups);
@@ -75,8 +84,17 @@ pub fn render_table(balance: &PowerBalance, with_reserves: bool, max_groups: usi
     let row = |(_, group): &(usize, &GroupBalance)| {
         let members =
             if group.members > 1 { format!(" ({})", group.members) } else { String::new() };
-        let shares =
-            columns().map(|(.., share)| share(group).map_or_else(|| "-".to_owned(), whole_percent));
+        let shares = columns().map(|(label, _, share)| {
+            let text = share(group).map_or_else(|| "-".to_owned(), whole_percent);
+            match group.indirect_power.map(whole_percent) {
+                Some(indirect)
+                    if *label == formal && balance.has_indirect_power() && indirect != text =>
+                {
+                    format!("{text} ({indirect})")
+                }
+                _ => text,
+            }
+        });
         Vec::from_iter(
             [format!("  {}{members}", message_line(&group.name))].into_iter().chain(shares),
         )

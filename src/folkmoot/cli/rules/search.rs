@@ -176,6 +176,12 @@ const SYNONYMS: &[(&str, &[&str])] = &[
         "fraud, theft, embezzlement, corruption, collusion, attack",
         &["adversary", "adversary.plan", "vigilance", "captured"],
     ),
+    (
+        "discussion, deliberation, debate, moderator, adviser",
+        &["bodies.*.forum", "bodies.*.facilitator", "bodies.*.liaison", "vigilance.listening"],
+    ),
+    ("sybil, sock puppet, proof of personhood", &["bodies.*.identity", "adversary.plan"]),
+    ("nested, subsidiary, joint venture", &["people.*.pays_into", "decisions.*.paid_from"]),
     ("whistleblower, whistleblowing", &["vigilance.candour", "prices.confession"]),
     (
         "expel, expulsion, kick",

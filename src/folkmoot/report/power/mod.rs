@@ -31,7 +31,7 @@ pub struct PowerReport {
     /// The changes that alter any of the above, each after its prerequisites.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub changes: Vec<PowerUnderChange>,
-    /// The three measures of power, from [`measure_power`](crate::experiment::measure_power);
+    /// The measures of power, from [`measure_power`](crate::experiment::measure_power);
     /// [`PowerReport::new`] leaves it out.
     pub power_balance: Option<PowerBalance>,
     /// The number of runs behind `power_balance`.

@@ -126,6 +126,9 @@ impl TextRenderer<'_> {
                 kind.limit
                     .map(|limit| format!("these decisions may commit {}", self.limit_text(limit))),
             )
+            .and_any(kind.paid_from.map(|body| {
+                format!("these decisions are paid only from the wallet of {}", self.the_body(body))
+            }))
             .and_if(kind.uses_reserve, "these decisions may spend the reserve")
             .then(instalments)
     }
@@ -145,11 +148,9 @@ impl TextRenderer<'_> {
                 .and_if(can_object, "it does not cover one that another body has approved, and that this one may only object to")
         });
         let wallet = body.wallet.map(|wallet| {
-            Prose::of(format!(
-                "the proposals of {name} are paid only from a wallet of {}",
-                self.fmt_money(wallet.amount)
-            ))
-            .and_any(
+            let holds =
+                crate::story::limit_words::wallet(self.scenario, id, &|it| self.fmt_money(it));
+            Prose::of(format!("the proposals of {name} are paid only from {holds}")).and_any(
                 wallet
                     .every
                     .map(|every| format!("the wallet is topped up to that amount every {every}")),

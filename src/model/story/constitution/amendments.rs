@@ -271,6 +271,15 @@ impl TextRenderer<'_> {
             Effect::Loses(share) => {
                 format!("{} of the uncommitted money is lost", exact_part(share))
             }
+            Effect::Trains(course) => {
+                let each = (course.cost.0 > 0)
+                    .then(|| format!(", at {} each", self.fmt_money(course.cost)));
+                format!(
+                    "the members of {} are trained{}",
+                    the_group(scenario, course.group),
+                    each.unwrap_or_default()
+                )
+            }
             Effect::Election(body) => {
                 format!(
                     "all terms in {} end, and an election is held in which those in office may stand",

@@ -34,9 +34,11 @@ impl TextRenderer<'_> {
         self.declared_changes().flat_map(|(_, change)| &change.effects).any(|effect| match effect {
             Effect::Joins(joining) => joining.group == group,
             Effect::Splits { into, .. } => self.scenario.cells[into.idx()].group == group,
-            Effect::Leaves(_) | Effect::Purpose(_) | Effect::Loses(_) | Effect::Election(_) => {
-                false
-            }
+            Effect::Leaves(_)
+            | Effect::Purpose(_)
+            | Effect::Loses(_)
+            | Effect::Election(_)
+            | Effect::Trains(_) => false,
         })
     }
 

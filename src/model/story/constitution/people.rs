@@ -1,11 +1,11 @@
 //! Describes the members, their contributions and their bodies.
 
 use super::{Chapter, TextRenderer, amount_with_unit};
-use crate::scenario::{Distribution, Group, Member};
+use crate::scenario::{Body, Distribution, Group, Identity, Member};
 use crate::story::rule_summary::sized_body;
 use crate::story::words::list;
 use folkmoot_base::text::count;
-use folkmoot_base::text::{Prose, counted, is_plural};
+use folkmoot_base::text::{Prose, counted, exact_part, is_plural};
 use folkmoot_base::units::{BodyId, GroupId};
 
 /// Members of a group that the text names one by one; more are left to the register.
@@ -120,6 +120,12 @@ impl TextRenderer<'_> {
         holdings
             .and_any(schedule)
             .and_any(earmark.map(|team| format!("it is earmarked for {team}")))
+            .and_any(group.pays_into.map(|body| {
+                format!(
+                    "it is paid into the wallet of {}, and gives a claim on no other money",
+                    self.the_body(body)
+                )
+            }))
     }
 
     fn body_clause(&self, id: BodyId) -> Prose {
@@ -167,9 +173,53 @@ impl TextRenderer<'_> {
                 format!("for each proposal, {} of them must be drawn by lot to decide", count(n))
             }))
             .then(body.meets.as_ref().map(|meets| self.meetings_clause(meets, attendees)))
+            .then(self.discussion_clause(body))
+            .then(self.identity_clause(body))
             .then(self.seating_clause(id))
             .then(self.eligibility_clause(body))
             .then(budget)
             .then(self.body_controls_clause(id))
+    }
+
+    fn discussion_clause(&self, body: &Body) -> Prose {
+        let holder = |group: GroupId| {
+            let one_of =
+                if self.scenario.groups[group.idx()].count == 1 { "" } else { "a member of " };
+            format!("{one_of}the {}", self.scenario.people(group.idx()))
+        };
+        let facilitator = body.facilitator.map(|group| {
+            format!(
+                "{} facilitates its discussions, and lets those speak who know most",
+                holder(group)
+            )
+        });
+        let liaison = body.liaison.map(|group| {
+            format!(
+                "{} is its liaison, and reports on every proposal that it discusses",
+                holder(group)
+            )
+        });
+        Prose::default()
+            .and_if(body.forum, "outside meetings, its members discuss proposals on a forum")
+            .and_any(facilitator)
+            .and_any(liaison)
+            .and_if(body.facilitator.or(body.liaison).is_some(), "such a role gives no vote")
+    }
+
+    fn identity_clause(&self, body: &Body) -> Prose {
+        let Identity { cost, catches, excludes } = body.identity.unwrap_or_default();
+        Prose::default()
+            .and_if(cost.0 > 0, format!("a further account costs {}", self.fmt_money(cost)))
+            .and_if(
+                catches.num > 0,
+                format!("a check of identity refuses {} of false accounts", exact_part(catches)),
+            )
+            .and_if(
+                excludes.num > 0,
+                format!(
+                    "{} of the real members fail the check, and have no seat",
+                    exact_part(excludes)
+                ),
+            )
     }
 }

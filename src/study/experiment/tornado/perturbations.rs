@@ -1,4 +1,5 @@
-//! A parameter's range in a tornado analysis: half to double, or as near as the scenario allows.
+//! A parameter's range in a tornado analysis: its plausible range if it has one, else half to
+//! double, or as near as the scenario allows.
 
 use crate::runs::variants::Variant;
 use folkmoot_model::scenario::{Parameter, Scenario};
@@ -87,8 +88,12 @@ pub fn moved_together(
 }
 
 /// Multiplies a parameter by a factor in three ways, in the order to try them: exactly, capped as a
-/// share, and rounded outwards.
+/// share, and rounded outwards. One that has a plausible range goes to its end instead.
 fn scaled_candidates(parameter: &Parameter, factor: f64) -> [f64; 3] {
+    if let Some([low, high]) = parameter.plausible_range() {
+        return [if factor < 1.0 { low.min(parameter.number) } else { high.max(parameter.number) };
+            3];
+    }
     let (exact, whole) =
         (parameter.number * factor, if parameter.unit == "%" { 100.0 } else { 1.0 });
     let exceeds_whole = parameter.number < whole && exact > whole;

@@ -22,10 +22,11 @@ const MAX_CHART_ROWS: usize = 7;
 type ChartColumn = (&'static str, fn(&GroupBalance) -> Option<f64>, bool);
 
 /// The shortfall is a row of the table.
-const COLUMNS: [ChartColumn; 4] = [
+const COLUMNS: [ChartColumn; 5] = [
     (PowerBalance::LABELS[0], |group| group.money_given, true),
     (PowerBalance::LABELS[1], |group| group.formal_power, true),
     (INDIRECT, |group| group.indirect_power, true),
+    (PowerBalance::INFLUENCE_LABEL, |group| group.influence, true),
     (PowerBalance::LABELS[2], |group| group.decisions_swung, false),
 ];
 const INDIRECT: &str = "indirect power";
@@ -34,14 +35,17 @@ const INDIRECT: &str = "indirect power";
 const MIN_VETO_SHARE: f64 = 0.2;
 const MAX_VETO_GROUPS: usize = 2;
 
-/// Builds the chart of money given, formal power and decisions swung. Every rule set has the same
-/// rows in the same order.
+/// Builds the chart of money given and the measures of power. Every rule set has the same rows in
+/// the same order.
 pub fn power_chart(context: &Context) -> Power {
     let has_indirect = context.balances.iter().any(PowerBalance::has_indirect_power);
-    let columns = Vec::from_iter(
-        COLUMNS.into_iter().filter(|(label, ..)| has_indirect || *label != INDIRECT),
-    );
     let all = || context.balances.iter().flat_map(|balance| &balance.groups);
+    let has_influence = all().any(|group| group.influence.is_some());
+    let columns = Vec::from_iter(COLUMNS.into_iter().filter(|(label, ..)| match *label {
+        INDIRECT => has_indirect,
+        PowerBalance::INFLUENCE_LABEL => has_influence,
+        _ => true,
+    }));
     let largest = |name: &str, column: usize| {
         all()
             .filter(|group| group.name == name)
@@ -95,9 +99,14 @@ pub fn power_chart(context: &Context) -> Power {
         columns: columns.iter().map(|(label, ..)| (*label).to_owned()).collect(),
         sets: context.balances.iter().map(rows).collect(),
         note: format!(
-            "{}Decisions swung would go differently without the group. When others stay away, even a small vote can swing one.",
+            "{}{}Decisions swung would go differently without the group. When others stay away, even a small vote can swing one.",
             if has_indirect {
                 "Indirect power counts electors in place of those whom they elect, and no delegation. "
+            } else {
+                ""
+            },
+            if has_influence {
+                "Say over direction rests on how far proposers adapt, which is assumed. "
             } else {
                 ""
             }

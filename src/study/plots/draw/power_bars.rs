@@ -1,5 +1,5 @@
-//! Panel: money given, formal power and decisions swung, with a row for each group and a column of
-//! bars for each measure.
+//! Panel: money given, formal power, say over direction and decisions swung, with a row for each
+//! group and a column of bars for each measure.
 
 use super::canvas::{Anchor, Canvas, width_of, wrap_text};
 use super::chart::{self, Bar};
@@ -7,7 +7,9 @@ use super::frame::Frame;
 use super::group_styles::top_indices;
 use super::labels::shortened;
 use super::number::percent;
-use super::style::{BLUE, Font, GREY, GRID, Ink, NAME, NOTE, RED, STRONG, VALUE, WHITE, WORD};
+use super::style::{
+    BLUE, Font, GREEN, GREY, GRID, Ink, NAME, NOTE, RED, STRONG, VALUE, WHITE, WORD,
+};
 use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::text::{capital, snake_case};
@@ -71,6 +73,15 @@ pub const INDIRECT: Measure = Measure {
     ..FORMAL
 };
 
+const INFLUENCE: Measure = Measure {
+    label: PowerBalance::INFLUENCE_LABEL,
+    definition: "Say over direction: a group's share in what the work aims at; its level rests on an assumption.",
+    note: "whose wishes count",
+    family: "influence",
+    field: Some(|group| group.influence),
+    ink: GREEN,
+    adds_up: true,
+};
 const SWUNG: Measure = Measure {
     label: PowerBalance::LABELS[2],
     definition: "Decisions swung: those that would have gone differently without the group; they need not add up to 100 %.",
@@ -118,6 +129,7 @@ impl Measure {
             Some(either(MONEY, DEPENDENCE)),
             Some(FORMAL),
             indirect,
+            Some(INFLUENCE),
             Some(either(SWUNG, DECISIVE)),
         ];
         measures.into_iter().flatten().filter(|measure| n_sets(measure) > 0).collect()

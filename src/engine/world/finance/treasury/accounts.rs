@@ -1,6 +1,6 @@
-//! The treasury's wallets, its audit fees, and money that comes from no funder's pledge.
+//! The treasury's wallets, its fees, and money that comes from no funder's pledge.
 
-use crate::world::Treasury;
+use crate::world::{Funder, Treasury};
 use folkmoot_base::units::{BodyId, CellId, Money, Ratio};
 
 impl Treasury {
@@ -23,9 +23,8 @@ impl Treasury {
         cell: Option<CellId>,
         amount: Money,
     ) {
-        self.wallets.resize(self.wallets.len().max(body.idx() + 1), Money(0));
         self.charge_funders(amount, cell);
-        self.wallets[body.idx()] += amount;
+        self.buy_wallet_shares(body, amount);
     }
 
     /// Commits money from a wallet, which must hold it.
@@ -33,6 +32,7 @@ impl Treasury {
         if cost > Money(0) {
             self.revision += 1;
             self.wallets[body.idx()] -= cost;
+            self.wallet_outlays[body.idx()] += cost;
             self.committed += cost;
         }
     }
@@ -51,6 +51,11 @@ impl Treasury {
     /// Returns the money paid for audits.
     pub fn audit_fees(&self) -> Money {
         self.audit_fees
+    }
+
+    /// Returns the money paid for training.
+    pub fn training_fees(&self) -> Money {
+        self.training_fees
     }
 
     /// Returns the money that shocks have destroyed.
@@ -78,45 +83,64 @@ impl Treasury {
         self.credit_remaining_funders(budget + wallet);
     }
 
-    /// Stolen money comes back.
-    pub(in crate::world) fn recover(&mut self, amount: Money) {
+    /// Stolen money comes back to an account: a wallet, or for `None` the free pool.
+    pub(in crate::world) fn recover(&mut self, amount: Money, account: Option<BodyId>) {
         if self.is_limited() {
             self.recovered += amount;
-            self.credit_remaining_funders(amount);
+            self.credit_account(amount, account);
         }
     }
 
-    /// Committed money is free again.
-    pub(in crate::world) fn release_commitment(&mut self, amount: Money) {
+    /// Committed money goes back to an account.
+    pub(in crate::world) fn release_commitment(&mut self, amount: Money, account: Option<BodyId>) {
         if self.is_limited() {
             self.committed -= amount;
-            self.credit_remaining_funders(amount);
+            self.credit_account(amount, account);
+        }
+    }
+
+    fn credit_account(&mut self, amount: Money, account: Option<BodyId>) {
+        match account {
+            Some(body) => self.return_to_wallet(body, amount),
+            None => self.credit_remaining_funders(amount),
         }
     }
 
     /// Pays for an audit from the free money; `false` if there is not enough.
     pub(in crate::world) fn try_pay_for_audit(&mut self, fee: Money) -> bool {
-        let is_covered = !self.is_limited() || fee <= self.uncommitted;
-        if is_covered && self.is_limited() {
-            self.charge_funders(fee, None);
-            self.audit_fees += fee;
+        self.take_fee(fee).map(|paid| self.audit_fees += paid).is_some()
+    }
+
+    /// Pays for a course in the same way.
+    pub(in crate::world) fn try_pay_for_training(&mut self, fee: Money) -> bool {
+        self.take_fee(fee).map(|paid| self.training_fees += paid).is_some()
+    }
+
+    /// Returns what a fee takes from the free money; `None` if there is not enough.
+    fn take_fee(&mut self, fee: Money) -> Option<Money> {
+        if !self.is_limited() {
+            return Some(Money(0));
         }
-        is_covered
+        (fee <= self.uncommitted).then(|| {
+            self.charge_funders(fee, None);
+            fee
+        })
     }
 
     /// Adds to the free pool, for the funders who have not left, in proportion to what they have
     /// paid in.
     fn credit_remaining_funders(&mut self, amount: Money) {
+        let is_credited = |funder: &Funder| !funder.has_left && funder.account.is_none();
         let mut shares: u64 = self
             .funders
             .iter()
-            .filter(|funder| !funder.has_left)
+            .filter(|funder| is_credited(funder))
             .map(|funder| funder.paid_in.0)
             .sum();
         let mut left = amount;
         for at in 0..self.funders.len() {
             let funder = self.funders[at];
-            if !funder.has_left && funder.paid_in > Money(0) {
+            if is_credited(&funder) && funder.paid_in > Money(0) {
                 let part = Money(Ratio { num: funder.paid_in.0, den: shares }.floor_of(left.0));
                 self.credit_funder(at, part);
                 (left, shares) = (left - part, shares - funder.paid_in.0);

@@ -1,0 +1,58 @@
+//! What members learn and forget, and what a team of some size can do: "Training" and "Money and
+//! work" in the manual.
+
+use folkmoot_base::math;
+
+/// The size of the team that `skill` describes.
+const REFERENCE_TEAM_SIZE: f64 = 5.0;
+
+/// Returns a member's context after a course: `context + gain (1 - context)`.
+pub(crate) fn trained(context: f64, gain: f64) -> f64 {
+    context + gain * (1.0 - context)
+}
+
+/// Returns the share of a gain that is left after so many days: `2^(-dt / half_life)`.
+pub(crate) fn retention(days: f64, half_life: f64) -> f64 {
+    math::pow(2.0, -days / half_life)
+}
+
+/// Returns a context of whose excess over the original this share is left.
+pub(crate) fn faded(context: f64, original: f64, retention: f64) -> f64 {
+    original + retention * (context - original)
+}
+
+/// Returns the members of a team of five who would do as much as this team:
+/// `5 (members / 5)^returns`, and exactly `members` where `returns` is 1.
+#[inline]
+pub(crate) fn effective_members(members: f64, returns: f64) -> f64 {
+    if returns.to_bits() == 1_f64.to_bits() {
+        members
+    } else {
+        REFERENCE_TEAM_SIZE * math::pow(members / REFERENCE_TEAM_SIZE, returns)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn half_of_a_gain_is_left_after_a_half_life() {
+        let after_course = trained(0.4, 0.5);
+        let later = (0..30).fold(after_course, |now, _| faded(now, 0.4, retention(1.0, 30.0)));
+        assert!((after_course - 0.7).abs() < 1e-12 && (later - 0.55).abs() < 1e-12, "{later}");
+    }
+
+    #[test]
+    fn a_team_of_five_does_the_same_under_any_returns() {
+        for (members, returns, expected) in [
+            (5.0, 0.7, 5.0),
+            (20.0, 0.5, 10.0),
+            (10.0, 2.0, 20.0),
+            (7.0, 1.0, 7.0),
+            (0.0, 0.7, 0.0),
+        ] {
+            assert!((effective_members(members, returns) - expected).abs() < 1e-12, "{members}");
+        }
+    }
+}

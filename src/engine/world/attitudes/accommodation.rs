@@ -1,0 +1,226 @@
+//! Proposers aim between their own position and the wishes of those who can stop them. Whose wishes
+//! went into the work is each group's say over direction.
+//!
+#![doc = include_str!("../../description/accommodation.md")]
+
+use crate::behaviour::accommodation::{hold, share_per_hold, wish};
+use crate::reuse::{ReusableBuffer, emptied};
+use crate::scenario::{BodyKind, Pays};
+use crate::world::evolution::forecast::Forecast;
+use crate::world::{Attitudes, Decisions, Idea, Members, Run, Work};
+use folkmoot_base::rules::route::{self, Ending, Next, Step};
+use folkmoot_base::rules::{Asks, Facts, GroupFacts, Stage};
+use folkmoot_base::units::{BodyId, GroupId, PartyId, Point, ProposalId, Ticks};
+
+/// The members of one group in a stage.
+#[derive(Clone, Copy)]
+struct GroupHold {
+    group: GroupId,
+    /// The sum of their `b_i`.
+    share: f64,
+    /// Their means, weighted by `b_i`.
+    ideal: Point,
+    context: f64,
+}
+
+/// The hold of one stage on its proposers.
+#[derive(Default)]
+struct StageHold {
+    /// The version of the seats and the revision of the members for which it was computed.
+    basis: Option<(u64, u64)>,
+    hold: f64,
+    groups: Vec<GroupHold>,
+}
+
+/// The holds of all stages, and the say that groups have had.
+#[derive(Default)]
+pub(in crate::world) struct Accommodation {
+    /// By row of the seats.
+    stages: Vec<StageHold>,
+    /// The rows that have a hold on the latest idea.
+    way: Vec<usize>,
+    /// The shares in the target of the latest idea. A group can have several.
+    shares: Vec<(GroupId, f64)>,
+    /// By group, its shares in the work carried out so far, times the cost in major units.
+    influence: Vec<f64>,
+    group_facts: Vec<GroupFacts>,
+}
+
+impl Accommodation {
+    pub fn restart(&mut self, n_groups: usize) {
+        *self = emptied!(self as Accommodation: way, shares, influence, group_facts; stages);
+        self.stages.iter_mut().for_each(|stage| stage.basis = None);
+        self.influence.resize(n_groups, 0.0);
+    }
+
+    /// Returns the shares of groups in the target of the latest idea.
+    pub fn shares(&self) -> &[(GroupId, f64)] {
+        &self.shares
+    }
+
+    /// Returns, by group, the cost of the work so far that followed its wishes, in major units.
+    pub fn influence(&self) -> &[f64] {
+        &self.influence
+    }
+
+    /// A proposal is carried out.
+    pub fn credit_influence(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId) {
+        if matches!(decisions.source_of(run, proposal).pays, Pays::Work(_) | Pays::AtOnce) {
+            let (table, at) = (&decisions.proposals, proposal.idx());
+            for (group, share) in &decisions.states[table.slot()[at].idx()].target_shares {
+                self.influence[group.idx()] += share * table.cost()[at].major();
+            }
+        }
+    }
+
+    /// Finds the stages that can stop an idea, and brings their holds up to date.
+    fn find_way(&mut self, known: Forecast, idea: &Idea) {
+        let (rules, seats) = (known.run.in_force, &known.bodies.seats);
+        let source = &rules.sources[idea.source.idx()];
+        let route = &rules.kinds[source.kind.idx()].route;
+        let is_proposing_cell =
+            |body: BodyId| body == source.body && rules.bodies[body.idx()].kind == BodyKind::Cell;
+        let basis = Some((seats.version(), known.members.revision()));
+        self.stages.resize_with(seats.n_rows(), StageHold::default);
+        let mut step = route::begin(route, idea.cost);
+        while let Step::Enter(id) | Step::Escalate(id) = step {
+            if let Some(next) = route::bypass(route, step, idea.cost) {
+                step = next;
+                continue;
+            }
+            let (stage, row) = (&route[id.idx()], seats.row_of(idea.source, id));
+            let can_stop = stage.mechanism.asks() != Asks::Nothing && !goes_on(stage.on_block);
+            if let Some(body) = seats.row(row).body.filter(|it| can_stop && !is_proposing_cell(*it))
+            {
+                if std::mem::replace(&mut self.stages[row].basis, basis) != basis {
+                    self.stages[row].measure(known, (stage, body), row, &mut self.group_facts);
+                }
+                self.way.push(row);
+            }
+            step = route::advance(route, id, Ending::Pass, idea.cost, u8::MAX);
+        }
+    }
+}
+
+impl StageHold {
+    #[inline(never)]
+    fn measure(
+        &mut self,
+        known: Forecast,
+        (stage, body): (&Stage, BodyId),
+        row: usize,
+        group_facts: &mut Vec<GroupFacts>,
+    ) {
+        let Forecast { run, members, bodies, .. } = known;
+        let n_holders = bodies.seats.row(row).electorate.seats;
+        let (mut readers, mut total) = (0.0, 0.0);
+        self.groups.clear();
+        for (_, party, weight) in
+            bodies.seats.holders(row, members.table.active()).take(n_holders as usize)
+        {
+            let reach = known.chance_to_read_in_time(run.in_force, (stage, body), party, 1.0);
+            readers += reach;
+            total += self.add(members, party, weight.0 as f64 * reach);
+        }
+        for group in &mut self.groups {
+            group.ideal = group.ideal.map(|axis| axis / group.share);
+            group.context /= group.share;
+            group.share /= total;
+        }
+        let n_seats = run.in_force.panel(stage, 0).map_or(n_holders, |seats| seats.min(n_holders));
+        self.hold = if self.groups.is_empty() {
+            0.0
+        } else if does_silence_pass(known, stage, row) {
+            let reach = readers / f64::from(n_holders);
+            let n_to_stop =
+                known.n_to_stop(run.in_force, (stage, body), (n_seats, reach), group_facts);
+            hold(n_seats, reach, n_to_stop)
+        } else {
+            1.0
+        };
+    }
+
+    /// Adds a member with its `w r` to the sums of its group, and returns that weight.
+    fn add(&mut self, members: &Members, party: PartyId, weight: f64) -> f64 {
+        let group = members.table.group()[party.idx()];
+        if weight > 0.0 && self.groups.last().is_none_or(|last| last.group != group) {
+            self.groups.push(GroupHold {
+                group,
+                share: 0.0,
+                ideal: Point::default(),
+                context: 0.0,
+            });
+        }
+        if let Some(sums) = self.groups.last_mut() {
+            let ideal = members.ideal_points.of(party);
+            sums.share += weight;
+            sums.ideal = std::array::from_fn(|axis| sums.ideal[axis] + weight * ideal[axis]);
+            sums.context += weight * members.table.context()[party.idx()];
+        }
+        weight
+    }
+}
+
+fn goes_on(next: Next) -> bool {
+    matches!(next, Next::Continue | Next::Accept)
+}
+
+/// Returns whether a proposal gets through a stage in which nobody does anything.
+fn does_silence_pass(known: Forecast, stage: &Stage, row: usize) -> bool {
+    let row = known.bodies.seats.row(row);
+    let silence = Facts {
+        elapsed: Ticks(u32::MAX),
+        groups: &row.groups,
+        ..Facts::all_spoken(row.electorate)
+    };
+    match stage.ending(&silence) {
+        Some(Ending::Pass) => true,
+        Some(Ending::Lapse) => goes_on(stage.on_lapse),
+        Some(Ending::Block) | None => false,
+    }
+}
+
+impl Attitudes {
+    /// Returns what a member wishes for today.
+    pub fn wish_of(&self, members: &Members, work: &Work, party: PartyId) -> Point {
+        let (ideal, context) =
+            (members.ideal_points.of(party), members.table.context()[party.idx()]);
+        let wish = wish(&ideal, context, &work.position.purpose_shift());
+        if members.table.leads()[party.idx()] { self.funder_influence.bend(&wish) } else { wish }
+    }
+
+    /// Turns an honest idea towards the wishes of those who can stop it, and notes whose they are.
+    pub fn accommodate(&mut self, known: Forecast, work: &Work, idea: &mut Idea) {
+        let Attitudes { accommodation, funder_influence, .. } = self;
+        let Forecast { run, members, finance, .. } = known;
+        let strength = run.in_force.organisation.leverage.accommodation.value();
+        accommodation.way.clear();
+        if strength > 0.0 {
+            accommodation.find_way(known, idea);
+        }
+        let stages = accommodation.way.iter().map(|row| &accommodation.stages[*row]);
+        let per_hold = share_per_hold(strength, stages.clone().map(|stage| stage.hold));
+        let leads =
+            |group: GroupId| members.table.leads()[run.in_force.groups[group.idx()].first.idx()];
+        let (mut shares, mut own_share, mut bent_share) =
+            (accommodation.shares.emptied(), 1.0, 0.0);
+        let mut credit = |group: GroupId, share: f64| {
+            let bent = if leads(group) { share * funder_influence.bent_share() } else { 0.0 };
+            shares.push((group, share - bent));
+            bent_share += bent;
+        };
+        let shift = work.position.purpose_shift();
+        for stage in stages {
+            for GroupHold { group, share, ideal, context } in &stage.groups {
+                let (share, wish) = (per_hold * stage.hold * share, wish(ideal, *context, &shift));
+                let wish = if leads(*group) { funder_influence.bend(&wish) } else { wish };
+                idea.turn_towards(&wish, share);
+                credit(*group, share);
+                own_share -= share;
+            }
+        }
+        credit(members.table.group()[idea.proposer.idx()], own_share.max(0.0));
+        funder_influence.share_out(members, finance, bent_share, &mut shares);
+        accommodation.shares = shares;
+    }
+}
