@@ -8,7 +8,7 @@
 use crate::behaviour;
 use crate::reuse::{ReusableBuffer, reusable};
 use crate::world::features::leans_towards_funders;
-use crate::world::{Attitudes, Finance, Members, Run};
+use crate::world::{Attitudes, Finance, Members, Run, Treasury};
 use folkmoot_base::units::{BodyId, GroupId, Point, Ticks, VersionId, moved};
 
 /// Where the leaders' wishes are drawn to: `(1 - weight) * own + pull`.
@@ -76,6 +76,67 @@ impl FunderInfluence {
             }
         }
     }
+}
+
+/// The money of an account within the planning horizon, in major units.
+#[derive(Clone, Copy)]
+struct Means {
+    /// What is there or promised.
+    coming: f64,
+    /// What would be spent at the rate so far.
+    wanted: f64,
+}
+
+impl Means {
+    /// Replaces what each funder has promised, beside its payout, by the dependency on it. Returns
+    /// whether there is any.
+    #[inline]
+    fn assess<'a>(self, funders: impl Iterator<Item = (&'a mut f64, &'a f64)>) -> bool {
+        let (planned, mut is_dependent) = (self.coming.min(self.wanted), false);
+        for (dependency, payout) in funders {
+            let needed =
+                behaviour::deference::dependency(self.coming, *dependency + payout, planned);
+            *dependency = needed.unwrap_or(0.0);
+            is_dependent |= needed.is_some();
+        }
+        is_dependent
+    }
+}
+
+/// Assesses each wallet that has funders of its own, and then the pool with what is left of `all`.
+///
+/// * `periods`: the planning horizon over the time so far.
+#[inline(never)]
+fn assess_each_account(
+    run: &Run,
+    treasury: &Treasury,
+    (mut all, periods): (Means, f64),
+    dependency: &mut [f64],
+    payouts: &[f64],
+) -> bool {
+    let bodies = (0..run.in_force.bodies.len()).map(BodyId::at);
+    let wallets = bodies.filter(|body| run.in_force.has_own_funders(*body));
+    let mut is_dependent = false;
+    for account in wallets.map(Some).chain([None]) {
+        let mut means = all;
+        if let Some(body) = account {
+            let rows = dependency.iter().zip(treasury.funders());
+            let promised =
+                rows.filter(|(_, funder)| funder.account == account).map(|(promised, _)| promised);
+            means = Means {
+                coming: treasury.wallet_of(body).major() + promised.sum::<f64>(),
+                wanted: treasury.outlay_of(body).major() * periods,
+            };
+            all = Means {
+                coming: all.coming - means.coming,
+                wanted: (all.wanted - means.wanted).max(0.0),
+            };
+        }
+        let rows = dependency.iter_mut().zip(payouts).zip(treasury.funders());
+        is_dependent |=
+            means.assess(rows.filter(|(_, funder)| funder.account == account).map(|(row, _)| row));
+    }
+    is_dependent
 }
 
 impl Attitudes {
@@ -152,36 +213,22 @@ impl Attitudes {
             run.now + Ticks(1),
             run.now + Ticks(((horizon / run.days_per_tick) as u32).min(u32::MAX / 2)),
         );
-        let (treasury, mut is_dependent) = (&finance.treasury, false);
-        // The money that is there or coming, and what is planned, in what the wallets so far leave.
-        let mut pool = (treasury.at_hand().major() + promised + income + dues, daily * horizon);
-        let mut assess = |dependency: &mut [f64], account, (coming, wanted): (f64, f64)| {
-            let rows =
-                dependency.iter_mut().zip(&self.funder_influence.payouts).zip(treasury.funders());
-            for ((dependency, payout), _) in rows.filter(|(_, funder)| funder.account == account) {
-                let needed = behaviour::deference::dependency(
-                    coming,
-                    *dependency + payout,
-                    coming.min(wanted),
-                );
-                *dependency = needed.unwrap_or(0.0);
-                is_dependent |= needed.is_some();
-            }
+        let all = Means {
+            coming: finance.treasury.at_hand().major() + promised + income + dues,
+            wanted: daily * horizon,
         };
-        let n_bodies = if run.features.nested_money { run.in_force.bodies.len() } else { 0 };
-        for body in (0..n_bodies).map(BodyId::at).filter(|body| run.in_force.has_own_funders(*body))
-        {
-            let own = dependency
-                .iter()
-                .zip(treasury.funders())
-                .filter(|(_, funder)| funder.account == Some(body));
-            let coming =
-                treasury.wallet_of(body).major() + own.map(|(promised, _)| promised).sum::<f64>();
-            let wanted = treasury.outlay_of(body).major() / days.max(1.0) * horizon;
-            assess(&mut dependency, Some(body), (coming, wanted));
-            pool = (pool.0 - coming, (pool.1 - wanted).max(0.0));
-        }
-        assess(&mut dependency, None, pool);
+        let payouts = &self.funder_influence.payouts;
+        let is_dependent = if run.features.nested_money {
+            assess_each_account(
+                run,
+                &finance.treasury,
+                (all, horizon / days.max(1.0)),
+                &mut dependency,
+                payouts,
+            )
+        } else {
+            all.assess(dependency.iter_mut().zip(payouts))
+        };
         self.funder_influence.dependency_by_funder = dependency;
         is_dependent
     }

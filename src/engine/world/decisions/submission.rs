@@ -288,24 +288,23 @@ impl Decisions<'_> {
         };
         let n_members: u32 =
             seats.runs(source.body).iter().filter(is_seated).map(|seat_run| seat_run.len).sum();
-        let is_name = |party: &PartyId| !parties.is_person(*party);
-        let names = seats
-            .runs(source.body)
-            .iter()
-            .filter(is_seated)
-            .filter(|_| !parties.owner().is_empty());
-        let n_members = n_members
-            - names.flat_map(SeatRun::parties).map(PartyId::at).filter(is_name).count() as u32;
-        let chosen = (draw(Purpose::Proposer) * f64::from(n_members)) as usize;
+        let lot = draw(Purpose::Proposer);
+        let mut chosen = (lot * f64::from(n_members)) as usize;
+        if !parties.owner().is_empty() {
+            // False names do not propose.
+            let persons = seats
+                .members(source.body)
+                .enumerate()
+                .filter(|(_, party)| parties.is_person(*party));
+            let rank = lot * persons.clone().count() as f64;
+            chosen = { persons }.nth(rank as usize)?.0;
+        }
         let bars_thieves = scenario.kinds[source.kind.idx()].admission.bars_thieves;
-        let circle = seats
-            .members(source.body)
-            .filter(|party| !is_name(party))
-            .cycle()
-            .skip(chosen)
-            .take(n_members as usize);
+        let circle = seats.members(source.body).cycle().skip(chosen).take(n_members as usize);
         let proposer = { circle }.find(|party| {
-            parties.active()[party.idx()] && !(bars_thieves && attack.is_exposed(*party))
+            parties.active()[party.idx()]
+                && parties.is_person(*party)
+                && !(bars_thieves && attack.is_exposed(*party))
         })?;
         let aim = match source.cell().filter(|_| source.own_body == source.body) {
             Some(cell) => teams[cell.idx()].position,
