@@ -969,7 +969,7 @@ fn a_plan_that_cannot_be_is_told() {
                |
             29 | plan     = [{ self_deal = { share_of_pool = 0, diverted = 0, every = "60 days" } }]
                |                                             ^
-            hint: `share_of_pool`: Amount diverted each time, as a share of the uncommitted funds, 0 to 1
+            hint: `share_of_pool`: Amount diverted each time, as a share of the uncommitted funds, 0 to 1. If a wallet with funders of its own pays, or one that is named in `paid_from`, it is a share of that wallet
 
             error: expected a share above 0, found 0
               --> small.toml:29:59
