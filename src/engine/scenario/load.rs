@@ -202,6 +202,8 @@ instalments = { count = 2, every = "30 days" }
             let path = pattern.replacen('*', name(section), 1).replace('*', "0");
             let text = if pattern == "people.*.members" {
                 text.replace("count     = 3\n", "")
+            } else if pattern.ends_with("pays_into") || pattern.ends_with("paid_from") {
+                text.replace("[bodies.board]\n", "[bodies.board]\nwallet = { amount = 0 }\n")
             } else {
                 text
             };

@@ -47,9 +47,16 @@ fn main_source(scenario: &Scenario) -> Option<SourceId> {
         .rev()
         .map(SourceId::at)
         .filter(|id| scenario.sources[id.idx()].pays != Pays::Nothing);
+    // What is divided among the cells is asked for again, as their work.
+    let is_spent = |id: &SourceId| {
+        let source = &scenario.sources[id.idx()];
+        source.pays != Pays::Budgets || source.refills.is_some()
+    };
     paying
         .filter(|id| money(id) > 0.0)
-        .max_by(|one, other| money(one).total_cmp(&money(other)))
+        .max_by(|one, other| {
+            is_spent(one).cmp(&is_spent(other)).then(money(one).total_cmp(&money(other)))
+        })
         .or_else(|| scenario.dearest_source())
 }
 
