@@ -48,14 +48,16 @@ task('start: six answers give a valid scenario and its results', null, async (be
 task('a week: the page shows the numbers of the command in its footer', PARTNERSHIP, async (bench, page) => {
   await bench.type(WINDOW, '7 days')
   await bench.results(1000)
-  assert.match(await page.locator('h1').innerText(), /^The draft (loses €[\d\s]+ less to theft|delivers [\d.]+\s% more value)$/)
+  assert.match(await page.locator('h1').innerText(), /^Under both rule sets the money runs out/)
+  assert.match(await page.locator('.headline').innerText(), /The draft (loses €[\d\s]+ less to theft|delivers [\d.]+\s% more value)/)
   const { metrics } = JSON.parse(bench.shell(`${await page.locator('footer code').innerText()} --json`)).pairs[0]
   const numbers = async (row) => (await bench.row(row).innerText()).match(/\d[\d\s.]*\d/g).map((digits) => Number(digits.replace(/\s/g, '')))
-  for (const [row, id, step] of [['money_lost', 'money_diverted', 1000], ['delay_p90_days', 'delay_p90_days', 0.1]]) {
+  // The wait earns no credit, so its row has a remark in place of the interval.
+  for (const [row, id, step, n] of [['money_lost', 'money_diverted', 1000, 5], ['delay_p90_days', 'delay_p90_days', 0.1, 3]]) {
     const { a, b, difference, low, high } = metrics[id]
     const expected = [a, b, Math.abs(difference), ...[low, high].map(Math.abs).sort((one, other) => one - other)]
     const shown = await numbers(row)
-    assert.ok(expected.every((value, at) => Math.abs(shown[at] - value) <= step / 2), `${shown} against ${expected}`)
+    assert.ok(expected.slice(0, n).every((value, at) => Math.abs(shown[at] - value) <= step / 2), `${shown} against ${expected}`)
   }
   await bench.click('Export')
   const lost = (await downloaded(bench, 'Trials')).split('\n').filter((line) => line.startsWith('draft,')).map((line) => Number(line.split(',')[2]))
@@ -274,7 +276,7 @@ task('present: by keyboard alone, on one screen, with titles as text', PARTNERSH
   assert.doesNotMatch(await page.locator('.present').innerText(), /less|more|days longer/)
   await page.keyboard.press('h')
   await page.waitForSelector('.columns[data-runs="1000"]')
-  assert.match(await page.locator('.headline').innerText(), /7 days instead of 3 days[^]*The price: it makes the long wait/)
+  assert.match(await page.locator('.headline').innerText(), /7 days instead of 3 days[^]*The draft delivers [\d.]+\s% more value/)
   const sizes = () => [...document.querySelectorAll('.present *')].map((element) => parseFloat(getComputedStyle(element).fontSize))
   assert.ok(Math.min(...(await page.evaluate(sizes))) >= 20)
   await page.setViewportSize({ width: 1280, height: 720 })
