@@ -9,7 +9,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 cp "$root/benches/million.toml" .
-for name in partnership funder_control where_it_fails --votes; do "$program" new "$name" >log 2>&1; done
+for name in partnership funder_approval funder_control where_it_fails --votes; do "$program" new "$name" >log 2>&1; done
 
 row() {
   [[ $* =~ $pattern ]] || return 0
@@ -24,11 +24,13 @@ row trace partnership.toml
 row run partnership.toml --replicates 200
 row run partnership.toml --replicates 10000 --out many
 row run million.toml --replicates 1
-row compare partnership.toml funder_control.toml
+row compare funder_approval.toml partnership.toml
+row compare funder_approval.toml partnership.toml --no-verdicts
 row brief partnership.toml funder_control.toml
 row stress partnership.toml --no-mitigations --out attacks
 row stress partnership.toml
 row sensitivity partnership.toml
+row sensitivity partnership.toml --rules --front
 row sweep where_it_fails.toml --out sweep
 row summarize sweep
 row discover sweep --where 'drained_share > 15%'

@@ -1,6 +1,8 @@
 //! The library of rule sets in `scenarios/library`. `drafting.rs` checks that every warning on them
 //! is answered, and `shipped.rs` that `folkmoot new` writes them.
 
+pub mod published;
+
 use folkmoot::scenario::Scenario;
 use std::fs;
 use std::path::PathBuf;
@@ -58,14 +60,19 @@ impl Entry {
     /// Returns the first paragraph of the opening comment that starts with `start`, on one line and
     /// without `start`.
     pub fn paragraph(&self, start: &str) -> Option<String> {
+        self.paragraphs(start).into_iter().next()
+    }
+
+    /// Returns every such paragraph.
+    fn paragraphs(&self, start: &str) -> Vec<String> {
         let lines: Vec<&str> =
             self.text.lines().map_while(|line| line.strip_prefix('#')).map(str::trim).collect();
         let paragraphs = lines.chunk_by(|line, next| {
             !line.is_empty() && !next.is_empty() && !next.starts_with("Left out: ")
         });
         paragraphs
-            .into_iter()
-            .find_map(|lines| Some(lines.join(" ").strip_prefix(start)?.to_owned()))
+            .filter_map(|lines| Some(lines.join(" ").strip_prefix(start)?.to_owned()))
+            .collect()
     }
 
     /// Returns each line that has a number, with its basis. A comment cites a source if it starts
@@ -136,6 +143,15 @@ fn every_file_has_a_title_of_its_own_a_question_a_description_and_a_source() {
         );
         assert!(entry.paragraph("Source: ").is_some(), "{} has no source", entry.name);
         titles.push(title);
+    }
+}
+
+/// Members' behaviour is assumed, so a run answers no question about the organisation itself.
+#[test]
+fn the_question_of_every_real_organisation_is_about_its_rules() {
+    for entry in entries("organisations") {
+        let question = entry.scenario().question;
+        assert!(question.starts_with("Under rules like "), "{}: {question}", entry.name);
     }
 }
 

@@ -66,7 +66,7 @@ impl Weights {
     pub fn new(scenario: &Scenario) -> Weights {
         Weights {
             follows_last_word: scenario.all_versions().nth(1).is_some(),
-            ..Weights::at(scenario, scenario.last_word())
+            ..Weights::at(scenario, scenario.weighed_stage())
         }
     }
 
@@ -94,7 +94,7 @@ impl Weights {
         }
         self.n_blockers = blockers::count(scenario, world);
         if self.follows_last_word {
-            (self.main_stage, self.concentration) = (scenario.last_word(), None);
+            (self.main_stage, self.concentration) = (scenario.weighed_stage(), None);
             self.by_group.fill(GroupPower::default());
             if self.cached_version.replace(world.version()) != Some(world.version()) {
                 (self.seats, self.cached_power) = Default::default();

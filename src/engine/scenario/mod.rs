@@ -125,6 +125,9 @@ pub struct Scenario {
     pub currency: String,
     /// What people call what the file names, where its author says; see [`Scenario::called`].
     pub names: BTreeMap<String, String>,
+    /// The table `[ranges]`, as it is written.
+    #[doc(hidden)]
+    pub ranges: Edits,
     /// Paths of the rule that the question is about; empty for none.
     pub without: Vec<String>,
     /// Root of all randomness.

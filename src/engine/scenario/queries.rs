@@ -7,6 +7,7 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Curve, Measure};
 use folkmoot_base::rules::{Asks, Mechanism, Stage};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, SourceId, StageId, Weight};
+use folkmoot_parser::parameters::parameter::parameters;
 
 /// Whether members act on any day until a clock has run out: there [`super::Group::turnout`] says
 /// how many do, where it is given.
@@ -65,6 +66,14 @@ impl Scenario {
             Some(body) => (self.called(&body.name), body.seats(&self.groups).max(seats)),
             None => (self.people(group.idx()), self.groups[group.idx()].count),
         })
+    }
+
+    /// Returns every number of the resolved text. None counts as its author's.
+    #[doc(hidden)]
+    pub fn numbers(&self) -> Vec<super::Parameter> {
+        let found = super::Document::parse("", "schema = 1")
+            .and_then(|nobody| parameters(&self.name, &self.resolved, &nobody));
+        found.expect("a resolved scenario is TOML")
     }
 
     /// Returns whether the question is about a rule, and an attack that is no part of that rule
@@ -197,6 +206,25 @@ impl Scenario {
             .iter()
             .rposition(|stage| stage.decider != Decider::Nobody && !stage.guard.only_escalated)?;
         Some((source, StageId(u8::try_from(stage).ok()?)))
+    }
+
+    /// The stage whose voting weights are measured: [`Scenario::last_word`], unless that is a veto
+    /// by equal seats after a weighted vote, whose weights say more about who holds power.
+    #[doc(hidden)]
+    pub fn weighed_stage(&self) -> Option<(SourceId, StageId)> {
+        let (source, last) = self.last_word()?;
+        let route = &self.kinds[self.sources[source.idx()].kind.idx()].route;
+        let is_weighted = |stage: &Stage| stage.mechanism.weighting().basis != Basis::PerSeat;
+        let is_vote = |stage: &Stage| {
+            stage.decider != Decider::Nobody
+                && !stage.guard.only_escalated
+                && stage.mechanism.asks() == Asks::Ballot
+        };
+        let veto = &route[last.idx()];
+        let vote =
+            route[..last.idx()].iter().rposition(|stage| is_vote(stage) && is_weighted(stage));
+        let vote = vote.filter(|_| veto.mechanism.asks() == Asks::Objection && !is_weighted(veto));
+        Some((source, vote.map_or(last, StageId::at)))
     }
 
     /// Whether each team has the last word on its own money, where there are several.

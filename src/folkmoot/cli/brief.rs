@@ -1,7 +1,7 @@
 //! `folkmoot brief`: one page on which funders decide between rule sets.
 
 use super::command_line::Line;
-use super::number_format::aligned_table;
+use super::number_format::{aligned_table, prefixed};
 use super::printing::{self, Browsers};
 use super::progress::with_variant_bar;
 use super::run_options::{self, STOP};
@@ -30,8 +30,8 @@ The page recommends a rule set, and states its drawbacks and the assumptions beh
 Gains and drawbacks are measured against the first rule set, so put the present rules first.
 A rule set that does not work is out, whatever the priorities: its meetings hardly ever reach their
 quorum, it ends in a standstill clearly more often than another, or it delivers less than half of
-the best positive value. Among the rest, the first difference that is significant and larger than
-its threshold decides, in the order of --priority. A lead that comes from doing less, or from
+the best positive value. Among the rest, the first difference that is significant, larger than its
+threshold and holds decides, in the order of --priority. A lead that comes from doing less, or from
 running out of money, earns no credit. Thresholds are 5 percentage points unless stated:
   power      the top member's power over spending; decisions that teams take alone; the shortfall
              if the largest funder leaves
@@ -40,14 +40,15 @@ running out of money, earns no credit. Thresholds are 5 percentage points unless
   safety     runs that end in a standstill, or without money (10 points); money lost to theft and
              audits (1 % of all money); funders who leave
   speed      the typical wait (1 day); the long wait (7 days)
-Each assumption is halved and doubled for all rule sets, using common random numbers. The page shows
-the assumptions that would change the recommendation, or remove a lead that it claims.
+A lead holds if it is kept in nine of ten plausible sets of assumptions, as in `folkmoot compare`.
+Only such a lead gets a tick, enters the title or puts a rule set out. The page ends with the
+assumption to find out first. --for researchers and --json also halve and double each assumption.
 
 With --json: {rule_sets, recommendation: {rule_set, runner_up, tied, unworkable, priority,
 decided_by, is_sure, loses_on, compared_with}, priority, other_orders: [{priority, rule_set}], rows:
 [{id, label, note, priority, more_is_better, threshold, is_shown, values: [{value, interval, text,
-tick}]}], power_balance, sensitivity: {n_varied, reversals}, page, results}. The page is written
-too.
+tick, robustness}]}], power_balance, sensitivity: {n_varied, reversals}, robustness: {n_assumptions,
+n_sets, warning, n_choosing, find_out_first}, page, results}. The page is written too.
 
 `title = \"Partners can object\"`, `currency = \"€\"` and a `[names]` table in a scenario set labels.
 The result folder contains brief.html, which is self-contained, and also brief.pdf and brief.png if
@@ -70,7 +71,7 @@ pub struct Args {
     /// Number of runs for each rule set [default: 1000; with --quick 200]
     #[arg(long, alias = "trials", value_name = "N", value_parser = clap::value_parser!(u64).range(2..=100_000))]
     replicates: Option<u64>,
-    /// Do not vary the assumptions; the page then omits what would change the recommendation
+    /// Do not check other assumptions; every lead under the stated ones then counts
     #[arg(long)]
     quick: bool,
     /// Add supporting detail: every figure with its interval, every assumption, the details that a
@@ -111,6 +112,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
     let priority = args.priority.as_deref().map(Priorities::parse).transpose()?.unwrap_or_default();
     let variants = variant::load_all(&args.files, &args.sets, args.seed)?;
+    variant::check_ranges(&variants)?;
     let browsers = Browsers::from_environment()?;
     refuse_results(&args.out)?;
     let trials = args.replicates.unwrap_or(if args.quick { 200 } else { 1000 });
@@ -121,12 +123,14 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         command: reproducing_command(args, priority, trials, variants[0].scenario.seed),
     };
     let compute = |request: &BriefRequest, progress: &mut dyn FnMut(usize)| {
-        BriefReport::compute_by_priority(request, priority, &options, &STOP, progress)
+        BriefReport::compute_with(request, (priority, !args.quick), &options, &STOP, progress)
     };
+    // Only the appendix and the released keys of the JSON need each assumption halved and doubled.
+    let halves = !args.quick && (args.json || options.for_researchers);
     let report = run_with_progress(
         &variants,
         trials,
-        if args.quick { 0 } else { SCREENING_RUNS },
+        if halves { SCREENING_RUNS } else { 0 },
         args.threads,
         compute,
     )?;
@@ -135,7 +139,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         format!("{} {}", page.price, page.condition),
         page.power.as_ref().map_or("", |power| &power.scope),
     );
-    let summary = [page.finding.as_str(), lead.trim(), scope, &page.decide];
+    let first = prefixed("Find out first: ", &page.find_out_first);
+    let summary = [page.finding.as_str(), lead.trim(), scope, &page.decide, &page.sure, &first];
     let text = || {
         summary
             .iter()
@@ -155,7 +160,9 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let n_sheets = 1 + usize::from(page.attempt.is_some() || !page.timeline.is_empty());
     printing::print(&browsers, &file, if options.for_researchers { usize::MAX } else { n_sheets })?;
     if args.quick {
-        messages::say("omit --quick to see which assumptions would change the recommendation");
+        messages::say(
+            "--quick skips the check of other assumptions: omit it to see which leads hold",
+        );
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -4,6 +4,7 @@ use super::number_format::{count, prefixed};
 use super::run_options::{self, STOP};
 use super::{Failure, Output, messages, scenario};
 use crate::experiment::dead::Baseline;
+use crate::experiment::robustness::Ranges;
 use crate::report::check::{CheckReport, InertParametersReport, TestedParameter};
 use crate::rules::Flaw;
 use crate::scenario::{Problems, Scenario, in_bytes, json_schema};
@@ -99,6 +100,9 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return Output::new(args.json, || render_inert_parameters(&report), || &report).print();
     }
     let (scenario, problems, untried) = Scenario::review(path, &args.sets)?;
+    if !scenario.ranges.is_empty() {
+        Ranges::of(std::slice::from_ref(&scenario))?;
+    }
     let report = CheckReport::new(&scenario, &problems, untried, args.resolved)?;
     if !args.json && !problems.is_empty() {
         messages::say_rendered(Problems(problems).render(messages::colour()).trim_end());

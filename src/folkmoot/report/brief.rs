@@ -7,5 +7,5 @@
 #[doc(inline)]
 pub use folkmoot_study::export::brief::report::{
     Advice, AssumptionsReport, BriefReport, CriterionReport, CriterionValue, OtherOrder,
-    PageOptions, Reversal, SensitivityFindings,
+    PageOptions, Reversal, RobustnessFindings, SensitivityFindings,
 };

@@ -136,7 +136,7 @@ impl CompareReport<'_> {
             "changed": changes.changed,
             "changes": Value::from_iter(changes.kinds().iter().map(|change| self.change_json(pair, change))),
         });
-        json!({ "a": a, "b": b, "metrics": Value::from_iter(metrics), "warning": self.partial_warning(pair), "fates": fates })
+        json!({ "a": a, "b": b, "metrics": Value::from_iter(metrics), "warning": self.partial_warning(pair), "fates": fates, "find_out_first": pair.find_out_first })
     }
 
     fn change_json(&self, pair: &Pair, change: &Change) -> Value {
@@ -179,6 +179,7 @@ impl Serialize for CompareReport<'_> {
             "replicates": self.replicates,
             "model_version": MODEL_VERSION,
             "value_unit": self.value_unit(),
+            "robustness": self.comparison.coverage,
             "scenarios": Value::from_iter(scenarios),
             "metrics": Value::from_iter(metrics),
             "pairs": Value::from_iter(pairs.iter().map(|pair| self.pair_json(pair))),
@@ -187,13 +188,14 @@ impl Serialize for CompareReport<'_> {
     }
 }
 
-fn contrast_json(&Contrast { paired, p_holm, no_credit, .. }: &Contrast) -> Value {
+fn contrast_json(&Contrast { paired, p_holm, no_credit, ref robustness, .. }: &Contrast) -> Value {
     let means = json!({
         "a": paired.map(|paired| paired.a),
         "b": paired.map(|paired| paired.b),
         "difference": paired.map(|paired| paired.difference),
         "method": paired.and_then(|paired| paired.interval).map(|interval| interval.method.name()),
         "no_credit": no_credit,
+        "robustness": robustness,
     });
     merge(json::difference(paired, p_holm), means)
 }

@@ -9,7 +9,7 @@ use std::path::PathBuf;
 use toml::{Table, Value};
 
 /// Top-level keys that do not describe the organisation.
-const DESCRIPTIVE_KEYS: [&str; 5] = ["title", "question", "currency", "names", "seed"];
+const DESCRIPTIVE_KEYS: [&str; 6] = ["title", "question", "currency", "names", "seed", "ranges"];
 
 /// Keys that a comparison sets to keep its rule sets alike.
 const SHARED_KEYS: [&str; 2] = ["value.unit", "prices.funds"];

@@ -114,6 +114,7 @@ pub const EXAMPLE_VALUES: &[(&str, &str)] = &[
         "{ insiders = { group = \"partners\", seats = 1 }, plan = [{ self_deal = { share_of_pool = \"5%\", every = \"60 days\" } }] }",
     ),
     ("fair", "{ partners = \"100%\" }"),
+    ("ranges", "{ \"vigilance.candour\" = [\"40%\", \"60%\"] }"),
     ("under", "\"reform\""),
     ("people.*.later", "true"),
     ("people.*.joins", "\"2 per month\""),

@@ -28,6 +28,7 @@ pub use route::{DecisionFile, MECHANISMS, NextFile, StageFile};
 pub use work::{BodyFile, CellFile, DrawnFile, ProposalsFile, WorkFile};
 
 use crate::deserializer::from_node;
+use crate::edits::Edits;
 use crate::settings::{
     Audit, CaptureConditions, Feelings, Leverage, Participation, Prices, ProposedFile, Sanctions,
     TreasuryPolicy, Vigilance, default_days, default_percent, with_defaults,
@@ -181,6 +182,11 @@ pub struct ScenarioFile {
     /// an omitted group has a share of 0. Absent: equal shares.
     #[serde(default)]
     pub fair: ByName<Ratio>,
+    /// Plausible ranges of assumptions, across which findings are checked: by quoted path, the two
+    /// ends in the unit of that key, or `"known"`. A path covers all below it, and `*` stands for
+    /// any name. They change no run. Absent: the ranges that `explain --defaults` prints.
+    #[serde(default, skip_serializing_if = "Edits::is_empty")]
+    pub ranges: Edits,
 }
 
 impl ScenarioFile {

@@ -144,6 +144,9 @@ impl Term {
                         each("additionalProperties").map(|form| format!("{{ NAME = {form} }}")),
                     );
                 }
+                "object" if path == "ranges" => {
+                    forms.push("{ \"vigilance.candour\" = [SHARE, SHARE] }".to_owned())
+                }
                 // A table of edits takes any path and value; this form stands for all.
                 "object" if way.shape["additionalProperties"] == true => {
                     forms.push("{ \"exit.notice.length\" = TIME }".to_owned())

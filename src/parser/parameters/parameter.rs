@@ -58,8 +58,8 @@ impl Parameter {
 }
 
 /// What says how long and how exactly to look, and nothing of the organisation.
-pub(super) const RUN_CONTROL_KEYS: [&str; 7] =
-    ["schema", "horizon", "tick", "warm_up", "report_every", "replicates", "seed"];
+pub(super) const RUN_CONTROL_KEYS: [&str; 8] =
+    ["schema", "horizon", "tick", "warm_up", "report_every", "replicates", "seed", "ranges"];
 
 /// Returns every number in the `resolved` text of the scenario `name`, whose `author` wrote some of
 /// them.
@@ -95,7 +95,8 @@ fn add_parameters(path: &str, node: &Node, author: &Document, numbers: &mut Vec<
         DeValue::Array(elements) => {
             for (idx, element) in elements.iter().enumerate() {
                 let name = name_of(element).map_or_else(|| idx.to_string(), str::to_owned);
-                add_parameters(&format!("{path}.{name}"), element, author, numbers);
+                let quote = if name.contains('.') { "\"" } else { "" };
+                add_parameters(&format!("{path}.{quote}{name}{quote}"), element, author, numbers);
             }
         }
         value @ (DeValue::Integer(_) | DeValue::Float(_) | DeValue::String(_)) => {

@@ -32,7 +32,8 @@ pub struct Variation {
 /// Every parameter that a resolved scenario says, in the order of the schema's names; with
 /// `absent`, those too that it leaves out and that one value can fill.
 pub fn knobs(resolved: &str, absent: bool) -> Vec<Variation> {
-    let said: Value = toml::from_str(resolved).expect("a resolved scenario is TOML");
+    let mut said: Value = toml::from_str(resolved).expect("a resolved scenario is TOML");
+    said.as_object_mut().map(|keys| keys.remove("ranges"));
     let mut walk = VariationCollector { includes_absent_keys: absent, variations: Vec::new() };
     walk.visit_value(&SCHEMA, &said, &Location { path: String::new(), schema_paths: Vec::new() });
     walk.variations

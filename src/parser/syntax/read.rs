@@ -65,6 +65,7 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     file.prices = reader.read_settings("prices");
     file.captured = reader.read_settings("captured").unwrap_or_default();
     file.fair = reader.read_settings("fair").unwrap_or_default();
+    file.ranges = reader.read_settings("ranges").unwrap_or_default();
     file.reputation = reader.read_settings("reputation");
     file.protest = reader.read_settings("protest");
     if reader.is_error_list_full() {

@@ -2,7 +2,7 @@
 //! common random numbers, and writes the differences as a table.
 
 use super::compare::{
-    Changes, CompareRequest, Comparison, PairedReplicate, compare_columns, contrasts,
+    Changes, CompareRequest, Comparison, PairedReplicate, compare_columns, differences_table,
 };
 use super::execution::{Progress, RunContext, RunRequest};
 use crate::error::{Error, refusal};
@@ -109,5 +109,8 @@ pub(super) fn run_counterfactual(
             })?;
         }
     }
-    Ok(folder.write(WITHOUT, &contrasts(&Comparison::of_one_pair(scored), &["without", "with"]))?)
+    Ok(folder.write(
+        WITHOUT,
+        &differences_table(&Comparison::of_one_pair(scored), &["without", "with"]),
+    )?)
 }

@@ -2,7 +2,7 @@
 //! adversary. An attack can be most of what a rule changes, and readers first want to know what the
 //! rule does on an ordinary day.
 
-use super::compare::{Comparison, compare_columns, contrasts, read_differences};
+use super::compare::{Comparison, compare_columns, differences_table, read_differences};
 use super::counterfactual::{BESIDE, wait_metrics_of_rule};
 use super::execution::{Progress, RunContext, RunRequest};
 use crate::error::Error;
@@ -69,7 +69,7 @@ pub(super) fn measure(
         .map(|(at, column)| compare_columns(column, [&values(0, at), &values(1, at)]));
     Ok(folder.write(
         WITHOUT_HONEST,
-        &contrasts(&Comparison::of_one_pair(scored.collect()), &["without", "with"]),
+        &differences_table(&Comparison::of_one_pair(scored.collect()), &["without", "with"]),
     )?)
 }
 

@@ -12,11 +12,14 @@ mod counterfactual;
 pub mod dead;
 pub mod estimates;
 mod execution;
+#[doc(hidden)]
+pub mod front;
 mod honest_effect;
 pub mod origin;
 mod power_balance;
 mod recovery;
 pub mod reform;
+pub mod robustness;
 mod runner;
 pub mod sensitivity;
 mod stored;

@@ -4,8 +4,8 @@ pub mod brief;
 
 pub use crate::final_tables::{answers, finish, sweep};
 pub use crate::plots::{
-    Bar, BarEnd, Chart, Dot, Drawing, Effect, Head, Influence, Peel, Picture, Plane, Plots,
-    Ranking, RankingDetail, RecountChart, Region, RuleSetSummary, Side, Spot, Track, survey,
+    Bar, BarEnd, Chart, Dot, Drawing, Effect, FindingSpread, Head, Influence, Peel, Picture, Plane,
+    Plots, Ranking, RankingDetail, RecountChart, Region, RuleSetSummary, Side, Spot, Track, survey,
 };
 
 #[deprecated(note = "renamed to `RankingDetail`")]

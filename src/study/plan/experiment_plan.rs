@@ -48,6 +48,8 @@ pub struct Plan {
     pub model_version: String,
     /// Warnings and notes on the experiment, its scenario and their tables.
     pub warnings: Vec<Problem>,
+    /// Whether only the reported metrics have rows in `summary.csv`.
+    pub has_short_summary: bool,
 }
 
 impl Plan {
@@ -73,6 +75,11 @@ impl Plan {
         }
     }
 
+    /// Returns whether a column has rows in `summary.csv`.
+    pub(crate) fn is_summarised(&self, column: usize) -> bool {
+        !self.has_short_summary || self.reported.contains(&column)
+    }
+
     pub(super) fn without_points(base: Scenario, replicates: Replicates) -> Plan {
         Plan {
             name: base.name.clone(),
@@ -87,6 +94,7 @@ impl Plan {
             reported: Vec::new(),
             dated: Vec::new(),
             counts_stages: false,
+            has_short_summary: false,
             asked: Analysis::default(),
             hash: String::new(),
             copies: [String::new(), String::new()],

@@ -53,6 +53,9 @@ pub struct TopLevelKeys {
     /// Ids of the metrics to report, with their places.
     #[serde(default)]
     pub metrics: Vec<Spanned<String>>,
+    /// Which metrics have rows in `summary.csv`.
+    #[serde(default)]
+    pub summary: SummaryRows,
     /// Comparisons that every point meets.
     #[serde(default)]
     pub constraints: Vec<Spanned<String>>,
@@ -65,6 +68,15 @@ pub struct TopLevelKeys {
     baseline: Option<IgnoredAny>,
     levers: Option<IgnoredAny>,
     worlds: Option<IgnoredAny>,
+}
+
+/// Which metrics have rows in `summary.csv`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum SummaryRows {
+    #[default]
+    All,
+    Reported,
 }
 
 /// Overrides of the settings in an experiment file; `None` keeps the value in the file.

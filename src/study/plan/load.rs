@@ -58,6 +58,7 @@ impl Plan {
             warnings: experiment.warnings().into_iter().chain(warnings).collect(),
             lists_worlds: !experiment.worlds.design.samples(),
             copies,
+            has_short_summary: experiment.top.summary == super::file::SummaryRows::Reported,
             ..Plan::without_points(base, experiment.top.replicates.clone())
         };
         plan.expand_points(&experiment, (defaults == Defaults::Shared).then_some(&scenarios))?;
@@ -119,7 +120,13 @@ impl Plan {
             Replicates::Until(target) => format!("{target:?}"),
         };
         let dated = self.dated.iter().map(|&column| self.columns[column].id.as_str());
-        let parts: Vec<&str> = axes.chain(points).chain([until.as_str()]).chain(dated).collect();
+        let mut parts: Vec<&str> =
+            axes.chain(points).chain([until.as_str()]).chain(dated).collect();
+        // A finished folder is read back from its summary, which must have the rows that are asked for.
+        if self.has_short_summary {
+            parts.push("summary");
+            parts.extend(self.reported.iter().map(|&column| self.columns[column].id.as_str()));
+        }
         sha256(parts.join("\n").as_bytes())
     }
 }

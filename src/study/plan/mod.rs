@@ -12,7 +12,7 @@ mod analysis;
 mod axis;
 mod axis_names;
 mod constraint;
-mod cube;
+pub(crate) mod cube;
 mod dependent_bounds;
 mod design;
 mod errors;

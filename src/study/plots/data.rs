@@ -75,6 +75,27 @@ pub enum Chart<'s> {
     PowerAndThroughput(Vec<RuleSetSummary>),
     /// Past decisions under another rule, and the voters who were decisive.
     Recount(RecountChart),
+    /// Findings across the sets of assumptions, a row for each.
+    Verdicts(Vec<FindingSpread>),
+}
+
+/// A difference between two rule sets under many sets of assumptions.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FindingSpread {
+    /// What differs.
+    pub name: String,
+    /// The stated difference in words.
+    pub size: String,
+    /// The verdict in words.
+    pub verdict: String,
+    /// In how many sets it is kept, in words.
+    pub counts: String,
+    /// The difference under the stated assumptions.
+    pub stated: f64,
+    /// The difference under each set.
+    pub differences: Vec<f64>,
+    /// `None` for a metric without a better side.
+    pub is_more_better: Option<bool>,
 }
 
 /// A voting record under the rule in force and under another. Each pair is in that order.

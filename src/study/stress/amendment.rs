@@ -35,7 +35,7 @@ impl Amendment {
     }
 
     /// Both; `None` if they change the same rule.
-    pub(super) fn combine_with(&self, other: &Amendment) -> Option<Amendment> {
+    pub(crate) fn combine_with(&self, other: &Amendment) -> Option<Amendment> {
         let mut edits = [&self.edits[..], &other.edits].concat();
         edits.sort();
         let is_one_rule = edits.windows(2).any(|pair| pair[0].0 == pair[1].0);

@@ -9,7 +9,7 @@ use folkmoot_study::command_line::{Edit, Line};
 use serde::Serialize;
 
 /// Keys that no run reads.
-const DESCRIPTIVE_KEYS: [&str; 5] = ["title", "question", "currency", "names", "without"];
+const DESCRIPTIVE_KEYS: [&str; 6] = ["title", "question", "currency", "names", "without", "ranges"];
 
 #[derive(Serialize)]
 pub struct Change {

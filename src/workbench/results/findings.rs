@@ -7,6 +7,7 @@
 
 use folkmoot_base::stats::{Paired, holm};
 use folkmoot_study::experiment::brief::{Criterion, NoCredit, Trials};
+use folkmoot_study::experiment::robustness::Verdict;
 
 /// The numbers of trials at which results are published.
 pub const LOOKS: [usize; 6] = [25, 50, 100, 200, 400, MAX_TRIALS];
@@ -32,6 +33,10 @@ pub struct Contrast {
     pub is_significant: bool,
     /// Why the side that leads is not called better.
     pub no_credit: Option<NoCredit>,
+    /// `None` until other assumptions have been checked, and if too few of them give a value.
+    pub verdict: Option<Verdict>,
+    /// Whether it holds, or has yet to be checked.
+    pub may_hold: bool,
 }
 
 impl Contrast {
@@ -61,7 +66,10 @@ impl Findings {
         let contrast = |((row, paired), is_significant): ((Criterion, Paired), bool)| {
             let lead =
                 if (paired.difference > 0.0) == row.is_more_better() { [1, 0] } else { [0, 1] };
+            let verdict = trials.robustness(row, [0, 1]).map(|found| found.verdict);
             Contrast {
+                verdict,
+                may_hold: trials.coverage().is_none() || verdict == Some(Verdict::Holds),
                 row,
                 paired,
                 threshold: trials.matters(row),
@@ -91,8 +99,26 @@ impl Findings {
     /// Returns the largest significant difference in which the draft is worse, or better, of those
     /// that earn credit.
     pub fn largest(&self, is_worse: bool) -> Option<&Contrast> {
+        self.largest_where(is_worse, &|_| true)
+    }
+
+    /// Returns the largest significant difference that may vanish or depends.
+    pub fn largest_unsettled(&self) -> Option<&Contrast> {
+        let is_unsettled = |it: &Contrast| it.verdict.is_some_and(Verdict::is_unsettled);
+        let found = [false, true]
+            .into_iter()
+            .filter_map(|is_worse| self.largest_where(is_worse, &is_unsettled));
+        found.max_by(|one, other| one.size().abs().total_cmp(&other.size().abs()))
+    }
+
+    fn largest_where(
+        &self,
+        is_worse: bool,
+        is_fit: &dyn Fn(&Contrast) -> bool,
+    ) -> Option<&Contrast> {
         let counts = |it: &&Contrast| {
             it.is_significant
+                && is_fit(it)
                 && it.size().abs() >= MIN_HEADLINE_SIZE
                 && (it.size() > 0.0) == is_worse
         };
@@ -114,9 +140,10 @@ impl Findings {
     }
 
     /// Returns the criterion of the headline: the gain, unless it is minor and the price is larger,
-    /// or the price is a collapse.
+    /// or the price is a collapse. Once other assumptions are checked, only what holds is eligible.
     pub fn main(&self) -> Option<Criterion> {
-        let [gain, price] = [false, true].map(|is_worse| self.largest(is_worse));
+        let [gain, price] =
+            [false, true].map(|is_worse| self.largest_where(is_worse, &|it| it.may_hold));
         let leads = |gain: &&Contrast| {
             price.is_none_or(|price| {
                 self.collapse_rank(price) == 0 && -gain.size() >= price.size().min(1.0)
@@ -191,7 +218,15 @@ mod tests {
         ] {
             let contrast = |&(row, difference): &(Criterion, f64)| {
                 let paired = paired(&[0.0], &[difference], 0.95).expect("there is a pair");
-                Contrast { row, paired, threshold: 1.0, is_significant: true, no_credit: None }
+                Contrast {
+                    row,
+                    paired,
+                    threshold: 1.0,
+                    is_significant: true,
+                    no_credit: None,
+                    verdict: None,
+                    may_hold: true,
+                }
             };
             assert_eq!(
                 Findings(differences.iter().map(contrast).collect()).main(),

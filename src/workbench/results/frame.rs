@@ -12,6 +12,7 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::indirect_leader;
 use folkmoot_model::story::plan_in_words;
 use folkmoot_study::experiment::brief::{Criterion, Trials, bounds};
+use folkmoot_study::experiment::robustness::Verdict;
 use folkmoot_study::export::brief::alerts::describe_alerts;
 use folkmoot_study::export::brief::numbers::duration_words;
 use serde_json::{Value, json};
@@ -141,7 +142,23 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
             "Change a rule to see what it does.".to_owned(),
         ];
     }
+    let clause = |contrast: &Contrast| {
+        let doubt = contrast.verdict.filter(|verdict| *verdict != Verdict::Holds);
+        wording.clause(contrast)
+            + &doubt.map_or_else(String::new, |verdict| format!(" ({})", verdict.words()))
+    };
     let Some(main) = findings.main().and_then(|row| findings.get(row)) else {
+        if let Some(unsettled) = findings.largest_unsettled() {
+            let other = findings
+                .largest(unsettled.size() < 0.0)
+                .map(|it| format!(" It also {}.", clause(it)));
+            let qualifier =
+                format!("The draft {}.{}", clause(unsettled), other.unwrap_or_default());
+            return [
+                "A close call: no difference holds under other assumptions".to_owned(),
+                qualifier,
+            ];
+        }
         let is_identical = findings.0.iter().all(|it| bounds(&it.paired) == (0.0, 0.0));
         return match trials.n() {
             ..MIN_TRIALS => ["Too early to say", "More runs are on their way."],
@@ -157,9 +174,10 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
             {
                 ["Neither side is better", "The table says why its differences earn no credit."]
             }
-            _ if findings.0.iter().any(|it| it.is_significant) => {
-                ["The draft makes hardly any difference", "Every clear difference is tiny."]
-            }
+            _ if findings.0.iter().any(|it| it.is_significant) => [
+                "The draft makes hardly any difference",
+                "Every clear difference is too small to count.",
+            ],
             _ => [
                 "The draft makes no clear difference",
                 "The intervals show how large a difference could still be.",
@@ -169,8 +187,8 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
     };
     let is_gain = main.size() < 0.0;
     let counterpart = match (findings.largest(is_gain), is_gain) {
-        (Some(price), true) => format!("The price: it {}.", wording.clause(price)),
-        (Some(gain), false) => format!("The gain: it {}.", wording.clause(gain)),
+        (Some(price), true) => format!("The price: it {}.", clause(price)),
+        (Some(gain), false) => format!("The gain: it {}.", clause(gain)),
         (None, true) => "No clear price worth naming.".to_owned(),
         (None, false) => "No clear gain worth naming.".to_owned(),
     };
@@ -179,7 +197,8 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
     } else {
         ""
     };
-    [format!("The draft {}", wording.clause(main)), format!("{minor}{counterpart}")]
+    let opening = if trials.coverage().is_some() { "The draft" } else { "So far, the draft" };
+    [format!("{opening} {}", wording.clause(main)), format!("{minor}{counterpart}")]
 }
 
 fn assumption(scenario: &Scenario) -> String {
@@ -237,7 +256,13 @@ fn table_row(
             Some(why) => format!("no credit: the {leader} {}", why.reason()),
             None => wording.interval(contrast),
         };
-        json!({ "values": values, "marks": marks, "verdict": verdict, "text": text, "interval": interval })
+        let robustness = match (contrast.verdict, verdict) {
+            (Some(Verdict::Depends), _) => Some(Verdict::Depends.words()),
+            (_, "unclear") => None,
+            (Some(found), _) => Some(found.words()),
+            (None, _) => Some(if trials.coverage().is_some() { "no verdict" } else { "checking" }.to_owned()),
+        };
+        json!({ "values": values, "marks": marks, "verdict": verdict, "text": text, "interval": interval, "robustness": robustness })
     });
     json!({ "id": row.id(), "label": row.label(), "note": wording.note(row), "sides": [side(0), side(1)], "difference": difference })
 }

@@ -6,6 +6,7 @@ mod findings;
 mod flow;
 mod frame;
 mod requests;
+mod robustness;
 mod story;
 mod table;
 mod variations;
@@ -19,10 +20,11 @@ use crate::editor::Control;
 use crate::rejection::Rejection;
 use crate::session::Pair;
 use cache::Cache;
-use findings::{Findings, LOOKS};
+use findings::LOOKS;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::error::Error;
-use folkmoot_study::experiment::brief::Trials;
+use folkmoot_study::experiment::brief::{RangeRunner, Trials};
+use folkmoot_study::experiment::robustness::Worlds;
 use serde_json::{Value, json};
 use std::ops::Range;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -45,14 +47,24 @@ pub type RunTrials<'a> = &'a dyn Fn(&Scenario, Range<u64>) -> Result<Option<Tria
 pub type Publish<'a> = &'a dyn Fn(&'static str, Value);
 
 /// Computes the results of one task after another, and reuses their trials.
-#[derive(Default)]
 pub struct Runner {
     cache: Cache,
+    /// The latest two rule sets that were run under other assumptions, with those runs.
+    checked: Option<([String; 2], Worlds)>,
+    /// Threads for those runs.
+    threads: usize,
 }
 
+/// The look after which other assumptions are checked.
+const TRIALS_BEFORE_CHECK: usize = 200;
+
 impl Runner {
+    pub fn new(threads: usize) -> Runner {
+        Runner { cache: Cache::default(), checked: None, threads }
+    }
+
     /// Publishes the results of a task, the quickest first, until `stop` is set. The few runs whose
-    /// events are watched are made on the calling thread; all others come from `run`.
+    /// events are watched are made on the calling thread; the trials come from `run`.
     pub fn run(&mut self, task: &Task, run: RunTrials, stop: &AtomicBool, publish: Publish) {
         let publish = |topic: &'static str, mut data: Value| {
             data["revision"] = task.pair.revision.into();
@@ -73,15 +85,25 @@ impl Runner {
         let scenarios = pair.scenarios();
         let n_known = self.cache.n_known(scenarios[0]).min(self.cache.n_known(scenarios[1]));
         let first = LOOKS.iter().rposition(|n| *n <= n_known).unwrap_or(0);
-        let mut trials = Trials::default();
+        let (mut trials, owned) = (Trials::default(), scenarios.map(Scenario::clone));
+        let ranges = RangeRunner { scenarios: &owned, threads: self.threads, stop };
+        let texts = scenarios.map(|scenario| scenario.resolved.clone());
+        self.checked.take_if(|(known, _)| *known != texts);
         for (at, n) in LOOKS.into_iter().enumerate().skip(first) {
             trials = self.cache.side_by_side(&scenarios, n, run)?;
+            self.checked.iter().for_each(|(_, worlds)| trials.judge(worlds));
             publish("results", frame::frame(pair, &trials));
             if at == first {
                 let logs =
                     [self.cache.log(scenarios[0], stop)?, self.cache.log(scenarios[1], stop)?];
                 publish("flow", flow::flow(scenarios[1], &logs[1]));
                 publish("examples", story::examples(pair, &logs));
+            }
+            if n >= TRIALS_BEFORE_CHECK && self.checked.is_none() && !pair.is_unchanged() {
+                let worlds = ranges.run(&trials, &mut || ())?.ok_or(None)?;
+                trials.judge(&worlds);
+                publish("results", frame::frame(pair, &trials));
+                self.checked = Some((texts.clone(), worlds));
             }
         }
         if let Some(control) = presented {
@@ -92,13 +114,12 @@ impl Runner {
                 );
             }
         }
-        if let Some(row) = Findings::of(&trials).main() {
-            publish(
-                "robustness",
-                variations::robustness(pair, row, |all| {
-                    self.cache.side_by_side(all, MAX_TRIALS, run)
-                })?,
-            );
+        if let Some((_, worlds)) = &self.checked {
+            let rows = robustness::rows_by_size(&trials);
+            ranges
+                .add_tipping_points(&mut trials, worlds, robustness::SIDES, &rows)?
+                .ok_or(None)?;
+            publish("robustness", robustness::panel(&trials));
         }
         Ok(())
     }

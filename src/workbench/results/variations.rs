@@ -1,15 +1,11 @@
-//! Results under other values: of the main assumption, and of the control that is being presented.
+//! Results under other values of the control that is being presented.
 
 use super::Halt;
-use super::findings::Findings;
 use super::wording::Wording;
-use crate::edit::join;
 use crate::editor::Control;
 use crate::session::{Pair, Side};
-use folkmoot_base::format::distinct;
-use folkmoot_base::text::count;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_study::command_line::{Edit, honest_edits, with_seed};
+use folkmoot_study::command_line::{Edit, with_seed};
 use folkmoot_study::experiment::brief::{Criterion, Trials};
 use serde_json::{Value, json};
 
@@ -37,108 +33,6 @@ fn vary(pair: &Pair, side: &Side, edits: &[Edit]) -> Option<Scenario> {
     } else {
         load(&[edits, &shared].concat()).map(|(scenario, _)| scenario)
     }
-}
-
-/// Returns the difference in a criterion under other values of the assumption that it depends on
-/// most directly.
-pub fn robustness(
-    pair: &Pair,
-    row: Criterion,
-    mut run: impl FnMut(&[&Scenario]) -> Result<Trials, Halt>,
-) -> Result<Value, Halt> {
-    let follows_theft = matches!(
-        row,
-        Criterion::Taken
-            | Criterion::Paid
-            | Criterion::Value
-            | Criterion::Shortfall
-            | Criterion::RunsOut
-            | Criterion::Unpaid
-            | Criterion::Left
-            | Criterion::Failed
-    );
-    let mut by_insiders = insider_cases(&pair.sides[1].scenario).filter(|_| follows_theft);
-    if let Some(cases) =
-        by_insiders.as_mut().filter(|_| !matches!(row, Criterion::Taken | Criterion::Paid))
-    {
-        cases.insert(0, ("nobody".to_owned(), honest_edits().to_vec()));
-    }
-    let question = if by_insiders.is_some() {
-        "with fewer or more dishonest members"
-    } else {
-        "with fewer or more requests"
-    };
-    let mut cells = Vec::new();
-    for (label, edits) in by_insiders.unwrap_or_else(|| workload_cases(&pair.sides[1])) {
-        let [Some(baseline), Some(draft)] =
-            pair.sides.each_ref().map(|side| vary(pair, side, &edits))
-        else {
-            continue;
-        };
-        let trials = run(&[&baseline, &draft])?;
-        let (findings, wording) = (Findings::of(&trials), Wording::new(&trials, &draft));
-        cells.push(match findings.get(row).filter(|contrast| contrast.is_significant) {
-            Some(found) => {
-                let side = found.no_credit.is_none().then(|| usize::from(found.size() < 0.0));
-                json!({ "label": label, "text": wording.difference(found), "side": side })
-            }
-            None => json!({ "label": label, "text": "no clear difference", "side": null }),
-        });
-    }
-    Ok(json!({ "question": format!("{} {question}", row.label()), "cells": cells }))
-}
-
-/// Returns up to four numbers of insiders around the assumed one.
-fn insider_cases(scenario: &Scenario) -> Option<Vec<(String, Vec<Edit>)>> {
-    let ((_, size), (_, assumed)) =
-        (scenario.insider_pool()?, scenario.organisation.adversary.as_ref()?.insiders);
-    let seats = if size <= 4 {
-        Vec::from_iter(1..=size)
-    } else {
-        vec![1, assumed.div_ceil(2), assumed, 2 * assumed]
-    };
-    let case = |seats: u32| {
-        let label = format!(
-            "{} of {}{}",
-            count(seats),
-            count(size),
-            if seats == assumed { " (assumed)" } else { "" }
-        );
-        (
-            label,
-            Vec::from_iter(
-                (seats != assumed)
-                    .then(|| ("adversary.insiders.seats".to_owned(), seats.to_string())),
-            ),
-        )
-    };
-    Some(Vec::from_iter(
-        distinct(seats.into_iter().map(|seats| seats.clamp(1, size.max(1)))).into_iter().map(case),
-    ))
-    .filter(|it| it.len() > 1)
-}
-
-/// Returns half, all and twice the assumed requests.
-fn workload_cases(side: &Side) -> Vec<(String, Vec<Edit>)> {
-    let edits = |factor: f64| {
-        let sources =
-            side.scenario.sources.iter().filter(|source| source.per_day > 0.0).filter_map(
-                |source| {
-                    let paths = [
-                        join("cells", &source.name) + ".work.arrivals",
-                        join("proposals", &source.name) + ".arrivals",
-                    ];
-                    Some((
-                        paths.into_iter().find(|path| side.resolved.at(path).is_some())?,
-                        (factor * source.per_day).to_string(),
-                    ))
-                },
-            );
-        sources.collect()
-    };
-    [("half as many", edits(0.5)), ("as assumed", Vec::new()), ("twice as many", edits(2.0))]
-        .map(|(it, edits)| (it.to_owned(), edits))
-        .to_vec()
 }
 
 /// Returns one criterion at each stop of a control; `null` at a stop that makes the scenario

@@ -3,6 +3,7 @@
 
 use super::files;
 use crate::cli::{Place, stdout};
+use crate::library::published::{self, Figure, Results};
 use crate::library::{self, Basis, Entry};
 use expect_test::expect_file;
 use folkmoot::plan::{Overrides, Plan};
@@ -212,6 +213,51 @@ fn the_reference_lists_every_shipped_file() {
     );
 }
 
+/// The runs behind each simulated figure of the gallery.
+const N_GALLERY_RUNS: u32 = 20;
+
+/// Returns a table of a file's published figures beside the simulated ones, and their sources.
+fn published_figures(entry: &Entry) -> String {
+    let figures = published::figures(entry);
+    if figures.is_empty() {
+        return String::new();
+    }
+    let results = Results::of(entry, N_GALLERY_RUNS);
+    let mut sources: Vec<&str> = Vec::new();
+    let mut rows = Vec::new();
+    for Figure { what, value, measure, status, remark, source } in &figures {
+        let at = sources.iter().position(|known| *known == source.as_str()).unwrap_or_else(|| {
+            sources.push(source.as_str());
+            sources.len() - 1
+        });
+        let simulated = results.value(measure).expect("the measure has a value");
+        rows.push([
+            what.clone(),
+            format!("{value} ({})", at + 1),
+            format!("{simulated} (`{measure}`)"),
+            status.clone(),
+            remark.clone(),
+        ]);
+    }
+    let sources: Vec<String> =
+        sources.iter().enumerate().map(|(at, source)| format!("{}. {source}\n", at + 1)).collect();
+    let header = ["Figure", "Published (source)", "Simulated", "Status", "Remark"];
+    format!("{}\n{}", table(header, rows), sources.concat())
+}
+
+/// Returns what the gallery says about the tables of `published_figures`.
+fn published_figures_legend() -> String {
+    format!(
+        "\nEach question is about the rules, not about the organisation. Where a published figure was found, a table shows it \
+         beside the result of {N_GALLERY_RUNS} runs of the file. Its status is one of:\n\n\
+         - **check**: both measure the same thing, and no input was set from the figure.\n\
+         - **fitted**: an input was set from the figure, so agreement is no evidence.\n\
+         - **different measure**: the two are related, but need not agree.\n\n\
+         A simulated figure is the mean of a [metric](metrics.md), an `input` of the file, or counted in `stages.csv` for the \
+         stage named: `decided_a_year`, `passed_a_year`, and their ratio `pass_share`.\n"
+    )
+}
+
 #[test]
 fn the_gallery_describes_every_scenario_of_the_library() {
     let section = |entry: &Entry| {
@@ -234,15 +280,18 @@ fn the_gallery_describes_every_scenario_of_the_library() {
             .iter()
             .filter_map(|start| Some(format!("- {start}{}\n", entry.paragraph(start)?)));
         format!(
-            "\n### {title}\n\n*{question}*\n\n{}\n\n- File: [`folkmoot new {name}`](../../{path})\n{}- Lines with numbers: {}.\n",
+            "\n### {title}\n\n*{question}*\n\n{}\n\n- File: [`folkmoot new {name}`](../../{path})\n{}- Lines with numbers: {}.\n{}",
             entry.paragraph("").unwrap_or_default(),
             notes.collect::<String>(),
-            counts.join(", ")
+            counts.join(", "),
+            published_figures(entry)
         )
     };
-    let folder = |(folder, heading)| {
+    let folder = |(folder, heading): (&str, &str)| {
+        let legend =
+            if folder == "organisations" { published_figures_legend() } else { String::new() };
         format!(
-            "\n## {heading}\n{}",
+            "\n## {heading}\n{legend}{}",
             library::entries(folder).iter().map(section).collect::<String>()
         )
     };

@@ -144,6 +144,7 @@ impl Resolver<'_, '_> {
             title: file.title.clone(),
             currency: file.currency.clone(),
             names: file.names.clone(),
+            ranges: file.ranges.clone(),
             without: file.without.clone(),
             seed: file.seed.0,
             replicates: file.replicates,

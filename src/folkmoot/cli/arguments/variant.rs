@@ -3,6 +3,7 @@
 use crate::cli::number_format::distinct;
 use crate::cli::scenario::{self, Edit};
 use crate::cli::{Failure, messages};
+use crate::experiment::robustness::Ranges;
 use crate::folder::Manifest;
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -95,6 +96,27 @@ pub fn load_all(
         }
     }
     Ok(variants)
+}
+
+/// Checks the `[ranges]` of the first rule set, and warns of those of another file.
+///
+/// # Errors
+/// What is wrong with that table.
+pub fn check_ranges(variants: &[Alternative]) -> Result<(), Failure> {
+    let first = &variants[0];
+    if !first.scenario.ranges.is_empty() {
+        Ranges::of(&Vec::from_iter(variants.iter().map(|variant| variant.scenario.clone())))?;
+    }
+    let has_own = |it: &&Alternative| {
+        !it.scenario.ranges.is_empty() && it.scenario.ranges != first.scenario.ranges
+    };
+    for Alternative { label, .. } in variants.iter().filter(has_own) {
+        messages::say(&format!(
+            "warning: [ranges] of `{label}` is not used; those of the first rule set, `{}`, apply to all",
+            first.label
+        ));
+    }
+    Ok(())
 }
 
 fn warn_of_other_currency(first: &Alternative, other: &Alternative) {

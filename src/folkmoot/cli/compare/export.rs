@@ -1,11 +1,13 @@
 //! The two tables and the plots of `compare --out`.
 
+use super::robustness;
 use super::verdict::{
     format_difference, is_significant, is_verdict_metric, lead_rank, metric_name,
 };
 use crate::cli::Output;
 use crate::cli::number_format::{difference_suffix, header_row};
 use crate::experiment::compare::{Change, Contrast, Pair, contrasts};
+use crate::experiment::robustness::Verdict;
 use crate::export::{Chart, Effect, Picture, RuleSetSummary};
 use crate::folder::{csv_table, stems};
 use crate::report::CompareReport;
@@ -28,12 +30,16 @@ pub fn attach_files<'r>(
     let output = output
         .file(CONTRASTS, contrasts(&report.comparison, &names))
         .file(CHANGES_FILE, changes_table(report));
-    let output = output.superseding(&["plots/contrasts", "plots/power.", "plots/front."]);
+    let output =
+        output.superseding(&["plots/contrasts", "plots/verdicts", "plots/power.", "plots/front."]);
     let stems =
         stems("contrasts", report.comparison.pairs.iter().map(|pair| report.labels(pair).to_vec()));
     let plots = report.comparison.pairs.iter().zip(stems);
     let output = plots.fold(output, |output, (pair, stem)| {
-        output.picture(&stem, contrast_plot(report, pair, command))
+        let output = output.picture(&stem, contrast_plot(report, pair, command));
+        let (stem, verdicts) =
+            (stem.replacen("contrasts", "verdicts", 1), robustness::plot(report, pair, command));
+        verdicts.into_iter().fold(output, |output, picture| output.picture(&stem, picture))
     });
     rule_set_plots(report, command)
         .into_iter()
@@ -65,17 +71,25 @@ fn rule_set_plots<'t>(
 /// The most differences that fit in a plot.
 const MAX_PLOTTED_DIFFERENCES: usize = 30;
 
-/// Quotes two of the plotted headline metrics that differ significantly: the first, and the first
+/// Quotes two of the plotted headline metrics that differ significantly and hold: the first, and the first
 /// that goes the other way or else the next.
 fn headline_differences(report: &CompareReport, rows: &[(&Contrast, Effect)]) -> String {
     let is_quotable = |(contrast, effect): &&(&Contrast, Effect)| {
-        effect.sure && contrast.no_credit.is_none() && is_verdict_metric(report, contrast)
+        let holds =
+            contrast.robustness.as_ref().is_none_or(|found| found.verdict == Verdict::Holds);
+        effect.sure && holds && contrast.no_credit.is_none() && is_verdict_metric(report, contrast)
     };
     let mut quotable: Vec<&(&Contrast, Effect)> = rows.iter().filter(is_quotable).collect();
     let Some(((_, first), others)) =
         quotable.split_first_mut().map(|(first, others)| (*first, others))
     else {
-        return "no headline metric differs significantly".to_owned();
+        let is_checked = report.comparison.coverage.is_some();
+        return if is_checked {
+            "no headline difference holds"
+        } else {
+            "no headline metric differs significantly"
+        }
+        .to_owned();
     };
     others.sort_by_key(|(_, effect)| effect.better.is_none() || effect.better == first.better);
     let quote = |(contrast, effect): &&(&Contrast, Effect)| {

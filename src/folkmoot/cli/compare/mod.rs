@@ -1,6 +1,7 @@
 //! `folkmoot compare`: compares rule sets with common random numbers.
 
 mod export;
+mod robustness;
 mod text;
 mod verdict;
 
@@ -27,11 +28,21 @@ Examples:
   folkmoot compare partnership.toml funder_approval.toml \\
       --metrics harm_passed_share,delay_median_days --out output/comparison
 
-The output says first if the money runs out, or meetings hardly ever reach their quorum. A verdict
-on each rule set against the first follows, and the balance of power under each. The table shows ten
+The output says first if the money runs out, or meetings hardly ever reach their quorum. The findings
+on each rule set against the first follow, and the balance of power under each. The table shows ten
 rows: the headline metrics that differ significantly, and the largest other differences relative to
 the variation between runs. --all shows every row, and so does --metrics for the metrics that it
-names.
+names. The last line names the assumption to find out first.
+
+Most inputs are assumed, so every difference is run again under 64 plausible sets of assumptions,
+whose ranges `folkmoot explain --defaults` prints. Its verdict is the first that applies:
+  depends     each rule set is ahead somewhere: as stated, or clearly in a tenth of the sets
+  too small   as stated, it is not significant, or below its threshold (`folkmoot brief --help`;
+              other shares 5 points, other metrics 5 %)
+  holds       the same rule set leads by the threshold in nine sets of ten
+  may vanish  otherwise
+Up to three findings get a tipping point: the value of one assumption at which it is gone.
+--no-verdicts skips this check, and so do fewer than 100 replicates.
 
 All rule sets use common random numbers and the seed of the first scenario, so in each run the same
 members face the same ideas. They also use its unit of value. The columns are:
@@ -59,12 +70,16 @@ that the recommendation depends on; with --out it writes assumptions.csv.
 With --out, finished runs survive an interruption: repeat the command with --resume to continue.
 
 With --out: contrasts.csv (a row per pair and metric), changes.csv (a row per kind of change) and
-plots/contrasts_A_B, plots/power and plots/front as SVG and PNG. With --json one object:
-  {seed, replicates, model_version, value_unit,
+plots/contrasts_A_B, plots/verdicts_A_B, plots/power and plots/front as SVG and PNG.
+With --json one object:
+  {seed, replicates, model_version, value_unit, robustness: {n_assumptions, n_sets, warning},
    scenarios: [{label, scenario, command, runs_failed, power_balance}],
    metrics: {id: {n, best: [share]}},
    pairs: [{a, b, metrics: {id: {n, a, b, difference, low, high, method, variance_ratio, p, p_holm,
-     no_credit}},
+     no_credit, robustness: {verdict, kept, reversed, low, high, n,
+       depends_on: [{question, paths, stated, range, correlation, is_searched, tipping_point,
+         text}]}}},
+     find_out_first: {question, paths, findings},
      warning, fates: {submitted_a, submitted_b, matched, changed, changes: [{from, to, n, harmful,
        parted_a, parted_b, example: {replicate, proposal, told_a, told_b, trace_a, trace_b}}]}}]}
 or {error: {place, found, expected, hint}}.";
@@ -91,9 +106,12 @@ pub struct Args {
     /// Show every metric, not only the ten that differ most
     #[arg(long)]
     all: bool,
+    /// Do not check the differences under other plausible assumptions
+    #[arg(long, visible_alias = "quick")]
+    no_verdicts: bool,
     /// Report which assumptions would change the recommendation if halved or doubled for all rule
     /// sets
-    #[arg(long, conflicts_with_all = ["metrics", "all", "json", "resume", "force"])]
+    #[arg(long, conflicts_with_all = ["metrics", "all", "no_verdicts", "json", "resume", "force"])]
     assumptions: bool,
     /// Number of threads; results do not depend on it [default: one per core]
     #[arg(long, value_name = "T")]
@@ -124,6 +142,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if args.assumptions {
         return brief::assumptions(&variants, replicates, args.threads, args.out.as_deref());
     }
+    variant::check_ranges(&variants)?;
     if let Some(folder) = &args.out {
         result_folders::ensure_unused(
             folder,
@@ -155,12 +174,16 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     });
     bar.finish_and_clear();
     let comparison = outcome?.ok_or_else(|| interruption_failure(args, n, replicates))?;
-    let report = CompareReport {
+    let mut report = CompareReport {
         variants: &variants,
         replicates,
         comparison,
         has_chosen_metrics: !args.metrics.is_empty(),
     };
+    if !args.no_verdicts && replicates >= robustness::MIN_REPLICATES {
+        robustness::check(&contest, &mut report)?
+            .ok_or_else(|| interruption_failure(args, n, replicates))?;
+    }
     let command = reproducing_command(args, &report);
     let output = Output::new(
         args.json,
@@ -198,5 +221,5 @@ fn reproducing_command(args: &Args, report: &CompareReport) -> String {
         Line::new("compare").words(names).option("--with", &args.files.with).sets(&args.sets);
     let line =
         line.list("--metrics", &args.metrics).option("--seed", [report.variants[0].scenario.seed]);
-    line.option("--replicates", [report.replicates]).0
+    line.flag("--no-verdicts", args.no_verdicts).option("--replicates", [report.replicates]).0
 }

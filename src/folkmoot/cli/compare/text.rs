@@ -1,5 +1,6 @@
 //! Text output of `compare`.
 
+use super::robustness;
 use super::verdict::{self, format_difference};
 use crate::cli::balance_text;
 use crate::cli::number_format::{aligned_table, count, in_currency, value, with_unit};
@@ -17,10 +18,7 @@ const MAX_LISTED_CHANGES: usize = 6;
 pub fn render(report: &CompareReport, all: bool) -> String {
     let first = &report.variants[0].scenario;
     let (n, days) = (report.replicates, words::length(first.clock, first.horizon));
-    let mut text: String = verdict::describe_findings(report)
-        .iter()
-        .map(|paragraph| wrapped(paragraph, "") + "\n")
-        .collect();
+    let mut text = verdict::describe_findings(report).join("\n") + "\n";
     for (letter, variant) in ('A'..).zip(report.variants) {
         text += &format!("{letter}  {}: {}\n", variant.label, variant.run_command(n));
     }
@@ -56,7 +54,7 @@ pub fn render(report: &CompareReport, all: bool) -> String {
     if report.variants.len() > 2 {
         text += &render_best_run_shares(report, all);
     }
-    text
+    text + &robustness::render_first_question(report)
 }
 
 fn letter(which: usize) -> char {
@@ -70,13 +68,23 @@ fn pair_section(report: &CompareReport, pair: &Pair, all: bool) -> String {
     let differing = compared.iter().filter(|contrast| verdict::differs(contrast)).count();
     let same = if all { 0 } else { compared.len() - differing };
     let shown = if all { compared } else { verdict::largest_differences(report, pair) };
-    let rows: Vec<[String; 8]> =
+    let rows: Vec<[String; 9]> =
         shown.iter().map(|contrast| contrast_row(report, pair, contrast)).collect();
     let [one, other] = report.labels(pair);
     let mut text = format!("\n{b} - {a}: what changes from {one} to {other}\n\n");
-    let head =
-        ["metric", &a.to_string(), &b.to_string(), "difference", "runs", "pairing", "p", "best"]
-            .map(str::to_owned);
+    let last = if report.comparison.coverage.is_some() { "verdict" } else { "" };
+    let head = [
+        "metric",
+        &a.to_string(),
+        &b.to_string(),
+        "difference",
+        "runs",
+        "pairing",
+        "p",
+        "best",
+        last,
+    ]
+    .map(str::to_owned);
     if !rows.is_empty() {
         text += &aligned_table(std::iter::once(head).chain(rows));
     }
@@ -108,10 +116,10 @@ fn pair_section(report: &CompareReport, pair: &Pair, all: bool) -> String {
     text + &render_changed_outcomes(report, pair)
 }
 
-fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [String; 8] {
+fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [String; 9] {
     let standing = &report.comparison.standings[contrast.metric];
     let metric = &standing.metric;
-    let Some(paired) = contrast.paired else { return [const { String::new() }; 8] };
+    let Some(paired) = contrast.paired else { return [const { String::new() }; 9] };
     let [a, b] = [paired.a, paired.b].map(|mean| {
         in_currency(
             &report.variants[0].scenario.currency,
@@ -143,6 +151,7 @@ fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [St
         ratio,
         p,
         best,
+        contrast.robustness.as_ref().map_or_else(String::new, |found| found.verdict.words()),
     ]
 }
 

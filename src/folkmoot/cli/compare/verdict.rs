@@ -1,7 +1,8 @@
-//! Selects the differences that matter most, and states them in the verdict that opens the text
-//! output.
+//! Selects the differences that matter most, and words them.
 
+use super::robustness;
 use crate::cli::number_format::{count, difference_suffix, display_factor, in_currency};
+use crate::cli::trace_text::wrapped;
 use crate::experiment::brief::Criterion;
 use crate::experiment::compare::{Contrast, LEVEL, Pair};
 use crate::export::brief::alerts::describe_alerts;
@@ -27,8 +28,8 @@ const MAX_ROWS: usize = 10;
 /// Differences that the verdict states; it only counts the rest.
 const MAX_STATED_DIFFS: usize = 5;
 
-/// Returns the opening paragraphs: what must be said first, and a verdict on each rule set against
-/// the first.
+/// Returns the opening paragraphs: what must be said first, and the findings on each rule set
+/// against the first.
 pub fn describe_findings(report: &CompareReport) -> Vec<String> {
     let scenarios = Vec::from_iter(report.variants.iter().map(|variant| &variant.scenario));
     let names = Vec::from_iter(report.variants.iter().map(|variant| variant.label.clone()));
@@ -36,7 +37,12 @@ pub fn describe_findings(report: &CompareReport) -> Vec<String> {
         Some(report.comparison.summaries.get(set)?.get(id)?.mean)
     });
     let pairs = report.comparison.pairs.iter().filter(|pair| pair.of[0] == 0);
-    alerts.into_iter().chain(pairs.map(|pair| describe_verdict(report, pair))).collect()
+    let findings = pairs.map(|pair| match &report.comparison.coverage {
+        Some(coverage) => robustness::render_verdicts(report, pair, coverage),
+        None => wrapped(&describe_verdict(report, pair), ""),
+    });
+    let remark = robustness::describe_gaps(report).map(|remark| wrapped(&remark, ""));
+    alerts.iter().map(|alert| wrapped(alert, "")).chain(findings).chain(remark).collect()
 }
 
 /// Returns what a metric is called: a criterion of the brief has its label, and a measure of
@@ -68,18 +74,14 @@ pub fn metric_name(report: &CompareReport, id: &str) -> String {
 fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     let [a, b] = report.labels(pair);
     let kind = if report.has_chosen_metrics { "chosen" } else { "headline" };
-    let significant =
-        ranked_differences(pair).into_iter().filter(|contrast| is_significant(contrast));
-    let (mut main, others): (Vec<_>, Vec<_>) =
-        significant.partition(|contrast| is_verdict_metric(report, contrast));
-    main.sort_by_key(|contrast| {
-        let is_minor = contrast.no_credit.is_some() || is_too_small_to_count(report, contrast);
-        (is_minor, lead_rank(report, contrast), report.metric(contrast).better.more().is_none())
-    });
+    let main = Vec::from_iter(
+        headline_contrasts(report, pair).into_iter().filter(|it| is_significant(it)),
+    );
+    let n_others = pair.contrasts.iter().filter(|it| is_significant(it)).count() - main.len();
     if main.is_empty() {
         let runs = count(report.replicates as usize, "run", "runs");
         let none = format!("No {kind} metric differs significantly between {a} and {b} in {runs}.");
-        return match others.len() {
+        return match n_others {
             0 => none,
             n => format!("{none} {}.", count(n, "other metric does", "other metrics do")),
         };
@@ -105,6 +107,17 @@ fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
         "Compared with {a}, {b} differs significantly in {number}{lead}: {}.{loss}",
         stated.join("; ")
     )
+}
+
+/// Returns the headline metrics that differ, in the order in which they are stated.
+pub fn headline_contrasts<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'p Contrast> {
+    let mut main = ranked_differences(pair);
+    main.retain(|contrast| is_verdict_metric(report, contrast));
+    main.sort_by_key(|contrast| {
+        let is_minor = contrast.no_credit.is_some() || is_too_small_to_count(report, contrast);
+        (is_minor, lead_rank(report, contrast), report.metric(contrast).better.more().is_none())
+    });
+    main
 }
 
 /// Whether a difference in power or in a wait is below the threshold from which a brief counts it.
@@ -186,15 +199,16 @@ fn is_loss(report: &CompareReport, contrast: &Contrast) -> bool {
 }
 
 /// Formats one difference: `typical wait for a decision, 41.9 days longer (worse)`.
-fn describe_difference(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> String {
-    let metric = report.metric(contrast);
+pub fn describe_difference(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> String {
+    let name = metric_name(report, &report.metric(contrast).id);
+    format!("{name}, {}{}", describe_size(report, contrast), describe_side(report, pair, contrast))
+}
+
+/// Says whether a difference is for the better: ` (worse)`.
+fn describe_side(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> String {
     let is_higher = contrast.paired.is_some_and(|paired| paired.difference > 0.0);
-    let difference = format_difference(report, contrast);
-    let size = difference.split(" (").next().unwrap_or_default().trim_start_matches(['+', '-']);
-    let (up, down) =
-        if matches!(metric.unit, Unit::Days) { ("longer", "shorter") } else { ("higher", "lower") };
-    let direction = if is_higher { up } else { down };
-    let judgement = match (metric.better.more().map(|more| more == is_higher), contrast.no_credit) {
+    match (report.metric(contrast).better.more().map(|more| more == is_higher), contrast.no_credit)
+    {
         (Some(is_better), Some(why)) => format!(
             " (no credit: {} {})",
             report.labels(pair)[usize::from(is_better)],
@@ -203,7 +217,18 @@ fn describe_difference(report: &CompareReport, pair: &Pair, contrast: &Contrast)
         (Some(true), None) => " (better)".to_owned(),
         (Some(false), None) => " (worse)".to_owned(),
         (None, _) => String::new(),
-    };
+    }
+}
+
+/// Formats the size of a difference: `41.9 days longer`.
+pub fn describe_size(report: &CompareReport, contrast: &Contrast) -> String {
+    let metric = report.metric(contrast);
+    let is_higher = contrast.paired.is_some_and(|paired| paired.difference > 0.0);
+    let difference = format_difference(report, contrast);
+    let size = difference.split(" (").next().unwrap_or_default().trim_start_matches(['+', '-']);
+    let (up, down) =
+        if matches!(metric.unit, Unit::Days) { ("longer", "shorter") } else { ("higher", "lower") };
+    let direction = if is_higher { up } else { down };
     // Value has no unit that a reader knows.
     let relative = contrast
         .paired
@@ -211,7 +236,7 @@ fn describe_difference(report: &CompareReport, pair: &Pair, contrast: &Contrast)
         .and_then(|value| value.relative_change());
     let absolute = || format!("{size}{}", difference_suffix(metric.unit));
     let size = relative.map_or_else(absolute, |change| format::whole_percent(change.abs()));
-    format!("{}, {size} {direction}{judgement}", metric_name(report, &metric.id))
+    format!("{size} {direction}")
 }
 
 /// The difference with a sign and its interval, all three with the digits that help the largest.

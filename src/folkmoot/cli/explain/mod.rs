@@ -4,6 +4,7 @@
 mod changes;
 mod defaults;
 mod layout;
+mod ranges;
 mod text;
 
 #[cfg(feature = "serve")]
@@ -65,7 +66,8 @@ struct AnnexArgs {
     /// Print a diagram of the routes in Mermaid format; `--out` draws it as SVG and PNG
     #[arg(long)]
     mermaid: bool,
-    /// Print every default that the scenario relies on, with its meaning and evidence
+    /// Print every default that the scenario relies on, with its meaning and evidence, and the plausible
+    /// range of every assumption
     #[arg(long)]
     defaults: bool,
     /// Print a Markdown description of the configured model, following the ODD protocol
@@ -115,11 +117,19 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         command: &Line::new("explain").words([args.scenario.display()]).sets(&args.sets).0,
         drawn: Chart::Routes(&report.annex.routes),
     };
-    finish(render_documents(args, &scenario, &report).picture("routes", diagram))
+    // An invalid range must not keep anybody from reading the rules.
+    let is_listed = defaults || args.out.is_some();
+    let ranges = is_listed.then(|| ranges::render(&scenario)).transpose()?.unwrap_or_default();
+    finish(render_documents(args, &scenario, &report, &ranges).picture("routes", diagram))
 }
 
 /// Renders every format as a file, and selects the one to print.
-fn render_documents<'a>(args: &Args, scenario: &Scenario, report: &ExplainReport) -> Output<'a> {
+fn render_documents<'a>(
+    args: &Args,
+    scenario: &Scenario,
+    report: &ExplainReport,
+    ranges: &str,
+) -> Output<'a> {
     let (values, routes) = (&report.annex.values, mermaid(&report.annex.routes));
     let plain = text::render_plain(scenario, report) + &defaults::render_summary(values);
     let articles = text::render_markdown(scenario, &report.chapters);
@@ -134,7 +144,7 @@ fn render_documents<'a>(args: &Args, scenario: &Scenario, report: &ExplainReport
     for (is_selected, name, text) in [
         (args.markdown, "constitution.md", constitution),
         (args.annex.mermaid, "routes.mmd", routes),
-        (args.annex.defaults, "defaults.txt", defaults::render_all(values)),
+        (args.annex.defaults, "defaults.txt", defaults::render_all(values) + ranges),
         (args.annex.odd, "odd.md", crate::odd::describe(scenario, values, nested)),
     ] {
         if is_selected {

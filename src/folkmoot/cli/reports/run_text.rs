@@ -240,7 +240,7 @@ fn metric_row(finding: &Finding, finished: &RunResults, scenario: &Scenario) -> 
 /// Names the stage in which a metric measures the inequality of votes; `None` for other metrics.
 fn name_stage(id: &str, scenario: &Scenario) -> Option<String> {
     let (source, stage) = scenario
-        .last_word()
+        .weighed_stage()
         .filter(|_| ["gini_weight", "hhi_weight", "theil_weight"].contains(&id))?;
     let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
     let when = if scenario.live_changes().is_empty() { "Here" } else { "On day 0" };

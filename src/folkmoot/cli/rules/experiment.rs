@@ -24,6 +24,9 @@ const KEYS: &[(&str, &str, &str)] = &[
     ("metrics", r#"metrics = ["harm_passed_share", "delay_p90_days"]"#,
         "The metrics to report and plot; the tables hold all metrics. Default: `harm_passed_share`, `good_blocked_share`, \
          `delay_median_days` and `decisive_share_top`."),
+    ("summary", r#"summary = "reported""#,
+        "Which metrics have rows in `summary.csv`: `all`, or only the `reported` ones. Every row repeats all axes, so this keeps a \
+         sweep with many axes small; `runs.csv` still holds all metrics. Default: `all`."),
     ("baseline", r#"baseline = { window = "72 hours" }"#, "Reports each setting as a difference from this one."),
     ("cases", r#"cases = "drained_share > 15%""#,
         "A condition on a run. The report gives the ranges of inputs in which it holds, as `folkmoot discover` does."),

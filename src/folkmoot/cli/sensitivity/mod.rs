@@ -2,6 +2,7 @@
 
 mod chart;
 mod folder;
+mod front;
 mod one_at_a_time;
 mod rule_changes_text;
 mod text;
@@ -27,6 +28,7 @@ Examples:
   folkmoot sensitivity partnership.toml --all-parameters --replicates 10   and those in the file
   folkmoot sensitivity partnership.toml --rules                 which rule to change first
   folkmoot sensitivity partnership.toml --rules --metrics drained_share   to reduce theft
+  folkmoot sensitivity partnership.toml --rules --front --keep decisions.operational.route.core
 
 With --rules, only rules are changed, one at a time: windows, quorums, majorities, objections needed,
 limits, meetings, who may propose. The first metric is the goal [default: decision_quality]. The six most
@@ -34,6 +36,15 @@ promising changes are measured again on five times as many new runs. The results
 output/SCENARIO-rules (measure: final, screening; input and at: in the format of --set). With --json:
 {scenario, seed, replicates, model_version, text, metrics: [id], n_stalling, runs_failed, finalists
   and screening: [{change: {words, edits}, effects: [{n, before, after, interval, is_gain}]}]}.
+
+With --front too, up to 300 changes and their combinations are searched for the rule sets that no other beats
+in the top member's formal power, value delivered (both with nobody dishonest) and, if there is an adversary,
+money lost. The loss is the largest under the scenario's plan and under weekly requests at each cost limit.
+At most eight finalists are measured on 200 new runs, and get a verdict on each goal as in `folkmoot compare`.
+The results go to sensitivity.csv (measure: final) and plots/front in output/SCENARIO-front. With --json:
+{scenario, seed, replicates, model_version, n_screened, n_stalling, runs_failed, robustness, is_present_on_front,
+  present and front: [{change: {words, edits}, is_confirmed, worst_attack, long_wait_days, largest_veto_share,
+  goals: {id: {value, difference, low, high, robustness}}}]}.
 
 For a scenario, every parameter left at its default (`folkmoot check --resolved` shows them) is halved and
 doubled, or moved as far as the scenario allows, one at a time and with common random numbers. This tornado
@@ -94,7 +105,8 @@ pub struct Args {
     /// Metric ids, comma-separated or repeated [default: those that the experiment reports]
     #[arg(long, alias = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
-    /// Replicates of each design point [default: from the experiment; 20 for a scenario]
+    /// Replicates of each design point [default: from the experiment; 20 for a scenario; 16
+    /// with --front]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MOST_RUNS))]
     replicates: Option<u64>,
     /// Random seed [default: from the file]
@@ -115,6 +127,12 @@ pub struct Args {
     /// Change only the rules of a scenario, and report which to change first
     #[arg(long, conflicts_with = "all_parameters")]
     rules: bool,
+    /// Search for the rule sets that no other beats in power balance, throughput and loss
+    #[arg(long, requires = "rules", conflicts_with = "metrics")]
+    front: bool,
+    /// A rule that the search must not change, with all below its path; may be repeated
+    #[arg(long, value_name = "PATH", requires = "front")]
+    keep: Vec<String>,
     #[command(flatten)]
     sets: EditOptions,
     #[command(flatten)]
@@ -165,7 +183,9 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         &[("--force", force)],
         "omit the option: the table and the plot are always replaced",
     )?;
-    if args.rules {
+    if args.front {
+        front::run(args)
+    } else if args.rules {
         one_at_a_time::run_rule_changes(args)
     } else {
         one_at_a_time::run_tornado(args)

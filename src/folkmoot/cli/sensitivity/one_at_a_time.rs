@@ -63,6 +63,7 @@ pub fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
         || &report,
     )
     .file(SENSITIVITY, estimates::tornado(&report.found, &assumptions))
+    .superseding(&["plots/front."])
     .picture("tornado", tornado_chart::picture(&report, &command))
     .deliver(&out, &out.join(SENSITIVITY))?;
     Ok(ExitCode::from(if report.found.failed > 0 { 3 } else { 0 }))
@@ -87,7 +88,7 @@ pub fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     let command = reproducing_command(args, &scenario, replicates);
     Output::new(args.json, || rule_changes_text::render(&request, &report, &command), || &report)
         .file(SENSITIVITY, estimates::reforms(&report.found, &metrics))
-        .superseding(&["plots/tornado."])
+        .superseding(&["plots/tornado.", "plots/front."])
         .deliver(&out, &out.join(SENSITIVITY))?;
     Ok(ExitCode::from(if report.found.runs_failed > 0 { 3 } else { 0 }))
 }
@@ -116,7 +117,7 @@ fn validated_metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Fa
 
 /// Returns the result folder, by default `output/SCENARIO-SUFFIX`, unless it holds files that this
 /// command does not write.
-fn output_folder(args: &Args, scenario: &Scenario, suffix: &str) -> Result<PathBuf, Failure> {
+pub fn output_folder(args: &Args, scenario: &Scenario, suffix: &str) -> Result<PathBuf, Failure> {
     let out = args
         .out
         .clone()
@@ -140,7 +141,7 @@ fn output_folder(args: &Args, scenario: &Scenario, suffix: &str) -> Result<PathB
 }
 
 /// Returns the command that reproduces the analysis.
-fn reproducing_command(args: &Args, scenario: &Scenario, replicates: u64) -> String {
+pub fn reproducing_command(args: &Args, scenario: &Scenario, replicates: u64) -> String {
     let file = file_name(&args.target);
     let line = Line::new("sensitivity")
         .words([file])
@@ -148,6 +149,8 @@ fn reproducing_command(args: &Args, scenario: &Scenario, replicates: u64) -> Str
         .flag("--all-parameters", args.all_parameters);
     let line = line.list("--metrics", &args.metrics);
     line.flag("--rules", args.rules)
+        .flag("--front", args.front)
+        .option("--keep", &args.keep)
         .option("--seed", [scenario.seed])
         .option("--replicates", [replicates])
         .0

@@ -11,6 +11,9 @@ use folkmoot_base::format;
 /// Points that are listed.
 const MAX_LISTED_POINTS: usize = 20;
 
+/// The bytes of `summary.csv` from which a shorter one is suggested.
+const LARGE_SUMMARY: u64 = 10_000_000;
+
 /// Renders the plan and its estimate.
 pub fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
     let header =
@@ -48,10 +51,17 @@ pub fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
                 "a pilot run had not finished after {enough} s: more than {time} on {threads} threads\n"
             );
     }
-    text + &format!(
+    text += &format!(
         "{} pilot runs: {each:.1} ms each; about {time} on {threads} threads, {size} of tables\n",
         probe.tried
-    )
+    );
+    if !plan.has_short_summary && probe.summary_bytes > LARGE_SUMMARY.max(probe.bytes / 2) {
+        text += &format!(
+            "{} of that is summary.csv; `summary = \"reported\"` in the experiment keeps only the rows of its `metrics`\n",
+            in_bytes(probe.summary_bytes as f64)
+        );
+    }
+    text
 }
 
 fn format_duration(seconds: f64) -> String {

@@ -96,7 +96,7 @@ complete, --resume repeats the runs that timed out.
 With --json: {experiment, scenario, seed, model_version, runs, runs_failed, value_unit,
   points: [{point, axes: {path: value}, metrics: {id: {n, mean, sd, low, high, method}}}]};
   with --dry-run
-  {experiment, points, runs, seconds, longer, bytes}, where `longer` means that a pilot run did not finish in
+  {experiment, points, runs, seconds, longer, bytes, summary_bytes}, where `longer` means that a pilot run did not finish in
   two seconds, so the time is a lower bound; or {error: {place, found, expected, hint}}.
 
 On a cluster, use --shard or --slurm, then `folkmoot merge`; see `folkmoot sweep --help`.";

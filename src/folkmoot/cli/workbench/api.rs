@@ -90,7 +90,7 @@ impl Workbench {
         let board = Board::default();
         board.publish("editor", &Value::Null);
         let (mut runner, results, warnings) =
-            (results::Runner::default(), board.clone(), board.clone());
+            (results::Runner::new(threads), board.clone(), board.clone());
         let checks = Worker::spawn(move |Pair { revision, path, sides: [_, draft] }, stop| {
             std::thread::sleep(CHECK_DELAY);
             if stop.load(Ordering::Relaxed) {

@@ -3,7 +3,10 @@
 //! Every scenario parameter that is not a rule belongs to one question. A question's parameters are
 //! varied together, in every rule set that has them.
 
-use super::questions::{KNOWN_PATHS, MANY, MUCH, QUESTIONS, Question, Respondent, SHARE};
+use super::questions::{
+    KNOWN_PATHS, MANY, MUCH, QUESTIONS, Question, Respondent, SHARE, amendments, can_matter,
+    matches_pattern,
+};
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::Variant;
 use folkmoot_base::text::is_plural;
@@ -103,21 +106,6 @@ fn is_assumption(path: &str) -> bool {
             || path == "adversary.insiders.seats")
 }
 
-/// Returns the changes that members may vote on.
-fn amendments(scenario: &Scenario) -> impl Iterator<Item = &Change> {
-    scenario.changes.iter().filter(|change| change.proposed.is_some() && !change.never)
-}
-
-/// Returns whether a number can have an effect: `say` has none without an amendment, and a change
-/// that is switched off has none.
-fn can_matter(scenario: &Scenario, path: &str) -> bool {
-    let is_of = |change: &Change| path.starts_with(&format!("changes.{}.", change.name));
-    match path {
-        "feelings.say" => amendments(scenario).next().is_some(),
-        _ => !scenario.changes.iter().any(|change| change.never && is_of(change)),
-    }
-}
-
 /// How much members believe in the amendments. Their merit is moved by one unit each way, because
 /// it is often 0.
 fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
@@ -144,24 +132,6 @@ fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
         below: step("less", -1.0)?,
         above: step("more", 1.0)?,
     })
-}
-
-/// Whether a path is as a pattern says: `*` stands for a name, or for whatever follows at the end
-/// of one.
-fn matches_pattern(pattern: &str, path: &str) -> bool {
-    if pattern.starts_with('.') {
-        return path.ends_with(pattern);
-    }
-    let (mut pattern, mut path) = (pattern.split('.'), path.split('.'));
-    loop {
-        match (pattern.next(), path.next()) {
-            (None, None) => return true,
-            (Some("*"), Some(_)) => {}
-            (Some(wanted), Some(found)) if wanted == found => {}
-            (Some(wanted), Some(found)) => return wanted.strip_suffix('*') == Some(found),
-            _ => return false,
-        }
-    }
 }
 
 /// The last two words of a path, without names and numbers.

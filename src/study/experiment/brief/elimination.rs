@@ -37,12 +37,13 @@ impl Shortlist {
 
 /// Removes the rule sets that do not work, and applies each criterion to those that are left.
 /// `counts` is given the row, a rule set and a better one, and the gap between them. A rule set
-/// without a value in a row is not judged by it.
+/// without a value in a row is not judged by it, and only a lead that `holds` puts one out.
 pub(super) fn eliminate(
     priorities: Priorities,
     values: &[EveryValue],
     fundings: &[Funding],
     counts: &dyn Fn(Criterion, [usize; 2], f64) -> bool,
+    holds: &dyn Fn(Criterion, [usize; 2]) -> bool,
 ) -> Shortlist {
     let mut shortlist =
         Shortlist { sets: (0..values.len()).collect(), unworkable: Vec::new(), last_out: None };
@@ -73,7 +74,9 @@ pub(super) fn eliminate(
                 }
                 _ => is_behind(row, [set, leader]),
             };
-            is_worse && evidence.no_credit(Some(row), [leader, set]).is_none()
+            is_worse
+                && holds(row, [set, leader])
+                && evidence.no_credit(Some(row), [leader, set]).is_none()
         };
         // From the worst to the best, so that the last one out is the runner-up.
         for (at, &(set, own)) in ranked.iter().enumerate().rev() {
@@ -103,9 +106,13 @@ mod tests {
             values
         };
         let winner = |order: &str, sets: &[EveryValue]| {
-            eliminate(Priorities::parse(order).expect("a valid list"), sets, &[], &|_, _, gap| {
-                gap > 0.05
-            })
+            eliminate(
+                Priorities::parse(order).expect("a valid list"),
+                sets,
+                &[],
+                &|_, _, gap| gap > 0.05,
+                &|_, _| true,
+            )
             .winner()
         };
         let sets = [of(0.20, 3.0, 9.0), of(0.70, 5.0, 8.0), of(0.24, 4.0, 30.0)];
@@ -135,7 +142,8 @@ mod tests {
                     .zip(values)
                     .for_each(|(set, value)| set[*row as usize] = Some(*value));
             }
-            let found = eliminate(Priorities::default(), &sets, &[], &|_, _, gap| gap > 0.1);
+            let found =
+                eliminate(Priorities::default(), &sets, &[], &|_, _, gap| gap > 0.1, &|_, _| true);
             (found.sets, found.unworkable)
         };
         assert_eq!(shortlist(&[(Failed, [0.0, 0.2])]), (vec![0], vec![(1, Failed)]));

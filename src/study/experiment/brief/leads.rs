@@ -31,6 +31,7 @@ impl Trials {
             let has_eliminated = |out: &(usize, Criterion)| *out == (next, *row);
             shortlist.unworkable.iter().any(has_eliminated)
                 || self.clearly_worse(*row, [next, best]).is_some()
+                    && self.may_claim(row.metric_id(), [next, best])
         };
         let lead = |priority: Priority| {
             // What decides against the runner-up need not be a lead over another rule set.

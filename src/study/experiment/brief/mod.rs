@@ -2,7 +2,8 @@
 //! would reverse that choice.
 //!
 //! ```text
-//!   rule sets as they are                  --> runs with common random numbers --> the choice
+//!   rule sets as they are                  --> runs with common random numbers --> the leads
+//!   64 plausible sets of assumptions       --> the same, few                   --> verdicts, and the choice
 //!   every question halved and doubled      --> the same, fewer                 --> other choices? the whole table
 //!   those that seem to reverse it          --> the same, many                  --> switching values
 //!   every rule of the choice, there        --> the same, few, then many        --> a change that helps
@@ -20,8 +21,9 @@ mod final_say;
 mod labels;
 mod leads;
 mod priority;
-mod questions;
+pub(super) mod questions;
 mod recommendation;
+mod robustness;
 mod rule_change;
 mod screening;
 mod trials;
@@ -36,10 +38,14 @@ pub use leads::LostLead;
 pub use priority::{Priorities, Priority};
 pub use questions::Respondent;
 pub use recommendation::Recommendation;
+#[doc(hidden)]
+pub use robustness::RangeRunner;
 pub use rule_change::Remedy;
+pub(crate) use trials::COST_THRESHOLDS;
 pub use trials::Trials;
 
 use crate::error::Error;
+use crate::experiment::robustness::SampleSize;
 use crate::runs::Pool;
 use crate::runs::variants::{Halt, unless_interrupted};
 use assumptions::{Assumption, questions};
@@ -88,6 +94,9 @@ pub struct Brief {
     /// One request under every rule set; `None` if none differs in its fate.
     #[serde(skip)]
     pub attempt: Option<Attempt>,
+    /// The choice if every lead under the stated assumptions counted, whether it holds or not.
+    /// `asked`, `switches` and `change` are about this one.
+    pub stated_choice: Recommendation,
 }
 
 /// A question with its answers.
@@ -199,12 +208,14 @@ pub fn brief_by_priority(
     stop: &AtomicBool,
     seen: &mut dyn FnMut(usize),
 ) -> Result<Option<Brief>, Error> {
-    unless_interrupted(analyse_rule_sets(request, priorities, stop, seen))
+    unless_interrupted(analyse_rule_sets(request, priorities, false, stop, seen))
 }
 
-fn analyse_rule_sets(
+/// Runs the analysis, with the verdicts if it `checks_ranges`.
+pub(crate) fn analyse_rule_sets(
     request: &BriefRequest,
     priorities: Priorities,
+    checks_ranges: bool,
     stop: &AtomicBool,
     seen: &mut dyn FnMut(usize),
 ) -> Result<Brief, Halt> {
@@ -224,20 +235,20 @@ fn analyse_rule_sets(
         }
     };
     let questions = pool.threads().install(ask);
-    let all = questions.len() + 1;
+    let all = questions.len() + 1 + if checks_ranges { SampleSize::USUAL.n_worlds } else { 0 };
     seen(all);
     let trials = runner.run(request.scenarios, 0..request.trials, PowerDetail::ByGroup)?;
-    let choice = trials.choice();
-    let pair @ [best, _] = [choice.best, choice.reference()];
+    let stated_choice = trials.choice();
+    let (judged, choice) = match checks_ranges {
+        true => judge_across_ranges(request, trials.clone(), stop, &mut || seen(all))?,
+        false => (trials.clone(), stated_choice.clone()),
+    };
+    let pair @ [best, _] = [stated_choice.best, stated_choice.reference()];
+    let mut leads = trials.sized_leads(pair);
+    leads.retain(|(row, _)| judged.may_claim(row.metric_id(), pair));
     let [runner, serial] =
         [request.threads, 1].map(|threads| runner.reusing(request.scenarios, &trials, threads));
-    let screening = Screening {
-        request,
-        baseline: &trials,
-        pair,
-        leads: trials.sized_leads(pair),
-        runner: &serial,
-    };
+    let screening = Screening { request, baseline: &trials, pair, leads, runner: &serial };
     let answers = screening.answer_all(&questions, &pool, &mut || seen(all))?;
     let (mut asked, mut reversals) = (Vec::new(), Vec::new());
     for (question, steps) in questions.into_iter().zip(answers) {
@@ -263,7 +274,25 @@ fn analyse_rule_sets(
     let change = changes.find_map(Result::transpose).transpose()?;
     let attempt = example_proposal::find(request, stop)?;
     let switches = reversals.into_iter().map(|(switch, _)| switch).collect();
-    Ok(Brief { trials, choice, first_day, asked, switches, change, attempt })
+    Ok(Brief { trials: judged, choice, first_day, asked, switches, change, attempt, stated_choice })
+}
+
+/// Returns the trials with their verdicts, and the choice that follows from those.
+fn judge_across_ranges(
+    request: &BriefRequest,
+    mut trials: Trials,
+    stop: &AtomicBool,
+    done: &mut dyn FnMut(),
+) -> Result<(Trials, Recommendation), Halt> {
+    let runner = RangeRunner { scenarios: request.scenarios, threads: request.threads, stop };
+    let worlds = runner.run(&trials, done)?.ok_or(Halt::Interruption)?;
+    trials.judge(&worlds);
+    let choice = trials.choice();
+    let pair = [choice.best, choice.reference()];
+    let mut rows = Vec::from_iter(trials.priorities().rows());
+    rows.stable_sort_by_key(|row| !trials.is_apart(*row, pair));
+    runner.add_tipping_points(&mut trials, &worlds, pair, &rows)?.ok_or(Halt::Interruption)?;
+    Ok((trials, choice))
 }
 
 /// Switches for which a change of a rule is looked for.

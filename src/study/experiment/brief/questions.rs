@@ -1,5 +1,7 @@
 //! The questions behind a brief's assumptions, and the scenario parameters that answer them.
 
+use folkmoot_model::scenario::{Change, Scenario};
+
 /// Who asks a question, and could answer it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
 pub enum Respondent {
@@ -30,7 +32,7 @@ pub struct Question {
     pub asker: Respondent,
 }
 
-const fn member(
+pub const fn member(
     ask: &'static str,
     when: &'static str,
     words: [&'static str; 2],
@@ -61,7 +63,7 @@ pub const MUCH: [&str; 2] = ["half as much", "twice as much"];
 /// Told by its number, where all rule sets assume the same.
 pub const SHARE: [&str; 2] = ["#", "#"];
 pub const MANY: [&str; 2] = ["half as many", "twice as many"];
-const RATES: [&str; 2] = ["half as often", "twice as often"];
+pub const RATES: [&str; 2] = ["half as often", "twice as often"];
 const DURATIONS: [&str; 2] = ["half as long", "twice as long"];
 const SPEED_ANSWERS: [&str; 2] = ["half as fast", "twice as fast"];
 const DISTANCE_ANSWERS: [&str; 2] = ["half as far", "twice as far"];
@@ -257,3 +259,36 @@ pub const KNOWN_PATHS: [&str; 26] = [
     "cells.*.members",
     "cells.*.meets*",
 ];
+
+/// Returns the changes that members may vote on.
+pub fn amendments(scenario: &Scenario) -> impl Iterator<Item = &Change> {
+    scenario.changes.iter().filter(|change| change.proposed.is_some() && !change.never)
+}
+
+/// Returns whether a number can have an effect: `say` has none without an amendment, and a change
+/// that is switched off has none.
+pub fn can_matter(scenario: &Scenario, path: &str) -> bool {
+    let is_of = |change: &Change| path.starts_with(&format!("changes.{}.", change.name));
+    match path {
+        "feelings.say" => amendments(scenario).next().is_some(),
+        _ => !scenario.changes.iter().any(|change| change.never && is_of(change)),
+    }
+}
+
+/// Whether a path is as a pattern says: `*` stands for a name, or for whatever follows at the end
+/// of one.
+pub fn matches_pattern(pattern: &str, path: &str) -> bool {
+    if pattern.starts_with('.') {
+        return path.ends_with(pattern);
+    }
+    let (mut pattern, mut path) = (pattern.split('.'), path.split('.'));
+    loop {
+        match (pattern.next(), path.next()) {
+            (None, None) => return true,
+            (Some("*"), Some(_)) => {}
+            (Some(wanted), Some(found)) if wanted == found => {}
+            (Some(wanted), Some(found)) => return wanted.strip_suffix('*') == Some(found),
+            _ => return false,
+        }
+    }
+}

@@ -1,8 +1,8 @@
 //! Recommends a rule set. A difference counts if it is significant, larger than the criterion's
-//! threshold, and earns credit.
+//! threshold, earns credit and, where the assumptions were checked, holds.
 
 use super::credit::{Evidence, NoCredit, hardly_ever_has_quorum};
-use super::criterion::{Criterion, EVERY_CRITERION, Means};
+use super::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use super::elimination::{Shortlist, eliminate};
 use super::priority::Priorities;
 use super::trials::Trials;
@@ -51,19 +51,24 @@ impl Trials {
 
     /// Applies the criteria in the order of `priorities`.
     pub fn shortlist(&self, priorities: Priorities) -> Shortlist {
-        eliminate(priorities, &self.all_values(0..self.n()), self.fundings(), &|row, pair, _| {
-            self.is_behind(row, pair)
-        })
+        let values = self.all_values(0..self.n());
+        self.narrow_down(priorities, &values, &|row, pair, _| self.is_behind(row, pair))
+    }
+
+    fn narrow_down(
+        &self,
+        priorities: Priorities,
+        values: &[EveryValue],
+        counts: &dyn Fn(Criterion, [usize; 2], f64) -> bool,
+    ) -> Shortlist {
+        let holds = |row: Criterion, pair| self.may_claim(row.metric_id(), pair);
+        eliminate(priorities, values, self.fundings(), counts, &holds)
     }
 
     /// Applies the criteria as if every difference above its threshold were significant.
     pub(super) fn apparent_shortlist(&self) -> Shortlist {
-        eliminate(
-            self.priorities(),
-            &self.all_values(0..self.n()),
-            self.fundings(),
-            &|row, _, gap| gap > self.matters(row),
-        )
+        let values = self.all_values(0..self.n());
+        self.narrow_down(self.priorities(), &values, &|row, _, gap| gap > self.matters(row))
     }
 
     /// The rule set to choose.
@@ -99,10 +104,8 @@ impl Trials {
             let drawn: Vec<usize> =
                 (0..n).map(|_| (random.uniform() * n as f64) as usize).collect();
             let values = self.all_values(drawn.iter().copied());
-            eliminate(self.priorities(), &values, self.fundings(), &|row, _, gap| {
-                gap > matters[row as usize]
-            })
-            .sets
+            self.narrow_down(self.priorities(), &values, &|row, _, gap| gap > matters[row as usize])
+                .sets
                 == [best]
         };
         (0..N_RESAMPLES).filter(chooses).count() as f64 / N_RESAMPLES as f64

@@ -3,6 +3,7 @@
 use super::credit::Funding;
 use super::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use super::priority::Priorities;
+use super::robustness::Verdicts;
 use crate::error::Error;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
 use folkmoot_base::sort::sort_numbers;
@@ -21,7 +22,7 @@ use std::sync::atomic::AtomicBool;
 pub struct Trials {
     /// One per rule set, after [`convert_to_rows`].
     #[serde(rename = "by_rule_set", serialize_with = "serialize_rows")]
-    samples: Vec<Sample>,
+    pub(super) samples: Vec<Sample>,
     /// By rule set and group, the id of the group's share of decisive votes.
     #[serde(skip)]
     decisive_ids: Vec<Vec<String>>,
@@ -33,6 +34,9 @@ pub struct Trials {
     /// One per rule set.
     #[serde(skip)]
     fundings: Vec<Funding>,
+    /// `None` unless the plausible assumptions were checked.
+    #[serde(skip)]
+    pub(super) verdicts: Option<Verdicts>,
 }
 
 /// How much of the account of power a batch of trials measures. Formal power is costly.
@@ -58,6 +62,14 @@ const CONTROL_METRICS: [&str; 7] = [
     "delivery_delay_median_days",
     "dismissed_innocent",
     "suspended_days_innocent",
+];
+
+/// The smallest difference that counts in each cost of controls.
+pub(crate) const COST_THRESHOLDS: [(&str, f64); 4] = [
+    ("dismissed_innocent", 0.05),
+    ("suspended_days_innocent", 1.0),
+    ("control_cost", 1.0),
+    ("delivery_delay_median_days", 1.0),
 ];
 
 /// Runs the trials of a brief, which all measure the wait of the same kind of decision.
@@ -180,6 +192,7 @@ impl<'a> TrialRunner<'a> {
             wait: self.wait.clone(),
             priorities: self.priorities,
             fundings,
+            verdicts: None,
         })
     }
 }
@@ -210,6 +223,18 @@ impl Trials {
         let decisive_ids = parts.iter().flat_map(|part| part.decisive_ids.clone()).collect();
         let fundings = parts.iter().flat_map(|part| part.fundings.clone()).collect();
         Trials { samples, decisive_ids, fundings, ..Trials::default() }
+    }
+
+    /// Returns a runner whose trials measure what these do.
+    pub(super) fn runner<'a>(&self, n_threads: usize, stop: &'a AtomicBool) -> TrialRunner<'a> {
+        let (wait, priorities) = (self.wait.clone(), self.priorities);
+        TrialRunner { wait, priorities, n_threads, stop, known: None }
+    }
+
+    /// Returns other trials of the same rule sets.
+    pub(super) fn with_samples(&self, samples: Vec<Sample>) -> Trials {
+        let (priorities, fundings) = (self.priorities, self.fundings.clone());
+        Trials { samples, priorities, fundings, ..Trials::default() }
     }
 
     pub(super) fn fundings(&self) -> &[Funding] {

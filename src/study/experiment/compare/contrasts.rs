@@ -3,6 +3,7 @@
 
 use super::Comparison;
 use crate::error::Error;
+use crate::experiment::robustness::Robustness;
 use crate::final_tables::answers::paired_difference_cells;
 use crate::folder::{Folder, WITHOUT, cell, columns, table};
 use folkmoot_base::stats::{Interval, Method, Paired};
@@ -10,7 +11,24 @@ use std::path::Path;
 
 /// The table, a row per pair and metric; `labels` are the names of the rule sets.
 pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
-    let rows = verdict.pairs.iter().flat_map(|pair| {
+    let cells = |found: Option<&Robustness>| {
+        let verdict = found.map_or("", |found| found.verdict.id()).to_owned();
+        [verdict, cell(found.map(|it| it.kept)), cell(found.map(|it| it.reversed))]
+    };
+    let contrasts = verdict.pairs.iter().flat_map(|pair| &pair.contrasts);
+    let further = std::iter::once(["verdict", "kept", "reversed"].map(str::to_owned))
+        .chain(contrasts.map(|contrast| cells(contrast.robustness.as_ref())));
+    table::csv(rows(verdict, labels).zip(further).map(|(row, more)| [row, more.into()].concat()))
+}
+
+/// As [`contrasts`], without the verdicts.
+pub(in crate::experiment) fn differences_table(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
+    table::csv(rows(verdict, labels))
+}
+
+/// Returns the header, and the rows.
+fn rows(verdict: &Comparison, labels: &[&str]) -> impl Iterator<Item = Vec<String>> {
+    let rows = verdict.pairs.iter().flat_map(move |pair| {
         pair.contrasts.iter().map(move |contrast| {
             let standing = &verdict.standings[contrast.metric];
             let mut row = pair.of.map(|which| labels[which].to_owned()).to_vec();
@@ -29,7 +47,7 @@ pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
             row
         })
     });
-    table::csv(std::iter::once(columns::column_names(columns::OF_WITHOUT).collect()).chain(rows))
+    std::iter::once(columns::column_names(columns::OF_WITHOUT).collect()).chain(rows)
 }
 
 /// Reads what a finished folder says of its rule: metrics that have a value with and without it, by

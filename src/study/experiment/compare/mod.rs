@@ -15,14 +15,18 @@ mod checkpoint;
 mod contrasts;
 mod credit;
 mod proposal_history;
+mod robustness;
 
 pub use changed_outcomes::{Change, Changes, Example};
-pub(super) use contrasts::read_differences;
 pub use contrasts::{contrasts, differences};
+pub(super) use contrasts::{differences_table, read_differences};
 pub use proposal_history::{Fates, ProposalOutcome, StageResult};
+#[doc(hidden)]
+pub use robustness::RangeCheck;
 
 use super::brief::NoCredit;
 use super::power_balance::balance_of;
+use super::robustness::{Coverage, FirstQuestion, Robustness};
 use crate::error::Error;
 use crate::runs::variants::{Halt, Sample, holm_adjusted, unless_interrupted};
 use crate::runs::{Pool, Run, Status, Worker, in_order};
@@ -86,6 +90,9 @@ pub struct Contrast {
     pub p_holm: Option<f64>,
     /// Why the rule set that leads is not called better; `None` if nothing speaks against it.
     pub no_credit: Option<NoCredit>,
+    /// The verdict across the plausible assumptions; `None` if they were not checked, or too few
+    /// sets of them give the metric a value.
+    pub robustness: Option<Robustness>,
 }
 
 /// Two rule sets.
@@ -96,6 +103,9 @@ pub struct Pair {
     pub contrasts: Vec<Contrast>,
     /// What became of proposals.
     pub changes: Changes,
+    /// The assumption that would settle most of its findings; `None` if all are settled, or none
+    /// was checked.
+    pub find_out_first: Option<FirstQuestion>,
 }
 
 /// The result of [`compare`]: paired differences for every two rule sets, and how often each rule
@@ -111,6 +121,8 @@ pub struct Comparison {
     pub balances: Vec<PowerBalance>,
     /// For each rule set, the metrics that have a value, by id.
     pub summaries: Vec<BTreeMap<String, Summary>>,
+    /// How the plausible assumptions were sampled; `None` if they were not.
+    pub coverage: Option<Coverage>,
 }
 
 impl Comparison {
@@ -118,17 +130,24 @@ impl Comparison {
     /// tell stays empty.
     pub(super) fn of_one_pair(metrics: Vec<(Scores, Option<Paired>)>) -> Comparison {
         let (standings, family): (Vec<Scores>, Vec<Option<Paired>>) = metrics.into_iter().unzip();
-        let contrast =
-            |(metric, (paired, p_holm))| Contrast { metric, paired, p_holm, no_credit: None };
+        let contrast = |(metric, (paired, p_holm))| Contrast {
+            metric,
+            paired,
+            p_holm,
+            no_credit: None,
+            robustness: None,
+        };
         let contrasts =
             family.iter().copied().zip(holm_adjusted(&family)).enumerate().map(contrast).collect();
-        let pairs = vec![Pair { of: [0, 1], contrasts, changes: Changes::default() }];
+        let pairs =
+            vec![Pair { of: [0, 1], contrasts, changes: Changes::default(), find_out_first: None }];
         Comparison {
             standings,
             pairs,
             failed: Vec::new(),
             balances: Vec::new(),
             summaries: Vec::new(),
+            coverage: None,
         }
     }
 }
@@ -197,7 +216,12 @@ fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
 ) -> Result<Comparison, Halt> {
     let (n, from) = (contest.scenarios.len(), before.len() as u64);
     let mut samples = vec![Sample { metrics: contest.kept_metrics(), runs: Vec::new() }; n];
-    let pair = |of: [usize; 2]| Pair { of, contrasts: Vec::new(), changes: Changes::default() };
+    let pair = |of: [usize; 2]| Pair {
+        of,
+        contrasts: Vec::new(),
+        changes: Changes::default(),
+        find_out_first: None,
+    };
     let mut pairs: Vec<Pair> = all_pairs(n).map(pair).collect();
     let mut take_in = |round: PairedReplicate| {
         samples.iter_mut().zip(round.runs).for_each(|(sample, run)| sample.runs.push(run));
@@ -224,6 +248,7 @@ fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
             paired,
             p_holm: None,
             no_credit: None,
+            robustness: None,
         }));
     }
     let family: Vec<Option<Paired>> =
@@ -246,6 +271,7 @@ fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
         failed: samples.iter().map(Sample::n_failed).collect(),
         balances,
         summaries,
+        coverage: None,
     })
 }
 

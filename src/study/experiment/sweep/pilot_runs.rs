@@ -1,9 +1,11 @@
-//! Estimates a sweep's duration from a few pilot runs.
+//! Estimates a sweep's duration and the size of its tables from a few pilot runs.
 
 use crate::experiment::worker_cache::worker;
 use crate::final_tables::sweep;
-use crate::plan::Plan;
+use crate::folder::{Statistics, columns_of_sweep, csv_table};
+use crate::plan::{Plan, Point};
 use crate::runs::{Status, Stopwatch};
+use folkmoot_model::metrics::Column;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
@@ -25,17 +27,19 @@ pub struct Probe {
     pub seconds: f64,
     /// Bytes of the tables.
     pub bytes: u64,
+    /// Those of `summary.csv` among them.
+    pub summary_bytes: u64,
 }
 
-/// Points that are tried, and runs of each: the first is slower, because it finds no buffers.
+/// Points that are tried, and runs of each. The first is slower, because it finds no buffers; the
+/// summary of six has a number in every cell.
 const N_PILOT_POINTS: usize = 6;
-const RUNS_PER_POINT: u64 = 2;
+const RUNS_PER_POINT: u64 = 6;
 
 /// Nobody wants to wait longer to hear how long it takes.
 pub const ENOUGH: Duration = Duration::from_secs(2);
 
-/// Bytes of a row of `summary.csv`, and of one of `series.csv`, about.
-const SUMMARY_ROW_BYTES: u64 = 220;
+/// Bytes of a row of `series.csv` without its axes, about.
 const SERIES_ROW_BYTES: u64 = 140;
 
 /// Tries a few runs at points spread over the plan.
@@ -49,26 +53,33 @@ fn run_pilots_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
     let n = plan.points.len();
     let shown = n.min(N_PILOT_POINTS);
     let (mut bytes, mut tried, mut cut) = (0, 0, false);
-    let clock = Stopwatch::start();
+    let (clock, mut pilots) = (Stopwatch::start(), Vec::new());
     for number in (0..shown).map(|idx| idx * n / shown) {
+        let mut values = Vec::new();
         let mut worker = worker(plan, number, &stop).with_limit(Some(enough));
         for run in (0..RUNS_PER_POINT).filter_map(|replicate| worker.run(replicate)) {
             bytes += layout.row(&run).len() as u64;
             tried += 1;
             cut = run.status == Status::TimedOut;
-            if cut {
+            values.push(run.metrics);
+            if cut || values.len() > 1 && clock.elapsed() >= enough {
                 break;
             }
         }
+        pilots.push((&plan.points[number], values));
         if clock.elapsed() >= enough {
             break;
         }
     }
     let seconds_each = clock.elapsed().as_secs_f64() / tried.max(1) as f64;
     let runs = plan.runs(None);
-    let of_point =
-        plan.columns.len() as u64 * SUMMARY_ROW_BYTES + layout.n_series as u64 * SERIES_ROW_BYTES;
-    let tables = runs * bytes / tried.max(1) as u64 + n as u64 * of_point;
+    let of_pilots: usize =
+        pilots.iter().map(|(point, values)| summary_size(plan, point, values)).sum();
+    let summary_bytes = (n * of_pilots / pilots.len().max(1)) as u64;
+    let points = sweep::points(plan).len() as u64;
+    let series = layout.n_series as u64 * (n as u64 * SERIES_ROW_BYTES + points);
+    let others = points + columns_of_sweep(plan, false).len() as u64;
+    let tables = runs * bytes / tried.max(1) as u64 + summary_bytes + series + others;
     Probe {
         runs,
         tried,
@@ -76,7 +87,19 @@ fn run_pilots_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
         seconds_each,
         seconds: seconds_each * runs as f64 / threads.max(1) as f64,
         bytes: tables,
+        summary_bytes,
     }
+}
+
+/// Returns the bytes of a point's rows in `summary.csv`, given the metrics of some of its runs.
+fn summary_size(plan: &Plan, point: &Point, runs: &[Vec<Option<f64>>]) -> usize {
+    let runs = &runs[..runs.len().min(plan.replicates.most() as usize)];
+    let answer = |(at, column): (usize, &Column)| {
+        let mut values = Vec::from_iter(runs.iter().filter_map(|values| *values.get(at)?));
+        Statistics::of(&mut values, column.unit.kind())
+    };
+    let answers = Vec::from_iter(plan.columns.iter().enumerate().map(answer));
+    csv_table(sweep::summary_rows(plan, point, &answers)).len()
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@ use super::context::Context;
 use super::{Appendix, RuleSet};
 use super::{criteria, figures};
 use crate::experiment::brief::{AssumptionResult, Criterion, Trials, bounds};
+use crate::experiment::robustness::Coverage;
 use crate::folder::csv_table;
 
 /// Returns a criterion's name, the metrics from which it is computed and its unit.
@@ -235,6 +236,10 @@ fn reporting_checklist(context: &Context) -> Appendix {
             "{n} questions, each halved and doubled for all rule sets, are in the table above."
         ),
     };
+    let sampled = context.trials.coverage().map(|Coverage { n_assumptions, n_sets, .. }| {
+        format!(" The verdicts come from a Latin hypercube of {n_sets} sets of {n_assumptions} assumptions.")
+    });
+    let varied = varied + &sampled.unwrap_or_default();
     let rows = [
         ("Purpose (STRESS 1, ODD 1)", first.question.clone()),
         (

@@ -2,7 +2,7 @@
 
 use super::context::Context;
 use super::{Aspect, Cell};
-use super::{control_costs, criteria, finding, power};
+use super::{control_costs, criteria, finding, power, robustness};
 use crate::experiment::brief::{Criterion, Priority};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
@@ -55,7 +55,18 @@ pub fn cells(context: &Context, row: Criterion) -> Vec<Cell> {
         extents.fold(if row == Criterion::Blockers { 1.0 } else { 0.0 }, f64::max)
     };
     let on_scale = |value: f64| if scale > 0.0 { (value / scale).max(0.0) } else { 0.0 };
-    let ticks = criteria::ticks(trials.sets(), |pair| trials.clearly_worse(row, pair).is_some());
+    let is_worse = |pair| trials.clearly_worse(row, pair).is_some();
+    let ticks = criteria::ticks(trials, row.metric_id(), is_worse);
+    let note = |set: usize| {
+        let remark = match row {
+            Criterion::Power => power::describe_strongest(context, set),
+            Criterion::Value => criteria::describe_harm(context, set),
+            Criterion::RunsOut => criteria::describe_month(context, set),
+            _ => String::new(),
+        };
+        let parts = [robustness::describe_lead(trials, row.metric_id(), set, is_worse), remark];
+        Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join("; ")
+    };
     let cell = |set: usize| {
         let value = trials.typical(set, row);
         let text = value.map(|value| {
@@ -69,14 +80,7 @@ pub fn cells(context: &Context, row: Criterion) -> Vec<Cell> {
             .min(1.0),
             range: range(set).map(|(low, high)| (on_scale(low), on_scale(high))),
             tick: ticks[set],
-            note: criteria::describe_missing_credit(context, row, set).unwrap_or_else(
-                || match row {
-                    Criterion::Power => power::describe_strongest(context, set),
-                    Criterion::Value => criteria::describe_harm(context, set),
-                    Criterion::RunsOut => criteria::describe_month(context, set),
-                    _ => String::new(),
-                },
-            ),
+            note: criteria::describe_missing_credit(context, row, set).unwrap_or_else(|| note(set)),
         }
     };
     context.sets().map(cell).collect()

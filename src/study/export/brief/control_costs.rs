@@ -4,65 +4,56 @@
 use super::context::Context;
 use super::criteria::ticks;
 use super::numbers::format_wait;
+use super::robustness;
 use super::{Aspect, Cell};
-use crate::experiment::brief::{LEVEL, Trials, bounds};
+use crate::experiment::brief::{COST_THRESHOLDS, LEVEL, Trials, bounds};
 use folkmoot_base::format;
 use folkmoot_base::stats::{mean, t_interval};
 
-/// A cost: its metric, its label and unit in the table, the smallest difference that counts, and
-/// the words for that drawback.
-const COSTS: [(&str, &str, &str, f64, &str); 4] = [
+/// A cost: its metric, its label and unit in the table, and the words for that drawback.
+const COSTS: [(&str, &str, &str, &str); 4] = [
     (
         "dismissed_innocent",
         "Innocent people dismissed",
         "per run",
-        0.05,
         "more innocent people are dismissed",
     ),
     (
         "suspended_days_innocent",
         "Innocent people suspended",
         "days in total",
-        1.0,
         "innocent people are suspended for longer",
     ),
-    ("control_cost", "Cost of audits", "", 1.0, "audits cost more"),
-    (
-        "delivery_delay_median_days",
-        "Typical wait until work is done",
-        "",
-        1.0,
-        "work is done later",
-    ),
+    ("control_cost", "Cost of audits", "", "audits cost more"),
+    ("delivery_delay_median_days", "Typical wait until work is done", "", "work is done later"),
 ];
 
 /// Builds a row for each cost of the controls in use that is above 0 under some rule set.
 pub fn rows(context: &Context) -> Vec<Aspect> {
     let costs = COSTS.iter().filter(|(id, ..)| context.controls.contains(id));
-    costs
-        .filter_map(|(id, label, unit, least, _)| row(context, id, [label, unit], *least))
-        .collect()
+    costs.filter_map(|(id, label, unit, _)| row(context, id, [label, unit])).collect()
 }
 
 /// Says in which costs the recommended rule set is significantly worse than its reference; `None`
 /// if in none.
 pub fn describe_drawbacks(context: &Context) -> Option<String> {
-    let is_worse = |id: &str, least: f64| {
-        costs_more(context.trials, id, least, [context.best, context.reference])
-    };
+    let pair = [context.best, context.reference];
     let worse = COSTS
         .iter()
-        .filter(|(id, _, _, least, _)| context.controls.contains(id) && is_worse(id, *least));
-    let worse: Vec<String> = worse.map(|cost| cost.4.to_owned()).collect();
+        .filter(|(id, ..)| context.controls.contains(id) && costs_more(context.trials, id, pair));
+    let worse =
+        worse.map(|(id, .., words)| (*words).to_owned() + robustness::caveat(context, id, pair));
+    let worse: Vec<String> = worse.collect();
     (!worse.is_empty())
         .then(|| format!("The price: {}.", folkmoot_model::story::words::list(&worse)))
 }
 
 /// Returns whether a cost is significantly higher under the first rule set than under the second,
-/// by at least `least`.
-fn costs_more(trials: &Trials, id: &str, least: f64, [of, than]: [usize; 2]) -> bool {
+/// by enough to count.
+fn costs_more(trials: &Trials, id: &str, [of, than]: [usize; 2]) -> bool {
     let more = trials.control_difference(id, [than, of]).filter(|_| trials.n() >= Trials::FEWEST);
-    more.is_some_and(|more| bounds(&more).0 > 0.0 && more.difference >= least)
+    let least = COST_THRESHOLDS.iter().find(|(own, _)| *own == id).map(|(_, least)| *least);
+    more.zip(least).is_some_and(|(more, least)| bounds(&more).0 > 0.0 && more.difference >= least)
 }
 
 /// Warns that the reference may stand still only because the seats of dismissed members stay empty.
@@ -79,13 +70,14 @@ pub fn describe_vacancies(context: &Context) -> Option<String> {
         .then(|| format!("With {name} a dismissed member's seat can stay empty: let a successor follow and compare again."))
 }
 
-fn row(context: &Context, id: &str, [label, unit]: [&str; 2], least: f64) -> Option<Aspect> {
+fn row(context: &Context, id: &str, [label, unit]: [&str; 2]) -> Option<Aspect> {
     let trials = context.trials;
     let values = |set: usize| Vec::from_iter(trials.control_values(set, id).into_iter().flatten());
     let means: Vec<Option<f64>> = (0..trials.sets()).map(|set| mean(&values(set))).collect();
     let largest =
         means.iter().flatten().copied().reduce(f64::max).filter(|largest| *largest > 0.0)?;
-    let ticks = ticks(means.len(), |pair| costs_more(trials, id, least, pair));
+    let is_worse = |pair| costs_more(trials, id, pair);
+    let ticks = ticks(trials, id, is_worse);
     let cell = |set: usize| {
         let shown = |mean: f64| match id {
             "control_cost" => context.money(
@@ -101,7 +93,7 @@ fn row(context: &Context, id: &str, [label, unit]: [&str; 2], least: f64) -> Opt
             bar: means[set].unwrap_or(0.0) / largest,
             range: None,
             tick: ticks[set],
-            note: String::new(),
+            note: robustness::describe_lead(trials, id, set, is_worse),
         }
     };
     let (cells, heading) = (context.sets().map(cell).collect(), "Controls".to_owned());

@@ -4,7 +4,7 @@
 use super::Tick;
 use super::context::Context;
 use super::numbers::{describe_shortfall_period, format_wait};
-use crate::experiment::brief::{Criterion, Priority};
+use crate::experiment::brief::{Criterion, Priority, Trials};
 use folkmoot_base::format;
 use folkmoot_model::metrics::MONEY_RUNS_OUT_MONTH;
 use folkmoot_model::story::words::count;
@@ -166,11 +166,12 @@ pub fn describe_difference(context: &Context, row: Criterion, pair: [usize; 2]) 
     }
 }
 
-/// Ticks each rule set that clearly beats another and is clearly beaten by none. `is_worse`
-/// compares the first with the second.
-pub fn ticks(n_sets: usize, is_worse: impl Fn([usize; 2]) -> bool) -> Vec<Tick> {
+/// Ticks each rule set that beats another in a metric by a lead that holds, and is clearly beaten
+/// by none. `is_worse` compares the first with the second.
+pub fn ticks(trials: &Trials, id: &str, is_worse: impl Fn([usize; 2]) -> bool) -> Vec<Tick> {
+    let n_sets = trials.sets();
     let leads = |set: usize| {
-        (0..n_sets).any(|other| is_worse([other, set]))
+        (0..n_sets).any(|other| is_worse([other, set]) && trials.may_claim(id, [other, set]))
             && !(0..n_sets).any(|other| is_worse([set, other]))
     };
     (0..n_sets).map(|set| if leads(set) { Tick::Best } else { Tick::No }).collect()

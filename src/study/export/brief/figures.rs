@@ -4,10 +4,11 @@
 use super::context::Context;
 use super::verdict::Verdict;
 use super::{Cell, Tick};
-use super::{comparison_table, criteria, finding, sensitivity};
+use super::{comparison_table, criteria, finding, robustness, sensitivity};
 use crate::experiment::brief::{
     AssumptionResult, Criterion, DecisiveAssumption, LEVEL, Priorities, Priority, Shortlist, Trials,
 };
+use crate::experiment::robustness::{Coverage, FirstQuestion, Robustness};
 use folkmoot_base::stats::{Interval, proportion, t_interval};
 use serde::Serialize;
 
@@ -76,11 +77,26 @@ pub struct CriterionValue {
     pub interval: Option<[f64; 2]>,
     /// The value as the page shows it.
     pub text: String,
-    /// Whether the rule set clearly beats another and is clearly beaten by none.
+    /// Whether the rule set beats another by a lead that holds, and is clearly beaten by none.
     pub tick: bool,
+    /// The verdict on its difference from the first rule set; `None` for that one, and without a
+    /// check.
+    pub robustness: Option<Robustness>,
 }
 
-/// What varying the assumptions showed.
+/// What the plausible sets of assumptions showed.
+#[derive(Serialize)]
+pub struct RobustnessFindings {
+    /// How they were sampled.
+    #[serde(flatten)]
+    pub coverage: Coverage,
+    /// By rule set, the number of sets under which it is the choice.
+    pub n_choosing: Vec<usize>,
+    /// The assumption that would settle the most; `None` if nothing is unsettled.
+    pub find_out_first: Option<FirstQuestion>,
+}
+
+/// What halving and doubling the assumptions showed, for the choice under the stated ones.
 #[derive(Serialize)]
 pub struct SensitivityFindings {
     /// The number of assumptions that were varied; 0 with `--quick`.
@@ -139,6 +155,7 @@ pub fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
             interval: interval(trials, set, row).map(|interval| [interval.low, interval.high]),
             text: cell.text,
             tick: cell.tick == Tick::Best,
+            robustness: trials.robustness(row, [0, set]).cloned(),
         };
         CriterionReport {
             id: row,
@@ -184,4 +201,12 @@ pub fn sensitivity_findings(context: &Context) -> SensitivityFindings {
         n_varied: context.brief.asked.len(),
         reversals: context.brief.switches.iter().map(reversal).collect(),
     }
+}
+
+pub fn robustness_findings(context: &Context) -> Option<RobustnessFindings> {
+    Some(RobustnessFindings {
+        coverage: context.trials.coverage()?.clone(),
+        n_choosing: context.sets().map(|set| context.trials.n_sets_choosing(set)).collect(),
+        find_out_first: robustness::first_question(context),
+    })
 }

@@ -4,7 +4,7 @@
 use super::context::Context;
 use super::criteria::{describe_difference, is_shown};
 use super::verdict::Verdict;
-use super::{control_costs, power};
+use super::{control_costs, power, robustness};
 use crate::experiment::brief::{Criterion, Priorities, Trials};
 use folkmoot_base::format;
 use folkmoot_base::format::distinct;
@@ -79,7 +79,8 @@ pub fn headline(context: &Context) -> (String, String) {
                     "{n} runs of each are too few to tell; it takes at least {}.",
                     Trials::FEWEST
                 ),
-                false => format!("In {n} runs of each, neither is clearly better."),
+                false => robustness::describe_close_call(context)
+                    .unwrap_or_else(|| format!("In {n} runs of each, neither is clearly better.")),
             };
             (
                 format!("{a} and {b} are too close to call"),
@@ -123,7 +124,10 @@ pub fn headline(context: &Context) -> (String, String) {
 fn describe_shared_gains(context: &Context) -> Option<String> {
     let Context { trials, best, reference, .. } = *context;
     let rows = title_rows(context);
-    let gain = |set: usize, row: Criterion| trials.clearly_worse(row, [reference, set]);
+    let gain = |set: usize, row: Criterion| {
+        let pair = [reference, set];
+        trials.clearly_worse(row, pair).filter(|_| trials.may_claim(row.metric_id(), pair))
+    };
     let brings_half = |set: usize, row: Criterion| {
         gain(set, row).zip(gain(best, row)).is_some_and(|(own, all)| 2.0 * own >= all)
     };
@@ -164,7 +168,8 @@ fn describe_drawbacks(context: &Context) -> Option<String> {
         } else {
             format!(" than {}", context.name(rival))
         };
-        describe_difference(context, row, [best, rival]) + &than
+        let caveat = robustness::caveat(context, row.metric_id(), [best, rival]);
+        describe_difference(context, row, [best, rival]) + &than + caveat
     };
     Some(format!("But it {}.", list(&Vec::from_iter(found.into_iter().map(drawback)))))
 }

@@ -54,6 +54,8 @@ pub struct Handout {
     /// The changes of rules and members, on the second page. Not serialised if empty.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub timeline: Vec<TimelineRow>,
+    /// The assumption to find out first; empty if every finding is settled, or none was checked.
+    pub find_out_first: String,
 }
 
 /// A change in the timeline.

@@ -126,6 +126,7 @@ mod tests {
         let question = || Doubt { ask: evil(), answers: vec![answer(), answer()] };
         for n in [2, 4] {
             let page = Handout {
+                find_out_first: evil(),
                 finding: evil(),
                 price: evil(),
                 condition: evil(),

@@ -16,6 +16,7 @@ mod handout;
 mod html;
 mod page;
 mod power;
+mod robustness;
 mod rule_sets;
 mod sensitivity;
 mod timeline;

@@ -6,7 +6,7 @@ use super::numbers::{duration_words, format_wait};
 use super::sensitivity::{self, nearest_reversing_condition};
 use super::verdict::Verdict;
 use super::{Episode, Handout};
-use super::{appendix, finding, power, rule_sets, timeline};
+use super::{appendix, finding, power, robustness, rule_sets, timeline};
 use crate::experiment::brief::{Attempt, Criterion, End, Remedy};
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
@@ -36,8 +36,8 @@ pub struct PageOptions {
     pub command: String,
 }
 
-/// Builds the page. `quick` says that no assumption was varied.
-pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Handout {
+/// Builds the page.
+pub fn build_page(context: &Context, options: &PageOptions) -> Handout {
     let (finding, drawbacks) = finding::headline(context);
     let (common, is_same_attack, sets) = rule_sets::describe_rule_sets(context, &options.changes);
     let Context { brief, scenarios, .. } = *context;
@@ -52,6 +52,14 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
         is_same_attack
             && (options.for_researchers || context.verdict == Verdict::Better(Criterion::Taken))
     });
+    // Halving and doubling is about the choice under the stated assumptions.
+    let shows_halving =
+        options.for_researchers && context.recommended() == Some(brief.stated_choice.best);
+    let switch = sensitivity::charted_switch(brief).filter(|_| shows_halving);
+    let ticks = match brief.trials.coverage() {
+        Some(_) => "Ticks mark leads that hold under other plausible assumptions.",
+        None => "Ticks mark leads large enough to count, under the stated assumptions only.",
+    };
     Handout {
         finding,
         price: if is_same_attack {
@@ -59,31 +67,32 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
         } else {
             format!("{drawbacks} {DIFFERENT_ATTACKS_NOTE}").trim_start().to_owned()
         },
-        condition: sensitivity::describe_condition(context),
+        condition: switch
+            .map_or_else(String::new, |it| sensitivity::describe_condition(it, context)),
         common,
         sets,
         lines: comparison_rows(context),
         legend: format!(
-            "Ticks mark leads large enough to count. Averages of {} runs of {}; thin lines cover nine in ten runs.",
+            "{ticks} Averages of {} runs of {}; thin lines cover nine in ten runs.",
             format::count(brief.trials.n()),
             duration_words(days)
         ),
         attempt: example.map(|attempt| describe_theft_attempt(attempt, context)),
-        sure: sensitivity::describe_certainty(context, quick),
-        questions: Vec::from_iter(
-            sensitivity::charted_switch(brief)
-                .map(|switch| sensitivity::assumption_chart(switch, context)),
-        ),
+        sure: robustness::describe_certainty(context),
+        questions: Vec::from_iter(switch.map(|it| sensitivity::assumption_chart(it, context))),
         decide: finding::describe_priorities(context),
         change: brief
             .change
             .as_ref()
+            .filter(|_| shows_halving)
             .map_or_else(String::new, |change| describe_remedy(change, context)),
         power: Some(power::power_chart(context)).filter(|chart| !chart.sets[0].is_empty()),
         timeline: timeline::timeline_rows(context),
         tables: if options.for_researchers { appendix::tables(context) } else { Vec::new() },
         note: format!("A simulation, not a forecast. {}", scenarios[0].describe_value_unit()),
         again: format!("Folkmoot {}: {}", env!("CARGO_PKG_VERSION"), options.command),
+        find_out_first: robustness::first_question(context)
+            .map_or_else(String::new, |it| it.describe()),
     }
 }
 

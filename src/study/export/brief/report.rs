@@ -2,7 +2,8 @@
 //! `folkmoot::report::brief` exports.
 
 pub use super::figures::{
-    Advice, CriterionReport, CriterionValue, OtherOrder, Reversal, SensitivityFindings,
+    Advice, CriterionReport, CriterionValue, OtherOrder, Reversal, RobustnessFindings,
+    SensitivityFindings,
 };
 pub use super::page::PageOptions;
 
@@ -11,6 +12,7 @@ use super::{Handout, MOST_SETS};
 use super::{appendix, figures, page, sensitivity};
 use crate::error::{Error, refusal};
 use crate::experiment::brief::{self as experiment, Brief, BriefRequest, Priorities};
+use crate::runs::variants::unless_interrupted;
 use folkmoot_model::metrics::PowerBalance;
 use serde::Serialize;
 use std::sync::atomic::AtomicBool;
@@ -39,12 +41,15 @@ pub struct BriefReport {
     pub page: Handout,
     /// The simulation results. Rule sets are in the order of `page.sets`.
     pub results: Brief,
+    /// What the plausible sets of assumptions showed; `None` if they were not checked.
+    pub robustness: Option<RobustnessFindings>,
 }
 
 impl BriefReport {
     /// Simulates two to five rule sets and builds the page with the default priorities. Returns
     /// `None` if `stop` is set before the runs end.
     ///
+    /// Unless `request.screened` is 0, only leads that hold across the plausible assumptions count.
     /// `progress` is called at the start of each step, with the total number of steps.
     ///
     /// # Errors
@@ -76,11 +81,32 @@ impl BriefReport {
         stop: &AtomicBool,
         progress: &mut dyn FnMut(usize),
     ) -> Result<Option<BriefReport>, Error> {
+        BriefReport::compute_with(
+            request,
+            (priority, request.screened > 0),
+            options,
+            stop,
+            progress,
+        )
+    }
+
+    /// As [`BriefReport::compute_by_priority`], with the verdicts if it `checks_ranges`, whether or
+    /// not the request halves and doubles assumptions.
+    ///
+    /// # Errors
+    /// As [`BriefReport::compute`].
+    #[doc(hidden)]
+    pub fn compute_with(
+        request: &BriefRequest,
+        (priority, checks_ranges): (Priorities, bool),
+        options: &PageOptions,
+        stop: &AtomicBool,
+        progress: &mut dyn FnMut(usize),
+    ) -> Result<Option<BriefReport>, Error> {
         check_names(&options.names)?;
-        let Some(results) = experiment::brief_by_priority(request, priority, stop, progress)?
-        else {
-            return Ok(None);
-        };
+        let results =
+            experiment::analyse_rule_sets(request, priority, checks_ranges, stop, progress);
+        let Some(results) = unless_interrupted(results)? else { return Ok(None) };
         let context = Context::new(request.scenarios, &options.names, &results);
         Ok(Some(BriefReport {
             rule_sets: options.names.clone(),
@@ -89,7 +115,8 @@ impl BriefReport {
             other_orders: figures::other_orders(&context),
             rows: figures::criterion_reports(&context),
             sensitivity: figures::sensitivity_findings(&context),
-            page: page::build_page(&context, options, request.screened == 0),
+            page: page::build_page(&context, options),
+            robustness: figures::robustness_findings(&context),
             power_balance: context.balances,
             results,
         }))

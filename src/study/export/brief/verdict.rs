@@ -39,8 +39,11 @@ fn are_equivalent(trials: &Trials) -> bool {
         let interval = trials.apart(row, [0, set]).as_ref().map(bounds);
         let never_counts =
             || [[0, set], [set, 0]].into_iter().all(|pair| trials.no_credit(row, pair).is_some());
-        interval
-            .is_none_or(|(low, high)| low >= -trials.matters(row) && high <= trials.matters(row))
+        let depends = trials.robustness(row, [0, set]).is_some_and(|it| it.verdict.is_unsettled());
+        !depends
+            && interval.is_none_or(|(low, high)| {
+                low >= -trials.matters(row) && high <= trials.matters(row)
+            })
             || never_counts()
     };
     (1..trials.sets()).all(|set| trials.priorities().rows().all(|row| is_tie(set, row)))

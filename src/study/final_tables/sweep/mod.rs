@@ -17,8 +17,8 @@ pub use summaries::{SweepSummary, read_back};
 use crate::error::Error;
 use crate::folder::columns::OF_SUMMARY;
 use crate::folder::{
-    Folder, Layout, RAW, Rows, SEED, SERIES, Stem, column_names, csv_cell, layout, raw, summary,
-    table,
+    Folder, Layout, RAW, Rows, SEED, SERIES, Statistics, Stem, column_names, csv_cell, layout, raw,
+    summary, table,
 };
 use crate::plan::{Plan, Point};
 use crate::plots::Plots;
@@ -108,7 +108,7 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
     let (told, hashed) = threads.install(|| {
         rayon::join(|| summarise_points(plan, rows, order, threads), || folder.hash_runs())
     });
-    let told = told?;
+    let mut told = told?;
     hashed?;
     folder.write("summary.csv", &summary_csv(plan, &told))?;
     if plan.dated.is_empty() {
@@ -126,19 +126,34 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
     .err();
     #[cfg(not(feature = "plots"))]
     let (_, _, undrawn) = (command, plots, None);
+    // A finished folder that is read back says the same.
+    for (column, answer) in
+        told.points.iter_mut().flat_map(|answers| answers.iter_mut().enumerate())
+    {
+        *answer = if plan.is_summarised(column) { *answer } else { Statistics::default() };
+    }
     Ok(SweepSummary { undrawn, ..told })
 }
 
 fn summary_csv(plan: &Plan, told: &SweepSummary) -> Vec<u8> {
     let axes = plan.axes.iter().map(|axis| axis.path.clone());
     let header = std::iter::once("point".to_owned()).chain(axes).chain(column_names(OF_SUMMARY));
-    let of_point = plan.points.iter().zip(&told.points).flat_map(|(point, answers)| {
-        plan.columns.iter().zip(answers).map(move |(metric, answer)| {
-            let stem = std::iter::once(point.id.clone()).chain(point.values.clone());
-            stem.chain(summary::row(metric, answer)).collect::<Vec<String>>()
-        })
-    });
+    let points = plan.points.iter().zip(&told.points);
+    let of_point = points.flat_map(|(point, answers)| summary_rows(plan, point, answers));
     table::csv(std::iter::once(header.collect()).chain(of_point))
+}
+
+/// Returns the rows of a point in `summary.csv`, given one answer for each column.
+pub(crate) fn summary_rows(
+    plan: &Plan,
+    point: &Point,
+    answers: &[Statistics],
+) -> impl Iterator<Item = Vec<String>> {
+    let all = plan.columns.iter().zip(answers).enumerate();
+    all.filter(|(column, _)| plan.is_summarised(*column)).map(|(_, (metric, answer))| {
+        let stem = std::iter::once(point.id.clone()).chain(point.values.clone());
+        stem.chain(summary::row(metric, answer)).collect()
+    })
 }
 
 #[deprecated(note = "renamed to `FinishedSweep`")]

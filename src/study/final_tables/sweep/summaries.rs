@@ -117,7 +117,11 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
         plan.points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
     summary::each_answer(folder, 1 + plan.axes.len(), |point, answer| {
         if let Some(at) = numbers.get(point) {
-            points[*at].push(answer);
+            let answers = &mut points[*at];
+            while answers.len() < plan.columns.len() && !plan.is_summarised(answers.len()) {
+                answers.push(Statistics::default());
+            }
+            answers.push(answer);
         }
     })?;
     points.iter_mut().for_each(|answers| answers.resize(plan.columns.len(), Statistics::default()));

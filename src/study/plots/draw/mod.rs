@@ -5,7 +5,7 @@
 //!
 //! ```text
 //!   power  throughput  delay_and_errors  money  people                one file per plot
-//!   survey  effects  prim_boxes  sensitivity  tornado                 the same for sweeps, comparisons and analyses
+//!   survey  effects  prim_boxes  sensitivity  tornado  verdicts       the same for sweeps, comparisons and analyses
 //!   power_and_throughput                                              several rule sets
 //!   recount                                                           a voting record
 //!   scenario_page  multi_scenario_page  panel  legend                 shared layout
@@ -61,6 +61,7 @@ mod throughput;
 mod titles;
 mod tornado;
 mod trend;
+mod verdicts;
 mod weight_and_power;
 
 pub use png::from_svg as png;
@@ -98,6 +99,7 @@ pub fn draw(picture: &Picture) -> Result<String, Error> {
         Chart::Planes(planes) => scatter::draw(picture, planes),
         Chart::Recount(chart) => recount::draw(picture, chart),
         Chart::Routes(charts) => routes::draw(picture, charts),
+        Chart::Verdicts(rows) => verdicts::draw(picture, rows),
         Chart::Tornadoes(outcomes) => tornado::draw(picture, outcomes),
     }
 }

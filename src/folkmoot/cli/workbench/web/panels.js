@@ -8,10 +8,14 @@ import { current, state } from './store.js'
 export function robustnessView(frame) {
   const found = current(state.topics.robustness)
   const cells = found?.cells.map(({ label, text, side }) => h('p', { class: side !== null && `s${side}` }, h('small', {}, label), h('b', {}, text)))
-  const status = frame.narrowing && current(frame) ? 'Checking other assumptions\u2026' : 'Shown when there is a clear difference.'
-  return h('div.robustness', {},
-    h('div', {}, h('h2', {}, 'Does it hold?'), h('small', {}, found?.question)),
-    cells ?? h('p', {}, h('small', {}, status)))
+  const isChecking = !found && current(frame) && frame.rows.some(({ difference }) => difference?.robustness)
+  const status = isChecking ? 'Checking other assumptions\u2026' : 'Shown when there is a clear difference.'
+  const advice = [found?.warning, found?.tipping_point, found?.find_out_first && `Find out first: ${found.find_out_first}`].filter(Boolean)
+  return h('div', {},
+    h('div.robustness', {},
+      h('div', {}, h('h2', {}, 'Does it hold?'), h('small', {}, found?.question)),
+      cells?.length ? cells : h('p', {}, h('small', {}, status))),
+    advice.length > 0 && h('p.small.advice', {}, advice.join(' ')))
 }
 
 /** @param {Frame} frame */

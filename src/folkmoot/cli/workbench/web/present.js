@@ -3,7 +3,7 @@
 /** @import { Control, Editor, Row, Rules } from './types' */
 import { chosenStop, slider } from './controls.js'
 import { SIDES, bar, h, link, mark, withValue } from './dom.js'
-import { headline } from './results.js'
+import { headline, smallPrint } from './results.js'
 import { change, current, send, state } from './store.js'
 
 /** @param {boolean} isPresenting */
@@ -48,7 +48,7 @@ function rowView({ id, label, note, sides, difference }) {
   return h('div.row', { key: id, class: difference?.verdict },
     h('p', {}, h('b', {}, label), h('small', {}, note)),
     h('div', {}, side(0), side(1)),
-    h('p.last', {}, !hidesResults && [h('b', {}, difference?.text), h('small', {}, difference?.interval)]))
+    h('p.last', {}, !hidesResults && [h('b', {}, difference?.text), smallPrint(difference)]))
 }
 
 /**

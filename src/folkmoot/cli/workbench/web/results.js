@@ -62,7 +62,7 @@ function table(frame, { rules }) {
       sideHead(0),
       sideHead(1),
       h('th.axis', { scope: 'col' }, 'Difference', h('small', {}, ['better', 'minor', 'worse'].map((word) => h('span', {}, word, ' ')))),
-      h('th.last', { scope: 'col' }, h('small', {}, 'with 95 % interval')))),
+      h('th.last', { scope: 'col' }, h('small', {}, 'with 95 % interval and verdict')))),
     h('tbody', {}, frame.rows.map(rowView)))
 }
 
@@ -74,5 +74,14 @@ function rowView({ id, label, note, sides, difference }) {
     h('th', { scope: 'row' }, label, h('small', {}, note)),
     sides.map(({ text, bar: size }, side) => h('td', {}, h('div.value', {}, h('b', {}, text), bar(side, size)))),
     h('td.axis', {}, difference && difference.verdict !== 'uncredited' && h('div.interval', { vars, role: 'img', 'aria-label': difference.verdict })),
-    h('td.last', {}, h('b', {}, difference?.text), h('small', {}, difference?.interval)))
+    h('td.last', {}, h('b', {}, difference?.text), smallPrint(difference)))
+}
+
+/**
+ * The interval of a difference, and its verdict under other assumptions.
+ * @param {Row['difference']} difference
+ */
+export function smallPrint(difference) {
+  const { interval, robustness } = difference ?? {}
+  return h('small', {}, interval, robustness && [interval && ' \u00b7 ', h('span.verdict', { class: robustness === 'holds' && 'holds' }, robustness)])
 }

@@ -25,7 +25,7 @@ export interface Editor {
 export interface Bar { text: string, bar: number }
 export interface Row {
   id: string, label: string, note: string, sides: Bar[],
-  difference: { marks: number[], verdict: string, text: string, interval: string } | null,
+  difference: { marks: number[], verdict: string, text: string, interval: string, robustness: string | null } | null,
 }
 export interface Frame {
   revision: number, n: number, progress: number, status: string, method: string, failures: string | null,
@@ -50,7 +50,10 @@ export interface Topics {
   failure?: { revision: number, message: string },
   flow?: { revision: number, method: string, kinds: Record<string, { texts: string[], arrows: Record<string, number> } | undefined> },
   examples?: { revision: number, subjects: Subject[], first: Story | null },
-  robustness?: { revision: number, question: string, cells: { label: string, text: string, side: number | null }[] },
+  robustness?: {
+    revision: number, question: string, cells: { label: string, text: string, side: number | null }[],
+    tipping_point: string | null, find_out_first: string | null, warning: string | null,
+  },
   stops?: { revision: number, path: string, label: string, n: number, columns: (Bar | null)[] },
   stress?: Job,
   brief?: Job,

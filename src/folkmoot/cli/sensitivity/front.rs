@@ -1,0 +1,244 @@
+//! `sensitivity --rules --front`: the rule sets that no other beats, as text, JSON, a table and a
+//! plot.
+
+use super::Args;
+use super::one_at_a_time::{output_folder, reproducing_command};
+use crate::cli::command_line::Line;
+use crate::cli::number_format::{aligned_table, count, with_unit};
+use crate::cli::progress::with_variant_bar;
+use crate::cli::trace_text::{wrapped, wrapped_after};
+use crate::cli::{Failure, Output, run_options, scenario};
+use crate::experiment::estimates;
+use crate::experiment::front::{
+    FINAL_RUNS, Finalist, Front, FrontRequest, LONG_WAIT, goals, search,
+};
+use crate::experiment::reform::{Reform, Reforms, RuleEffect};
+use crate::experiment::robustness::{Robustness, Verdict};
+use crate::export::{Picture, RuleSetSummary};
+use crate::folder::SENSITIVITY;
+use crate::metrics::{Column, NET_LOSS, Unit, name};
+use crate::report::json;
+use crate::runs::MODEL_VERSION;
+use crate::stats::Paired;
+use crate::text::capital;
+use folkmoot_base::format;
+use serde_json::{Value, json};
+use std::process::ExitCode;
+
+/// The default number of runs of each candidate in the screening.
+const DEFAULT_REPLICATES: u64 = 16;
+
+/// Searches the front, prints it, and writes the table and the plot.
+///
+/// # Errors
+/// What is wrong with the scenario, a kept path, the folder or the machine.
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    let scenario = scenario::load(&args.target, &scenario::with_seed(&args.sets, args.seed))?;
+    let out = output_folder(args, &scenario, "front")?;
+    let request = FrontRequest {
+        scenario: &scenario,
+        goals: &goals(&scenario),
+        kept: &args.keep,
+        replicates: args.replicates.unwrap_or(DEFAULT_REPLICATES),
+        threads: run_options::thread_count(args.threads),
+    };
+    run_options::install_handlers();
+    let front = with_variant_bar(|seen| search(&request, &run_options::STOP, seen))?
+        .ok_or_else(run_options::nothing_written)?;
+    let command = reproducing_command(args, &scenario, request.replicates);
+    let output =
+        Output::new(args.json, || render(&request, &front, &command), || to_json(&request, &front))
+            .file(SENSITIVITY, table(&request, &front))
+            .superseding(&["plots/tornado.", "plots/front."]);
+    let plot = plot(&request, &front, &command);
+    let output = plot.into_iter().fold(output, |output, picture| output.picture("front", picture));
+    output.deliver(&out, &out.join(SENSITIVITY))?;
+    Ok(ExitCode::from(if front.runs_failed > 0 { 3 } else { 0 }))
+}
+
+fn mean(set: &Finalist, id: &str) -> Option<f64> {
+    set.summaries.get(id).map(|summary| summary.mean)
+}
+
+/// Returns the largest share of the money that one member can stop alone.
+fn largest_veto_share(set: &Finalist) -> Option<f64> {
+    let shares = set.summaries.iter().filter(|(id, _)| id.starts_with("veto_share_"));
+    shares.map(|(_, summary)| summary.mean).reduce(f64::max)
+}
+
+/// Returns the present rules and the members of the front, each with its label.
+fn labelled(front: &Front) -> impl Iterator<Item = (String, &Finalist)> {
+    let members = ('A'..).map(String::from).zip(&front.members);
+    std::iter::once(("now".to_owned(), &front.present)).chain(members)
+}
+
+fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
+    let n_confirmed = front.members.iter().filter(|member| member.is_confirmed).count();
+    let found = match n_confirmed {
+        0 => "No change has a gain that holds.".to_owned(),
+        n => format!(
+            "{} a gain that holds.",
+            count(n, "rule set on the front has", "rule sets on the front have")
+        ),
+    };
+    let present = match front.is_present_on_front {
+        true => "The present rules are on the front: no other rule set beats them.",
+        false => "Under the stated assumptions, another rule set beats the present rules.",
+    };
+    let mut text = wrapped(&format!("{found} {present}"), "");
+    for (label, set) in labelled(front) {
+        let words = match (set.change.edits.is_empty(), set.is_confirmed) {
+            (true, _) => "The present rules.".to_owned(),
+            (false, true) => format!("{}.", capital(&set.change.words)),
+            (false, false) => format!("Not confirmed: {}.", set.change.words),
+        };
+        text += &format!("\n{}", wrapped_after(&format!("{label:5}"), &words, "     "));
+        text += &aligned_table(
+            rows(request, set)
+                .into_iter()
+                .map(|[name, value, remark]| [format!("     {name}"), value, remark]),
+        );
+        if !set.change.edits.is_empty() {
+            text += &format!("    {}\n", Line(String::new()).sets(&set.change.edits).0);
+        }
+    }
+    format!("{text}\n{}To reproduce: {again}\n", wrapped(&describe_method(request, front), ""))
+}
+
+/// Returns the goals of a rule set with their verdicts, its long wait and its largest veto.
+fn rows(request: &FrontRequest, set: &Finalist) -> Vec<[String; 3]> {
+    let shown = |unit: Unit, value: Option<f64>| {
+        value.map_or_else(|| "no value".to_owned(), |it| with_unit(unit, it))
+    };
+    let goal = |(goal, (paired, found)): (&Column, &(Option<Paired>, Option<Robustness>))| {
+        let is_gain = paired.map(|paired| Some(paired.difference > 0.0) == goal.better.more());
+        let verdict = is_gain.map(|is_gain| {
+            let side = if is_gain { "gain" } else { "cost" };
+            match found {
+                Some(Robustness { verdict: Verdict::TooSmall, .. }) => {
+                    "too small to count".to_owned()
+                }
+                Some(found) => {
+                    format!("{side}, {} ({})", found.verdict.words(), found.describe_counts())
+                }
+                None => format!("{side}, without a verdict"),
+            }
+        });
+        let attack =
+            set.worst_attack.as_ref().filter(|_| goal.id == NET_LOSS).map(|it| format!("to {it}"));
+        let remark = Vec::from_iter(attack.into_iter().chain(verdict)).join("; ");
+        [name(&goal.id), shown(goal.unit, mean(set, &goal.id)), remark]
+    };
+    let others = [
+        ("long wait", shown(Unit::Days, mean(set, LONG_WAIT))),
+        ("most that one member can stop", shown(Unit::Share, largest_veto_share(set))),
+    ];
+    let others = others.map(|(name, value)| [name.to_owned(), value, String::new()]);
+    request.goals.iter().zip(&set.effects).map(goal).chain(others).collect()
+}
+
+fn describe_method(request: &FrontRequest, front: &Front) -> String {
+    let loss = match front.present.worst_attack {
+        Some(_) => {
+            " The loss is the largest under the scenario\u{2019}s plan and under weekly requests at each cost limit; all else is with nobody dishonest."
+        }
+        None => {
+            " The scenario has no adversary, so no loss was measured: a change may open a loophole."
+        }
+    };
+    let warning =
+        front.coverage.as_ref().and_then(|it| it.warning.as_ref()).map(|it| format!(" {it}."));
+    let failed = (front.runs_failed > 0)
+        .then(|| format!(" Failed runs, not counted: {}.", front.runs_failed));
+    format!(
+        "{} were screened on {} each, seed {}; {} of them stalled. The numbers above come from {FINAL_RUNS} new runs, and the \
+         verdicts compare each rule set with the present rules under other plausible assumptions.{loss} {}{}{} Before you adopt \
+         a change, run `folkmoot stress` with its `--set`, which lets the adversary adapt.",
+        count(front.n_screened, "rule set", "rule sets"),
+        count(request.replicates as usize, "run", "runs"),
+        request.scenario.seed,
+        front.n_stalling,
+        request.scenario.describe_value_unit(),
+        warning.unwrap_or_default(),
+        failed.unwrap_or_default(),
+    )
+}
+
+fn to_json(request: &FrontRequest, front: &Front) -> Value {
+    let row = |set: &Finalist| {
+        let goals = request.goals.iter().zip(&set.effects).map(|(goal, (paired, robustness))| {
+            let (low, high) = paired.and_then(|it| it.interval).map(|it| (it.low, it.high)).unzip();
+            let (value, difference) = (mean(set, &goal.id), paired.map(|it| it.difference));
+            (&goal.id, json!({ "value": value, "difference": difference, "low": low, "high": high, "robustness": robustness }))
+        });
+        json!({
+            "change": set.change,
+            "is_confirmed": set.is_confirmed,
+            "goals": Value::from_iter(goals),
+            "worst_attack": set.worst_attack,
+            "long_wait_days": mean(set, LONG_WAIT),
+            "largest_veto_share": largest_veto_share(set),
+        })
+    };
+    json!({
+        "scenario": request.scenario.name,
+        "seed": json::seed(request.scenario.seed),
+        "replicates": request.replicates,
+        "model_version": MODEL_VERSION,
+        "n_screened": front.n_screened,
+        "n_stalling": front.n_stalling,
+        "runs_failed": front.runs_failed,
+        "robustness": front.coverage,
+        "is_present_on_front": front.is_present_on_front,
+        "present": row(&front.present),
+        "front": Value::from_iter(front.members.iter().map(row)),
+    })
+}
+
+/// Returns `sensitivity.csv`, as for single changes.
+fn table(request: &FrontRequest, front: &Front) -> Vec<u8> {
+    let effect = |Paired { n, a, b, interval, .. }: Paired| RuleEffect {
+        n,
+        before: a,
+        after: b,
+        interval: interval.map(|it| [it.low, it.high]),
+        is_gain: None,
+    };
+    let reform = |set: &Finalist| Reform {
+        change: set.change.clone(),
+        effects: set.effects.iter().map(|(paired, _)| paired.map(effect)).collect(),
+    };
+    let finalists = front.members.iter().map(reform).collect();
+    estimates::reforms(
+        &Reforms { finalists, screening: Vec::new(), n_stalling: 0, runs_failed: 0 },
+        request.goals,
+    )
+}
+
+/// Returns the plot of the front and the present rules; `None` if they are alone.
+fn plot<'t>(request: &FrontRequest, front: &Front, command: &'t str) -> Option<Picture<'t>> {
+    let summary = |(label, set): (String, &Finalist)| {
+        let loss = mean(set, NET_LOSS).filter(|_| set.worst_attack.is_some());
+        let loss = loss.map(|loss| format!(", loses {}", format::whole_percent(loss)));
+        RuleSetSummary::new(
+            &(capital(&label) + &loss.unwrap_or_default()),
+            &set.scenario,
+            set.summaries.clone(),
+        )
+    };
+    let changes = labelled(front).skip(1).map(|(label, set)| {
+        format!(
+            "{label}{}: {}. ",
+            if set.is_confirmed { "" } else { " (not confirmed)" },
+            set.change.words
+        )
+    });
+    let note = format!(
+        "{}{FINAL_RUNS} runs of each, with nobody dishonest except for the loss. {}",
+        changes.collect::<String>(),
+        request.scenario.describe_value_unit()
+    );
+    let plots =
+        Picture::of_rule_sets(&Vec::from_iter(labelled(front).map(summary)), &note, command);
+    plots.into_iter().find(|(stem, _)| *stem == "front").map(|(_, picture)| picture)
+}

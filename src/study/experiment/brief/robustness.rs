@@ -1,0 +1,160 @@
+//! The verdicts on the differences between trials, across the plausible assumptions.
+
+use super::trials::{COST_THRESHOLDS, PowerDetail, Trials};
+use super::{Criterion, LEVEL};
+use crate::error::Error;
+use crate::experiment::robustness::{
+    Batch, Checker, Coverage, Finding, FirstQuestion, Robustness, SampleSize, Threshold, Verdict,
+    Worlds,
+};
+use crate::runs::variants::{Halt, unless_interrupted};
+use folkmoot_model::scenario::Scenario;
+use std::sync::atomic::AtomicBool;
+
+/// What the sets of assumptions showed.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Verdicts {
+    coverage: Coverage,
+    /// By the id of a metric, and a pair of rule sets in their order.
+    found: Vec<(String, [usize; 2], Robustness)>,
+    /// The rule set that each set of assumptions would choose; `None` for a tie.
+    choices: Vec<Option<usize>>,
+}
+
+/// The rule sets of some trials, and the means to run them under other assumptions.
+#[doc(hidden)]
+#[derive(Clone, Copy)]
+pub struct RangeRunner<'a> {
+    pub scenarios: &'a [Scenario],
+    pub threads: usize,
+    pub stop: &'a AtomicBool,
+}
+
+impl RangeRunner<'_> {
+    /// Runs every set of assumptions, and calls `done` after each; `None` if it was stopped.
+    ///
+    /// # Errors
+    /// If `[ranges]` is invalid, or the machine has no room for the runs.
+    pub fn run(&self, trials: &Trials, done: &mut dyn FnMut()) -> Result<Option<Worlds>, Error> {
+        self.with_checker(trials, &mut |checker| checker.run_worlds(SampleSize::USUAL, done))
+    }
+
+    /// Adds a few tipping points to the verdicts on a pair, for these rows by importance; `None` if
+    /// it was stopped.
+    ///
+    /// # Errors
+    /// If the machine has no room for the runs.
+    pub fn add_tipping_points(
+        &self,
+        trials: &mut Trials,
+        worlds: &Worlds,
+        pair: [usize; 2],
+        rows: &[Criterion],
+    ) -> Result<Option<()>, Error> {
+        let with_verdict = |row: &Criterion| {
+            let finding = trials.finding(row.metric_id(), in_order(pair))?;
+            Some((finding, trials.robustness(*row, pair)?.clone()))
+        };
+        let mut all = Vec::from_iter(rows.iter().filter_map(with_verdict));
+        let mut searched =
+            Vec::from_iter(all.iter_mut().map(|(finding, found)| (&*finding, found)));
+        let ended =
+            self.with_checker(trials, &mut |it| it.add_tipping_points(worlds, &mut searched))?;
+        for (id, of, found) in trials.verdicts.iter_mut().flat_map(|verdicts| &mut verdicts.found) {
+            if let Some((_, new)) = all.iter().find(|(it, _)| (&it.metric, it.pair) == (id, *of)) {
+                found.clone_from(new);
+            }
+        }
+        Ok(ended)
+    }
+
+    fn with_checker<T>(
+        &self,
+        trials: &Trials,
+        work: &mut dyn FnMut(&Checker) -> Result<T, Halt>,
+    ) -> Result<Option<T>, Error> {
+        let RangeRunner { scenarios, threads, stop } = *self;
+        let measure = |batch: &Batch| {
+            let needs_power = batch.metric.is_none_or(|id| id == Criterion::Power.metric_id());
+            let power = if needs_power { PowerDetail::TopMember } else { PowerDetail::Omitted };
+            let scenarios = batch.scenarios.iter().map(|(_, scenario)| scenario);
+            Ok(trials
+                .runner(batch.threads, stop)
+                .run(scenarios, batch.replicates.clone(), power)?
+                .samples)
+        };
+        unless_interrupted(work(&Checker { scenarios, measure: &measure, threads, stop }))
+    }
+}
+
+fn in_order([one, other]: [usize; 2]) -> [usize; 2] {
+    [one.min(other), one.max(other)]
+}
+
+impl Trials {
+    /// Gives every difference its verdict. From then on only a lead that holds puts a rule set out.
+    #[doc(hidden)]
+    pub fn judge(&mut self, worlds: &Worlds) {
+        let ids = Criterion::EVERY.iter().map(|row| row.metric_id());
+        let mut found = Vec::new();
+        for id in ids.chain(COST_THRESHOLDS.map(|(id, _)| id)) {
+            for pair in (0..self.sets()).flat_map(|b| (0..b).map(move |a| [a, b])) {
+                let verdict = self.finding(id, pair).and_then(|finding| worlds.judge(&finding));
+                found.extend(verdict.map(|verdict| (id.to_owned(), pair, verdict)));
+            }
+        }
+        let choice = |samples: &[_]| {
+            self.with_samples(samples.to_vec()).apparent_shortlist().winner().map(|(set, _)| set)
+        };
+        let choices = worlds.samples().map(choice).collect();
+        self.verdicts = Some(Verdicts { coverage: worlds.coverage(), found, choices });
+    }
+
+    fn finding(&self, id: &str, pair @ [a, b]: [usize; 2]) -> Option<Finding> {
+        let threshold = match Criterion::EVERY.iter().find(|row| row.metric_id() == id) {
+            Some(Criterion::Value) => Threshold::Relative,
+            Some(row) => Threshold::Absolute(self.matters(*row)),
+            None => Threshold::Absolute(COST_THRESHOLDS.iter().find(|(own, _)| *own == id)?.1),
+        };
+        let kind = folkmoot_base::stats::Kind::Mean;
+        let paired = self.samples[a].difference(&self.samples[b], id, kind, LEVEL)?;
+        let is_significant =
+            self.n() >= Trials::FEWEST && paired.p.is_some_and(|p| p <= 1.0 - LEVEL);
+        Some(Finding { pair, metric: id.to_owned(), threshold, paired, is_significant })
+    }
+
+    /// Returns how the plausible assumptions were sampled; `None` if they were not.
+    pub fn coverage(&self) -> Option<&Coverage> {
+        self.verdicts.as_ref().map(|verdicts| &verdicts.coverage)
+    }
+
+    /// Returns the verdict on the difference between two rule sets, which is that of the later less
+    /// the earlier; `None` if the assumptions were not checked, or too few sets give it a value.
+    pub fn robustness(&self, row: Criterion, pair: [usize; 2]) -> Option<&Robustness> {
+        self.robustness_of(row.metric_id(), pair)
+    }
+
+    pub(crate) fn robustness_of(&self, id: &str, pair: [usize; 2]) -> Option<&Robustness> {
+        let mut found = self.verdicts.as_ref()?.found.iter();
+        found.find(|(own, of, _)| own == id && *of == in_order(pair)).map(|(.., found)| found)
+    }
+
+    /// Returns whether a lead in this metric may be claimed: it holds, or nothing was checked.
+    pub(crate) fn may_claim(&self, id: &str, pair: [usize; 2]) -> bool {
+        self.verdicts.is_none()
+            || self.robustness_of(id, pair).is_some_and(|found| found.verdict == Verdict::Holds)
+    }
+
+    /// Returns the number of sets of assumptions under which a rule set is the choice.
+    pub(crate) fn n_sets_choosing(&self, set: usize) -> usize {
+        let choices = self.verdicts.iter().flat_map(|verdicts| &verdicts.choices);
+        choices.filter(|choice| **choice == Some(set)).count()
+    }
+
+    /// Returns the assumption that would settle most of the differences of a pair in these rows.
+    #[doc(hidden)]
+    pub fn first_question(&self, pair: [usize; 2], rows: &[Criterion]) -> Option<FirstQuestion> {
+        let named = |row: &Criterion| Some((row.name(), self.robustness(*row, pair)?));
+        FirstQuestion::of(&Vec::from_iter(rows.iter().filter_map(named)))
+    }
+}

@@ -1,0 +1,114 @@
+//! The rule sets that the search tries, and which of them no other beats.
+
+use crate::experiment::robustness::is_below;
+use crate::runs::variants::Variant;
+use crate::stress::{Amendment, single_changes};
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::units::Ticks;
+use folkmoot_model::scenario::{Length, Scenario};
+
+/// Halving a long wait can gain too little to count, so it is also cut to this part.
+const DEEP_CUT: f64 = 0.1;
+
+/// A rule set with its means.
+pub(super) struct Candidate {
+    pub change: Amendment,
+    /// The single changes that it is made of.
+    pub parts: Vec<usize>,
+    pub scenario: Scenario,
+    /// By goal, its gain over the present rules, in thresholds.
+    pub gains: Vec<f64>,
+}
+
+/// Returns every change of one rule that is not below a path of `kept`.
+pub(super) fn open_changes(scenario: &Scenario, kept: &[String]) -> Vec<Amendment> {
+    let numbers = scenario.numbers();
+    let tick = scenario.clock.days(Ticks(1));
+    let deeper = |change: &Amendment| {
+        let [(path, value)] = change.edits.as_slice() else { return None };
+        let before = Length::parse(&numbers.iter().find(|it| it.path == *path)?.shown())?;
+        let halved = value.trim_matches('"');
+        let days = (DEEP_CUT * before.in_days() / tick).ceil() * tick;
+        let cut = Length((days * Length::days(1).0 as f64).round() as u64);
+        let after = Length::parse(halved)?;
+        let edits = vec![(path.clone(), format!("\"{cut}\""))];
+        let words = change.words.replace(&format!(" {halved} instead"), &format!(" {cut} instead"));
+        (cut.0 < after.0
+            && after.0 < before.0
+            && words != change.words
+            && Variant::new(scenario, &edits).is_some())
+        .then_some(Amendment { words, edits })
+    };
+    let mut changes =
+        Vec::from_iter(single_changes(scenario).into_iter().map(|(change, _)| change));
+    changes.retain(|change| {
+        change
+            .edits
+            .iter()
+            .all(|(path, _)| kept.iter().all(|kept| !is_below(kept, path) && !is_below(path, kept)))
+    });
+    let cuts = Vec::from_iter(changes.iter().filter_map(deeper));
+    [changes, cuts].concat()
+}
+
+/// Returns whether the first is better by a threshold in one goal, and worse by one in none.
+pub(super) fn beats(one: &[f64], other: &[f64]) -> bool {
+    let gaps = || one.iter().zip(other).map(|(one, other)| one - other);
+    gaps().any(|gap| gap > 1.0) && gaps().all(|gap| gap >= -1.0)
+}
+
+impl Candidate {
+    /// The largest gain, less the other goals' losses.
+    pub fn promise(&self) -> f64 {
+        let best = self.gains.iter().copied().fold(0.0, f64::max);
+        best + self.gains.iter().map(|gain| gain.min(0.0)).sum::<f64>() / 2.0
+    }
+}
+
+/// Returns the places of at most so many candidates that no other beats. Of equals, the one with
+/// the fewest changes stays. The best in each goal come first, then the most promising.
+pub(super) fn front(all: &[Candidate], most: usize) -> Vec<usize> {
+    let is_unbeaten = |at: &usize| all.iter().all(|other| !beats(&other.gains, &all[*at].gains));
+    let mut unbeaten = Vec::from_iter((0..all.len()).filter(is_unbeaten));
+    let total = |at: &usize| all[*at].gains.iter().sum::<f64>();
+    unbeaten.stable_sort_by(|a, b| {
+        all[*a].parts.len().cmp(&all[*b].parts.len()).then(total(b).total_cmp(&total(a)))
+    });
+    let mut members: Vec<usize> = Vec::new();
+    for at in unbeaten {
+        let differs = |other: &usize| {
+            all[at]
+                .gains
+                .iter()
+                .zip(&all[*other].gains)
+                .any(|(own, other)| (own - other).abs() > 1.0)
+        };
+        members.extend(members.iter().all(differs).then_some(at));
+    }
+    let best_in = |goal: usize| {
+        members.iter().copied().max_by(|a, b| all[*a].gains[goal].total_cmp(&all[*b].gains[goal]))
+    };
+    let extremes = Vec::from_iter((0..all[0].gains.len()).filter_map(best_in));
+    members.stable_sort_by(|a, b| {
+        extremes
+            .contains(b)
+            .cmp(&extremes.contains(a))
+            .then(all[*b].promise().total_cmp(&all[*a].promise()))
+    });
+    members.truncate(most);
+    members
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_rule_set_beats_another_by_a_threshold_in_one_goal_and_no_loss_of_one() {
+        for (gains, expected) in
+            [([1.1, 0.0], true), ([1.0, 1.0], false), ([5.0, -1.0], true), ([5.0, -1.1], false)]
+        {
+            assert_eq!(beats(&gains, &[0.0, 0.0]), expected, "{gains:?}");
+        }
+    }
+}

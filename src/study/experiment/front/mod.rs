@@ -1,0 +1,283 @@
+//! Searches for the rule sets that no other beats in power balance, throughput and loss.
+//!
+//! ```text
+//!   single changes, then combinations with the front, a few runs each --> at most eight finalists
+//!   --> 200 fresh runs each --> the front again --> a verdict on each goal across the assumptions
+//! ```
+//!
+//! The best of 300 candidates is favoured by noise, so only the fresh runs are reported.
+
+mod attacks;
+mod candidates;
+mod screening;
+
+use super::brief::LEVEL;
+use super::robustness::{
+    Batch, Checker, Coverage, Finding, Ranges, Robustness, SampleSize, Threshold, Verdict, is_below,
+};
+use crate::error::{Error, refusal};
+use crate::runs::variants::{Evaluator, Halt, Sample, Variant, unless_interrupted};
+use crate::stress::Amendment;
+use attacks::{Attack, attacks};
+use candidates::{Candidate, front};
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::stats::{Kind, Paired, Summary, mean};
+use folkmoot_model::metrics::{Column, Columns, NET_LOSS, PowerBalance};
+use folkmoot_model::scenario::{NONE, Scenario, knobs};
+use screening::{MAX_CANDIDATES, Screening};
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::atomic::AtomicBool;
+
+const POWER: &str = "formal_power_top";
+const VALUE: &str = "delivered_value_per_month";
+const OPEN: &str = "open_at_horizon_share";
+pub const LONG_WAIT: &str = "delay_p90_days";
+
+const MAX_FINALISTS: usize = 8;
+/// Runs of each finalist.
+pub const FINAL_RUNS: u64 = 200;
+/// The worst attacks on a finalist that are repeated under other assumptions.
+const MAX_REPEATED_ATTACKS: usize = 2;
+
+/// What is searched.
+#[derive(Clone, Copy)]
+pub struct FrontRequest<'a> {
+    pub scenario: &'a Scenario,
+    /// What [`goals`] returns.
+    pub goals: &'a [Column],
+    /// Paths of the rules that are not open to change.
+    pub kept: &'a [String],
+    /// Runs of each candidate in the screening.
+    pub replicates: u64,
+    pub threads: usize,
+}
+
+/// The rule sets that no other beats.
+pub struct Front {
+    pub present: Finalist,
+    pub is_present_on_front: bool,
+    /// Those with a gain that holds come first.
+    pub members: Vec<Finalist>,
+    pub n_screened: usize,
+    /// Candidates that were dropped because they leave more undecided, or deliver under half.
+    pub n_stalling: usize,
+    pub runs_failed: u64,
+    pub coverage: Option<Coverage>,
+}
+
+/// A rule set on the fresh runs.
+pub struct Finalist {
+    pub change: Amendment,
+    pub scenario: Scenario,
+    /// The loss is that under the worst attack; all else is measured with nobody dishonest.
+    pub summaries: BTreeMap<String, Summary>,
+    pub worst_attack: Option<String>,
+    /// By goal, its difference from the present rules, and the verdict on that.
+    pub effects: Vec<(Option<Paired>, Option<Robustness>)>,
+    /// Whether it has a gain that holds.
+    pub is_confirmed: bool,
+}
+
+/// Returns the goals: power, value and, if there is an adversary, loss.
+pub fn goals(scenario: &Scenario) -> Vec<Column> {
+    let loss = scenario.organisation.adversary.as_ref().map(|_| NET_LOSS);
+    let (ids, columns) = ([POWER, VALUE].into_iter().chain(loss), Columns::of(scenario));
+    ids.filter_map(|id| columns.all().find(|column| column.id == id).cloned()).collect()
+}
+
+fn threshold_of(goal: &Column) -> Threshold {
+    Threshold::of(goal, 0.0)
+}
+
+/// The runs of a rule set.
+struct Measurement {
+    /// With nobody dishonest, except for the loss under the worst attack.
+    sample: Sample,
+    /// The worst first.
+    attacks: Vec<Attack>,
+}
+
+impl Measurement {
+    /// Measures the goals and some `further` metrics, under these attacks or else under all.
+    fn of(
+        scenario: &Scenario,
+        chosen: Option<&[Attack]>,
+        further: &[String],
+        replicates: Range<u64>,
+        threads: usize,
+        stop: &AtomicBool,
+    ) -> Result<Measurement, Halt> {
+        let mut metrics = [NET_LOSS, POWER, VALUE, OPEN].map(str::to_owned).to_vec();
+        metrics.extend(further.iter().filter(|id| *id != POWER).cloned());
+        let edits = ["adversary", "captured"].map(|path| (path.to_owned(), NONE.to_owned()));
+        let honest =
+            scenario.organisation.adversary.as_ref().and_then(|_| Variant::new(scenario, &edits));
+        let honest = honest.as_ref().map_or(scenario, |variant| &variant.scenario);
+        let evaluator = Evaluator { metrics: &metrics, threads, stop };
+        let mut sample = evaluator.run(vec![honest], replicates.clone(), || ())?.remove(0);
+        let apply = |attack: &Attack| {
+            Some((attack.clone(), Variant::new(scenario, &attack.edits)?.scenario))
+        };
+        let attacks =
+            chosen.map_or_else(|| attacks(scenario), |all| all.iter().filter_map(apply).collect());
+        let attacked = attacks.iter().map(|(_, scenario)| scenario).collect();
+        let losses =
+            Evaluator { metrics: &metrics[..1], ..evaluator }.run(attacked, replicates, || ())?;
+        let mut ranked = Vec::from_iter(attacks.into_iter().map(|(attack, _)| attack).zip(losses));
+        let loss = |sample: &Sample| mean(&sample.values(NET_LOSS)).unwrap_or(0.0);
+        ranked.stable_sort_by(|(_, a), (_, b)| loss(b).total_cmp(&loss(a)));
+        for (own, (status, lost)) in
+            sample.runs.iter_mut().zip(ranked.iter().take(1).flat_map(|(_, it)| &it.runs))
+        {
+            own.1[0] = lost[0];
+            own.0 = if own.0 == crate::runs::Status::Ok { *status } else { own.0 };
+        }
+        Ok(Measurement { sample, attacks: ranked.into_iter().map(|(attack, _)| attack).collect() })
+    }
+}
+
+/// Searches the front; `None` if `stop` was set. Calls `seen` after each step, with an upper bound
+/// on their number.
+///
+/// # Errors
+/// If `[ranges]` or a kept path is invalid, or the machine has no room for the runs.
+pub fn search(
+    request: &FrontRequest,
+    stop: &AtomicBool,
+    seen: &mut dyn FnMut(usize),
+) -> Result<Option<Front>, Error> {
+    Ranges::of(std::slice::from_ref(request.scenario))?;
+    let settings = knobs(&request.scenario.resolved, true);
+    if let Some(path) =
+        request.kept.iter().find(|path| settings.iter().all(|it| !is_below(path, &it.path)))
+    {
+        let hint = "`folkmoot check FILE --resolved` shows the paths, such as `decisions.operational.route.review`";
+        return Err(refusal("--keep".as_ref(), format!("`{path}`"), "the path of a rule", hint));
+    }
+    let done = &mut || seen(MAX_CANDIDATES + MAX_FINALISTS + 1 + SampleSize::USUAL.n_worlds);
+    unless_interrupted(
+        Screening::run(request, stop, done).and_then(|found| confirm(request, found, stop, done)),
+    )
+}
+
+/// Runs the finalists afresh, forms the front again and checks it across the assumptions.
+fn confirm(
+    request: &FrontRequest,
+    screening: Screening,
+    stop: &AtomicBool,
+    done: &mut dyn FnMut(),
+) -> Result<Front, Halt> {
+    let Screening { candidates, n_screened, mut n_stalling, n_failed: mut runs_failed, .. } =
+        screening;
+    let chosen =
+        front(&candidates, MAX_FINALISTS + 1).into_iter().filter(|at| *at > 0).take(MAX_FINALISTS);
+    let chosen = Vec::from_iter(chosen);
+    let (mut finalists, mut measured) = (Vec::new(), Vec::<Measurement>::new());
+    for (_, candidate) in
+        candidates.into_iter().enumerate().filter(|(at, _)| *at == 0 || chosen.contains(at))
+    {
+        let further = [
+            PowerBalance::ids(&candidate.scenario),
+            [LONG_WAIT, "delay_median_days"].map(str::to_owned).to_vec(),
+        ]
+        .concat();
+        let fresh = request.replicates..request.replicates + FINAL_RUNS;
+        let found =
+            Measurement::of(&candidate.scenario, None, &further, fresh, request.threads, stop)?;
+        runs_failed += found.sample.n_failed();
+        done();
+        match screening::gains(request, &measured.first().unwrap_or(&found).sample, &found.sample) {
+            Some(gains) => finalists.push(Candidate { gains, ..candidate }),
+            None => {
+                n_stalling += 1;
+                continue;
+            }
+        }
+        measured.push(found);
+    }
+    let mut members = front(&finalists, usize::MAX);
+    let is_present_on_front = members.contains(&0);
+    members.retain(|at| *at > 0);
+    let sets =
+        Vec::from_iter(std::iter::once(0).chain(members).map(|at| (&finalists[at], &measured[at])));
+    let (mut members, coverage) = judge(request, &sets, stop, done)?;
+    let present = members.remove(0);
+    members.stable_sort_by_key(|member| !member.is_confirmed);
+    Ok(Front {
+        present,
+        is_present_on_front,
+        members,
+        n_screened,
+        n_stalling,
+        runs_failed,
+        coverage,
+    })
+}
+
+/// Gives each rule set its verdicts against the first.
+fn judge(
+    request: &FrontRequest,
+    sets: &[(&Candidate, &Measurement)],
+    stop: &AtomicBool,
+    done: &mut dyn FnMut(),
+) -> Result<(Vec<Finalist>, Option<Coverage>), Halt> {
+    let measure = |batch: &Batch| {
+        let sample = |(set, scenario): &(usize, Scenario)| {
+            let attacks = &sets[*set].1.attacks;
+            let worst = Some(&attacks[..attacks.len().min(MAX_REPEATED_ATTACKS)]);
+            Ok(Measurement::of(
+                scenario,
+                worst,
+                &[],
+                batch.replicates.clone(),
+                batch.threads,
+                stop,
+            )?
+            .sample)
+        };
+        batch.scenarios.iter().map(sample).collect()
+    };
+    let scenarios = Vec::from_iter(sets.iter().map(|(candidate, _)| candidate.scenario.clone()));
+    let checker =
+        Checker { scenarios: &scenarios, measure: &measure, threads: request.threads, stop };
+    let worlds =
+        (sets.len() > 1).then(|| checker.run_worlds(SampleSize::USUAL, done)).transpose()?;
+    let finalist = |(set, (candidate, found)): (usize, &(&Candidate, &Measurement))| {
+        let effect = |goal: &Column| {
+            let paired = sets[0]
+                .1
+                .sample
+                .difference(&found.sample, &goal.id, Kind::Mean, LEVEL)
+                .filter(|_| set > 0);
+            let verdict = paired.zip(worlds.as_ref()).and_then(|(paired, worlds)| {
+                let is_significant = paired.p.is_some_and(|p| p <= 1.0 - LEVEL);
+                let (pair, metric, threshold) = ([0, set], goal.id.clone(), threshold_of(goal));
+                worlds.judge(&Finding { pair, metric, threshold, paired, is_significant })
+            });
+            (paired, verdict)
+        };
+        let effects = Vec::from_iter(request.goals.iter().map(effect));
+        let holds = |found: &Option<Robustness>| {
+            found.as_ref().is_some_and(|it| it.verdict == Verdict::Holds)
+        };
+        let summary = |id: &String| {
+            Some((id.clone(), Summary::of(&found.sample.values(id), Kind::Mean, LEVEL)?))
+        };
+        Finalist {
+            change: candidate.change.clone(),
+            scenario: candidate.scenario.clone(),
+            summaries: found.sample.metrics.iter().filter_map(summary).collect(),
+            worst_attack: found.attacks.first().map(|attack| attack.words.clone()),
+            is_confirmed: effects
+                .iter()
+                .zip(&candidate.gains)
+                .any(|((_, found), gain)| *gain > 0.0 && holds(found)),
+            effects,
+        }
+    };
+    Ok((
+        sets.iter().enumerate().map(finalist).collect(),
+        worlds.as_ref().map(super::robustness::Worlds::coverage),
+    ))
+}

@@ -1,0 +1,161 @@
+//! Screens changes of the rules and their combinations on a few runs each.
+
+use super::candidates::{Candidate, front, open_changes};
+use super::{FrontRequest, Measurement, OPEN, threshold_of};
+use crate::runs::variants::{Halt, Sample, Variant};
+use crate::runs::{Pool, in_order};
+use crate::stress::Amendment;
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::stats::mean;
+use folkmoot_model::metrics::Column;
+use std::collections::BTreeSet;
+use std::sync::atomic::AtomicBool;
+
+/// The most candidates, and the most rounds of combinations.
+pub(super) const MAX_CANDIDATES: usize = 300;
+const N_ROUNDS: usize = 3;
+/// The members of the front with which changes are combined.
+const MAX_PARENTS: usize = 6;
+/// What is never decided is never stolen: a change that leaves more than so much more undecided is
+/// dropped.
+const MAX_BACKLOG_RISE: f64 = 0.01;
+/// So is one that delivers less than this share of the present value.
+const MIN_VALUE_SHARE: f64 = 0.5;
+
+/// The candidates that work, after the present rules.
+pub(super) struct Screening<'a> {
+    request: &'a FrontRequest<'a>,
+    stop: &'a AtomicBool,
+    present: Sample,
+    tried: BTreeSet<Vec<(String, String)>>,
+    pub candidates: Vec<Candidate>,
+    pub n_screened: usize,
+    pub n_stalling: usize,
+    pub n_failed: u64,
+}
+
+impl<'a> Screening<'a> {
+    /// Screens the single changes and three rounds of combinations. Calls `done` after each.
+    pub fn run(
+        request: &'a FrontRequest<'a>,
+        stop: &'a AtomicBool,
+        done: &mut dyn FnMut(),
+    ) -> Result<Self, Halt> {
+        let scenario = request.scenario;
+        let present =
+            Measurement::of(scenario, None, &[], 0..request.replicates, request.threads, stop)?
+                .sample;
+        let gains = vec![0.0; request.goals.len()];
+        let own = Candidate {
+            change: Amendment::default(),
+            parts: Vec::new(),
+            scenario: scenario.clone(),
+            gains,
+        };
+        let (tried, candidates, n_failed) = (BTreeSet::new(), vec![own], present.n_failed());
+        let mut screening = Screening {
+            request,
+            stop,
+            present,
+            tried,
+            candidates,
+            n_screened: 0,
+            n_stalling: 0,
+            n_failed,
+        };
+        let singles = open_changes(scenario, request.kept);
+        let drafts = singles.iter().cloned().zip((0..).map(|at| vec![at]));
+        screening.screen(&Vec::from_iter(drafts.take(MAX_CANDIDATES)), done)?;
+        let mut useful =
+            Vec::from_iter(screening.candidates[1..].iter().filter(|it| it.promise() > 0.0));
+        useful.stable_sort_by(|a, b| b.promise().total_cmp(&a.promise()));
+        // Changes with identical effects count as one.
+        useful.dedup_by_key(|it| it.gains.clone());
+        let useful = Vec::from_iter(useful.iter().map(|it| it.parts[0]));
+        for round in 0..N_ROUNDS {
+            let room = (MAX_CANDIDATES - screening.n_screened) / (N_ROUNDS - round);
+            let drafts = screening.combinations(&singles, &useful, room);
+            screening.screen(&drafts, done)?;
+        }
+        Ok(screening)
+    }
+
+    /// Adds single changes, the most promising first, to the members of the front.
+    fn combinations(
+        &mut self,
+        singles: &[Amendment],
+        useful: &[usize],
+        room: usize,
+    ) -> Vec<(Amendment, Vec<usize>)> {
+        let Screening { candidates, tried, .. } = self;
+        let parents =
+            Vec::from_iter(front(candidates, MAX_PARENTS).into_iter().filter(|at| *at > 0));
+        let pairs =
+            useful.iter().flat_map(|single| parents.iter().map(move |parent| (*parent, *single)));
+        let combined = pairs.filter_map(|(parent, single)| {
+            let Candidate { change, parts, .. } = &candidates[parent];
+            Some((change.combine_with(&singles[single])?, [parts.as_slice(), &[single]].concat()))
+        });
+        combined.filter(|(change, _)| tried.insert(change.edits.clone())).take(room).collect()
+    }
+
+    fn screen(
+        &mut self,
+        drafts: &[(Amendment, Vec<usize>)],
+        done: &mut dyn FnMut(),
+    ) -> Result<(), Halt> {
+        let (FrontRequest { scenario, replicates, threads, .. }, stop) = (*self.request, self.stop);
+        let measure = |job: u64| {
+            let found = Variant::new(scenario, &drafts[job as usize].0.edits).map(
+                |Variant { scenario, .. }| {
+                    Measurement::of(&scenario, None, &[], 0..replicates, 1, stop)
+                        .map(|found| (scenario, found.sample))
+                },
+            );
+            Some((job as usize, found))
+        };
+        let n_jobs = drafts.len() as u64;
+        let pool = Pool::start(threads, n_jobs, 2.0 * scenario.demand.bytes(), stop)?;
+        let n_done = in_order(
+            0..n_jobs,
+            &pool,
+            || measure,
+            |(job, found)| {
+                done();
+                let Some((scenario, sample)) = found.transpose()? else { return Ok(()) };
+                (self.n_screened, self.n_failed) =
+                    (self.n_screened + 1, self.n_failed + sample.n_failed());
+                let (change, parts) = drafts[job].clone();
+                match gains(self.request, &self.present, &sample) {
+                    Some(gains) => {
+                        self.candidates.push(Candidate { change, parts, scenario, gains })
+                    }
+                    None => self.n_stalling += 1,
+                }
+                Ok::<(), Halt>(())
+            },
+        )?;
+        (n_done == n_jobs).then_some(()).ok_or(Halt::Interruption)
+    }
+}
+
+/// Returns the gain of a rule set over the present rules in each goal, in thresholds; `None` if it
+/// stalls.
+pub(super) fn gains(request: &FrontRequest, present: &Sample, sample: &Sample) -> Option<Vec<f64>> {
+    let means = |id: &str| [present, sample].map(|sample| mean(&sample.values(id)));
+    if matches!(means(OPEN), [Some(before), Some(after)] if after - before > MAX_BACKLOG_RISE) {
+        return None;
+    }
+    let gain = |goal: &Column| {
+        let [before, after] = means(&goal.id);
+        let Some(before) = before else { return Some(0.0) };
+        let (after, is_more_better) = (after?, goal.better.more() == Some(true));
+        // Where nothing is delivered now, the threshold follows the candidate.
+        let scale = if before.abs() > 0.0 { before } else { after };
+        let threshold = threshold_of(goal).at([scale, scale]).max(f64::MIN_POSITIVE);
+        let has_collapsed = is_more_better && before > 0.0 && after < MIN_VALUE_SHARE * before;
+        (!has_collapsed)
+            .then(|| if is_more_better { after - before } else { before - after } / threshold)
+    };
+    request.goals.iter().map(gain).collect()
+}

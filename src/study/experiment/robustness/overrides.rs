@@ -1,0 +1,80 @@
+//! Reads a scenario's `[ranges]`.
+
+use super::span::{Dimension, magnitude};
+use crate::error::{Error, Refusal};
+use folkmoot_model::scenario::Scenario;
+
+/// One entry of the table.
+pub(super) struct Override {
+    /// A path, which covers all below it. `*` stands for any name.
+    pub pattern: String,
+    /// The ends as they are written, and their magnitudes; `None` for `"known"`.
+    pub ends: Option<[(toml::Value, f64, Dimension); 2]>,
+    scenario: String,
+}
+
+impl Override {
+    /// Returns the entries, the most specific first.
+    pub fn read_all(scenario: &Scenario) -> Result<Vec<Override>, Error> {
+        let mut entries = Vec::new();
+        scenario.ranges.0.iter().for_each(|(key, value)| flatten(key, value, &mut entries));
+        let read = |(pattern, value): (String, &toml::Value)| {
+            let entry = Override { pattern, ends: None, scenario: scenario.name.clone() };
+            let end = |end: &toml::Value| magnitude(end).map(|(size, of)| (end.clone(), size, of));
+            let ends = match value.as_array().map(Vec::as_slice) {
+                None if value.as_str() == Some("known") => return Ok(entry),
+                Some([low, high]) => end(low).zip(end(high)),
+                _ => None,
+            };
+            let Some(ends) = ends else {
+                let hint = "write the ends as the key takes them, such as `[0.2, 0.4]`, \
+                    `[\"40%\", \"70%\"]` or `[\"7 days\", \"30 days\"]`";
+                let expected = "two ends of a range, or `\"known\"`";
+                return Err(entry.refusal(format!("`{value}`"), expected, hint));
+            };
+            Ok(Override { ends: Some(ends.into()), ..entry })
+        };
+        let mut all = entries.into_iter().map(read).collect::<Result<Vec<Override>, Error>>()?;
+        all.sort_by_key(|entry| {
+            std::cmp::Reverse(entry.pattern.split('.').filter(|part| *part != "*").count())
+        });
+        Ok(all)
+    }
+
+    /// Returns whether it applies to the number with this key. Ends are about the level of a
+    /// distribution, unless they name its spread.
+    pub fn covers(&self, key: &str) -> bool {
+        let is_spread =
+            |path: &str| [".sd", ".sigma", ".pareto.alpha"].iter().any(|it| path.ends_with(it));
+        is_below(&self.pattern, key)
+            && (self.ends.is_none() || is_spread(key) == is_spread(&self.pattern))
+    }
+
+    pub fn refusal(&self, found: String, expected: &str, hint: &str) -> Error {
+        let place = format!("`{}` in [ranges] of `{}`", self.pattern, self.scenario);
+        Error::Refused(Refusal {
+            place,
+            found,
+            expected: expected.to_owned(),
+            hint: hint.to_owned(),
+        })
+    }
+}
+
+/// Returns whether a path is the one of a pattern, or lies below it.
+pub(crate) fn is_below(pattern: &str, path: &str) -> bool {
+    let mut parts = path.split('.');
+    pattern
+        .split('.')
+        .all(|wanted| parts.next().is_some_and(|part| wanted == "*" || wanted == part))
+}
+
+/// TOML reads a path without quotes as nested tables.
+fn flatten<'v>(path: &str, value: &'v toml::Value, entries: &mut Vec<(String, &'v toml::Value)>) {
+    match value.as_table().filter(|table| !table.is_empty()) {
+        Some(table) => {
+            table.iter().for_each(|(key, value)| flatten(&format!("{path}.{key}"), value, entries));
+        }
+        None => entries.push((path.to_owned(), value)),
+    }
+}

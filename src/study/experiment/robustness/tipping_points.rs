@@ -1,0 +1,113 @@
+//! Finds the value of one assumption at which a lead crosses its threshold, with all others as
+//! stated.
+
+use super::assumptions::Assumption;
+use super::span::Position;
+use super::{Batch, Cause, Checker, Finding, MAX_CAUSES, Robustness, Verdict, Worlds};
+use crate::runs::variants::{Halt, Variant};
+
+/// Runs of each rule set at each value that is tried.
+const RUNS_PER_STEP: u64 = 64;
+/// Steps of a search that succeeds: the end of the range, and two bisections.
+const STEPS_PER_SEARCH: usize = 3;
+/// Steps in all, which allow three tipping points.
+const MAX_STEPS: usize = 3 * STEPS_PER_SEARCH;
+
+impl Checker<'_> {
+    /// Searches a few tipping points: first for the strongest cause of each finding that depends,
+    /// then of each that may vanish, then for weaker causes. The findings come in the order of
+    /// their importance.
+    pub fn add_tipping_points(
+        &self,
+        worlds: &Worlds,
+        findings: &mut [(&Finding, &mut Robustness)],
+    ) -> Result<(), Halt> {
+        let mut n_steps = 0;
+        for rank in 0..MAX_CAUSES {
+            for verdict in [Verdict::Depends, Verdict::MayVanish] {
+                for (finding, found) in findings.iter_mut().filter(|(_, it)| it.verdict == verdict)
+                {
+                    let Some(cause) = found.depends_on.get_mut(rank) else { continue };
+                    let mut all = worlds.ranges.assumptions.iter();
+                    let assumption = all.find(|it| it.question == cause.question);
+                    let has_room = n_steps + STEPS_PER_SEARCH <= MAX_STEPS;
+                    if let Some(assumption) = assumption.filter(|_| has_room) {
+                        n_steps += self.search(finding, assumption, cause)?;
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Notes the tipping point in `cause`, and returns the number of steps taken. A lead that is
+    /// too small as stated is followed to where it begins.
+    fn search(
+        &self,
+        finding: &Finding,
+        assumption: &Assumption,
+        cause: &mut Cause,
+    ) -> Result<usize, Halt> {
+        let (number, stated) = (assumption.first(), finding.stated());
+        let value_at = |way: f64| number.at(Position::FromStated(way));
+        let margin = stated.margin(stated.sign());
+        let leads_as_stated = margin > 0.0;
+        let grows_with_value = stated.sign() * cause.correlation > 0.0;
+        let goes_up = grows_with_value != leads_as_stated;
+        let end = if goes_up == (value_at(1.0) > value_at(-1.0)) { 1.0 } else { -1.0 };
+        // Each is a way from the stated value, and the margin of the lead there.
+        let (mut near, mut far, mut n_steps) = ((0.0, margin), None::<(f64, f64)>, 0);
+        for _ in 0..STEPS_PER_SEARCH {
+            let way = far.map_or(end, |far| f64::midpoint(near.0, far.0));
+            let is_at = |other: &(f64, f64)| (value_at(way) - value_at(other.0)).abs() <= 0.0;
+            let margin = match [Some(near), far].into_iter().flatten().find(is_at) {
+                Some((_, known)) => Some(known),
+                None => {
+                    n_steps += 1;
+                    self.margin_at(finding, assumption, way)?
+                }
+            };
+            let Some(margin) = margin else { return Ok(n_steps) };
+            match far {
+                _ if (margin > 0.0) != leads_as_stated => far = Some((way, margin)),
+                Some(_) => near = (way, margin),
+                None => break,
+            }
+        }
+        cause.is_searched = true;
+        if let Some(far) = far {
+            let crossing = value_at(near.0 + (far.0 - near.0) * near.1 / (near.1 - far.1));
+            // A count cannot tip at a value that has just been seen not to.
+            let is_short = (crossing - value_at(near.0)).abs() <= 0.0;
+            let value = if is_short && number.step.is_some() { value_at(far.0) } else { crossing };
+            let what = if leads_as_stated { "is gone" } else { "counts" };
+            let condition = assumption.condition(value, goes_up);
+            cause.text = Some(format!("The difference {what} if {condition}."));
+            cause.tipping_point = Some(value);
+        }
+        Ok(n_steps)
+    }
+
+    /// Returns by how much the side that is ahead as stated leads beyond the threshold; `None` if a
+    /// scenario is invalid there, or the metric has no value.
+    fn margin_at(
+        &self,
+        finding: &Finding,
+        assumption: &Assumption,
+        way: f64,
+    ) -> Result<Option<f64>, Halt> {
+        let moved = finding.pair.map(|set| {
+            let edits = Vec::from_iter(assumption.edits(set, Position::FromStated(way)));
+            Some((set, Variant::new(&self.scenarios[set], &edits)?.scenario))
+        });
+        let [Some(first), Some(second)] = moved else { return Ok(None) };
+        let samples = (self.measure)(&Batch {
+            scenarios: &[first, second],
+            metric: Some(&finding.metric),
+            replicates: 0..RUNS_PER_STEP,
+            threads: self.threads,
+        })?;
+        let gap = finding.gap_between(&samples[0], &samples[1]);
+        Ok(gap.map(|gap| gap.margin(finding.stated().sign())))
+    }
+}

@@ -1,0 +1,256 @@
+//! Gives a finding its verdict from its differences in the sets of assumptions.
+
+use folkmoot_base::sort::sort_numbers;
+use folkmoot_base::stats::quantile;
+use serde::Serialize;
+
+/// The share of the sets in which a lead that holds is kept.
+const MIN_KEPT: f64 = 0.9;
+/// The share of the sets in which a side must lead clearly to be ahead somewhere.
+const MIN_CLEARLY_AHEAD: f64 = 0.1;
+
+/// How far a difference between two rule sets survives other plausible assumptions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Verdict {
+    /// The same side leads in at least 90 % of the sets of assumptions.
+    Holds,
+    /// The lead is kept in fewer, but the other side is hardly ever ahead.
+    MayVanish,
+    /// Each side is ahead under some assumptions.
+    Depends,
+    /// Under the stated assumptions it is not significant, or below its threshold.
+    TooSmall,
+}
+
+impl Verdict {
+    /// Returns its name in tables and JSON, such as `may_vanish`.
+    pub fn id(self) -> &'static str {
+        match self {
+            Verdict::Holds => "holds",
+            Verdict::MayVanish => "may_vanish",
+            Verdict::Depends => "depends",
+            Verdict::TooSmall => "too_small",
+        }
+    }
+
+    /// Returns its name in sentences, such as `may vanish`.
+    pub fn words(self) -> String {
+        self.id().replace('_', " ")
+    }
+
+    /// Returns whether better knowledge of the assumptions could change it.
+    pub fn is_unsettled(self) -> bool {
+        matches!(self, Verdict::MayVanish | Verdict::Depends)
+    }
+}
+
+/// A finding across the plausible sets of assumptions. Differences are those of the second rule set
+/// less the first, in the unit of the metric.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Robustness {
+    /// The verdict.
+    pub verdict: Verdict,
+    /// The share of the sets in which the side that is ahead as stated leads by more than the
+    /// threshold.
+    pub kept: f64,
+    /// The share in which the other side does.
+    pub reversed: f64,
+    /// The 10th percentile of the difference.
+    pub low: f64,
+    /// The 90th.
+    pub high: f64,
+    /// The number of sets in which the metric has a value.
+    pub n: usize,
+    /// The three assumptions with which the difference varies most, the strongest first; empty
+    /// unless the verdict is unsettled.
+    pub depends_on: Vec<Cause>,
+    /// The difference in each set.
+    #[serde(skip)]
+    #[doc(hidden)]
+    pub differences: Vec<f64>,
+}
+
+/// An assumption on which a finding depends. Values are those of its first path: shares from 0 to
+/// 1, rates per day and durations in days.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Cause {
+    /// The assumption, as a question.
+    pub question: String,
+    /// The numbers that move together.
+    pub paths: Vec<String>,
+    /// The value that the scenario states.
+    pub stated: f64,
+    /// The ends of the plausible range.
+    pub range: [f64; 2],
+    /// The rank correlation between the value and the difference.
+    pub correlation: f64,
+    /// Whether a tipping point was searched for.
+    pub is_searched: bool,
+    /// The value at which the lead crosses its threshold, with all else as stated; `None` if there
+    /// is none within the range, or none was searched for.
+    pub tipping_point: Option<f64>,
+    /// The tipping point in a sentence.
+    pub text: Option<String>,
+}
+
+/// A difference under one set of assumptions.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Gap {
+    pub difference: f64,
+    pub threshold: f64,
+    /// Whether it is more than noise.
+    pub is_clear: bool,
+}
+
+impl Gap {
+    /// Returns by how much the side with this sign leads beyond the threshold.
+    pub fn margin(self, sign: f64) -> f64 {
+        sign * self.difference - self.threshold
+    }
+
+    pub fn counts(self) -> bool {
+        self.is_clear && self.difference.abs() > self.threshold
+    }
+
+    pub fn sign(self) -> f64 {
+        if self.difference < 0.0 { -1.0 } else { 1.0 }
+    }
+}
+
+impl Robustness {
+    /// Judges a stated difference by those in other sets of assumptions; `None` without any.
+    pub(super) fn judge(stated: Gap, others: &[Gap]) -> Option<Robustness> {
+        let share = |is_so: &dyn Fn(&Gap) -> bool| {
+            others.iter().filter(|gap| is_so(gap)).count() as f64 / others.len() as f64
+        };
+        let leads = |sign: f64| share(&|gap| gap.margin(sign) > 0.0);
+        let is_ahead_somewhere = |sign: f64| {
+            let is_ahead = |gap: &Gap| gap.is_clear && gap.margin(sign) > 0.0;
+            is_ahead(&stated) || share(&is_ahead) >= MIN_CLEARLY_AHEAD
+        };
+        let (kept, reversed) = (leads(stated.sign()), leads(-stated.sign()));
+        let verdict = if is_ahead_somewhere(1.0) && is_ahead_somewhere(-1.0) {
+            Verdict::Depends
+        } else if !stated.counts() {
+            Verdict::TooSmall
+        } else if kept >= MIN_KEPT {
+            Verdict::Holds
+        } else {
+            Verdict::MayVanish
+        };
+        let differences = Vec::from_iter(others.iter().map(|gap| gap.difference));
+        let mut sorted = differences.clone();
+        sort_numbers(&mut sorted);
+        let (low, high, n) = (quantile(&sorted, 0.1)?, quantile(&sorted, 0.9)?, others.len());
+        Some(Robustness {
+            verdict,
+            kept,
+            reversed,
+            low,
+            high,
+            n,
+            depends_on: Vec::new(),
+            differences,
+        })
+    }
+
+    /// Returns in how many sets the lead is kept, and in how many reversed.
+    #[doc(hidden)]
+    pub fn counts(&self) -> [usize; 2] {
+        [self.kept, self.reversed].map(|share| (share * self.n as f64).round() as usize)
+    }
+
+    /// Says `true in 29 of 64, reversed in 11`.
+    #[doc(hidden)]
+    pub fn describe_counts(&self) -> String {
+        match self.counts() {
+            [kept, 0] => format!("true in {kept} of {}", self.n),
+            [kept, reversed] => format!("true in {kept} of {}, reversed in {reversed}", self.n),
+        }
+    }
+
+    /// Gives a tipping point in a sentence, or else names the strongest cause.
+    #[doc(hidden)]
+    pub fn describe_cause(&self) -> Option<String> {
+        let tipping = self.depends_on.iter().find_map(|cause| cause.text.clone());
+        let strongest = self.depends_on.first()?;
+        let alone = if strongest.is_searched { " That alone does not tip it." } else { "" };
+        tipping.or_else(|| Some(format!("It varies most with: {}{alone}", strongest.question)))
+    }
+}
+
+/// The assumption whose true value would settle the most.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct FirstQuestion {
+    /// The assumption, as a question.
+    pub question: String,
+    /// Its numbers.
+    pub paths: Vec<String>,
+    /// The names of the unsettled findings that vary with it.
+    pub findings: Vec<String>,
+}
+
+impl FirstQuestion {
+    /// Chooses the assumption that explains most of the variation of these named findings: that with
+    /// the largest sum of squared rank correlations. `None` if all are settled.
+    #[doc(hidden)]
+    pub fn of(findings: &[(String, &Robustness)]) -> Option<FirstQuestion> {
+        let causes = || {
+            findings
+                .iter()
+                .flat_map(|(name, found)| found.depends_on.iter().map(move |it| (name, it)))
+        };
+        let explained = |cause: &Cause| {
+            let same = causes().filter(|(_, it)| it.question == cause.question);
+            same.map(|(_, it)| it.correlation * it.correlation).sum::<f64>()
+        };
+        let (_, best) = causes().max_by(|(_, a), (_, b)| explained(a).total_cmp(&explained(b)))?;
+        let names = causes().filter(|(_, it)| it.question == best.question);
+        Some(FirstQuestion {
+            question: best.question.clone(),
+            paths: best.paths.clone(),
+            findings: folkmoot_base::format::distinct(names.map(|(name, _)| name.clone())),
+        })
+    }
+
+    /// Returns the question, and what it would help to settle.
+    #[doc(hidden)]
+    pub fn describe(&self) -> String {
+        const MAX_NAMED: usize = 3;
+        let mut names = self.findings.clone();
+        if names.len() > MAX_NAMED + 1 {
+            let n_more = names.split_off(MAX_NAMED).len();
+            names.push(format!("{n_more} more"));
+        }
+        let names = folkmoot_base::format::list(&names);
+        format!("{} The answer would do most to settle the findings on {names}.", self.question)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_first_verdict_that_applies_is_given() {
+        let gap = |difference: f64, is_clear: bool| Gap { difference, threshold: 1.0, is_clear };
+        let [up, down, flat, noisy] =
+            [gap(2.0, true), gap(-2.0, true), gap(1.0, true), gap(-2.0, false)];
+        for (stated, parts, expected) in [
+            (up, vec![(up, 18), (flat, 2)], Verdict::Holds),
+            (down, vec![(noisy, 18), (up, 1), (flat, 1)], Verdict::Holds),
+            (up, vec![(up, 17), (flat, 3)], Verdict::MayVanish),
+            (up, vec![(up, 10), (noisy, 9), (down, 1)], Verdict::MayVanish),
+            (up, vec![(up, 18), (down, 2)], Verdict::Depends),
+            (up, vec![(flat, 18), (down, 2)], Verdict::Depends),
+            (flat, vec![(up, 2), (flat, 16), (down, 2)], Verdict::Depends),
+            (flat, vec![(up, 20)], Verdict::TooSmall),
+            (noisy, vec![(down, 20)], Verdict::TooSmall),
+        ] {
+            let others = Vec::from_iter(parts.iter().flat_map(|(gap, n)| vec![*gap; *n]));
+            let found = Robustness::judge(stated, &others).unwrap();
+            assert_eq!(found.verdict, expected, "{stated:?} {parts:?}");
+        }
+    }
+}
