@@ -119,7 +119,7 @@ fn the_recommendation_follows_the_priority_and_the_page_names_the_order_that_cha
 }
 
 #[test]
-fn other_assumptions_are_judged_by_the_same_priority_and_one_that_removes_a_lead_is_named() {
+fn other_assumptions_are_judged_by_the_same_priority_and_a_lead_that_they_remove_gets_no_tick() {
     let (json, _) = report(&[&PATRON, &["--replicates", "20", "--priority", "speed"]]);
     let steps = items(&json["results"]["asked"]).iter().flat_map(|asked| items(&asked["steps"]));
     let winners: Vec<_> = steps.map(|step| (&step["best"], text(&step["decided_by"]))).collect();
@@ -129,12 +129,14 @@ fn other_assumptions_are_judged_by_the_same_priority_and_one_that_removes_a_lead
         "{winners:?}"
     );
     assert_eq!(json["sensitivity"]["reversals"], json!([]));
-    let sure = text(&json["page"]["sure"]);
-    assert!(
-        sure.contains("none changed the choice. If ")
-            && sure.contains(", both options deliver about the same"),
-        "{sure}"
+    let value = items(&json["rows"]).iter().find(|row| row["id"] == "delivered_value_per_month");
+    let value = &value.expect("a row")["values"][1];
+    assert_eq!(
+        (&value["robustness"]["verdict"], &value["tick"]),
+        (&json!("may_vanish"), &json!(false))
     );
+    let sure = text(&json["page"]["sure"]);
+    assert!(sure.contains("‘Patron’ is the choice in 64 of 64 plausible sets"), "{sure}");
 }
 
 #[test]
@@ -150,7 +152,7 @@ fn an_assumption_gets_more_trials_only_while_its_verdict_is_open_whatever_the_th
         !stopped_at_once.is_empty()
             && steps().any(|step| step["assumed"] == false && step["n"] != 20)
     );
-    let best = &one["results"]["choice"]["best"];
+    let best = &one["results"]["stated_choice"]["best"];
     assert!(
         stopped_at_once.iter().all(|step| step["best"] == *best && step["lost_leads"] == json!([]))
     );

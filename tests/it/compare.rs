@@ -221,6 +221,8 @@ fn a_comparison_reads_in_plain_words() {
         Compared with partnership, day differs significantly in 1 chosen metric: long wait, 2.77 days
         shorter (no credit: day runs out of money).
 
+        No verdicts: other assumptions were not checked; that takes 100 replicates.
+
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20
 

@@ -293,7 +293,8 @@ fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_cr
     assert_eq!(server.post("pin", &json!({})).0, 200);
     let revision = write(&(FOUNDATION.to_owned() + FOUNDATION_LEAVES));
     let frame = server.message("results", |frame| {
-        frame["revision"] == revision && frame["n"].as_u64() >= Some(200)
+        let is_checked = !frame["headline"][1].as_str().is_none_or(|it| it.starts_with("So far"));
+        frame["revision"] == revision && frame["n"].as_u64() >= Some(200) && is_checked
     });
     let [title, lead] = [0, 1].map(|line| frame["headline"][line].as_str().unwrap());
     assert!(title.starts_with("Under the draft the money runs out in month "), "{title}");
@@ -311,6 +312,27 @@ fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_cr
         .find(|row| row["id"] == "harm_passed_share_honest")
         .unwrap();
     assert_eq!(bad_ideas["difference"]["interval"], "no credit: the draft runs out of money");
+}
+
+#[test]
+fn a_difference_gets_its_verdict_and_a_title_only_if_it_holds() {
+    let server = Server::start();
+    let write = |text: &str| {
+        server.post("edit", &json!({ "op": "text", "text": text })).1["revision"].clone()
+    };
+    let board = include_str!("verdicts/board.toml");
+    let ranges = "\n[ranges]\n\"*\" = \"known\"\n\"people.experts.context\" = [0.15, 0.9]\n";
+    write(&(board.to_owned() + ranges));
+    assert_eq!(server.post("pin", &json!({})).0, 200);
+    let revision = write(&(board.replace("body = \"board\"", "body = \"panel\"") + ranges));
+    let panel = server.message("robustness", |panel| panel["revision"] == revision);
+    assert!(panel["tipping_point"].to_string().contains("the experts understand"), "{panel}");
+    assert!(panel["find_out_first"].to_string().contains("the experts understand"), "{panel}");
+    let frame = server.message("results", |frame| frame["revision"] == revision);
+    let rows = frame["rows"].as_array().unwrap();
+    let bad_ideas = rows.iter().find(|row| row["id"] == "harm_passed_share_honest").unwrap();
+    assert_eq!(bad_ideas["difference"]["robustness"], "depends");
+    assert!(!frame["headline"][0].to_string().contains("bad ideas"), "{}", frame["headline"]);
 }
 
 #[test]

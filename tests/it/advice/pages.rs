@@ -19,7 +19,7 @@ fn said(verb: &str, args: &[&str]) -> String {
     let runs = if verb == "brief" {
         &["--quick", "--replicates", "100"][..]
     } else {
-        &["--replicates", "100"]
+        &["--no-verdicts", "--replicates", "100"]
     };
     let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
     command

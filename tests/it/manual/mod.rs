@@ -97,3 +97,15 @@ fn the_plots_that_are_shown_are_those_of_the_readmes_command() {
         expect_test::expect_file![format!("../../../output/readme/{name}.svg")].assert_eq(&drawn);
     }
 }
+
+#[cfg(feature = "plots")]
+#[test]
+#[ignore = "slow: `.ci/run full` runs it"]
+fn the_plot_of_verdicts_is_that_of_funder_control_and_the_partnership() {
+    let place = crate::cli::Place::new();
+    let [a, b] = ["funder_control", "partnership"]
+        .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
+    assert!(place.folkmoot(&["compare", &a, &b, "--out", "out"]).status.success());
+    let drawn = read(place.path("out/plots/verdicts_funder_control_partnership.svg"));
+    expect_test::expect_file!["../../../output/readme/verdicts.svg"].assert_eq(&drawn);
+}
