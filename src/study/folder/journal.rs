@@ -104,8 +104,8 @@ pub fn read_exact_or_eof(file: &mut impl Read, buffer: &mut [u8]) -> io::Result<
 fn checksum(words: &[u64]) -> u64 {
     let (fours, rest) = words.as_chunks::<4>();
     let mut lanes = [Key(1), Key(2), Key(3), Key(4)];
-    for four in fours {
-        lanes.iter_mut().zip(four).for_each(|(lane, word)| *lane = lane.nth(*word));
+    for &[a, b, c, d] in fours {
+        lanes = [lanes[0].nth(a), lanes[1].nth(b), lanes[2].nth(c), lanes[3].nth(d)];
     }
     let lanes = lanes.iter().map(|lane| lane.0);
     lanes.chain(rest.iter().copied()).fold(Key::NONE, Key::nth).0
