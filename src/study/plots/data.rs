@@ -71,7 +71,8 @@ pub enum Chart<'s> {
     Planes(Vec<Plane>),
     /// Power by group, for rule sets side by side. The title is derived from the data.
     Power(Vec<RuleSetSummary>),
-    /// Power balance against throughput, a point per rule set. The title is derived from the data.
+    /// Power balance against throughput, a point per rule set. An empty title is derived from the
+    /// data.
     PowerAndThroughput(Vec<RuleSetSummary>),
     /// Past decisions under another rule, and the voters who were decisive.
     Recount(RecountChart),
@@ -92,8 +93,8 @@ pub struct FindingSpread {
     pub counts: String,
     /// The difference under the stated assumptions.
     pub stated: f64,
-    /// The difference under each set.
-    pub differences: Vec<f64>,
+    /// The difference under each set, and whether it is large enough to count.
+    pub differences: Vec<(f64, bool)>,
     /// `None` for a metric without a better side.
     pub is_more_better: Option<bool>,
 }

@@ -119,7 +119,7 @@ impl Runner {
             ranges
                 .add_tipping_points(&mut trials, worlds, robustness::SIDES, &rows)?
                 .ok_or(None)?;
-            publish("robustness", robustness::panel(&trials));
+            publish("robustness", robustness::panel(&trials, scenarios));
         }
         Ok(())
     }

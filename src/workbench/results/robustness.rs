@@ -1,6 +1,7 @@
 //! The panel "Does it hold?": the main difference across the plausible sets of assumptions.
 
 use super::findings::Findings;
+use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
 use serde_json::{Value, json};
 
@@ -16,7 +17,7 @@ pub fn rows_by_size(trials: &Trials) -> Vec<Criterion> {
 
 /// Returns in how many sets each side leads in the main difference, a tipping point, and what to
 /// find out first.
-pub fn panel(trials: &Trials) -> Value {
+pub fn panel(trials: &Trials, [baseline, draft]: [&Scenario; 2]) -> Value {
     let (findings, rows) = (Findings::of(trials), rows_by_size(trials));
     let main =
         findings.main().and_then(|row| findings.get(row)).or_else(|| findings.largest_unsettled());
@@ -41,11 +42,14 @@ pub fn panel(trials: &Trials) -> Value {
         let causes = &trials.robustness(*row, SIDES)?.depends_on;
         Some(format!("{}: {}", row.label(), causes.iter().find_map(|cause| cause.text.as_ref())?))
     });
+    let unused = (draft.ranges != baseline.ranges)
+        .then_some("The [ranges] of the baseline apply; pin the draft to use its own");
+    let warning = trials.coverage().and_then(|coverage| coverage.warning.as_deref());
     json!({
         "question": question,
         "cells": cells,
         "tipping_point": tipping,
         "find_out_first": trials.first_question(SIDES, &rows).map(|first| first.describe()),
-        "warning": trials.coverage().and_then(|coverage| coverage.warning.as_ref()),
+        "warning": warning.or(unused),
     })
 }

@@ -76,3 +76,12 @@ fn a_kept_rule_must_exist() {
     assert_eq!(code(&done), 2);
     assert!(stderr(&done).starts_with("error: expected the path of a rule, found `decisons`"));
 }
+
+#[test]
+fn keeping_every_rule_is_refused() {
+    let keep = ["--keep", "decisions", "--keep", "bodies"];
+    let args = [&["sensitivity", "board.toml", "--rules", "--front"], &keep[..]].concat();
+    let done = board_with("").folkmoot(&args);
+    assert_eq!(code(&done), 2);
+    assert!(stderr(&done).contains("leave some rule open to change"), "{}", stderr(&done));
+}

@@ -94,11 +94,12 @@ fn a_file_compared_with_its_copy_has_no_finding() {
 }
 
 #[test]
-fn nothing_depends_if_every_assumption_is_known() {
+fn nothing_is_unsettled_if_every_assumption_is_known() {
     let place = board_with("[ranges]\n\"*\" = \"known\"\n");
     let report = json(&place, &["compare", "board.toml", "--with", PANEL]);
     let found = verdicts(&report);
-    assert!(found.len() > 40 && !found.contains(&"depends"), "{found:?}");
+    assert!(found.len() > 40 && found.contains(&"holds"), "{found:?}");
+    assert!(found.iter().all(|it| ["holds", "too_small"].contains(it)), "{found:?}");
     assert_eq!(report["robustness"]["n_assumptions"], 0);
 }
 

@@ -1,6 +1,7 @@
 //! The brief claims only what holds.
 
 use super::{ONE_UNKNOWN, PANEL, SLOW, board_with, json, printed, unwrapped};
+use std::fs;
 
 #[test]
 fn a_lead_that_depends_is_a_close_call_and_names_what_to_find_out() {
@@ -26,4 +27,25 @@ fn a_lead_that_holds_enters_the_title_in_json_too() {
     let report = json(&place, &["brief", "board.toml", "--with", SLOW, "--replicates", "100"]);
     let title = report["page"]["finding"].as_str().unwrap_or_else(|| panic!("{report:#}"));
     assert!(title.contains("oard") && title.contains("sooner"), "{title}");
+}
+
+#[test]
+fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
+    let place = board_with("");
+    let vote = "at = \"meeting\"\nvote = { body = \"board\", majority = \"half\" }";
+    let object =
+        "optimistic = { body = \"board\", window = \"7 days\", objections = { seats = 2 } }";
+    let decides = include_str!("charity.toml");
+    let objects = decides.replace(vote, object).replace("Board decides", "Board may object");
+    fs::write(place.path("decides.toml"), decides).unwrap();
+    fs::write(place.path("objects.toml"), objects).unwrap();
+    let args = ["brief", "decides.toml", "objects.toml", "--replicates", "200", "--priority"];
+    let text = unwrapped(&printed(&place, &[&args[..], &["safety"]].concat()));
+    for part in [
+        "are too close to call",
+        "Only a lead of lower priority holds",
+        "If speed comes first, choose ‘Board may object’.",
+    ] {
+        assert!(text.contains(part), "`{part}` in {text}");
+    }
 }

@@ -67,14 +67,19 @@ fn first_question(report: &CompareReport, pairs: &[&Pair]) -> Option<FirstQuesti
 pub fn render_verdicts(report: &CompareReport, pair: &Pair, coverage: &Coverage) -> String {
     let ([a, b], findings) = (report.labels(pair), findings(report, pair));
     let end = if findings.is_empty() { " has no difference that counts." } else { ":" };
-    let opening = format!(
-        "Compared with {a}, in {} plausible sets of assumptions, {b}{end}",
-        coverage.n_sets
-    );
+    let Coverage { n_sets, n_assumptions, .. } = coverage;
+    let opening = match pair.contrasts.iter().any(|contrast| contrast.robustness.is_some()) {
+        false => format!("The differences between {a} and {b} have no verdicts."),
+        true if *n_assumptions == 0 => {
+            format!("Compared with {a}, with every assumption known, {b}{end}")
+        }
+        true => format!("Compared with {a}, in {n_sets} plausible sets of assumptions, {b}{end}"),
+    };
     let (mut text, margin) = (wrapped(&opening, ""), " ".repeat(14));
     for (contrast, found) in findings {
         let difference = describe_difference(report, pair, contrast);
         let line = match found.verdict {
+            Verdict::Holds if *n_assumptions == 0 => format!("{difference}."),
             Verdict::Holds => format!("{difference}; {}.", describe_range(report, contrast, found)),
             _ if is_significant(contrast) => format!("{difference}; {}.", found.describe_counts()),
             _ => {
@@ -123,7 +128,9 @@ fn describe_range(report: &CompareReport, contrast: &Contrast, found: &Robustnes
     let sign = contrast.paired.map_or(1.0, |paired| paired.difference.signum());
     let [low, high] = if sign > 0.0 { [found.low, found.high] } else { [-found.high, -found.low] }
         .map(|end| {
-            let number = format::short(display_factor(unit) * end);
+            let end = display_factor(unit) * end;
+            let number =
+                if end.abs() < 1.0 { format::significant(end) } else { format::short(end) };
             in_currency(&report.variants[0].scenario.currency, unit, &number)
         });
     match low == high {
@@ -150,7 +157,10 @@ pub fn describe_gaps(report: &CompareReport) -> Option<String> {
 pub fn render_first_question(report: &CompareReport) -> String {
     let pairs = Vec::from_iter(report.comparison.pairs.iter().filter(|pair| pair.of[0] == 0));
     first_question(report, &pairs).map_or_else(String::new, |first| {
-        let advice = format!("Then give `{}` a narrower range in [ranges].", first.paths[0]);
+        let advice = match first.paths.as_slice() {
+            [path] => format!("Then give `{path}` a narrower range in [ranges]."),
+            _ => "Then narrow its ranges in [ranges]; `explain --defaults` lists them.".to_owned(),
+        };
         format!("\n{}", wrapped(&format!("Find out first: {} {advice}", first.describe()), ""))
     })
 }
@@ -167,7 +177,7 @@ pub fn plot<'t>(report: &CompareReport, pair: &Pair, command: &'t str) -> Option
         verdict: found.verdict.words(),
         counts: found.describe_counts().replace("true in ", ""),
         stated: contrast.paired.map_or(0.0, |paired| paired.difference),
-        differences: found.differences.clone(),
+        differences: found.differences.iter().copied().zip(found.are_leads.clone()).collect(),
         is_more_better: report
             .metric(contrast)
             .better

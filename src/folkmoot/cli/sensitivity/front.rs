@@ -10,7 +10,7 @@ use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::cli::{Failure, Output, run_options, scenario};
 use crate::experiment::estimates;
 use crate::experiment::front::{
-    FINAL_RUNS, Finalist, Front, FrontRequest, LONG_WAIT, goals, search,
+    FINAL_RUNS, Finalist, Front, FrontRequest, HOURS, LONG_WAIT, goals, search,
 };
 use crate::experiment::reform::{Reform, Reforms, RuleEffect};
 use crate::experiment::robustness::{Robustness, Verdict};
@@ -72,20 +72,22 @@ fn labelled(front: &Front) -> impl Iterator<Item = (String, &Finalist)> {
     std::iter::once(("now".to_owned(), &front.present)).chain(members)
 }
 
-fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
-    let n_confirmed = front.members.iter().filter(|member| member.is_confirmed).count();
-    let found = match n_confirmed {
-        0 => "No change has a gain that holds.".to_owned(),
+fn headline(front: &Front) -> String {
+    match front.members.iter().filter(|member| member.is_confirmed).count() {
+        0 => "No change has a gain that holds".to_owned(),
         n => format!(
-            "{} a gain that holds.",
+            "{} a gain that holds",
             count(n, "rule set on the front has", "rule sets on the front have")
         ),
-    };
+    }
+}
+
+fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
     let present = match front.is_present_on_front {
         true => "The present rules are on the front: no other rule set beats them.",
         false => "Under the stated assumptions, another rule set beats the present rules.",
     };
-    let mut text = wrapped(&format!("{found} {present}"), "");
+    let mut text = wrapped(&format!("{}. {present}", headline(front)), "");
     for (label, set) in labelled(front) {
         let words = match (set.change.edits.is_empty(), set.is_confirmed) {
             (true, _) => "The present rules.".to_owned(),
@@ -105,7 +107,7 @@ fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
     format!("{text}\n{}To reproduce: {again}\n", wrapped(&describe_method(request, front), ""))
 }
 
-/// Returns the goals of a rule set with their verdicts, its long wait and its largest veto.
+/// Returns the goals of a rule set with their verdicts, its long wait, hours and largest veto.
 fn rows(request: &FrontRequest, set: &Finalist) -> Vec<[String; 3]> {
     let shown = |unit: Unit, value: Option<f64>| {
         value.map_or_else(|| "no value".to_owned(), |it| with_unit(unit, it))
@@ -124,13 +126,17 @@ fn rows(request: &FrontRequest, set: &Finalist) -> Vec<[String; 3]> {
                 None => format!("{side}, without a verdict"),
             }
         });
-        let attack =
-            set.worst_attack.as_ref().filter(|_| goal.id == NET_LOSS).map(|it| format!("to {it}"));
+        let attack = set
+            .worst_attack
+            .as_ref()
+            .filter(|_| goal.id == NET_LOSS)
+            .map(|it| format!("lost to {it}"));
         let remark = Vec::from_iter(attack.into_iter().chain(verdict)).join("; ");
         [name(&goal.id), shown(goal.unit, mean(set, &goal.id)), remark]
     };
     let others = [
         ("long wait", shown(Unit::Days, mean(set, LONG_WAIT))),
+        ("hours of governance per decision", shown(Unit::Hours, mean(set, HOURS))),
         ("most that one member can stop", shown(Unit::Share, largest_veto_share(set))),
     ];
     let others = others.map(|(name, value)| [name.to_owned(), value, String::new()]);
@@ -142,9 +148,7 @@ fn describe_method(request: &FrontRequest, front: &Front) -> String {
         Some(_) => {
             " The loss is the largest under the scenario\u{2019}s plan and under weekly requests at each cost limit; all else is with nobody dishonest."
         }
-        None => {
-            " The scenario has no adversary, so no loss was measured: a change may open a loophole."
-        }
+        None => " Nobody is dishonest here, so no loss was measured: a change may open a loophole.",
     };
     let warning =
         front.coverage.as_ref().and_then(|it| it.warning.as_ref()).map(|it| format!(" {it}."));
@@ -177,6 +181,7 @@ fn to_json(request: &FrontRequest, front: &Front) -> Value {
             "goals": Value::from_iter(goals),
             "worst_attack": set.worst_attack,
             "long_wait_days": mean(set, LONG_WAIT),
+            "hours_per_decision": mean(set, HOURS),
             "largest_veto_share": largest_veto_share(set),
         })
     };
@@ -219,7 +224,7 @@ fn table(request: &FrontRequest, front: &Front) -> Vec<u8> {
 fn plot<'t>(request: &FrontRequest, front: &Front, command: &'t str) -> Option<Picture<'t>> {
     let summary = |(label, set): (String, &Finalist)| {
         let loss = mean(set, NET_LOSS).filter(|_| set.worst_attack.is_some());
-        let loss = loss.map(|loss| format!(", loses {}", format::whole_percent(loss)));
+        let loss = loss.map(|loss| format!(", loses {} of the money", format::whole_percent(loss)));
         RuleSetSummary::new(
             &(capital(&label) + &loss.unwrap_or_default()),
             &set.scenario,
@@ -240,5 +245,6 @@ fn plot<'t>(request: &FrontRequest, front: &Front, command: &'t str) -> Option<P
     );
     let plots =
         Picture::of_rule_sets(&Vec::from_iter(labelled(front).map(summary)), &note, command);
-    plots.into_iter().find(|(stem, _)| *stem == "front").map(|(_, picture)| picture)
+    let (_, picture) = plots.into_iter().find(|(stem, _)| *stem == "front")?;
+    Some(Picture { title: headline(front), ..picture })
 }

@@ -2,7 +2,7 @@
 //! output.
 
 use super::text::describe_design;
-use crate::cli::number_format::{aligned_table, more_line};
+use crate::cli::number_format::{aligned_table, count, more_line};
 use crate::experiment::sweep::{ENOUGH, Probe};
 use crate::plan::Plan;
 use crate::scenario::in_bytes;
@@ -44,15 +44,16 @@ pub fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
     }
     let (each, time, size) =
         (probe.seconds_each * 1e3, format_duration(probe.seconds), in_bytes(probe.bytes as f64));
+    let threads = count(threads, "thread", "threads");
     if probe.cut {
         let enough = ENOUGH.as_secs();
         return text
             + &format!(
-                "a pilot run had not finished after {enough} s: more than {time} on {threads} threads\n"
+                "a pilot run had not finished after {enough} s: more than {time} on {threads}\n"
             );
     }
     text += &format!(
-        "{} pilot runs: {each:.1} ms each; about {time} on {threads} threads, {size} of tables\n",
+        "{} pilot runs: {each:.1} ms each; about {time} on {threads}, {size} of tables\n",
         probe.tried
     );
     if !plan.has_short_summary && probe.summary_bytes > LARGE_SUMMARY.max(probe.bytes / 2) {

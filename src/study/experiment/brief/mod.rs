@@ -286,7 +286,9 @@ fn judge_across_ranges(
 ) -> Result<(Trials, Recommendation), Halt> {
     let runner = RangeRunner { scenarios: request.scenarios, threads: request.threads, stop };
     let worlds = runner.run(&trials, done)?.ok_or(Halt::Interruption)?;
-    trials.judge(&worlds);
+    if worlds.are_enough() {
+        trials.judge(&worlds);
+    }
     let choice = trials.choice();
     let pair = [choice.best, choice.reference()];
     let mut rows = Vec::from_iter(trials.priorities().rows());

@@ -52,7 +52,15 @@ impl Trials {
     /// Applies the criteria in the order of `priorities`.
     pub fn shortlist(&self, priorities: Priorities) -> Shortlist {
         let values = self.all_values(0..self.n());
-        self.narrow_down(priorities, &values, &|row, pair, _| self.is_behind(row, pair))
+        let mut shortlist =
+            self.narrow_down(priorities, &values, &|row, pair, _| self.is_behind(row, pair));
+        // A lead that holds must not win against more important ones that are kept in most sets.
+        let n_choosing = |set: &usize| self.n_sets_choosing(*set, priorities);
+        if let Some((winner, _)) = shortlist.winner() {
+            let favourite = (0..self.sets()).max_by_key(n_choosing);
+            shortlist.sets.extend(favourite.filter(|it| n_choosing(it) > n_choosing(&winner)));
+        }
+        shortlist
     }
 
     fn narrow_down(
@@ -67,8 +75,14 @@ impl Trials {
 
     /// Applies the criteria as if every difference above its threshold were significant.
     pub(super) fn apparent_shortlist(&self) -> Shortlist {
+        self.apparent_shortlists(&[self.priorities()]).remove(0)
+    }
+
+    pub(super) fn apparent_shortlists(&self, orders: &[Priorities]) -> Vec<Shortlist> {
         let values = self.all_values(0..self.n());
-        self.narrow_down(self.priorities(), &values, &|row, _, gap| gap > self.matters(row))
+        let matters = EVERY_CRITERION.map(|row| self.matters(row));
+        let counts = |row: Criterion, _, gap: f64| gap > matters[row as usize];
+        orders.iter().map(|order| self.narrow_down(*order, &values, &counts)).collect()
     }
 
     /// The rule set to choose.

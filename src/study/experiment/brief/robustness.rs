@@ -1,7 +1,7 @@
 //! The verdicts on the differences between trials, across the plausible assumptions.
 
 use super::trials::{COST_THRESHOLDS, PowerDetail, Trials};
-use super::{Criterion, LEVEL};
+use super::{Criterion, LEVEL, Priorities};
 use crate::error::Error;
 use crate::experiment::robustness::{
     Batch, Checker, Coverage, Finding, FirstQuestion, Robustness, SampleSize, Threshold, Verdict,
@@ -17,8 +17,8 @@ pub(super) struct Verdicts {
     coverage: Coverage,
     /// By the id of a metric, and a pair of rule sets in their order.
     found: Vec<(String, [usize; 2], Robustness)>,
-    /// The rule set that each set of assumptions would choose; `None` for a tie.
-    choices: Vec<Option<usize>>,
+    /// The rule set that each set of assumptions would choose, under each order of the priorities.
+    choices: Vec<(Priorities, usize)>,
 }
 
 /// The rule sets of some trials, and the means to run them under other assumptions.
@@ -103,10 +103,14 @@ impl Trials {
                 found.extend(verdict.map(|verdict| (id.to_owned(), pair, verdict)));
             }
         }
-        let choice = |samples: &[_]| {
-            self.with_samples(samples.to_vec()).apparent_shortlist().winner().map(|(set, _)| set)
+        let orders =
+            Vec::from_iter(std::iter::once(self.priorities()).chain(self.priorities().others()));
+        let winners = |samples: &[_]| {
+            let shortlists = self.with_samples(samples.to_vec()).apparent_shortlists(&orders);
+            let winners = orders.iter().zip(shortlists);
+            winners.filter_map(|(order, shortlist)| Some((*order, shortlist.winner()?.0)))
         };
-        let choices = worlds.samples().map(choice).collect();
+        let choices = worlds.samples().flat_map(winners).collect();
         self.verdicts = Some(Verdicts { coverage: worlds.coverage(), found, choices });
     }
 
@@ -146,9 +150,9 @@ impl Trials {
     }
 
     /// Returns the number of sets of assumptions under which a rule set is the choice.
-    pub(crate) fn n_sets_choosing(&self, set: usize) -> usize {
+    pub(crate) fn n_sets_choosing(&self, set: usize, priorities: Priorities) -> usize {
         let choices = self.verdicts.iter().flat_map(|verdicts| &verdicts.choices);
-        choices.filter(|choice| **choice == Some(set)).count()
+        choices.filter(|choice| **choice == (priorities, set)).count()
     }
 
     /// Returns the assumption that would settle most of the differences of a pair in these rows.

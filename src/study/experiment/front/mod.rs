@@ -33,6 +33,7 @@ const POWER: &str = "formal_power_top";
 const VALUE: &str = "delivered_value_per_month";
 const OPEN: &str = "open_at_horizon_share";
 pub const LONG_WAIT: &str = "delay_p90_days";
+pub const HOURS: &str = "governance_hours_per_decision";
 
 const MAX_FINALISTS: usize = 8;
 /// Runs of each finalist.
@@ -108,6 +109,7 @@ impl Measurement {
         threads: usize,
         stop: &AtomicBool,
     ) -> Result<Measurement, Halt> {
+        // The loss comes first: the attacked runs measure it alone, and replace it in the honest ones.
         let mut metrics = [NET_LOSS, POWER, VALUE, OPEN].map(str::to_owned).to_vec();
         metrics.extend(further.iter().filter(|id| *id != POWER).cloned());
         let edits = ["adversary", "captured"].map(|path| (path.to_owned(), NONE.to_owned()));
@@ -155,6 +157,18 @@ pub fn search(
         let hint = "`folkmoot check FILE --resolved` shows the paths, such as `decisions.operational.route.review`";
         return Err(refusal("--keep".as_ref(), format!("`{path}`"), "the path of a rule", hint));
     }
+    if !request.kept.is_empty()
+        && candidates::open_changes(request.scenario, request.kept).is_empty()
+    {
+        let found = format!("`{}`", request.kept.join("`, `"));
+        let expected = "paths that leave some rule open to change";
+        return Err(refusal(
+            "--keep".as_ref(),
+            found,
+            expected,
+            "keep fewer rules, or narrower paths",
+        ));
+    }
     let done = &mut || seen(MAX_CANDIDATES + MAX_FINALISTS + 1 + SampleSize::USUAL.n_worlds);
     unless_interrupted(
         Screening::run(request, stop, done).and_then(|found| confirm(request, found, stop, done)),
@@ -179,7 +193,7 @@ fn confirm(
     {
         let further = [
             PowerBalance::ids(&candidate.scenario),
-            [LONG_WAIT, "delay_median_days"].map(str::to_owned).to_vec(),
+            [LONG_WAIT, HOURS, "delay_median_days"].map(str::to_owned).to_vec(),
         ]
         .concat();
         let fresh = request.replicates..request.replicates + FINAL_RUNS;

@@ -212,6 +212,11 @@ impl Worlds {
         Coverage { n_assumptions: self.ranges.assumptions.len(), n_sets: self.runs.len(), warning }
     }
 
+    /// Returns whether enough worlds are valid for any verdict.
+    pub(crate) fn are_enough(&self) -> bool {
+        2 * self.runs.len() >= self.size.n_worlds
+    }
+
     /// Returns, for each world, a sample of each rule set.
     pub(crate) fn samples(&self) -> impl Iterator<Item = &[Sample]> {
         self.runs.iter().map(|(_, samples)| samples.as_slice())
@@ -221,7 +226,9 @@ impl Worlds {
     pub(crate) fn judge(&self, finding: &Finding) -> Option<Robustness> {
         let [a, b] = finding.pair;
         let with_value = self.runs.iter().filter_map(|(draws, samples)| {
-            Some((draws, finding.gap_between(&samples[a], &samples[b])?))
+            let gap = finding.gap_between(&samples[a], &samples[b])?;
+            // If nothing varies, the few runs of a world would only add noise.
+            Some((draws, if draws.is_empty() { finding.stated() } else { gap }))
         });
         let (draws, gaps): (Vec<&Vec<f64>>, Vec<Gap>) = with_value.unzip();
         let is_enough = 2 * gaps.len() >= self.size.n_worlds;

@@ -97,8 +97,9 @@ pub(super) fn default_range(key: &str) -> &'static DefaultRange {
 }
 
 /// Numbers that are whole, and at least 1.
-pub(super) const COUNTS: [&str; 5] = [
+pub(super) const COUNTS: [&str; 6] = [
     "adversary.insiders.seats",
+    "space.axes",
     "vigilance.voices",
     ".sybil.names",
     ".join.count",

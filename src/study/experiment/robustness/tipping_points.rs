@@ -12,6 +12,9 @@ const RUNS_PER_STEP: u64 = 64;
 const STEPS_PER_SEARCH: usize = 3;
 /// Steps in all, which allow three tipping points.
 const MAX_STEPS: usize = 3 * STEPS_PER_SEARCH;
+/// Within this part of the way to the end of the range, a tipping point is as good as the stated
+/// value.
+const BORDERLINE_WAY: f64 = 0.1;
 
 impl Checker<'_> {
     /// Searches a few tipping points: first for the strongest cause of each finding that depends,
@@ -76,13 +79,19 @@ impl Checker<'_> {
         }
         cause.is_searched = true;
         if let Some(far) = far {
-            let crossing = value_at(near.0 + (far.0 - near.0) * near.1 / (near.1 - far.1));
+            let way = near.0 + (far.0 - near.0) * near.1 / (near.1 - far.1);
+            let crossing = value_at(way);
             // A count cannot tip at a value that has just been seen not to.
             let is_short = (crossing - value_at(near.0)).abs() <= 0.0;
             let value = if is_short && number.step.is_some() { value_at(far.0) } else { crossing };
             let what = if leads_as_stated { "is gone" } else { "counts" };
             let condition = assumption.condition(value, goes_up);
-            cause.text = Some(format!("The difference {what} if {condition}."));
+            cause.text = Some(match way.abs() < BORDERLINE_WAY && number.step.is_none() {
+                true => {
+                    "The difference is borderline even under the stated assumptions.".to_owned()
+                }
+                false => format!("The difference {what} if {condition}."),
+            });
             cause.tipping_point = Some(value);
         }
         Ok(n_steps)

@@ -8,6 +8,8 @@ use serde::Serialize;
 const MIN_KEPT: f64 = 0.9;
 /// The share of the sets in which a side must lead clearly to be ahead somewhere.
 const MIN_CLEARLY_AHEAD: f64 = 0.1;
+/// Among some sixty assumptions, chance alone gives a rank correlation of nearly this size.
+const MIN_TELLING_CORRELATION: f64 = 0.4;
 
 /// How far a difference between two rule sets survives other plausible assumptions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -69,6 +71,10 @@ pub struct Robustness {
     #[serde(skip)]
     #[doc(hidden)]
     pub differences: Vec<f64>,
+    /// Whether each is above its threshold.
+    #[serde(skip)]
+    #[doc(hidden)]
+    pub are_leads: Vec<bool>,
 }
 
 /// An assumption on which a finding depends. Values are those of its first path: shares from 0 to
@@ -152,6 +158,7 @@ impl Robustness {
             n,
             depends_on: Vec::new(),
             differences,
+            are_leads: others.iter().map(|gap| gap.margin(gap.sign()) > 0.0).collect(),
         })
     }
 
@@ -189,6 +196,8 @@ pub struct FirstQuestion {
     pub paths: Vec<String>,
     /// The names of the unsettled findings that vary with it.
     pub findings: Vec<String>,
+    /// Whether it tips one of them, or goes with one more closely than chance would.
+    pub stands_out: bool,
 }
 
 impl FirstQuestion {
@@ -207,10 +216,15 @@ impl FirstQuestion {
         };
         let (_, best) = causes().max_by(|(_, a), (_, b)| explained(a).total_cmp(&explained(b)))?;
         let names = causes().filter(|(_, it)| it.question == best.question);
+        let tells = |it: &Cause| {
+            it.tipping_point.is_some() || it.correlation.abs() >= MIN_TELLING_CORRELATION
+        };
+        let stands_out = names.clone().any(|(_, it)| tells(it));
         Some(FirstQuestion {
             question: best.question.clone(),
             paths: best.paths.clone(),
             findings: folkmoot_base::format::distinct(names.map(|(name, _)| name.clone())),
+            stands_out,
         })
     }
 
@@ -224,7 +238,15 @@ impl FirstQuestion {
             names.push(format!("{n_more} more"));
         }
         let names = folkmoot_base::format::list(&names);
-        format!("{} The answer would do most to settle the findings on {names}.", self.question)
+        let question = &self.question;
+        match self.stands_out {
+            true => {
+                format!("{question} The answer would do most to settle the findings on {names}.")
+            }
+            false => {
+                format!("{question} It may bear on {names}, but no one assumption stands out.")
+            }
+        }
     }
 }
 

@@ -206,7 +206,10 @@ pub fn sensitivity_findings(context: &Context) -> SensitivityFindings {
 pub fn robustness_findings(context: &Context) -> Option<RobustnessFindings> {
     Some(RobustnessFindings {
         coverage: context.trials.coverage()?.clone(),
-        n_choosing: context.sets().map(|set| context.trials.n_sets_choosing(set)).collect(),
+        n_choosing: context
+            .sets()
+            .map(|set| context.trials.n_sets_choosing(set, context.trials.priorities()))
+            .collect(),
         find_out_first: robustness::first_question(context),
     })
 }

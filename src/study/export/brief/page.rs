@@ -57,7 +57,9 @@ pub fn build_page(context: &Context, options: &PageOptions) -> Handout {
         options.for_researchers && context.recommended() == Some(brief.stated_choice.best);
     let switch = sensitivity::charted_switch(brief).filter(|_| shows_halving);
     let ticks = match brief.trials.coverage() {
-        Some(_) => "Ticks mark leads that hold under other plausible assumptions.",
+        Some(_) => {
+            "Ticks mark leads that hold under other plausible assumptions; one that \u{2018}depends\u{2019} can reverse."
+        }
         None => "Ticks mark leads large enough to count, under the stated assumptions only.",
     };
     Handout {

@@ -10,6 +10,8 @@ use folkmoot_model::story::words::list;
 
 /// The most leads that a close call names.
 const MAX_UNSETTLED_LEADS: usize = 3;
+/// The share of the sets of assumptions from which the choice in them is named in a close call.
+const MIN_FAVOURITE_SHARE: f64 = 0.75;
 
 /// Returns the small print of a rule set that leads in a metric without a lead that holds; empty for
 /// any other. `is_worse` compares the first of a pair with the second.
@@ -54,23 +56,38 @@ fn leader(context: &Context, row: Criterion) -> [usize; 2] {
     if is_higher == row.is_more_better() { [best, reference] } else { [reference, best] }
 }
 
-/// Says that no lead holds, and names those that do not; `None` if there are none.
+/// Says why no lead decides, and names the leads; `None` if none is unsettled.
 pub fn describe_close_call(context: &Context) -> Option<String> {
     let Context { trials, best, reference, .. } = *context;
     let rows = Vec::from_iter(unsettled(context).into_iter().map(|(row, _)| row));
-    let leads = rows.iter().filter(|row| trials.is_apart(**row, [best, reference]));
-    let leads = Vec::from_iter(leads.take(MAX_UNSETTLED_LEADS));
+    let is_lead = |row: &Criterion| trials.is_apart(*row, [best, reference]);
+    let holding = trials.priorities().rows().find(|row| {
+        is_lead(row)
+            && trials.is_for_pages(*row)
+            && trials.may_claim(row.metric_id(), [best, reference])
+    });
+    let leads = rows.iter().copied().filter(is_lead).take(MAX_UNSETTLED_LEADS);
+    let leads = Vec::from_iter(leads.chain(holding));
     let sentence = |pair: [usize; 2]| {
-        let own = leads.iter().filter(|row| leader(context, ***row) == pair).map(|row| {
-            describe_difference(context, **row, pair) + caveat(context, row.metric_id(), pair)
+        let own = leads.iter().filter(|row| leader(context, **row) == pair).map(|row| {
+            describe_difference(context, *row, pair) + caveat(context, row.metric_id(), pair)
         });
         let own = Vec::from_iter(own);
         (!own.is_empty()).then(|| format!(" {} {}.", context.name(pair[0]), list(&own)))
     };
     let sentences: String =
         [[best, reference], [reference, best]].into_iter().filter_map(sentence).collect();
+    let which =
+        if holding.is_some() { "Only a lead of lower priority" } else { "No lead between them" };
+    let n_sets = trials.coverage()?.n_sets as f64;
+    let is_favourite = |set: &usize| {
+        trials.n_sets_choosing(*set, trials.priorities()) as f64 >= MIN_FAVOURITE_SHARE * n_sets
+    };
+    let favourite = [best, reference].into_iter().find(is_favourite);
+    let bet = favourite.map(|set| format!(" {} is the safer bet.", context.name(set)));
     (!rows.is_empty()).then(|| {
-        format!("No lead between them holds under other plausible assumptions.{sentences}")
+        let bet = bet.unwrap_or_default();
+        format!("{which} holds under other plausible assumptions.{sentences}{bet}")
     })
 }
 
@@ -93,7 +110,8 @@ pub fn describe_certainty(context: &Context) -> String {
     let Some(coverage) = trials.coverage() else {
         return format!("{noise} We did not test other assumptions.");
     };
-    let [own, other] = [best, reference].map(|set| trials.n_sets_choosing(set));
+    let [own, other] =
+        [best, reference].map(|set| trials.n_sets_choosing(set, trials.priorities()));
     let (n, name) = (coverage.n_sets, context.name(best));
     let rival = (other > 0).then(|| format!(", and {} in {other}", context.name(reference)));
     let choices = format!(
@@ -103,7 +121,10 @@ pub fn describe_certainty(context: &Context) -> String {
     let tipping = unsettled.iter().find_map(|(row, found)| {
         let text = found.depends_on.iter().find_map(|cause| cause.text.as_ref())?;
         let (leader, [kept, _]) = (context.name(leader(context, *row)[0]), found.counts());
-        Some(format!("{leader} leads on \u{201c}{}\u{201d} in {kept} of them. {text}", row.name()))
+        Some(format!(
+            "{leader} leads on \u{201c}{}\u{201d} in {kept} of the {n}. {text}",
+            row.name()
+        ))
     });
     let warning = coverage.warning.as_ref().map(|warning| format!("{warning}."));
     Vec::from_iter([noise.to_owned(), choices].into_iter().chain(tipping).chain(warning)).join(" ")

@@ -90,7 +90,11 @@ pub fn draw(picture: &Picture) -> Result<String, Error> {
     match &picture.drawn {
         Chart::Power(sets) => scenario_page::draw(&head(), power::side_by_side(sets)),
         Chart::PowerAndThroughput(sets) => {
-            scenario_page::draw(&head(), power_and_throughput::page(sets))
+            let mut page = power_and_throughput::page(sets);
+            if !picture.title.is_empty() {
+                page.finding = Some(picture.title.clone());
+            }
+            scenario_page::draw(&head(), page)
         }
         Chart::Seats(dots) => weight_and_power::draw(picture, dots),
         Chart::Effects(effects) => effects::draw(picture, effects),

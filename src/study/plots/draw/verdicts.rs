@@ -21,8 +21,8 @@ const VERDICT_WIDTH: f64 = 140.0;
 const N_LEVELS: usize = 7;
 
 const SIGNS: &str = "Each dot is the difference under one set of assumptions, and the ring that under the stated ones. The upright \
-    line is no difference. To its right and blue, the change is for the better; to its left and orange, for the worse. Grey rows have \
-    no better side or earn no credit, and are higher to the right. Each row has its own scale.";
+    line is no difference. To its right and blue, the change is for the better; to its left and orange, for the worse. Grey dots are too \
+    small to count; grey rows have no better side or earn no credit, and are higher to the right. Each row has its own scale.";
 
 /// Draws it as SVG.
 ///
@@ -60,13 +60,13 @@ pub fn draw(picture: &Picture, rows: &[FindingSpread]) -> Result<String, Error> 
 }
 
 fn draw_dots(canvas: &mut Canvas, row: &FindingSpread, frame: Frame, y: f64) {
-    let reach = row.differences.iter().fold(row.stated.abs(), |most, it| most.max(it.abs()));
+    let reach = row.differences.iter().fold(row.stated.abs(), |most, (it, _)| most.max(it.abs()));
     let sign = if row.is_more_better == Some(false) { -1.0 } else { 1.0 };
     let (middle, half) = (f64::midpoint(frame.left, frame.right), (frame.right - frame.left) / 2.0);
     let x = |difference: f64| middle + half * sign * difference / reach.max(f64::MIN_POSITIVE);
     canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
-    for (at, difference) in row.differences.iter().enumerate() {
-        let ink = match row.is_more_better {
+    for (at, (difference, counts)) in row.differences.iter().enumerate() {
+        let ink = match row.is_more_better.filter(|_| *counts) {
             Some(_) if sign * difference > 0.0 => BLUE,
             Some(_) if sign * difference < 0.0 => RED,
             _ => PALE,
