@@ -39,7 +39,7 @@ whose ranges `folkmoot explain --defaults` prints. Its verdict is the first that
   depends     each rule set is ahead somewhere: as stated, or clearly in a tenth of the sets
   too small   as stated, it is not significant, or below its threshold (`folkmoot brief --help`;
               other shares 5 points, other metrics 5 %)
-  holds       the same rule set leads by the threshold in nine sets of ten
+  holds       the same rule set leads by the threshold in nine sets of ten, net of reversals
   may vanish  otherwise
 Up to three findings get a tipping point: the value of one assumption at which it is gone.
 --no-verdicts skips this check, and so do fewer than 100 replicates.

@@ -7,7 +7,7 @@ use crate::experiment::robustness::{ListedRange, Ranges};
 use crate::scenario::Scenario;
 
 /// The most numbers that are listed under one question with one reason.
-const MAX_LISTED: usize = 12;
+const MAX_LISTED: usize = 50;
 
 const INTRODUCTION: &str = "Findings are checked across these ranges, which are assumed too. The numbers \
     under one question move together. To narrow or fix one, write `\"PATH\" = [LOW, HIGH]` or `\"PATH\" \

@@ -85,7 +85,7 @@ fn headline(front: &Front) -> String {
 fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
     let present = match front.is_present_on_front {
         true => "The present rules are on the front: no other rule set beats them.",
-        false => "Under the stated assumptions, another rule set beats the present rules.",
+        false => "The present rules are beaten if the stated assumptions are right.",
     };
     let mut text = wrapped(&format!("{}. {present}", headline(front)), "");
     for (label, set) in labelled(front) {

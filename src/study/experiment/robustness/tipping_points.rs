@@ -3,6 +3,7 @@
 
 use super::assumptions::Assumption;
 use super::span::Position;
+use super::verdict::Gap;
 use super::{Batch, Cause, Checker, Finding, MAX_CAUSES, Robustness, Verdict, Worlds};
 use crate::runs::variants::{Halt, Variant};
 
@@ -60,6 +61,7 @@ impl Checker<'_> {
         let end = if goes_up == (value_at(1.0) > value_at(-1.0)) { 1.0 } else { -1.0 };
         // Each is a way from the stated value, and the margin of the lead there.
         let (mut near, mut far, mut n_steps) = ((0.0, margin), None::<(f64, f64)>, 0);
+        let mut is_reversed = false;
         for _ in 0..STEPS_PER_SEARCH {
             let way = far.map_or(end, |far| f64::midpoint(near.0, far.0));
             let is_at = |other: &(f64, f64)| (value_at(way) - value_at(other.0)).abs() <= 0.0;
@@ -67,7 +69,10 @@ impl Checker<'_> {
                 Some((_, known)) => Some(known),
                 None => {
                     n_steps += 1;
-                    self.margin_at(finding, assumption, way)?
+                    let gap = self.gap_at(finding, assumption, way)?;
+                    is_reversed |=
+                        gap.is_some_and(|it| it.counts() && it.sign() * stated.sign() < 0.0);
+                    gap.map(|gap| gap.margin(stated.sign()))
                 }
             };
             let Some(margin) = margin else { return Ok(n_steps) };
@@ -85,26 +90,28 @@ impl Checker<'_> {
             let is_short = (crossing - value_at(near.0)).abs() <= 0.0;
             let value = if is_short && number.step.is_some() { value_at(far.0) } else { crossing };
             let what = if leads_as_stated { "is gone" } else { "counts" };
+            let beyond =
+                if is_reversed { " Within the plausible range it also reverses." } else { "" };
             let condition = assumption.condition(value, goes_up);
             cause.text = Some(match way.abs() < BORDERLINE_WAY && number.step.is_none() {
                 true => {
                     "The difference is borderline even under the stated assumptions.".to_owned()
                 }
-                false => format!("The difference {what} if {condition}."),
+                false => format!("The difference {what} if {condition}.{beyond}"),
             });
             cause.tipping_point = Some(value);
         }
         Ok(n_steps)
     }
 
-    /// Returns by how much the side that is ahead as stated leads beyond the threshold; `None` if a
-    /// scenario is invalid there, or the metric has no value.
-    fn margin_at(
+    /// Returns the difference at a way from the stated value; `None` if a scenario is invalid there,
+    /// or the metric has no value.
+    fn gap_at(
         &self,
         finding: &Finding,
         assumption: &Assumption,
         way: f64,
-    ) -> Result<Option<f64>, Halt> {
+    ) -> Result<Option<Gap>, Halt> {
         let moved = finding.pair.map(|set| {
             let edits = Vec::from_iter(assumption.edits(set, Position::FromStated(way)));
             Some((set, Variant::new(&self.scenarios[set], &edits)?.scenario))
@@ -116,7 +123,6 @@ impl Checker<'_> {
             replicates: 0..RUNS_PER_STEP,
             threads: self.threads,
         })?;
-        let gap = finding.gap_between(&samples[0], &samples[1]);
-        Ok(gap.map(|gap| gap.margin(finding.stated().sign())))
+        Ok(finding.gap_between(&samples[0], &samples[1]))
     }
 }

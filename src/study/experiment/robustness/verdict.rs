@@ -4,7 +4,8 @@ use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use serde::Serialize;
 
-/// The share of the sets in which a lead that holds is kept.
+/// The share of the sets in which a lead that holds is kept, less that in which it is reversed. A
+/// lead that just passes on the first alone, with some reversals, often fails in a larger sample.
 const MIN_KEPT: f64 = 0.9;
 /// The share of the sets in which a side must lead clearly to be ahead somewhere.
 const MIN_CLEARLY_AHEAD: f64 = 0.1;
@@ -15,7 +16,8 @@ const MIN_TELLING_CORRELATION: f64 = 0.4;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// The same side leads in at least 90 % of the sets of assumptions.
+    /// The same side leads in at least 90 % of the sets of assumptions, after taking off one set for
+    /// each in which the other side leads.
     Holds,
     /// The lead is kept in fewer, but the other side is hardly ever ahead.
     MayVanish,
@@ -136,11 +138,13 @@ impl Robustness {
             is_ahead(&stated) || share(&is_ahead) >= MIN_CLEARLY_AHEAD
         };
         let (kept, reversed) = (leads(stated.sign()), leads(-stated.sign()));
+        let n = others.len() as f64;
+        let share_net = (n * (kept - reversed)).round() / n;
         let verdict = if is_ahead_somewhere(1.0) && is_ahead_somewhere(-1.0) {
             Verdict::Depends
         } else if !stated.counts() {
             Verdict::TooSmall
-        } else if kept >= MIN_KEPT {
+        } else if share_net >= MIN_KEPT {
             Verdict::Holds
         } else {
             Verdict::MayVanish
@@ -261,7 +265,8 @@ mod tests {
             [gap(2.0, true), gap(-2.0, true), gap(1.0, true), gap(-2.0, false)];
         for (stated, parts, expected) in [
             (up, vec![(up, 18), (flat, 2)], Verdict::Holds),
-            (down, vec![(noisy, 18), (up, 1), (flat, 1)], Verdict::Holds),
+            (down, vec![(noisy, 19), (up, 1)], Verdict::Holds),
+            (down, vec![(noisy, 18), (up, 1), (flat, 1)], Verdict::MayVanish),
             (up, vec![(up, 17), (flat, 3)], Verdict::MayVanish),
             (up, vec![(up, 10), (noisy, 9), (down, 1)], Verdict::MayVanish),
             (up, vec![(up, 18), (down, 2)], Verdict::Depends),

@@ -95,12 +95,15 @@ pub fn describe_close_call(context: &Context) -> Option<String> {
 pub fn describe_certainty(context: &Context) -> String {
     let Context { brief, trials, best, reference, verdict, .. } = *context;
     let unsettled = unsettled(context);
+    let [own, other] =
+        [best, reference].map(|set| trials.n_sets_choosing(set, trials.priorities()));
+    let is_power_first = trials.priorities().rows().next() == Some(Criterion::Power);
     let noise = match verdict {
         Verdict::Equivalent | Verdict::NoQuorum => "More runs would hardly change the answer.",
         Verdict::Inconclusive if unsettled.is_empty() => "More runs might show a winner.",
         Verdict::Inconclusive => "It takes better knowledge, not more runs.",
         Verdict::Better(Criterion::Power)
-            if brief.choice.is_sure && trials.coverage().is_some() =>
+            if brief.choice.is_sure && trials.coverage().is_some() && is_power_first =>
         {
             "This choice follows from the rules alone."
         }
@@ -110,8 +113,6 @@ pub fn describe_certainty(context: &Context) -> String {
     let Some(coverage) = trials.coverage() else {
         return format!("{noise} We did not test other assumptions.");
     };
-    let [own, other] =
-        [best, reference].map(|set| trials.n_sets_choosing(set, trials.priorities()));
     let (n, name) = (coverage.n_sets, context.name(best));
     let rival = (other > 0).then(|| format!(", and {} in {other}", context.name(reference)));
     let choices = format!(
