@@ -10,7 +10,8 @@ const METRIC: &str = "harm_passed_share";
 /// Returns a place with `wide.toml`, which samples so many assumptions at 20 points.
 fn place_with(top: &str, n_axes: usize) -> Place {
     let place = Place::new().with_plots("none");
-    let scenario = folkmoot::scenario::Scenario::load(place.path("small.toml")).unwrap();
+    let scenario =
+        folkmoot::scenario::Scenario::load(place.path("small.toml")).expect("a valid scenario");
     let mut text = format!(
         "schema = 1\nquestion = \"How large?\"\nscenario = \"small.toml\"\nreplicates = 3\n\
          metrics = [\"{METRIC}\"]\n{top}\n[worlds]\ndesign = {{ latin_hypercube = {{ samples = 20 }} }}\n"
@@ -21,16 +22,16 @@ fn place_with(top: &str, n_axes: usize) -> Place {
             .any(|it| path.ends_with(it))
     });
     for path in shares.take(n_axes) {
-        writeln!(text, "\"{path}\" = {{ uniform = [0.01, 0.5] }}").unwrap();
+        writeln!(text, "\"{path}\" = {{ uniform = [0.01, 0.5] }}").expect("it can be written");
     }
-    fs::write(place.path("wide.toml"), text).unwrap();
+    fs::write(place.path("wide.toml"), text).expect("it can be written");
     place
 }
 
 fn sweep(place: &Place, options: &[&str]) -> Value {
     let done = place.folkmoot(&[&["sweep", "wide.toml", "--json"], options].concat());
     assert_eq!(code(&done), 0, "{}", stderr(&done));
-    serde_json::from_str(&stdout(&done)).unwrap()
+    serde_json::from_str(&stdout(&done)).expect("it is JSON")
 }
 
 #[test]

@@ -10,17 +10,27 @@ const LARGE: SampleSize = SampleSize { n_worlds: 320, n_runs: 16 };
 /// Returns the verdict of the usual sample and of the large one, for each metric that has both.
 fn verdicts(names: [&str; 2]) -> Vec<(String, [Verdict; 2])> {
     let seed = [("seed".to_owned(), "7".to_owned())];
-    let scenarios =
-        names.map(|name| Scenario::load_with(format!("scenarios/{name}.toml"), &seed).unwrap().0);
+    let scenarios = names.map(|name| {
+        Scenario::load_with(format!("scenarios/{name}.toml"), &seed).expect("a valid scenario").0
+    });
     let metrics = Vec::from_iter(folkmoot::metrics::all().map(|metric| metric.id.to_owned()));
     let request =
         CompareRequest { scenarios: &scenarios, metrics: &metrics, replicates: 200, threads: 2 };
     let stop = AtomicBool::new(false);
     let [usual, large] = [SampleSize::USUAL, LARGE].map(|size| {
-        let mut checked = compare(&request, Vec::new(), &stop, &mut |_| Ok(())).unwrap().unwrap();
+        let mut checked = compare(&request, Vec::new(), &stop, &mut |_| Ok(()))
+            .expect("it runs")
+            .expect("nobody stops it");
         let check = RangeCheck { size, important: &[] };
-        check.apply(&request, &mut checked, &stop, &mut |_| ()).unwrap().unwrap();
-        assert_eq!(checked.coverage.unwrap().n_sets, size.n_worlds, "every set is valid");
+        check
+            .apply(&request, &mut checked, &stop, &mut |_| ())
+            .expect("it runs")
+            .expect("nobody stops it");
+        assert_eq!(
+            checked.coverage.expect("it was checked").n_sets,
+            size.n_worlds,
+            "every set is valid"
+        );
         let contrasts = checked.pairs.remove(0).contrasts;
         Vec::from_iter(contrasts.into_iter().map(|it| it.robustness.map(|it| it.verdict)))
     });

@@ -9,7 +9,7 @@ const USELESS_STAGE: &str =
     "[[decisions.operational.route]]\nname = \"wait\"\ntimelock = { delay = \"120 days\" }\n";
 
 fn members(report: &Value) -> &[Value] {
-    report["front"].as_array().unwrap()
+    report["front"].as_array().expect("a list")
 }
 
 #[test]

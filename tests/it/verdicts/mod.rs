@@ -22,7 +22,7 @@ const ONE_UNKNOWN: &str = "[ranges]\n\"*\" = \"known\"\n\"people.experts.context
 fn board_with(lines: &str) -> Place {
     let place = Place::new();
     fs::write(place.path("board.toml"), format!("{}\n{lines}", include_str!("board.toml")))
-        .unwrap();
+        .expect("it can be written");
     place
 }
 
@@ -35,7 +35,7 @@ fn printed(place: &Place, args: &[&str]) -> String {
 
 #[track_caller]
 fn json(place: &Place, args: &[&str]) -> Value {
-    serde_json::from_str(&printed(place, &[args, &["--json"]].concat())).unwrap()
+    serde_json::from_str(&printed(place, &[args, &["--json"]].concat())).expect("it is JSON")
 }
 
 /// Returns the text on one line.
@@ -44,7 +44,7 @@ fn unwrapped(text: &str) -> String {
 }
 
 fn verdicts(report: &Value) -> Vec<&str> {
-    let metrics = report["pairs"][0]["metrics"].as_object().unwrap();
+    let metrics = report["pairs"][0]["metrics"].as_object().expect("an object");
     metrics.values().filter_map(|row| row["robustness"]["verdict"].as_str()).collect()
 }
 
