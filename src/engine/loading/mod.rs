@@ -5,9 +5,9 @@
 mod files;
 
 use crate::metrics::{Columns, FamilyAxis, clash};
-use crate::scenario::load::{self, Template};
 use crate::scenario::result_tables::Tables;
 use crate::scenario::{ChangeSet, Problem, Problems, Scenario, edited, snapshot_text};
+use crate::scenario::{Template, load};
 use folkmoot_parser::load::MemberTables;
 
 const TABLES: Tables = Tables {

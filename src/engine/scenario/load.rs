@@ -1,11 +1,8 @@
 //! The steps that load a scenario from its text.
 
-use super::document::Document;
-use super::file::ScenarioFile;
 use super::resolve::resolve_versions;
 use super::result_tables::Tables;
-use super::{NONE, Scenario, read, report, write};
-use crate::attack::Move;
+use super::{Scenario, report, write};
 use crate::problem::{Problem, Problems, Severity};
 use folkmoot_base::sort::StableSort;
 use folkmoot_parser::defaults;
@@ -53,58 +50,6 @@ pub fn parse(
     scenario.has_default_reference_cost = has_default_reference_cost;
     scenario.resolved = write::write(file);
     Ok((scenario, warnings))
-}
-
-/// A scenario that has been read once, to be given one adversary after another: reading takes as
-/// long as a run.
-pub struct Template<'s> {
-    name: &'s str,
-    document: Document<'s>,
-    scenario_file: ScenarioFile,
-    /// The versions that there are unless the adversary amends the rules.
-    versions: VersionFiles,
-    result_table_checks: &'s Tables,
-}
-
-impl<'s> Template<'s> {
-    pub(crate) fn from_scenario(
-        scenario: &'s Scenario,
-        result_table_checks: &'s Tables,
-    ) -> Option<Template<'s>> {
-        let document = Document::parse(&scenario.name, &scenario.resolved).ok()?;
-        let scenario_file = ScenarioFile { adversary: None, ..read::read(&document).ok()?.0 };
-        let versions = VersionFiles::of(&document, &scenario_file).ok()?;
-        Some(Template {
-            name: &scenario.name,
-            document,
-            scenario_file,
-            versions,
-            result_table_checks,
-        })
-    }
-
-    /// What `--set adversary=PLAN` gives, but without its text: it can be run, and not edited.
-    /// `None` if it is refused.
-    pub fn with_adversary(&self, plan: &str) -> Option<Scenario> {
-        let file = self.scenario_file.with_adversary(Some(plan).filter(|plan| *plan != NONE))?;
-        let amends = file
-            .adversary
-            .iter()
-            .flat_map(|adversary| &adversary.plan)
-            .any(|step| matches!(step, Move::Amend(_)));
-        let amended = amends.then(|| VersionFiles::of(&self.document, &file)).transpose().ok()?;
-        let versions = amended.as_ref().unwrap_or(&self.versions);
-        let (scenario, problems) = resolve_versions(
-            versions,
-            &self.document,
-            &file,
-            self.name,
-            true,
-            self.result_table_checks,
-        );
-        let is_sound = problems.iter().all(|problem| problem.severity == Severity::Warning);
-        (is_sound && scenario.too_large.is_none()).then_some(scenario)
-    }
 }
 
 /// In the order of the files, the scenario's first; what concerns a file as a whole comes before

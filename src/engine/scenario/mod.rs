@@ -23,6 +23,7 @@ pub(crate) mod result_tables;
 mod shared_defaults;
 mod snapshot;
 mod spending;
+mod template;
 mod versions;
 
 pub use changes::Change;
@@ -33,7 +34,6 @@ pub use folkmoot_base::random::Distribution;
 pub use group::{Group, Member};
 #[doc(hidden)]
 pub use limits::Approvers;
-pub use load::Template;
 pub use membership::Membership;
 pub use old_names::*;
 pub use organisation::{Adversary, InsiderOffice, Organisation, Protest};
@@ -46,6 +46,7 @@ pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS, in_bytes, 
 pub use shared_defaults::describe_value_unit;
 pub(crate) use snapshot::snapshot_text;
 pub use spending::SpendingControl;
+pub use template::Template;
 pub use timing::Timing;
 pub use versions::Versions;
 

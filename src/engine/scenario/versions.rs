@@ -65,6 +65,11 @@ impl Scenario {
         edit(self);
     }
 
+    /// Removes the other versions, and returns them.
+    pub(super) fn take_versions(&mut self) -> Vec<(ChangeSet, Scenario)> {
+        std::mem::take(&mut self.versions).edited
+    }
+
     /// Gives the scenario its other versions.
     pub(super) fn set_versions(&mut self, edited: Vec<(ChangeSet, Scenario)>) {
         self.versions.edited = edited;

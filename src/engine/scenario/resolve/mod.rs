@@ -22,6 +22,7 @@ mod membership;
 mod names;
 mod optional_stages;
 mod organisation;
+mod other_plans;
 mod panels_and_elections;
 mod people;
 mod protest;
@@ -36,6 +37,7 @@ mod weight;
 mod weight_precision;
 mod work;
 
+pub use other_plans::{ResolvedVersions, shape_of};
 use shared::Shared;
 pub use versions::resolve_versions;
 pub use weight_precision::rounded_down;
@@ -79,28 +81,15 @@ pub fn resolve(
     shared: Option<&Shared>,
     results: &Tables,
 ) -> (Scenario, Vec<Problem>) {
-    let durations = Clockwork::new(file.tick);
-    let names = Symbols::of(document);
     let (complete, changes) = (shared.is_some(), declared_changes(file));
     let shared =
         shared.map_or_else(|| Cow::Owned(Shared::of(file, std::iter::empty())), Cow::Borrowed);
-    let mut resolver = Resolver {
-        document,
-        file,
-        shared: &shared,
-        changes: &changes[..changes.len().min(MAX_CHANGES)],
-        names,
-        durations,
-        precision: Grain::default(),
-        problems: Vec::new(),
-        is_fully_parsed: complete,
-    };
+    let mut resolver = Resolver::new(document, file, &shared, &changes, complete);
     resolver.check_column_names(results);
     resolver.check_name_conflicts();
     let mut scenario = resolver.resolve_scenario(name);
     resolver.check_whole_scenario(&scenario);
-    let Resolver { durations, mut problems, .. } = resolver;
-    problems.extend(durations.problems(document));
+    let problems = resolver.into_problems();
     if complete && problems.iter().all(|problem| problem.severity == Severity::Warning) {
         let n_series = if shared.is_edited { 0 } else { (results.n_series)(&scenario) };
         estimate_demand(document, file, &mut scenario, n_series);
@@ -119,7 +108,32 @@ pub fn estimate_demand(
     scenario.too_large = size_limit::too_large(document, file, scenario).map(Box::new);
 }
 
-impl Resolver<'_, '_> {
+impl<'a, 't> Resolver<'a, 't> {
+    fn new(
+        document: &'a Document<'t>,
+        file: &'a ScenarioFile,
+        shared: &'a Shared,
+        changes: &'a [Declared],
+        is_fully_parsed: bool,
+    ) -> Self {
+        Resolver {
+            document,
+            file,
+            shared,
+            changes: &changes[..changes.len().min(MAX_CHANGES)],
+            names: Symbols::of(document),
+            durations: Clockwork::new(file.tick),
+            precision: Grain::default(),
+            problems: Vec::new(),
+            is_fully_parsed,
+        }
+    }
+
+    fn into_problems(mut self) -> Vec<Problem> {
+        self.problems.extend(self.durations.problems(self.document));
+        self.problems
+    }
+
     fn resolve_scenario(&mut self, name: &str) -> Scenario {
         let file = self.file;
         self.precision = self.choose_weight_precision();

@@ -59,13 +59,18 @@ pub fn resolve_versions(
         estimate_demand(document, file, &mut scenario, n_series);
         scenario.too_large = oversized_version.or(scenario.too_large);
     }
+    add_unmoved_copy(&mut scenario);
+    (scenario, problems)
+}
+
+/// Adds the copy without deference, where the funders' leverage is measured.
+pub(super) fn add_unmoved_copy(scenario: &mut Scenario) {
     if scenario.organisation.leverage.measured {
         let mut unmoved = scenario.clone();
         unmoved
             .edit_every_version(|rules| rules.organisation.leverage.deference = Ratio::percent(0));
         scenario.unmoved = Some(Box::new(unmoved));
     }
-    (scenario, problems)
 }
 
 /// Returns a problem if a version differs from version 0 in something that is fixed for a whole

@@ -48,3 +48,34 @@ fn insiders_who_may_not_ask_any_more_sit_behind_somebody_who_may() {
         matches!(&plan.plan[..], [Move::Recruit(Recruit { body, seats: 4, .. }), Move::SelfDeal(_)] if body == "core")
     );
 }
+
+#[test]
+fn a_template_gives_every_plan_the_scenario_that_reading_it_gives() {
+    use crate::stress::under_attack;
+    use folkmoot_base::random::{Key, Purpose, RandomSource};
+    for name in ["partnership_lifecycle", "partnership", "mechanisms/square_root_weight"] {
+        let rules = Scenario::load(format!("../../scenarios/{name}.toml")).unwrap();
+        let (space, template) =
+            (Space::of(&rules, &SearchOptions::usual(&rules)), rules.template().unwrap());
+        let mut random = RandomSource::new(1, 0).stream(Purpose::Search, Key::NONE, Key::NONE, 0);
+        let openings = space.openings().concat();
+        let mut n_valid = 0;
+        for _ in 0..12 {
+            let mut plan = openings[random.below(openings.len())].clone();
+            // Most neighbours have the same shape, so that they come from the cache.
+            for _ in 0..6 {
+                let read = under_attack(&rules, Some(&plan)).filter(|it| it.too_large.is_none());
+                let shown = |scenario: Scenario| {
+                    let has_default_reference_cost = false;
+                    let resolved = String::new();
+                    format!("{:?}", Scenario { resolved, has_default_reference_cost, ..scenario })
+                };
+                n_valid += usize::from(read.is_some());
+                let is_same = template.with_adversary(&plan.inline()).map(shown) == read.map(shown);
+                assert!(is_same, "{name}: {}", plan.inline());
+                plan = space.neighbour(&plan, &mut random);
+            }
+        }
+        assert!(n_valid > 36, "{name}: {n_valid}");
+    }
+}

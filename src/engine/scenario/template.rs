@@ -1,0 +1,104 @@
+//! A scenario that is read once, and given one adversary after another.
+
+use super::document::Document;
+use super::file::{AdversaryFile, ScenarioFile};
+use super::resolve::{ResolvedVersions, resolve_versions, shape_of};
+use super::result_tables::Tables;
+use super::{NONE, Scenario, read};
+use crate::attack::Move;
+use crate::problem::Severity;
+use folkmoot_parser::versions::VersionFiles;
+use std::collections::VecDeque;
+use std::sync::{Arc, Mutex, PoisonError};
+
+/// A scenario that has been read once, to be given one adversary after another: reading takes as
+/// long as a run, and resolving many versions of the rules several times as long.
+pub struct Template<'s> {
+    name: &'s str,
+    document: Document<'s>,
+    scenario_file: ScenarioFile,
+    /// The versions that there are unless the adversary amends the rules.
+    versions: Arc<VersionFiles>,
+    /// The others, by the adversary's amendments.
+    amended: Recent<VersionFiles>,
+    /// By the shape of the adversary.
+    resolved: Recent<ResolvedVersions>,
+    result_table_checks: &'s Tables,
+}
+
+impl<'s> Template<'s> {
+    pub(crate) fn from_scenario(
+        scenario: &'s Scenario,
+        result_table_checks: &'s Tables,
+    ) -> Option<Template<'s>> {
+        let document = Document::parse(&scenario.name, &scenario.resolved).ok()?;
+        let scenario_file = ScenarioFile { adversary: None, ..read::read(&document).ok()?.0 };
+        let versions = Arc::new(VersionFiles::of(&document, &scenario_file).ok()?);
+        Some(Template {
+            name: &scenario.name,
+            document,
+            scenario_file,
+            versions,
+            amended: Recent(Mutex::default()),
+            resolved: Recent(Mutex::default()),
+            result_table_checks,
+        })
+    }
+
+    /// What `--set adversary=PLAN` gives, but without its text: it can be run, and not edited.
+    /// `None` if it is refused.
+    pub fn with_adversary(&self, plan: &str) -> Option<Scenario> {
+        let file = self.scenario_file.with_adversary(Some(plan).filter(|plan| *plan != NONE))?;
+        let shape = file.adversary.as_ref().map(shape_of);
+        if let Some(known) = shape.as_deref().and_then(|shape| self.resolved.get(shape)) {
+            return known.with_adversary(&self.document, file.adversary.as_ref()?);
+        }
+        let (versions, tables) = (self.versions_of(&file)?, self.result_table_checks);
+        let (scenario, problems) =
+            resolve_versions(&versions, &self.document, &file, self.name, true, tables);
+        let is_sound = problems.iter().all(|problem| problem.severity == Severity::Warning);
+        (is_sound && scenario.too_large.is_none()).then_some(())?;
+        // Copying a long list of members saves no time, and would fill the memory.
+        let n_listed = scenario.groups.iter().map(|group| group.members.len()).sum::<usize>();
+        if let Some(shape) = shape.filter(|_| n_listed <= MAX_LISTED_MEMBERS) {
+            self.resolved.add(shape, ResolvedVersions::new(&scenario, file, &versions, tables));
+        }
+        Some(scenario)
+    }
+
+    fn versions_of(&self, file: &ScenarioFile) -> Option<Arc<VersionFiles>> {
+        let plan = file.adversary.iter().flat_map(|AdversaryFile { plan, .. }| plan);
+        let amendments = Vec::from_iter(plan.filter(|step| matches!(step, Move::Amend(_))));
+        if amendments.is_empty() {
+            return Some(Arc::clone(&self.versions));
+        }
+        let key = format!("{amendments:?}");
+        let new = |key| Some(self.amended.add(key, VersionFiles::of(&self.document, file).ok()?));
+        self.amended.get(&key).or_else(|| new(key))
+    }
+}
+
+const MAX_LISTED_MEMBERS: usize = 200;
+const MAX_RECENT: usize = 24;
+
+/// The values that were used last. Which those are depends on the threads, and changes no result.
+struct Recent<T>(Mutex<VecDeque<(String, Arc<T>)>>);
+
+impl<T> Recent<T> {
+    fn get(&self, key: &str) -> Option<Arc<T>> {
+        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let at = all.iter().position(|(own, _)| own == key)?;
+        let entry = all.remove(at)?;
+        let value = Arc::clone(&entry.1);
+        all.push_front(entry);
+        Some(value)
+    }
+
+    fn add(&self, key: String, value: T) -> Arc<T> {
+        let (mut all, value) =
+            (self.0.lock().unwrap_or_else(PoisonError::into_inner), Arc::new(value));
+        all.push_front((key, Arc::clone(&value)));
+        all.truncate(MAX_RECENT);
+        value
+    }
+}
