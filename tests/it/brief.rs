@@ -174,7 +174,7 @@ fn an_assumption_that_reverses_the_recommendation_gets_all_trials() {
         &serde_json::from_slice::<Value>(&done.stdout).expect("it prints JSON")["results"];
     let steps = items(&results["asked"]).iter().flat_map(|asked| items(&asked["steps"]));
     let trials: Vec<&Value> = steps
-        .filter(|step| step["best"] != results["choice"]["best"])
+        .filter(|step| step["best"] != results["stated_choice"]["best"])
         .map(|step| &step["n"])
         .collect();
     assert!(!trials.is_empty() && trials.iter().all(|n| **n == 160), "{trials:?}");
