@@ -113,6 +113,13 @@ if wanted 'first attacks'; then
 fi
 cost 'million, engine' workload engine benches/million.toml 1
 cost 'million, ten metrics' workload metrics benches/million.toml 1
+cost 'million, run' folkmoot run benches/million.toml --threads 1
+if wanted 'million, run against engine'; then
+  for _ in 1 2 3 4 5; do
+    whole=$(measure "$new" folkmoot run benches/million.toml --threads 1) && engine=$(measure "$new" workload engine benches/million.toml 2) || exit 1
+    echo "$whole $engine" | cut -d ' ' -f 1,4
+  done | median 'million, run against engine'
+fi
 growth 'growth, 3 000 members'
 growth 'growth, ten times the members' people.members.count=30000
 growth 'growth, ten times the horizon' 'horizon="2000 days"'

@@ -2,7 +2,7 @@
 //! nothing in it, and who can change the rules. All of it is as on the first day of run 0.
 
 use super::flows::{Flow, flows, weighted};
-use super::formal_power::{MemberPower, both_games, distinct_routes};
+use super::formal_power::{MemberPower, both_games, distinct_routes, is_approximate};
 use super::proposal_case::ProposalCase;
 use super::request::Representation;
 use crate::engine::Simulation;
@@ -42,6 +42,15 @@ impl Scope {
     pub fn of(scenario: &Scenario) -> Scope {
         let sim = Simulation::new(scenario, 0);
         let (world, flows) = (sim.world(), flows(sim.world().rules()));
+        let is_like_first =
+            |flow: &Flow| (flow.kind, flow.pays()) == (flows[0].kind, flows[0].pays());
+        let mut sources = (0..scenario.sources.len()).map(SourceId::at);
+        // With one kind of proposal and no amendment, nothing is left out.
+        if flows.iter().filter(|flow| flow.is_fed()).all(is_like_first)
+            && sources.all(|source| scenario.change_moved_by(source).is_none())
+        {
+            return Scope { is_approximate: is_approximate(world, &flows), ..Scope::default() };
+        }
         let Some(games) = both_games(world, &flows) else { return Scope::default() };
         let mut scope = Scope {
             is_approximate: games.iter().any(|game| game.is_approximate),

@@ -1,13 +1,14 @@
 //! Follows formal power through a run.
 //!
 //! It is measured on the first day, whenever a change begins or ends, and at most twelve more times
-//! if seats have changed.
+//! if seats have changed. In a large body, they must have changed by 1 %.
 
+use super::roll::{Roll, is_large};
 use crate::control::flows::{Flow, flows};
 use crate::control::formal_power::{self, FormalPower};
 use crate::scenario::ChangeSet;
 use crate::world::World;
-use folkmoot_base::units::{VersionId, share_of};
+use folkmoot_base::units::{BodyId, VersionId, share_of};
 use std::collections::BTreeMap;
 
 const N_MEASUREMENTS: u32 = 12;
@@ -29,12 +30,35 @@ pub(super) struct FormalPowerRecord {
 #[derive(Clone, Debug, Default)]
 struct Run {
     current: Option<FormalPower>,
-    /// The changes in force and the version of the seats when `current` was measured.
+    /// The changes in force and the version of the seats when `current` was last found to hold.
     measured_under: Option<(ChangeSet, u64)>,
+    /// The bodies when it was measured; empty if every change of seats counts.
+    rolls: Vec<Roll>,
     next_measurement: u32,
     /// Ticks after the warm-up for which `current` has held, and each earlier value with its ticks.
     n_ticks: f64,
     earlier: Vec<(FormalPower, f64)>,
+}
+
+impl Run {
+    /// Returns whether the rules are those of the last measurement, and the bodies nearly so.
+    fn still_holds(&self, world: &World) -> bool {
+        self.measured_under.is_some_and(|(changes, _)| changes == world.changes_in_force())
+            && !self.rolls.is_empty()
+            && !self.rolls.iter().any(|roll| roll.is_outdated(world))
+    }
+
+    fn begin_period(&mut self, world: &World, power: Option<FormalPower>) {
+        let n_ticks = std::mem::take(&mut self.n_ticks);
+        self.earlier.extend(std::mem::replace(&mut self.current, power).zip(Some(n_ticks)));
+        let rules = world.rules();
+        let has_large_body = (0..rules.bodies.len()).any(|body| is_large(world, BodyId::at(body)));
+        // A delegate can take many votes away with little weight of its own.
+        let mut stages = rules.kinds.iter().flat_map(|kind| &kind.route);
+        if has_large_body && stages.all(|stage| stage.mechanism.delegation().is_none()) {
+            self.rolls = Roll::take_all(world);
+        }
+    }
 }
 
 impl FormalPowerRecord {
@@ -52,13 +76,12 @@ impl FormalPowerRecord {
             changes != state.0 || seats != state.1 && now >= self.run.next_measurement
         };
         if self.run.measured_under.is_none_or(is_due) {
-            let measured = self.measure(world);
-            let run = &mut self.run;
-            run.earlier.extend(
-                std::mem::replace(&mut run.current, measured)
-                    .zip(Some(std::mem::take(&mut run.n_ticks))),
-            );
-            (run.measured_under, run.next_measurement) =
+            if !self.run.still_holds(world) {
+                self.run.rolls.clear();
+                let measured = self.measure(world);
+                self.run.begin_period(world, measured);
+            }
+            (self.run.measured_under, self.run.next_measurement) =
                 (Some(state), now + world.scenario().horizon.0 / N_MEASUREMENTS);
         }
         self.run.n_ticks += f64::from(counts);

@@ -28,6 +28,7 @@ mod quality;
 mod quorum;
 mod record;
 mod role_counts;
+mod roll;
 mod stages;
 mod throughput;
 mod timeline;

@@ -4,11 +4,17 @@
 //! Weights change only when somebody leaves or buys; they are looked at where somebody asks, not
 //! every tick. Those count who hold a seat then: neither who has left nor who was not elected. What
 //! the rule makes of them is read in [`folkmoot_base::power::at_rest`].
+//!
+//! In a large body, concentration and power are measured again only when a change begins or ends,
+//! or the seats have changed by 1 %. The shares of the groups are always current.
 
 use super::blockers;
-use crate::scenario::Scenario;
+use super::roll::{Roll, Voters, is_large};
+use crate::control::without_casting_vote;
+use crate::scenario::{ChangeSet, Scenario};
 use crate::world::World;
 use folkmoot_base::power::{self, Concentration, Seat};
+use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::{SourceId, StageId, VersionId, share_of};
 
@@ -49,6 +55,8 @@ pub struct Weights {
     is_only_voting_stage: bool,
     /// Seats as they were when they were last looked at; 0 before.
     seats_version: u64,
+    /// Of a large body, the changes in force and the seats when it was last measured.
+    measured_under: Option<(ChangeSet, Roll)>,
     /// How concentrated it is; `None` without weight.
     pub concentration: Option<Concentration>,
     /// Who holds it, by group.
@@ -83,6 +91,7 @@ impl Weights {
     /// again.
     pub fn reset(&mut self) {
         (self.seats_version, self.concentration, self.n_blockers) = (0, None, None);
+        self.measured_under = None;
         self.by_group.fill(GroupPower::default());
     }
 
@@ -93,7 +102,11 @@ impl Weights {
             return;
         }
         self.n_blockers = blockers::count(scenario, world);
-        if self.follows_last_word {
+        let still_holds = self.measured_under.as_ref().is_some_and(|(changes, roll)| {
+            *changes == world.changes_in_force() && !roll.is_outdated(world)
+        });
+        self.measured_under.take_if(|_| !still_holds);
+        if self.follows_last_word && !still_holds {
             (self.main_stage, self.concentration) = (scenario.weighed_stage(), None);
             self.by_group.fill(GroupPower::default());
             if self.cached_version.replace(world.version()) != Some(world.version()) {
@@ -107,20 +120,13 @@ impl Weights {
         let number = world.seats().row_of(source, stage);
         let row = world.seats().row(number);
         let Some(body) = row.body else { return };
-        let holders = world.seats().holders(number, world.parties().active());
-        let seats: Vec<Seat> = holders.map(|(group, _, weight)| Seat { group, weight }).collect();
-        let votes = |weight| crate::control::without_casting_vote(&route[stage.idx()], weight);
-        self.concentration =
-            Concentration::of(seats.iter().map(|seat| votes(seat.weight).0).collect::<Vec<u64>>());
-        if seats != self.seats {
-            let stage = &route[stage.idx()];
-            let game = power::at_rest(&stage.mechanism, &seats, scenario.panel(stage, 0)).ok();
-            self.cached_power = game.map_or_else(StaticPower::default, |game| StaticPower {
-                indices: game.quick_indices(),
-                min_seats_to_pass_block: if alone { game.fewest() } else { [None; 2] },
+        if !still_holds {
+            self.measure(scenario, world, &route[stage.idx()], number);
+            self.measured_under = is_large(world, body).then(|| {
+                (world.changes_in_force(), Roll::take(world, Voters::Stage(body, number)))
             });
-            self.seats = seats;
         }
+        let votes = |weight| without_casting_vote(&route[stage.idx()], weight);
         let whole = votes(row.electorate.weight).votes();
         let index = |which: usize, run: Option<usize>| {
             let by_seat = self.seats.iter().zip(&self.cached_power.indices.as_ref()?[which]);
@@ -140,6 +146,23 @@ impl Weights {
         self.by_group.fill(held(0.0, None));
         for (at, (run, facts)) in world.seats().runs(body).iter().zip(&row.groups).enumerate() {
             self.by_group[run.group] = held(votes(facts.electorate.weight).votes(), Some(at));
+        }
+    }
+
+    /// Measures the concentration and the power of the seats in a row of the stages.
+    fn measure(&mut self, scenario: &Scenario, world: &World, stage: &Stage, row: usize) {
+        let holders = world.seats().holders(row, world.parties().active());
+        let seats: Vec<Seat> = holders.map(|(group, _, weight)| Seat { group, weight }).collect();
+        let votes = seats.iter().map(|seat| without_casting_vote(stage, seat.weight).0);
+        self.concentration = Concentration::of(Vec::from_iter(votes));
+        if seats != self.seats {
+            self.seats = seats;
+            let alone = self.is_only_voting_stage;
+            let game = power::at_rest(&stage.mechanism, &self.seats, scenario.panel(stage, 0)).ok();
+            self.cached_power = game.map_or_else(StaticPower::default, |game| StaticPower {
+                indices: game.quick_indices(),
+                min_seats_to_pass_block: if alone { game.fewest() } else { [None; 2] },
+            });
         }
     }
 

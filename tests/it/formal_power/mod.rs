@@ -2,6 +2,7 @@
 
 mod cases;
 mod enumeration;
+mod large_bodies;
 mod scope;
 mod wordings;
 

@@ -16,6 +16,7 @@
 //! Shapley, "Simple Games: An Outline of the Descriptive Theory" (1962), compound games.
 
 mod bdd;
+mod blocked_orders;
 mod judges;
 mod quick_shapley;
 mod request_game;
@@ -308,15 +309,15 @@ fn add_votes(tally: &mut [Side], votes: &[(usize, Side)], joins: bool) {
 }
 
 /// Returns the place in an order of the player with whom the value of a tally rises above a bar, by
-/// bisection.
+/// bisection. `before` is the tally of those who precede the order.
 fn pivotal_place(
     votes: &[TallyContribution],
-    n_counters: usize,
+    mut before: Vec<Side>,
     value: &dyn Fn(&[Side]) -> f64,
     mut order: &[usize],
     bar: f64,
 ) -> usize {
-    let (mut before, mut place) = (vec![Side::default(); n_counters], 0);
+    let mut place = 0;
     while order.len() > 1 {
         let (early, late) = order.split_at(order.len() / 2);
         let mut with = before.clone();

@@ -1,7 +1,8 @@
 //! Shapley values and vetoes at a cost that every run can afford: counted over sets of
-//! interchangeable players where those are few, and otherwise estimated from a few orders of
+//! interchangeable players where those are few, and otherwise estimated from random orders of
 //! joining.
 
+use super::blocked_orders::sample_pivots;
 use super::shapley_table::{Class, count_shapley};
 use super::{Compound, RequestGame, TallyContribution, add_votes, pivotal_place};
 use crate::random::{Key, Stream};
@@ -15,10 +16,10 @@ const MAX_EXACT_COALITIONS: usize = 4096;
 /// equal ones.
 const MAX_COALITIONS_PER_PLAYER: usize = 4;
 
-/// The least and the most orders that are drawn, and the players in all of them together between
-/// those bounds.
-const DRAWS: (usize, usize) = (2, 48);
-const PLAYERS_DRAWN: usize = 30_000;
+/// With at most this many players who vote, this many whole orders are drawn. Larger games are
+/// sampled in blocks.
+const MAX_SHUFFLED_PLAYERS: usize = 500;
+const N_DRAWS: usize = 48;
 
 /// Shapley-Shubik indices that are exact or an unbiased estimate.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,7 +34,7 @@ pub struct QuickShapley {
 }
 
 impl Compound {
-    /// Counts a small game, and samples a few orders of a large one. With `needs_proposer`, nothing
+    /// Counts a small game, and samples orders of a large one. With `needs_proposer`, nothing
     /// passes without one more player.
     pub fn quick_shapley(&self, needs_proposer: bool, stream: &mut Stream) -> QuickShapley {
         let (mut found, _) = RequestGame::of_route(self.clone(), needs_proposer).power(stream);
@@ -53,7 +54,8 @@ impl RequestGame {
             (0..n).filter(|at| sizes[*at] > 0).map(|first| Class { first, size: sizes[first] }),
         );
         let mut stops = vec![false; n];
-        self.mark_vetoes(&classes, &self.full_tally(), &mut stops);
+        let everybody = self.full_tally();
+        self.mark_vetoes(&classes, &everybody, &mut stops);
         let mut by_class = vec![0.0; n];
         let is_exact = if let [only] = classes[..] {
             by_class[only.first] = 1.0;
@@ -71,9 +73,14 @@ impl RequestGame {
                 .max_by_key(|at| classes[*at].size)
                 .map(|at| classes.remove(at));
             let is_small = self.is_small(&classes);
-            match is_small {
-                true => count_shapley(self, classes, outsiders, &mut by_class),
-                false => self.sample_shapley(&first_of, outsiders, stream, &mut by_class),
+            if is_small {
+                count_shapley(self, classes, outsiders, &mut by_class);
+            } else if n - outsiders.map_or(0, |class| class.size) <= MAX_SHUFFLED_PLAYERS {
+                self.sample_shapley(&first_of, outsiders, stream, &mut by_class);
+            } else {
+                let pivots = sample_pivots(self, &everybody, stream);
+                let share = 1.0 / pivots.len() as f64;
+                pivots.into_iter().for_each(|pivot| by_class[first_of[pivot]] += share);
             }
             is_small
         };
@@ -122,8 +129,7 @@ impl RequestGame {
                 .filter(|first| outsiders.is_none_or(|class| class.first != *first)),
         );
         let n = order.len();
-        let n_draws = (PLAYERS_DRAWN / n).clamp(DRAWS.0, DRAWS.1);
-        for _ in 0..n_draws {
+        for _ in 0..N_DRAWS {
             stream.shuffle(&mut order);
             let first_outsider = outsiders.map(|class| {
                 let place = (0..n)
@@ -134,12 +140,12 @@ impl RequestGame {
             });
             let place = pivotal_place(
                 &self.votes,
-                self.n_counters,
+                vec![Side::default(); self.n_counters],
                 &|tally| self.value(tally),
                 &order,
                 stream.uniform(),
             );
-            by_class[order[place]] += 1.0 / n_draws as f64;
+            by_class[order[place]] += 1.0 / N_DRAWS as f64;
             if let Some(place) = first_outsider {
                 order.remove(place);
             }
@@ -148,25 +154,23 @@ impl RequestGame {
 
     /// Returns, for each player, the first player with the same votes.
     fn first_equals(&self) -> Vec<usize> {
-        // Sorting by a digest keeps the comparisons of a large body within the processor's cache.
         let digest = |votes: &TallyContribution| {
-            votes
-                .iter()
-                .fold(Key::NONE, |key, (counter, side)| key.nth(*counter as u64).nth(side.weight.0))
-                .0
+            votes.iter().fold(Key::NONE, |key, (counter, side)| {
+                key.nth(*counter as u64).nth(side.weight.0).nth(side.seats.into())
+            })
         };
-        let mut players: Vec<(u64, usize)> = self.votes.iter().map(digest).zip(0..).collect();
-        players.sort_unstable();
-        let mut firsts = vec![0; players.len()];
-        for alike in players.chunk_by(|one, next| one.0 == next.0) {
-            for (_, player) in alike {
-                let mut earlier = alike.iter().map(|(_, other)| *other);
-                firsts[*player] = earlier
-                    .find(|other| other == player || self.votes[*other] == self.votes[*player])
-                    .unwrap_or(*player);
+        // A hash table of the first players, which is at most half full.
+        let mask = (2 * self.votes.len()).next_power_of_two() - 1;
+        let mut firsts: Vec<u32> = vec![u32::MAX; mask + 1];
+        let first_equal = |(votes, player): (&TallyContribution, u32)| {
+            let mut slot = digest(votes).0 as usize & mask;
+            while firsts[slot] < player && self.votes[firsts[slot] as usize] != *votes {
+                slot = (slot + 1) & mask;
             }
-        }
-        firsts
+            firsts[slot] = firsts[slot].min(player);
+            firsts[slot] as usize
+        };
+        self.votes.iter().zip(0..).map(first_equal).collect()
     }
 
     /// Returns the heaviest player of each counter; of equals, the one with most seats and weight

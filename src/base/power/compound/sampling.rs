@@ -171,7 +171,7 @@ impl Compound {
             let value = |tally: &[_]| self.win_prob(tally, PanelDraw::Fair);
             let pivot = order[pivotal_place(
                 &self.votes,
-                self.full_tally.len(),
+                self.tally_players([]),
                 &value,
                 &order,
                 stream.uniform(),

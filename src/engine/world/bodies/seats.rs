@@ -246,6 +246,11 @@ impl Seats {
         self.stage_rows.len()
     }
 
+    /// Returns one of each set of rows that have the same body and weigh it in the same way.
+    pub(crate) fn distinct_rows(&self) -> impl Iterator<Item = usize> {
+        (0..self.n_rows()).filter(|at| self.layout.rows[*at].same_electorate_as >= *at)
+    }
+
     /// Weighs the seats of every row anew, for those who hold them now.
     pub(in crate::world) fn rebuild_stage_rows(
         &mut self,
