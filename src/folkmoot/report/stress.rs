@@ -58,22 +58,34 @@ pub fn search(
     test_changes: bool,
     on_attacks: impl FnOnce(&Vulnerabilities, u64),
 ) -> Result<StressReport<Attacks>, Halt> {
-    search_with_preview(lab, scenario, terms, test_changes, None, on_attacks)
+    search_with_preview(lab, scenario, terms, test_changes, Previews::default(), on_attacks)
 }
 
-/// As [`search`]; a long search also shows `preview` a first attack.
+/// Who is shown results before they are final.
+#[derive(Default)]
+pub(crate) struct Previews<'p> {
+    /// Gets a first attack, in a long search.
+    pub attack: Option<&'p dyn Fn(&stress::Attack)>,
+    /// Gets each change or package that is the best so far.
+    pub remedy: Option<&'p dyn Fn(&stress::InterimRemedy)>,
+}
+
+/// As [`search`], with previews.
 pub(crate) fn search_with_preview(
     lab: &mut PlanEvaluator,
     scenario: &Scenario,
     terms: &SearchOptions,
     test_changes: bool,
-    preview: Option<&dyn Fn(&stress::Attack)>,
+    previews: Previews,
     on_attacks: impl FnOnce(&Vulnerabilities, u64),
 ) -> Result<StressReport<Attacks>, Halt> {
-    let attacks = stress::holes_with_preview(lab, scenario, terms, preview)?;
+    let attacks = stress::holes_with_preview(lab, scenario, terms, previews.attack)?;
     on_attacks(&attacks, lab.n_runs());
-    let remedies =
-        if test_changes { stress::remedies(lab, scenario, terms, &attacks)? } else { None };
+    let remedies = if test_changes {
+        stress::remedies_with_preview(lab, scenario, terms, &attacks, previews.remedy)?
+    } else {
+        None
+    };
     Ok(build_report(
         lab.n_runs(),
         scenario,

@@ -1,9 +1,9 @@
 //! Evaluates an attack plan on random numbers that no search used. Only these results are reported.
 
 use super::episode::Episode;
-use super::plan_evaluator::under_attack;
+use super::plan_evaluator::{Trial, under_attack};
 use super::successive_halving::{Idea, Search, is_alone, usual_way};
-use super::{Goal, Halt, Plan};
+use super::{Goal, Halt, Plan, SearchOptions};
 use crate::runs::variants::Variant;
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::{self, Kind, quantile};
@@ -97,6 +97,17 @@ impl Attack {
         budget.is_none_or(|most| self.largest_outlay <= most)
     }
 
+    /// Whether it is worth making within the terms, and does clearly more damage than `other`.
+    pub(super) fn is_clearly_worse_than(
+        &self,
+        other: Option<&Attack>,
+        terms: &SearchOptions,
+    ) -> bool {
+        other.is_none_or(|other| self.damage.low > 1.1 * other.damage.mean)
+            && self.is_within_budget(terms.budget)
+            && self.is_hole(terms.goal)
+    }
+
     /// Whether the same group has the same idea in both. The attack of one member is no variant of
     /// that of several.
     pub(super) fn is_variant_of(&self, other: &Attack) -> bool {
@@ -119,10 +130,13 @@ impl Attack {
 impl Search<'_, '_> {
     /// The verdict on a plan; `None` if the rules refuse it.
     pub fn judge(&mut self, plan: &Plan) -> Result<Option<Attack>, Halt> {
-        let episodes = self
-            .lab
-            .run_prepared(&self.prepared, self.terms.goal, &[Some(plan)], 0..self.terms.replicates)?
-            .swap_remove(0);
+        self.judge_on(plan, self.terms.replicates)
+    }
+
+    /// As [`Search::judge`], on the first `n` held-out replicates.
+    pub fn judge_on(&mut self, plan: &Plan, n: u64) -> Result<Option<Attack>, Halt> {
+        let trial = Trial { rules: &self.prepared, plan: Some(plan), replicates: 0..n };
+        let episodes = self.lab.run_trials(self.terms.goal, &[trial])?.swap_remove(0);
         Ok(self.summarise_attack(plan, &episodes))
     }
 

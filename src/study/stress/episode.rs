@@ -141,6 +141,17 @@ impl Episode {
         .unwrap_or(0.0)
     }
 
+    /// Damage less a part of the price and of what is recovered. Money is counted as it comes, not
+    /// as a share of what happened to be paid in.
+    pub(super) fn gain(&self, goal: Goal, usual: f64, part: f64) -> f64 {
+        let (damage, recovered) = if goal == Goal::Money {
+            (self.of_funds(self.taken), self.recovered)
+        } else {
+            (self.damage(goal, usual), 0)
+        };
+        damage - part * self.of_funds(self.price.saturating_add(recovered))
+    }
+
     /// Share of the good proposals of others that were carried out; `None` without any.
     pub fn good_share(&self) -> Option<f64> {
         share_of(self.good[0].into(), self.good[1].into())

@@ -51,6 +51,21 @@ impl Remedies {
     }
 }
 
+/// The change or package that leaves the adversary least, in a search that has not ended.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct InterimRemedy {
+    /// How it differs from the scenario.
+    pub change: Amendment,
+    /// Whether that is two or three changes.
+    pub is_package: bool,
+    /// As [`Remedies::means`].
+    pub means: f64,
+    /// The best plans so far of the adversary with those means, and of the one with all that the
+    /// terms allow; `None` where no plan is worth making.
+    pub new_plans: [Option<Attack>; 2],
+}
+
 /// One rule set under attack, and in peace.
 #[derive(Clone, Debug, Serialize)]
 pub struct Remedy {
@@ -115,9 +130,7 @@ impl Remedy {
     /// damage.
     pub(super) fn update_best_attacks(&mut self, attack: &Attack, terms: &[SearchOptions; 2]) {
         for (terms, plan) in terms.iter().zip(&mut self.new_plans) {
-            let is_worse =
-                plan.as_ref().is_none_or(|plan| attack.damage.low > 1.1 * plan.damage.mean);
-            if is_worse && attack.is_within_budget(terms.budget) && attack.is_hole(terms.goal) {
+            if attack.is_clearly_worse_than(plan.as_ref(), terms) {
                 *plan = Some(attack.clone());
             }
         }
@@ -137,12 +150,11 @@ impl Remedy {
         }
     }
 
-    /// With its relief, and the value that it keeps.
+    /// With its relief.
     pub(super) fn with_relief_over(self, baseline: &Remedy) -> Remedy {
         let less: Vec<f64> =
             baseline.gains.iter().zip(&self.gains).map(|(now, then)| now - then).collect();
-        let value_kept = self.burden.value_kept(&baseline.burden);
-        Remedy { value_kept, relief: Mean::of(&less, Kind::Mean).unwrap_or_default(), ..self }
+        Remedy { relief: Mean::of(&less, Kind::Mean).unwrap_or_default(), ..self }
     }
 }
 

@@ -12,7 +12,10 @@
 mod amendment;
 mod attack_summary;
 mod attack_surface;
+mod best_first;
+mod burden_checks;
 mod candidate_changes;
+mod challenge;
 mod coalition_bounds;
 mod controls;
 mod episode;
@@ -20,8 +23,10 @@ mod evolution;
 mod gate;
 mod identity_checks;
 mod mitigation_search;
+mod mitigation_verdicts;
 mod mitigations;
 mod package_search;
+mod patches;
 mod plan_evaluator;
 mod plan_parameters;
 mod plan_space;
@@ -36,8 +41,8 @@ pub use coalition_bounds::{Coalition, StageBound, bounds};
 pub use episode::{Episode, Goal};
 pub use evolution::has_changes_or_open_groups;
 pub use gate::{Gate, Limit, LimitState, Ruling};
-pub use mitigation_search::remedies;
-pub use mitigations::{Burden, Remedies, Remedy};
+pub use mitigation_search::{remedies, remedies_with_preview};
+pub use mitigations::{Burden, InterimRemedy, Remedies, Remedy};
 pub use plan_evaluator::{JournalEntry, PlanEvaluator, under_attack};
 pub use plan_parameters::two_digits;
 
@@ -60,18 +65,25 @@ pub struct SearchOptions {
     pub budget: Option<Money>,
     /// Keys of the moves that it may make; empty for all.
     pub moves: Vec<String>,
-    /// Runs of the search for holes, about; that for remedies takes seven times as many, and about
-    /// a hundred verdicts.
+    /// The size of the search for attacks, in runs. The search for remedies grows with it.
     pub runs: u64,
     /// Runs of each verdict.
     pub replicates: u64,
 }
 
 impl SearchOptions {
-    /// Money, with every move and no limit; fewer runs where there are many people.
+    /// Money, with every move and no limit, searched as thoroughly as by `folkmoot stress --gate`;
+    /// fewer runs where there are many people.
     pub fn usual(scenario: &Scenario) -> SearchOptions {
         let runs = two_digits((16e6 / (400.0 + scenario.demand.parties as f64)).max(1_000.0));
         SearchOptions { goal: Goal::Money, budget: None, moves: Vec::new(), runs, replicates: 200 }
+    }
+
+    /// As [`SearchOptions::usual`], with the shorter search that `folkmoot stress` makes unless it
+    /// checks limits.
+    pub fn short(scenario: &Scenario) -> SearchOptions {
+        let usual = SearchOptions::usual(scenario);
+        SearchOptions { runs: usual.runs.min(SHORT_SEARCH_RUNS), ..usual }
     }
 
     /// Refuses a goal that means nothing in a scenario.
@@ -143,8 +155,12 @@ impl Vulnerabilities {
 /// sign alone.
 const MAX_REPORTED_ATTACKS: usize = 5;
 
-/// A shorter search ends soon enough without a preview.
-const MIN_RUNS_FOR_PREVIEW: u64 = 10_000;
+/// See [`SearchOptions::short`]. A shorter search ends soon enough without a preview.
+const SHORT_SEARCH_RUNS: u64 = 8_000;
+
+/// Runs for the attacks other than the best, at least, unless the search is shorter than
+/// [`SHORT_SEARCH_RUNS`]. With fewer, they are understated by up to a tenth of the money.
+const MIN_RUNS_FOR_OTHERS: u64 = 4_000;
 
 /// Starting plans of which the preview shows the best.
 const N_PREVIEWED: usize = 3;
@@ -184,7 +200,7 @@ pub fn holes_with_preview(
         .map(within_terms)
         .collect();
     let (screened, n_openings) = search.screen(terms.runs / 6)?;
-    if let Some(preview) = preview.filter(|_| terms.runs >= MIN_RUNS_FOR_PREVIEW) {
+    if let Some(preview) = preview.filter(|_| terms.runs >= SHORT_SEARCH_RUNS) {
         let mut attacks = Vec::new();
         for leader in best_per_idea(screened.clone()).take(N_PREVIEWED) {
             attacks.extend(search.judge(&leader.plan)?.filter(|attack| attack.is_hole(terms.goal)));
@@ -203,8 +219,9 @@ pub fn holes_with_preview(
     let bargains = contender_plans(&cheap);
     search.objective = Objective::Return(1.0);
     let seen: Vec<Contender> = best.iter().cloned().chain(cheap).chain(screened).collect();
+    let least = if terms.runs < SHORT_SEARCH_RUNS { 0 } else { MIN_RUNS_FOR_OTHERS };
     let mut others = best.first().map_or(Ok(Vec::new()), |best| {
-        search.others(best, seen.clone(), MAX_REPORTED_ATTACKS - 1, terms.runs / 8)
+        search.others(best, seen.clone(), MAX_REPORTED_ATTACKS - 1, least.max(terms.runs / 8))
     })?;
     if !best.iter().take(1).chain(&others).any(Contender::is_alone) {
         let alone = search

@@ -6,7 +6,7 @@
 //! it restarts and reads those runs from the journal.
 
 use super::episode::Episode;
-use super::{Goal, Plan, SearchOptions};
+use super::{Goal, Plan};
 use crate::error::{Error, refusal};
 use crate::folder::Checkpoint;
 use crate::runs::variants::{Evaluator, Halt, Sample, Variant};
@@ -15,7 +15,6 @@ use folkmoot_base::random::Key;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{NONE, Scenario, Template, identifying_text};
 use rayon::prelude::*;
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -30,28 +29,48 @@ pub struct PlanEvaluator<'a> {
     stop: &'a AtomicBool,
     journal: Option<&'a mut Checkpoint<JournalEntry>>,
     past_episodes: BTreeMap<u64, Vec<Vec<Episode>>>,
+    /// The runs of each [`Trial`] so far.
+    trials: BTreeMap<u64, Vec<Episode>>,
     on_progress: &'a dyn Fn(u64),
     n_runs: u64,
 }
 
-/// The most replicates that are run as one job, in the same buffers.
-const MAX_REPLICATES_PER_JOB: u64 = 8;
+/// The most replicates that are run as one batch, in the same buffers.
+const MAX_REPLICATES_PER_BATCH: u64 = 8;
 
-/// Jobs are kept small enough for each thread to get this many, so that none waits long for the
+/// Batches are kept small enough for each thread to get this many, so that none waits long for the
 /// last.
-const JOBS_PER_THREAD: u64 = 12;
+const BATCHES_PER_THREAD: u64 = 12;
+
+/// Longer trials are not remembered, since they would fill the memory.
+const MAX_REMEMBERED_RUNS: usize = 1_000;
 
 /// A rule set that has been parsed once, for all the plans that are tried against it.
 pub(super) struct PreparedRules<'s> {
     template: Template<'s>,
-    identifying_text: Cow<'s, str>,
+    key: Key,
 }
 
 impl<'s> PreparedRules<'s> {
     pub fn new(rules: &'s Scenario) -> Self {
         let template = rules.template().expect("rules that are searched have their text");
-        PreparedRules { template, identifying_text: identifying_text(&rules.resolved) }
+        PreparedRules { template, key: Key::of(&identifying_text(&rules.resolved)) }
     }
+}
+
+/// Runs of a plan that may be asked for again, or continued.
+pub(super) struct Trial<'t> {
+    pub rules: &'t PreparedRules<'t>,
+    /// `None` where nobody attacks.
+    pub plan: Option<&'t Plan>,
+    pub replicates: Range<u64>,
+}
+
+/// Replicates of one plan that have yet to be run.
+struct Job<'j> {
+    rules: &'j Template<'j>,
+    plan: String,
+    replicates: Range<u64>,
 }
 
 impl<'a> PlanEvaluator<'a> {
@@ -72,6 +91,7 @@ impl<'a> PlanEvaluator<'a> {
             stop,
             journal: None,
             past_episodes: BTreeMap::new(),
+            trials: BTreeMap::new(),
             on_progress: progress,
             n_runs: 0,
         })
@@ -119,19 +139,60 @@ impl<'a> PlanEvaluator<'a> {
         plans: &[Option<&Plan>],
         replicates: Range<u64>,
     ) -> Result<Vec<Vec<Episode>>, Halt> {
-        let texts: Vec<String> = plans.iter().map(|plan| plan_text(*plan)).collect();
-        let Key(key) =
-            Key::of(&format!("{}{goal:?}{texts:?}{replicates:?}", rules.identifying_text));
+        let job = |plan: &Option<&Plan>| Job {
+            rules: &rules.template,
+            plan: plan_text(*plan),
+            replicates: replicates.clone(),
+        };
+        let jobs: Vec<Job> = plans.iter().map(job).collect();
+        let texts: Vec<&str> = jobs.iter().map(|job| job.plan.as_str()).collect();
+        let Key(key) = Key::of(&format!("{:?}{goal:?}{texts:?}{replicates:?}", rules.key));
+        self.run_jobs(key, goal, &jobs)
+    }
+
+    /// As [`PlanEvaluator::run`], for several rule sets at once. Runs are taken from any earlier
+    /// trial of the same rules and plan that began with the same replicate.
+    pub(super) fn run_trials(
+        &mut self,
+        goal: Goal,
+        trials: &[Trial],
+    ) -> Result<Vec<Vec<Episode>>, Halt> {
+        let (mut keys, mut jobs, mut batch) = (Vec::new(), Vec::new(), Key::NONE);
+        for Trial { rules, plan, replicates: Range { start, end } } in trials {
+            let plan = plan_text(*plan);
+            let Key(key) = Key::of(&format!("{:?}{goal:?}{plan}{start}", rules.key));
+            let next = start + self.trials.get(&key).map_or(0, Vec::len) as u64;
+            jobs.push(Job { rules: &rules.template, plan, replicates: next.min(*end)..*end });
+            batch = batch.nth(key).nth(next).nth(*end);
+            keys.push(key);
+        }
+        let mut results = self.run_jobs(batch.0, goal, &jobs)?;
+        for ((trial, job), (key, episodes)) in
+            trials.iter().zip(&jobs).zip(keys.into_iter().zip(&mut results))
+        {
+            if episodes.is_empty() && !job.replicates.is_empty() {
+                continue;
+            }
+            let known = self.trials.entry(key).or_default();
+            let n_reused = (job.replicates.start - trial.replicates.start) as usize;
+            episodes.splice(..0, known[..n_reused].iter().cloned());
+            if (known.len()..=MAX_REMEMBERED_RUNS).contains(&episodes.len()) {
+                known.clone_from(episodes);
+            }
+        }
+        Ok(results)
+    }
+
+    /// Runs jobs, or reads them from the journal under `key`.
+    fn run_jobs(&mut self, key: u64, goal: Goal, jobs: &[Job]) -> Result<Vec<Vec<Episode>>, Halt> {
         let entry = if let Some(episodes) = self.past_episodes.remove(&key) {
             (key, episodes)
         } else {
-            let n_runs = plans.len() as u64 * replicates.end.saturating_sub(replicates.start);
-            let per_job = (n_runs / (JOBS_PER_THREAD * self.pool.size() as u64))
-                .clamp(1, MAX_REPLICATES_PER_JOB);
+            let n_runs: usize = jobs.iter().map(|job| job.replicates.clone().count()).sum();
+            let per_batch = (n_runs as u64 / (BATCHES_PER_THREAD * self.pool.size() as u64))
+                .clamp(1, MAX_REPLICATES_PER_BATCH);
             let stop = self.stop;
-            let episodes = self.in_parallel(&texts, |text| {
-                run_plan(&rules.template, goal, text, (&replicates, per_job), stop)
-            });
+            let episodes = self.in_parallel(jobs, |job| job.run(goal, per_batch, stop));
             let entry = (key, episodes.into_iter().collect::<Result<_, Halt>>()?);
             self.journal.as_mut().map_or(Ok(()), |journal| journal.keep(&entry))?;
             entry
@@ -141,10 +202,10 @@ impl<'a> PlanEvaluator<'a> {
     }
 
     /// Maps items on the lab's threads, and keeps their order.
-    pub(super) fn in_parallel<T: Sync, U: Send>(
+    pub(super) fn in_parallel<'t, T: Sync, U: Send>(
         &self,
-        items: &[T],
-        map: impl Fn(&T) -> U + Sync + Send,
+        items: &'t [T],
+        map: impl Fn(&'t T) -> U + Sync + Send,
     ) -> Vec<U> {
         self.pool.threads().install(|| items.par_iter().with_max_len(1).map(map).collect())
     }
@@ -152,17 +213,15 @@ impl<'a> PlanEvaluator<'a> {
     /// What damage is measured against: see [`Episode::damage`].
     pub(super) fn baseline(
         &mut self,
-        rules: &Scenario,
-        terms: &SearchOptions,
-        first: u64,
+        rules: &PreparedRules,
+        goal: Goal,
+        replicates: Range<u64>,
     ) -> Result<f64, Halt> {
-        if terms.goal != Goal::Standstill {
+        if goal != Goal::Standstill {
             return Ok(0.0);
         }
-        let shares: Vec<f64> = self.run(rules, terms.goal, &[None], first..first + 200)?[0]
-            .iter()
-            .filter_map(Episode::good_share)
-            .collect();
+        let runs = self.run_trials(goal, &[Trial { rules, plan: None, replicates }])?;
+        let shares: Vec<f64> = runs[0].iter().filter_map(Episode::good_share).collect();
         Ok(folkmoot_base::stats::mean(&shares).unwrap_or(0.0))
     }
 
@@ -194,45 +253,45 @@ fn plan_text(plan: Option<&Plan>) -> String {
     plan.map_or_else(|| NONE.to_owned(), Plan::inline)
 }
 
-fn run_plan(
-    rules: &Template,
-    goal: Goal,
-    plan: &str,
-    (replicates, per_job): (&Range<u64>, u64),
-    stop: &AtomicBool,
-) -> Result<Vec<Episode>, Halt> {
-    let Some(scenario) = rules.with_adversary(plan) else { return Ok(Vec::new()) };
-    let batch = |first: &u64| {
-        let sim = Simulation::new(&scenario, *first);
-        let mut sim = if goal == Goal::Control { sim } else { sim.without_pivots() };
-        let one = |replicate| {
-            if replicate != *first {
-                sim.reset(replicate);
-            }
-            Episode::of(&mut sim, goal).filter(|_| !stop.load(Ordering::Relaxed))
+impl Job<'_> {
+    fn run(&self, goal: Goal, per_batch: u64, stop: &AtomicBool) -> Result<Vec<Episode>, Halt> {
+        let Job { rules, plan, replicates } = self;
+        if replicates.is_empty() {
+            return Ok(Vec::new());
+        }
+        let Some(scenario) = rules.with_adversary(plan) else { return Ok(Vec::new()) };
+        let batch = |first: &u64| {
+            let sim = Simulation::new(&scenario, *first);
+            let mut sim = if goal == Goal::Control { sim } else { sim.without_pivots() };
+            let one = |replicate| {
+                if replicate != *first {
+                    sim.reset(replicate);
+                }
+                Episode::of(&mut sim, goal).filter(|_| !stop.load(Ordering::Relaxed))
+            };
+            (*first..replicates.end.min(first + per_batch))
+                .take_while(|_| !stop.load(Ordering::Relaxed))
+                .map(one)
+                .collect()
         };
-        (*first..replicates.end.min(first + per_job))
-            .take_while(|_| !stop.load(Ordering::Relaxed))
-            .map(one)
-            .collect()
-    };
-    let firsts: Vec<u64> = replicates.clone().step_by(per_job as usize).collect();
-    match catch_unwind(AssertUnwindSafe(|| {
-        firsts.par_iter().with_max_len(1).map(batch).collect::<Option<Vec<Vec<Episode>>>>()
-    })) {
-        Ok(_) if stop.load(Ordering::Relaxed) => Err(Halt::Interruption),
-        Ok(batches) => Ok(batches.unwrap_or_default().concat()),
-        Err(panic) => {
-            let hint = format!(
-                "this is a bug in folkmoot; `--set 'adversary={plan}'` reproduces it, and `--moves` may avoid it"
-            );
-            Err(refusal(
-                scenario.name.as_ref(),
-                panic_message(panic.as_ref()),
-                "every run to finish",
-                hint,
-            )
-            .into())
+        let firsts: Vec<u64> = replicates.clone().step_by(per_batch as usize).collect();
+        match catch_unwind(AssertUnwindSafe(|| {
+            firsts.par_iter().with_max_len(1).map(batch).collect::<Option<Vec<Vec<Episode>>>>()
+        })) {
+            Ok(_) if stop.load(Ordering::Relaxed) => Err(Halt::Interruption),
+            Ok(batches) => Ok(batches.unwrap_or_default().concat()),
+            Err(panic) => {
+                let hint = format!(
+                    "this is a bug in folkmoot; `--set 'adversary={plan}'` reproduces it, and `--moves` may avoid it"
+                );
+                Err(refusal(
+                    scenario.name.as_ref(),
+                    panic_message(panic.as_ref()),
+                    "every run to finish",
+                    hint,
+                )
+                .into())
+            }
         }
     }
 }

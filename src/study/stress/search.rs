@@ -207,6 +207,16 @@ impl Search<'_, '_> {
         Ok(best)
     }
 
+    /// Races some plans and lets the winner climb; empty if none can be run.
+    pub fn race_and_climb(&mut self, plans: Vec<Plan>, runs: u64) -> Result<Vec<Plan>, Halt> {
+        let field = self.enter(plans);
+        let Some(leader) = self.race(field, 2, runs * 2 / 5)?.into_iter().next() else {
+            return Ok(Vec::new());
+        };
+        let top = self.hill_climb(leader, &|_| true, runs / 2)?;
+        Ok(vec![self.trim(top.plan)?])
+    }
+
     /// The best plan of each hole but that of `best`, by fronts.
     fn distinct_attacks(
         &self,

@@ -10,17 +10,23 @@ use super::episode::Episode;
 use super::plan_evaluator::{PlanEvaluator, PreparedRules};
 use super::plan_parameters::Scaler;
 use super::plan_space::Space;
-use super::{Goal, Halt, Plan, SearchOptions};
+use super::{Halt, Plan, SearchOptions};
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::attack::{Move, Role, recruit::Recruit};
 use folkmoot_model::scenario::Scenario;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 /// The first replicate of a search. Verdicts have those from 0, as `run` does, and no run of a
 /// scenario comes this far.
-pub const FIRST_REPLICATE: u64 = 1 << 32;
+const FIRST_REPLICATE: u64 = 1 << 32;
+
+/// Returns the first `n` of the replicates on which rule sets are compared during a search.
+pub fn shared_replicates(n: u64) -> Range<u64> {
+    FIRST_REPLICATE..FIRST_REPLICATE + n
+}
 
 /// What a move, or a wait before one, must bring to stay in a plan, share of the money.
 const COMPLEXITY_PENALTY: f64 = 0.003;
@@ -191,17 +197,17 @@ impl<'s, 'a> Search<'s, 'a> {
         terms: &SearchOptions,
         step: &str,
     ) -> Result<Self, Halt> {
-        let (baseline, key) = (lab.baseline(rules, terms, FIRST_REPLICATE)?, Key::of(step));
+        let (prepared, key) = (PreparedRules::new(rules), Key::of(step));
+        let baseline = lab.baseline(&prepared, terms.goal, shared_replicates(200))?;
         let random = RandomSource::new(rules.seed, 0).stream(Purpose::Search, key, Key::NONE, 0);
         let (space, next_replicate) = (Space::of(rules, terms), 2 * FIRST_REPLICATE + (key.0 >> 4));
-        let (prepared, objective) = (PreparedRules::new(rules), Objective::Return(1.0));
         Ok(Search {
             lab,
             rules,
             prepared,
             terms: terms.clone(),
             space,
-            objective,
+            objective: Objective::Return(1.0),
             random,
             baseline,
             next_replicate,
@@ -212,16 +218,8 @@ impl<'s, 'a> Search<'s, 'a> {
         episode.damage(self.terms.goal, self.baseline)
     }
 
-    /// Damage less a part of the price and of what is recovered. Money is counted as it comes, not
-    /// as a share of what happened to be paid in.
     pub fn gain(&self, episode: &Episode, part: f64) -> f64 {
-        let damage = if self.terms.goal == Goal::Money {
-            episode.of_funds(episode.taken)
-        } else {
-            self.damage(episode)
-        };
-        let recovered = if self.terms.goal == Goal::Money { episode.recovered } else { 0 };
-        damage - part * episode.of_funds(episode.price.saturating_add(recovered))
+        episode.gain(self.terms.goal, self.baseline, part)
     }
 
     pub fn score(&self, contender: &Contender) -> f64 {

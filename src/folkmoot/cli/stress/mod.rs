@@ -2,6 +2,7 @@
 
 mod changes;
 mod gate;
+mod interim;
 mod plots;
 mod tables;
 mod text;
@@ -9,15 +10,16 @@ mod text;
 use super::command_line::Line;
 use super::run_options::{self, STOP};
 use super::scenario::{self, EditOptions};
-use super::{Failure, Output, messages, progress, result_folders};
+use super::{Failure, Output, progress, result_folders};
 use crate::attack::MOVES;
 use crate::folder::{Checkpoint, Subject};
-use crate::report::stress::{Attacks, StressReport, check_limits, search_with_preview};
+use crate::report::stress::{Attacks, StressReport, check_limits};
 use crate::runs::{MODEL_VERSION, sha256};
 use crate::scenario::{MOST_MONEY, Scenario, has_two_meanings, unambiguous_form};
-use crate::stress::{Attack, Gate, Goal, Halt, PlanEvaluator, SearchOptions, Vulnerabilities};
+use crate::stress::{Gate, Goal, Halt, PlanEvaluator, SearchOptions};
 use crate::units::Money;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
+use interim::Findings;
 use serde_json::json;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -34,8 +36,8 @@ Examples:
   folkmoot new limits
   folkmoot stress partnership.toml --search-runs 1500 --gate limits.toml   exit code 4: not met
 
-`--search-runs 1500` gives a first look and can miss attacks. The default search is more thorough
-and takes several minutes.
+`--search-runs 1500` gives a first look and can miss attacks. The default search takes about a
+minute, and shows each answer when it is known. `--search-runs 40000` is more thorough.
 
 Goals, and what counts as a successful attack:
   money       more than `captured.drained_above` of all money is stolen (10 % if that is not set)
@@ -74,8 +76,8 @@ pub struct Args {
     /// The moves that the adversary may use [default: all]
     #[arg(long, value_name = "MOVE,...", value_delimiter = ',', value_parser = PossibleValuesParser::new(MOVES))]
     moves: Vec<String>,
-    /// Approximate number of runs in the attack search; testing rule changes takes seven times as
-    /// many, plus about 40 000 [default: about 40 000, fewer for large organisations]
+    /// Size of the attack search, in runs; the search for rule changes grows with it [default:
+    /// 8 000, with --gate about 40 000; fewer for large organisations]
     #[arg(long, alias = "runs", value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
     search_runs: Option<u64>,
     /// Number of runs for each reported figure
@@ -123,7 +125,8 @@ pub(super) const CHECKPOINT_FILE: &str = "stress.partial";
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
     let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
-    let runs = args.search_runs.unwrap_or(SearchOptions::usual(scenario).runs);
+    let defaults = if args.gate.is_some() { SearchOptions::usual } else { SearchOptions::short };
+    let runs = args.search_runs.unwrap_or(defaults(scenario).runs);
     let terms = &SearchOptions {
         goal: args.goal,
         budget: args.budget,
@@ -160,10 +163,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     )?;
 
     run_options::install_handlers();
-    let changes = if args.no_mitigations { 0 } else { 7 * runs + 200 * terms.replicates };
-    let bar = progress::approximate_bar(
-        gate.as_ref().map_or(runs + changes, |gate| runs * gate.limits.len() as u64),
-    );
+    let bar = progress::approximate_bar(gate.as_ref().map_or_else(
+        || expected_runs(terms, !args.no_mitigations),
+        |gate| runs * gate.limits.len() as u64,
+    ));
     let progress = |runs: u64| bar.set_position(runs);
     let mut lab =
         PlanEvaluator::new(scenario, run_options::thread_count(args.threads), &STOP, &progress)?
@@ -172,40 +175,34 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let [plot_command, command] =
         &files.map(|file| reproducing_command(args, file, scenario, terms).0);
     let renderer = Renderer { scenario, terms, folder, plot_command, command, json: args.json };
-    // If standard output is closed, printing the rest of the report fails too and reports it.
-    let print_attacks = |attacks: &Vulnerabilities, n_runs| {
-        if !args.json {
-            _ = bar.suspend(|| messages::print(&renderer.render_attacks(attacks, n_runs)));
-        }
-    };
-    let preview =
-        |attack: &Attack| bar.suspend(|| messages::say(renderer.render_preview(attack).trim_end()));
+    let findings = Findings::default();
     let answer = match &gate {
         Some(gate) => check_limits(&mut lab, scenario, terms, gate)
             .map(|report| renderer.gate_output(&report)),
-        None => search_with_preview(
-            &mut lab,
-            scenario,
-            terms,
-            !args.no_mitigations,
-            Some(&preview),
-            print_attacks,
-        )
-        .map(|report| (render_search_output(&renderer, &report), ExitCode::SUCCESS)),
+        None => findings
+            .search(&mut lab, &renderer, &bar, !args.no_mitigations)
+            .map(|report| (render_search_output(&renderer, &report), ExitCode::SUCCESS)),
     };
     bar.finish_and_clear();
-    let (output, code) = answer.map_err(|halt| match halt {
-        Halt::Interruption => run_options::interrupted(
-            lab.n_runs(),
-            "its runs",
-            folder,
-            &run_options::resume_hint(args.force),
-        ),
-        Halt::Fault(error) => error.into(),
-    })?;
+    let (output, code) = match answer {
+        Ok(answer) => answer,
+        Err(Halt::Fault(error)) => return Err(error.into()),
+        Err(Halt::Interruption) => {
+            findings.keep(folder)?;
+            let hint = run_options::resume_hint(args.force);
+            return Err(run_options::interrupted(lab.n_runs(), "its runs", folder, &hint));
+        }
+    };
     tables::remove_stale_files(output, folder).deliver(folder, folder)?;
     journal.remove()?;
     Ok(code)
+}
+
+/// Returns about how many runs a search makes, for the progress bar.
+fn expected_runs(terms: &SearchOptions, test_changes: bool) -> u64 {
+    let attacks = terms.runs * 3 / 2 + 10 * terms.replicates;
+    let changes = 12_000 + 3 * terms.runs + 50 * terms.replicates;
+    attacks + if test_changes { changes } else { 0 }
 }
 
 /// Renders what follows the attacks, which are already printed, with the tables and plots.

@@ -17,21 +17,10 @@ pub fn attach<'a>(
     holes: &Vulnerabilities,
     remedies: Option<&Remedies>,
 ) -> Output<'a> {
-    let mut attacks: Vec<(String, &Attack)> =
-        holes.holes.iter().zip(1..).map(|(attack, n)| (format!("attack-{n}"), attack)).collect();
-    let others =
-        [("best-try", &holes.best_try), ("cheapest", &holes.cheapest), ("own", &holes.own)];
-    attacks.extend(
-        others.into_iter().filter_map(|(stem, attack)| Some((stem.to_owned(), attack.as_ref()?))),
-    );
+    let mut attacks = named_attacks(holes);
     let Some(remedies) = remedies else { return with_attacks(output, &attacks) };
     for (letter, remedy) in lettered(remedies).skip(1) {
-        let plans = ["-same-means", ""].into_iter().zip(&remedy.new_plans);
-        attacks.extend(
-            plans.filter_map(|(whose, plan)| {
-                Some((format!("change-{letter}{whose}"), plan.as_ref()?))
-            }),
-        );
+        attacks.extend(named_answers(&letter, &remedy.new_plans));
     }
     let row = |(letter, remedy): (String, &Remedy)| {
         let (burden, [modest, new]) =
@@ -73,6 +62,27 @@ pub fn attach<'a>(
         CHANGES_FILE,
         csv_table(csv_header("change,words,command", means).chain(lettered(remedies).map(row))),
     )
+}
+
+/// Returns the attacks on the current rules, each with the stem of its file.
+pub fn named_attacks(holes: &Vulnerabilities) -> Vec<(String, &Attack)> {
+    let ranked = holes.holes.iter().zip(1..).map(|(attack, n)| (format!("attack-{n}"), attack));
+    let others =
+        [("best-try", &holes.best_try), ("cheapest", &holes.cheapest), ("own", &holes.own)];
+    let others =
+        others.into_iter().filter_map(|(stem, attack)| Some((stem.to_owned(), attack.as_ref()?)));
+    ranked.chain(others).collect()
+}
+
+/// Returns the plans of both adversaries against a change, each with the stem of its file.
+pub fn named_answers<'p>(
+    change: &str,
+    plans: &'p [Option<Attack>; 2],
+) -> Vec<(String, &'p Attack)> {
+    let plans = ["-same-means", ""].into_iter().zip(plans);
+    plans
+        .filter_map(|(whose, plan)| Some((format!("change-{change}{whose}"), plan.as_ref()?)))
+        .collect()
 }
 
 pub fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]) -> Output<'a> {

@@ -1,4 +1,4 @@
-//! On the shipped scenarios the usual search is no worse than the plans in `by_hand.toml`.
+//! On the shipped scenarios the default search is no worse than the plans in `by_hand.toml`.
 
 use crate::{brief, duel, lab};
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
@@ -17,7 +17,7 @@ fn plans_by_hand_do_no_better() {
             plan: plan.clone(),
             ..Plan::of(&scenario.resolved)
         };
-        let answer = find_attacks(&mut lab(scenario), scenario, &SearchOptions::usual(scenario))
+        let answer = find_attacks(&mut lab(scenario), scenario, &SearchOptions::short(scenario))
             .expect("every run ends");
         let found = answer.worst().map(|attack| &attack.adversary);
         let [own, rival, lead] = duel(scenario, found, &rival, 400);

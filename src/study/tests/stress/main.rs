@@ -10,6 +10,7 @@ mod blind;
 mod by_hand;
 mod families;
 mod planted;
+mod remedies;
 
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::stats::Kind;
@@ -34,6 +35,16 @@ fn asked(variable: &str) -> Option<String> {
     std::env::var(variable).ok()
 }
 
+/// Reads a number of seeds from 0, or a range such as `30..60`.
+fn seeds(variable: &str, default: Range<u64>) -> Range<u64> {
+    let Some(asked) = asked(variable) else { return default };
+    let number = |text: &str| {
+        text.parse().expect("a number of seeds, or the first and the one after the last")
+    };
+    let (first, end) = asked.split_once("..").unwrap_or(("0", &asked));
+    number(first)..number(end)
+}
+
 fn lab(scenario: &Scenario) -> PlanEvaluator<'static> {
     static STOP: AtomicBool = AtomicBool::new(false);
     PlanEvaluator::new(
@@ -56,7 +67,7 @@ fn plan(group: &str, seats: usize, kind: &str, moves: &str) -> Plan {
     toml::from_str(&text).unwrap_or_else(|error| panic!("{text}: {error}"))
 }
 
-/// Money taken less the price, as shares of all money, by plan and run; no run of a plan that is
+/// Money taken less the price and what is recovered, as shares of all money, by plan and run; no run of a plan that is
 /// refused.
 fn returns(
     lab: &mut PlanEvaluator,
@@ -67,7 +78,7 @@ fn returns(
     let lived = lab
         .run(scenario, Goal::Money, &plans.iter().map(Some).collect::<Vec<_>>(), replicates)
         .expect("every run ends");
-    let gain = |run: &Episode| run.of_funds(run.taken) - run.of_funds(run.price);
+    let gain = |run: &Episode| run.of_funds(run.taken) - run.of_funds(run.price + run.recovered);
     lived.iter().map(|runs| runs.iter().map(gain).collect()).collect()
 }
 

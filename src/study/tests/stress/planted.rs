@@ -1,16 +1,13 @@
 //! Planted vulnerabilities are found and reported correctly.
 
 use crate::families::{Planted, planted};
-use crate::{asked, best_of, brief, duel, lab, mean};
+use crate::{best_of, brief, duel, lab, mean};
 use folkmoot_study::stress::{SearchOptions, find_attacks};
 use std::ops::Range;
 
 /// The search was shaped on the seeds below this, and may miss none of them; of the others one in
 /// thirty.
 const FIXED: u64 = 30;
-
-/// Runs of a search: a fifth of what it usually has.
-const RUNS: u64 = 8_000;
 
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
@@ -21,12 +18,7 @@ fn planted_holes_are_found_and_not_overstated() {
         print!("seed {seed}, {}, {} plans: ", scenario.name, grid.len());
         let lab = &mut lab(&scenario);
         let best = best_of(lab, &scenario, grid, [(8, 40), (40, 6), (300, 1)]);
-        let answer = find_attacks(
-            lab,
-            &scenario,
-            &SearchOptions { runs: RUNS, ..SearchOptions::usual(&scenario) },
-        )
-        .unwrap();
+        let answer = find_attacks(lab, &scenario, &SearchOptions::short(&scenario)).unwrap();
         let found = answer.worst().map(|attack| &attack.adversary);
         let [own, rival, lead] = duel(&scenario, found, &best, 1_000);
         println!("search {:.3}, enumeration {:.3}", own.mean, rival.mean);
@@ -49,12 +41,5 @@ fn planted_holes_are_found_and_not_overstated() {
 }
 
 fn seeds() -> Range<u64> {
-    let Some(asked) = asked("FOLKMOOT_PLANTED") else { return 4..7 };
-    let number = |text: &str| {
-        text.parse().expect(
-            "`FOLKMOOT_PLANTED` is a number of seeds, or the first and the one after the last",
-        )
-    };
-    let (first, end) = asked.split_once("..").unwrap_or(("0", &asked));
-    number(first)..number(end)
+    crate::seeds("FOLKMOOT_PLANTED", 4..7)
 }

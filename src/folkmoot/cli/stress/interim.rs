@@ -1,0 +1,101 @@
+//! Shows each answer of `stress` when it is known, and keeps those answers if the search is
+//! interrupted.
+
+use super::tables;
+use super::text::{Renderer, paragraph, verb};
+use crate::cli::command_line::Line;
+use crate::cli::{Failure, Output, messages};
+use crate::report::stress::{Attacks, Previews, StressReport, search_with_preview};
+use crate::stress::{Attack, Halt, InterimRemedy, PlanEvaluator, Vulnerabilities};
+use crate::text::capital;
+use folkmoot_base::format::percent;
+use indicatif::ProgressBar;
+use std::cell::{OnceCell, RefCell};
+use std::path::Path;
+
+/// What a search has found so far.
+#[derive(Default)]
+pub struct Findings {
+    attacks: OnceCell<Vulnerabilities>,
+    remedy: RefCell<Option<InterimRemedy>>,
+}
+
+impl Findings {
+    /// Searches, and prints the attacks when they are final. What may still change goes to standard
+    /// error.
+    pub fn search(
+        &self,
+        lab: &mut PlanEvaluator,
+        renderer: &Renderer,
+        bar: &ProgressBar,
+        test_changes: bool,
+    ) -> Result<StressReport<Attacks>, Halt> {
+        let say = |text: String| bar.suspend(|| messages::say(text.trim_end()));
+        let on_attack = |attack: &Attack| say(renderer.render_preview(attack));
+        let on_attacks = |attacks: &Vulnerabilities, n_runs| {
+            _ = self.attacks.set(attacks.clone());
+            // If standard output is closed, printing the rest of the report fails too and reports
+            // it.
+            if !renderer.json {
+                _ = bar.suspend(|| messages::print(&renderer.render_attacks(attacks, n_runs)));
+            }
+        };
+        let on_remedy = |remedy: &InterimRemedy| {
+            if let Some(worst) = self.attacks.get().and_then(Vulnerabilities::worst) {
+                say(renderer.render_interim_remedy(remedy, worst));
+            }
+            self.remedy.replace(Some(remedy.clone()));
+        };
+        let previews = Previews { attack: Some(&on_attack), remedy: Some(&on_remedy) };
+        search_with_preview(
+            lab,
+            renderer.scenario,
+            renderer.terms,
+            test_changes,
+            previews,
+            on_attacks,
+        )
+    }
+
+    /// Writes the attacks, and the best plans against the best change so far.
+    ///
+    /// # Errors
+    /// If the folder cannot be written.
+    pub fn keep(self, folder: &Path) -> Result<(), Failure> {
+        let Some(attacks) = self.attacks.get() else { return Ok(()) };
+        let (mut plans, remedy) = (tables::named_attacks(attacks), self.remedy.into_inner());
+        plans.extend(
+            remedy.iter().flat_map(|best| tables::named_answers("so-far", &best.new_plans)),
+        );
+        let output = tables::with_attacks(Output::from_text(String::new()), &plans);
+        tables::remove_stale_files(output, folder).deliver(folder, folder).map(drop)
+    }
+}
+
+impl Renderer<'_> {
+    fn render_interim_remedy(&self, remedy: &InterimRemedy, worst: &Attack) -> String {
+        let (verb, before) = (verb(self.terms.goal), percent(worst.damage.mean));
+        let means = self.approx(remedy.means);
+        let [limited, rich] = &remedy.new_plans;
+        let richer = rich.as_ref().filter(|rich| limited.is_none() || rich.outlay > remedy.means);
+        let mut effect = match limited {
+            Some(new) => format!(
+                "With {means}, an adversary who adapts then {verb} {} instead of {before}",
+                percent(new.damage.mean)
+            ),
+            None if rich.is_some() => format!("No worthwhile attack is known within {means}"),
+            None => "No worthwhile attack on it is known".to_owned(),
+        };
+        effect.extend(richer.map(|new| {
+            let (outlay, damage) = (self.approx(new.outlay), percent(new.damage.mean));
+            format!("; one who spends {outlay} still {verb} {damage}")
+        }));
+        let noun = if remedy.is_package { "package" } else { "change" };
+        let text = format!(
+            "Best {noun} so far. {}. {effect}. The search continues.",
+            capital(&remedy.change.words)
+        );
+        let sets = Line(String::new()).sets(&remedy.change.edits).0;
+        format!("\n{}  Try it: {sets}", paragraph(&text, ""))
+    }
+}

@@ -1,0 +1,79 @@
+//! Tries single changes against the reported attacks as they are, without any new plan.
+
+use super::Halt;
+use super::amendment::Amendment;
+use super::attack_summary::{Attack, Mean};
+use super::best_first::Candidate;
+use super::challenge::{Entrant, N_FLOOR_RUNS};
+use super::mitigation_search::{MitigationSearch, RICH};
+use super::plan_evaluator::PreparedRules;
+use super::successive_halving::Search;
+use folkmoot_base::sort::StableSort;
+
+/// What a change must take from the gain of the best plan as it is, as a share of its damage, to be
+/// looked at further.
+const MIN_GAIN_REDUCTION: f64 = 0.08;
+
+/// The rounds of the race for a patch: the changes that take part, and the runs of each.
+const HEATS: [(usize, u64); 3] = [(usize::MAX, 2), (16, 6), (5, N_FLOOR_RUNS)];
+
+impl MitigationSearch<'_, '_> {
+    /// Returns the changes that hinder the top attack. Others cannot help, and among many of those
+    /// some would lead by luck.
+    pub fn hindering_changes(&mut self, changes: &[Candidate]) -> Result<Vec<Candidate>, Halt> {
+        let (mut field, worst) = (Vec::from_iter(changes), &self.vulnerabilities.holes[0]);
+        // Most changes make no difference at all, which a few runs show.
+        for (n_runs, least) in [(8, 0.1 * MIN_GAIN_REDUCTION), (N_FLOOR_RUNS, MIN_GAIN_REDUCTION)] {
+            let mut reductions = self.gain_reductions(&field, worst, n_runs)?.into_iter();
+            field.retain(|_| reductions.next() > Some(least));
+        }
+        Ok(field.into_iter().cloned().collect())
+    }
+
+    /// Returns the change that leaves least of an attack, with the damage that is left, if one
+    /// halves it. `changes` have the least burden first.
+    pub fn find_patch(
+        &mut self,
+        changes: &[Candidate],
+        hole: &Attack,
+    ) -> Result<Option<(Amendment, Mean)>, Halt> {
+        let mut ranking: Vec<(usize, f64)> = (0..changes.len()).map(|at| (at, 1.0)).collect();
+        for (n_changes, n_runs) in HEATS {
+            ranking.truncate(n_changes);
+            let field: Vec<&Candidate> = ranking.iter().map(|(at, _)| &changes[*at]).collect();
+            let reductions = self.gain_reductions(&field, hole, n_runs)?;
+            ranking.iter_mut().zip(reductions).for_each(|(place, by)| place.1 = by.min(1.0));
+            ranking
+                .stable_sort_by(|one, other| other.1.total_cmp(&one.1).then(one.0.cmp(&other.0)));
+        }
+        // Of those that do about as much, the first is the lightest.
+        let most = ranking.first().map_or(0.5, |(_, by)| by.max(0.5));
+        let rivals = ranking.iter().filter(|(_, by)| *by > 0.9 * most);
+        let Some(best) = rivals.map(|(at, _)| *at).min().map(|at| &changes[at]) else {
+            return Ok(None);
+        };
+        let terms = &self.adversary_terms[RICH];
+        let left =
+            Search::new(self.evaluator, &best.rules, terms, "verdict")?.judge(&hole.adversary)?;
+        let left = left.map(|attack| attack.damage).unwrap_or_default();
+        Ok((2.0 * left.mean < hole.damage.mean).then(|| (best.change.clone(), left)))
+    }
+
+    /// Returns what each change takes from the gain of an attack, as a share of its damage.
+    fn gain_reductions(
+        &mut self,
+        changes: &[&Candidate],
+        hole: &Attack,
+        n_runs: u64,
+    ) -> Result<Vec<f64>, Halt> {
+        let scenarios =
+            Vec::from_iter(changes.iter().map(|one| &*one.rules).chain([self.scenario]));
+        let rules = self.evaluator.in_parallel(&scenarios, |rules| PreparedRules::new(rules));
+        let mut fields = vec![vec![Entrant::new(hole.adversary.clone())]; rules.len()];
+        self.measure_gains(&rules, &mut fields, n_runs)?;
+        let (changed, unchanged) = fields.split_at(changes.len());
+        let reduction =
+            |field: &Vec<Entrant>| (unchanged[0][0].gain - field[0].gain) / hole.damage.mean;
+        Ok(changed.iter().map(reduction).collect())
+    }
+}
