@@ -98,10 +98,10 @@ ratio 'reference model' 9 workload engine $shape 10 people.members.count=3000
 ratio 'fixed cost of run' 15 folkmoot run $partnership --replicates 1
 ratio 'brief, funders' 1 folkmoot brief scenarios/funder_control.toml $partnership
 ratio 'brief, board' 1 folkmoot brief $partnership scenarios/board_approval.toml
-ratio 'stress, short' 1 folkmoot stress $partnership --runs 6000
-ratio 'stress, full' 1 folkmoot stress $partnership
+ratio 'stress, default' 1 folkmoot stress $partnership
+ratio 'stress, phases' 3 folkmoot stress scenarios/partnership_lifecycle.toml --no-changes --runs 4000
 threads 'threads, one page' 3 brief scenarios/funder_control.toml $partnership
-threads 'threads, attack search' 1 stress $partnership --runs 4000
+threads 'threads, stress' 1 stress $partnership
 if wanted 'first attacks'; then
   SECONDS=0
   "$new/target/release/folkmoot" stress $partnership --no-changes --force --out "$out/results" 2>&1 | while read -r line; do

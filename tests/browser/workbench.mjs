@@ -251,6 +251,18 @@ task('jobs: a stress test survives a reload and is cancelled; the brief is that 
   assert.match((await page.locator('dialog').innerText()), /Download PDF/)
 })
 
+task('jobs: a stress test shows each answer when it is known, and keeps them when cancelled', PARTNERSHIP, async (bench, page) => {
+  await bench.click('Stress test')
+  await bench.click('Show')
+  const shows = (text) => page.locator('dialog pre', { hasText: text }).waitFor({ timeout: 900_000 })
+  await shows('success rate')
+  await shows('Best change so far')
+  await bench.click('Cancel the job')
+  await page.waitForSelector('.job[data-state=cancelled]')
+  assert.match(await page.locator('dialog').innerText(), /success rate[^]*Best change so far[^]*interrupted after/)
+  assert.match(bench.shell('cat output/workbench/*/stress/attacks.csv'), /attack-1\.toml[^]*change-so-far\.toml/)
+})
+
 task('jobs: none outlives a killed server', PARTNERSHIP, async (bench, page) => {
   await bench.click('Stress test')
   await page.waitForSelector('.job progress')

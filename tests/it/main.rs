@@ -98,6 +98,7 @@ mod stages;
 mod stored;
 mod stress;
 mod stress_evolution;
+mod stress_interrupted;
 mod summarize;
 mod sweep;
 mod sweep_size;

@@ -25,7 +25,7 @@ const INATTENTIVE: [(&str, &str); 6] = [
     ("adversary", "none"),
 ];
 
-fn place() -> Place {
+pub fn place() -> Place {
     let place = Place::new();
     fs::write(place.path("plain.toml"), edited(PLAIN, &INATTENTIVE).resolved)
         .expect("it can be written");

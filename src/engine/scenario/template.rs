@@ -23,6 +23,8 @@ pub struct Template<'s> {
     amended: Recent<VersionFiles>,
     /// By the shape of the adversary.
     resolved: Recent<ResolvedVersions>,
+    /// By the text of the plan.
+    attacked: Recent<Scenario>,
     result_table_checks: &'s Tables,
 }
 
@@ -39,8 +41,9 @@ impl<'s> Template<'s> {
             document,
             scenario_file,
             versions,
-            amended: Recent(Mutex::default()),
-            resolved: Recent(Mutex::default()),
+            amended: Recent::new(12),
+            resolved: Recent::new(24),
+            attacked: Recent::new(64),
             result_table_checks,
         })
     }
@@ -48,22 +51,37 @@ impl<'s> Template<'s> {
     /// What `--set adversary=PLAN` gives, but without its text: it can be run, and not edited.
     /// `None` if it is refused.
     pub fn with_adversary(&self, plan: &str) -> Option<Scenario> {
-        let file = self.scenario_file.with_adversary(Some(plan).filter(|plan| *plan != NONE))?;
-        let shape = file.adversary.as_ref().map(shape_of);
+        let adversary = match plan {
+            NONE => None,
+            plan => Some(AdversaryFile::from_inline(plan)?),
+        };
+        let shape = adversary.as_ref().map(shape_of);
         if let Some(known) = shape.as_deref().and_then(|shape| self.resolved.get(shape)) {
-            return known.with_adversary(&self.document, file.adversary.as_ref()?);
+            return known.with_adversary(&self.document, adversary.as_ref()?);
         }
+        let file = ScenarioFile { adversary, ..self.scenario_file.duplicate() };
         let (versions, tables) = (self.versions_of(&file)?, self.result_table_checks);
         let (scenario, problems) =
             resolve_versions(&versions, &self.document, &file, self.name, true, tables);
         let is_sound = problems.iter().all(|problem| problem.severity == Severity::Warning);
         (is_sound && scenario.too_large.is_none()).then_some(())?;
-        // Copying a long list of members saves no time, and would fill the memory.
-        let n_listed = scenario.groups.iter().map(|group| group.members.len()).sum::<usize>();
-        if let Some(shape) = shape.filter(|_| n_listed <= MAX_LISTED_MEMBERS) {
+        if let Some(shape) = shape.filter(|_| is_worth_keeping(&scenario)) {
             self.resolved.add(shape, ResolvedVersions::new(&scenario, file, &versions, tables));
         }
         Some(scenario)
+    }
+
+    /// As [`Template::with_adversary`]. A plan that was asked for lately is not resolved again.
+    #[doc(hidden)]
+    pub fn shared_with_adversary(&self, plan: &str) -> Option<Arc<Scenario>> {
+        self.attacked.get(plan).or_else(|| {
+            let scenario = self.with_adversary(plan)?;
+            Some(if is_worth_keeping(&scenario) {
+                self.attacked.add(plan.to_owned(), scenario)
+            } else {
+                Arc::new(scenario)
+            })
+        })
     }
 
     fn versions_of(&self, file: &ScenarioFile) -> Option<Arc<VersionFiles>> {
@@ -73,20 +91,31 @@ impl<'s> Template<'s> {
             return Some(Arc::clone(&self.versions));
         }
         let key = format!("{amendments:?}");
-        let new = |key| Some(self.amended.add(key, VersionFiles::of(&self.document, file).ok()?));
+        let new = |key| {
+            Some(self.amended.add(key, self.versions.with_attacks_of(&self.document, file).ok()?))
+        };
         self.amended.get(&key).or_else(|| new(key))
     }
 }
 
-const MAX_LISTED_MEMBERS: usize = 200;
-const MAX_RECENT: usize = 24;
+/// Copying a long list of members saves no time, and would fill the memory.
+fn is_worth_keeping(scenario: &Scenario) -> bool {
+    scenario.groups.iter().map(|group| group.members.len()).sum::<usize>() <= 200
+}
 
 /// The values that were used last. Which those are depends on the threads, and changes no result.
-struct Recent<T>(Mutex<VecDeque<(String, Arc<T>)>>);
+struct Recent<T> {
+    entries: Mutex<VecDeque<(String, Arc<T>)>>,
+    capacity: usize,
+}
 
 impl<T> Recent<T> {
+    fn new(capacity: usize) -> Self {
+        Recent { entries: Mutex::default(), capacity }
+    }
+
     fn get(&self, key: &str) -> Option<Arc<T>> {
-        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut all = self.entries.lock().unwrap_or_else(PoisonError::into_inner);
         let at = all.iter().position(|(own, _)| own == key)?;
         let entry = all.remove(at)?;
         let value = Arc::clone(&entry.1);
@@ -96,9 +125,9 @@ impl<T> Recent<T> {
 
     fn add(&self, key: String, value: T) -> Arc<T> {
         let (mut all, value) =
-            (self.0.lock().unwrap_or_else(PoisonError::into_inner), Arc::new(value));
+            (self.entries.lock().unwrap_or_else(PoisonError::into_inner), Arc::new(value));
         all.push_front((key, Arc::clone(&value)));
-        all.truncate(MAX_RECENT);
+        all.truncate(self.capacity);
         value
     }
 }

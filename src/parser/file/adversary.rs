@@ -56,6 +56,12 @@ impl AdversaryFile {
         read.expect("what was written can be read")
     }
 
+    /// Reads what [`AdversaryFile::inline`] writes; `None` if it cannot be read.
+    #[doc(hidden)]
+    pub fn from_inline(plan: &str) -> Option<AdversaryFile> {
+        from_node(&toml::de::DeValue::parse(plan).ok()?).ok()
+    }
+
     /// In one line, as `--set adversary=` takes it.
     pub fn inline(&self) -> String {
         self.serialize(toml_edit::ser::ValueSerializer::new())

@@ -27,7 +27,6 @@ pub use protest::ProtestFile;
 pub use route::{DecisionFile, MECHANISMS, NextFile, StageFile};
 pub use work::{BodyFile, CellFile, DrawnFile, ProposalsFile, WorkFile};
 
-use crate::deserializer::from_node;
 use crate::edits::Edits;
 use crate::settings::{
     Audit, CaptureConditions, Feelings, Leverage, Participation, Prices, ProposedFile, Sanctions,
@@ -201,7 +200,7 @@ impl ScenarioFile {
     /// the table cannot be read.
     pub fn with_adversary(&self, plan: Option<&str>) -> Option<ScenarioFile> {
         let adversary = match plan {
-            Some(plan) => Some(from_node(&toml::de::DeValue::parse(plan).ok()?).ok()?),
+            Some(plan) => Some(AdversaryFile::from_inline(plan)?),
             None => None,
         };
         Some(ScenarioFile { adversary, ..self.clone() })

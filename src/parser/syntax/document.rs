@@ -28,6 +28,7 @@ pub const MOST_STAGES: usize = 100;
 pub type Node<'t> = Spanned<DeValue<'t>>;
 
 /// A scenario's text, read but not understood.
+#[derive(Clone)]
 pub struct Document<'t> {
     file_name: &'t str,
     text: &'t str,

@@ -104,7 +104,14 @@ pub fn edited<'t>(
     text: &'t str,
     sets: &'t [(String, String)],
 ) -> Result<Document<'t>, Problems> {
-    let mut document = Document::parse(shown, text)?;
+    with_edits(Document::parse(shown, text)?, sets)
+}
+
+/// As [`edited`], for a text that is parsed already.
+pub(crate) fn with_edits<'t>(
+    mut document: Document<'t>,
+    sets: &'t [(String, String)],
+) -> Result<Document<'t>, Problems> {
     let mut problems = Vec::new();
     for (path, value) in sets {
         problems.extend(

@@ -41,8 +41,10 @@ pub fn freeze(
         };
         set.0 |= editor.order.prerequisites[at].with(ChangeId::at(at), true).0;
     }
-    let mut frozen =
-        ScenarioFile { under: None, ..with_rules_of(file.clone(), &editor.file_under(set)?) };
+    let mut frozen = ScenarioFile {
+        under: None,
+        ..with_rules_of(file.clone(), &editor.file_under(&editor.parse()?, set)?)
+    };
     for effect in
         editor.order.sorted(set).into_iter().flat_map(|change| &changes[change.idx()].file.does)
     {

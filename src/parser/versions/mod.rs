@@ -35,14 +35,31 @@ impl VersionFiles {
     /// # Errors
     /// What is wrong with the order of the changes, or with an edit.
     pub fn of(document: &Document, file: &ScenarioFile) -> Result<VersionFiles, Vec<Problem>> {
+        VersionFiles::default().with_attacks_of(document, file)
+    }
+
+    /// As [`VersionFiles::of`], for a file that differs from that of these versions only in its
+    /// adversary. The versions in which none of its amendments is in force are copied.
+    ///
+    /// # Errors
+    /// As [`VersionFiles::of`].
+    pub fn with_attacks_of(
+        &self,
+        document: &Document,
+        file: &ScenarioFile,
+    ) -> Result<VersionFiles, Vec<Problem>> {
         let changes = declared_changes(file);
         if changes.is_empty() {
             return Ok(VersionFiles::default());
         }
         let editor = Editor::new(document, file, &changes)?;
-        let sets = editor.order.versions(document)?;
+        let (sets, parsed) = (editor.order.versions(document)?, editor.parse()?);
         let mut files: Vec<(ChangeSet, ScenarioFile)> = Vec::new();
         for set in sets {
+            if let Some(known) = self.0.iter().find(|(own, _)| *own == set) {
+                files.push(known.clone());
+                continue;
+            }
             // An attack fails quietly in a later version, in which the key that it edits is gone.
             let honest = set
                 .iter()
@@ -52,7 +69,9 @@ impl VersionFiles {
                 || files.iter().find(|(other, _)| *other == honest).map(|(_, file)| file.clone());
             files.push((
                 set,
-                editor.file_under(set).or_else(|problems| without_attack().ok_or(problems))?,
+                editor
+                    .file_under(&parsed, set)
+                    .or_else(|problems| without_attack().ok_or(problems))?,
             ));
         }
         Ok(VersionFiles(files))
@@ -90,14 +109,19 @@ impl<'e> Editor<'e> {
         })
     }
 
+    /// Parses the text to which the edits of every version are applied.
+    fn parse(&self) -> Result<Document<'_>, Vec<Problem>> {
+        Document::parse("", &self.text).map_err(|Problems(problems)| problems)
+    }
+
     /// Returns the filled file with the edits of these changes.
-    fn file_under(&self, set: ChangeSet) -> Result<ScenarioFile, Vec<Problem>> {
+    fn file_under(&self, parsed: &Document, set: ChangeSet) -> Result<ScenarioFile, Vec<Problem>> {
         let sorted = self.order.sorted(set);
         let edits: Vec<(String, String)> = sorted
             .iter()
             .flat_map(|change| self.order.changes[change.idx()].file.set.pairs())
             .collect();
-        let read = set::edited("", &self.text, &edits).and_then(|edited| read::read(&edited));
+        let read = set::with_edits(parsed.clone(), &edits).and_then(|edited| read::read(&edited));
         match read.and_then(
             |(file, problems)| if problems.is_empty() { Ok(file) } else { Err(Problems(problems)) },
         ) {

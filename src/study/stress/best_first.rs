@@ -330,3 +330,6 @@ impl MitigationSearch<'_, '_> {
         (self.adversary_terms[RICH].runs / 16).max(80)
     }
 }
+
+#[cfg(test)]
+mod tests;

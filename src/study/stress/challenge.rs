@@ -41,12 +41,13 @@ pub struct Entrant {
     pub gain: f64,
     /// The most that it laid out in any run.
     pub outlay: Money,
-    does_damage: bool,
+    /// Mean damage, 0 to 1.
+    pub damage: f64,
 }
 
 impl Entrant {
     pub fn new(plan: Plan) -> Entrant {
-        Entrant { plan, source: None, gain: 0.0, outlay: Money(0), does_damage: false }
+        Entrant { plan, source: None, gain: 0.0, outlay: Money(0), damage: 0.0 }
     }
 
     pub fn with_budget(mut self, budget: Option<Money>) -> Entrant {
@@ -131,7 +132,7 @@ impl MitigationSearch<'_, '_> {
                 field.retain(|one| known.insert(one.plan.inline()));
             }
             self.measure_gains(&rules, &mut fields, FIRST_HEAT_RUNS)?;
-            fields.iter_mut().for_each(|field| field.retain(|one| one.does_damage));
+            fields.iter_mut().for_each(|field| field.retain(|one| one.damage > 0.0));
             let mut finalists = fields.clone();
             for Heat { n_plans, margin, n_runs } in LATER_HEATS {
                 for (challenge, field) in challenges.iter().zip(&mut finalists) {
@@ -174,10 +175,11 @@ impl MitigationSearch<'_, '_> {
         for (rules, field) in rules.iter().zip(fields).filter(|(_, field)| !field.is_empty()) {
             let usual = self.evaluator.baseline(rules, goal, shared_replicates(N_FLOOR_RUNS))?;
             for (entrant, runs) in field.iter_mut().zip(&mut results) {
-                let gain = |run: &Episode| run.gain(goal, usual, 1.0);
-                entrant.gain = runs.iter().map(gain).sum::<f64>() / n_runs as f64;
+                let mean =
+                    |of: &dyn Fn(&Episode) -> f64| runs.iter().map(of).sum::<f64>() / n_runs as f64;
+                entrant.gain = mean(&|run| run.gain(goal, usual, 1.0));
                 entrant.outlay = Money(runs.iter().map(|run| run.outlay).max().unwrap_or(0));
-                entrant.does_damage = runs.iter().any(|run| run.damage(goal, usual) > 0.0);
+                entrant.damage = mean(&|run| run.damage(goal, usual));
             }
         }
         Ok(())

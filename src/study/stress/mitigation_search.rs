@@ -3,8 +3,8 @@
 //!
 //! # Why
 //! Changes are ranked by what the adversary keeps, not what it takes: equally profitable plans
-//! cause very different losses. Every winning plan is tried under every other change, or the change
-//! with the least successful search would look best.
+//! cause very different losses. Every winning plan is tried under every promising change, or the
+//! change with the least successful search would look best.
 //!
 //! Two adversaries replan, with equal weight: one with the budget that suffices today, one with as
 //! much as it needs. Against the second alone most changes tie, since buying every seat defeats any
@@ -213,9 +213,7 @@ impl MitigationSearch<'_, '_> {
         let adversaries = self.adversary_terms;
         let known = Search::new(self.evaluator, &leader.rules, &adversaries[RICH], "verdict")?
             .judge_best_plans(leader)?;
-        let new_plans = adversaries.each_ref().map(|terms| {
-            most_profitable(&known, terms).filter(|attack| attack.is_hole(terms.goal)).cloned()
-        });
+        let new_plans = adversaries.each_ref().map(|terms| most_profitable(&known, terms).cloned());
         let means = adversaries[LIMITED].budget.unwrap_or_default().major();
         let remedy = InterimRemedy { change: leader.change.clone(), is_package, means, new_plans };
         self.preview.inspect(|preview| preview(&remedy));

@@ -62,7 +62,7 @@ pub struct InterimRemedy {
     /// As [`Remedies::means`].
     pub means: f64,
     /// The best plans so far of the adversary with those means, and of the one with all that the
-    /// terms allow; `None` where no plan is worth making.
+    /// terms allow. They need not be worth making.
     pub new_plans: [Option<Attack>; 2],
 }
 

@@ -65,7 +65,7 @@ pub struct SearchOptions {
     pub budget: Option<Money>,
     /// Keys of the moves that it may make; empty for all.
     pub moves: Vec<String>,
-    /// The size of the search for attacks, in runs. The search for remedies grows with it.
+    /// The size of the search for attacks, in runs. The search for mitigations grows with it.
     pub runs: u64,
     /// Runs of each verdict.
     pub replicates: u64,

@@ -24,7 +24,8 @@ impl MitigationSearch<'_, '_> {
         let (mut field, worst) = (Vec::from_iter(changes), &self.vulnerabilities.holes[0]);
         // Most changes make no difference at all, which a few runs show.
         for (n_runs, least) in [(8, 0.1 * MIN_GAIN_REDUCTION), (N_FLOOR_RUNS, MIN_GAIN_REDUCTION)] {
-            let mut reductions = self.gain_reductions(&field, worst, n_runs)?.into_iter();
+            let mut reductions =
+                self.reductions(|plan| plan.gain, &field, worst, n_runs)?.into_iter();
             field.retain(|_| reductions.next() > Some(least));
         }
         Ok(field.into_iter().cloned().collect())
@@ -41,7 +42,7 @@ impl MitigationSearch<'_, '_> {
         for (n_changes, n_runs) in HEATS {
             ranking.truncate(n_changes);
             let field: Vec<&Candidate> = ranking.iter().map(|(at, _)| &changes[*at]).collect();
-            let reductions = self.gain_reductions(&field, hole, n_runs)?;
+            let reductions = self.reductions(|plan| plan.damage, &field, hole, n_runs)?;
             ranking.iter_mut().zip(reductions).for_each(|(place, by)| place.1 = by.min(1.0));
             ranking
                 .stable_sort_by(|one, other| other.1.total_cmp(&one.1).then(one.0.cmp(&other.0)));
@@ -59,9 +60,11 @@ impl MitigationSearch<'_, '_> {
         Ok((2.0 * left.mean < hole.damage.mean).then(|| (best.change.clone(), left)))
     }
 
-    /// Returns what each change takes from the gain of an attack, as a share of its damage.
-    fn gain_reductions(
+    /// Returns what each change takes from the gain or the damage of an attack, as a share of its
+    /// damage.
+    fn reductions(
         &mut self,
+        of: fn(&Entrant) -> f64,
         changes: &[&Candidate],
         hole: &Attack,
         n_runs: u64,
@@ -73,7 +76,7 @@ impl MitigationSearch<'_, '_> {
         self.measure_gains(&rules, &mut fields, n_runs)?;
         let (changed, unchanged) = fields.split_at(changes.len());
         let reduction =
-            |field: &Vec<Entrant>| (unchanged[0][0].gain - field[0].gain) / hole.damage.mean;
+            |field: &Vec<Entrant>| (of(&unchanged[0][0]) - of(&field[0])) / hole.damage.mean;
         Ok(changed.iter().map(reduction).collect())
     }
 }

@@ -259,7 +259,7 @@ impl Job<'_> {
         if replicates.is_empty() {
             return Ok(Vec::new());
         }
-        let Some(scenario) = rules.with_adversary(plan) else { return Ok(Vec::new()) };
+        let Some(scenario) = rules.shared_with_adversary(plan) else { return Ok(Vec::new()) };
         let batch = |first: &u64| {
             let sim = Simulation::new(&scenario, *first);
             let mut sim = if goal == Goal::Control { sim } else { sim.without_pivots() };
@@ -292,6 +292,30 @@ impl Job<'_> {
                 )
                 .into())
             }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_longer_trial_makes_only_the_runs_that_are_missing() {
+        let scenario = &Scenario::load("../../scenarios/parts/ring.toml").unwrap();
+        let (stop, plan) = (AtomicBool::new(false), Plan::of(&scenario.resolved));
+        let mut lab = PlanEvaluator::new(scenario, 2, &stop, &|_| ()).unwrap();
+        let whole = lab.run(scenario, Goal::Money, &[Some(&plan)], 5..12).unwrap().concat();
+        let rules = &PreparedRules::new(scenario);
+        for (plan, replicates, n_new, is_same) in [
+            (Some(&plan), 5..8, 3, true),
+            (Some(&plan), 5..12, 4, true),
+            (Some(&plan), 5..7, 0, true),
+            (None, 5..7, 2, false),
+        ] {
+            let (before, n) = (lab.n_runs(), replicates.clone().count());
+            let runs = lab.run_trials(Goal::Money, &[Trial { rules, plan, replicates }]).unwrap();
+            assert_eq!((lab.n_runs() - before, runs[0] == whole[..n]), (n_new, is_same));
         }
     }
 }

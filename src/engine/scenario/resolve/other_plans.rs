@@ -1,6 +1,7 @@
 //! Gives a resolved scenario another plan of attack, without resolving its rules again.
 
 use super::versions::add_unmoved_copy;
+use super::weight_precision::Grain;
 use super::{Resolver, Shared, estimate_demand};
 use crate::attack::Move;
 use crate::problem::Severity;
@@ -10,6 +11,7 @@ use crate::scenario::file::{AdversaryFile, ScenarioFile};
 use crate::scenario::result_tables::Tables;
 use crate::scenario::{ChangeSet, Scenario};
 use folkmoot_parser::versions::{VersionFiles, with_rules_of};
+use std::sync::OnceLock;
 
 /// Returns all of an adversary that shapes the rest of a scenario: its stream, the changes that it
 /// proposes, the rows for its newcomers and false names, and whether tokens can be bought.
@@ -31,6 +33,8 @@ pub fn shape_of(adversary: &AdversaryFile) -> String {
 pub struct ResolvedVersions {
     /// Version 0 first; each without versions of its own.
     versions: Vec<(ChangeSet, Scenario, ScenarioFile)>,
+    /// The unit of weight in each version, once it has been needed.
+    precisions: Vec<OnceLock<Grain>>,
     changes: Vec<Declared>,
     shared: Shared,
     n_series: usize,
@@ -50,6 +54,7 @@ impl ResolvedVersions {
             (set, rules, with_rules_of(file.duplicate(), edited))
         }));
         ResolvedVersions {
+            precisions: vec![OnceLock::new(); 1 + edited.len()],
             changes: declared_changes(&file),
             shared: Shared::of(&file, files.all().iter().map(|(_, file)| file)),
             n_series: (results.n_series)(scenario),
@@ -69,7 +74,8 @@ impl ResolvedVersions {
         for (at, (set, rules, file)) in self.versions.iter().enumerate() {
             let shared = if at == 0 { &self.shared } else { &edited };
             let mut resolver = Resolver::new(document, file, shared, &self.changes, true);
-            resolver.precision = resolver.choose_weight_precision();
+            resolver.precision =
+                self.precisions[at].get_or_init(|| resolver.choose_weight_precision()).clone();
             let resolved =
                 resolver.resolve_adversary(adversary, &rules.groups, &rules.bodies, &rules.sources);
             if resolver.into_problems().iter().any(|it| it.severity == Severity::Error) {

@@ -275,9 +275,7 @@ impl Members {
         self.table.transfer(from.idx(), to.idx());
         self.revision += 1;
         self.ideal_points.swap(from, to);
-        if !self.forgetting.is_empty() {
-            self.forgetting.swap(from.idx(), to.idx());
-        }
+        self.swap_forgetting(from.idx(), to.idx());
         self.cases.transfer(from, to);
         self.transfer_notice(from, to);
     }

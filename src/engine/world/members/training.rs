@@ -19,9 +19,10 @@ impl Members {
     /// All members of a group who are there take a course.
     pub fn train(&mut self, run: &Run, Training { group, gain, half_life, .. }: Training) {
         let retention = retention(run.days_per_tick, half_life.in_days());
-        self.forgetting.resize(run.n_rows, None);
+        self.forgetting.reserve(run.n_rows.saturating_sub(self.forgetting.len()));
         for p in self.roster.arrived(group.idx(), &run.day_zero.groups[group.idx()]) {
             if self.table.active[p] {
+                self.extend_forgetting(p);
                 let context = self.table.context[p];
                 let original_context = self.forgetting[p].map_or(context, |it| it.original_context);
                 self.forgetting[p] = Some(Forgetting { original_context, retention });
@@ -37,6 +38,19 @@ impl Members {
                 self.set_context(run, p, faded(self.table.context[p], original_context, retention));
             }
         }
+    }
+
+    /// What a member forgets moves to another row with it.
+    pub(super) fn swap_forgetting(&mut self, from: usize, to: usize) {
+        if from.min(to) < self.forgetting.len() {
+            self.extend_forgetting(from.max(to));
+            self.forgetting.swap(from, to);
+        }
+    }
+
+    /// The column ends with the last row that needs it, since it is read every morning.
+    fn extend_forgetting(&mut self, p: usize) {
+        self.forgetting.resize(self.forgetting.len().max(p + 1), None);
     }
 
     fn set_context(&mut self, run: &Run, p: usize, context: f64) {

@@ -173,7 +173,7 @@ impl Renderer<'_> {
             let Some(burden) = burden else { continue };
             let [suspended, dismissed] =
                 [burden.suspended_days_innocent, burden.dismissed_innocent]
-                    .map(|one| one.filter(|one| one.mean > 0.0));
+                    .map(|one| one.filter(|one| short(one.mean) != "0"));
             let suspended = suspended.map(|time| {
                 format!("innocent members are suspended for {} in all", days(Some(time)))
             });
@@ -275,7 +275,7 @@ impl Renderer<'_> {
                 &format!(" The {which} attack is carried out by {}: {}", new.who, plan_text(new));
         }
         format!(
-            "{}  Try it: {}\n",
+            "{}  Try it:{}\n",
             paragraph(&text, ""),
             Line(String::new()).sets(&best.change.edits).0
         )

@@ -76,8 +76,11 @@ impl Renderer<'_> {
     fn render_interim_remedy(&self, remedy: &InterimRemedy, worst: &Attack) -> String {
         let (verb, before) = (verb(self.terms.goal), percent(worst.damage.mean));
         let means = self.approx(remedy.means);
-        let [limited, rich] = &remedy.new_plans;
-        let richer = rich.as_ref().filter(|rich| limited.is_none() || rich.outlay > remedy.means);
+        let [limited, rich] = remedy
+            .new_plans
+            .each_ref()
+            .map(|new| new.as_ref().filter(|new| new.is_hole(self.terms.goal)));
+        let richer = rich.filter(|rich| limited.is_none() || rich.outlay > remedy.means);
         let mut effect = match limited {
             Some(new) => format!(
                 "With {means}, an adversary who adapts then {verb} {} instead of {before}",
@@ -96,6 +99,6 @@ impl Renderer<'_> {
             capital(&remedy.change.words)
         );
         let sets = Line(String::new()).sets(&remedy.change.edits).0;
-        format!("\n{}  Try it: {sets}", paragraph(&text, ""))
+        format!("\n{}  Try it:{sets}", paragraph(&text, ""))
     }
 }

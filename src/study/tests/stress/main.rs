@@ -4,13 +4,14 @@
 //!
 //! `FOLKMOOT_PLANTED=60` plants 60 vulnerabilities, `FOLKMOOT_PLANTED=30..60` that range.
 //! `FOLKMOOT_BLIND=800` gives the search 800 runs per shipped scenario, and random search ten times
-//! as many. All are slow and need `--ignored`; see `.ci/soak`.
+//! as many. `FOLKMOOT_MITIGATIONS=1..6` gives the seeds on which mitigations are attacked again.
+//! All are slow and need `--ignored`; see `.ci/soak`.
 
 mod blind;
 mod by_hand;
 mod families;
+mod mitigations;
 mod planted;
-mod remedies;
 
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::stats::Kind;

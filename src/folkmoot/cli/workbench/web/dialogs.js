@@ -119,7 +119,7 @@ function jobContent(kind) {
     !isCurrent && h('p.problem.warning', {}, 'This is about other rules than those on screen.'),
     isRunning && h('progress', { value: job.progress, 'aria-label': JOB_NAMES[kind] }),
     kind === 'brief' ? job.output.split('\n').map((line) => h('p', {}, line)) : h('pre', {}, job.output),
-    !(isDone && (job.has_pdf || kind === 'stress')) && h('pre.small', {}, job.messages),
+    !(isDone && (job.has_pdf || kind === 'stress')) && h(kind === 'stress' ? 'pre' : 'pre.small', {}, job.messages),
     h('p.small', {}, h('code', {}, job.command)),
   ]
   const again = button(isCurrent ? 'Start again' : 'Start for the rules on screen', () => send('jobs', { kind }))

@@ -1,4 +1,4 @@
-//! The default search for remedies is short, and what it reports survives a longer attack.
+//! The default search for mitigations is short, and what it reports survives a longer attack.
 
 use crate::{FRESH, best_of, lab, mean, returns, seeds};
 use folkmoot_base::units::Money;
@@ -9,7 +9,7 @@ use folkmoot_study::stress::{
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
 
 const MAX_RUNS: u64 = 65_000;
-const MAX_RUNS_TO_FIRST_REMEDY: u64 = 25_000;
+const MAX_RUNS_TO_FIRST_CHANGE: u64 = 25_000;
 
 /// By how much of the money a check may exceed a reported gain.
 const MAX_UNDERSTATEMENT: f64 = 0.05;
@@ -18,10 +18,10 @@ const MAX_UNDERSTATEMENT: f64 = 0.05;
 const CHECK_RUNS: u64 = 3_800;
 
 #[test]
-#[ignore = "it takes minutes: `.ci/soak remedies` runs it"]
-fn remedies_are_found_in_few_runs_and_survive_a_longer_attack() {
+#[ignore = "it takes minutes: `.ci/soak mitigations` runs it"]
+fn mitigations_are_found_in_few_runs_and_survive_a_longer_attack() {
     let mut faults = Vec::new();
-    for seed in seeds("FOLKMOOT_REMEDIES", 1..6) {
+    for seed in seeds("FOLKMOOT_MITIGATIONS", 1..6) {
         let edit = [("seed".to_owned(), seed.to_string())];
         let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &edit).unwrap();
         let (stop, n_runs, first) =
@@ -35,10 +35,10 @@ fn remedies_are_found_in_few_runs_and_survive_a_longer_attack() {
         let (found, first) = (found.unwrap().unwrap(), first.load(Relaxed));
         let gains = Vec::from_iter(attacks.holes.iter().map(|hole| hole.gain.mean));
         println!(
-            "seed {seed}: {} runs, first remedy after {first}, attacks {gains:.3?}",
+            "seed {seed}: {} runs, first change after {first}, attacks {gains:.3?}",
             lab.n_runs()
         );
-        if lab.n_runs() > MAX_RUNS || first > MAX_RUNS_TO_FIRST_REMEDY {
+        if lab.n_runs() > MAX_RUNS || first > MAX_RUNS_TO_FIRST_CHANGE {
             faults.push(format!("seed {seed} takes too many runs"));
         }
         let rows = || found.changes.iter().chain(&found.pair).chain(&found.triple);
