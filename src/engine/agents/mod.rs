@@ -32,6 +32,11 @@ use crate::world::{Hearing, Intent, Slot, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::PartyId;
 
+/// The rows of a larger group do not stay in the processor's cache, and are fetched ahead for so
+/// many readers at a time.
+const MAX_CACHED_MEMBERS: usize = 2_000;
+const BATCH_SIZE: usize = 64;
+
 /// What everybody wants to do today: those who have read something act on it, those who are called
 /// to judge judge.
 pub fn decide(
@@ -60,9 +65,15 @@ pub fn decide(
                 );
             }
         } else {
-            for (party, _) in readers {
-                if let Some(intent) = ballots_and_objections::act(view, *party, &matter, &crowd) {
-                    intents.push(intent);
+            for batch in readers.chunks(BATCH_SIZE) {
+                if members.len() > MAX_CACHED_MEMBERS {
+                    view.prefetch_readers(batch);
+                }
+                for (party, _) in batch {
+                    if let Some(intent) = ballots_and_objections::act(view, *party, &matter, &crowd)
+                    {
+                        intents.push(intent);
+                    }
                 }
             }
         }

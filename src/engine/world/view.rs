@@ -247,6 +247,19 @@ impl<'w> View<'w> {
         }
     }
 
+    /// Loads what these readers judge by into the cache. In a loop without unpredictable branches,
+    /// the processor waits for many rows at once.
+    #[inline(always)]
+    pub(crate) fn prefetch_readers(&self, readers: &[(PartyId, Slot)]) {
+        let (judging, ideals) =
+            (self.world.members.table.judging(), &self.world.members.ideal_points);
+        let touch = |bits: u64, (party, _): &(PartyId, Slot)| {
+            let (row, [x, y, ..]) = (&judging[party.idx()], ideals.of(*party));
+            bits ^ row.grasp.to_bits() ^ row.theta.to_bits() ^ x.to_bits() ^ y.to_bits()
+        };
+        std::hint::black_box(readers.iter().fold(0, touch));
+    }
+
     /// What reading an open proposal tells a party of its worth.
     #[inline(always)]
     pub fn evidence(&self, party: PartyId, matter: &ProposalView) -> Evidence {

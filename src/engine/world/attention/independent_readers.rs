@@ -3,7 +3,7 @@
 //! Who will read a proposal before its stage closes, and when, is known on arrival and noted in the
 //! `ReadSchedule`. The others cost nothing until another stage opens.
 
-use super::read_schedule::{READER_BATCH_SIZE, reader_batches};
+use super::read_schedule::{READER_BATCH_SIZE, reader_batches, ticks_to_wait};
 use super::readers::{Flags, Readers};
 use crate::event::Event;
 use crate::world::{Attention, Bodies, Decisions, Run, Slot};
@@ -172,9 +172,13 @@ impl Attention {
             );
             luck.fill(&mut bench.luck[..some.len()]);
             let (first, luck) = (PartyId::at(some.start), &bench.luck[..needs.len()]);
+            // In a loop of their own, the divisions overlap.
+            for (wait, at) in bench.waits.iter_mut().zip(&parties[..n_in_time]) {
+                *wait = ticks_to_wait(needs[at.idx()], rates[at.idx()]);
+            }
             let mut notes = schedule.notes(subject);
-            for at in &parties[..n_in_time] {
-                notes.add((PartyId(first.0 + at.0), luck[at.idx()]), needs[at.idx()], *now);
+            for (wait, at) in bench.waits.iter().zip(&parties[..n_in_time]) {
+                notes.add_after((PartyId(first.0 + at.0), luck[at.idx()]), *wait, *now);
             }
         }
         schedule.bench = bench;

@@ -32,6 +32,13 @@ pub(in crate::world) fn reader_batches(range: Range<usize>) -> impl Iterator<Ite
 /// instead, never late.
 const JUST_BELOW_ONE: f64 = 1.0 - 1e-15;
 
+/// Returns the ticks after today's in which a reader finishes `left` items' worth. Whoever reads
+/// nothing has an infinite wait: the last day that can be told.
+#[inline(always)]
+pub(in crate::world) fn ticks_to_wait(left: f64, rate: f64) -> u32 {
+    (left / rate * JUST_BELOW_ONE) as u32
+}
+
 /// A proposal, and where it stands, or stood: another may be there by then.
 pub(in crate::world) type Subject = (Slot, ProposalId);
 
@@ -92,6 +99,8 @@ pub(in crate::world) struct ReaderBatchBuffers {
     pub numbers: Vec<f64>,
     /// The uniform numbers that errors of judgement follow from.
     pub luck: Vec<f64>,
+    /// The ticks that each will take.
+    pub waits: Vec<u32>,
 }
 
 impl ReadSchedule {
@@ -105,6 +114,7 @@ impl ReadSchedule {
         self.bench.parties.resize(READER_BATCH_SIZE, PartyId(0));
         self.bench.numbers.resize(READER_BATCH_SIZE, 0.0);
         self.bench.luck.resize(READER_BATCH_SIZE, 0.0);
+        self.bench.waits.resize(READER_BATCH_SIZE, 0);
         *self = ReadSchedule {
             rates: self.rates.emptied(),
             attention_debt: self.attention_debt.emptied(),
@@ -176,8 +186,12 @@ impl ScheduleWriter<'_> {
     /// the morning of `from`.
     #[inline(always)]
     pub fn add(&mut self, reader: Entry, left: f64, from: Tick) {
-        // Whoever reads nothing has an infinite wait: the last day that can be told.
-        let wait = (left / self.rate(reader.0) * JUST_BELOW_ONE) as u32;
+        self.add_after(reader, ticks_to_wait(left, self.rate(reader.0)), from);
+    }
+
+    /// Notes a reader for so many ticks after `from`.
+    #[inline(always)]
+    pub fn add_after(&mut self, reader: Entry, wait: u32, from: Tick) {
         let at = (from.0 as usize + wait as usize) % SCHEDULE_WINDOW_DAYS;
         if self.started_days_mask & (1 << at) == 0 {
             self.begin_day_entries(at);

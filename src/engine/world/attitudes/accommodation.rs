@@ -115,14 +115,15 @@ impl StageHold {
         let n_holders = bodies.seats.row(row).electorate.seats;
         let (mut readers, mut total) = (0.0, 0.0);
         self.groups.clear();
-        for (_, party, weight) in
-            bodies.seats.holders(row, members.table.active()).take(n_holders as usize)
-        {
-            let reach = known.chance_to_read_in_time(run.in_force, (stage, body), party, 1.0);
+        let reads_in_time = known.chances_to_read_in_time(run.in_force, (stage, body), 1.0);
+        let counts_weight = stage.mechanism.counts_weight();
+        let holders = bodies.seats.holders(row, members.table.active()).take(n_holders as usize);
+        holders.for_each(|(_, party, weight)| {
+            let reach = reads_in_time(party);
             readers += reach;
-            let weight = if stage.mechanism.counts_weight() { weight } else { Weight::ONE };
+            let weight = if counts_weight { weight } else { Weight::ONE };
             total += self.add(members, party, weight.0 as f64 * reach);
-        }
+        });
         for group in &mut self.groups {
             group.ideal = group.ideal.map(|axis| axis / group.share);
             group.context /= group.share;

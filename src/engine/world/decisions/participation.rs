@@ -4,6 +4,7 @@ use super::stage_state::StageState;
 use crate::event::Event;
 use crate::world::attention::readers::{Flags, Readers, StageAction};
 use crate::world::{Bodies, Decisions, Members, Run, Slot};
+use folkmoot_base::math::simd::{MAX_FLAGS, Positions, vectorised_if_long};
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Count, Facts, Side, Verdict, turnout};
 use folkmoot_base::units::{PartyId, ProposalId, Ratio, StageId, share_of};
@@ -115,10 +116,9 @@ impl Decisions<'_> {
     ) -> f64 {
         let signs = signs_of_participation(self.stage(slot));
         let (mut sum, mut n) = (0.0, 0.0);
-        self.visit_contexts(members, bodies, slot, |act, marks, context| {
-            if took_part(act, marks, signs) > 0 {
-                (sum, n) = (sum + context, n + 1.0);
-            }
+        let took_part = |act, marks| took_part(act, marks, signs) > 0;
+        self.visit_contexts(members, bodies, slot, took_part, |context| {
+            (sum, n) = (sum + context, n + 1.0);
         });
         share_of(sum, n).unwrap_or(0.0)
     }
@@ -126,31 +126,36 @@ impl Decisions<'_> {
     /// Returns the highest context among those who objected or voted no in a stage that ends.
     pub fn context_of_best_critic(&self, members: &Members, bodies: &Bodies, slot: Slot) -> f64 {
         let mut highest = 0.0_f64;
-        self.visit_contexts(members, bodies, slot, |act, marks, context| {
+        let is_critic = |act, marks: Flags| {
             let is_against =
                 marks.any(Flags::OBJECTED) || matches!(act, StageAction::No | StageAction::Veto);
-            if is_against && marks.any(Flags::SEATED) {
-                highest = highest.max(context);
-            }
-        });
+            is_against && marks.any(Flags::SEATED)
+        };
+        self.visit_contexts(members, bodies, slot, is_critic, |own| highest = highest.max(own));
         highest
     }
 
-    /// Calls `visit` for each chair of a stage's body, with the context that its member has applied.
+    /// Calls `visit` with the context that each of the chosen members of a stage's body has applied.
     #[inline(always)]
     fn visit_contexts(
         &self,
         members: &Members,
         bodies: &Bodies,
         slot: Slot,
-        mut visit: impl FnMut(StageAction, Flags, f64),
+        is_chosen: impl Fn(StageAction, Flags) -> bool,
+        mut visit: impl FnMut(f64),
     ) {
         let (readers, row) = (&self.states[slot.idx()].readers, self.stage_state(slot).row);
         for run in bodies.seats.row(row).body.map_or(&[][..], |body| bodies.seats.runs(body)) {
             let (acts, marks) = (&readers.act[run.parties()], &readers.marks[run.parties()]);
-            let rows = acts.iter().zip(marks).zip(&members.table.context()[run.parties()]);
-            for (p, ((act, marks), context)) in run.parties().zip(rows) {
-                visit(*act, *marks, if readers.skims(PartyId::at(p)) { 0.0 } else { *context });
+            let chunks = acts.chunks(MAX_FLAGS).zip(marks.chunks(MAX_FLAGS));
+            for (first, (acts, marks)) in run.parties().step_by(MAX_FLAGS).zip(chunks) {
+                let chosen = vectorised_if_long(
+                    acts.len(),
+                    #[inline(always)]
+                    || Positions::of(acts.iter().zip(marks).map(|(a, m)| is_chosen(*a, *m))),
+                );
+                chosen.for_each(|at| visit(readers.context_of(members, PartyId::at(first + at))));
             }
         }
     }

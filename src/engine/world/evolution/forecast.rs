@@ -6,7 +6,7 @@ use crate::behaviour;
 use crate::behaviour::amendments::Treatment;
 use crate::scenario::{Scenario, Source, has_deadline};
 use crate::world::{Attention, Bodies, Decisions, Finance, Members, Run};
-use folkmoot_base::rules::weight::Totals;
+use folkmoot_base::rules::weight::{Basis, Totals};
 use folkmoot_base::rules::{
     Asks, Count, Facts, GroupFacts, Mechanism, Route, Side, Stage, Verdict,
 };
@@ -252,7 +252,7 @@ impl Forecast<'_> {
         (stage, body): (&Stage, BodyId),
         need: f64,
     ) -> (u32, f64) {
-        let reads_in_time = |party| self.chance_to_read_in_time(rules, (stage, body), party, need);
+        let reads_in_time = self.chances_to_read_in_time(rules, (stage, body), need);
         let (n_members, readers) = self
             .would_sit(rules, (stage, body))
             .fold((0, 0.0), |(n, sum), party| (n + 1, sum + reads_in_time(party)));
@@ -262,28 +262,32 @@ impl Forecast<'_> {
         )
     }
 
-    /// Returns the probability that a member reads in time a proposal that takes `need` items.
-    pub fn chance_to_read_in_time(
+    /// Returns, by member, the probability of reading in time a proposal that takes `need` items.
+    pub fn chances_to_read_in_time(
         &self,
         rules: &Scenario,
-        (stage, body): (&Stage, BodyId),
-        party: PartyId,
+        (stage, id): (&Stage, BodyId),
         need: f64,
-    ) -> f64 {
-        let group = &rules.groups[self.members.table.group()[party.idx()].idx()];
-        let meets = rules.bodies[body.idx()].meets.as_ref().filter(|_| stage.at_meeting);
-        let roles = self.members.role_holders(self.run, body, |_| true);
-        match (meets, group.turnout, stage.mechanism.clock().or(stage.lapses_after)) {
-            (Some(_), ..) if roles.contains(&Some(party)) => 1.0,
-            (None, ..) if rules.bodies[body.idx()].forum && roles[1] == Some(party) => 1.0,
-            (Some(meets), ..) => group.attendance(&rules.bodies[body.idx()], meets).value(),
-            (None, Some(turnout), _) if has_deadline(stage) => turnout.value(),
-            (None, _, Some(window)) => behaviour::attention::chance_to_read(
-                self.attention.reading_queue.rate_of(party),
-                f64::from(window.0),
-                need,
-            ),
-            (None, _, None) => 1.0,
+    ) -> impl Fn(PartyId) -> f64 {
+        let body = &rules.bodies[id.idx()];
+        let meets = body.meets.as_ref().filter(|_| stage.at_meeting);
+        let roles = self.members.role_holders(self.run, id, |_| true);
+        let (window, has_deadline) =
+            (stage.mechanism.clock().or(stage.lapses_after), has_deadline(stage));
+        move |party| {
+            let group = &rules.groups[self.members.table.group()[party.idx()].idx()];
+            match (meets, group.turnout, window) {
+                (Some(_), ..) if roles.contains(&Some(party)) => 1.0,
+                (None, ..) if body.forum && roles[1] == Some(party) => 1.0,
+                (Some(meets), ..) => group.attendance(body, meets).value(),
+                (None, Some(turnout), _) if has_deadline => turnout.value(),
+                (None, _, Some(window)) => behaviour::attention::chance_to_read(
+                    self.attention.reading_queue.rate_of(party),
+                    f64::from(window.0),
+                    need,
+                ),
+                (None, _, None) => 1.0,
+            }
         }
     }
 
@@ -311,23 +315,20 @@ impl Forecast<'_> {
             self.vote_weights(stage, members.clone()).map(|(_, weight)| weight.0).sum::<u64>()
                 / (members.clone().count() as u64).max(1);
         let side = |seats: u32| Side { seats, weight: Weight(each * u64::from(seats)) };
+        groups.clear();
+        groups.extend(rules.bodies[body.idx()].groups.iter().map(|group| {
+            let is_own = |party: PartyId| self.members.table.group()[party.idx()] == *group;
+            let size = members.clone().map(|party| u32::from(is_own(party))).sum();
+            GroupFacts { electorate: side(size), ..GroupFacts::default() }
+        }));
         let mut passes_against = |opponents: u32| {
             let mut left = opponents;
-            groups.clear();
-            groups.extend(rules.bodies[body.idx()].groups.iter().map(|group| {
-                let size = members
-                    .clone()
-                    .map(|party| u32::from(self.members.table.group()[party.idx()] == *group))
-                    .sum::<u32>();
-                let against = left.min(size);
+            for group in groups.iter_mut() {
+                let against = left.min(group.electorate.seats);
                 left -= against;
-                GroupFacts {
-                    electorate: side(size),
-                    objections: side(against),
-                    approvals: side(size - against),
-                    refusals: side(against),
-                }
-            }));
+                (group.objections, group.refusals) = (side(against), side(against));
+                group.approvals = side(group.electorate.seats - against);
+            }
             let (no, objections) =
                 if rule.asks() == Asks::Ballot { (opponents, 0) } else { (0, opponents) };
             let count =
@@ -375,7 +376,9 @@ impl Forecast<'_> {
             self.members.table.holdings(party.idx(), self.run.day_zero.per_hundredth)
         };
         let (weighting, mut totals) = (stage.mechanism.weighting(), Totals::default());
-        members.clone().for_each(|party| totals.add(&holdings(party)));
+        if matches!(weighting.basis, Basis::Mixed(_)) {
+            members.clone().for_each(|party| totals.add(&holdings(party)));
+        }
         members.map(move |party| (party, weighting.uncapped(&holdings(party), &totals)))
     }
 }
