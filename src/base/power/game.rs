@@ -178,14 +178,20 @@ impl Game {
 
     /// Fewest players that win together.
     pub fn nakamoto_pass(&self) -> usize {
-        fewest(&largest_first(&*self.weights), |heads, weight| self.wins(heads, weight))
-            .unwrap_or(self.n_players())
+        self.nakamoto_pass_and_block()[0]
     }
 
     /// Fewest players without whom all others together lose.
     pub fn nakamoto_block(&self) -> usize {
-        let stop = |heads, weight| !self.wins(self.n_players() - heads, self.total_weight - weight);
-        fewest(&largest_first(&*self.weights), stop).unwrap_or(self.n_players())
+        self.nakamoto_pass_and_block()[1]
+    }
+
+    /// Returns both numbers, from one sort of the weights.
+    pub(super) fn nakamoto_pass_and_block(&self) -> [usize; 2] {
+        let (sorted, n) = (largest_first(&*self.weights), self.n_players());
+        let win = |heads, weight| self.wins(heads, weight);
+        let stop = |heads, weight| !self.wins(n - heads, self.total_weight - weight);
+        [fewest(&sorted, win), fewest(&sorted, stop)].map(|fewest| fewest.unwrap_or(n))
     }
 }
 

@@ -59,7 +59,7 @@ impl Body {
     /// it while all others agree. `None` where that is a long search.
     pub fn fewest(&self) -> [Option<usize>; 2] {
         let (win, hold) = match &self.form {
-            Form::Weights(game) => (Some(game.nakamoto_pass()), Some(game.nakamoto_block())),
+            Form::Weights(game) => game.nakamoto_pass_and_block().map(Some).into(),
             Form::Groups(game) => (Some(game.nakamoto_pass()), game.nakamoto_block()),
         };
         match self.acts {

@@ -108,19 +108,6 @@ pub(super) fn both_games(world: &World, flows: &[Flow]) -> Option<Vec<MemberPowe
     Some([in_office].into_iter().chain(indirect).collect())
 }
 
-/// Returns whether any of [`both_games`] is approximate, without computing its values.
-pub(super) fn is_approximate(world: &World, flows: &[Flow]) -> bool {
-    let routes = distinct_routes(world, &weighted(world, flows.iter()));
-    let is_any_approximate = |representation| {
-        let games = routes.iter().filter_map(|(case, _)| Request::new(case, representation).game());
-        games.map(|(_, is_approximate)| is_approximate).reduce(|one, other| one || other)
-    };
-    let differs = routes.iter().any(|(case, _)| Request::has_representatives(case));
-    is_any_approximate(Representation::InOffice).is_some_and(|in_office| {
-        in_office || differs && is_any_approximate(Representation::Indirect) == Some(true)
-    })
-}
-
 /// Returns one case for all flows that have the same game, with the sum of their weights.
 pub(super) fn distinct_routes<'w>(
     world: &'w World<'w>,
@@ -148,10 +135,10 @@ impl MemberPower {
         routes: &[(ProposalCase, f64)],
         representation: Representation,
     ) -> Option<MemberPower> {
-        let nothing = vec![0.0; world.parties().active().len()];
+        let n_members = world.parties().active().len();
         let mut power = MemberPower {
-            shares: nothing.clone(),
-            vetoes: nothing,
+            shares: vec![0.0; n_members],
+            vetoes: vec![0.0; n_members],
             top_share: 0.0,
             is_exact: true,
             is_approximate: false,

@@ -2,12 +2,13 @@
 //! nothing in it, and who can change the rules. All of it is as on the first day of run 0.
 
 use super::flows::{Flow, flows, weighted};
-use super::formal_power::{MemberPower, both_games, distinct_routes, is_approximate};
+use super::formal_power::{MemberPower, both_games, distinct_routes};
 use super::proposal_case::ProposalCase;
 use super::request::Representation;
 use crate::engine::Simulation;
 use crate::scenario::Scenario;
 use crate::world::World;
+use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::name;
 use folkmoot_base::units::{BodyId, KindId, SourceId};
@@ -40,17 +41,11 @@ pub struct Scope {
 
 impl Scope {
     pub fn of(scenario: &Scenario) -> Scope {
+        if is_plain(scenario) {
+            return Scope::default();
+        }
         let sim = Simulation::new(scenario, 0);
         let (world, flows) = (sim.world(), flows(sim.world().rules()));
-        let is_like_first =
-            |flow: &Flow| (flow.kind, flow.pays()) == (flows[0].kind, flows[0].pays());
-        let mut sources = (0..scenario.sources.len()).map(SourceId::at);
-        // With one kind of proposal and no amendment, nothing is left out.
-        if flows.iter().filter(|flow| flow.is_fed()).all(is_like_first)
-            && sources.all(|source| scenario.change_moved_by(source).is_none())
-        {
-            return Scope { is_approximate: is_approximate(world, &flows), ..Scope::default() };
-        }
         let Some(games) = both_games(world, &flows) else { return Scope::default() };
         let mut scope = Scope {
             is_approximate: games.iter().any(|game| game.is_approximate),
@@ -106,6 +101,28 @@ impl Scope {
             fewest(cases).and_then(|to_amend| Some([to_amend, fewest_to_spend(world, &counted)?]));
         Scope { shortcut: both.filter(|[to_amend, to_spend]| to_amend < to_spend), ..scope }
     }
+}
+
+/// Returns whether the rules alone show that formal power leaves nothing out and approximates
+/// nothing, so that no members need be drawn: the rules never change, all proposals are of one
+/// kind, and every stage is a voting game among the members themselves.
+fn is_plain(scenario: &Scenario) -> bool {
+    let is_plain_stage = |stage: &Stage| {
+        let rule = &stage.mechanism;
+        (rule.asks() == Asks::Nothing || rule.play().is_ok())
+            && rule.delegation().is_none()
+            && scenario.panel(stage, 0).is_none()
+            && !stage.recuses_proposer
+            && scenario.sources.iter().all(|source| stage.judges(source.own_body).is_none())
+    };
+    let has_one_kind = || {
+        let fed = flows(scenario).into_iter().filter(Flow::is_fed);
+        fed.map(|flow| (flow.kind, flow.pays())).is_sorted_by(|one, next| one == next)
+    };
+    scenario.changes.is_empty()
+        && scenario.bodies.iter().all(|body| body.elected.is_none())
+        && scenario.kinds.iter().flat_map(|kind| &kind.route).all(is_plain_stage)
+        && has_one_kind()
 }
 
 /// Compares member by member; samples, which say little about one member, group by group.

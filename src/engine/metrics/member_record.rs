@@ -119,7 +119,7 @@ impl MemberRecord {
                 .filter(|(active, _)| **active)
                 .map(|(_, s)| *s)
         };
-        let n = there().count() as f64;
+        let n = parties.active().iter().filter(|active| **active).count() as f64;
         self.satisfaction = (n > 0.0).then(|| {
             let mean = there().sum::<f64>() / n;
             let variance = there().map(|s| (s - mean) * (s - mean)).sum::<f64>() / n;

@@ -1,13 +1,15 @@
 //! Tells whether the seats of a large body have moved enough to measure its power again.
 
 use crate::world::World;
+use folkmoot_base::math::simd::vectorised;
 use folkmoot_base::units::{BodyId, PartyId};
+use std::ops::Range;
 
 /// A body with more seats is large.
 const MAX_SMALL_SEATS: u32 = 10_000;
 
 /// A large body is measured again once one in so many of its members or of its weight has moved.
-const MOVED_ONE_IN: u128 = 100;
+const MOVED_ONE_IN: u64 = 100;
 
 /// A body, and the way in which its seats are weighed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,22 +26,35 @@ pub(super) enum Voters {
 #[derive(Clone, Debug)]
 pub(super) struct Roll {
     voters: Voters,
-    /// By seat.
+    /// By seat: whether it was held, and its weight, which is 0 if it was not.
     is_held: Vec<bool>,
     weights: Vec<u64>,
-    total: Amount,
 }
 
-#[derive(Clone, Copy, Debug, Default)]
-struct Amount {
-    n_members: u64,
-    weight: u128,
+/// The most seats that are read at a time. Loops over such plain columns are vectorised.
+const BATCH_SIZE: usize = 1024;
+
+/// The members or the weight of a body when its roll was taken, now, and on the same seats at both
+/// times.
+#[derive(Default)]
+struct Totals {
+    then: u64,
+    now: u64,
+    kept: u64,
 }
 
-impl Amount {
-    fn add(&mut self, is_member: bool, weight: u64) {
-        self.n_members += u64::from(is_member);
-        self.weight += u128::from(weight);
+impl Totals {
+    /// Adds seats. The weights of a body sum to less than 2^64.
+    #[inline(always)]
+    fn add<T: Copy + Ord + Into<u64>>(&mut self, then: &[T], now: &[T]) {
+        let kept = then.iter().zip(now).map(|(then, now)| (*then).min(*now));
+        self.kept = kept.map(T::into).fold(self.kept, u64::wrapping_add);
+        self.then = then.iter().copied().map(T::into).fold(self.then, u64::wrapping_add);
+        self.now = now.iter().copied().map(T::into).fold(self.now, u64::wrapping_add);
+    }
+
+    fn moved(&self) -> u64 {
+        self.then.max(self.now).saturating_sub(self.kept)
     }
 }
 
@@ -53,23 +68,35 @@ impl Voters {
         body
     }
 
-    /// Visits the number and the weight of each seat that is held.
-    fn for_each_seat(self, world: &World, mut visit: impl FnMut(usize, u64)) {
+    /// Visits consecutive seats, with the columns of a [`Roll`] as they are now.
+    fn for_each_batch(self, world: &World, mut visit: impl FnMut(Range<usize>, &[bool], &[u64])) {
         let (seats, active, body) = (world.seats(), world.parties().active(), self.body());
-        let runs = seats.runs(body);
-        let held = || {
-            let chairs = runs.iter().flat_map(|run| (run.seat..).zip(run.parties()));
-            chairs.filter(|(seat, party)| active[*party] && seats.is_held(body, *seat))
+        let election = match self {
+            Voters::Electors(_, elected) => world.rules().bodies[elected.idx()].elected.as_ref(),
+            Voters::Members(_) | Voters::Stage(..) => None,
         };
-        match self {
-            Voters::Members(_) => held().for_each(|(seat, _)| visit(seat as usize, 1)),
-            Voters::Stage(_, row) => seats.holders(row, active).for_each(|(run, party, weight)| {
-                visit((runs[run].seat + (party.0 - runs[run].first.0)) as usize, weight.0);
-            }),
-            Voters::Electors(_, elected) => {
-                let Some(election) = &world.rules().bodies[elected.idx()].elected else { return };
-                let weight = world.elector_weights(election);
-                held().for_each(|(seat, party)| visit(seat as usize, weight(PartyId::at(party))));
+        let elector_weight = election.map(|election| world.elector_weights(election));
+        let (mut is_held, mut weights) = ([false; BATCH_SIZE], [0; BATCH_SIZE]);
+        for run in seats.runs(body) {
+            for (first, seat) in run.parties().zip(run.seat as usize..).step_by(BATCH_SIZE) {
+                let parties = first..run.parties().end.min(first + BATCH_SIZE);
+                let n = parties.len();
+                let (is_held, weights) = (&mut is_held[..n], &mut weights[..n]);
+                is_held.copy_from_slice(&active[parties.clone()]);
+                let vacancies = seats.vacancies(body).get(seat..).unwrap_or_default();
+                is_held.iter_mut().zip(vacancies).for_each(|(held, vacant)| *held &= !vacant);
+                if let Voters::Stage(_, row) = self {
+                    let table = weights.iter_mut().zip(seats.weights_in(row, parties));
+                    table.for_each(|(own, weight)| *own = weight.0);
+                } else if let Some(weight) = &elector_weight {
+                    let rows = weights.iter_mut().zip(parties).zip(&*is_held);
+                    rows.filter(|(_, held)| **held)
+                        .for_each(|((own, party), _)| *own = weight(PartyId::at(party)));
+                }
+                for (weight, held) in weights.iter_mut().zip(&*is_held) {
+                    *weight = if *held { *weight } else { 0 };
+                }
+                visit(seat..seat + n, is_held, weights);
             }
         }
     }
@@ -78,11 +105,10 @@ impl Voters {
 impl Roll {
     pub fn take(world: &World, voters: Voters) -> Roll {
         let n_seats = world.seats().n_seats(voters.body()) as usize;
-        let (is_held, weights) = (vec![false; n_seats], vec![0; n_seats]);
-        let mut roll = Roll { voters, is_held, weights, total: Amount::default() };
-        voters.for_each_seat(world, |seat, weight| {
-            (roll.is_held[seat], roll.weights[seat]) = (true, weight);
-            roll.total.add(true, weight);
+        let mut roll = Roll { voters, is_held: vec![false; n_seats], weights: vec![0; n_seats] };
+        voters.for_each_batch(world, |seats, is_held, weights| {
+            roll.is_held[seats.clone()].copy_from_slice(is_held);
+            roll.weights[seats].copy_from_slice(weights);
         });
         roll
     }
@@ -106,18 +132,18 @@ impl Roll {
     /// Returns whether anything has changed in a small body, or 1 % of the members or of the weight
     /// has come, gone or changed hands in a large one.
     pub fn is_outdated(&self, world: &World) -> bool {
-        let [mut now, mut kept] = [Amount::default(); 2];
-        self.voters.for_each_seat(world, |seat, weight| {
-            now.add(true, weight);
-            kept.add(self.is_held[seat], weight.min(self.weights[seat]));
+        let (mut members, mut weight) = (Totals::default(), Totals::default());
+        self.voters.for_each_batch(world, |seats, is_held, weights| {
+            vectorised(
+                #[inline(always)]
+                || {
+                    members.add(&self.is_held[seats.clone()], is_held);
+                    weight.add(&self.weights[seats.clone()], weights);
+                },
+            );
         });
         let is_large = is_large(world, self.voters.body());
-        let has_moved = |[then, now, kept]: [u128; 3]| {
-            let moved = then.max(now) - kept;
-            moved > 0 && (!is_large || moved * MOVED_ONE_IN >= then)
-        };
-        let amounts = [self.total, now, kept];
-        has_moved(amounts.map(|amount| amount.n_members.into()))
-            || has_moved(amounts.map(|amount| amount.weight))
+        let least = |then: u64| if is_large { then.div_ceil(MOVED_ONE_IN).max(1) } else { 1 };
+        [members, weight].iter().any(|totals| totals.moved() >= least(totals.then))
     }
 }

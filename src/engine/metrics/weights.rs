@@ -61,7 +61,7 @@ pub struct Weights {
     pub concentration: Option<Concentration>,
     /// Who holds it, by group.
     pub by_group: Vec<GroupPower>,
-    /// Those who hold a seat, by run of the body.
+    /// Those who hold a seat, by run of the body; not kept of a large body without indices.
     seats: Vec<Seat>,
     /// What is worked out of them: kept until they change.
     cached_power: StaticPower,
@@ -122,9 +122,13 @@ impl Weights {
         let Some(body) = row.body else { return };
         if !still_holds {
             self.measure(scenario, world, &route[stage.idx()], number);
-            self.measured_under = is_large(world, body).then(|| {
-                (world.changes_in_force(), Roll::take(world, Voters::Stage(body, number)))
-            });
+            if is_large(world, body) {
+                if self.cached_power.indices.is_none() {
+                    self.seats = Vec::new();
+                }
+                let roll = Roll::take(world, Voters::Stage(body, number));
+                self.measured_under = Some((world.changes_in_force(), roll));
+            }
         }
         let votes = |weight| without_casting_vote(&route[stage.idx()], weight);
         let whole = votes(row.electorate.weight).votes();
@@ -155,7 +159,7 @@ impl Weights {
         let seats: Vec<Seat> = holders.map(|(group, _, weight)| Seat { group, weight }).collect();
         let votes = seats.iter().map(|seat| without_casting_vote(stage, seat.weight).0);
         self.concentration = Concentration::of(Vec::from_iter(votes));
-        if seats != self.seats {
+        if seats.is_empty() || seats != self.seats {
             self.seats = seats;
             let alone = self.is_only_voting_stage;
             let game = power::at_rest(&stage.mechanism, &self.seats, scenario.panel(stage, 0)).ok();

@@ -30,13 +30,17 @@ const N_ORDERS: (usize, usize) = (128, 4096);
 const LARGE_ONE_IN: u64 = 256;
 const MAX_LARGE_PLAYERS: usize = 64;
 
+const NOBODY: u32 = u32::MAX;
+
 /// The small players of a game, in blocks.
 struct Blocks<'g> {
     game: &'g RequestGame,
     /// By depth, the tallies of the blocks in a row; the parts of one block are consecutive.
     tallies: Vec<Vec<Side>>,
-    /// The players of each smallest block.
-    players: Vec<Vec<usize>>,
+    /// The players of each smallest block as a linked list: by block its last player, and by player
+    /// the one before it.
+    last_players: Vec<u32>,
+    previous_players: Vec<u32>,
 }
 
 /// Returns the pivotal player of each of many random orders.
@@ -87,11 +91,11 @@ impl<'g> Blocks<'g> {
         let n_blocks = N_PARTS.pow(depth);
         let mut is_large = vec![false; n];
         large.iter().for_each(|player| is_large[*player] = true);
-        let mut players = vec![Vec::new(); n_blocks];
+        let (mut last_players, mut previous_players) = (vec![NOBODY; n_blocks], vec![NOBODY; n]);
         let mut tallies = vec![vec![Side::default(); n_blocks * width]];
         for player in (0..n).filter(|player| !is_large[*player]) {
             let block = stream.below(n_blocks);
-            players[block].push(player);
+            previous_players[player] = std::mem::replace(&mut last_players[block], player as u32);
             add_votes(&mut tallies[0][block * width..], &game.votes[player], true);
         }
         for _ in 1..depth {
@@ -101,7 +105,18 @@ impl<'g> Blocks<'g> {
             }
             tallies.insert(0, sums);
         }
-        Blocks { game, tallies, players }
+        Blocks { game, tallies, last_players, previous_players }
+    }
+
+    /// Returns the players of a smallest block, in ascending order.
+    fn players_of(&self, block: usize) -> Vec<usize> {
+        let (mut players, mut player) = (Vec::with_capacity(2 * N_PARTS), self.last_players[block]);
+        while player != NOBODY {
+            players.push(player as usize);
+            player = self.previous_players[player as usize];
+        }
+        players.reverse();
+        players
     }
 
     /// Draws an order, and returns the player with whom the value rises above the bar; possibly
@@ -137,7 +152,7 @@ impl<'g> Blocks<'g> {
             large.retain(|(_, time)| *time as usize == place);
             large.iter_mut().for_each(|(_, time)| *time -= place as f64);
         }
-        let mut order = self.players[block].clone();
+        let mut order = self.players_of(block);
         order.extend(large.iter().map(|(player, _)| *player));
         stream.shuffle(&mut order);
         let place = pivotal_place(&game.votes, before, &|tally| game.value(tally), &order, bar);

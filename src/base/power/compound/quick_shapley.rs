@@ -78,6 +78,7 @@ impl RequestGame {
             } else if n - outsiders.map_or(0, |class| class.size) <= MAX_SHUFFLED_PLAYERS {
                 self.sample_shapley(&first_of, outsiders, stream, &mut by_class);
             } else {
+                drop(classes);
                 let pivots = sample_pivots(self, &everybody, stream);
                 let share = 1.0 / pivots.len() as f64;
                 pivots.into_iter().for_each(|pivot| by_class[first_of[pivot]] += share);
@@ -154,23 +155,25 @@ impl RequestGame {
 
     /// Returns, for each player, the first player with the same votes.
     fn first_equals(&self) -> Vec<usize> {
+        // Sorting by a digest keeps the comparisons of a large body within the processor's cache.
         let digest = |votes: &TallyContribution| {
-            votes.iter().fold(Key::NONE, |key, (counter, side)| {
-                key.nth(*counter as u64).nth(side.weight.0).nth(side.seats.into())
-            })
+            votes
+                .iter()
+                .fold(Key::NONE, |key, (counter, side)| key.nth(*counter as u64).nth(side.weight.0))
+                .0
         };
-        // A hash table of the first players, which is at most half full.
-        let mask = (2 * self.votes.len()).next_power_of_two() - 1;
-        let mut firsts: Vec<u32> = vec![u32::MAX; mask + 1];
-        let first_equal = |(votes, player): (&TallyContribution, u32)| {
-            let mut slot = digest(votes).0 as usize & mask;
-            while firsts[slot] < player && self.votes[firsts[slot] as usize] != *votes {
-                slot = (slot + 1) & mask;
+        let mut players: Vec<(u64, usize)> = self.votes.iter().map(digest).zip(0..).collect();
+        players.sort_unstable();
+        let mut firsts = vec![0; players.len()];
+        for alike in players.chunk_by(|one, next| one.0 == next.0) {
+            for (_, player) in alike {
+                let mut earlier = alike.iter().map(|(_, other)| *other);
+                firsts[*player] = earlier
+                    .find(|other| other == player || self.votes[*other] == self.votes[*player])
+                    .unwrap_or(*player);
             }
-            firsts[slot] = firsts[slot].min(player);
-            firsts[slot] as usize
-        };
-        self.votes.iter().zip(0..).map(first_equal).collect()
+        }
+        firsts
     }
 
     /// Returns the heaviest player of each counter; of equals, the one with most seats and weight

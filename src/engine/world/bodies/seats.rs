@@ -10,6 +10,7 @@ use folkmoot_base::rules::federation::{Federation, Party};
 use folkmoot_base::rules::weight::{Basis, Totals};
 use folkmoot_base::rules::{GroupFacts, Side, Vote, Weighting};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId, VersionId, Weight};
+use std::ops::Range;
 use std::sync::Arc;
 
 /// A stage as it applies to the proposals of one source.
@@ -104,9 +105,14 @@ impl Seats {
         self.is_vacant.get(body.idx()).is_none_or(|vacant| vacant.get(seat as usize) != Some(&true))
     }
 
+    /// Returns, by seat of a body, whether it is vacant; empty if none is.
+    pub(crate) fn vacancies(&self, body: BodyId) -> &[bool] {
+        self.is_vacant.get(body.idx()).map_or(&[], Vec::as_slice)
+    }
+
     /// The members of a body in seat order.
     pub fn members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
-        let is_vacant = self.is_vacant.get(body.idx()).map_or(&[][..], Vec::as_slice);
+        let is_vacant = self.vacancies(body);
         let held = self
             .runs(body)
             .iter()
@@ -221,6 +227,11 @@ impl Seats {
                 )
             })
         })
+    }
+
+    /// Returns what consecutive members of a row's body weigh in it, if they hold their seats.
+    pub(crate) fn weights_in(&self, row: usize, parties: Range<usize>) -> &[Weight] {
+        self.snapshots.get(self.stage_rows[row].weight_table_idx).of(parties)
     }
 
     /// What parties weigh in a row, now; `None`: where nobody is asked.
