@@ -23,8 +23,6 @@ pub struct Template<'s> {
     amended: Recent<VersionFiles>,
     /// By the shape of the adversary.
     resolved: Recent<ResolvedVersions>,
-    /// By the text of the plan.
-    attacked: Recent<Scenario>,
     result_table_checks: &'s Tables,
 }
 
@@ -43,7 +41,6 @@ impl<'s> Template<'s> {
             versions,
             amended: Recent::new(12),
             resolved: Recent::new(24),
-            attacked: Recent::new(64),
             result_table_checks,
         })
     }
@@ -51,13 +48,33 @@ impl<'s> Template<'s> {
     /// What `--set adversary=PLAN` gives, but without its text: it can be run, and not edited.
     /// `None` if it is refused.
     pub fn with_adversary(&self, plan: &str) -> Option<Scenario> {
+        self.resolve(plan).map(|(scenario, _)| scenario)
+    }
+
+    /// Lends what [`Template::with_adversary`] returns, which is quicker.
+    #[doc(hidden)]
+    pub fn lend_with_adversary<T>(
+        &self,
+        plan: &str,
+        read: impl FnOnce(&Scenario) -> T,
+    ) -> Option<T> {
+        let (scenario, origin) = self.resolve(plan)?;
+        let result = read(&scenario);
+        if let Some(origin) = origin {
+            origin.recycle(scenario);
+        }
+        Some(result)
+    }
+
+    /// Returns the scenario, and the versions that it was copied from.
+    fn resolve(&self, plan: &str) -> Option<(Scenario, Option<Arc<ResolvedVersions>>)> {
         let adversary = match plan {
             NONE => None,
             plan => Some(AdversaryFile::from_inline(plan)?),
         };
         let shape = adversary.as_ref().map(shape_of);
         if let Some(known) = shape.as_deref().and_then(|shape| self.resolved.get(shape)) {
-            return known.with_adversary(&self.document, adversary.as_ref()?);
+            return Some((known.with_adversary(&self.document, adversary.as_ref()?)?, Some(known)));
         }
         let file = ScenarioFile { adversary, ..self.scenario_file.duplicate() };
         let (versions, tables) = (self.versions_of(&file)?, self.result_table_checks);
@@ -65,23 +82,12 @@ impl<'s> Template<'s> {
             resolve_versions(&versions, &self.document, &file, self.name, true, tables);
         let is_sound = problems.iter().all(|problem| problem.severity == Severity::Warning);
         (is_sound && scenario.too_large.is_none()).then_some(())?;
-        if let Some(shape) = shape.filter(|_| is_worth_keeping(&scenario)) {
-            self.resolved.add(shape, ResolvedVersions::new(&scenario, file, &versions, tables));
-        }
-        Some(scenario)
-    }
-
-    /// As [`Template::with_adversary`]. A plan that was asked for lately is not resolved again.
-    #[doc(hidden)]
-    pub fn shared_with_adversary(&self, plan: &str) -> Option<Arc<Scenario>> {
-        self.attacked.get(plan).or_else(|| {
-            let scenario = self.with_adversary(plan)?;
-            Some(if is_worth_keeping(&scenario) {
-                self.attacked.add(plan.to_owned(), scenario)
-            } else {
-                Arc::new(scenario)
-            })
-        })
+        // Copying a long list of members saves no time, and would fill the memory.
+        let n_listed = scenario.groups.iter().map(|group| group.members.len()).sum::<usize>();
+        let origin = shape.filter(|_| n_listed <= MAX_LISTED_MEMBERS).map(|shape| {
+            self.resolved.add(shape, ResolvedVersions::new(&scenario, file, &versions, tables))
+        });
+        Some((scenario, origin))
     }
 
     fn versions_of(&self, file: &ScenarioFile) -> Option<Arc<VersionFiles>> {
@@ -98,10 +104,7 @@ impl<'s> Template<'s> {
     }
 }
 
-/// Copying a long list of members saves no time, and would fill the memory.
-fn is_worth_keeping(scenario: &Scenario) -> bool {
-    scenario.groups.iter().map(|group| group.members.len()).sum::<usize>() <= 200
-}
+const MAX_LISTED_MEMBERS: usize = 200;
 
 /// The values that were used last. Which those are depends on the threads, and changes no result.
 struct Recent<T> {

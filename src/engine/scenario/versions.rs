@@ -65,9 +65,9 @@ impl Scenario {
         edit(self);
     }
 
-    /// Removes the other versions, and returns them.
-    pub(super) fn take_versions(&mut self) -> Vec<(ChangeSet, Scenario)> {
-        std::mem::take(&mut self.versions).edited
+    /// Returns the versions beyond version 0, for edits that leave their routes as they are.
+    pub(super) fn edited_versions_mut(&mut self) -> impl Iterator<Item = &mut Scenario> {
+        self.versions.edited.iter_mut().map(|(_, rules)| rules)
     }
 
     /// Gives the scenario its other versions.

@@ -10,10 +10,14 @@ use super::successive_halving::shared_replicates;
 use super::{Halt, Plan};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
+use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
 
 /// The runs on which a floor rests.
 pub const N_FLOOR_RUNS: u64 = 20;
+
+/// Rule sets that are prepared at once. One with many versions takes megabytes.
+const MAX_PREPARED: usize = 24;
 
 /// A round of a challenge.
 struct Heat {
@@ -156,9 +160,26 @@ impl MitigationSearch<'_, '_> {
         Ok(())
     }
 
+    /// Returns the results of the same plans against each of many rule sets.
+    pub fn try_against_each(
+        &mut self,
+        scenarios: &[&Scenario],
+        plans: &[Entrant],
+        n_runs: u64,
+    ) -> Result<Vec<Vec<Entrant>>, Halt> {
+        let mut fields = vec![plans.to_vec(); scenarios.len()];
+        for (scenarios, fields) in
+            scenarios.chunks(MAX_PREPARED).zip(fields.chunks_mut(MAX_PREPARED))
+        {
+            let rules = self.evaluator.in_parallel(scenarios, |rules| PreparedRules::new(rules));
+            self.measure_gains(&rules, fields, n_runs)?;
+        }
+        Ok(fields)
+    }
+
     /// Gives each entrant its results on the first `n_runs` shared replicates, against the rules in
     /// the same place.
-    pub fn measure_gains(
+    fn measure_gains(
         &mut self,
         rules: &[PreparedRules],
         fields: &mut [Vec<Entrant>],

@@ -92,6 +92,9 @@ pub struct Episode {
     pub is_brazen: bool,
 }
 
+/// See [`Scenario::all_stages`].
+type AllStages<'s> = [(KindId, &'s Stage)];
+
 /// Ticks that a run goes on after a move that may be the last, before anybody looks whether it was.
 const IDLE_GRACE_TICKS: Ticks = Ticks(5);
 
@@ -101,16 +104,17 @@ impl Episode {
     pub fn of(sim: &mut Simulation, goal: Goal) -> Option<Episode> {
         let mut episode = Episode::default();
         let (mut majorities, mut is_busy_until) = (None, Tick(0));
+        let stages = &sim.world().scenario().all_stages();
         while sim.step() {
             let world = sim.world();
             if overflows(world.scenario().demand.parties, world.n_open()) {
                 return None;
             }
-            let mask = majorities.get_or_insert_with(|| majority_stage_mask(world));
+            let mask = majorities.get_or_insert_with(|| majority_stage_mask(world, stages));
             if sim.events().iter().any(|event| matches!(event, Event::Diverted(..)))
                 && has_changes_or_open_groups(world.scenario())
             {
-                *mask |= majority_stage_mask(world);
+                *mask |= majority_stage_mask(world, stages);
             }
             sim.events().iter().for_each(|event| episode.record_event(world, event));
             if goal.is_theft()
@@ -121,7 +125,7 @@ impl Episode {
                 is_busy_until = next + IDLE_GRACE_TICKS;
             }
         }
-        episode.record_final_state(sim.world(), goal, majorities.unwrap_or(0));
+        episode.record_final_state(sim.world(), goal, stages, majorities.unwrap_or(0));
         Some(episode)
     }
 
@@ -193,7 +197,13 @@ impl Episode {
         }
     }
 
-    fn record_final_state(&mut self, world: &World, goal: Goal, majorities: u64) {
+    fn record_final_state(
+        &mut self,
+        world: &World,
+        goal: Goal,
+        stages: &AllStages,
+        majorities: u64,
+    ) {
         let (ledger, table, scenario) = (world.ledger(), world.proposals(), world.scenario());
         (self.funds, self.price, self.outlay) = (ledger.funds.0, ledger.spent.0, ledger.outlay.0);
         (self.paid_in, self.taken) = (world.treasury().paid_in().0, world.treasury().diverted().0);
@@ -223,7 +233,7 @@ impl Episode {
             .route_of(ProposalId::at(at))
             .iter()
             .filter(|stage| stage.guard.holds(table.cost()[at]));
-        self.way = stage_mask(scenario, scenario.sources[table.source()[at].idx()].kind, way);
+        self.way = stage_mask(stages, scenario.sources[table.source()[at].idx()].kind, way);
         self.majorities = majorities & self.way;
         self.is_brazen =
             Ratio { num: 2, den: 3 }.is_reached_by(table.diverted()[at].0, table.cost()[at].0);
@@ -240,7 +250,7 @@ pub fn sanctions_accused(scenario: &Scenario) -> bool {
 }
 
 /// Stages of the adversary's route in whose bodies it has most seats.
-fn majority_stage_mask(world: &World) -> u64 {
+fn majority_stage_mask(world: &World, stages: &AllStages) -> u64 {
     let scenario = world.scenario();
     let Some(adversary) = &scenario.organisation.adversary else { return 0 };
     let source = &scenario.sources[adversary.source.idx()];
@@ -251,7 +261,7 @@ fn majority_stage_mask(world: &World) -> u64 {
     };
     let route = world.rules().kinds[source.kind.idx()].route.iter();
     stage_mask(
-        scenario,
+        stages,
         source.kind,
         route.filter(|stage| stage.decider.body(source.own_body).is_some_and(has_most)),
     )
@@ -260,11 +270,11 @@ fn majority_stage_mask(world: &World) -> u64 {
 /// Returns one bit for each of these stages of a kind. A stage has the same bit in every version of
 /// the rules.
 fn stage_mask<'s>(
-    scenario: &Scenario,
+    all: &AllStages,
     kind: KindId,
     stages: impl Iterator<Item = &'s Stage> + Clone,
 ) -> u64 {
-    let all = scenario.all_stages().into_iter().filter(|(of, _)| *of == kind);
+    let all = all.iter().filter(|(of, _)| *of == kind);
     all.zip(0..u64::BITS)
         .map(|((_, known), place)| {
             u64::from(stages.clone().any(|stage| stage.name == known.name)) << place

@@ -158,10 +158,6 @@ const MAX_REPORTED_ATTACKS: usize = 5;
 /// See [`SearchOptions::short`]. A shorter search ends soon enough without a preview.
 const SHORT_SEARCH_RUNS: u64 = 8_000;
 
-/// Runs for the attacks other than the best, at least, unless the search is shorter than
-/// [`SHORT_SEARCH_RUNS`]. With fewer, they are understated by up to a tenth of the money.
-const MIN_RUNS_FOR_OTHERS: u64 = 4_000;
-
 /// Starting plans of which the preview shows the best.
 const N_PREVIEWED: usize = 3;
 
@@ -213,15 +209,16 @@ pub fn holes_with_preview(
     }
     let best = search.refine(&screened, &own, terms.runs * 7 / 12)?;
     let best = search.add_reserve(best, terms.runs / 8)?;
+    let [polish_runs, other_runs] = supplements(terms.runs);
+    let best = search.polish(best, polish_runs)?;
     let mut archive = contender_plans(&best);
     search.objective = Objective::Bargain;
     let cheap = search.refine(&screened, &archive, terms.runs / 8)?;
     let bargains = contender_plans(&cheap);
     search.objective = Objective::Return(1.0);
     let seen: Vec<Contender> = best.iter().cloned().chain(cheap).chain(screened).collect();
-    let least = if terms.runs < SHORT_SEARCH_RUNS { 0 } else { MIN_RUNS_FOR_OTHERS };
     let mut others = best.first().map_or(Ok(Vec::new()), |best| {
-        search.others(best, seen.clone(), MAX_REPORTED_ATTACKS - 1, least.max(terms.runs / 8))
+        search.others(best, seen.clone(), MAX_REPORTED_ATTACKS - 1, other_runs + terms.runs / 8)
     })?;
     if !best.iter().take(1).chain(&others).any(Contender::is_alone) {
         let alone = search
@@ -273,6 +270,15 @@ pub fn holes_with_preview(
         moves_not_tried: MOVES.iter().copied().filter(|key| !tried.contains(key)).collect(),
         archive,
     })
+}
+
+/// Returns the runs that a search gets beyond its shares, for its leader and for the other attacks.
+/// Without them, the default search understates both; a long one needs none.
+fn supplements(runs: u64) -> [u64; 2] {
+    if runs < SHORT_SEARCH_RUNS {
+        return [0, 0];
+    }
+    [20_000_u64.saturating_sub(runs), 4_000_u64.saturating_sub(runs / 8)]
 }
 
 /// Keeps the first of each set of variants.

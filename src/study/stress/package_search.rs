@@ -9,7 +9,7 @@ use super::best_first::Candidate;
 use super::candidate_changes::admission_changes;
 use super::challenge::Entrant;
 use super::mitigation_search::MitigationSearch;
-use super::plan_evaluator::{PreparedRules, under_attack};
+use super::plan_evaluator::under_attack;
 use super::{Halt, controls};
 use std::collections::BTreeSet;
 
@@ -62,13 +62,10 @@ impl MitigationSearch<'_, '_> {
         parent: &Candidate,
         children: &mut [Candidate],
     ) -> Result<(), Halt> {
-        let scenarios =
-            Vec::from_iter(children.iter().chain([parent]).map(|one| one.rules.clone()));
-        let rules = self.evaluator.in_parallel(&scenarios, |rules| PreparedRules::new(rules));
+        let scenarios = Vec::from_iter(children.iter().chain([parent]).map(|one| &*one.rules));
         let paying: Vec<Entrant> =
             parent.best_plans.iter().filter(|best| best.gain > 0.0).cloned().collect();
-        let mut fields = vec![paying.clone(); rules.len()];
-        self.measure_gains(&rules, &mut fields, N_ESTIMATE_RUNS)?;
+        let fields = self.try_against_each(&scenarios, &paying, N_ESTIMATE_RUNS)?;
         let before = &fields[children.len()];
         for (child, after) in children.iter_mut().zip(&fields) {
             for (at, best) in paying.iter().enumerate().filter(|(at, _)| before[*at].gain > 0.0) {

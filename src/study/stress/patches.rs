@@ -6,7 +6,6 @@ use super::attack_summary::{Attack, Mean};
 use super::best_first::Candidate;
 use super::challenge::{Entrant, N_FLOOR_RUNS};
 use super::mitigation_search::{MitigationSearch, RICH};
-use super::plan_evaluator::PreparedRules;
 use super::successive_halving::Search;
 use folkmoot_base::sort::StableSort;
 
@@ -71,9 +70,8 @@ impl MitigationSearch<'_, '_> {
     ) -> Result<Vec<f64>, Halt> {
         let scenarios =
             Vec::from_iter(changes.iter().map(|one| &*one.rules).chain([self.scenario]));
-        let rules = self.evaluator.in_parallel(&scenarios, |rules| PreparedRules::new(rules));
-        let mut fields = vec![vec![Entrant::new(hole.adversary.clone())]; rules.len()];
-        self.measure_gains(&rules, &mut fields, n_runs)?;
+        let fields =
+            self.try_against_each(&scenarios, &[Entrant::new(hole.adversary.clone())], n_runs)?;
         let (changed, unchanged) = fields.split_at(changes.len());
         let reduction =
             |field: &Vec<Entrant>| (of(&unchanged[0][0]) - of(&field[0])) / hole.damage.mean;

@@ -255,13 +255,22 @@ fn plan_text(plan: Option<&Plan>) -> String {
 
 impl Job<'_> {
     fn run(&self, goal: Goal, per_batch: u64, stop: &AtomicBool) -> Result<Vec<Episode>, Halt> {
-        let Job { rules, plan, replicates } = self;
-        if replicates.is_empty() {
-            return Ok(Vec::new());
-        }
-        let Some(scenario) = rules.shared_with_adversary(plan) else { return Ok(Vec::new()) };
+        let run = |scenario: &Scenario| self.run_in(scenario, goal, per_batch, stop);
+        let is_needed = !self.replicates.is_empty();
+        let episodes = is_needed.then(|| self.rules.lend_with_adversary(&self.plan, run)).flatten();
+        episodes.unwrap_or(Ok(Vec::new()))
+    }
+
+    fn run_in(
+        &self,
+        scenario: &Scenario,
+        goal: Goal,
+        per_batch: u64,
+        stop: &AtomicBool,
+    ) -> Result<Vec<Episode>, Halt> {
+        let Job { plan, replicates, .. } = self;
         let batch = |first: &u64| {
-            let sim = Simulation::new(&scenario, *first);
+            let sim = Simulation::new(scenario, *first);
             let mut sim = if goal == Goal::Control { sim } else { sim.without_pivots() };
             let one = |replicate| {
                 if replicate != *first {

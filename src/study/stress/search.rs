@@ -7,6 +7,7 @@
 //!            the leader meets every plan one step away                        2 twentieths more
 //!            drop what is not needed; a last race gives the order             5 twentieths
 //!   reserve  the best few, with a recruit in reserve
+//!   polish   in a short search, a leader that leaves much of the money climbs further
 //!   others   ideas that bring less, or cost less, climb without becoming the best one
 //!   alone    where all of those need collusion, the best that one person can do
 //!   signers  the best that each member can do who needs nobody else's approval
@@ -25,6 +26,9 @@ use std::collections::BTreeSet;
 
 /// Ideas that are refined, round by round: with few runs, and with many.
 const N_REFINED_BY_ROUND: [(usize, usize); 5] = [(4, 12), (2, 7), (2, 4), (1, 3), (1, 1)];
+
+/// A shorter climb would not tell a better plan from a lucky one.
+const MIN_RUNS_TO_POLISH: u64 = 1_000;
 
 impl Search<'_, '_> {
     /// One run of each opening, or of as many as there are runs for; plain ones first. Says how
@@ -147,6 +151,21 @@ impl Search<'_, '_> {
         let winner =
             self.run_round(self.enter([winner.plan, plain]), runs / 4)?.into_iter().take(1);
         Ok(best_per_idea(winner.chain(ranking).collect()).collect())
+    }
+
+    /// Lets the leader of a ranking climb further, with these runs in proportion to the damage that
+    /// it does not do yet. A plan that takes everything has little left to gain; one that must stay
+    /// unnoticed depends on exact sums.
+    pub fn polish(&mut self, ranking: Vec<Contender>, runs: u64) -> Result<Vec<Contender>, Halt> {
+        let Some(leader) = ranking.first() else { return Ok(ranking) };
+        let runs = (runs as f64 * (1.0 - leader.mean(|run| self.damage(run)))) as u64;
+        if runs < MIN_RUNS_TO_POLISH {
+            return Ok(ranking);
+        }
+        let top = self.hill_climb(leader.clone(), &|_| true, runs * 3 / 4)?;
+        let rival = self.simplify_plan(top.plan, runs / 20)?;
+        let winner = self.run_round(self.enter([leader.plan.clone(), rival]), runs / 6)?;
+        Ok(best_per_idea(winner.into_iter().take(1).chain(ranking).collect()).collect())
     }
 
     /// Up to `n` plans that are other holes than the best and than each other, from whatever was

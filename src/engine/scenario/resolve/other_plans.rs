@@ -5,13 +5,13 @@ use super::weight_precision::Grain;
 use super::{Resolver, Shared, estimate_demand};
 use crate::attack::Move;
 use crate::problem::Severity;
+use crate::scenario::Scenario;
 use crate::scenario::declared::{Declared, declared_changes};
 use crate::scenario::document::Document;
 use crate::scenario::file::{AdversaryFile, ScenarioFile};
 use crate::scenario::result_tables::Tables;
-use crate::scenario::{ChangeSet, Scenario};
 use folkmoot_parser::versions::{VersionFiles, with_rules_of};
-use std::sync::OnceLock;
+use std::sync::{Mutex, OnceLock, PoisonError};
 
 /// Returns all of an adversary that shapes the rest of a scenario: its stream, the changes that it
 /// proposes, the rows for its newcomers and false names, and whether tokens can be bought.
@@ -29,12 +29,16 @@ pub fn shape_of(adversary: &AdversaryFile) -> String {
     format!("{:?}", (who, kind, merit, risk, moves, buys))
 }
 
+/// Spare copies of one scenario, at most.
+const MAX_SPARES: usize = 8;
+
 /// A sound scenario under attack, with the file of each of its versions.
 pub struct ResolvedVersions {
-    /// Version 0 first; each without versions of its own.
-    versions: Vec<(ChangeSet, Scenario, ScenarioFile)>,
-    /// The unit of weight in each version, once it has been needed.
-    precisions: Vec<OnceLock<Grain>>,
+    scenario: Scenario,
+    /// Copies that are no longer in use. Copying many versions takes longer than resolving a plan.
+    spares: Mutex<Vec<Scenario>>,
+    /// Version 0 first; each with its unit of weight, once that has been needed.
+    files: Vec<(ScenarioFile, OnceLock<Grain>)>,
     changes: Vec<Declared>,
     shared: Shared,
     n_series: usize,
@@ -48,17 +52,15 @@ impl ResolvedVersions {
         files: &VersionFiles,
         results: &Tables,
     ) -> ResolvedVersions {
-        let mut first = Scenario { unmoved: None, ..scenario.clone() };
-        let edited = first.take_versions().into_iter().zip(files.all());
-        let edited = Vec::from_iter(edited.map(|((set, rules), (_, edited))| {
-            (set, rules, with_rules_of(file.duplicate(), edited))
-        }));
+        let edited = files.all().iter().map(|(_, edited)| with_rules_of(file.duplicate(), edited));
+        let edited = Vec::from_iter(edited);
         ResolvedVersions {
-            precisions: vec![OnceLock::new(); 1 + edited.len()],
+            scenario: Scenario { unmoved: None, ..scenario.clone() },
+            spares: Mutex::default(),
             changes: declared_changes(&file),
             shared: Shared::of(&file, files.all().iter().map(|(_, file)| file)),
             n_series: (results.n_series)(scenario),
-            versions: std::iter::once((ChangeSet::default(), first, file)).chain(edited).collect(),
+            files: [file].into_iter().chain(edited).map(|file| (file, OnceLock::new())).collect(),
         }
     }
 
@@ -69,32 +71,36 @@ impl ResolvedVersions {
         document: &Document,
         adversary: &AdversaryFile,
     ) -> Option<Scenario> {
-        let edited = Shared { is_edited: true, ..self.shared.clone() };
-        let mut versions = Vec::with_capacity(self.versions.len());
-        for (at, (set, rules, file)) in self.versions.iter().enumerate() {
-            let shared = if at == 0 { &self.shared } else { &edited };
+        let spare = self.spares.lock().unwrap_or_else(PoisonError::into_inner).pop();
+        let mut scenario = spare.unwrap_or_else(|| self.scenario.clone());
+        let resolve = |rules: &mut Scenario,
+                       (file, precision): &(_, OnceLock<Grain>),
+                       shared: &_| {
             let mut resolver = Resolver::new(document, file, shared, &self.changes, true);
             resolver.precision =
-                self.precisions[at].get_or_init(|| resolver.choose_weight_precision()).clone();
+                precision.get_or_init(|| resolver.choose_weight_precision()).clone();
             let resolved =
                 resolver.resolve_adversary(adversary, &rules.groups, &rules.bodies, &rules.sources);
-            if resolver.into_problems().iter().any(|it| it.severity == Severity::Error) {
-                return None;
-            }
-            let mut rules = rules.clone();
             rules.organisation.adversary = Some(resolved);
-            if at > 0 {
-                estimate_demand(document, file, &mut rules, 0);
-                rules.too_large.is_none().then_some(())?;
-            }
-            versions.push((*set, rules));
+            resolver.into_problems().iter().all(|it| it.severity != Severity::Error).then_some(())
+        };
+        resolve(&mut scenario, &self.files[0], &self.shared)?;
+        let edited = Shared { is_edited: true, ..self.shared.clone() };
+        for (rules, file) in scenario.edited_versions_mut().zip(&self.files[1..]) {
+            resolve(rules, file, &edited)?;
+            estimate_demand(document, &file.0, rules, 0);
+            rules.too_large.is_none().then_some(())?;
         }
-        let (_, mut scenario) = versions.remove(0);
-        if !versions.is_empty() {
-            scenario.set_versions(versions);
-        }
-        estimate_demand(document, &self.versions[0].2, &mut scenario, self.n_series);
+        estimate_demand(document, &self.files[0].0, &mut scenario, self.n_series);
         add_unmoved_copy(&mut scenario);
         scenario.too_large.is_none().then_some(scenario)
+    }
+
+    /// Takes back a scenario that [`ResolvedVersions::with_adversary`] returned.
+    pub fn recycle(&self, scenario: Scenario) {
+        let mut spares = self.spares.lock().unwrap_or_else(PoisonError::into_inner);
+        if spares.len() < MAX_SPARES {
+            spares.push(Scenario { unmoved: None, ..scenario });
+        }
     }
 }

@@ -71,7 +71,9 @@ fn a_template_gives_every_plan_the_scenario_that_reading_it_gives() {
                     format!("{:?}", Scenario { resolved, has_default_reference_cost, ..scenario })
                 };
                 n_valid += usize::from(read.is_some());
-                let is_same = template.with_adversary(&plan.inline()).map(shown) == read.map(shown);
+                let is_same = template
+                    .lend_with_adversary(&plan.inline(), |lent| shown(lent.clone()))
+                    == read.map(shown);
                 assert!(is_same, "{name}: {}", plan.inline());
                 plan = space.neighbour(&plan, &mut random);
             }
