@@ -6,7 +6,7 @@
 use super::roll::{Roll, is_large};
 use crate::control::flows::{Flow, flows};
 use crate::control::formal_power::{self, FormalPower};
-use crate::scenario::ChangeSet;
+use crate::scenario::{ChangeSet, Kind};
 use crate::world::World;
 use folkmoot_base::units::{BodyId, VersionId, share_of};
 use std::collections::BTreeMap;
@@ -34,6 +34,8 @@ struct Run {
     measured_under: Option<(ChangeSet, u64)>,
     /// The bodies when it was measured; empty if every change of seats counts.
     rolls: Vec<Roll>,
+    /// Which streams could propose then.
+    open_flows: Vec<bool>,
     next_measurement: u32,
     /// Ticks after the warm-up for which `current` has held, and each earlier value with its ticks.
     n_ticks: f64,
@@ -41,21 +43,27 @@ struct Run {
 }
 
 impl Run {
-    /// Returns whether the rules are those of the last measurement, and the bodies nearly so.
-    fn still_holds(&self, world: &World) -> bool {
+    /// Returns whether the rules and the proposers are those of the last measurement, and the bodies
+    /// nearly so.
+    fn still_holds(&self, world: &World, flows: &[Flow]) -> bool {
         self.measured_under.is_some_and(|(changes, _)| changes == world.changes_in_force())
             && !self.rolls.is_empty()
+            && flows.iter().map(|flow| flow.is_open(world)).eq(self.open_flows.iter().copied())
             && !self.rolls.iter().any(|roll| roll.is_outdated(world))
     }
 
-    fn begin_period(&mut self, world: &World, power: Option<FormalPower>) {
+    fn begin_period(&mut self, world: &World, flows: &[Flow], power: Option<FormalPower>) {
         let n_ticks = std::mem::take(&mut self.n_ticks);
         self.earlier.extend(std::mem::replace(&mut self.current, power).zip(Some(n_ticks)));
         let rules = world.rules();
         let has_large_body = (0..rules.bodies.len()).any(|body| is_large(world, BodyId::at(body)));
-        // A delegate can take many votes away with little weight of its own.
-        let mut stages = rules.kinds.iter().flat_map(|kind| &kind.route);
-        if has_large_body && stages.all(|stage| stage.mechanism.delegation().is_none()) {
+        // Through a delegate or the right to propose, little weight can change the whole game.
+        let follows_weight = |kind: &Kind| {
+            kind.admission.holding.is_none()
+                && kind.route.iter().all(|stage| stage.mechanism.delegation().is_none())
+        };
+        if has_large_body && self.current.is_some() && rules.kinds.iter().all(follows_weight) {
+            self.open_flows = flows.iter().map(|flow| flow.is_open(world)).collect();
             self.rolls = Roll::take_all(world);
         }
     }
@@ -76,10 +84,13 @@ impl FormalPowerRecord {
             changes != state.0 || seats != state.1 && now >= self.run.next_measurement
         };
         if self.run.measured_under.is_none_or(is_due) {
-            if !self.run.still_holds(world) {
+            let version = world.version();
+            let flows =
+                self.flows_by_version.entry(version).or_insert_with(|| flows(world.rules()));
+            if !self.run.still_holds(world, flows) {
                 self.run.rolls.clear();
                 let measured = self.measure(world);
-                self.run.begin_period(world, measured);
+                self.run.begin_period(world, &self.flows_by_version[&version], measured);
             }
             (self.run.measured_under, self.run.next_measurement) =
                 (Some(state), now + world.scenario().horizon.0 / N_MEASUREMENTS);
@@ -88,8 +99,7 @@ impl FormalPowerRecord {
     }
 
     fn measure(&mut self, world: &World) -> Option<FormalPower> {
-        let flows =
-            self.flows_by_version.entry(world.version()).or_insert_with(|| flows(world.rules()));
+        let flows = &self.flows_by_version[&world.version()];
         let inputs = (world.parties().active().len() <= MAX_KNOWN_MEMBERS)
             .then(|| formal_power::inputs(world, flows));
         if let Some(known) = inputs.as_ref().and_then(|inputs| self.known.get(inputs)) {

@@ -29,6 +29,8 @@ pub(super) struct Roll {
     /// By seat: whether it was held, and its weight, which is 0 if it was not.
     is_held: Vec<bool>,
     weights: Vec<u64>,
+    /// From this weight on, any change counts: one holder may cross a threshold by a single token.
+    large_weight: u64,
 }
 
 /// The most seats that are read at a time. Loops over such plain columns are vectorised.
@@ -105,11 +107,17 @@ impl Voters {
 impl Roll {
     pub fn take(world: &World, voters: Voters) -> Roll {
         let n_seats = world.seats().n_seats(voters.body()) as usize;
-        let mut roll = Roll { voters, is_held: vec![false; n_seats], weights: vec![0; n_seats] };
+        let mut roll = Roll {
+            voters,
+            is_held: vec![false; n_seats],
+            weights: vec![0; n_seats],
+            large_weight: 0,
+        };
         voters.for_each_batch(world, |seats, is_held, weights| {
             roll.is_held[seats.clone()].copy_from_slice(is_held);
             roll.weights[seats].copy_from_slice(weights);
         });
+        roll.large_weight = roll.weights.iter().sum::<u64>().div_ceil(MOVED_ONE_IN);
         roll
     }
 
@@ -129,21 +137,27 @@ impl Roll {
         all.into_iter().map(|voters| Roll::take(world, voters)).collect()
     }
 
-    /// Returns whether anything has changed in a small body, or 1 % of the members or of the weight
-    /// has come, gone or changed hands in a large one.
+    /// Returns whether anything has changed in a small body, or for a holder of 1 % of a large
+    /// one, or 1 % of its members or of its weight has come, gone or changed hands.
     pub fn is_outdated(&self, world: &World) -> bool {
         let (mut members, mut weight) = (Totals::default(), Totals::default());
+        let mut largest_changed = 0;
         self.voters.for_each_batch(world, |seats, is_held, weights| {
             vectorised(
                 #[inline(always)]
                 || {
                     members.add(&self.is_held[seats.clone()], is_held);
                     weight.add(&self.weights[seats.clone()], weights);
+                    let pairs = self.weights[seats.clone()].iter().zip(weights);
+                    let changed =
+                        pairs.map(|(then, now)| if then == now { 0 } else { *then.max(now) });
+                    largest_changed = changed.fold(largest_changed, u64::max);
                 },
             );
         });
         let is_large = is_large(world, self.voters.body());
         let least = |then: u64| if is_large { then.div_ceil(MOVED_ONE_IN).max(1) } else { 1 };
-        [members, weight].iter().any(|totals| totals.moved() >= least(totals.then))
+        largest_changed >= self.large_weight.max(1)
+            || [members, weight].iter().any(|totals| totals.moved() >= least(totals.then))
     }
 }

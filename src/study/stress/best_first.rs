@@ -60,7 +60,7 @@ pub struct Candidate {
     met: BTreeSet<usize>,
     n_challenges: u32,
     n_searches: u32,
-    /// The latest searches that were all quiet.
+    /// The quiet searches since its floor last rose by more than one of those may raise it.
     n_quiet: u32,
 }
 
@@ -93,11 +93,15 @@ impl Candidate {
 
     /// Makes a plan the best of each adversary who can afford it and gains more by it.
     pub fn accept(&mut self, entrant: Entrant, adversaries: &[SearchOptions; 2]) {
+        let before = self.floor();
         for (best, SearchOptions { budget, .. }) in self.best_plans.iter_mut().zip(adversaries) {
             if entrant.gain > best.gain && budget.is_none_or(|most| entrant.outlay <= most) {
                 let tightest = entrant.plan.budget.into_iter().chain(*budget).min();
                 *best = entrant.clone().with_budget(tightest);
             }
+        }
+        if self.floor() - before > MAX_QUIET_RISE {
+            self.n_quiet = 0;
         }
     }
 
@@ -258,21 +262,27 @@ impl MitigationSearch<'_, '_> {
         Challenge { at_ceilings: candidate.n_challenges == 2, candidate, entrants }
     }
 
-    /// Searches for a better plan against a candidate: in turn near its best plan, and from the
-    /// starting plans.
+    /// Searches for a better plan against a candidate: in turn near its best plan and from the
+    /// starting plans. After one of each, a new best plan comes first.
     fn replan(&mut self, candidate: &mut Candidate) -> Result<(), Halt> {
         let (before, runs) = (candidate.floor(), self.runs_per_search());
         let means = self.adversary_terms[LIMITED].budget;
-        let start =
-            if candidate.n_searches.is_multiple_of(2) { Start::BestPlan } else { Start::Openings };
-        self.search_from(start, candidate, RICH, runs)?;
+        let Candidate { n_searches, n_quiet, .. } = *candidate;
+        let climbs = n_searches.is_multiple_of(2) || n_searches > 1 && n_quiet == 0;
+        let start = if climbs { Start::BestPlan } else { Start::Openings };
+        // A plan that takes nearly everything has little left to gain.
+        let is_complete =
+            candidate.best_plans[RICH].damage > 0.85 && !candidate.is_best_plan_within(means);
+        let [limited_runs, rich_runs] =
+            if is_complete { [runs, runs / 2] } else { [runs / 2, runs] };
+        self.search_from(start, candidate, RICH, rich_runs)?;
         if !candidate.is_best_plan_within(means) {
-            self.search_from(start, candidate, LIMITED, runs / 2)?;
-        } else if candidate.n_searches == 1 && means != self.adversary_terms[RICH].budget {
+            self.search_from(start, candidate, LIMITED, limited_runs)?;
+        } else if n_searches == 1 && means != self.adversary_terms[RICH].budget {
             self.search_from(Start::CostlyPlans, candidate, RICH, runs / 2)?;
         }
         let is_quiet = candidate.floor() - before <= MAX_QUIET_RISE;
-        candidate.n_quiet = if is_quiet { candidate.n_quiet + 1 } else { 0 };
+        candidate.n_quiet = if is_quiet { n_quiet + 1 } else { 0 };
         candidate.n_searches += 1;
         Ok(())
     }

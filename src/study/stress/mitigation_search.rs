@@ -69,7 +69,7 @@ pub fn remedies(
 }
 
 /// As [`remedies`], with the same result. It shows `preview` the best single change when that is
-/// known, and then each package that looks better.
+/// known, and then the best pair and the best triple if they look better.
 ///
 /// # Errors
 /// As [`PlanEvaluator::run`].
@@ -138,25 +138,28 @@ impl MitigationSearch<'_, '_> {
         unchanged: &mut Candidate,
         parts: &[Candidate],
     ) -> Result<(Vec<Level>, usize), Halt> {
-        let mut level = Level::of_single_changes(self.hindering_changes(parts)?);
-        let (mut levels, mut n_packages) = (Vec::new(), 0);
-        let mut to_beat = self.vulnerabilities.holes[0].gain.mean;
+        let mut levels = vec![Level::of_single_changes(self.hindering_changes(parts)?)];
+        let mut n_packages = 0;
         for n_front_of_next in [Some(N_PARENTS), Some(1), None] {
-            self.settle(&mut level)?;
-            let leader = level.candidates.first();
-            if let Some(leader) = leader.filter(|leader| leader.floor() < to_beat - MIN_RELIEF) {
-                to_beat = leader.floor();
-                self.preview(leader, !levels.is_empty())?;
+            // The smaller rule sets meet the plans that were found against the larger ones.
+            levels.iter_mut().rev().try_for_each(|level| self.settle(level))?;
+            let Some((level, smaller)) = levels.split_last() else { break };
+            let Some(leader) = level.candidates.first() else { break };
+            let rivals = smaller.iter().filter_map(|level| level.candidates.first());
+            let to_beat = rivals
+                .map(Candidate::floor)
+                .fold(self.vulnerabilities.holes[0].gain.mean, f64::min);
+            if leader.floor() < to_beat - MIN_RELIEF {
+                self.preview(leader, !smaller.is_empty())?;
             }
-            let is_open = leader.is_some_and(|leader| leader.floor() >= NEGLIGIBLE_GAIN);
-            let Some(n_front) = n_front_of_next.filter(|_| is_open) else { break };
+            let Some(n_front) = n_front_of_next.filter(|_| leader.floor() >= NEGLIGIBLE_GAIN)
+            else {
+                break;
+            };
             let packages = self.extend_packages(&level.parents(N_PARENTS), parts)?;
             n_packages += packages.len();
-            levels.push(std::mem::replace(&mut level, Level::of_packages(packages, n_front)));
+            levels.push(Level::of_packages(packages, n_front));
         }
-        levels.push(level);
-        // Every level meets the plans that were found against the later ones.
-        levels.iter_mut().try_for_each(|level| self.settle(level))?;
         self.meet_pool(unchanged)?;
         Ok((levels, n_packages))
     }

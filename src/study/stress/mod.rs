@@ -216,6 +216,7 @@ pub fn holes_with_preview(
     let cheap = search.refine(&screened, &archive, terms.runs / 8)?;
     let bargains = contender_plans(&cheap);
     search.objective = Objective::Return(1.0);
+    let by_kind = search.best_of_each_kind(&screened);
     let seen: Vec<Contender> = best.iter().cloned().chain(cheap).chain(screened).collect();
     let mut others = best.first().map_or(Ok(Vec::new()), |best| {
         search.others(best, seen.clone(), MAX_REPORTED_ATTACKS - 1, other_runs + terms.runs / 8)
@@ -229,6 +230,7 @@ pub fn holes_with_preview(
     }
     others.extend(search.signers(terms.runs / 12)?);
     archive.extend(contender_plans(&others).into_iter().chain(bargains.iter().cloned()));
+    archive.extend(by_kind);
 
     let mut judge = |plan: Option<&Plan>| plan.map_or(Ok(None), |plan| search.judge(plan));
     let (bargain, own) = (judge(bargains.first())?, judge(own.first())?);
@@ -273,12 +275,13 @@ pub fn holes_with_preview(
 }
 
 /// Returns the runs that a search gets beyond its shares, for its leader and for the other attacks.
-/// Without them, the default search understates both; a long one needs none.
+/// Without them, the default search understates both. A long one needs none, and a first look of up
+/// to half the default gets none.
 fn supplements(runs: u64) -> [u64; 2] {
-    if runs < SHORT_SEARCH_RUNS {
-        return [0, 0];
-    }
+    let half = SHORT_SEARCH_RUNS / 2;
+    let beyond_half = runs.saturating_sub(half).min(half);
     [20_000_u64.saturating_sub(runs), 4_000_u64.saturating_sub(runs / 8)]
+        .map(|whole| whole * beyond_half / half)
 }
 
 /// Keeps the first of each set of variants.

@@ -49,14 +49,17 @@ impl MitigationSearch<'_, '_> {
         // Of those that do about as much, the first is the lightest.
         let most = ranking.first().map_or(0.5, |(_, by)| by.max(0.5));
         let rivals = ranking.iter().filter(|(_, by)| *by > 0.9 * most);
-        let Some(best) = rivals.map(|(at, _)| *at).min().map(|at| &changes[at]) else {
-            return Ok(None);
-        };
-        let terms = &self.adversary_terms[RICH];
-        let left =
-            Search::new(self.evaluator, &best.rules, terms, "verdict")?.judge(&hole.adversary)?;
-        let left = left.map(|attack| attack.damage).unwrap_or_default();
-        Ok((2.0 * left.mean < hole.damage.mean).then(|| (best.change.clone(), left)))
+        let Some(lightest) = rivals.map(|(at, _)| *at).min() else { return Ok(None) };
+        for change in [lightest, ranking[0].0].map(|at| &changes[at]) {
+            let terms = &self.adversary_terms[RICH];
+            let left = Search::new(self.evaluator, &change.rules, terms, "verdict")?
+                .judge(&hole.adversary)?;
+            let left = left.map(|attack| attack.damage).unwrap_or_default();
+            if 2.0 * left.mean < hole.damage.mean {
+                return Ok(Some((change.change.clone(), left)));
+            }
+        }
+        Ok(None)
     }
 
     /// Returns what each change takes from the gain or the damage of an attack, as a share of its

@@ -169,3 +169,22 @@ fn a_small_body_beside_a_large_one_is_measured_again_after_any_exit() {
     let power = formal_power(&scenario(&people, &[VOTE, "consent = { body = 'b' }"], "", 300));
     assert!(power[0] < 0.5 * power[1], "{power:?}");
 }
+
+#[test]
+fn a_few_tokens_count_where_they_buy_a_majority_or_the_right_to_propose() {
+    let plan = "adversary = { insiders = { group = 'holder', seats = 1 }, \
+        plan = [{ buy_weight = { tokens = 60, price = 1, at = '10 days' } }] }";
+    // The holder's tokens, the tokens that a proposal needs, and its least power after 300 days.
+    for (tokens, holding, least) in [(11_970, None, 1.0), (50, Some("100"), 0.5)] {
+        let keys = format!("tokens = {tokens}");
+        let people = [("holder", 1, "a", &keys[..]), ("crowd", 12_000, "a", "tokens = 1")];
+        let plain = scenario(&people, &[VOTE], plan, 300);
+        let edit =
+            |least: &str| (format!("decisions.{}.holding", plain.kinds[0].name), least.to_owned());
+        let edits = Vec::from_iter(holding.map(edit));
+        let (scenario, _) = Scenario::parse_with("bought", &plain.resolved, &edits).unwrap();
+        let power = formal_power(&scenario)[0];
+        let before = formal_power(&self::scenario(&people, &[VOTE], "", 7))[0];
+        assert!(power > before && power > 0.99 * least, "{tokens}: {power} after {before}");
+    }
+}

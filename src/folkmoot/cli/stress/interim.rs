@@ -61,14 +61,20 @@ impl Findings {
     ///
     /// # Errors
     /// If the folder cannot be written.
-    pub fn keep(self, folder: &Path) -> Result<(), Failure> {
+    pub fn keep(self, folder: &Path, is_resumed: bool) -> Result<(), Failure> {
         let Some(attacks) = self.attacks.get() else { return Ok(()) };
         let (mut plans, remedy) = (tables::named_attacks(attacks), self.remedy.into_inner());
+        // A resumed search that has not caught up knows less than the folder does.
+        if is_resumed && remedy.is_none() && folder.join("change-so-far.toml").exists() {
+            return Ok(());
+        }
         plans.extend(
             remedy.iter().flat_map(|best| tables::named_answers("so-far", &best.new_plans)),
         );
         let output = tables::with_attacks(Output::from_text(String::new()), &plans);
-        tables::remove_stale_files(output, folder).deliver(folder, folder).map(drop)
+        tables::remove_stale_files(output, folder)
+            .deliver(folder, &folder.join(tables::ATTACKS))
+            .map(drop)
     }
 }
 

@@ -36,8 +36,8 @@ Examples:
   folkmoot new limits
   folkmoot stress partnership.toml --search-runs 1500 --gate limits.toml   exit code 4: not met
 
-`--search-runs 1500` gives a first look and can miss attacks. The default search takes about a
-minute, and shows each answer when it is known. `--search-runs 40000` is more thorough.
+`--search-runs 1500` gives a first look and can miss attacks. The default takes about a minute
+here, and shows each answer when it is known. `--search-runs 40000` is more thorough.
 
 Goals, and what counts as a successful attack:
   money       more than `captured.drained_above` of all money is stolen (10 % if that is not set)
@@ -76,8 +76,8 @@ pub struct Args {
     /// The moves that the adversary may use [default: all]
     #[arg(long, value_name = "MOVE,...", value_delimiter = ',', value_parser = PossibleValuesParser::new(MOVES))]
     moves: Vec<String>,
-    /// Size of the attack search, in runs; the search for rule changes grows with it [default:
-    /// 8 000, with --gate about 40 000; fewer for large organisations]
+    /// Size of the attack search, which makes up to three times as many runs; the search for rule
+    /// changes grows with it [default: 8 000, with --gate about 40 000; less for large organisations]
     #[arg(long, alias = "runs", value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
     search_runs: Option<u64>,
     /// Number of runs for each reported figure
@@ -188,7 +188,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         Ok(answer) => answer,
         Err(Halt::Fault(error)) => return Err(error.into()),
         Err(Halt::Interruption) => {
-            findings.keep(folder)?;
+            findings.keep(folder, args.resume)?;
             let hint = run_options::resume_hint(args.force);
             return Err(run_options::interrupted(lab.n_runs(), "its runs", folder, &hint));
         }
