@@ -307,11 +307,11 @@ impl MitigationSearch<'_, '_> {
             }
             Start::Openings => {
                 let (screened, _) = search.screen(runs / 5)?;
-                contender_plans(&search.refine(
-                    &screened,
-                    std::slice::from_ref(best),
-                    runs * 3 / 5,
-                )?)
+                let refined = search.refine(&screened, std::slice::from_ref(best), runs * 3 / 5)?;
+                let holes = self.vulnerabilities.holes.iter();
+                let holes = holes.filter(|_| adversary == RICH && candidate.n_searches == 1);
+                let moved = holes.flat_map(|hole| search.space.by_other_groups(&hole.adversary));
+                contender_plans(&refined).into_iter().take(2).chain(moved).collect()
             }
             Start::CostlyPlans => {
                 let mut plans = search.space.adapted(self.pool.costly_plans());
@@ -322,7 +322,7 @@ impl MitigationSearch<'_, '_> {
             }
         };
         let floors = candidate.best_plans.each_ref().map(|best| best.gain);
-        let entrants = plans.into_iter().take(2).map(Entrant::new).collect();
+        let entrants = plans.into_iter().map(Entrant::new).collect();
         self.challenge(vec![Challenge { candidate, entrants, at_ceilings: false }])?;
         let means = self.adversary_terms[LIMITED].budget;
         for (best, floor) in candidate.best_plans.iter().zip(floors) {

@@ -216,7 +216,6 @@ pub fn holes_with_preview(
     let cheap = search.refine(&screened, &archive, terms.runs / 8)?;
     let bargains = contender_plans(&cheap);
     search.objective = Objective::Return(1.0);
-    let by_kind = search.best_of_each_kind(&screened);
     let seen: Vec<Contender> = best.iter().cloned().chain(cheap).chain(screened).collect();
     let mut others = best.first().map_or(Ok(Vec::new()), |best| {
         search.others(best, seen.clone(), MAX_REPORTED_ATTACKS - 1, other_runs + terms.runs / 8)
@@ -230,7 +229,6 @@ pub fn holes_with_preview(
     }
     others.extend(search.signers(terms.runs / 12)?);
     archive.extend(contender_plans(&others).into_iter().chain(bargains.iter().cloned()));
-    archive.extend(by_kind);
 
     let mut judge = |plan: Option<&Plan>| plan.map_or(Ok(None), |plan| search.judge(plan));
     let (bargain, own) = (judge(bargains.first())?, judge(own.first())?);

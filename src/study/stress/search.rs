@@ -22,7 +22,7 @@ use super::plan_space::Space;
 use super::successive_halving::{Contender, Objective, Search, best_per_idea, select_survivors};
 use super::{Halt, Plan};
 use folkmoot_base::sort::StableSort;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// Ideas that are refined, round by round: with few runs, and with many.
 const N_REFINED_BY_ROUND: [(usize, usize); 5] = [(4, 12), (2, 7), (2, 4), (1, 3), (1, 1)];
@@ -189,18 +189,6 @@ impl Search<'_, '_> {
         }
         let field = self.run_round(self.enter(plans), runs / 12)?;
         Ok(self.distinct_attacks(best, field).take(n).collect())
-    }
-
-    /// The two best screened plans that pay under each kind of decision. A change that guards one
-    /// kind leaves the others open, however little they pay today.
-    pub fn best_of_each_kind(&self, screened: &[Contender]) -> Vec<Plan> {
-        let mut n_by_kind = BTreeMap::new();
-        let paying = best_per_idea(screened.to_vec()).filter(|one| self.score(one) > 0.0);
-        let is_among_first = |plan: &Plan| {
-            let n = n_by_kind.entry(plan.kind.clone()).or_insert(0);
-            std::mem::replace(n, *n + 1) < 2
-        };
-        paying.map(|one| one.plan).filter(is_among_first).collect()
     }
 
     /// The best plan of one insider without help, from whatever was seen.

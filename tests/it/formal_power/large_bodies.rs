@@ -172,7 +172,7 @@ fn a_small_body_beside_a_large_one_is_measured_again_after_any_exit() {
 
 #[test]
 fn a_few_tokens_count_where_they_buy_a_majority_or_the_right_to_propose() {
-    let plan = "adversary = { insiders = { group = 'holder', seats = 1 }, \
+    let plan = "adversary = { kind = 'spending', insiders = { group = 'holder', seats = 1 }, \
         plan = [{ buy_weight = { tokens = 60, price = 1, at = '10 days' } }] }";
     // The holder's tokens, the tokens that a proposal needs, and its least power after 300 days.
     for (tokens, holding, least) in [(11_970, None, 1.0), (50, Some("100"), 0.5)] {

@@ -33,6 +33,16 @@ impl Space {
         plans
     }
 
+    /// Returns the plan as each other small group would carry it out with all its members. A limit
+    /// on one body does not bind the others.
+    pub fn by_other_groups(&self, plan: &Plan) -> Vec<Plan> {
+        let is_other = |surface: &&AttackSurface| {
+            surface.kind == plan.kind && !surface.is_of(plan) && self.serves_goal(surface)
+        };
+        let small = self.surfaces.iter().filter(is_other).filter(|surface| surface.members <= 12);
+        small.map(|surface| self.build_plan(surface, surface.members, plan.plan.clone())).collect()
+    }
+
     /// Returns starting plans for each member who can sign alone, and for each kind of decision
     /// that pays some sums unreviewed.
     pub fn by_sole_authority(&self) -> Vec<Vec<Plan>> {
