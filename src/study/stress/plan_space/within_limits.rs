@@ -5,7 +5,7 @@ use super::{AttackSurface, Plan, Space};
 use crate::stress::plan_parameters::two_digits_down;
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{Move, Role, self_deal::SelfDeal};
+use folkmoot_model::attack::{Move, Role, below_limit::BelowLimit, self_deal::SelfDeal};
 use std::collections::BTreeMap;
 
 impl Space {
@@ -40,7 +40,18 @@ impl Space {
             surface.kind == plan.kind && !surface.is_of(plan) && self.serves_goal(surface)
         };
         let small = self.surfaces.iter().filter(is_other).filter(|surface| surface.members <= 12);
-        small.map(|surface| self.build_plan(surface, surface.members, plan.plan.clone())).collect()
+        // Many small requests race against honest spending, so they are also tried at full pace.
+        let at_full_pace = |step: &Move| match step {
+            Move::BelowLimit(below) => {
+                vec![Move::BelowLimit(BelowLimit { requests: u32::MAX, ..below.clone() }); 2]
+            }
+            _ => vec![step.clone()],
+        };
+        let paces = [plan.plan.clone(), plan.plan.iter().flat_map(at_full_pace).collect()];
+        let by = |surface: &AttackSurface| {
+            paces.clone().map(|moves| self.build_plan(surface, surface.members, moves))
+        };
+        small.flat_map(by).collect()
     }
 
     /// Returns starting plans for each member who can sign alone, and for each kind of decision
