@@ -13,7 +13,7 @@ use crate::runs::variants::{Evaluator, Halt, Sample, Variant};
 use crate::runs::{Pool, panic_message};
 use folkmoot_base::random::Key;
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{NONE, Scenario, Template, identifying_text};
+use folkmoot_model::scenario::{NONE, Scenario, Template};
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -54,7 +54,7 @@ pub(super) struct PreparedRules<'s> {
 impl<'s> PreparedRules<'s> {
     pub fn new(rules: &'s Scenario) -> Self {
         let template = rules.template().expect("rules that are searched have their text");
-        PreparedRules { template, key: Key::of(&identifying_text(&rules.resolved)) }
+        PreparedRules { template, key: Key::of(&rules.resolved) }
     }
 }
 
