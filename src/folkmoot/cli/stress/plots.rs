@@ -126,7 +126,7 @@ impl<'a> Renderer<'a> {
             self.scenario.seed,
         );
         let note = format!(
-            "{runs} runs of {days} days for each dot, seed {seed}. Prices are assumed, and a better attack may exist."
+            "Up to {runs} runs of {days} days for each dot, seed {seed}. Prices are assumed, and a better attack may exist."
         );
         let question =
             if self.scenario.title.is_empty() { &self.scenario.name } else { &self.scenario.title };
