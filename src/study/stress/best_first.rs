@@ -32,7 +32,7 @@ const N_QUIET_TO_REPORT: u32 = 2;
 const MIN_RISE_FOR_POOL: f64 = 0.005;
 
 /// A level takes no new candidates once it has made these runs, and those of so many searches.
-const LEVEL_BUDGET: (u64, u64) = (3_000, 14);
+const LEVEL_BUDGET: (u64, u64) = (2_000, 12);
 
 /// Candidates that stay when a level is closed, at least: the leader may yet prove too burdensome.
 const MIN_KEPT: usize = 3;

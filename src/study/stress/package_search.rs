@@ -13,8 +13,9 @@ use super::plan_evaluator::under_attack;
 use super::{Halt, controls};
 use std::collections::BTreeSet;
 
-/// The runs of each of a parent's best plans that give a package its first place in the order.
-const N_ESTIMATE_RUNS: u64 = 4;
+/// The runs of each of a parent's best plans that give a package its first place in the order: the
+/// second number unless the first runs show no difference at all.
+const ESTIMATE_RUNS: [u64; 2] = [2, 4];
 
 impl MitigationSearch<'_, '_> {
     /// Adds one change to each parent: a control that suits its rules or, to the first parent only,
@@ -62,16 +63,23 @@ impl MitigationSearch<'_, '_> {
         parent: &Candidate,
         children: &mut [Candidate],
     ) -> Result<(), Halt> {
-        let scenarios = Vec::from_iter(children.iter().chain([parent]).map(|one| &*one.rules));
         let paying: Vec<Entrant> =
             parent.best_plans.iter().filter(|best| best.gain > 0.0).cloned().collect();
-        let fields = self.try_against_each(&scenarios, &paying, N_ESTIMATE_RUNS)?;
-        let before = &fields[children.len()];
-        for (child, after) in children.iter_mut().zip(&fields) {
-            for (at, best) in paying.iter().enumerate().filter(|(at, _)| before[*at].gain > 0.0) {
-                child.estimate +=
-                    0.5 * best.gain * (after[at].gain / before[at].gain).clamp(0.0, 1.0);
-            }
+        let mut open = Vec::from_iter(children);
+        for n_runs in ESTIMATE_RUNS {
+            let scenarios = open.iter().map(|child| &*child.rules).chain([&*parent.rules]);
+            let fields = self.try_against_each(&Vec::from_iter(scenarios), &paying, n_runs)?;
+            let (before, mut fields) = (&fields[open.len()], fields.iter());
+            open.retain_mut(|child| {
+                let after = fields.next().expect("each child has results");
+                let left = |at: usize| (after[at].gain / before[at].gain).clamp(0.0, 1.0);
+                let paid = (0..paying.len()).filter(|at| before[*at].gain > 0.0);
+                child.estimate = paid.map(|at| 0.5 * paying[at].gain * left(at)).sum();
+                let is_same = |(one, other): (&Entrant, &Entrant)| {
+                    one.gain > 0.0 && one.gain.to_bits() == other.gain.to_bits()
+                };
+                !before.iter().zip(after).all(is_same)
+            });
         }
         Ok(())
     }

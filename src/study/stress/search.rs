@@ -180,11 +180,15 @@ impl Search<'_, '_> {
         let hopeful =
             select_survivors(self.sort_by_pareto_front(seen), (runs / 40).max(4) as usize, 8 * n);
         let field = self
-            .run_round(self.enter(hopeful.into_iter().map(|contender| contender.plan)), runs / 4)?;
+            .run_round(self.enter(hopeful.into_iter().map(|contender| contender.plan)), runs / 6)?;
         let (mut plans, each) = (Vec::new(), runs / (n as u64 + 2));
         for leader in self.distinct_attacks(best, field).take(n + 2) {
             let hole = leader.idea().hole();
             let top = self.hill_climb(leader, &|one| one.idea().hole() == hole, each / 2)?;
+            // Tactics that pay only together are too far for a short climb.
+            let rivals = self.space.with_tactics_of(&top.plan, &best.plan);
+            let field = self.enter([vec![top.plan.clone()], rivals].concat());
+            let top = self.race(field, 1, each / 12)?.into_iter().next().unwrap_or(top);
             plans.push(self.simplify_plan(top.plan, each / 10)?);
         }
         let field = self.run_round(self.enter(plans), runs / 12)?;

@@ -59,10 +59,11 @@ pub fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error> {
 }
 
 fn series_style(track: usize) -> LineStyle {
-    let coloured = track
-        .checked_sub(1)
-        .and_then(|at| LINE_STYLES.into_iter().filter(|look| look.ink != BLACK).cycle().nth(at));
-    coloured.unwrap_or(LineStyle { ink: BLACK, dash: &[] })
+    let Some(at) = track.checked_sub(1) else { return LineStyle { ink: BLACK, dash: &[] } };
+    let coloured = Vec::from_iter(LINE_STYLES.into_iter().filter(|look| look.ink != BLACK));
+    let (round, place) = (at / coloured.len(), at % coloured.len());
+    // A colour that comes again gets another line.
+    LineStyle { ink: coloured[place].ink, dash: coloured[(place + 2 * round) % coloured.len()].dash }
 }
 
 fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {

@@ -54,6 +54,24 @@ impl Space {
         small.flat_map(by).collect()
     }
 
+    /// Returns the plan with those moves of `model` that need no further people: at its own pace,
+    /// and with daily requests below a limit.
+    pub fn with_tactics_of(&self, plan: &Plan, model: &Plan) -> Vec<Plan> {
+        let Some(surface) = self.attack_surface_of(plan) else { return Vec::new() };
+        let is_new = |step: &&Move| plan.plan.iter().all(|own| own.key() != step.key());
+        let tactics = model.plan.iter().filter(is_new);
+        let tactics = tactics.filter(|step| matches!(step, Move::Ambush(_) | Move::Obstruct(_)));
+        let moves = Vec::from_iter(plan.plan.iter().chain(tactics).cloned());
+        let daily = |step: &Move| match step {
+            Move::BelowLimit(below) => {
+                Move::BelowLimit(BelowLimit { every: Length::days(1), ..below.clone() })
+            }
+            _ => step.clone(),
+        };
+        let paces = [moves.iter().map(daily).collect(), moves];
+        paces.map(|moves| self.build_plan(surface, plan.insiders.seats, moves)).into()
+    }
+
     /// Returns starting plans for each member who can sign alone, and for each kind of decision
     /// that pays some sums unreviewed.
     pub fn by_sole_authority(&self) -> Vec<Vec<Plan>> {
