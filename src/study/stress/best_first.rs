@@ -32,7 +32,7 @@ const N_QUIET_TO_REPORT: u32 = 2;
 const MIN_RISE_FOR_POOL: f64 = 0.005;
 
 /// A level takes no new candidates once it has made these runs, and those of so many searches.
-const LEVEL_BUDGET: (u64, u64) = (2_000, 12);
+const LEVEL_BUDGET: (u64, u64) = (3_000, 14);
 
 /// Candidates that stay when a level is closed, at least: the leader may yet prove too burdensome.
 const MIN_KEPT: usize = 3;
@@ -310,8 +310,12 @@ impl MitigationSearch<'_, '_> {
                 let refined = search.refine(&screened, std::slice::from_ref(best), runs * 3 / 5)?;
                 let holes = self.vulnerabilities.holes.iter();
                 let holes = holes.filter(|_| adversary == RICH && candidate.n_searches == 1);
-                let moved = holes.flat_map(|hole| search.space.by_other_groups(&hole.adversary));
-                contender_plans(&refined).into_iter().take(2).chain(moved).collect()
+                let moved =
+                    holes.clone().flat_map(|hole| search.space.by_other_groups(&hole.adversary));
+                let top = holes.take(1).map(|hole| &hole.adversary);
+                let reinforced = top.flat_map(|plan| search.space.reinforced(plan));
+                let found = contender_plans(&refined).into_iter().take(2);
+                found.chain(moved).chain(reinforced).collect()
             }
             Start::CostlyPlans => {
                 let mut plans = search.space.adapted(self.pool.costly_plans());

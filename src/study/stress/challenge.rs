@@ -135,7 +135,14 @@ impl MitigationSearch<'_, '_> {
                 field.iter_mut().for_each(|one| one.plan.budget = budget);
                 field.retain(|one| known.insert(one.plan.inline()));
             }
+            // A plan that has just stayed within this budget would repeat its runs.
+            let is_known = |one: &mut Entrant| {
+                adversary == LIMITED && budget.is_some_and(|most| one.outlay <= most)
+            };
+            let known = fields.iter_mut().map(|field| field.extract_if(.., is_known).collect());
+            let known: Vec<Vec<Entrant>> = known.collect();
             self.measure_gains(&rules, &mut fields, FIRST_HEAT_RUNS)?;
+            fields.iter_mut().zip(known).for_each(|(field, known)| field.extend(known));
             fields.iter_mut().for_each(|field| field.retain(|one| one.damage > 0.0));
             let mut finalists = fields.clone();
             for Heat { n_plans, margin, n_runs } in LATER_HEATS {

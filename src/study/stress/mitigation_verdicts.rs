@@ -96,26 +96,30 @@ impl MitigationSearch<'_, '_> {
         let budgets = BUDGET_MULTIPLES.map(|times| Money((times * means.0 as f64) as u64));
         let is_allowed =
             |budget: &Money| adversaries[RICH].budget.is_none_or(|most| *budget <= most);
-        for budget in budgets.into_iter().filter(is_allowed) {
+        let mut best: Option<Attack> = None;
+        for budget in budgets.into_iter().rev().filter(is_allowed) {
             search.terms.budget = Some(budget);
-            let ranking = search.race(search.enter(plans.clone()), 2, search.terms.runs / 80)?;
-            let Some(plan) = ranking.first().map(|best| &best.plan) else { continue };
-            let mut best = search.judge_on(plan, brief(search.terms.replicates, 4))?;
+            // The best plan of a larger budget stays the best as long as it can be paid for.
+            if !best.as_ref().is_some_and(|attack| attack.is_within_budget(Some(budget))) {
+                let ranking =
+                    search.race(search.enter(plans.clone()), 2, search.terms.runs / 80)?;
+                let Some(plan) = ranking.first().map(|best| &best.plan) else { continue };
+                best = search.judge_on(plan, brief(search.terms.replicates, 4))?;
+            }
             let displaces = |attack: &Attack| {
                 let mut rivals = remedy.new_plans.iter().zip(adversaries);
                 rivals.any(|(new, terms)| attack.is_clearly_worse_than(new.as_ref(), terms))
             };
-            if best.as_ref().is_some_and(displaces) {
-                best = search.judge(plan)?;
+            if let Some(rival) = best.take_if(|attack| displaces(attack)) {
+                best = search.judge(&rival.adversary)?;
                 best.iter().for_each(|attack| remedy.update_best_attacks(attack, adversaries));
             }
             // The table and the picture say the same of the same sum.
             let told = remedy.new_plans[LIMITED].as_ref().filter(|_| {
                 budget == means && best.iter().all(|one| one.is_hole(search.terms.goal))
             });
-            remedy
-                .curve
-                .extend(told.or(best.as_ref()).map(|attack| (budget.major(), attack.damage)));
+            let point = told.or(best.as_ref()).map(|attack| (budget.major(), attack.damage));
+            remedy.curve.splice(..0, point);
         }
         let is_baseline = remedy.change.edits.is_empty();
         remedy.add_to_damage_curve(if is_baseline { &self.vulnerabilities.holes } else { &[] });

@@ -199,13 +199,11 @@ pub fn holes_with_preview(
     if let Some(preview) = preview.filter(|_| terms.runs >= SHORT_SEARCH_RUNS) {
         let mut attacks = Vec::new();
         for leader in best_per_idea(screened.clone()).take(N_PREVIEWED) {
-            attacks.extend(search.judge(&leader.plan)?.filter(|attack| attack.is_hole(terms.goal)));
+            attacks.extend(search.judge_on(&leader.plan, terms.replicates.div_ceil(8))?);
         }
-        attacks
-            .iter()
-            .max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean))
-            .into_iter()
-            .for_each(preview);
+        let best = attacks.iter().max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean));
+        let best = best.map_or(Ok(None), |best| search.judge(&best.adversary))?;
+        best.filter(|attack| attack.is_hole(terms.goal)).iter().for_each(preview);
     }
     let best = search.refine(&screened, &own, terms.runs * 7 / 12)?;
     let best = search.add_reserve(best, terms.runs / 8)?;

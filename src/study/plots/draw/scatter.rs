@@ -63,7 +63,10 @@ fn series_style(track: usize) -> LineStyle {
     let coloured = Vec::from_iter(LINE_STYLES.into_iter().filter(|look| look.ink != BLACK));
     let (round, place) = (at / coloured.len(), at % coloured.len());
     // A colour that comes again gets another line.
-    LineStyle { ink: coloured[place].ink, dash: coloured[(place + 2 * round) % coloured.len()].dash }
+    LineStyle {
+        ink: coloured[place].ink,
+        dash: coloured[(place + 2 * round) % coloured.len()].dash,
+    }
 }
 
 fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {

@@ -54,6 +54,19 @@ impl Space {
         small.flat_map(by).collect()
     }
 
+    /// Returns the plan by its own insiders and by their whole group, each with up to five more
+    /// people in the first move that has any. One more alone may only add to the cost, so a climb
+    /// does not get there.
+    pub fn reinforced(&self, plan: &Plan) -> Vec<Plan> {
+        let Some(surface) = self.attack_surface_of(plan) else { return Vec::new() };
+        let whole = self.build_plan(surface, surface.members.min(12), plan.plan.clone());
+        let more = |plan: &Plan| {
+            self.with_one_more(plan).into_iter().find(|it| it.insiders.seats == plan.insiders.seats)
+        };
+        let series = |first| std::iter::successors(Some(first), more).take(6);
+        [plan.clone(), whole].into_iter().flat_map(series).collect()
+    }
+
     /// Returns the plan with those moves of `model` that need no further people: at its own pace,
     /// and with daily requests below a limit.
     pub fn with_tactics_of(&self, plan: &Plan, model: &Plan) -> Vec<Plan> {
