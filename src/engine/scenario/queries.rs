@@ -31,6 +31,14 @@ pub(crate) fn favour_to_small_holders(stage: &Stage) -> Option<&'static str> {
     }
 }
 
+/// Returns whether a name, such as `Clean water`, has a capital and does not say that it is of people.
+fn is_bare_title(name: &str) -> bool {
+    const COLLECTIVES: [&str; 9] =
+        ["team", "group", "cell", "circle", "committee", "guild", "unit", "crew", "staff"];
+    let lower = name.to_lowercase();
+    name.starts_with(char::is_uppercase) && !COLLECTIVES.iter().any(|word| lower.contains(word))
+}
+
 impl Scenario {
     /// Returns what the motions of a stream would do in a case; `None` for any other stream.
     pub(crate) fn case_motion_of(&self, source: SourceId) -> Option<CaseMotion> {
@@ -51,7 +59,7 @@ impl Scenario {
     /// What people call a group; the members of a cell are its team.
     pub fn people(&self, group: usize) -> String {
         let name = &self.groups[group].name;
-        let is_team = !self.names.contains_key(name)
+        let is_team = self.names.get(name).is_none_or(|own| is_bare_title(own))
             && self.cells.iter().any(|cell| cell.group.idx() == group);
         if is_team { format!("{} team", self.called(name)) } else { self.called(name) }
     }

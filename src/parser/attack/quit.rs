@@ -58,8 +58,10 @@ impl Tactic for Quit {
             self.below.map(|least| {
                 format!("when a proposal would gain less than {}", (wording.money)(least))
             }),
-            self.taken
-                .map(|share| format!("once it has {} of the money", wording.format_share(share))),
+            self.taken.map(|share| {
+                let share = wording.format_share(share);
+                format!("once it has over {share} of the money (its last proposals can add much)")
+            }),
             self.requests.map(|most| format!("after {}", counted(most, "proposal"))),
         ];
         format!("stops {}", reasons.into_iter().flatten().collect::<Vec<String>>().join(" or "))
