@@ -39,7 +39,8 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - run: rustup update --no-self-update stable && rustup default stable
-      - run: cargo install --path . --locked --root dist --no-track
+      - run: rustup target add wasm32-unknown-unknown && src/web/build.sh
+      - run: FOLKMOOT_WEB_ENGINE=target/web/engine.wasm.gz cargo install --path . --locked --root dist --no-track
       - name: Run the main job in an empty folder
         run: |
           mkdir empty && cd empty

@@ -1,5 +1,5 @@
 //! Build script: records the compiler, the target and the source of the commit id, and embeds the
-//! files under `scenarios/`.
+//! files under `scenarios/` and the module that `FOLKMOOT_WEB_ENGINE` names.
 //!
 //! Rerunning this script recompiles the library and the tests, so it must not watch git or `src`.
 //! `main.rs` reads the commit of a checkout instead.
@@ -39,6 +39,20 @@ fn main() {
     fs::write(format!("{out}/shipped.rs"), format!("[{}]", embedded_files("").concat()))
         .expect("cargo's folder can be written");
     println!("cargo::rerun-if-changed=scenarios");
+    println!("cargo::rerun-if-env-changed=FOLKMOOT_WEB_ENGINE");
+    let path = std::env::var("FOLKMOOT_WEB_ENGINE").ok().filter(|path| !path.is_empty());
+    let engine = path.map(|path| web_engine(&path)).unwrap_or_default();
+    fs::write(format!("{out}/engine.wasm.gz"), engine).expect("cargo's folder can be written");
+}
+
+fn web_engine(path: &str) -> Vec<u8> {
+    const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
+    println!("cargo::rerun-if-changed={path}");
+    fs::read(path).ok().filter(|bytes| bytes.starts_with(&GZIP_MAGIC)).unwrap_or_else(|| {
+        panic!(
+            "FOLKMOOT_WEB_ENGINE: expected the path that `src/web/build.sh` prints, found `{path}`"
+        )
+    })
 }
 
 /// The commit that this package was made from; `None` outside a package.

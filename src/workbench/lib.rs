@@ -2,12 +2,12 @@
 //! makes.
 //!
 //! ```text
-//!   edit --> session (texts, undo, saving) --> editor (diagram, controls) --> JSON for the page
-//!                                          \-> results <-- runs, from the caller
+//!   edit --> session (texts, undo, saving) --> editor (map, what-ifs, controls) --> JSON for the page
+//!                                          \-> results (runs, sentences) -------/   or take_home
 //! ```
 //!
-//! The text of the draft is the only state of the rules. Nothing here opens a socket, starts a
-//! thread or reads the clock: the caller supplies the runs and decides when to stop.
+//! The text of the draft is the only state of the rules. Nothing here opens a socket or reads the
+//! clock, so the crate also runs in a browser. The caller decides when to stop.
 //!
 //! The modules serve Folkmoot's own front ends, such as `folkmoot serve`, and are not part of the
 //! library's stable interface.
@@ -23,4 +23,8 @@ pub mod rejection;
 #[doc(hidden)]
 pub mod results;
 #[doc(hidden)]
+pub mod roles;
+#[doc(hidden)]
 pub mod session;
+#[doc(hidden)]
+pub mod take_home;

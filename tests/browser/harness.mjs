@@ -6,11 +6,16 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
+import { pathToFileURL } from 'node:url'
+import { gunzipSync } from 'node:zlib'
 
 const require = createRequire(resolve('target/tools/node/package.json'))
-const program = resolve(process.env.FOLKMOOT_PROGRAM ?? 'target/release/folkmoot')
+export const program = resolve(process.env.FOLKMOOT_PROGRAM ?? 'target/release/folkmoot')
 const env = { ...process.env, PATH: `${dirname(program)}:${process.env.PATH}` }
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')
+
+/** The limit only ends a test that hangs. */
+const WAIT_MS = Number(process.env.FOLKMOOT_WAIT_MS ?? 180_000)
 
 export const WINDOW = 'decisions.operational.route.review.optimistic.window'
 export const PARTNERSHIP = readFileSync('scenarios/partnership.toml', 'utf8')
@@ -21,7 +26,7 @@ export function launchBrowser() {
 }
 
 /** Opens `partnership.toml` with this text, or an empty folder if the text is null. Call `close` at the end. */
-export async function openWorkbench(browser, text = PARTNERSHIP, look = {}) {
+export async function openWorkbench(browser, text = PARTNERSHIP, { showsDetails = true } = {}) {
   const parent = mkdtempSync(join(tmpdir(), 'folkmoot-'))
   const folder = join(parent, 'opened')
   const file = join(folder, 'partnership.toml')
@@ -30,11 +35,11 @@ export async function openWorkbench(browser, text = PARTNERSHIP, look = {}) {
   const server = spawn(program, ['serve', text === null ? folder : file, '--no-open'], { env, stdio: ['ignore', 'pipe', 'pipe'] })
   const [link] = await once(createInterface(server.stdout), 'line')
   const messages = createInterface(server.stderr)[Symbol.asyncIterator]()
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, ...look })
+  const context = await browser.newContext({ viewport: { width: 1440, height: 900 } })
+  if (showsDetails) await context.addInitScript(() => location.port && sessionStorage.setItem('details', sessionStorage.getItem('details') ?? 'yes'))
   const page = await context.newPage()
   const faults = []
-  // The limit only ends a test that hangs.
-  context.setDefaultTimeout(Number(process.env.FOLKMOOT_WAIT_MS ?? 180_000))
+  context.setDefaultTimeout(WAIT_MS)
   page.on('pageerror', (error) => faults.push(error.stack))
   page.on('console', (message) => message.type() === 'error' && !message.text().includes('status of 400') && faults.push(message.text()))
   page.on('request', (request) => new URL(request.url()).origin === new URL(link).origin || faults.push(`asks for ${request.url()}`))
@@ -61,12 +66,7 @@ export async function openWorkbench(browser, text = PARTNERSHIP, look = {}) {
       await tab.goto(next)
       return tab
     },
-    /** Returns what axe-core objects to. */
-    async violations() {
-      await page.evaluate(axe)
-      const { violations } = await page.evaluate(() => globalThis.axe.run())
-      return violations.map(({ id, nodes }) => `${id}: ${nodes.slice(0, 3).map((node) => node.html.slice(0, 150)).join(' ')}`)
-    },
+    write: (name, content) => writeFileSync(join(folder, name), content),
     /** Returns the process ids of the jobs. */
     jobs: () => execFileSync('sh', ['-c', `grep -ls "^PPid:.${server.pid}$" /proc/[0-9]*/status || true`], { encoding: 'utf8' }).match(/\d+/g) ?? [],
     async close() {
@@ -75,4 +75,67 @@ export async function openWorkbench(browser, text = PARTNERSHIP, look = {}) {
       rmSync(parent, { recursive: true, force: true })
     },
   }
+}
+
+/** Opens a page from the disk, offline, and adds its errors and its requests to `faults`. */
+export async function openFile(browser, file, faults, options) {
+  const context = await browser.newContext({ offline: true, ...options })
+  const [page, url] = [await context.newPage(), pathToFileURL(file).href]
+  context.setDefaultTimeout(WAIT_MS)
+  page.on('pageerror', (error) => faults.push(error.stack))
+  page.on('console', (message) => message.type() === 'error' && faults.push(message.text()))
+  page.on('request', (request) => request.url() === url || /^(data|blob):/.test(request.url()) || faults.push(`asks for ${request.url()}`))
+  await page.goto(url)
+  return page
+}
+
+/**
+ * Checks a view with axe-core, and that it does not scroll sideways: light and dark, at each size.
+ * If FOLKMOOT_PICTURES names a folder, a screenshot of each is left there.
+ */
+export async function inspect({ faults }, page, view, sizes = [[1440, 900], [390, 844]]) {
+  const [before, folder] = [page.viewportSize(), process.env.FOLKMOOT_PICTURES]
+  await page.evaluate(axe)
+  for (const [width, height, colorScheme] of sizes.flatMap((size) => [[...size, 'dark'], [...size, 'light']])) {
+    await page.setViewportSize({ width, height })
+    await page.emulateMedia({ colorScheme })
+    if (folder) await page.screenshot({ path: `${folder}/${view}-${width}-${colorScheme}.png`, fullPage: true })
+    const { violations } = await page.evaluate(() => globalThis.axe.run())
+    const found = violations.map(({ id, nodes }) => `${id}: ${nodes.slice(0, 3).map((node) => node.html.slice(0, 150)).join(' ')}`)
+    if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) found.push('scrolls sideways')
+    faults.push(...found.map((fault) => `${view}, ${width}, ${colorScheme}: ${fault}`))
+  }
+  await page.setViewportSize(before)
+}
+
+/** Describes a partnership of three funders and five teams on the start page. */
+export async function describeValley({ page, click }) {
+  const fill = (label, value) => page.getByLabel(label, { exact: true }).fill(value)
+  for (const [at, [name, amount]] of [['Foundation', '600.000'], ['City', '250k'], ['Trust', '50 000']].entries()) {
+    await fill(`Name of funder ${at + 1}`, name)
+    await fill(`Amount of funder ${at + 1}`, amount)
+  }
+  for (const [at, name] of ['Water', 'Food', 'Housing', 'Youth', 'Research'].entries()) {
+    if (at > 2) await click('Add a team')
+    await fill(`Name of team ${at + 1}`, name)
+  }
+  await fill('Name of the partnership', 'River Valley Partnership')
+  await fill('Members of the committee', '5')
+  await fill('Days between meetings', '14')
+  await fill('Typical cost of a request', '5 000')
+  await page.getByLabel('They vote at meetings').click()
+  await click('Show what happens')
+}
+
+/** Starts the module that FOLKMOOT_WEB_ENGINE names. */
+export function loadEngine() {
+  const module = new WebAssembly.Module(gunzipSync(readFileSync(process.env.FOLKMOOT_WEB_ENGINE)))
+  const { memory, buffer, call } = new WebAssembly.Instance(module).exports
+  const view = (length) => ((start) => Buffer.from(memory.buffer, start, length))(buffer(length) >>> 0)
+  const ask = (request) => {
+    const bytes = Buffer.from(JSON.stringify(request))
+    view(bytes.length).set(bytes)
+    return JSON.parse(view(call()).toString())
+  }
+  return { module, ask }
 }

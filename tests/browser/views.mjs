@@ -1,23 +1,13 @@
-// Visits every view of the workbench in light and dark at two sizes, and checks each with axe-core.
-// If FOLKMOOT_PICTURES names a folder, a screenshot of each is left there.
+// Visits every view of the details, and checks each with axe-core.
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
-import { WINDOW, launchBrowser, openWorkbench } from './harness.mjs'
+import { WINDOW, inspect as inspectPage, launchBrowser, openWorkbench } from './harness.mjs'
 
 const browser = await launchBrowser()
 after(() => browser.close())
 
-const LOOKS = [[1440, 900, 'light'], [1440, 900, 'dark'], [1280, 720, 'light'], [1280, 720, 'dark']]
-
-async function inspect(bench, view) {
-  for (const [width, height, colorScheme] of LOOKS) {
-    await bench.page.setViewportSize({ width, height })
-    await bench.page.emulateMedia({ colorScheme })
-    if (process.env.FOLKMOOT_PICTURES) await bench.page.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/${view}-${width}-${colorScheme}.png` })
-    bench.faults.push(...(await bench.violations()).map((violation) => `${view}, ${width}, ${colorScheme}: ${violation}`))
-  }
-}
+const inspect = (bench, view) => inspectPage(bench, bench.page, view)
 
 async function inspectDialog(bench, opener, view) {
   await bench.click(opener)
@@ -37,10 +27,6 @@ test('the views of a comparison are accessible', async (context) => {
   for (const [opener, view] of [['Save', 'save'], ['Export', 'export'], ['Add a step', 'steps'], ['Read day by day', 'trace']]) {
     await inspectDialog(bench, opener, view)
   }
-  await bench.click('Present')
-  await page.waitForSelector('.columns[data-runs="1000"]')
-  await inspect(bench, 'present')
-  await page.keyboard.press('Escape')
   await bench.click('All settings')
   await bench.type(WINDOW, 'soon')
   await page.waitForSelector('.control .error')

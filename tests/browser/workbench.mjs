@@ -1,7 +1,7 @@
-// The workbench as people use it: node --test tests/browser/workbench.mjs. Its speed is measured by benches/workbench.mjs.
+// The details of the workbench as people use them: node --test tests/browser/workbench.mjs. Its speed is measured by benches/workbench.mjs.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -31,19 +31,6 @@ async function downloaded({ page }, button) {
   const [download] = await Promise.all([page.waitForEvent('download'), page.locator('dialog').getByRole('button', { name: button }).click()])
   return readFileSync(await download.path(), 'utf8')
 }
-
-task('start: six answers give a valid scenario and its results', null, async (bench, page) => {
-  await page.getByLabel('Number of teams').fill('many')
-  await bench.click('Show what happens')
-  assert.match(await page.locator('.notice').innerText(), /Number of teams: expected a whole number/)
-  await page.getByLabel('Number of teams').fill('2')
-  await page.getByLabel('They vote online').check()
-  await bench.click('Show what happens')
-  await bench.results()
-  assert.match(await page.locator('.route').innerText(), /vote for 7 days/)
-  assert.match(await bench.row('delivered_value_per_month').innerText(), /100/)
-  assert.match(bench.shell('folkmoot check our-rules.toml'), /is valid: .* 2 cells/)
-})
 
 task('a week: the page shows the numbers of the command in its footer', PARTNERSHIP, async (bench, page) => {
   await bench.type(WINDOW, '7 days')
@@ -254,12 +241,12 @@ task('jobs: a stress test survives a reload and is cancelled; the brief is that 
 task('jobs: a stress test shows each answer when it is known, and keeps them when cancelled', PARTNERSHIP, async (bench, page) => {
   await bench.click('Stress test')
   await bench.click('Show')
-  const shows = (text) => page.locator('dialog pre', { hasText: text }).waitFor({ timeout: 900_000 })
-  await shows('success rate')
-  await shows('Best change so far')
+  const shows = (name) => page.getByRole('button', { name }).first().waitFor({ timeout: 900_000 })
+  await shows('Watch it')
+  await shows('Try it')
   await bench.click('Cancel the job')
   await page.waitForSelector('.job[data-state=cancelled]')
-  assert.match(await page.locator('dialog').innerText(), /success rate[^]*Best change so far[^]*interrupted after/)
+  assert.match(await page.locator('dialog').innerText(), /Attacks[^]*can take \d+\s% of the money[^]*Changes that help, so far/)
   assert.match(bench.shell('cat output/workbench/*/stress/attacks.csv'), /attack-1\.toml[^]*change-so-far\.toml/)
 })
 
@@ -273,32 +260,6 @@ task('jobs: none outlives a killed server', PARTNERSHIP, async (bench, page) => 
   const isAlive = () => existsSync(`/proc/${job}`) && bench.shell(`grep -s State /proc/${job}/status || echo Z`).match(/Z/) === null
   for (let wait = 0; wait < 600 && isAlive(); wait++) await sleep(100)
   assert.ok(job && !isAlive())
-})
-
-const MARKUP = '<script>alert(1)</script>'
-
-task('present: by keyboard alone, on one screen, with titles as text', PARTNERSHIP.replace('Partners can object', MARKUP), async (bench, page) => {
-  await bench.results()
-  assert.equal(await page.locator('header .title').innerText(), MARKUP)
-  while (await page.evaluate(() => document.activeElement.id !== 'present')) await page.keyboard.press('Tab')
-  await page.keyboard.press('Enter')
-  await page.waitForSelector('.lever input:focus')
-  for (const key of ['h', 'ArrowRight', 'ArrowRight']) await page.keyboard.press(key)
-  await bench.results(1000)
-  assert.doesNotMatch(await page.locator('.present').innerText(), /less|more|days longer/)
-  await page.keyboard.press('h')
-  await page.waitForSelector('.columns[data-runs="1000"]')
-  assert.match(await page.locator('.headline').innerText(), /7 days instead of 3 days[^]*The draft delivers [\d.]+\s% more value/)
-  const sizes = () => [...document.querySelectorAll('.present *')].map((element) => parseFloat(getComputedStyle(element).fontSize))
-  assert.ok(Math.min(...(await page.evaluate(sizes))) >= 20)
-  await page.setViewportSize({ width: 1280, height: 720 })
-  assert.deepEqual(await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]), [1280, 720])
-  assert.deepEqual(await bench.violations(), [])
-  await page.keyboard.press('b')
-  assert.ok(await page.locator('.side0').first().isHidden())
-  await page.keyboard.press('Escape')
-  await page.waitForSelector('#present:focus')
-  assert.deepEqual(readdirSync(bench.folder), ['partnership.toml'])
 })
 
 task('record: an export of past votes gives a fitted scenario and its results', null, async (bench, page) => {

@@ -7,12 +7,13 @@ use super::progress::with_variant_bar;
 use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
 use super::variant::{self, Alternative, Files};
-use super::{Failure, Output, messages};
+use super::{Failure, Output, messages, take_home};
 use crate::error::Error;
 use crate::experiment::brief::{BriefRequest, Priorities, brief};
 use crate::export::brief::html;
 use crate::folder::{csv_table, refuse_results};
 use crate::report::brief::{AssumptionsReport, BriefReport, PageOptions};
+use folkmoot_workbench::take_home::Extent;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -25,6 +26,11 @@ Examples:
   folkmoot brief partnership.toml board_approval.toml --quick --honest --priority speed,delivery
   folkmoot brief partnership.toml --quick --out week \\
       --with 'A week to object:decisions.operational.route.review.optimistic.window=\"7 days\"'
+  folkmoot brief partnership.toml --interactive --replicates 20 --out home
+
+With --interactive, brief.html is the meeting view of the workbench, to try without Folkmoot: the
+first rule set is the present rules, and the second the proposal. One rule set without that option
+gives the same page without controls. Their --json is {headline, figures, say, method, ...}.
 
 The page recommends a rule set, and states its drawbacks and the assumptions behind the choice.
 Gains and drawbacks are measured against the first rule set, so put the present rules first.
@@ -68,7 +74,11 @@ pub struct Args {
     /// order [default: power,delivery,safety,speed]
     #[arg(long, value_name = "LIST")]
     priority: Option<String>,
-    /// Number of runs for each rule set [default: 1000; with --quick 200]
+    /// Write a page on which readers try what-ifs, from the present rules and up to three others
+    #[arg(long, conflicts_with_all = ["priority", "readers"])]
+    interactive: bool,
+    /// Number of runs for each rule set [default: 1000; with --quick, --interactive or one rule set
+    /// 200]
     #[arg(long, alias = "trials", value_name = "N", value_parser = clap::value_parser!(u64).range(2..=100_000))]
     replicates: Option<u64>,
     /// Do not check other assumptions; every lead under the stated ones then counts
@@ -110,6 +120,12 @@ const SCREENING_RUNS: u64 = 50;
 /// What is wrong with the request, a scenario, the folder or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
+    // Priorities and the appendix are about a choice.
+    if args.interactive
+        || args.files.is_single() && args.priority.is_none() && args.readers.is_none()
+    {
+        return write_meeting_view(args);
+    }
     let priority = args.priority.as_deref().map(Priorities::parse).transpose()?.unwrap_or_default();
     let variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     variant::check_ranges(&variants)?;
@@ -163,6 +179,32 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         messages::say(
             "--quick skips the check of other assumptions: omit it to see which leads hold",
         );
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Writes the meeting view, and prints it unless it is interactive.
+fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
+    let variants = variant::load_any(&args.files, &args.sets, args.seed)?;
+    variant::check_ranges(&variants)?;
+    let browsers = Browsers::from_environment()?;
+    refuse_results(&args.out)?;
+    let extent = Extent {
+        n_runs: args.replicates.map_or(take_home::USUAL.n_runs, |n| n as usize),
+        has_verdicts: !args.quick,
+        is_interactive: args.interactive,
+    };
+    let (page, html) =
+        take_home::of_variants(&variants, extent, run_options::thread_count(args.threads))?;
+    let [title, lead, rest] = &page.summary().headline;
+    let text = || format!("{}\n", format!("{title}. {lead} {rest}").trim_end());
+    let output =
+        Output::new(args.json, text, || page.summary()).file("brief.html", html.into_bytes());
+    let stale = printing::PRINTED_FILES.iter().chain(&["trials.csv"]);
+    let file = args.out.join("brief.html");
+    stale.fold(output, |output, name| output.file(name, Vec::new())).deliver(&args.out, &file)?;
+    if !args.interactive {
+        printing::print(&browsers, &file, usize::MAX)?;
     }
     Ok(ExitCode::SUCCESS)
 }

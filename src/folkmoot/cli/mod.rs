@@ -32,6 +32,7 @@ mod shipped;
 mod stress;
 mod summarize;
 mod sweep;
+mod take_home;
 mod terminal;
 mod trace;
 mod validate;

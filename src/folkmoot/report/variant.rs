@@ -4,6 +4,7 @@ use super::command_line::{Edit, Line, honest_edits, with_seed};
 use crate::plan::called;
 use crate::scenario::{Parameter, Problem, Problems, Scenario};
 use crate::text::{capital, count};
+use folkmoot_workbench::roles::describe_event;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use toml::{Table, Value};
@@ -69,6 +70,11 @@ impl Alternative {
         Ok(())
     }
 
+    /// Returns its file, and all edits of that.
+    pub(crate) fn source(&self) -> (&std::path::Path, Vec<Edit>) {
+        (&self.path, with_seed(&self.edits, Some(self.scenario.seed)))
+    }
+
     /// Returns the command that traces a proposal.
     pub(crate) fn trace_command(&self, replicate: u64, proposal: &str) -> String {
         self.command_line("trace")
@@ -104,6 +110,8 @@ impl Alternative {
     /// Lists the settings that differ from another rule set, or counts them if there are many.
     pub(crate) fn describe_changes(&self, other: &Alternative) -> String {
         const MAX_LISTED_CHANGES: usize = 3;
+        let is_new = |name: &str| other.scenario.changes.iter().all(|it| it.name != name);
+        let added = self.scenario.changes.iter().find(|change| is_new(&change.name));
         let [own, other] = [self, other].map(|variant| settings_by_path(&variant.scenario));
         let gone = other
             .keys()
@@ -112,6 +120,12 @@ impl Alternative {
         let set = own.iter().filter(|(path, value)| other.get(*path) != Some(value));
         let all: Vec<(&str, &str)> =
             set.map(|(path, value)| (path.as_str(), value.as_str())).chain(gone).collect();
+        let is_all =
+            |name: &str| all.iter().all(|it| it.0.starts_with(&format!("changes.{name}.")));
+        let event = added.filter(|change| is_all(&change.name));
+        if let Some(event) = event.and_then(|change| describe_event(&self.scenario, change)) {
+            return event;
+        }
         if all.len() > MAX_LISTED_CHANGES {
             return format!("with {} other settings", count(all.len() as u32));
         }

@@ -8,14 +8,19 @@ use std::path::Path;
 use std::thread::sleep;
 use std::time::Duration;
 
+/// A browser starts no threads, so there [`super::in_order`] works on the calling one.
+pub const HAS_THREADS: bool = !cfg!(target_family = "wasm");
+
 /// Starts threads: as many as asked for, or as the system has to give.
 ///
 /// # Errors
 /// When it has none.
 pub fn threads(asked: usize) -> Result<ThreadPool, Error> {
     // The name tells the panic hook of the command line that a panic is an answer, not a crash.
-    let start =
-        |n| ThreadPoolBuilder::new().num_threads(n).thread_name(|_| "replicate".to_owned()).build();
+    let start = |n| {
+        let pool = ThreadPoolBuilder::new().num_threads(n).thread_name(|_| "replicate".to_owned());
+        if HAS_THREADS { pool.build() } else { pool.spawn_handler(|_| Ok(())).build() }
+    };
     let refused = |error: ThreadPoolBuildError| io::Error::other(error.to_string());
     start_with_backoff(asked, start)
         .map_err(|error| Error::io("start a thread", Path::new("this machine"))(refused(error)))

@@ -123,8 +123,11 @@ pub fn in_order_within<T: Send, W: FnMut(u64) -> Option<T>, E>(
     jobs: Range<u64>,
     pool: &Pool,
     worker: impl Fn() -> W + Sync,
-    take: impl FnMut(T) -> Result<(), E>,
+    mut take: impl FnMut(T) -> Result<(), E>,
 ) -> Result<u64, E> {
+    if !machine::HAS_THREADS {
+        return jobs.map_while(worker()).try_fold(0, |n, answer| take(answer).map(|()| n + 1));
+    }
     let threads = &pool.threads;
     let desk = Dispatcher::new(jobs, threads.current_num_threads(), ahead);
     threads.in_place_scope(|scope| {

@@ -34,6 +34,19 @@ pub fn apply(name: &str, text: &str, edits: &[Edit]) -> Result<String, Problems>
     rewrite(name, text, Tree::of_table(&edited(name, text, edits)?.root, &source))
 }
 
+/// Makes in a text the edits that lead from one content to another.
+///
+/// # Errors
+/// When the text is not TOML, or a path leads nowhere in it.
+pub fn transfer(text: &str, from: &Tree, to: &Tree) -> Result<String, Problems> {
+    let edits = differences(from, to);
+    let set = edits.iter().filter_map(|edit| Some((edit.path(), edit.new?.inline())));
+    let text = apply("", text, &Vec::from_iter(set))?;
+    let mut tree = Tree::parse("", &text)?;
+    edits.iter().filter(|edit| edit.new.is_none()).for_each(|edit| tree.put(&edit.path(), None));
+    rewrite("", &text, tree)
+}
+
 /// Changes a text until it has the content of `target`, less any reference to a part that `target`
 /// has removed.
 ///
@@ -78,7 +91,7 @@ fn drop_dangling_references(before: &Tree, after: &mut Tree) {
 }
 
 /// Lists the names of the groups, bodies, cells, streams, kinds of decision, changes and stages.
-fn part_names(scenario: &Tree) -> Vec<String> {
+pub fn part_names(scenario: &Tree) -> Vec<String> {
     let sections = ["people", "bodies", "cells", "proposals", "decisions", "changes"]
         .map(|section| scenario.at(section));
     let entries = sections.into_iter().flatten().flat_map(Tree::entries);

@@ -33,6 +33,11 @@ impl TextFile {
             .map_err(|error| unreadable(&path.display().to_string(), &error).into())
     }
 
+    /// Returns a file that is nowhere on disk.
+    pub fn in_memory(text: &str) -> TextFile {
+        TextFile { text: text.to_owned(), path: PathBuf::new(), bytes: Vec::new() }
+    }
+
     /// Returns the bytes that were read or last written.
     pub fn bytes(&self) -> &[u8] {
         &self.bytes

@@ -2,6 +2,7 @@
 
 use super::values::{display, term_at};
 use crate::edit::{Difference, Tree, differences, join};
+use crate::roles::describe_event;
 use crate::session::{Pair, Session};
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::{NONE, Scenario, split_path};
@@ -68,10 +69,18 @@ fn describe(difference: &Difference, pair: &Pair) -> Change {
         ([_, None], _) => "removed".to_owned(),
         _ => "changed".to_owned(),
     };
+    let added = scenario.changes.iter().filter(|change| {
+        let own = join("changes", &change.name);
+        [own.as_str(), "changes"].contains(&path.as_str())
+            && pair.sides[0].resolved.at(&own).is_none()
+    });
+    let events: Option<Vec<_>> = added.map(|change| describe_event(scenario, change)).collect();
+    let events =
+        events.filter(|events| !events.is_empty()).map(|events| capital(&events.join("; ")));
     Change {
         label: term.map_or_else(String::new, |term| term.label.clone()),
         values,
-        text: format!("{}: {what}", full_label(&path, scenario)),
+        text: events.unwrap_or_else(|| format!("{}: {what}", full_label(&path, scenario))),
     }
 }
 
@@ -91,7 +100,7 @@ fn describe_route(old: &[Tree], new: &[Tree], scenario: &Scenario) -> String {
 
 /// Returns the label of a key with the stage, group or table that it belongs to:
 /// `Time to object (review)`.
-pub fn full_label(path: &str, scenario: &Scenario) -> String {
+fn full_label(path: &str, scenario: &Scenario) -> String {
     let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
     let Some(term) = term_at(path) else {
         return capital(&scenario.called(words[words.len() - 1]));
@@ -140,7 +149,7 @@ pub fn compare_command(session: &Session, pair: &Pair) -> Option<String> {
 }
 
 /// Expresses differences as `--set` edits. A key is removed by setting the table around it.
-fn as_edits(old: &Tree, new: &Tree) -> Vec<Edit> {
+pub fn as_edits(old: &Tree, new: &Tree) -> Vec<Edit> {
     let mut edits: Vec<Edit> = Vec::new();
     for found in differences(old, new) {
         let (last, way) = found.steps.split_last().expect("both roots are tables");

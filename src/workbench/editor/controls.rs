@@ -6,6 +6,7 @@ use crate::edit::{Tree, join, quoted};
 use crate::session::Pair;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
+use folkmoot_base::written::Length;
 use folkmoot_model::scenario::{Basis, MECHANISMS, Scenario, Term, number, split_path};
 use serde::{Deserialize, Serialize};
 
@@ -31,6 +32,18 @@ const CHOSEN_KEYS: [&str; 11] = [
 ];
 
 const GENERAL_KEYS: [&str; 5] = ["title", "question", "currency", "horizon", "seed"];
+
+/// Keys of a group, and texts of which a resolved scenario must have one for the key to matter.
+const IDLE_WITHOUT: [(&str, &[&str]); 8] = [
+    ("alone", &["alone = true"]),
+    ("decimals", &["\nmembers = ["]),
+    ("earmark", &["\"earmarked\""]),
+    ("in_kind", &["\"contribution\""]),
+    ("later", &["[changes."]),
+    ("pays_into", &["wallet"]),
+    ("purse", &["bond", "deposit", "stake = {", "fee", "round = ", "jury = ", "dispute = "]),
+    ("tokens", &["\"tokens\"", "tokens = \""]),
+];
 
 /// A section shows this many controls before "All settings".
 const MAX_COMMON: usize = 4;
@@ -96,11 +109,11 @@ pub struct Control {
     default: &'static str,
     widget: Widget,
     /// The value as it is shown; empty if there is none.
-    text: String,
+    pub text: String,
     /// The baseline's value, if it differs.
     baseline: Option<String>,
     pub choices: Vec<Choice>,
-    is_common: bool,
+    pub is_common: bool,
     /// Whether the value is a default that nobody has measured.
     is_assumed: bool,
     is_on_both_sides: bool,
@@ -148,6 +161,7 @@ impl<'p> Form<'p> {
         if scope == Scope::Assumptions && path.contains('.') {
             controls.retain(|control| control.has_assumed_default);
         }
+        controls.retain(|control| !self.is_idle(&control.path));
         let is_short = controls.len() <= MAX_COMMON + 1
             || !controls.iter().any(|it| it.is_common && it.path != path);
         let is_unused =
@@ -161,24 +175,19 @@ impl<'p> Form<'p> {
         controls
     }
 
-    /// Returns the common controls of the routes and bodies that have stops.
-    pub fn rule_sliders(&self) -> Vec<Control> {
-        let kinds = self.scenario.kinds.iter();
-        let stages = kinds.flat_map(|kind| {
-            kind.route.iter().map(|stage| super::stage_path(&kind.name, &stage.name))
-        });
-        let bodies = self.scenario.bodies.iter().map(|body| join("bodies", &body.name));
-        let sections = stages
-            .chain(bodies)
-            .chain(super::CONTROL_SECTIONS.map(str::to_owned))
-            .filter(|path| self.value(path).is_some());
-        let has_stops = |it: &Control| {
-            matches!(it.widget, Widget::Slider | Widget::Stepper) && !it.text.is_empty()
+    /// Returns whether the author has not set a key of a group, and nothing else in the scenario
+    /// would give it an effect.
+    fn is_idle(&self, path: &str) -> bool {
+        let (draft, words) = (&self.pair.sides[1], Vec::from_iter(split_path(path)));
+        let ([(_, "people"), _, (_, key), ..] | [(_, "cells"), _, (_, "people"), (_, key), ..]) =
+            words[..]
+        else {
+            return false;
         };
-        sections
-            .flat_map(|path| self.controls(&path, Scope::All))
-            .filter(|it| it.is_common && has_stops(it) && !it.is_on_both_sides)
-            .collect()
+        let needed = IDLE_WITHOUT.iter().find(|(own, _)| *own == key).map(|(_, words)| words);
+        let is_missing =
+            |words: &&[&str]| !words.iter().any(|it| self.scenario.resolved.contains(it));
+        draft.authored.at(path).is_none() && needed.is_some_and(is_missing)
     }
 
     /// Adds the controls for the keys of a table. Of the mechanisms of a stage, only the one in use
@@ -411,8 +420,15 @@ impl<'p> Form<'p> {
             .into_iter()
             .flatten()
             .map(Tree::plain);
+        // A change must begin inside the run.
+        let (is_start, horizon) = (term.path == "changes.*.at", self.scenario.horizon);
+        let early = ["30 days", "90 days"].into_iter().filter(|_| is_start);
+        let is_late = |text: &&str| {
+            is_start
+                && Length::parse(text).is_some_and(|it| it.ticks(self.scenario.clock) >= horizon)
+        };
         let mut stops: Vec<(f64, &str)> = own
-            .chain(term.stops.iter().copied())
+            .chain(term.stops.iter().copied().chain(early).filter(|text| !is_late(text)))
             .filter_map(|text| Some((number(text)?, text)))
             .collect();
         let are_equal = |one: f64, other: f64| (one - other).abs() < 1e-9;

@@ -1,15 +1,25 @@
-//! The left half of the page: the route diagram, the sections of settings, and the problems of the
-//! draft.
+//! The left half of the page: the map and the what-ifs, or the route diagram and the sections of
+//! settings; and the problems of the draft.
 
+mod amounts;
 mod changes;
+mod choices;
 mod controls;
+mod map;
+mod meeting;
 mod operations;
+mod parts;
+mod problems;
 mod values;
+pub mod what_ifs;
 
-pub use changes::changes;
-pub use controls::Control;
+pub use amounts::{amount_as_toml, read_amount};
+pub use changes::{as_edits, changes};
+pub use choices::{Choice, Offer, Settings, choose_all};
+pub use meeting::{MAX_NAMED_PROPOSALS, Meeting};
 pub use operations::Operation;
-pub use values::plain_number;
+pub use parts::{checked_name, correct, free_key};
+pub use problems::problems;
 
 use crate::edit::{Tree, join};
 use crate::session::{Pair, Session};
@@ -17,7 +27,7 @@ use controls::{Form, Scope};
 use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::{Document, MECHANISMS, Node, Problem, Scenario, Severity, entries};
+use folkmoot_model::scenario::{MECHANISMS, Scenario};
 use folkmoot_model::story::constitution::flowcharts;
 use folkmoot_study::runs::sha256;
 use serde::Deserialize;
@@ -39,8 +49,8 @@ const CONTROL_SECTIONS: [&str; 6] =
 pub struct Selection {
     section: Option<Section>,
     is_presenting: Option<bool>,
-    /// The path of the control for the presentation.
-    control: Option<String>,
+    /// The path of the part of the map that is open; empty for none.
+    part: Option<String>,
 }
 
 #[derive(Clone, Deserialize, serde::Serialize)]
@@ -54,12 +64,12 @@ impl Selection {
     pub fn update(&mut self, new: Selection) {
         self.section = new.section.or(self.section.take());
         self.is_presenting = new.is_presenting.or(self.is_presenting);
-        self.control = new.control.or(self.control.take());
+        self.part = new.part.or(self.part.take());
     }
 }
 
-/// Returns the message for the page, and the control that is being presented.
-pub fn view(session: &Session, selection: &mut Selection) -> (Value, Option<Control>) {
+/// Returns the message for the page.
+pub fn view(session: &Session, selection: &mut Selection) -> Value {
     let draft = session.pair.as_ref().map(|pair| &pair.sides[1]);
     let found = if session.errors.is_empty() {
         draft.map_or(&[][..], |side| &side.warnings)
@@ -77,8 +87,9 @@ pub fn view(session: &Session, selection: &mut Selection) -> (Value, Option<Cont
         "can_undo": session.can_undo(),
         "problems": problems(found, &session.texts[1]),
         "rules": null,
+        "meeting": null,
     });
-    let Some(pair) = &session.pair else { return (view, None) };
+    let Some(pair) = &session.pair else { return view };
     let (form, scenario) = (Form::new(pair, &session.texts[1]), &pair.sides[1].scenario);
     selection.section.get_or_insert_with(|| first_section(scenario));
     let exists = |section: &&Section| {
@@ -90,30 +101,30 @@ pub fn view(session: &Session, selection: &mut Selection) -> (Value, Option<Cont
         .filter(exists)
         .cloned()
         .unwrap_or_else(|| first_section(scenario));
-    let sliders =
-        if selection.is_presenting == Some(true) { form.rule_sliders() } else { Vec::new() };
-    let is_chosen = |control: &&Control| selection.control.as_ref() == Some(&control.path);
-    let is_near = |control: &&Control| control.path.starts_with(&format!("{}.", section.path));
-    let presented = sliders
-        .iter()
-        .find(is_chosen)
-        .or(sliders.iter().find(is_near))
-        .or(sliders.first())
-        .cloned();
+    let is_presenting = selection.is_presenting == Some(true);
+    let limit = what_ifs::own_limit(scenario).filter(|_| is_presenting).and_then(|(path, _)| {
+        let controls = form.controls(path.strip_suffix(".when.cost_at_most")?, Scope::All);
+        controls.into_iter().find(|control| control.path == path)
+    });
+    let staged = session.staged().ok();
+    view["is_presenting"] = is_presenting.into();
+    view["meeting"] = json!(Meeting::of(session, pair));
+    view["card"] = json!(selection.part.as_ref().and_then(|path| map::card(pair, &form, path)));
     view["rules"] = json!({
         "fingerprint": fingerprint(pair),
         "changes": changes(pair),
-        "command": changes::compare_command(session, pair),
+        "command": changes::compare_command(session, staged.map_or(pair, |it| &it.pair)),
+        "events": staged.map(|it| &it.events),
         "kinds": kinds(scenario),
         "mechanisms": Value::from_iter(MECHANISMS.iter().filter_map(|key| values::mechanism(key)).map(|term| json!([term.name, term.label, term.meaning]))),
         "people": people_sections(pair),
         "assumptions": assumption_sections(pair),
         "controls": form.controls(&section.path, section.scope),
         "section": section,
-        "presented": presented,
-        "presentable": Value::from_iter(sliders.iter().map(|control| json!([control.path, changes::full_label(&control.path, scenario)]))),
+        "presentable": Value::from_iter(limit.iter().map(|it| json!([it.path, it.label]))),
+        "presented": limit,
     });
-    (view, presented)
+    view
 }
 
 /// Identifies the two rule sets, so that the page can tell whether a job is about the current ones.
@@ -200,38 +211,4 @@ fn assumption_sections(pair: &Pair) -> Value {
             .into_iter()
             .chain(NAMED_SECTIONS[..2].iter().map(|section| named_sections(pair, *section))),
     )
-}
-
-/// Lists problems, each with its line and dotted path in the draft, if it has a place there.
-pub fn problems(problems: &[Problem], text: &str) -> Value {
-    let document = Document::parse("", text).ok();
-    Value::from_iter(problems.iter().map(|problem| {
-        let start = problem.span.as_ref().filter(|_| problem.text == text).map(|span| span.start);
-        let mut root = document.iter().flat_map(|document| &document.root);
-        let path = start.and_then(|at| root.find_map(|(key, node)| path_at(join("", key.get_ref()), key.span(), node, at)));
-        let place = if start.is_none() && problem.span.is_some() { format!(" ({})", problem.place()) } else { String::new() };
-        json!({
-            "is_error": problem.severity == Severity::Error,
-            "path": path,
-            "line": start.map(|at| text.bytes().take(at).filter(|byte| *byte == b'\n').count() + 1),
-            "message": format!("{}{place}.", capital(&problem.message)),
-            "hint": problem.hint.as_ref().map(|hint| capital(hint.trim_end_matches('.')) + if hint.ends_with('?') { "" } else { "." }),
-        })
-    }))
-}
-
-/// Returns the path of the innermost entry, at or below `path`, whose key or value contains a byte.
-fn path_at(path: String, key: std::ops::Range<usize>, node: &Node, at: usize) -> Option<String> {
-    // A stage without a name has been given one, with the span of the whole stage.
-    let mut written = entries(node).filter(|(key, _)| key.span() != node.span());
-    let in_table =
-        written.find_map(|(key, value)| path_at(join(&path, key.get_ref()), key.span(), value, at));
-    let in_list =
-        node.get_ref().as_array().into_iter().flatten().enumerate().find_map(|(index, element)| {
-            let name = element.get_ref().get("name").and_then(|name| name.get_ref().as_str());
-            path_at(join(&path, name.unwrap_or(&index.to_string())), 0..0, element, at)
-        });
-    in_table
-        .or(in_list)
-        .or_else(|| (key.contains(&at) || node.span().contains(&at)).then_some(path))
 }

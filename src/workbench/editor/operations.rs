@@ -1,8 +1,9 @@
 //! The edits that the page can make.
 
 use super::controls::{Scope, is_circumstance};
+use super::parts::{self, PartKind};
 use super::values::{example, from_typed, mechanism, term_at};
-use super::{Section, Selection, stage_path};
+use super::{Section, Selection, Settings, choices, meeting, stage_path};
 use crate::edit::{Tree, apply, join, rewrite};
 use crate::rejection::Rejection;
 use crate::session::Session;
@@ -17,6 +18,49 @@ pub enum Operation {
     Set {
         path: String,
         value: String,
+    },
+    /// The same on both sides, because it corrects a fact; refused if a side would be invalid.
+    SetFact {
+        path: String,
+        value: String,
+    },
+    /// Adds a part to the map; only a funder needs an amount.
+    AddPart {
+        kind: PartKind,
+        name: String,
+        #[serde(default)]
+        amount: String,
+    },
+    Rename {
+        path: String,
+        name: String,
+    },
+    RemovePart {
+        path: String,
+    },
+    /// Chooses a what-if with the values of its fields, or without any takes it back.
+    WhatIf {
+        id: String,
+        values: Option<Vec<String>>,
+    },
+    /// Chooses exactly these what-ifs.
+    Settings {
+        settings: Settings,
+    },
+    /// Makes the draft the baseline with these edits, or adds them to the draft.
+    Try {
+        edits: Vec<Edit>,
+        #[serde(default)]
+        keeps_draft: bool,
+    },
+    KeepProposal {
+        name: String,
+    },
+    RecallProposal {
+        name: String,
+    },
+    ForgetProposal {
+        name: String,
     },
     /// Gives a key of the draft the value that it has in the baseline.
     Revert {
@@ -57,9 +101,23 @@ impl Operation {
             Operation::Undo => session.undo(),
             Operation::Reload => session.reload(),
             Operation::Set { path, value } => {
-                session.change(set(session, &path, &value)?, Some(path.clone()));
-                selection.control = Some(path);
+                session.change(set(session, &path, &value)?, Some(path))
             }
+            Operation::SetFact { path, value } => set_fact(session, &path, &value)?,
+            Operation::AddPart { kind, name, amount } => parts::add(session, kind, &name, &amount)?,
+            Operation::Rename { path, name } => parts::rename(session, &path, &name)?,
+            Operation::RemovePart { path } => {
+                parts::remove(session, &path)?;
+                selection.part = None;
+            }
+            Operation::WhatIf { id, values } => choices::choose(session, &id, values)?,
+            Operation::Settings { settings } => choices::choose_all(session, &settings)?,
+            Operation::Try { edits, keeps_draft } => {
+                meeting::try_edits(session, usize::from(keeps_draft), &edits)?
+            }
+            Operation::KeepProposal { name } => meeting::keep(session, &name)?,
+            Operation::RecallProposal { name } => meeting::recall(session, &name)?,
+            Operation::ForgetProposal { name } => meeting::forget(session, &name),
             Operation::Revert { path } => copy_value(session, &path, 0)?,
             Operation::Correct { path } => copy_value(session, &path, 1)?,
             Operation::Text { text } => {
@@ -133,12 +191,27 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
         known = session.earlier_value(path);
     }
     let value = (!typed.trim().is_empty()).then(|| known.map_or(value, |known| known.inline()));
-    let edit = |text: &str| write_value(session, text, path, value.as_deref(), &draft.resolved);
+    let edit =
+        |text: &str| write_value(&session.name(), text, path, value.as_deref(), &draft.resolved);
     let baseline = is_circumstance(path).then(|| edit(&session.texts[0]).ok()).flatten();
     let baseline = baseline
         .filter(|text| session.load_side(text, None).is_ok())
         .unwrap_or_else(|| session.texts[0].clone());
     Ok([baseline, edit(&session.texts[1])?])
+}
+
+/// Sets a key on each side that has the part which it belongs to.
+fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Rejection> {
+    let term = term_at(path)
+        .ok_or_else(|| Rejection::invalid(format!("A scenario has no key `{path}`.")))?;
+    let value = from_typed(term, typed, &session.valid_pair()?.sides[1].scenario.currency);
+    let value = Some(value.as_str()).filter(|_| !typed.trim().is_empty());
+    let part = split_path(path).take(2).fold(String::new(), |part, (_, word)| join(&part, word));
+    let name = session.name();
+    parts::correct(session, &format!("{}:", term.label), &|side| match side.resolved.at(&part) {
+        Some(_) => write_value(&name, &side.text, path, value, &side.resolved),
+        None => Ok(side.text.clone()),
+    })
 }
 
 /// Copies a value from one side to the other. The baseline must stay valid.
@@ -151,7 +224,7 @@ fn copy_value(session: &mut Session, path: &str, from: usize) -> Result<(), Reje
         .clone();
     let (mut texts, value) = (session.texts.clone(), source.authored.at(path).map(Tree::inline));
     texts[1 - from] =
-        write_value(session, &texts[1 - from], path, value.as_deref(), &source.resolved)?;
+        write_value(&session.name(), &texts[1 - from], path, value.as_deref(), &source.resolved)?;
     session.load_side(&texts[0], None)?;
     session.change(texts, None);
     Ok(())
@@ -159,27 +232,27 @@ fn copy_value(session: &mut Session, path: &str, from: usize) -> Result<(), Reje
 
 /// Returns a text in which a key has a value, or has been removed.
 fn write_value(
-    session: &Session,
+    name: &str,
     text: &str,
     path: &str,
     value: Option<&str>,
     resolved: &Tree,
 ) -> Result<String, Problems> {
-    let mut tree = Tree::parse(&session.name(), text)?;
+    let mut tree = Tree::parse(name, text)?;
     let Some(value) = value else {
         tree.put(path, None);
-        return rewrite(&session.name(), text, tree);
+        return rewrite(name, text, tree);
     };
     let paths = [path.to_owned()].into_iter().chain(adjoining_limits(path, &tree));
     let edits = required_defaults(path, &tree, resolved)
         .into_iter()
         .chain(paths.map(|path| (path, value.to_owned())));
-    apply(&session.name(), text, &Vec::from_iter(edits))
+    apply(name, text, &Vec::from_iter(edits))
 }
 
 /// If `path` is the upper limit of a stage, returns the lower limits in its route that equal it,
 /// and the reverse. They are one boundary, so they move together.
-fn adjoining_limits(path: &str, authored: &Tree) -> Vec<String> {
+pub(super) fn adjoining_limits(path: &str, authored: &Tree) -> Vec<String> {
     let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
     let ["decisions", kind, "route", _, "when", key] = words[..] else { return Vec::new() };
     let other = if key == "cost_above" { "cost_at_most" } else { "cost_above" };

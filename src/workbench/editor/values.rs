@@ -1,6 +1,7 @@
 //! Values of the catalogue's keys: how they are shown, how typed text is read, and what a new one
 //! starts as.
 
+use super::amounts::{amount_as_toml, read_amount};
 use crate::edit::{Tree, quoted};
 use folkmoot_base::format;
 use folkmoot_model::scenario::{Scenario, Term, shown, split_path};
@@ -121,8 +122,12 @@ pub fn from_typed(term: &Term, typed: &str, currency: &str) -> String {
     match form(term) {
         _ if !term.settings.is_empty() && !has_short_form(term) => typed.to_owned(),
         "TEXT" => quoted(typed),
-        "NUMBER" | "COUNT" => plain_number(&compact, is_money(term) || form(term) == "COUNT")
-            .unwrap_or_else(|| typed.to_owned()),
+        _ if is_money(term) => {
+            read_amount(typed, currency).map_or(typed.to_owned(), amount_as_toml)
+        }
+        "NUMBER" | "COUNT" => {
+            plain_number(&compact, form(term) == "COUNT").unwrap_or_else(|| typed.to_owned())
+        }
         "TIME" if number.is_some() => {
             format!("{compact} {}", if compact == "1" { "day" } else { "days" })
         }
@@ -137,7 +142,7 @@ pub fn from_typed(term: &Term, typed: &str, currency: &str) -> String {
 
 /// Writes a number as TOML, with `_` between thousands. Commas separate thousands only where three
 /// decimals make no sense.
-pub fn plain_number(text: &str, has_few_decimals: bool) -> Option<String> {
+fn plain_number(text: &str, has_few_decimals: bool) -> Option<String> {
     let is_thousands = text.split('.').next()?.split(',').skip(1).all(|group| group.len() == 3);
     let digits = if has_few_decimals && is_thousands {
         text.replace([',', '_'], "")
@@ -163,8 +168,8 @@ mod tests {
         let stage = "decisions.a.route.b";
         for (path, typed, value) in [
             (format!("{stage}.when.cost_above"), " €12,500 ", "12_500"),
-            (format!("{stage}.when.cost_above"), "12\u{a0}500.50 €", "12_500.50"),
-            (format!("{stage}.when.cost_above"), "12,5", "12,5"),
+            (format!("{stage}.when.cost_above"), "12\u{a0}500.50 €", "12_500.5"),
+            (format!("{stage}.when.cost_above"), "12.5k", "12_500"),
             (format!("{stage}.optimistic.window"), "7", "7 days"),
             (format!("{stage}.optimistic.objections.seats"), "3", "3"),
             (format!("{stage}.vote.quorum.participation"), "60", "60%"),

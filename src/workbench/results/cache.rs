@@ -1,8 +1,9 @@
 //! Keeps the trials of recent rule sets, so that an edit runs only the draft and an undo runs
 //! nothing.
 
+use super::Halt;
+use super::course::{Course, N_CHARTED_RUNS, N_DATES, run_trials};
 use super::requests::{Log, record_log};
-use super::{Halt, RunTrials};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::Trials;
 use folkmoot_study::runs::sha256;
@@ -19,26 +20,32 @@ struct Entry {
     /// The hash of the resolved scenario.
     key: String,
     trials: Trials,
+    courses: Vec<Arc<Course>>,
     log: Option<Arc<Log>>,
     n_groups: usize,
 }
 
 impl Entry {
-    /// Estimates the memory: a trial has about 35 values and 5 more for each group, and a logged
+    /// Estimates the memory: a trial has about 40 values and 5 more for each group, and a logged
     /// request takes about 1 kB.
     fn bytes(&self) -> usize {
-        let n_requests = self.log.iter().flat_map(|log| log.iter()).map(Vec::len).sum::<usize>();
-        self.trials.n() * 16 * (35 + 5 * self.n_groups) + 1_000 * n_requests
+        let n_requests = self.log.iter().flat_map(|log| &log.runs).map(Vec::len).sum::<usize>();
+        let n_amounts = self.courses.len().min(N_CHARTED_RUNS) * N_DATES as usize;
+        self.trials.n() * 16 * (40 + 5 * self.n_groups) + 8 * n_amounts + 1_000 * n_requests
     }
 }
 
-#[derive(Default)]
 pub struct Cache {
     /// The most recently used comes last.
     entries: Vec<Entry>,
+    threads: usize,
 }
 
 impl Cache {
+    pub fn new(threads: usize) -> Cache {
+        Cache { entries: Vec::new(), threads }
+    }
+
     fn entry(&mut self, scenario: &Scenario) -> &mut Entry {
         let key = sha256(scenario.resolved.as_bytes());
         let known = self
@@ -64,31 +71,39 @@ impl Cache {
         self.entry(scenario).trials.n()
     }
 
-    /// Returns trials 0 to `n - 1` of each scenario.
+    /// Returns trials 0 to `n - 1` of both scenarios, and the courses of those runs.
     pub fn side_by_side(
         &mut self,
-        scenarios: &[&Scenario],
+        scenarios: [&Scenario; 2],
         n: usize,
-        run: RunTrials,
-    ) -> Result<Trials, Halt> {
-        let mut parts = Vec::new();
-        for scenario in scenarios {
-            let trials = &mut self.entry(scenario).trials;
+        stop: &AtomicBool,
+    ) -> Result<(Trials, [Vec<Arc<Course>>; 2]), Halt> {
+        let threads = self.threads;
+        let mut first_runs = |scenario| {
+            let Entry { trials, courses, .. } = self.entry(scenario);
             while trials.n() < n {
                 let batch = trials.n() as u64..n.min(trials.n() + MAX_BATCH) as u64;
-                trials.extend(run(scenario, batch)?.ok_or(None)?);
+                let (more, their_courses) =
+                    run_trials(scenario, batch, threads, stop)?.ok_or(None)?;
+                trials.extend(more);
+                courses.extend(their_courses.into_iter().map(Arc::new));
             }
-            parts.push(Trials::side_by_side(&[trials], n));
-        }
-        Ok(Trials::side_by_side(&Vec::from_iter(&parts), n))
+            Ok::<_, Halt>((Trials::side_by_side(&[trials], n), courses[..n].to_vec()))
+        };
+        let (one, other) = (first_runs(scenarios[0])?, first_runs(scenarios[1])?);
+        Ok((Trials::side_by_side(&[&one.0, &other.0], n), [one.1, other.1]))
     }
 
-    pub fn log(&mut self, scenario: &Scenario, stop: &AtomicBool) -> Result<Arc<Log>, Halt> {
-        let entry = self.entry(scenario);
-        let log = entry
-            .log
-            .take()
-            .map_or_else(|| record_log(scenario, stop).map(Arc::new).ok_or(None), Ok)?;
-        Ok(entry.log.insert(log).clone())
+    pub fn logs(
+        &mut self,
+        scenarios: [&Scenario; 2],
+        stop: &AtomicBool,
+    ) -> Result<[Arc<Log>; 2], Halt> {
+        let mut log = |scenario| {
+            let entry = self.entry(scenario);
+            let log = entry.log.take().or_else(|| record_log(scenario, stop).map(Arc::new));
+            Ok::<_, Halt>(entry.log.insert(log.ok_or(None)?).clone())
+        };
+        Ok([log(scenarios[0])?, log(scenarios[1])?])
     }
 }

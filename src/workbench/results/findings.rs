@@ -111,7 +111,14 @@ impl Findings {
         found.max_by(|one, other| one.size().abs().total_cmp(&other.size().abs()))
     }
 
-    fn largest_where(
+    /// Returns the largest significant difference that is below its threshold.
+    pub fn largest_minor(&self) -> Option<&Contrast> {
+        let is_minor = |it: &Contrast| it.size().abs() < 1.0;
+        let found = [false, true].into_iter().filter_map(|it| self.largest_where(it, &is_minor));
+        found.max_by(|one, other| one.size().abs().total_cmp(&other.size().abs()))
+    }
+
+    pub fn largest_where(
         &self,
         is_worse: bool,
         is_fit: &dyn Fn(&Contrast) -> bool,

@@ -14,19 +14,13 @@ use std::collections::BTreeMap;
 /// each arrow, keyed `FROM-TO`.
 pub fn flow(scenario: &Scenario, log: &Log) -> Value {
     let kinds = scenario.kinds.iter().enumerate().map(|(at, kind)| {
-        let is_of_kind =
-            |request: &&Request| scenario.sources[request.fate.source.idx()].kind.idx() == at;
-        (
-            kind.name.clone(),
-            kind_flow(
-                scenario,
-                kind,
-                &Vec::from_iter(log.iter().flatten().filter(is_of_kind)),
-                log.len() as f64,
-            ),
-        )
+        let is_of_kind = |source: usize| scenario.sources[source].kind.idx() == at;
+        let requests = log.runs.iter().flatten().filter(|it| is_of_kind(it.fate.source.idx()));
+        let sources = log.n_kept_back.iter().enumerate().filter(|(source, _)| is_of_kind(*source));
+        let counts = [sources.map(|(_, n)| f64::from(*n)).sum(), log.runs.len() as f64];
+        (kind.name.clone(), kind_flow(scenario, kind, &Vec::from_iter(requests), counts))
     });
-    json!({ "kinds": Value::from_iter(kinds), "method": format!("Counts are means of {} runs of the draft.", log.len()) })
+    json!({ "kinds": Value::from_iter(kinds), "method": format!("Counts are means of {} runs of the draft.", log.runs.len()) })
 }
 
 #[derive(Clone, Default)]
@@ -36,7 +30,12 @@ struct StationCounts {
     days: f64,
 }
 
-fn kind_flow(scenario: &Scenario, kind: &Kind, requests: &[&Request], n_runs: f64) -> Value {
+fn kind_flow(
+    scenario: &Scenario,
+    kind: &Kind,
+    requests: &[&Request],
+    [n_kept_back, n_runs]: [f64; 2],
+) -> Value {
     let last = kind.route.len() + 1;
     let (mut counts, mut arrows) =
         (vec![StationCounts::default(); last + 1], BTreeMap::<String, f64>::new());
@@ -65,7 +64,12 @@ fn kind_flow(scenario: &Scenario, kind: &Kind, requests: &[&Request], n_runs: f6
     let (horizon, per_run) =
         (scenario.clock.days(scenario.horizon), |n: f64| format::short(n / n_runs));
     let text = |(at, StationCounts { arrived, stopped, days }): (usize, &StationCounts)| match at {
-        0 => format!("{} in {}", per_run(requests.len() as f64), duration_words(horizon)),
+        0 => {
+            let (n_submitted, length) = (requests.len() as f64, duration_words(horizon));
+            let ideas =
+                (n_kept_back > 0.0).then(|| per_run(n_submitted + n_kept_back) + " ideas, ");
+            format!("{}{} submitted in {length}", ideas.unwrap_or_default(), per_run(n_submitted))
+        }
         _ if at == last => {
             format!("{}, or {} a month", per_run(*arrived), per_run(arrived * 30.0 / horizon))
         }

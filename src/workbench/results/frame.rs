@@ -201,7 +201,7 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
     [format!("{opening} {}", wording.clause(main)), format!("{minor}{counterpart}")]
 }
 
-fn assumption(scenario: &Scenario) -> String {
+pub fn assumption(scenario: &Scenario) -> String {
     plan_in_words(scenario).map_or_else(
         || "Assumes that nobody is dishonest.".to_owned(),
         |(who, _)| format!("Assumes dishonesty by {who}."),

@@ -2,46 +2,37 @@
 //! publishes each result when it is ready.
 
 mod cache;
+mod course;
 mod findings;
 mod flow;
 mod frame;
+mod meeting;
 mod requests;
 mod robustness;
 mod story;
 mod table;
-mod variations;
 mod wording;
 
 pub use findings::MAX_TRIALS;
+pub use meeting::Summary;
 pub use story::story;
 pub use table::trials_csv;
 
-use crate::editor::Control;
 use crate::rejection::Rejection;
-use crate::session::Pair;
+use crate::session::Staged;
 use cache::Cache;
 use findings::LOOKS;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::error::Error;
-use folkmoot_study::experiment::brief::{RangeRunner, Trials};
+use folkmoot_study::experiment::brief::RangeRunner;
 use folkmoot_study::experiment::robustness::Worlds;
+use meeting::{Comparison, Look};
 use serde_json::{Value, json};
-use std::ops::Range;
+use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// What to compute after an edit.
-pub struct Task {
-    pub pair: Pair,
-    /// The control of the presentation, which shows a result at each stop.
-    pub presented: Option<Control>,
-}
-
 /// Why a task ended early: `None` if a newer one has replaced it.
-type Halt = Option<Error>;
-
-/// Runs these replicates of a scenario, wherever and on as many threads as the caller likes.
-/// Returns `None` if it was stopped.
-pub type RunTrials<'a> = &'a dyn Fn(&Scenario, Range<u64>) -> Result<Option<Trials>, Error>;
+pub type Halt = Option<Error>;
 
 /// Receives a result: its topic, and the message for the page.
 pub type Publish<'a> = &'a dyn Fn(&'static str, Value);
@@ -49,78 +40,127 @@ pub type Publish<'a> = &'a dyn Fn(&'static str, Value);
 /// Computes the results of one task after another, and reuses their trials.
 pub struct Runner {
     cache: Cache,
-    /// The latest two rule sets that were run under other assumptions, with those runs.
-    checked: Option<([String; 2], Worlds)>,
-    /// Threads for those runs.
+    /// The latest pairs of rule sets that were run under other assumptions, with those runs.
+    checked: VecDeque<([String; 2], Worlds)>,
     threads: usize,
 }
 
 /// The look after which other assumptions are checked.
-const TRIALS_BEFORE_CHECK: usize = 200;
+pub const TRIALS_BEFORE_CHECK: usize = 200;
+
+const MAX_CHECKED_PAIRS: usize = 8;
 
 impl Runner {
     pub fn new(threads: usize) -> Runner {
-        Runner { cache: Cache::default(), checked: None, threads }
+        Runner { cache: Cache::new(threads), checked: VecDeque::new(), threads }
     }
 
-    /// Publishes the results of a task, the quickest first, until `stop` is set. The few runs whose
-    /// events are watched are made on the calling thread; the trials come from `run`.
-    pub fn run(&mut self, task: &Task, run: RunTrials, stop: &AtomicBool, publish: Publish) {
+    /// Publishes the results of a task, the quickest first, until `stop` is set.
+    pub fn run(&mut self, task: &Staged, stop: &AtomicBool, publish: Publish) {
         let publish = |topic: &'static str, mut data: Value| {
             data["revision"] = task.pair.revision.into();
             (!stop.load(Ordering::Relaxed)).then(|| publish(topic, data));
         };
-        if let Err(Some(error)) = self.compute(task, run, stop, &publish) {
+        if let Err(Some(error)) = self.compute(task, stop, &publish) {
             publish("failure", json!({ "message": Rejection::from(error).1 }));
         }
     }
 
-    fn compute(
-        &mut self,
-        Task { pair, presented }: &Task,
-        run: RunTrials,
-        stop: &AtomicBool,
-        publish: Publish,
-    ) -> Result<(), Halt> {
-        let scenarios = pair.scenarios();
+    fn compute(&mut self, task: &Staged, stop: &AtomicBool, publish: Publish) -> Result<(), Halt> {
+        let (pair, scenarios) = (&task.pair, task.pair.scenarios());
+        let show = |look: &Look| {
+            publish("summary", json!(look.summary()));
+            publish("results", frame::frame(pair, &look.proposal.trials));
+        };
         let n_known = self.cache.n_known(scenarios[0]).min(self.cache.n_known(scenarios[1]));
         let first = LOOKS.iter().rposition(|n| *n <= n_known).unwrap_or(0);
-        let (mut trials, owned) = (Trials::default(), scenarios.map(Scenario::clone));
-        let ranges = RangeRunner { scenarios: &owned, threads: self.threads, stop };
-        let texts = scenarios.map(|scenario| scenario.resolved.clone());
-        self.checked.take_if(|(known, _)| *known != texts);
         for (at, n) in LOOKS.into_iter().enumerate().skip(first) {
-            trials = self.cache.side_by_side(&scenarios, n, run)?;
-            self.checked.iter().for_each(|(_, worlds)| trials.judge(worlds));
-            publish("results", frame::frame(pair, &trials));
+            show(&self.look(task, n, stop)?);
             if at == first {
-                let logs =
-                    [self.cache.log(scenarios[0], stop)?, self.cache.log(scenarios[1], stop)?];
+                let logs = self.cache.logs(scenarios, stop)?;
+                publish("year", meeting::years(scenarios, &logs));
                 publish("flow", flow::flow(scenarios[1], &logs[1]));
                 publish("examples", story::examples(pair, &logs));
             }
-            if n >= TRIALS_BEFORE_CHECK && self.checked.is_none() && !pair.is_unchanged() {
-                let worlds = ranges.run(&trials, &mut || ())?.ok_or(None)?;
-                trials.judge(&worlds);
-                publish("results", frame::frame(pair, &trials));
-                self.checked = Some((texts.clone(), worlds));
+            if n >= TRIALS_BEFORE_CHECK && self.check(task, stop)? {
+                show(&self.look(task, n, stop)?);
             }
         }
-        if let Some(control) = presented {
-            for n in [LOOKS[2], MAX_TRIALS] {
-                publish(
-                    "stops",
-                    variations::stops(pair, control, |all| self.cache.side_by_side(all, n, run))?,
-                );
-            }
-        }
-        if let Some((_, worlds)) = &self.checked {
-            let rows = robustness::rows_by_size(&trials);
-            ranges
+        let mut trials = self.compare(scenarios, MAX_TRIALS, stop)?.trials;
+        if let Some(worlds) = self.worlds(scenarios) {
+            let (rows, owned) = (robustness::rows_by_size(&trials), scenarios.map(Scenario::clone));
+            RangeRunner { scenarios: &owned, threads: self.threads, stop }
                 .add_tipping_points(&mut trials, worlds, robustness::SIDES, &rows)?
                 .ok_or(None)?;
             publish("robustness", robustness::panel(&trials, scenarios));
         }
         Ok(())
+    }
+
+    /// Returns the results of the meeting view from so many runs, and the run to watch.
+    pub fn meeting(
+        &mut self,
+        task: &Staged,
+        n: usize,
+        stop: &AtomicBool,
+    ) -> Result<(Summary, Value), Halt> {
+        let (summary, scenarios) = (self.look(task, n, stop)?.summary(), task.pair.scenarios());
+        Ok((summary, meeting::years(scenarios, &self.cache.logs(scenarios, stop)?)))
+    }
+
+    /// Runs the proposal and the events under other assumptions, and returns whether that was new.
+    pub fn check(&mut self, task: &Staged, stop: &AtomicBool) -> Result<bool, Halt> {
+        let [baseline, draft] = task.pair.scenarios();
+        let event = task.reference.as_ref().map(|reference| [&reference.scenario, baseline]);
+        let mut is_new = false;
+        for pair in [[baseline, draft]].into_iter().chain(event) {
+            if pair[0].resolved == pair[1].resolved || self.worlds(pair).is_some() {
+                continue;
+            }
+            let (trials, owned) =
+                (self.compare(pair, LOOKS[0], stop)?.trials, pair.map(Scenario::clone));
+            let ranges = RangeRunner { scenarios: &owned, threads: self.threads, stop };
+            let worlds = ranges.run(&trials, &mut || ())?.ok_or(None)?;
+            self.checked.truncate(MAX_CHECKED_PAIRS - 1);
+            self.checked.push_front((owned.map(|scenario| scenario.resolved), worlds));
+            is_new = true;
+        }
+        Ok(is_new)
+    }
+
+    fn worlds(&self, pair: [&Scenario; 2]) -> Option<&Worlds> {
+        let texts = pair.map(|scenario| &scenario.resolved);
+        self.checked.iter().find(|(known, _)| known.each_ref() == texts).map(|(_, worlds)| worlds)
+    }
+
+    fn compare<'s>(
+        &mut self,
+        scenarios: [&'s Scenario; 2],
+        n: usize,
+        stop: &AtomicBool,
+    ) -> Result<Comparison<'s>, Halt> {
+        let (mut trials, courses) = self.cache.side_by_side(scenarios, n, stop)?;
+        self.worlds(scenarios).into_iter().for_each(|worlds| trials.judge(worlds));
+        Ok(Comparison::new(scenarios, trials, courses))
+    }
+
+    fn look<'t>(
+        &mut self,
+        task: &'t Staged,
+        n: usize,
+        stop: &AtomicBool,
+    ) -> Result<Look<'t>, Halt> {
+        let scenarios @ [baseline, _] = task.pair.scenarios();
+        let proposal = self.compare(scenarios, n, stop)?;
+        let event =
+            task.reference.as_ref().map(|it| self.compare([&it.scenario, baseline], n, stop));
+        let named =
+            task.named.iter().map(|(_, it)| self.compare([baseline, &it.scenario], n, stop));
+        Ok(Look {
+            task,
+            proposal,
+            event: event.transpose()?,
+            named: named.collect::<Result<_, _>>()?,
+        })
     }
 }

@@ -1,6 +1,7 @@
 //! Records what happens to each request in a few runs, for the route diagram and the story.
 
 use folkmoot_base::rules::Stage;
+use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::units::{Money, Tick};
 use folkmoot_model::event::Event;
 use folkmoot_model::scenario::Scenario;
@@ -12,8 +13,12 @@ use std::sync::atomic::AtomicBool;
 const N_LOGGED_REQUESTS: f64 = 3_000.0;
 const MAX_RUNS: f64 = 20.0;
 
-/// The requests of the first runs.
-pub type Log = Vec<Vec<Request>>;
+/// The first runs.
+pub struct Log {
+    pub runs: Vec<Vec<Request>>,
+    /// By source, the ideas in all of them that were not submitted.
+    pub n_kept_back: Vec<u32>,
+}
 
 /// A proposal that is no motion.
 pub struct Request {
@@ -29,6 +34,10 @@ pub struct Request {
     pub discovered: Option<Tick>,
     /// Each tick with an objection.
     pub objections: Vec<Tick>,
+    /// The grounds of the objections, each once.
+    pub grounds: Vec<Ground>,
+    /// The uncommitted money after the decision.
+    pub money_left: Money,
 }
 
 impl Request {
@@ -42,10 +51,18 @@ impl Request {
 pub fn record_log(scenario: &Scenario, stop: &AtomicBool) -> Option<Log> {
     let n_runs =
         (N_LOGGED_REQUESTS / scenario.demand.proposals().max(1.0)).clamp(1.0, MAX_RUNS) as u64;
-    (0..n_runs).map(|replicate| record_run(scenario, replicate, stop)).collect()
+    let mut n_kept_back = vec![0; scenario.sources.len()];
+    let runs = (0..n_runs).map(|replicate| record_run(scenario, replicate, &mut n_kept_back, stop));
+    Some(Log { runs: runs.collect::<Option<_>>()?, n_kept_back })
 }
 
-pub fn record_run(scenario: &Scenario, replicate: u64, stop: &AtomicBool) -> Option<Vec<Request>> {
+/// Returns the requests of a run, and counts its other ideas by source, as far as there is room.
+pub fn record_run(
+    scenario: &Scenario,
+    replicate: u64,
+    n_kept_back: &mut [u32],
+    stop: &AtomicBool,
+) -> Option<Vec<Request>> {
     let (mut fates, mut requests) = (Fates::default(), Vec::<Request>::new());
     Worker::new(scenario, stop).without_series().with_metrics(&[]).run_watched(
         replicate,
@@ -71,14 +88,23 @@ pub fn record_run(scenario: &Scenario, replicate: u64, stop: &AtomicBool) -> Opt
                             decided: None,
                             discovered: None,
                             objections: Vec::new(),
+                            grounds: Vec::new(),
+                            money_left: Money(0),
                         });
                     }
-                    Event::Objected(_, id, _)
-                        if requests[id.idx()].objections.last() != Some(&now) =>
-                    {
-                        requests[id.idx()].objections.push(now)
+                    Event::KeptBack(source) => {
+                        n_kept_back.get_mut(source.idx()).into_iter().for_each(|n| *n += 1)
                     }
-                    Event::Decided(id, _) => requests[id.idx()].decided = Some(now),
+                    Event::Objected(_, id, ground) => {
+                        let Request { objections, grounds, .. } = &mut requests[id.idx()];
+                        objections.extend((objections.last() != Some(&now)).then_some(now));
+                        grounds.extend((!grounds.contains(&ground)).then_some(ground));
+                    }
+                    Event::Decided(id, _) => {
+                        let request = &mut requests[id.idx()];
+                        (request.decided, request.money_left) =
+                            (Some(now), world.treasury().at_hand());
+                    }
                     Event::Discovered(id) => requests[id.idx()].discovered = Some(now),
                     _ => {}
                 }

@@ -36,7 +36,7 @@ pub struct Subject {
 /// whose wait differs most, and those that pass most steps.
 pub fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
     let mut matched: Vec<(usize, [&Request; 2])> = Vec::new();
-    for (replicate, (before, after)) in logs[0].iter().zip(logs[1].iter()).enumerate() {
+    for (replicate, (before, after)) in logs[0].runs.iter().zip(&logs[1].runs).enumerate() {
         let by_name = BTreeMap::from_iter(after.iter().map(|request| (&request.name, request)));
         matched.extend(
             before
@@ -75,7 +75,7 @@ pub fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
     };
     let subjects = Vec::from_iter(matched.iter().take(MAX_EXAMPLES).map(subject));
     let first = subjects.first().and_then(|first| {
-        tell(pair, first, logs.each_ref().map(|log| &log[first.replicate as usize][..])).ok()
+        tell(pair, first, logs.each_ref().map(|log| &log.runs[first.replicate as usize][..])).ok()
     });
     json!({ "subjects": subjects, "first": first })
 }
@@ -103,9 +103,9 @@ pub fn story(
     trace: Trace,
     stop: &AtomicBool,
 ) -> Result<Value, Rejection> {
-    let runs = pair
-        .scenarios()
-        .map(|scenario| record_run(scenario, subject.replicate.into(), stop).unwrap_or_default());
+    let runs = pair.scenarios().map(|scenario| {
+        record_run(scenario, subject.replicate.into(), &mut [], stop).unwrap_or_default()
+    });
     let mut story = tell(pair, subject, runs.each_ref().map(Vec::as_slice))?;
     if subject.with_traces {
         let trace = |scenario| {
@@ -196,6 +196,11 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
         .as_deref()
         .and_then(|text| text.split_once(": "))
         .map_or_else(String::new, |(_, reason)| capital(reason) + ".");
+    let grounds = Vec::from_iter(request.grounds.iter().map(|it| words::ground(*it).to_owned()));
+    let grounds = match grounds.is_empty() {
+        true => String::new(),
+        false => format!(" Objections call it {}.", format::list(&grounds)),
+    };
     let noticed = request.discovered.map_or_else(String::new, |at| {
         format!(" The theft is noticed after {}.", format_wait(days(at)))
     });
@@ -205,5 +210,5 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
     });
     let objections =
         Value::from_iter(request.objections.iter().map(|at| (days(*at) / span).min(1.0)));
-    json!({ "outcome": outcome, "detail": reason + &noticed, "steps": Value::from_iter(steps), "objections": objections })
+    json!({ "outcome": outcome, "detail": reason + &grounds + &noticed, "steps": Value::from_iter(steps), "objections": objections })
 }

@@ -1,13 +1,15 @@
 //! The trials behind the results, as a table for download.
 
-use super::{MAX_TRIALS, RunTrials};
+use super::MAX_TRIALS;
+use super::course::run_trials;
 use crate::rejection::Rejection;
 use crate::session::Pair;
 use folkmoot_study::experiment::brief::Criterion;
 use folkmoot_study::folder::csv_table;
+use std::sync::atomic::AtomicBool;
 
 /// Returns one row per replicate and rule set, with the criteria of the results table.
-pub fn trials_csv(pair: &Pair, run: RunTrials) -> Result<Vec<u8>, Rejection> {
+pub fn trials_csv(pair: &Pair, threads: usize, stop: &AtomicBool) -> Result<Vec<u8>, Rejection> {
     let mut rows = vec![Vec::from_iter(
         ["rule_set", "replicate"]
             .into_iter()
@@ -15,7 +17,8 @@ pub fn trials_csv(pair: &Pair, run: RunTrials) -> Result<Vec<u8>, Rejection> {
             .map(str::to_owned),
     )];
     for (name, scenario) in ["baseline", "draft"].into_iter().zip(pair.scenarios()) {
-        let trials = run(scenario, 0..MAX_TRIALS as u64)?.unwrap_or_default();
+        let (trials, _) =
+            run_trials(scenario, 0..MAX_TRIALS as u64, threads, stop)?.unwrap_or_default();
         rows.extend((0..trials.n()).map(|at| {
             let values = Criterion::EVERY.iter().map(|row| {
                 trials.value(0, at, *row).map_or_else(String::new, |value| value.to_string())

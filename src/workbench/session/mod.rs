@@ -1,6 +1,11 @@
 //! The open scenario: the texts of the baseline and the draft, their history, and the file on disk.
 
+mod staging;
+
+pub use staging::{NamedProposal, Staged};
+
 use crate::edit::{Preview, TextFile, Tree};
+use crate::editor::{Offer, Settings};
 use crate::opened_folder::{self, Stamps};
 use crate::rejection::Rejection;
 use folkmoot_model::scenario::{Problem, Problems, Scenario};
@@ -9,7 +14,7 @@ use folkmoot_study::runs::sha256;
 use serde_json::{Value, json};
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// Undo keeps at most this much text.
 const MAX_HISTORY_BYTES: usize = 16_000_000;
@@ -26,6 +31,8 @@ pub struct Side {
     /// The edits by which `scenario` differs from the text, to have the baseline's unit of value
     /// and prices.
     pub shared_defaults: Vec<Edit>,
+    /// The what-ifs that suit it, once they have been asked for.
+    pub(crate) offers: OnceLock<Vec<Offer>>,
     /// The seed that the text gives; `scenario` may have another.
     own_seed: u64,
     tables: Vec<PathBuf>,
@@ -63,6 +70,10 @@ pub struct Session {
     pub revision: u64,
     /// The rule sets of the last valid revision.
     pub pair: Option<Pair>,
+    /// Those rule sets with the chosen events.
+    staged: Option<Staged>,
+    pub events: Settings,
+    pub named: Vec<NamedProposal>,
     /// Empty if the draft is valid.
     pub errors: Vec<Problem>,
     /// The key of the last edit; empty for the whole text. Further edits of it are undone together
@@ -76,22 +87,33 @@ pub struct Session {
 impl Session {
     pub fn open(path: &Path, revision: u64) -> Result<Session, Problems> {
         let file = TextFile::read(path)?;
-        let (texts, (conflict, pair, errors, last_key, history, stamps)) =
-            ([(); 2].map(|()| file.text.clone()), Default::default());
+        Ok(Session::new(path, [(); 2].map(|()| file.text.clone()), file, revision))
+    }
+
+    /// Returns a session on a baseline and a draft that need no file.
+    pub fn of_texts(name: &str, texts: [String; 2]) -> Session {
+        let file = TextFile::in_memory(&texts[0]);
+        Session::new(Path::new(name), texts, file, 0)
+    }
+
+    fn new(path: &Path, texts: [String; 2], file: TextFile, revision: u64) -> Session {
         let mut session = Session {
             path: path.to_owned(),
             file,
-            conflict,
+            conflict: None,
             texts,
             revision,
-            pair,
-            errors,
-            last_key,
-            history,
-            stamps,
+            pair: None,
+            staged: None,
+            events: Settings::new(),
+            named: Vec::new(),
+            errors: Vec::new(),
+            last_key: None,
+            history: VecDeque::new(),
+            stamps: Stamps::new(),
         };
         session.load();
-        Ok(session)
+        session
     }
 
     pub fn name(&self) -> String {
@@ -152,6 +174,24 @@ impl Session {
         self.load();
     }
 
+    /// Makes several changes that one undo takes back, or none if one fails.
+    pub fn as_one_step(
+        &mut self,
+        work: impl FnOnce(&mut Session) -> Result<(), Rejection>,
+    ) -> Result<(), Rejection> {
+        let (texts, events, history) =
+            (self.texts.clone(), self.events.clone(), self.history.clone());
+        let outcome = work(self);
+        (self.history, self.last_key) = (history, None);
+        if outcome.is_err() {
+            (self.texts, self.events) = (texts, events);
+            self.load();
+        } else if texts != self.texts {
+            self.history.push_back(texts);
+        }
+        outcome
+    }
+
     pub fn undo(&mut self) {
         if let Some(texts) = self.history.pop_back() {
             (self.texts, self.last_key) = (texts, None);
@@ -172,6 +212,7 @@ impl Session {
         let mut known = self
             .pair
             .iter()
+            .chain(self.staged.iter().map(|staged| &staged.pair))
             .flat_map(|pair| &pair.sides)
             .filter(|side| side.text == text && side.shared_defaults.is_empty());
         if let Some(side) = known.find(|it| {
@@ -195,6 +236,7 @@ impl Session {
             resolved,
             warnings,
             shared_defaults: Vec::new(),
+            offers: OnceLock::new(),
             own_seed,
             tables,
             stamps,
@@ -202,10 +244,10 @@ impl Session {
     }
 
     /// Reads the baseline and the draft.
-    fn load_sides(&self) -> Result<[Arc<Side>; 2], Problems> {
-        let draft = self.load_side(&self.texts[1], None)?;
-        let baseline = (self.texts[0] != draft.text)
-            .then(|| self.load_side(&self.texts[0], Some(draft.scenario.seed)));
+    fn load_sides(&self, texts: &[String; 2]) -> Result<[Arc<Side>; 2], Problems> {
+        let draft = self.load_side(&texts[1], None)?;
+        let baseline =
+            (texts[0] != draft.text).then(|| self.load_side(&texts[0], Some(draft.scenario.seed)));
         let baseline = baseline.and_then(Result::ok).unwrap_or_else(|| draft.clone());
         let shared_defaults = draft.scenario.edits_to_share_defaults(&baseline.scenario);
         if shared_defaults.is_empty() {
@@ -219,13 +261,14 @@ impl Session {
     /// valid draft takes its place.
     fn load(&mut self) {
         self.revision += 1;
-        match self.load_sides() {
+        match self.load_sides(&self.texts) {
             Ok(sides) => {
                 self.texts[0].clone_from(&sides[0].text);
                 (self.pair, self.errors) = (
                     Some(Pair { revision: self.revision, path: self.path.clone(), sides }),
                     Vec::new(),
                 );
+                self.stage();
             }
             Err(Problems(errors)) => self.errors = errors,
         }

@@ -47,6 +47,12 @@ pub struct Files {
     pub with: Vec<With>,
 }
 
+impl Files {
+    pub fn is_single(&self) -> bool {
+        self.scenarios.len() < 2 && self.with.is_empty()
+    }
+}
+
 /// All of them, in the order of the line: files, then the versions of the first. `sets` are edits
 /// of all; without a seed all have that of the first. All have its unit of value.
 ///
@@ -55,9 +61,31 @@ pub struct Files {
 pub fn load_all(
     files: &Files,
     sets: &[Edit],
+    seed: Option<u64>,
+) -> Result<Vec<Alternative>, Failure> {
+    if files.is_single() {
+        let hint =
+            "give a second file, or a variant of this one: `--with five:people.core.count=5`";
+        return Err(Failure::wrong(
+            "the command line",
+            "one rule set",
+            "two or more to compare",
+            hint,
+        ));
+    }
+    load_any(files, sets, seed)
+}
+
+/// As [`load_all`], but one is enough.
+///
+/// # Errors
+/// What is wrong with a scenario.
+pub fn load_any(
+    files: &Files,
+    sets: &[Edit],
     mut seed: Option<u64>,
 ) -> Result<Vec<Alternative>, Failure> {
-    let names = variant_sources(files, sets)?;
+    let names = variant_sources(files, sets);
     for folder in files.scenarios.iter().filter(|path| path.is_dir()) {
         if let Some(manifest) =
             Manifest::read(folder).ok().flatten().filter(|manifest| !manifest.is_current_model())
@@ -130,10 +158,7 @@ fn warn_of_other_currency(first: &Alternative, other: &Alternative) {
 }
 
 /// Label, file and edits of each. A result folder stands for the scenario that it is of.
-fn variant_sources(
-    files: &Files,
-    sets: &[Edit],
-) -> Result<Vec<(String, PathBuf, Vec<Edit>)>, Failure> {
+fn variant_sources(files: &Files, sets: &[Edit]) -> Vec<(String, PathBuf, Vec<Edit>)> {
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let file =
         |path: &PathBuf| if path.is_dir() { path.join("scenario.toml") } else { path.clone() };
@@ -143,15 +168,5 @@ fn variant_sources(
         let own = files.with.iter().filter(|with| with.name == *name).map(|with| &with.edit);
         names.push((name.clone(), names[0].1.clone(), sets.iter().chain(own).cloned().collect()));
     }
-    if names.len() < 2 {
-        let hint =
-            "give a second file, or a variant of this one: `--with five:people.core.count=5`";
-        return Err(Failure::wrong(
-            "the command line",
-            "one rule set",
-            "two or more to compare",
-            hint,
-        ));
-    }
-    Ok(names)
+    names
 }

@@ -7,7 +7,7 @@ use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned_table, count, with_unit};
 use crate::cli::progress::with_variant_bar;
 use crate::cli::trace_text::{wrapped, wrapped_after};
-use crate::cli::{Failure, Output, run_options, scenario};
+use crate::cli::{Failure, Output, run_options, scenario, supervisor};
 use crate::experiment::estimates;
 use crate::experiment::front::{
     FINAL_RUNS, Finalist, Front, FrontRequest, HOURS, LONG_WAIT, goals, search,
@@ -45,6 +45,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     run_options::install_handlers();
     let front = with_variant_bar(|seen| search(&request, &run_options::STOP, seen))?
         .ok_or_else(run_options::nothing_written)?;
+    let confirmed = front.members.iter().filter(|member| member.is_confirmed);
+    supervisor::report_cards("changes", Value::from_iter(confirmed.map(|it| card(&request, it))));
     let command = reproducing_command(args, &scenario, request.replicates);
     let output =
         Output::new(args.json, || render(&request, &front, &command), || to_json(&request, &front))
@@ -141,6 +143,14 @@ fn rows(request: &FrontRequest, set: &Finalist) -> Vec<[String; 3]> {
     ];
     let others = others.map(|(name, value)| [name.to_owned(), value, String::new()]);
     request.goals.iter().zip(&set.effects).map(goal).chain(others).collect()
+}
+
+/// Returns a rule set for the workbench, with the verdict on each goal.
+fn card(request: &FrontRequest, set: &Finalist) -> Value {
+    let goals = rows(request, set).into_iter().take(request.goals.len());
+    let goals = goals.map(|[name, value, remark]| format!("{} {value}: {remark}.", capital(&name)));
+    let text = Vec::from_iter(goals).join(" ");
+    json!({ "title": capital(&set.change.words), "text": text, "edits": set.change.edits })
 }
 
 fn describe_method(request: &FrontRequest, front: &Front) -> String {

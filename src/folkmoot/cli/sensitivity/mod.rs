@@ -137,6 +137,8 @@ pub struct Args {
     sets: EditOptions,
     #[command(flatten)]
     plots: super::plot_option::PlotsArgs,
+    #[command(flatten)]
+    supervisor: super::supervisor::SupervisorArgs,
     /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
@@ -147,6 +149,7 @@ pub struct Args {
 /// # Errors
 /// What is wrong with the request, the folder, the experiment or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    args.supervisor.start();
     let (replicates, seed, out, force) =
         (args.replicates.is_some(), args.seed.is_some(), args.out.is_some(), args.force);
     let reject = |what: &str, given: &[(&str, bool)], hint: &str| {

@@ -34,6 +34,7 @@ impl Findings {
         let on_attack = |attack: &Attack| say(renderer.render_preview(attack));
         let on_attacks = |attacks: &Vulnerabilities, n_runs| {
             _ = self.attacks.set(attacks.clone());
+            renderer.report_attack_cards(attacks);
             // If standard output is closed, printing the rest of the report fails too and reports
             // it.
             if !renderer.json {
@@ -43,6 +44,8 @@ impl Findings {
         let on_remedy = |remedy: &InterimRemedy| {
             if let Some(worst) = self.attacks.get().and_then(Vulnerabilities::worst) {
                 say(renderer.render_interim_remedy(remedy, worst));
+                let only = std::iter::once((&remedy.change, &remedy.new_plans));
+                renderer.report_change_cards(only, remedy.means, worst);
             }
             self.remedy.replace(Some(remedy.clone()));
         };
@@ -79,14 +82,18 @@ impl Findings {
 }
 
 impl Renderer<'_> {
-    fn render_interim_remedy(&self, remedy: &InterimRemedy, worst: &Attack) -> String {
+    /// Says what both adversaries make of a change; the limited one has `budget`.
+    pub(super) fn describe_new_plans(
+        &self,
+        plans: &[Option<Attack>; 2],
+        budget: f64,
+        worst: &Attack,
+    ) -> String {
         let (verb, before) = (verb(self.terms.goal), percent(worst.damage.mean));
-        let means = self.approx(remedy.means);
-        let [limited, rich] = remedy
-            .new_plans
-            .each_ref()
-            .map(|new| new.as_ref().filter(|new| new.is_hole(self.terms.goal)));
-        let richer = rich.filter(|rich| limited.is_none() || rich.outlay > remedy.means);
+        let means = self.approx(budget);
+        let [limited, rich] =
+            plans.each_ref().map(|new| new.as_ref().filter(|new| new.is_hole(self.terms.goal)));
+        let richer = rich.filter(|rich| limited.is_none() || rich.outlay > budget);
         let mut effect = match limited {
             Some(new) => format!(
                 "With {means}, an adversary who adapts then {verb} {} instead of {before}",
@@ -99,6 +106,11 @@ impl Renderer<'_> {
             let (outlay, damage) = (self.approx(new.outlay), percent(new.damage.mean));
             format!("; one who spends {outlay} still {verb} {damage}")
         }));
+        effect
+    }
+
+    fn render_interim_remedy(&self, remedy: &InterimRemedy, worst: &Attack) -> String {
+        let effect = self.describe_new_plans(&remedy.new_plans, remedy.means, worst);
         let noun = if remedy.is_package { "package" } else { "change" };
         let text = format!(
             "Best {noun} so far. {}. {effect}. The search continues.",

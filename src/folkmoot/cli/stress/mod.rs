@@ -1,5 +1,6 @@
 //! `folkmoot stress`: how a rule set can be attacked, at what cost, and which change helps most.
 
+mod cards;
 mod changes;
 mod gate;
 mod interim;
@@ -215,6 +216,12 @@ fn render_search_output<'a>(renderer: &Renderer<'a>, report: &StressReport<Attac
         renderer.report_output(report, changes + &renderer.render_caveats(attacks, bounds));
     let output = tables::attach(output, attacks, remedies.as_ref());
     let Some(remedies) = remedies else { return output };
+    if let Some(worst) = attacks.worst() {
+        let packages = remedies.triple.iter().chain(&remedies.pair);
+        let best_first = packages.chain(remedies.changes.iter().filter(|it| it.helps()));
+        let changes = best_first.map(|it| (&it.change, &it.new_plans));
+        renderer.report_change_cards(changes, remedies.means, worst);
+    }
     output
         .picture("loss", renderer.loss_plot(remedies))
         .picture("errors", renderer.error_rates_plot(remedies))

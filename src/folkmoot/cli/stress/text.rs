@@ -269,7 +269,7 @@ impl<'a> Renderer<'a> {
     }
 
     /// `take 76 % of the money (74 to 77) for €140 000`.
-    fn describe_outcome(&self, attack: &Attack) -> String {
+    pub(super) fn describe_outcome(&self, attack: &Attack) -> String {
         let outcome = match self.terms.goal {
             Goal::Money => format!("take {}", with_interval(attack.damage, " of the money")),
             Goal::Harm => format!(

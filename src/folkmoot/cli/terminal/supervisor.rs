@@ -14,8 +14,8 @@ const REPORT_INTERVAL: Duration = Duration::from_millis(200);
 /// The option of commands that another program may run as a job.
 #[derive(clap::Args)]
 pub struct SupervisorArgs {
-    /// For other programs: run at low priority, print progress as {done, total} lines on standard
-    /// error, and stop when standard input closes
+    /// For other programs: run at low priority, print progress as {done, total} and answers as
+    /// {cards, list} lines on standard error, and stop when standard input closes
     #[arg(long)]
     supervised: bool,
 }
@@ -34,6 +34,14 @@ impl SupervisorArgs {
             let _ = std::io::copy(&mut std::io::stdin(), &mut std::io::sink());
             STOP.store(true, Ordering::Relaxed);
         });
+    }
+}
+
+/// Reports answers that a page can show as cards, in place of any earlier ones on this topic, if the
+/// command is supervised.
+pub fn report_cards(topic: &str, list: serde_json::Value) {
+    if IS_SUPERVISED.load(Ordering::Relaxed) {
+        messages::say(&serde_json::json!({ "cards": topic, "list": list }).to_string());
     }
 }
 

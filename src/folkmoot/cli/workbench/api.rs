@@ -2,26 +2,25 @@
 
 use super::board::Board;
 use super::export::{self, Format};
+use super::folder;
 use super::jobs::{JobKind, Jobs};
+use super::start::{self, Answers};
 use super::worker::{Worker, lock};
-use super::{folder, start};
 use crate::cli::Failure;
 use crate::cli::run_options::STOP;
 use crate::cli::trace_text::{TraceFilter, render_trace};
-use crate::error::Error;
-use crate::experiment::brief::Trials;
 use crate::scenario::{Problems, Scenario};
+use folkmoot_workbench::edit::{Tree, transfer};
 use folkmoot_workbench::editor::{self, Operation, Selection};
 use folkmoot_workbench::rejection::{Cause, Rejection};
-use folkmoot_workbench::results::{self, Task};
-use folkmoot_workbench::session::{Pair, Session};
+use folkmoot_workbench::results;
+use folkmoot_workbench::session::{Pair, Session, Staged};
+use folkmoot_workbench::take_home::Setup;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
-use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 /// Drafting checks wait this long after an edit. They leave the cores to the first numbers, and are
@@ -35,7 +34,9 @@ enum Source {
     File(String),
     /// A shipped scenario, which is copied into the folder.
     Example(String),
-    Answers(BTreeMap<String, String>),
+    Answers(Answers),
+    /// Other answers for the open scenario, which keeps what has been edited since.
+    RevisedAnswers(Answers),
     /// A voting record in the folder, which is fitted.
     Record(String),
 }
@@ -69,8 +70,10 @@ pub enum Reply {
 struct State {
     session: Option<Session>,
     selection: Selection,
-    /// The revision that the workers have, and the control whose stops they compute.
-    dispatched: (u64, Option<String>),
+    /// Those from which the open scenario was written.
+    answers: Option<Answers>,
+    /// The revision that the workers have.
+    dispatched: u64,
 }
 
 pub struct Workbench {
@@ -78,7 +81,7 @@ pub struct Workbench {
     pub jobs: Jobs,
     threads: usize,
     state: Mutex<State>,
-    trials: Worker<Task>,
+    trials: Worker<Staged>,
     /// Drafting checks make pilot runs that cannot be cancelled, so they have a thread of their
     /// own.
     checks: Worker<Pair>,
@@ -101,9 +104,7 @@ impl Workbench {
             }
         });
         let trials = Worker::spawn(move |task, stop| {
-            runner.run(&task, &on_threads(threads, stop), stop, &|topic, data| {
-                results.publish(topic, &data)
-            });
+            runner.run(&task, stop, &|topic, data| results.publish(topic, &data));
         });
         let jobs = Jobs::new(board.clone(), program, threads);
         Workbench { board, jobs, threads, state: Mutex::default(), trials, checks }
@@ -111,7 +112,7 @@ impl Workbench {
 
     pub fn open_file(&self, path: &Path) -> Result<(), Problems> {
         let mut state = lock(&self.state);
-        let session = Session::open(path, state.dispatched.0)?;
+        let session = Session::open(path, state.dispatched)?;
         *state = State { session: Some(session), ..State::default() };
         self.publish(&mut state);
         Ok(())
@@ -128,20 +129,7 @@ impl Workbench {
     /// Answers `POST /api/ACTION`.
     pub fn post(&self, action: &str, body: &[u8]) -> Result<Reply, Rejection> {
         match action.split('/').collect::<Vec<&str>>()[..] {
-            ["open"] => {
-                let (path, notice) = match parse(body)? {
-                    Source::File(name) => (folder::scenario_path(&name)?.to_owned(), String::new()),
-                    Source::Example(name) => {
-                        (folder::create(&name, &start::example_text(&name)?)?, String::new())
-                    }
-                    Source::Answers(answers) => (
-                        folder::create("our-rules", &start::scenario_text(&answers)?)?,
-                        String::new(),
-                    ),
-                    Source::Record(name) => start::record::from_folder(&name, self.threads)?,
-                };
-                self.start((path, notice))
-            }
+            ["open"] => self.open(parse(body)?),
             ["import"] => {
                 self.start(start::record::from_uploads(parse::<Import>(body)?.files, self.threads)?)
             }
@@ -160,21 +148,57 @@ impl Workbench {
                 self.change(|session, _| session.save(parse::<Save>(body)?.receipt.as_deref()))
             }
             ["story"] => {
-                results::story(&self.pair()?, &parse(body)?, &trace, &STOP).map(Reply::Json)
+                let pair = self.read(|session| Ok(session.staged()?.pair.clone()))?;
+                results::story(&pair, &parse(body)?, &trace, &STOP).map(Reply::Json)
             }
-            ["export"] => export::download(
-                parse::<Export>(body)?.format,
-                &self.pair()?,
-                &on_threads(self.threads, &STOP),
-            )
-            .map(Reply::File),
-            ["jobs"] => self
-                .jobs
-                .start(parse::<NewJob>(body)?.kind, &self.pair()?)
-                .map(|id| Reply::Json(json!({ "id": id }))),
+            ["export"] => {
+                let format = parse::<Export>(body)?.format;
+                let (staged, setup) = self.read(|it| Ok((it.staged()?.clone(), Setup::of(it)?)))?;
+                let pair = self.read(|session| session.valid_pair().cloned())?;
+                export::download(format, [&pair, &staged.pair], setup, self.threads)
+                    .map(Reply::File)
+            }
+            ["jobs"] => {
+                let kind = parse::<NewJob>(body)?.kind;
+                self.read(|session| self.jobs.start(kind, session))
+                    .map(|id| Reply::Json(json!({ "id": id })))
+            }
             ["jobs", id, "cancel"] => self.jobs.cancel(id).map(|()| Reply::Json(json!({}))),
             _ => Err(Rejection(Cause::Unknown, "There is no such request.".to_owned())),
         }
+    }
+
+    fn open(&self, source: Source) -> Result<Reply, Rejection> {
+        let path = match source {
+            Source::File(name) => folder::scenario_path(&name)?.to_owned(),
+            Source::Example(name) => folder::create(&name, &start::example_text(&name)?)?,
+            Source::Record(name) => {
+                return self.start(start::record::from_folder(&name, self.threads)?);
+            }
+            Source::Answers(answers) => {
+                self.open_file(&folder::create("our-rules", &start::scenario_text(&answers)?)?)?;
+                return self.revise(answers);
+            }
+            Source::RevisedAnswers(answers) => return self.revise(answers),
+        };
+        self.start((path, String::new()))
+    }
+
+    /// Remembers answers, and corrects on both sides whatever differs from the earlier ones.
+    fn revise(&self, answers: Answers) -> Result<Reply, Rejection> {
+        let content =
+            |answers| Ok::<_, Rejection>(Tree::parse("", &start::scenario_text(answers)?)?);
+        let mut state = lock(&self.state);
+        if let Some(earlier) = &state.answers {
+            let (old, new) = (content(earlier)?, content(&answers)?);
+            let refusal =
+                "These answers do not fit the later edits. Start a new scenario with them.";
+            let session = state.session.as_mut().ok_or_else(no_file)?;
+            editor::correct(session, refusal, &|side| transfer(&side.text, &old, &new))?;
+        }
+        state.answers = Some(answers);
+        drop(state);
+        self.change(|_, _| Ok(json!({ "notice": "" })))
     }
 
     /// Opens a file, and answers with a notice about it.
@@ -183,8 +207,8 @@ impl Workbench {
         self.change(|_, _| Ok(json!({ "notice": notice })))
     }
 
-    fn pair(&self) -> Result<Pair, Rejection> {
-        lock(&self.state).session.as_ref().ok_or_else(no_file)?.valid_pair().cloned()
+    fn read<T>(&self, read: impl FnOnce(&Session) -> Result<T, Rejection>) -> Result<T, Rejection> {
+        read(lock(&self.state).session.as_ref().ok_or_else(no_file)?)
     }
 
     /// Changes the session, publishes the result, and adds the new revision to the answer.
@@ -196,36 +220,20 @@ impl Workbench {
         let State { session, selection, .. } = &mut *state;
         let mut answer = work(session.as_mut().ok_or_else(no_file)?, selection)?;
         self.publish(&mut state);
-        answer["revision"] = state.dispatched.0.into();
+        answer["revision"] = state.dispatched.into();
         Ok(Reply::Json(answer))
     }
 
-    /// Publishes the editor, and restarts whatever work its change has made obsolete.
-    fn publish(&self, State { session, selection, dispatched }: &mut State) {
+    /// Restarts whatever work a change has made obsolete, and publishes the editor.
+    fn publish(&self, State { session, selection, answers, dispatched }: &mut State) {
         let Some(session) = session else { return };
-        let (view, presented) = editor::view(session, selection);
+        if std::mem::replace(dispatched, session.revision) != session.revision {
+            self.trials.replace(session.staged().ok().cloned());
+            self.checks.replace(session.valid_pair().ok().cloned());
+        }
+        let mut view = editor::view(session, selection);
+        view["answers"] = json!(answers);
         self.board.publish("editor", &view);
-        let (pair, now) = (
-            session.valid_pair().ok(),
-            (session.revision, presented.as_ref().map(|control| control.path.clone())),
-        );
-        if now != *dispatched {
-            self.trials.replace(pair.map(|pair| Task { pair: pair.clone(), presented }));
-        }
-        if now.0 != dispatched.0 {
-            self.checks.replace(pair.cloned());
-        }
-        *dispatched = now;
-    }
-}
-
-/// Supplies the trials behind the results.
-fn on_threads(
-    threads: usize,
-    stop: &AtomicBool,
-) -> impl Fn(&Scenario, Range<u64>) -> Result<Option<Trials>, Error> {
-    move |scenario, replicates| {
-        Trials::run(std::slice::from_ref(scenario), replicates, threads, stop)
     }
 }
 

@@ -1,5 +1,5 @@
-//! The stress test and the brief, as child processes that work on a snapshot of the rules, one at a
-//! time.
+//! The stress test, the brief and the search for better rules, as child processes that work on a
+//! snapshot of the rules, one at a time.
 //!
 //! A child stops when its standard input closes (`--supervised`). That cancels it, and also ends it
 //! if the server is killed.
@@ -16,7 +16,7 @@ use crate::stress::SearchOptions;
 use folkmoot_workbench::edit::{apply, quoted};
 use folkmoot_workbench::editor;
 use folkmoot_workbench::rejection::Rejection;
-use folkmoot_workbench::session::{Pair, Side};
+use folkmoot_workbench::session::{Pair, Session, Side};
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
@@ -29,12 +29,17 @@ use std::thread::JoinHandle;
 pub enum JobKind {
     Stress,
     Brief,
+    Suggest,
 }
 
 impl JobKind {
-    /// The command, which is also the topic on the board.
+    /// The topic on the board, and the name of the result folder.
     fn name(self) -> &'static str {
-        if self == JobKind::Stress { "stress" } else { "brief" }
+        match self {
+            JobKind::Stress => "stress",
+            JobKind::Brief => "brief",
+            JobKind::Suggest => "suggest",
+        }
     }
 }
 
@@ -59,20 +64,20 @@ impl Jobs {
     }
 
     /// Starts a job and returns its id.
-    pub fn start(&self, kind: JobKind, pair: &Pair) -> Result<u64, Rejection> {
-        let mut job = lock(&self.latest);
+    pub fn start(&self, kind: JobKind, session: &Session) -> Result<u64, Rejection> {
+        let (pair, mut job) = (session.valid_pair()?, lock(&self.latest));
         if job.follower.as_ref().is_some_and(|follower| !follower.is_finished()) {
             return Err(Rejection::invalid("Another job is running. Wait for it, or cancel it."));
         }
         let out = job_folder(kind, pair)?;
-        let mut words = if kind == JobKind::Stress {
-            stress_arguments(pair, &out)
-        } else {
-            brief_arguments(pair, &out)
-        }?;
+        let (verb, mut words) = match kind {
+            JobKind::Stress => ("stress", stress_arguments(pair, &out)?),
+            JobKind::Brief => ("brief", brief_arguments(session, pair, &out)?),
+            JobKind::Suggest => ("sensitivity", suggest_arguments(pair, &out)?),
+        };
         words.extend(["--out".to_owned(), out.display().to_string()]);
         let mut command = Command::new(&self.program);
-        command.arg(kind.name()).args(&words).args([
+        command.arg(verb).args(&words).args([
             "--supervised",
             "--threads",
             &self.threads.to_string(),
@@ -88,10 +93,11 @@ impl Jobs {
             "progress": 0,
             "file": pair.path,
             "fingerprint": editor::fingerprint(pair),
-            "subject": if changes.is_empty() { "The baseline rules".to_owned() } else { changes },
-            "command": Line::new(kind.name()).words(&words).0,
+            "subject": if changes.is_empty() || kind == JobKind::Suggest { "The present rules".to_owned() } else { changes },
+            "command": Line::new(verb).words(&words).0,
             "output": "",
             "messages": "",
+            "cards": {},
         });
         self.board.publish(kind.name(), &status);
         let (stdin, board) = (child.stdin.take(), self.board.clone());
@@ -156,16 +162,33 @@ fn stress_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
     .to_vec())
 }
 
-fn brief_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
-    if pair.is_unchanged() {
-        return Err(Rejection::invalid("A brief compares two rule sets. Change a rule first."));
+fn suggest_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
+    let file = out.with_file_name("present.toml");
+    write_new(&file, snapshot(&pair.sides[0]).as_bytes())?;
+    Ok([&file.display().to_string(), "--rules", "--front"].map(str::to_owned).to_vec())
+}
+
+/// Writes the baseline, the named proposals, and the draft if it is none of those.
+fn brief_arguments(session: &Session, pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
+    let ([baseline, draft], [mut now, proposed]) = (pair.sides.clone(), brief_titles(pair));
+    let named = session.named.iter().zip(1..).filter_map(|(proposal, n)| {
+        let [_, side] = session.named_sides(proposal)?;
+        Some((format!("proposal-{n}.toml"), side, proposal.name.clone()))
+    });
+    let mut sides = Vec::from_iter(named);
+    if !sides.is_empty() {
+        now = "Present rules".to_owned();
+    } else if pair.is_unchanged() {
+        now.clone_from(&baseline.scenario.title);
+    }
+    sides.insert(0, ("baseline.toml".to_owned(), baseline, now));
+    if sides.iter().all(|(_, side, _)| side.scenario.resolved != draft.scenario.resolved) {
+        sides.push(("draft.toml".to_owned(), draft, proposed));
     }
     let mut files = Vec::new();
     let mut writer = Writer::create(out.parent().unwrap_or(out))?;
-    for ((name, side), title) in
-        ["baseline.toml", "draft.toml"].into_iter().zip(&pair.sides).zip(brief_titles(pair))
-    {
-        let edits = [&side.shared_defaults[..], &[("title".to_owned(), quoted(&title))]].concat();
+    for (name, side, title) in &sides {
+        let edits = [&side.shared_defaults[..], &[("title".to_owned(), quoted(title))]].concat();
         let text = apply(name, &snapshot(side), &with_seed(&edits, Some(side.scenario.seed)))?;
         writer.put(name, text.as_bytes(), Existing::Remove)?;
         files.push(out.with_file_name(name).display().to_string());
@@ -222,7 +245,12 @@ fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &P
                 Some((done, total)) => {
                     update(&|status| status["progress"] = (done / total.max(1.0)).min(0.99).into())
                 }
-                None => append("messages", &line),
+                None => match progress["cards"].as_str() {
+                    Some(topic) => {
+                        update(&|status| status["cards"][topic] = progress["list"].clone())
+                    }
+                    None => append("messages", &line),
+                },
             }
         }
     });

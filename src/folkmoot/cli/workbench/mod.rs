@@ -1,7 +1,7 @@
 //! The workbench: a local web page on which people edit a scenario and watch the results change.
 //!
 //! ```text
-//!   page --POST--> http --> api --> session (texts, undo, save) --> editor (diagram, controls) --+
+//!   page --POST--> http --> api --> session (texts, undo, save) --> editor (map, what-ifs, ...) -+
 //!                             \--> results (trials, on a thread) ---------------------------------+--> board --stream--> page
 //!                              \-> jobs (child processes) ----------------------------------------+
 //! ```

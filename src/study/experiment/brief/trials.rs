@@ -5,6 +5,7 @@ use super::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use super::priority::Priorities;
 use super::robustness::Verdicts;
 use crate::error::Error;
+use crate::runs::Run;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
@@ -72,6 +73,12 @@ pub(crate) const COST_THRESHOLDS: [(&str, f64); 4] = [
     ("delivery_delay_median_days", 1.0),
 ];
 
+/// Returns a sample of these metrics for each scenario.
+type Evaluate<'a> = &'a mut dyn FnMut(Vec<&Scenario>, &[String]) -> Result<Vec<Sample>, Halt>;
+
+/// Makes runs with these metrics; `None` if it was stopped.
+type MakeRuns<'a> = &'a mut dyn FnMut(&[String]) -> Result<Option<Vec<Run>>, Error>;
+
 /// Runs the trials of a brief, which all measure the wait of the same kind of decision.
 #[derive(Clone)]
 pub(super) struct TrialRunner<'a> {
@@ -129,7 +136,19 @@ impl<'a> TrialRunner<'a> {
         replicates: Range<u64>,
         power: PowerDetail,
     ) -> Result<Trials, Halt> {
-        let scenarios = Vec::from_iter(scenarios);
+        self.run_by(Vec::from_iter(scenarios), &replicates, power, &mut |scenarios, metrics| {
+            let evaluator = Evaluator { metrics, threads: self.n_threads, stop: self.stop };
+            evaluator.run(scenarios, replicates.clone(), || ())
+        })
+    }
+
+    fn run_by(
+        &self,
+        scenarios: Vec<&Scenario>,
+        replicates: &Range<u64>,
+        power: PowerDetail,
+        evaluate: Evaluate,
+    ) -> Result<Trials, Halt> {
         let decisive_ids: Vec<Vec<String>> =
             scenarios.iter().copied().map(decisive_metric_ids).collect();
         let common = EVERY_CRITERION
@@ -161,10 +180,9 @@ impl<'a> TrialRunner<'a> {
         if power == PowerDetail::Omitted {
             requested[Criterion::Power as usize].clear();
         }
-        let evaluator = Evaluator { metrics: &requested, threads: self.n_threads, stop: self.stop };
         let known: Vec<Option<Sample>> = scenarios
             .iter()
-            .map(|scenario| self.known_sample(scenario, &replicates, &metrics))
+            .map(|scenario| self.known_sample(scenario, replicates, &metrics))
             .collect();
         let missing = scenarios
             .iter()
@@ -172,7 +190,7 @@ impl<'a> TrialRunner<'a> {
             .filter(|(_, known)| known.is_none())
             .map(|(scenario, _)| *scenario);
         let mut simulated =
-            evaluator.run(missing.collect(), replicates, || ())?.into_iter().map(|mut sample| {
+            evaluate(missing.collect(), &requested)?.into_iter().map(|mut sample| {
                 sample.metrics.clone_from(&metrics);
                 convert_to_rows(&mut sample, self.wait.as_ref());
                 sample
@@ -210,6 +228,24 @@ impl Trials {
     ) -> Result<Option<Trials>, Error> {
         let runner = TrialRunner::new(scenarios, Priorities::default(), threads, stop);
         unless_interrupted(runner.run(scenarios, trials, PowerDetail::ByGroup))
+    }
+
+    /// As [`Trials::run`] for one scenario, from runs that the caller makes and can watch.
+    ///
+    /// # Errors
+    /// Those of `run`.
+    #[doc(hidden)]
+    pub fn of_runs(scenario: &Scenario, run: MakeRuns) -> Result<Option<Trials>, Error> {
+        let never = AtomicBool::new(false);
+        let runner =
+            TrialRunner::new(std::slice::from_ref(scenario), Priorities::default(), 1, &never);
+        let mut evaluate = |_: Vec<&Scenario>, metrics: &[String]| {
+            let runs = run(metrics)?.ok_or(Halt::Interruption)?.into_iter();
+            let runs = runs.map(|run| (run.status, run.metrics)).collect();
+            Ok(vec![Sample { metrics: metrics.to_vec(), runs }])
+        };
+        let trials = runner.run_by(vec![scenario], &(0..0), PowerDetail::ByGroup, &mut evaluate);
+        unless_interrupted(trials)
     }
 
     /// Puts rule sets that were run separately with the same seed side by side, with the first `n`

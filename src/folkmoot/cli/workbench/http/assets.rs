@@ -10,8 +10,9 @@ macro_rules! embedded {
 
 #[rustfmt::skip]
 const FILES: &[(&str, &[u8])] = &embedded![
-    "index.html", "icon.svg", "base.css", "editor.css", "results.css", "pages.css", "main.js", "api.js", "dom.js", "store.js", "controls.js",
-    "editor.js", "route.js", "results.js", "panels.js", "story.js", "toolbar.js", "dialogs.js", "present.js", "start.js"
+    "index.html", "icon.svg", "base.css", "editor.css", "results.css", "pages.css", "meeting.css", "main.js", "api.js", "dom.js", "store.js", "controls.js",
+    "editor.js", "route.js", "results.js", "panels.js", "story.js", "toolbar.js", "dialogs.js", "start.js",
+    "meeting.js", "map.js", "what_ifs.js", "figures.js", "watch.js", "forms.js", "jobs.js"
 ];
 
 pub async fn serve(uri: Uri) -> Response {

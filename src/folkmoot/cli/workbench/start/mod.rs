@@ -3,8 +3,10 @@
 
 mod questions;
 pub mod record;
+mod template;
 
-pub use questions::scenario_text;
+pub use questions::Answers;
+pub use template::scenario_text;
 
 use super::folder;
 use crate::cli::shipped::{self, Kind, SECTIONS};
@@ -31,7 +33,7 @@ pub fn library() -> Value {
             .map_or(Value::Null, |scenario| main_steps(&scenario));
         card
     });
-    json!({ "featured": Value::from_iter(featured), "sections": Value::from_iter(sections), "questions": questions::describe() })
+    json!({ "featured": Value::from_iter(featured), "sections": Value::from_iter(sections), "questions": questions::describe(), "answers": Answers::first() })
 }
 
 fn entry(preset: &Preset) -> Value {

@@ -32,7 +32,11 @@ export function controlOf(problem, rules) {
  */
 export function problemView(problem, place) {
   const kind = problem.is_error ? 'Error' : 'Warning'
-  const parts = `${problem.message} ${problem.hint ?? ''}`.split('`').map((part, at) => (at % 2 ? h('code', {}, part) : part))
+  const { plain, fix, path } = problem
+  const allow = () => send('edit', { op: 'set', path, value: fix?.value })
+  const parts = plain && (fix || !state.showsDetails)
+    ? [plain, ' ', fix && button(fix.label, allow)]
+    : `${problem.message} ${problem.hint ?? ''}`.split('`').map((part, at) => (at % 2 ? h('code', {}, part) : part))
   return h(`p.problem.${kind.toLowerCase()}`, { role: 'alert' }, h('b', {}, kind), place, ': ', parts)
 }
 
@@ -56,20 +60,26 @@ export function controlList(rules, actions) {
  */
 function controlView(control, own) {
   const { path, label, baseline } = control
-  const copy = (/** @type {string} */ op) => () => send('edit', { op, path })
-  const isFact = baseline && state.tab === 'People and money' && state.topics.editor?.is_valid
   const tags = [control.is_assumed && 'assumed', control.is_on_both_sides && 'on both sides'].filter(Boolean).join(', ')
   const explains = state.showsAll || state.tab === 'Assumptions'
   return h('div.control', { key: path, 'data-path': path, class: baseline && 'changed' },
     h('div.line', {},
       h('label', { for: path, title: control.help }, label, tags && h('small', {}, tags)),
-      baseline && link(baseline.length > 24 ? 'back to the baseline' : `back to ${baseline}`, copy('revert')),
+      baseline && link(baseline.length > 24 ? 'back to the baseline' : `back to ${baseline}`, () => send('edit', { op: 'revert', path })),
       WIDGETS[control.widget](control, { id: path, 'aria-invalid': own.some((problem) => problem.is_error) })),
     control.widget === 'slider' && slider(control),
     control.widget === 'select' && control.option && h('p.small', {}, control.option),
-    isFact && h('p.small', {}, 'This counts as a proposal. If it corrects a fact, ', link('use it on both sides', copy('correct')), '.'),
     explains && h('p.small', {}, control.help, ' ', control.default.replaceAll('`', '')),
     own.map((problem) => problemView(problem)))
+}
+
+/**
+ * A control of a part of the map.
+ * @param {Control} control
+ */
+export function factView(control) {
+  const { path, label } = control
+  return h('div.control', { key: path }, h('div.line', {}, h('label', { for: path }, label), WIDGETS[control.widget](control, { id: path })))
 }
 
 /** @typedef {(control: Control, props: object) => Child} Widget */
@@ -116,7 +126,7 @@ const WIDGETS = {
  * Returns the index of the draft's stop.
  * @param {Control} control
  */
-export function chosenStop({ path, choices }) {
+function chosenStop({ path, choices }) {
   const typed = choices.findIndex((choice) => choice.value === state.typed.get(path))
   return Math.max(typed < 0 ? choices.findIndex((choice) => choice.is_chosen) : typed, 0)
 }
@@ -124,15 +134,13 @@ export function chosenStop({ path, choices }) {
 /**
  * A range over the stops of a control, with the baseline's marked.
  * @param {Control} control
- * @param {boolean} hasRoom Whether the stops can be labelled in full.
  */
-export function slider(control, hasRoom = false) {
+function slider(control) {
   const { path, label, choices } = control
   const [at, from] = [chosenStop(control), choices.findIndex((choice) => choice.is_baseline)]
   const oninput = withValue((index) => setValue(path, choices[Number(index)].value))
-  const short = (/** @type {string} */ text) => (text.includes(' per ') ? '\u00b7' : text.replace(/ days?$/, ''))
-  const tick = (/** @type {string} */ text, /** @type {number} */ index) =>
-    h('span', { class: [at, from].includes(index) && 'held' }, hasRoom ? text : short(text))
+  const short = (/** @type {string} */ text) => text.replace(/ days?$/, '').replace(' per ', '/')
+  const tick = (/** @type {string} */ text, /** @type {number} */ index) => h('span', { class: [at, from].includes(index) && 'held' }, short(text))
   return h('div.slider', { vars: { stops: choices.length, from } },
     from >= 0 && h('i.mark.s0'),
     h('input', { type: 'range', min: 0, max: choices.length - 1, value: at, 'aria-label': label, 'aria-valuetext': choices[at].label, oninput }),

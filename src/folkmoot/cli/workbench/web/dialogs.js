@@ -1,17 +1,15 @@
-// The dialogs: saving, exporting, adding a step, the full trace, and the results of jobs.
+// The frame of every dialog, and those for saving, exporting, adding a step, and the story of a request.
 
-/** @import { Dialog, Editor, JobKind, SavePreview, Story } from './types' */
+/** @import { Dialog, Editor, SavePreview, Story } from './types' */
 /** @import { Child } from './dom.js' */
 import { download } from './api.js'
-import { SIDES, button, h, mark } from './dom.js'
+import { SIDES, button, closeDialog as close, h, mark } from './dom.js'
+import { addContent, homeContent, keepContent, partContent } from './forms.js'
+import { isCurrentJob, jobContent } from './jobs.js'
 import { openKind } from './route.js'
 import { attempt, change, send, state, waitingText } from './store.js'
-import { JOB_NAMES, cancel, isCurrentJob, save } from './toolbar.js'
-
-/** Closing, unlike removing, gives the focus back to where it was. */
-function close() {
-  document.querySelector('dialog')?.close()
-}
+import { laneView } from './story.js'
+import { save } from './toolbar.js'
 
 /**
  * @param {Dialog} dialog
@@ -20,7 +18,7 @@ function close() {
 export function dialogView(dialog, editor) {
   const [title, body, actions] = content(dialog, editor)
   const mounted = (/** @type {HTMLDialogElement} */ element) => element.showModal()
-  return h('dialog', { key: dialog.kind, class: dialog.kind, 'aria-label': title, mounted, onclose: () => change({ dialog: null }) },
+  return h('dialog', { key: dialog.kind, 'data-kind': dialog.kind, 'aria-label': title, mounted, onclose: () => change({ dialog: null }) },
     h('h2', {}, title),
     h('div.body', { tabindex: 0, role: 'group', 'aria-label': title }, body),
     h('div.actions', {}, h('span', { role: 'status' }, waitingText() || state.notice), h('span.spacer'), button('Close', close), actions))
@@ -39,6 +37,10 @@ function content(dialog, editor) {
     case 'trace': return traceContent(dialog.story)
     case 'export': return exportContent(editor)
     case 'steps': return stepsContent(editor)
+    case 'part': return partContent(dialog.path, editor)
+    case 'add': return addContent(dialog.part)
+    case 'keep': return keepContent()
+    case 'home': return homeContent(stemOf(editor))
     default: return jobContent(dialog.kind)
   }
 }
@@ -63,9 +65,16 @@ function saveContent({ preview, is_conflict, receipt }, editor) {
  * @param {Story} story
  * @returns {Content}
  */
-function traceContent({ subject, traces = [] }) {
-  const sides = traces.map((trace, side) => [h('h3', {}, mark(side), SIDES[side]), h('pre', {}, trace)])
-  return [`Request ${subject.proposal} in run ${subject.replicate}`, sides]
+function traceContent({ subject, request, lanes, traces = [] }) {
+  const names = state.showsDetails ? SIDES : ['Now', 'Proposed']
+  const sides = traces.slice(0, state.topics.editor?.rules?.changes.length || state.showsDetails ? 2 : 1)
+  const days = sides.map((trace, side) => [h('h3', {}, mark(side), names[side], ', day by day'), h('pre', {}, trace)])
+  return [`Request ${subject.proposal} in run ${subject.replicate}`, [h('p', {}, request), sides.map((_, side) => laneView(lanes[side], side, names)), days]]
+}
+
+/** @param {Editor} editor */
+function stemOf({ file }) {
+  return file.replace(/^.*\/|\.toml$/g, '')
 }
 
 /**
@@ -81,8 +90,8 @@ function option(label, about, onclick) {
  * @param {Editor} editor
  * @returns {Content}
  */
-function exportContent({ file }) {
-  const stem = file.replace(/^.*\/|\.toml$/g, '')
+function exportContent(editor) {
+  const stem = stemOf(editor)
   const get = (/** @type {string} */ format, /** @type {string} */ end) => () => attempt(download(format, stem + end))
   const job = state.topics.brief
   const makeBrief = () => send('jobs', { kind: 'brief' }).then((started) => started && close())
@@ -91,7 +100,7 @@ function exportContent({ file }) {
     option('Scenario', 'The draft as a TOML file.', get('scenario', '.toml')),
     option('Rules', 'The draft as numbered articles in Markdown.', get('rules', '-rules.md')),
     option('Trials', 'The criteria in each of 1 000 runs of both rule sets, as CSV.', get('trials', '-trials.csv')),
-    option('Brief', 'One page that compares the baseline and the draft. It is made first if necessary.', brief),
+    option('Brief', 'One page on the present rules and the proposals. It is made first if necessary.', brief),
   ]]
 }
 
@@ -102,27 +111,4 @@ function exportContent({ file }) {
 function stepsContent({ rules }) {
   const add = (/** @type {string} */ mechanism) => send('edit', { op: 'add_step', kind: rules && openKind(rules).name, mechanism }).then(close)
   return ['Add a step at the end of the route', rules?.mechanisms.map(([key, label, meaning]) => option(label, meaning.replaceAll('`', ''), () => add(key)))]
-}
-
-/**
- * @param {JobKind} kind
- * @returns {Content}
- */
-function jobContent(kind) {
-  const job = state.topics[kind]
-  if (!job) return [JOB_NAMES[kind], null]
-  const [isRunning, isDone, isCurrent] = [job.state === 'running', job.state === 'done', isCurrentJob(kind, job)]
-  const get = (/** @type {string} */ type) =>
-    button(`Download ${type.toUpperCase()}`, () => attempt(download(`brief_${type}`, `brief.${type}`)), { class: 'primary' })
-  const body = [
-    h('p', {}, h('b', {}, job.file), ': ', job.subject, '.'),
-    !isCurrent && h('p.problem.warning', {}, 'This is about other rules than those on screen.'),
-    isRunning && h('progress', { value: job.progress, 'aria-label': JOB_NAMES[kind] }),
-    kind === 'brief' ? job.output.split('\n').map((line) => h('p', {}, line)) : h('pre', {}, job.output),
-    !(isDone && (job.has_pdf || kind === 'stress')) && h(kind === 'stress' ? 'pre' : 'pre.small', {}, job.messages),
-    h('p.small', {}, h('code', {}, job.command)),
-  ]
-  const again = button(isCurrent ? 'Start again' : 'Start for the rules on screen', () => send('jobs', { kind }))
-  const downloads = kind === 'brief' && isDone && job.file === state.topics.editor?.file && [get('html'), job.has_pdf && get('pdf')]
-  return [`${JOB_NAMES[kind]}: ${job.state}`, body, [isRunning ? button('Cancel the job', () => cancel(job)) : !(isDone && isCurrent) && again, downloads]]
 }

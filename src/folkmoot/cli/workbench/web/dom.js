@@ -6,7 +6,7 @@
 /** @typedef {View | null | undefined | false | Children} Child */
 /** @typedef {Child[]} Children */
 
-const SVG_TAGS = ['svg', 'polygon']
+const SVG_TAGS = ['svg', 'polygon', 'polyline']
 const VERBATIM_TAGS = ['pre', 'code', 'ins', 'del']
 
 /** @type {WeakMap<Node, Element>} */
@@ -129,6 +129,11 @@ export function link(label, onclick, props = {}) {
  */
 export function withValue(use) {
   return (event) => use(/** @type {HTMLInputElement} */ (event.target).value)
+}
+
+/** Closing, unlike removing, gives the focus back to where it was. */
+export function closeDialog() {
+  document.querySelector('dialog')?.close()
 }
 
 export const SIDES = ['Baseline', 'Draft']

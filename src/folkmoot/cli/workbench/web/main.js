@@ -3,34 +3,35 @@
 /** @import { Editor } from './types' */
 import { Refusal, listen, logIn } from './api.js'
 import { dialogView } from './dialogs.js'
-import { h, link, update } from './dom.js'
+import { h, update } from './dom.js'
 import { editorView } from './editor.js'
-import { KEYS, presentView } from './present.js'
+import { KEYS, meetingView } from './meeting.js'
 import { resultsView } from './results.js'
 import { showStart, startView } from './start.js'
-import { change, fileState, onChange, send, state, waitingText } from './store.js'
-import { conflictView, footerView, headerView, logo } from './toolbar.js'
+import { change, fileState, noticeView, onChange, send, showDetails, state } from './store.js'
+import { conflictView, footerView, headerView, logo, proposalTools, setPresenting, warningsView } from './toolbar.js'
 
 function page() {
   const { editor } = state.topics
   const plainHeader = h('header', {}, h('span.logo', {}, logo()), h('span.spacer'), h('small', {}, 'Runs on this computer. Nothing is sent anywhere.'))
   if (state.disconnected) return [plainHeader, h('main.start', {}, h('h1', {}, 'Not connected'), h('p.lead', {}, state.disconnected))]
   if (state.isAtStart || !editor) return [plainHeader, state.isAtStart && startView()]
-  if (state.isPresenting) return [presentView(editor)]
+  if (editor.meeting && (!state.showsDetails || state.isPresenting)) {
+    const extras = { tools: proposalTools(editor.meeting), notes: warningsView(editor), command: editor.rules?.command }
+    return [!state.isPresenting && headerView(editor), meetingView(editor.meeting, extras)]
+  }
   const bench = h('main.bench', { key: editor.file }, conflictView(editor), editorView(editor), resultsView(editor))
   return [headerView(editor), bench, footerView(editor)]
 }
 
 onChange(() => {
-  const { dialog, notice, topics: { editor } } = state
+  const { dialog, topics: { editor } } = state
   document.title = editor && !state.isAtStart ? `${editor.title ?? editor.file} \u00b7 Folkmoot` : 'Folkmoot'
   const focused = document.activeElement
-  const around = ['.control', '.editor', '.results', 'header'].map((selector) => focused?.closest(selector))
+  const around = ['.control', '.editor', '.results', '.side', '.watch', 'header'].map((selector) => focused?.closest(selector))
   update(document.body, [
     h('div.page', {}, page()),
-    h('aside', { 'aria-live': 'polite', 'aria-label': 'Messages' },
-      waitingText() && !notice && !dialog && h('p.notice', {}, waitingText()),
-      notice && !dialog && h('p.notice', {}, notice, link('Dismiss', () => change({ notice: '' })))),
+    noticeView(),
     dialog && editor && !state.disconnected && dialogView(dialog, editor),
   ])
   if (focused?.isConnected) return
@@ -49,7 +50,7 @@ addEventListener('keydown', (event) => {
   const hasModifier = event.ctrlKey || event.metaKey
   const isTyping = event.target instanceof Element && (event.target === unconfirmed || event.target.matches('textarea'))
   const undo = hasModifier && event.key === 'z' && !isTyping && !state.isAtStart && !state.dialog && (() => send('edit', { op: 'undo' }))
-  const action = undo || (state.isPresenting && !hasModifier && !event.altKey && KEYS[event.key.toLowerCase()])
+  const action = undo || (state.isPresenting && !state.dialog && !hasModifier && !event.altKey && KEYS[event.key.toLowerCase()])
   if (!action) return
   event.preventDefault()
   action()
@@ -67,7 +68,9 @@ function receive(topic, data) {
     const editor = /** @type {Editor | null} */ (data)
     if (!editor) showStart()
     // The page was reloaded during a presentation.
-    if (!state.topics.editor && editor?.rules?.presented) change({ isPresenting: true })
+    if (!state.topics.editor && editor?.is_presenting) change({ isPresenting: true })
+    // Only the details can show an error at its place.
+    if (editor && !editor.is_valid) change({ showsDetails: true, isPresenting: false })
     if (editor?.file !== state.topics.editor?.file) change({ ...fileState(), tab: tabOf(editor) })
   }
   change({ topics: { ...state.topics, [topic]: data } })
@@ -82,6 +85,9 @@ function tabOf(editor) {
   if (editor.rules.section.path.startsWith('decisions.')) return 'Rules'
   return editor.rules.section.scope === 'assumptions' ? 'Assumptions' : 'People and money'
 }
+
+KEYS.escape = () => setPresenting(false)
+showDetails(Boolean(sessionStorage.getItem('details')))
 
 const STOPPED = 'The workbench has been stopped. Start it again with \u2018folkmoot serve\u2019.'
 logIn().then(() => listen(receive)).then(

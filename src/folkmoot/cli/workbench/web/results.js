@@ -28,10 +28,11 @@ export function resultsView(editor) {
  * @param {Frame} frame
  * @param {Editor} editor
  */
-export function headline(frame, { rules }) {
+function headline(frame, { rules }) {
   const changes = rules?.changes.map((change) => change.text).join('; ')
+  const events = rules?.events?.length ? `. On both sides, ${rules.events.join('; ')}.` : ''
   return h('div.headline', {},
-    h('p.changes', { title: changes }, changes || 'The draft is the same as the baseline'),
+    h('p.changes', { title: changes }, changes || 'The draft is the same as the baseline', events),
     h('h1', { 'aria-live': 'polite' }, frame.headline[0]),
     h('p', {}, h('b', {}, frame.headline[1]), ' ', frame.assumption))
 }
@@ -81,7 +82,7 @@ function rowView({ id, label, note, sides, difference }) {
  * The interval of a difference, and its verdict under other assumptions.
  * @param {Row['difference']} difference
  */
-export function smallPrint(difference) {
+function smallPrint(difference) {
   const { interval, robustness } = difference ?? {}
   return h('small', {}, interval, robustness && [interval && ' \u00b7 ', h('span.verdict', { class: robustness === 'holds' && 'holds' }, robustness)])
 }

@@ -1,14 +1,16 @@
 // The start page: six questions, a voting record, the examples, and the scenarios of the folder.
 
-/** @import { Example, Field, Library } from './types' */
+/** @import { Example, Field, Library, Rows } from './types' */
 import { call } from './api.js'
 import { button, h, link, withValue } from './dom.js'
-import { attempt, change, send, state } from './store.js'
+import { attempt, change, send, showDetails, state } from './store.js'
 
 export async function showStart() {
   change({ isAtStart: true, notice: '' })
   const loaded = await attempt(Promise.all([state.library ?? call('library'), call('files'), call('records')]))
-  if (loaded) change({ library: loaded[0], files: loaded[1], records: loaded[2] })
+  if (!loaded) return
+  const answers = state.topics.editor?.answers ?? (state.library ? state.answers : loaded[0].answers)
+  change({ library: loaded[0], files: loaded[1], records: loaded[2], answers })
 }
 
 /** What fits the server's limit once it is in Base64. */
@@ -17,9 +19,10 @@ const MAX_UPLOAD_BYTES = 29_000_000
 /** @param {object} source */
 async function open(source, action = 'open') {
   const { editor } = state.topics
-  if (editor?.is_unsaved && !confirm(`Discard the unsaved edits of ${editor.file}?`)) return
+  if (editor?.is_unsaved && !('revised_answers' in source) && !confirm(`Discard the unsaved edits of ${editor.file}?`)) return
   const answer = await send(action, source)
   if (answer) change({ isAtStart: false, tab: 'Rules', notice: answer.notice })
+  if (answer && 'answers' in source) showDetails(false)
 }
 
 /** @param {() => Promise<unknown>} work Takes some seconds, during which the page says so. */
@@ -71,7 +74,7 @@ export function startView() {
   return h('main.start', {},
     editor && link(`Back to ${editor.file}`, () => change({ isAtStart: false })),
     h('h1', {}, 'Try your rules before you adopt them'),
-    h('p.lead', {}, 'See who really holds power, how much gets done, and how much a dishonest insider could take.'),
+    h('p.lead', {}, 'See who really has the say, how much gets done, and what happens if a funder leaves.'),
     library && h('div.halves', {},
       h('div', {}, questions(library), recordView()),
       h('div', {},
@@ -83,25 +86,52 @@ export function startView() {
 
 /** @param {Library} library */
 function questions(library) {
+  const revises = state.topics.editor?.answers && state.topics.editor.file
   const onsubmit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault()
-    open({ answers: Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target))) })
+    open({ [revises ? 'revised_answers' : 'answers']: state.answers })
   }
+  const effect = revises ? `Corrects ${revises}, and keeps your other edits. ` : 'Creates our-rules.toml, a text file that you can keep and share. '
   return h('form', { onsubmit },
     h('div.line.head', {}, h('h2', {}, 'Describe your organisation'), h('small', {}, 'Rough answers are enough.')),
-    library.questions.map(({ question, parts }) => h('fieldset', {},
-      h('legend', {}, question),
-      parts.map((part) => (typeof part === 'string' ? part : fieldView(part))))),
+    library.questions.map(({ question, rows, parts }) => h('fieldset', {}, h('legend', {}, question), rows && rowsView(rows), sentence(parts))),
     h('div.line.submit', {},
       h('button.primary', { type: 'submit' }, 'Show what happens'),
-      h('small', {}, 'Creates our-rules.toml, a text file that you can keep and share. Everything else is assumed; you can see and change it.')))
+      h('small', {}, effect, revises ? link('Start a new scenario instead', () => open({ answers: state.answers })) : 'Everything else is assumed.')))
+}
+
+/**
+ * @param {(string | Field)[]} parts
+ * @param {number} [row] Counted from 1.
+ */
+function sentence(parts, row) {
+  const inRow = (/** @type {Field} */ field) => (row ? { ...field, id: `${field.id}_${row}`, label: `${field.label} ${row}` } : field)
+  return parts.map((part) => (typeof part === 'string' ? part : fieldView(inRow(part))))
+}
+
+/** @param {Rows} rows */
+function rowsView({ noun, parts, most }) {
+  const ids = parts.flatMap((part) => (typeof part === 'string' ? [] : [part.id]))
+  const numbers = Array.from({ length: most }, (_, at) => at + 1).filter((row) => `${ids[0]}_${row}` in state.answers)
+  /** Makes the list consist of these rows; one that does not exist yet is blank. */
+  const keep = (/** @type {number[]} */ kept) => {
+    const others = Object.entries(state.answers).filter(([key]) => !ids.some((id) => key.startsWith(id)))
+    const own = kept.flatMap((row, at) => ids.map((id) => [`${id}_${at + 1}`, state.answers[`${id}_${row}`] ?? '']))
+    change({ answers: Object.fromEntries([...others, ...own]) })
+  }
+  const remove = (/** @type {number} */ row) => link('\u00d7', () => keep(numbers.filter((other) => other !== row)), { 'aria-label': `Remove ${noun} ${row}` })
+  return h('div.rows', {},
+    numbers.map((row) => h('span', {}, sentence(parts, row), numbers.length > 1 && remove(row))),
+    numbers.length < most && h('span', {}, link(`Add a ${noun}`, () => keep([...numbers, 0]))))
 }
 
 /** @param {Field} field */
-function fieldView({ id, label, value, choices }) {
-  if (choices.length === 0) return h('input', { type: 'text', name: id, value, vars: { letters: value.length }, 'aria-label': label, title: label })
-  const mounted = (/** @type {HTMLInputElement} */ input) => (input.checked = input.value === value)
-  return choices.map((choice, at) => h('label', {}, h('input', { type: 'radio', name: id, value: String(at), mounted }), choice))
+function fieldView({ id, label, value: example, choices }) {
+  const value = state.answers[id] ?? ''
+  const oninput = withValue((typed) => change({ answers: { ...state.answers, [id]: typed } }))
+  const letters = Math.max(example.length, value.length)
+  if (choices.length === 0) return h('input', { type: 'text', value, oninput, vars: { letters }, 'aria-label': label, title: label })
+  return choices.map((choice, at) => h('label', {}, h('input', { type: 'radio', name: id, value: String(at), checked: value === String(at), oninput }), choice))
 }
 
 /** @param {Example} example */

@@ -1,7 +1,8 @@
 // The state of the page, and the queue that sends requests one at a time.
 
-/** @import { Dialog, Frame, Library, Story, Subject, Topics } from './types' */
+/** @import { Answers, Dialog, Frame, Library, Story, Subject, Summary, Topics, Year } from './types' */
 import { Refusal, call } from './api.js'
+import { h, link } from './dom.js'
 
 /** What is forgotten when another file is opened. */
 export const fileState = () => ({
@@ -9,6 +10,14 @@ export const fileState = () => ({
   showsAll: false,
   /** The results on screen: the latest that were current. @type {Frame | null} */
   frame: null,
+  /** @type {Summary | null} */
+  summary: null,
+  /** @type {Year | null} */
+  year: null,
+  /** The year and the side that are watched, how much of that year has passed, and the request that is told. */
+  watch: { year: 0, side: 1, now: 1, name: '' },
+  /** The rows and lists that are shown in full. @type {string[]} */
+  unfolded: [],
   /** The request that the user follows; without one, the server's first example. @type {Subject | null} */
   subject: null,
   /** @type {Story | null} */
@@ -30,7 +39,14 @@ export const state = {
   /** Why the page has no server, if it has none. */
   disconnected: '',
   isAtStart: false,
+  showsDetails: false,
+  /** Whether this is the page to take home. */
+  isHome: false,
+  /** Whether a what-if can be given these values. @type {(id: string, values: string[] | null) => boolean} */
+  isOffered: () => true,
+  isExporting: false,
   isPresenting: false,
+  showsYear: false,
   hidesResults: false,
   hidesBaseline: false,
   /** @type {Library | null} */
@@ -39,6 +55,8 @@ export const state = {
   files: [],
   /** The voting records in the folder. @type {string[]} */
   records: [],
+  /** The answers on the start page. @type {Answers} */
+  answers: {},
   isFitting: false,
   search: '',
 }
@@ -60,6 +78,8 @@ export function change(changes = {}) {
     isScheduled = false
     if (isSettled()) state.typed.clear()
     state.frame = current(state.topics.results) ?? state.frame
+    state.summary = current(state.topics.summary) ?? state.summary
+    state.year = current(state.topics.year) ?? state.year
     render()
   })
 }
@@ -133,12 +153,33 @@ async function drain() {
  */
 export function setValue(path, value) {
   state.typed.set(path, value)
-  send('edit', { op: 'set', path, value }, path)
+  send('edit', { op: state.dialog?.kind === 'part' ? 'set_fact' : 'set', path, value }, path)
+}
+
+/** @param {string} name */
+export function toggleUnfolded(name) {
+  change({ unfolded: state.unfolded.includes(name) ? state.unfolded.filter((other) => other !== name) : [...state.unfolded, name] })
+}
+
+/**
+ * Chooses the view, which a reload keeps.
+ * @param {boolean} showsDetails
+ */
+export function showDetails(showsDetails) {
+  sessionStorage.setItem('details', showsDetails ? 'yes' : '')
+  change({ showsDetails })
+}
+
+export function noticeView() {
+  const { notice, dialog } = state
+  return h('aside', { 'aria-live': 'polite', 'aria-label': 'Messages' },
+    waitingText() && !notice && !dialog && h('p.notice', {}, waitingText()),
+    notice && !dialog && h('p.notice', {}, notice, link('Dismiss', () => change({ notice: '' }))))
 }
 
 /** Returns what to tell the user while a request is taking long. The start page says so itself when it fits a record. */
 export function waitingText() {
-  return state.isWaiting && !state.isFitting ? 'Waiting for the workbench\u2026' : ''
+  return state.isWaiting && !state.isFitting ? `Waiting for the ${state.isHome ? 'simulation' : 'workbench'}\u2026` : ''
 }
 
 /** Returns the draft's errors, or its warnings; those that need pilot runs arrive a little later. */

@@ -41,7 +41,7 @@ export function storyView() {
   return h('div.story', { 'data-subject': `${story.subject.replicate} ${story.subject.proposal}` },
     h('div.line', {}, h('h2', {}, 'One request'), h('span.spacer'), link('Read day by day', read), next && link('Another', () => follow(next))),
     h('p', {}, story.request),
-    story.lanes.map(laneView),
+    story.lanes.map((lane, side) => laneView(lane, side, SIDES)),
     h('p.small.line', {}, 'day 0', h('span.spacer'), story.span),
     h('p.small', {}, h('i.objection'), ' an objection. ', story.caveat),
     h('p.small.line', {},
@@ -52,10 +52,11 @@ export function storyView() {
 /**
  * @param {Lane} lane
  * @param {number} side
+ * @param {string[]} names
  */
-function laneView({ outcome, detail, steps, objections }, side) {
+export function laneView({ outcome, detail, steps, objections }, side, names) {
   return h(`div.lane.s${side}`, {},
-    h('p', {}, mark(side), h('b', {}, `${SIDES[side]}: ${outcome}`), ' ', detail),
+    h('p', {}, mark(side), h('b', {}, `${names[side]}: ${outcome}`), ' ', detail),
     h('div.steps', { 'aria-hidden': true },
       steps.map(({ label, from, to }) => h('span', { vars: { from, to }, title: label }, label)),
       objections.map((at) => h('i.objection', { vars: { at } }))))

@@ -1,14 +1,11 @@
-// The header with its actions and jobs, and the footer with the command.
+// What the workbench puts around a view: the header with its actions, the tools below the proposals, and the footer with the command.
 
-/** @import { Editor, Job, JobKind, SavePreview } from './types' */
-import { call } from './api.js'
+/** @import { Editor, Meeting, SavePreview } from './types' */
+import { problemView } from './controls.js'
 import { button, h, link } from './dom.js'
-import { setPresenting } from './present.js'
+import { jobStatus, startOrShow } from './jobs.js'
 import { showStart } from './start.js'
-import { attempt, change, send, state } from './store.js'
-
-/** @type {Record<JobKind, string>} */
-export const JOB_NAMES = { stress: 'Stress test', brief: 'Brief' }
+import { attempt, change, problems, send, showDetails, state } from './store.js'
 
 export function logo() {
   return [h('img', { src: 'icon.svg', alt: '' }), h('b', {}, 'Folkmoot')]
@@ -25,56 +22,62 @@ export async function save(receipt) {
   else if (answer) change({ dialog: null, notice: answer.receipt ? 'The file has no unsaved edits.' : 'Saved.' })
 }
 
-/**
- * Returns whether a job is about the rules on screen. A stress test is about the draft alone.
- * @param {JobKind} kind
- * @param {Job} job
- */
-export function isCurrentJob(kind, job) {
-  const { editor } = state.topics
-  return job.file === editor?.file && job.fingerprint.every((hash, side) => hash === editor.rules?.fingerprint[side] || (kind === 'stress' && !side))
-}
-
-/** @param {JobKind} kind */
-function startOrShow(kind) {
-  const job = state.topics[kind]
-  const isThere = job?.state === 'running' || (job?.state === 'done' && isCurrentJob(kind, job))
-  return isThere ? change({ dialog: { kind } }) : send('jobs', { kind })
-}
-
-/** @param {Job} job */
-export function cancel(job) {
-  attempt(call(`jobs/${job.id}/cancel`, {}))
-}
-
-/** Shows the latest job. */
-function jobStatus() {
-  const { stress, brief } = state.topics
-  const kind = (brief?.id ?? 0) > (stress?.id ?? 0) ? 'brief' : 'stress'
-  const job = state.topics[kind]
-  return job && (job.state === 'running' || job.file === state.topics.editor?.file) && h('div.job', { 'data-state': job.state },
-    h('div.line', {},
-      h('span', { role: 'status' }, h('b', {}, JOB_NAMES[kind]), ' ', job.state === 'done' ? 'ready' : job.state),
-      link('Show', () => change({ dialog: { kind } })),
-      job.state === 'running' && link('Cancel', () => cancel(job))),
-    job.state === 'running' && h('progress', { value: job.progress, 'aria-label': JOB_NAMES[kind] }))
+/** @param {boolean} isPresenting */
+export async function setPresenting(isPresenting) {
+  change({ isPresenting, hidesResults: false, hidesBaseline: false, showsYear: false })
+  await send('select', { is_presenting: isPresenting })
+  const next = document.querySelector(isPresenting ? '.what-ifs input' : '#present')
+  if (next instanceof HTMLElement) next.focus()
 }
 
 /** @param {Editor} editor */
 export function headerView(editor) {
-  const disabled = !editor.is_valid
+  const [disabled, { showsDetails }] = [!editor.is_valid, state]
   return h('header', {},
     h('button.logo', { type: 'button', onclick: showStart, title: 'Start page' }, logo()),
     h('b.title', {}, editor.title),
     h('span.small.file', {}, editor.file, editor.is_unsaved && ' \u00b7 unsaved'),
+    editor.answers && !showsDetails && link('Revise the answers', showStart),
     editor.can_undo && link('Undo', () => send('edit', { op: 'undo' })),
     h('span.spacer'),
     jobStatus(),
-    button('Stress test', () => startOrShow('stress'), { disabled }),
-    button('Make the brief', () => startOrShow('brief'), { disabled }),
-    button('Export', () => change({ dialog: { kind: 'export' } }), { disabled }),
+    showsDetails && button('Stress test', () => startOrShow('stress'), { disabled }),
+    showsDetails && button('Make the brief', () => startOrShow('brief'), { disabled }),
+    showsDetails && button('Export', () => change({ dialog: { kind: 'export' } }), { disabled }),
+    button(showsDetails ? 'Meeting view' : 'Details', () => showDetails(!showsDetails), { disabled }),
     button('Present', () => setPresenting(true), { disabled, id: 'present' }),
-    button('Save', () => save(), { class: 'primary', disabled }))
+    button('Save', () => save(), { class: showsDetails && 'primary', disabled }),
+    !showsDetails && button('Take home', () => change({ dialog: { kind: 'home' } }), { class: 'primary' }))
+}
+
+/** @param {Meeting} meeting */
+export function proposalTools({ changes, named, has_other_changes }) {
+  const edit = (/** @type {string} */ op, /** @type {string} */ name) => () => send('edit', { op, name })
+  const kept = named.map(([name, isDraft]) => h('span.kept', { key: name },
+    button(name, edit('recall_proposal', name), { 'aria-pressed': isDraft }),
+    button('\u00d7', edit('forget_proposal', name), { 'aria-label': `Remove the proposal ${name}` })))
+  return [
+    has_other_changes && h('p.small', {}, `The proposal: ${changes.join('; ')}.`),
+    h('p.links', {},
+      link('Suggest better rules', () => startOrShow('suggest')),
+      changes.length > 0 && link('Keep this proposal', () => change({ dialog: { kind: 'keep' } })),
+      changes.length > 0 && link('Take all back', () => send('edit', { op: 'try', edits: [] }))),
+    kept.length > 0 && h('p.links', {}, kept),
+  ]
+}
+
+/**
+ * The warnings that can be put in plain words, and a link to the others.
+ * @param {Editor} editor
+ */
+export function warningsView(editor) {
+  const nOthers = problems().filter(({ plain }) => !plain).length
+  return [
+    conflictView(editor),
+    problems().map((problem) => problem.plain && problemView(problem)),
+    nOthers > 0 && h('p.problem.warning', {},
+      `These rules have ${nOthers === 1 ? 'a warning' : `${nOthers} warnings`}. `, link('Read', () => showDetails(true))),
+  ]
 }
 
 /** @param {Editor} editor */

@@ -1,6 +1,9 @@
 // The messages of the server. Pairs are in the order baseline, draft; positions and bars are from 0 to 1.
 
-export interface Problem { is_error: boolean, path: string | null, line: number | null, message: string, hint: string | null }
+export interface Problem {
+  is_error: boolean, path: string | null, line: number | null, message: string, hint: string | null,
+  plain: string | null, fix: { label: string, value: string } | null,
+}
 export interface Choice { value: string, label: string, is_chosen: boolean, is_baseline: boolean }
 export interface Control {
   path: string, label: string, help: string, option: string | null, default: string, text: string, baseline: string | null, choices: Choice[],
@@ -15,12 +18,45 @@ export type Sections = [heading: string, links: { path: string, label: string, i
 export interface Rules {
   fingerprint: string[], changes: { label: string, values: string[] | null, text: string }[], command: string | null,
   kinds: Kind[], mechanisms: [key: string, label: string, meaning: string][], people: Sections, assumptions: Sections,
-  section: Section, controls: Control[], presented: Control | null, presentable: [path: string, label: string][],
+  section: Section, controls: Control[], events: string[] | null,
 }
 export interface Editor {
   revision: number, file: string, title: string | null, text: string, problems: Problem[], rules: Rules | null,
-  is_valid: boolean, is_unsaved: boolean, has_conflict: boolean, can_undo: boolean,
+  is_valid: boolean, is_unsaved: boolean, has_conflict: boolean, can_undo: boolean, is_presenting?: boolean,
+  meeting: Meeting | null, card?: Card | null, answers: Answers | null,
 }
+
+export type PartKind = 'funder' | 'body' | 'team'
+export interface Part { path: string | null, name: string, detail: string, bar: number | null }
+export interface PartRow { parts: Part[], n_shown: number, more: string | null, can_add: boolean }
+export interface Step { part: Part, dots: [all: number, added: number], seats: string, condition: string, earlier_condition: string | null }
+export interface PartMap { heading: string, funders: PartRow, steps: Step[], teams: PartRow }
+export interface Card { path: string, name: string, controls: Control[], removal: string | null }
+export interface WhatIf {
+  id: string, texts: string[], label: string, is_event: boolean, is_chosen: boolean, values: string[], note: string | null,
+  fields: { label: string, options: [value: string, label: string][], usual: string }[],
+}
+export type Settings = Record<string, string[]>
+export interface Meeting {
+  map: PartMap, what_ifs: WhatIf[], settings: Settings, changes: string[], has_other_changes: boolean, named: [name: string, isDraft: boolean][],
+}
+
+// Without a proposal, the lists of a summary have the baseline alone.
+export interface Figure { id: string, label: string, values: string[], means: (number | null)[], note: string, verdict: string | null }
+export interface SayRow { label: string, money: Bar, say: Bar[], groups: SayRow[] }
+export interface Label { at: number, text: string }
+export interface Chart {
+  description: string, lines: string[], band: string, reference: [points: string, label: string] | null,
+  amounts: Label[], months: Label[], run_out: Label | null,
+}
+export interface Summary {
+  revision: number, n: number, is_checked: boolean, headline: string[], figures: Figure[], say: SayRow[], money: Chart | null,
+  named: string[][], method: string,
+}
+export interface Mark { name: string, lane: number, at: number, decided: number | null, size: number, kind: string, sentence: string }
+export interface Year { revision: number, replicate: number, lanes: string[], months: string[][], marks: Mark[][], note: string }
+export interface HomeState { meeting: Meeting, summary: Omit<Summary, 'revision'>, year: Omit<Year, 'revision'> }
+export interface HomeData { setup: { texts: string[] }, states: HomeState[], first_run: Record<string, number | null> }
 
 export interface Bar { text: string, bar: number }
 export interface Row {
@@ -29,7 +65,7 @@ export interface Row {
 }
 export interface Frame {
   revision: number, n: number, progress: number, status: string, method: string, failures: string | null,
-  headline: string[], assumption: string, rows: Row[], presented: string[], narrowing: number[][] | null,
+  headline: string[], assumption: string, rows: Row[], narrowing: number[][] | null,
   power: { headline: string, groups: { label: string, columns: Bar[][] }[] },
   timeline: { label: string, lanes: { text: string, marks: number[] | null }[] }[],
 }
@@ -38,9 +74,10 @@ export interface Lane { outcome: string, detail: string, steps: { label: string,
 export interface Story { revision: number, subject: Subject, request: string, caveat: string, span: string, lanes: Lane[], traces?: string[] }
 export interface Job {
   id: number, state: 'running' | 'done' | 'cancelled' | 'failed', progress: number, file: string, fingerprint: string[],
-  subject: string, command: string, output: string, messages: string, has_pdf?: boolean,
+  subject: string, command: string, output: string, messages: string, has_pdf?: boolean, cards: { attacks?: JobCard[], changes?: JobCard[] },
 }
-export type JobKind = 'stress' | 'brief'
+export interface JobCard { title: string, text: string, plan?: string, edits?: [path: string, value: string][] }
+export type JobKind = 'stress' | 'brief' | 'suggest'
 
 /** The latest message on each topic of the event stream. */
 export interface Topics {
@@ -54,7 +91,9 @@ export interface Topics {
     revision: number, question: string, cells: { label: string, text: string, side: number | null }[],
     tipping_point: string | null, find_out_first: string | null, warning: string | null,
   },
-  stops?: { revision: number, path: string, label: string, n: number, columns: (Bar | null)[] },
+  summary?: Summary,
+  year?: Year,
+  suggest?: Job,
   stress?: Job,
   brief?: Job,
 }
@@ -63,10 +102,15 @@ export interface SavePreview {
   receipt?: string, is_conflict: boolean,
   preview: { lines: { sign: string, line: number, text: string }[], mentions: { message: string }[] },
 }
-export type Dialog = { kind: 'save', save: SavePreview } | { kind: 'trace', story: Story } | { kind: 'export' | 'steps' | JobKind }
+export type Dialog =
+  | { kind: 'save', save: SavePreview } | { kind: 'trace', story: Story } | { kind: 'part', path: string } | { kind: 'add', part: PartKind }
+  | { kind: 'export' | 'steps' | 'keep' | 'home' | JobKind }
 
 export interface Example { name: string, title: string, about: string, steps?: string[] }
 export interface Field { id: string, label: string, value: string, choices: string[] }
+export interface Rows { noun: string, parts: (string | Field)[], most: number }
+export type Answers = Record<string, string>
 export interface Library {
-  featured: Example[], sections: [heading: string, examples: Example[]][], questions: { question: string, parts: (string | Field)[] }[],
+  featured: Example[], sections: [heading: string, examples: Example[]][],
+  questions: { question: string, rows: Rows | null, parts: (string | Field)[] }[], answers: Answers,
 }

@@ -1,0 +1,256 @@
+//! Writes the scenario that the answers describe, as edits of a template.
+
+use super::questions::Answers;
+use crate::scenario::Scenario;
+use folkmoot_base::format;
+use folkmoot_workbench::edit::{apply, quoted};
+use folkmoot_workbench::editor::what_ifs::overcharging_edits;
+use folkmoot_workbench::editor::{amount_as_toml, free_key};
+use folkmoot_workbench::rejection::Rejection;
+
+const TEMPLATE: &str = include_str!("template.toml");
+const TEMPLATE_KEYS: [&str; 5] = ["core", "funders", "small", "large", "operational"];
+const ROUTE: &str = "decisions.operational.route";
+const MAX_AMOUNT: f64 = 1e11;
+
+/// A row of the form. The keys of earlier versions give one row for many equal funders.
+struct Funder {
+    name: String,
+    count: u32,
+    pledge: f64,
+}
+
+fn funders(answers: &Answers) -> Result<Vec<Funder>, Rejection> {
+    if answers.has("funders") {
+        let (n, money) =
+            (answers.count("funders", 1..=1_000)?, answers.number("money", 1.0..=MAX_AMOUNT)?);
+        let percent =
+            if n == 1 { 100.0 } else { answers.number("largest", (100 / n).into()..=100.0)? };
+        let (largest, count) = (money * percent / 100.0, n - 1);
+        let others = Funder {
+            name: "other funders".to_owned(),
+            count,
+            pledge: (money - largest) / f64::from(count),
+        };
+        let first = Funder { name: "largest funder".to_owned(), count: 1, pledge: largest };
+        return Ok([first].into_iter().chain((n > 1).then_some(others)).collect());
+    }
+    let funder = |n: usize| {
+        let pledge = answers.number(&format!("funder_amount_{n}"), 1.0..=MAX_AMOUNT);
+        Ok(Funder { name: answers.name(&format!("funder_name_{n}"))?, count: 1, pledge: pledge? })
+    };
+    answers.rows(&["funder_name", "funder_amount"]).into_iter().map(funder).collect()
+}
+
+fn team_names(answers: &Answers) -> Result<Vec<String>, Rejection> {
+    if answers.has("teams") {
+        return Ok((1..=answers.count("teams", 1..=30)?).map(|n| format!("team {n}")).collect());
+    }
+    answers
+        .rows(&["team_name"])
+        .into_iter()
+        .map(|n| answers.name(&format!("team_name_{n}")))
+        .collect()
+}
+
+/// Writes a valid scenario from the answers.
+pub fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
+    let (funders, teams) = (funders(answers)?, team_names(answers)?);
+    let mut names: Vec<(String, &str)> = Vec::new();
+    let rows =
+        funders.iter().map(|it| (&it.name, "funder")).chain(teams.iter().map(|it| (it, "team")));
+    for (name, noun) in rows {
+        let is_taken =
+            |key: &str| TEMPLATE_KEYS.contains(&key) || names.iter().any(|(own, _)| own == key);
+        names.push((free_key(name, noun, &is_taken), name));
+    }
+    let (funder_keys, team_keys) = names.split_at(funders.len());
+    let largest = funders.iter().map(|it| it.pledge).fold(0.0, f64::max);
+    let first_largest = funders.iter().position(|it| it.pledge >= largest);
+    let funder_table = |(at, Funder { count, pledge, .. }): (usize, &Funder)| {
+        let kind = if Some(at) == first_largest {
+            "\"hands_off_funder\"    "
+        } else {
+            "\"institutional_funder\""
+        };
+        let (key, pledge) = (&funder_keys[at].0, amount_as_toml(*pledge));
+        format!(
+            "[people.{key}]\narchetype = {kind}      # assumed\ncount     = {count}\nseats     = [\"funders\"]\npledge    = {pledge}"
+        )
+    };
+    let money = funders.iter().map(|it| f64::from(it.count) * it.pledge).sum();
+    let team = team_settings(answers, teams.len(), money)?;
+    let text = TEMPLATE
+        .replace(
+            "# FUNDERS",
+            &Vec::from_iter(funders.iter().enumerate().map(funder_table)).join("\n\n"),
+        )
+        .replace(
+            "# TEAMS",
+            &Vec::from_iter(team_keys.iter().map(|(key, _)| format!("[cells.{key}]\n{team}")))
+                .join("\n\n"),
+        );
+    let mut edits = rule_edits(answers, funders.iter().map(|it| it.count).sum())?;
+    edits.extend(names.iter().map(|(key, name)| (format!("names.{key}"), quoted(name))));
+    let text = apply("our-rules.toml", &text, &edits)?;
+    Scenario::parse("our-rules", &text)?;
+    Ok(text)
+}
+
+/// Returns the lines of a team's table. Its members earn enough to do the work that it asks for.
+fn team_settings(answers: &Answers, n_teams: usize, money: f64) -> Result<String, Rejection> {
+    /// What five members do in a month at the default day rate, with time to spare.
+    const USUAL_CAPACITY: f64 = 12_500.0;
+    const USUAL_DAY_RATE: f64 = 150.0;
+    let n_requests = answers.number("requests", 0.1..=300.0)? / n_teams as f64;
+    let cost = answers.number("cost", 1.0..=money)?;
+    let day_rate = match n_requests * cost / USUAL_CAPACITY {
+        ..=1.0 => String::new(),
+        times => {
+            format!("\nday_rate = {}   # assumed", amount_as_toml(USUAL_DAY_RATE * times.ceil()))
+        }
+    };
+    let size = format!("{{ lognormal = {{ median = {}, sigma = 0.7 }} }}", amount_as_toml(cost));
+    let arrivals = format::plain(n_requests, 3);
+    Ok(format!(
+        "members = 5\nwork    = {{ arrivals = \"{arrivals} per month\", size = {size} }}{day_rate}"
+    ))
+}
+
+fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>, Rejection> {
+    let (core, small) =
+        (answers.count("core", 1..=100)?, answers.number("small", 0.0..=MAX_AMOUNT)?);
+    let mut edits = Vec::new();
+    let mut set =
+        |path: &str, value: &str| edits.push((path.replace("ROUTE", ROUTE), value.to_owned()));
+    set("currency", &quoted(answers.text("currency")));
+    set("horizon", &format!("{} days", (365.0 * answers.number("years", 0.25..=30.0)?).round()));
+    set("people.core.count", &core.to_string());
+    for (id, path) in [("title", "title"), ("committee", "names.core")] {
+        if answers.has(id) {
+            set(path, &quoted(&answers.name(id)?));
+        }
+    }
+    if answers.has("meets") {
+        set("bodies.core.meets.every", &format!("{} days", answers.count("meets", 1..=366)?));
+    }
+    set("ROUTE.small.when.cost_at_most", &amount_as_toml(small));
+    set("ROUTE.core.when.cost_above", &amount_as_toml(small));
+    set(
+        "ROUTE.large.when.cost_above",
+        &amount_as_toml(answers.number("large", small..=MAX_AMOUNT)?),
+    );
+    match answers.count("say", 0..=3)? {
+        0 => set("ROUTE.large.optimistic.objections.seats", if n_funders > 3 { "2" } else { "1" }),
+        3 => set("ROUTE.large", "none"),
+        say => {
+            let period = if say == 2 { ", period = \"14 days\"" } else { "" };
+            set("ROUTE.large.optimistic", "none");
+            set("ROUTE.large.vote", &format!("{{ body = \"funders\"{period} }}"));
+        }
+    }
+    match answers.count("exit", 0..=2)? {
+        0 => {}
+        1 => set("exit.notice.length", "0 days"),
+        _ => set("exit", "none"),
+    }
+    // The form no longer asks, but programs may still say so.
+    match if answers.has("dishonest") { answers.count("dishonest", 0..=2)? } else { 0 } {
+        0 => {}
+        choice => {
+            edits.extend(overcharging_edits("core", if choice == 1 { 1 } else { core / 2 + 1 }))
+        }
+    }
+    Ok(edits)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::questions::FIELDS;
+    use super::*;
+    use folkmoot_workbench::edit::Tree;
+
+    fn written(changed: &[(&str, &str)]) -> Result<String, String> {
+        let mut answers = Answers::first();
+        answers.0.extend(changed.iter().map(|(id, value)| ((*id).to_owned(), (*value).to_owned())));
+        scenario_text(&answers).map_err(|Rejection(_, message)| message)
+    }
+
+    #[test]
+    fn every_choice_gives_another_scenario_and_no_warning_about_the_template() {
+        #[rustfmt::skip]
+        let sizes: [&[(&str, &str)]; 3] = [
+            &[],
+            &[("funder_name_2", ""), ("funder_amount_2", ""), ("funder_name_3", ""), ("funder_amount_3", ""), ("core", "1")],
+            &[("funder_amount_1", "90m"), ("cost", "80k"), ("small", "30k"), ("large", "150k"), ("requests", "12"), ("meets", "30")],
+        ];
+        for (size, (id, _, _, choices)) in sizes.iter().flat_map(|size| FIELDS.map(|it| (size, it)))
+        {
+            let text = |at: usize| {
+                written(&[size, &[(id, at.to_string().as_str())][..]].concat()).expect(id)
+            };
+            let texts = format::distinct((0..choices.len()).map(text));
+            assert_eq!(texts.len(), choices.len(), "{id}");
+            for text in texts {
+                let (_, warnings, _) =
+                    Scenario::review_with_tables("answers", &text, &[], &[]).expect(id);
+                assert_eq!(
+                    Vec::from_iter(warnings.iter().map(|it| &it.message)),
+                    [""; 0],
+                    "{id} {size:?}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn names_and_amounts_reach_the_scenario_or_are_rejected_by_their_label() {
+        #[rustfmt::skip]
+        let text = written(&[
+            ("currency", "£"), ("funder_amount_1", "£1.2 million"), ("funder_amount_2", "250.000"),
+            ("funder_name_2", "Top"), ("funder_name_3", "市政府"), ("team_name_1", "Foundation"), ("team_name_5", "Core"),
+        ]);
+        let tree = Tree::parse("", &text.expect("valid answers")).expect("TOML");
+        for (path, value) in [
+            ("people.foundation.pledge", "1200000"),
+            ("people.top_2.pledge", "250000"),
+            ("names.funder", "市政府"),
+            ("names.foundation_2", "Foundation"),
+            ("cells.core_2.work.arrivals", "1.5 per month"),
+        ] {
+            assert_eq!(tree.at(path).map(Tree::plain), Some(value), "{path}");
+        }
+        for (id, answer, label) in [
+            ("funder_amount_2", "a lot", "Amount of funder 2: expected a number"),
+            ("funder_name_3", " ", "Name of funder 3: expected 1 to 60"),
+            ("meets", "0", "Days between meetings"),
+        ] {
+            assert!(
+                written(&[(id, answer)]).is_err_and(|message| message.starts_with(label)),
+                "{id}"
+            );
+        }
+    }
+
+    #[test]
+    fn the_answers_of_earlier_versions_are_still_read() {
+        let old = [
+            ("funders", "3"),
+            ("money", "250,000"),
+            ("largest", "50 %"),
+            ("teams", "2"),
+            ("dishonest", "2"),
+        ];
+        let tree = Tree::parse("", &written(&old).expect("valid answers")).expect("TOML");
+        let paths = [
+            "people.largest_funder.pledge",
+            "people.other_funders.pledge",
+            "cells.team_2.members",
+            "adversary.insiders.seats",
+        ];
+        assert_eq!(
+            paths.map(|path| tree.at(path).map(Tree::plain)),
+            ["125000", "62500", "5", "3"].map(Some)
+        );
+    }
+}

@@ -1,0 +1,80 @@
+// The results of the meeting view. `templates/meeting.html` of the crate `folkmoot-workbench` has the same markup for readers without scripts.
+
+/** @import { Chart, Figure, Label, SayRow, Summary } from './types' */
+/** @import { Child } from './dom.js' */
+import { bar, button, h, mark } from './dom.js'
+import { state, toggleUnfolded } from './store.js'
+
+/** @param {string[]} headline */
+export function ledeView([title, lead, rest]) {
+  return h('section.lede.outcome', {}, h('h1', { 'aria-live': 'polite' }, title), h('p', {}, h('b', {}, lead), ' ', rest))
+}
+
+/** @param {Summary} summary */
+export function figuresView({ figures }) {
+  return h('div.figures.outcome', {}, figures.map(figureView))
+}
+
+/** @param {Figure} figure */
+function figureView({ id, label, values, means, note, verdict }) {
+  const hasProposal = values.length > 1
+  return h('section.figure', { 'data-figure': id, 'data-means': JSON.stringify(means) },
+    h('h2', {}, label),
+    hasProposal && h('p.before', {}, mark(0), values[0], h('small', {}, ' now')),
+    h('p.level', {}, hasProposal && h('i.mark.s1', { role: 'img', 'aria-label': 'proposed' }), values.at(-1)),
+    h('small', {}, note),
+    verdict && h('small.judged', {}, verdict))
+}
+
+/** @param {Summary} summary */
+export function chartsView({ say, money, figures }) {
+  const key = figures[0].values.length > 1 && h('small.key', {}, mark(0), 'Now', mark(1), 'Proposed')
+  return h('div.charts.outcome', {},
+    h('section.say', {},
+      h('div.head', {}, h('h2', {}, 'Who has the say?'), key),
+      h('table', {},
+        h('thead', {}, h('tr', {}, h('td'), h('th', { scope: 'col' }, 'Money given'), h('th', { scope: 'col' }, 'Say under the rules'))),
+        h('tbody', {}, say.map((row) => sayRows(row, false))))),
+    money && moneyView(money))
+}
+
+/**
+ * A row, and those of its groups if it is unfolded.
+ * @param {SayRow} row
+ * @param {boolean} isInner
+ * @returns {Child}
+ */
+function sayRows({ label, money, say, groups }, isInner) {
+  const canUnfold = groups.length > 0 && !state.isPresenting
+  const isOpen = canUnfold && state.unfolded.includes(label)
+  return [
+    h('tr', { class: isInner && 'inner', 'data-say': label },
+      h('th', { scope: 'row' }, canUnfold ? button(label, () => toggleUnfolded(label), { class: 'fold', 'aria-expanded': isOpen }) : label),
+      h('td', {}, h('p.share', {}, h('i.bar.money', { vars: { size: money.bar } }), money.text)),
+      h('td', {}, say.map((share, side) => h('p.share', { class: side < say.length - 1 && 'before' }, bar(side, share.bar), share.text)))),
+    isOpen && groups.map((group) => sayRows(group, true)),
+  ]
+}
+
+/** @param {Chart} chart */
+function moneyView({ description, lines, band, reference, amounts, months, run_out }) {
+  const label = (/** @type {string} */ selector) => (/** @type {Label} */ { at, text }) => h(selector, { vars: { at } }, text)
+  const key = [!(reference && state.isPresenting) && 'band: nine runs in ten', reference && `dashed: ${reference[1]}`].filter(Boolean)
+  return h('section.money-left', {},
+    h('div.head', {}, h('h2', {}, 'Money left'), h('small', {}, key.join('; '))),
+    h('div.chart', { role: 'img', 'aria-label': description },
+      amounts.map(label('span.y')),
+      h('svg', { viewBox: '0 0 1000 300', preserveAspectRatio: 'none' },
+        h(`polygon.s${lines.length - 1}`, { points: band }),
+        reference && h('polyline.reference', { points: reference[0] }),
+        lines.map((points, side) => h(`polyline.s${side}`, { points, class: side < lines.length - 1 && 'before' }))),
+      months.map(label('span.x')),
+      run_out && label('b.run-out')(run_out)))
+}
+
+/** @param {Summary} summary */
+export function namedView({ named: [head, ...rows] }) {
+  return head && h('table.named', {},
+    h('thead', {}, h('tr', {}, head.map((label) => h('th', { scope: 'col' }, label)))),
+    h('tbody', {}, rows.map(([name, ...cells]) => h('tr', {}, h('th', { scope: 'row' }, name), cells.map((cell) => h('td', {}, cell))))))
+}

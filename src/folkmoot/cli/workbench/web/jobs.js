@@ -1,0 +1,97 @@
+// The jobs in the background: their status in the header, and their results as cards.
+
+/** @import { Job, JobCard, JobKind } from './types' */
+/** @import { Content } from './dialogs.js' */
+import { call, download } from './api.js'
+import { button, closeDialog, h, link } from './dom.js'
+import { attempt, change, send, showDetails, state } from './store.js'
+
+/** The name of each job, and the sides that it is about. @type {Record<JobKind, [string, number[]]>} */
+const JOBS = { stress: ['Stress test', [1]], brief: ['Brief', [0, 1]], suggest: ['Better rules', [0]] }
+
+/**
+ * Returns whether a job is about the rules on screen.
+ * @param {JobKind} kind
+ * @param {Job} job
+ */
+export function isCurrentJob(kind, job) {
+  const { editor } = state.topics
+  return job.file === editor?.file && JOBS[kind][1].every((side) => job.fingerprint[side] === editor.rules?.fingerprint[side])
+}
+
+/** @param {JobKind} kind */
+export async function startOrShow(kind) {
+  const job = state.topics[kind]
+  const isThere = job?.state === 'running' || (job?.state === 'done' && isCurrentJob(kind, job))
+  if (isThere || ((await send('jobs', { kind })) && kind === 'suggest')) change({ dialog: { kind } })
+}
+
+/** @param {Job} job */
+function cancel(job) {
+  attempt(call(`jobs/${job.id}/cancel`, {}))
+}
+
+/** Shows the latest job. */
+export function jobStatus() {
+  const [kind] = /** @type {JobKind[]} */ (Object.keys(JOBS)).sort((one, other) => (state.topics[other]?.id ?? 0) - (state.topics[one]?.id ?? 0))
+  const job = state.topics[kind]
+  return job && (job.state === 'running' || job.file === state.topics.editor?.file) && h('div.job', { 'data-state': job.state },
+    h('div.line', {},
+      h('span', { role: 'status' }, h('b', {}, JOBS[kind][0]), ' ', job.state === 'done' ? 'ready' : job.state),
+      link('Show', () => change({ dialog: { kind } })),
+      job.state === 'running' && link('Cancel', () => cancel(job))),
+    job.state === 'running' && h('progress', { value: job.progress, 'aria-label': JOBS[kind][0] }))
+}
+
+/**
+ * @param {JobKind} kind
+ * @param {JobCard} card
+ */
+function cardView(kind, { title, text, plan, edits }) {
+  const edit = plan ? { op: 'what_if', id: 'attack', values: [plan] } : { op: 'try', edits, keeps_draft: kind === 'stress' }
+  const use = async () => {
+    if (!(await send('edit', edit))) return
+    closeDialog()
+    showDetails(false)
+  }
+  return h('div.finding', {}, h('b', {}, title), button(plan ? 'Watch it' : 'Try it', use), h('p', {}, text))
+}
+
+/**
+ * @param {JobKind} kind
+ * @param {Job} job
+ */
+function cardsView(kind, { cards: { attacks, changes }, state: now, output, messages }) {
+  const section = (/** @type {string} */ heading, /** @type {JobCard[] | undefined} */ cards, /** @type {string} */ none) =>
+    cards && [h('h3', {}, heading), cards.length > 0 ? cards.map((card) => cardView(kind, card)) : h('p', {}, none)]
+  const heading = kind === 'suggest' ? 'Proposals with a gain that holds' : `Changes that help${now === 'done' ? '' : ', so far'}`
+  return [
+    section('Attacks', attacks, 'None was found. That does not prove that the rules are safe.'),
+    section(heading, changes, 'None was found.'),
+    !attacks && !changes && h('p', {}, messages || (now === 'running' && 'The search takes a minute or two.')),
+    h('details', { open: now === 'failed' }, h('summary', {}, 'The full report'), h('pre', {}, output), h('pre', {}, messages)),
+  ]
+}
+
+/**
+ * @param {JobKind} kind
+ * @returns {Content}
+ */
+export function jobContent(kind) {
+  const [job, [name]] = [state.topics[kind], JOBS[kind]]
+  if (!job) return [name, null]
+  const [isRunning, isDone, isCurrent] = [job.state === 'running', job.state === 'done', isCurrentJob(kind, job)]
+  const get = (/** @type {string} */ type) =>
+    button(`Download ${type.toUpperCase()}`, () => attempt(download(`brief_${type}`, `brief.${type}`)), { class: 'primary' })
+  const brief = () => [job.output.split('\n').map((line) => h('p', {}, line)), !(isDone && job.has_pdf) && h('pre.small', {}, job.messages)]
+  const body = [
+    h('p', {}, h('b', {}, job.file), ': ', job.subject, '.'),
+    !isCurrent && h('p.problem.warning', {}, 'This is about other rules than those on screen.'),
+    isRunning && h('progress', { value: job.progress, 'aria-label': name }),
+    kind === 'brief' ? brief() : cardsView(kind, job),
+    h('p.small', {}, h('code', {}, job.command)),
+  ]
+  const again = button(isCurrent ? 'Start again' : 'Start for the rules on screen', () => send('jobs', { kind }))
+  const downloads = kind === 'brief' && isDone && job.file === state.topics.editor?.file && [get('html'), job.has_pdf && get('pdf')]
+  return [`${name}: ${job.state}`, body, [isRunning ? button('Cancel the job', () => cancel(job)) : !(isDone && isCurrent) && again, downloads]]
+}

@@ -1,0 +1,59 @@
+// The map: the funders, the bodies that a request passes, and the teams. In the page to take home it cannot be changed.
+
+/** @import { Part, PartKind, PartMap, PartRow, Step } from './types' */
+/** @import { Child } from './dom.js' */
+import { button, h, link } from './dom.js'
+import { change, send, state, toggleUnfolded } from './store.js'
+
+/** @param {PartMap} map */
+export function mapView({ heading, funders, steps, teams }) {
+  return h('section.side.map', {},
+    h('div.head', {}, h('h2', {}, heading), !state.isHome && h('small', {}, 'Click a part to change it')),
+    rowView(funders, 'funder'),
+    steps.map(stepView),
+    rowView(teams, 'team'))
+}
+
+/**
+ * @param {Part} part
+ * @param {string} classes
+ * @param {Child} content
+ */
+function partView({ path, name }, classes, content) {
+  if (!path || state.isHome) return h('p.part', { class: classes }, h('b', {}, name), content)
+  const onclick = async () => (await send('select', { part: path })) && change({ dialog: { kind: 'part', path } })
+  return h('button.part', { type: 'button', key: path, class: classes, onclick }, h('b', {}, name), content)
+}
+
+/** @param {PartKind} part */
+function add(part) {
+  return () => change({ dialog: { kind: 'add', part } })
+}
+
+/**
+ * @param {PartRow} row
+ * @param {PartKind} kind
+ */
+function rowView({ parts, n_shown, more, can_add }, kind) {
+  const isOpen = state.unfolded.includes(kind)
+  const content = (/** @type {Part} */ { detail, bar }) => [detail && h('span', {}, detail), bar !== null && h('i.bar.money', { vars: { size: bar } })]
+  return h('div.parts', { class: `${kind}s` },
+    parts.slice(0, isOpen ? undefined : n_shown).map((part) => partView(part, '', content(part))),
+    more && button(isOpen ? 'fewer' : more, () => toggleUnfolded(kind), { class: 'add', 'aria-expanded': isOpen }),
+    can_add && !state.isHome && button('+', add(kind), { class: 'add', 'aria-label': `Add a ${kind}` }))
+}
+
+/**
+ * @param {Step} step
+ * @param {number} at
+ */
+function stepView({ part, dots: [nDots, nNew], seats, condition, earlier_condition }, at) {
+  const dots = Array.from({ length: nDots }, (_, dot) => h('i', { class: dot >= nDots - nNew && 'new' }))
+  const seatsView = nDots > 0 ? h('span.seats', { role: 'img', 'aria-label': seats }, dots) : h('small.seats', {}, seats)
+  return [
+    partView(part, 'body', [h('small', {}, part.detail), seatsView]),
+    h('p.passage', {},
+      earlier_condition ? h('span', {}, h('ins', {}, condition), h('small', {}, ` now: ${earlier_condition.replace(/^requests |^then, /, '')}`)) : condition,
+      at === 0 && !state.isHome && link('Add a body', add('body'))),
+  ]
+}

@@ -1,0 +1,47 @@
+// The meeting view, which the workbench and the page to take home share: the map and the what-ifs beside the results.
+
+/** @import { Meeting } from './types' */
+/** @import { Child } from './dom.js' */
+import { button, h } from './dom.js'
+import { chartsView, figuresView, ledeView, namedView } from './figures.js'
+import { mapView } from './map.js'
+import { change, current, state } from './store.js'
+import { watchView } from './watch.js'
+import { whatIfsView } from './what_ifs.js'
+
+/**
+ * @param {Meeting} meeting
+ * @param {{ tools?: Child, notes?: Child, command?: string | null }} extras What the page adds below the proposals and below the events.
+ */
+export function meetingView(meeting, { tools, notes, command }) {
+  const { summary, isPresenting, hidesResults, showsYear } = state
+  const failure = current(state.topics.failure)?.message
+  const props = { class: !current(summary) && 'stale', 'data-runs': summary?.n, 'data-checked': summary?.is_checked, 'data-command': command }
+  const results = summary && !hidesResults && !failure && [
+    ledeView(summary.headline),
+    figuresView(summary),
+    !(isPresenting && showsYear) && chartsView(summary),
+    h('div.below.outcome', {},
+      !isPresenting && namedView(summary),
+      (!isPresenting || showsYear) && watchView(),
+      !isPresenting && h('p.small.method', {}, summary.method)),
+  ]
+  const instead = hidesResults ? ['What do you expect?', 'Press H to reveal the result.'] : [failure ?? 'Running the first trials\u2026']
+  return h('main.meeting', { class: [isPresenting && 'present', state.hidesBaseline && 'no-baseline'].filter(Boolean).join(' ') },
+    h('div.left', {}, !isPresenting && mapView(meeting.map), whatIfsView(meeting, tools, notes)),
+    h('div.right', props, results || ledeView(instead), isPresenting && keysView()))
+}
+
+/** The keys of a presentation; the page adds `escape`. @type {Record<string, (() => unknown) | undefined>} */
+export const KEYS = {
+  h: () => change({ hidesResults: !state.hidesResults }),
+  b: () => change({ hidesBaseline: !state.hidesBaseline }),
+  y: () => change({ showsYear: !state.showsYear }),
+}
+
+function keysView() {
+  const key = (/** @type {string} */ name, /** @type {string} */ label) => button(label, () => KEYS[name]?.(), { class: 'link' })
+  return h('p.keys', {},
+    'Not a forecast.', h('span.spacer'),
+    key('y', state.showsYear ? 'Y charts' : 'Y one year'), key('h', state.hidesResults ? 'H reveal' : 'H hide'), key('b', 'B now'), key('escape', 'Esc leave'))
+}

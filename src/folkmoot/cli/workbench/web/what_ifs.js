@@ -1,0 +1,105 @@
+// The what-ifs: proposals, which change the draft, and events, which happen under both rule sets.
+
+/** @import { Meeting, WhatIf } from './types' */
+/** @import { Child } from './dom.js' */
+import { h, link, mark, withValue } from './dom.js'
+import { attempt, change, send, state, toggleUnfolded } from './store.js'
+
+const SLIDER = 'team_limit'
+
+/**
+ * @param {Meeting} meeting
+ * @param {Child} tools
+ * @param {Child} notes
+ */
+export function whatIfsView({ what_ifs, settings }, tools, notes) {
+  const chips = (/** @type {boolean} */ areEvents) => what_ifs.filter(({ id, is_event }) => is_event === areEvents && id !== SLIDER).map(chipView)
+  const heading = (/** @type {string} */ text, /** @type {string} */ note) => h('h3.head', {}, text, h('small', {}, note))
+  return h('section.side.what-ifs', {},
+    h('h2', {}, 'What if\u2026'),
+    heading('we change a rule?', 'the proposal'),
+    what_ifs.filter(({ id }) => id === SLIDER).map(sliderView),
+    h('div.chips', {}, chips(false)),
+    !state.isPresenting && tools,
+    heading('something happens?', 'under both rule sets'),
+    h('div.chips', {}, chips(true)),
+    what_ifs.map(({ note }) => note && h('p.small', {}, note)),
+    !state.isPresenting && [settingsView(JSON.stringify(settings)), notes])
+}
+
+/**
+ * @param {string} id
+ * @param {string[] | null} values
+ */
+function choose(id, values) {
+  state.typed.set(id, JSON.stringify(values))
+  send('edit', { op: 'what_if', id, values }, id)
+}
+
+/**
+ * Returns the values of a chosen what-if, as far as the user has just changed them.
+ * @param {WhatIf} whatIf
+ * @returns {string[] | null}
+ */
+function chosenValues({ id, is_chosen, values }) {
+  const typed = state.typed.get(id)
+  return typed ? JSON.parse(typed) : is_chosen ? values : null
+}
+
+/** @param {WhatIf} whatIf */
+function sliderView(whatIf) {
+  const { id, texts, fields: [{ options, usual }] } = whatIf
+  const value = chosenValues(whatIf)?.[0] ?? usual
+  const at = Math.max(options.findIndex(([own]) => own === value), 0)
+  const oninput = withValue((index) => choose(id, options[Number(index)][0] === usual ? null : [options[Number(index)][0]]))
+  const stop = (/** @type {string[]} */ [own, label]) => h('span', {}, own === usual && mark(0), label.replace(/^\D+/, ''))
+  return h('div.lever', { class: value !== usual && 'chosen' },
+    h('div.head', {}, h('label', { for: id }, texts[0]), h('b', {}, options[at][1])),
+    h('input', { id, type: 'range', min: 0, max: options.length - 1, value: at, 'aria-valuetext': options[at][1], oninput }),
+    h('div.stops', { 'aria-hidden': true }, options.map(stop)))
+}
+
+/** @param {WhatIf} whatIf */
+function chipView(whatIf) {
+  const { id, texts, label, fields, is_event } = whatIf
+  const chosen = chosenValues(whatIf)
+  const values = chosen ?? whatIf.values
+  const next = chosen ? null : values
+  const box = h('input', { type: 'checkbox', checked: Boolean(chosen), disabled: !state.isOffered(id, next), onchange: () => choose(id, next) })
+  const props = { key: id, class: is_event && 'event' }
+  if (fields.length === 0) return h('label.chip', props, box, label)
+  const select = (/** @type {number} */ at) => {
+    const option = (/** @type {string[]} */ [value, text]) => h('option', { value, disabled: !state.isOffered(id, values.with(at, value)) }, text)
+    const onchange = withValue((value) => choose(id, values.with(at, value)))
+    return h('select', { value: values[at], onchange, 'aria-label': fields[at].label }, fields[at].options.map(option))
+  }
+  return h('div.chip.wide', props,
+    { ...box, props: { ...box.props, id, 'aria-label': label } },
+    texts.map((text, at) => [text.trim() && h('label', { for: id }, text), at < fields.length && select(at)]))
+}
+
+/** @param {string} line */
+function settingsView(line) {
+  const isOpen = state.unfolded.includes('settings')
+  const copy = async () => {
+    const isCopied = await attempt(navigator.clipboard?.writeText(line).then(() => true, () => false))
+    if (!isCopied && !isOpen) toggleUnfolded('settings')
+    change({ notice: isCopied ? 'Copied. Others can paste this line under \u2018Paste settings\u2019.' : 'Copy the line from the field.' })
+  }
+  return [
+    h('p.links', {}, link('Copy my settings', copy), link('Paste settings', () => toggleUnfolded('settings'), { 'aria-expanded': isOpen })),
+    isOpen && h('input.settings', { type: 'text', value: line, 'aria-label': 'Line of settings', onchange: withValue(paste) }),
+  ]
+}
+
+/** @param {string} line */
+function paste(line) {
+  try {
+    // Mail programs turn straight quotation marks into curly ones.
+    const settings = JSON.parse(line.replace(/[\u201c\u201d\u201e]/g, '"'))
+    if (!Object.values(settings).every(Array.isArray)) throw new TypeError()
+    send('edit', { op: 'settings', settings })
+  } catch {
+    change({ notice: `Expected a line from \u2018Copy my settings\u2019, found \u2018${line}\u2019.` })
+  }
+}

@@ -1,0 +1,212 @@
+//! Which what-ifs a rule set offers, which are chosen, and how one is chosen or taken back.
+//!
+//! A proposal is chosen if the draft has its edits, so it follows undo and edits made elsewhere.
+
+use super::what_ifs::{
+    self, ATTACK, Field, LIMIT, NOTICE, WHAT_IFS, WhatIf, limit_option, own_limit,
+};
+use crate::edit::{Tree, apply, differences, transfer};
+use crate::rejection::Rejection;
+use crate::session::{Pair, Session, Side};
+use folkmoot_base::sort::StableSort;
+use folkmoot_model::scenario::{Problems, Scenario};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The chosen what-ifs by id, each with the values of its fields.
+pub type Settings = BTreeMap<String, Vec<String>>;
+
+/// A what-if that gives a valid scenario.
+#[derive(Clone)]
+pub struct Offer {
+    what_if: &'static WhatIf,
+    fields: Vec<Field>,
+    /// The baseline with it.
+    edited: Tree,
+}
+
+/// A what-if on the page.
+#[derive(Serialize)]
+pub struct Choice {
+    pub id: &'static str,
+    /// The texts before, between and after the fields.
+    pub texts: Vec<&'static str>,
+    /// The texts with the labels of the values between them.
+    pub label: String,
+    pub is_event: bool,
+    pub is_chosen: bool,
+    pub fields: Vec<Field>,
+    pub values: Vec<String>,
+    pub note: Option<String>,
+}
+
+impl Offer {
+    fn usual_values(&self) -> Vec<String> {
+        self.fields.iter().map(|field| field.usual.clone()).collect()
+    }
+
+    /// Returns whether every value is an option of its field. A limit may be any sum.
+    fn accepts(&self, values: &[String]) -> bool {
+        let is_option = |(field, value): (&Field, &String)| {
+            self.what_if.id == LIMIT || field.options.iter().any(|[own, _]| own == value)
+        };
+        values.len() == self.fields.len() && self.fields.iter().zip(values).all(is_option)
+    }
+}
+
+fn offers(Pair { path, sides: [baseline, _], .. }: &Pair) -> &[Offer] {
+    let offer = |what_if: &'static WhatIf| {
+        let mut offer =
+            Offer { what_if, fields: (what_if.fields)(baseline), edited: Tree::List(Vec::new()) };
+        let values = Some(offer.usual_values()).filter(|values| offer.accepts(values))?;
+        let text = apply("", &baseline.text, &(what_if.edits)(baseline, &values)?).ok()?;
+        offer.edited = Tree::parse("", &text).ok()?;
+        Scenario::load_text(path, &text, &[]).is_ok().then_some(offer)
+    };
+    baseline.offers.get_or_init(|| WHAT_IFS.iter().filter_map(offer).collect())
+}
+
+/// Returns the values with which the draft has a proposal; `None` if it does not have it.
+fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<String>> {
+    if offer.what_if.id == LIMIT {
+        let [value, _] = limit_option(&draft.scenario, own_limit(&draft.scenario)?.1);
+        return (value != offer.fields[0].usual).then(|| vec![value]);
+    }
+    let edits = differences(&baseline.authored, &offer.edited);
+    let is_made = |path: String, new| path.starts_with("names") || draft.authored.at(&path) == new;
+    edits.iter().all(|edit| is_made(edit.path(), edit.new)).then(Vec::new)
+}
+
+pub fn settings(session: &Session, pair: &Pair) -> Settings {
+    let proposals = offers(pair).iter().filter(|offer| offer.what_if.clause.is_none());
+    let sides = pair.sides.each_ref().map(|side| &**side);
+    let chosen = |it: &Offer| Some((it.what_if.id.to_owned(), proposed_values(it, sides)?));
+    proposals.filter_map(chosen).chain(session.events.clone()).collect()
+}
+
+/// Returns whether the draft differs from the baseline in more than the chosen proposals.
+pub fn has_other_changes(pair: &Pair, settings: &Settings) -> bool {
+    let [baseline, draft] = &pair.sides;
+    let chosen = offers(pair).iter().filter(|offer| offer.what_if.clause.is_none());
+    let edits = chosen.filter_map(|it| (it.what_if.edits)(baseline, settings.get(it.what_if.id)?));
+    let paths = Vec::from_iter(edits.flatten().map(|(path, _)| path));
+    let is_covered =
+        |path: String| paths.iter().any(|own| path.starts_with(own) || own.starts_with(&path));
+    !pair.is_unchanged()
+        && !differences(&baseline.authored, &draft.authored).iter().all(|it| is_covered(it.path()))
+}
+
+/// Lists what the page offers.
+pub fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
+    let scenario = &pair.sides[1].scenario;
+    let choice = |what_if: &'static WhatIf, mut fields: Vec<Field>| {
+        let chosen = settings.get(what_if.id);
+        let usual = || fields.iter().map(|field| field.usual.clone()).collect();
+        let values: Vec<String> = chosen.cloned().unwrap_or_else(usual);
+        if let (LIMIT, Some(Ok(amount))) = (what_if.id, values.first().map(|it| it.parse())) {
+            let (stops, size) = (&mut fields[0].options, |it: &str| it.parse().unwrap_or(0.0_f64));
+            stops.push(limit_option(scenario, amount));
+            stops.stable_sort_by(|[one, _], [other, _]| size(one).total_cmp(&size(other)));
+            stops.dedup();
+        }
+        let mut labels = fields.iter().zip(&values).flat_map(|(field, value)| {
+            field
+                .options
+                .iter()
+                .filter(move |[own, _]| own == value)
+                .map(|[_, label]| label.as_str())
+        });
+        let texts = Vec::from_iter(what_if.label.split("{}"));
+        let gap = if what_if.id == LIMIT { " " } else { "" };
+        let label = texts.iter().flat_map(|text| [*text, gap, labels.next().unwrap_or_default()]);
+        let days = chosen.filter(|_| what_if.id == NOTICE).and_then(|it| it[1].parse().ok());
+        Choice {
+            id: what_if.id,
+            label: label.collect(),
+            texts,
+            is_event: what_if.clause.is_some(),
+            is_chosen: chosen.is_some(),
+            note: days.and_then(|days| what_ifs::describe_exit_terms(scenario, days)),
+            fields,
+            values,
+        }
+    };
+    let attack = what_ifs::find(ATTACK).filter(|_| settings.contains_key(ATTACK));
+    let offered = offers(pair).iter().map(|offer| choice(offer.what_if, offer.fields.clone()));
+    offered.chain(attack.map(|attack| choice(attack, Vec::new()))).collect()
+}
+
+/// Chooses a what-if with these values, or takes it back.
+pub fn choose(
+    session: &mut Session,
+    id: &str,
+    values: Option<Vec<String>>,
+) -> Result<(), Rejection> {
+    let pair = session.valid_pair()?.clone();
+    let offer = offers(&pair).iter().find(|offer| offer.what_if.id == id);
+    let is_known = |values: &Vec<String>| match offer {
+        Some(offer) => offer.accepts(values),
+        None => id == ATTACK && values.len() == 1,
+    };
+    if !values.iter().all(is_known) {
+        let found = format!("{id} {}", values.unwrap_or_default().join(" "));
+        return Err(Rejection::invalid(format!(
+            "These rules offer no what-if \u{2018}{}\u{2019}. Choose one of those on the page.",
+            found.trim()
+        )));
+    }
+    match offer.filter(|offer| offer.what_if.clause.is_none()) {
+        Some(offer) => {
+            let draft = propose(session, &pair, offer, values.as_deref())?;
+            session.change([session.texts[0].clone(), draft], Some(id.to_owned()));
+            Ok(())
+        }
+        None => {
+            let mut events = session.events.clone();
+            events.remove(id);
+            events.extend(values.map(|values| (id.to_owned(), values)));
+            session.set_events(events)
+        }
+    }
+}
+
+/// Makes these the chosen what-ifs, or changes nothing.
+pub fn choose_all(session: &mut Session, wanted: &Settings) -> Result<(), Rejection> {
+    let before = settings(session, session.valid_pair()?);
+    let dropped = before.keys().filter(|id| !wanted.contains_key(*id)).map(|id| (id, None));
+    let new = wanted.iter().filter(|(id, values)| before.get(*id) != Some(values));
+    let steps = Vec::from_iter(dropped.chain(new.map(|(id, values)| (id, Some(values.clone())))));
+    session.as_one_step(|session| {
+        steps.into_iter().try_for_each(|(id, values)| choose(session, id, values))
+    })
+}
+
+/// Returns the draft with a proposal, or without it. One that rules it out is taken back.
+fn propose(
+    session: &Session,
+    pair: &Pair,
+    offer: &Offer,
+    values: Option<&[String]>,
+) -> Result<String, Rejection> {
+    let [baseline, draft] = &pair.sides;
+    let usual = offer.usual_values();
+    let checked = |text: String| {
+        let is_baseline = session.load_side(&text, None)?.authored == baseline.authored;
+        Ok::<_, Problems>(if is_baseline { baseline.text.clone() } else { text })
+    };
+    let Some(values) = values.or((offer.what_if.id == LIMIT).then_some(&usual)) else {
+        return Ok(checked(taken_back(&draft.text, offer, baseline)?)?);
+    };
+    let edits = (offer.what_if.edits)(baseline, values).ok_or_else(|| {
+        Rejection::invalid(format!("Expected a sum, found \u{2018}{}\u{2019}.", values.concat()))
+    })?;
+    let with_it = |text: &str| checked(apply(&session.name(), text, &edits)?);
+    let rivals = offers(pair).iter().filter(|other| other.what_if.clause.is_none());
+    let mut instead = rivals.map(|other| with_it(&taken_back(&draft.text, other, baseline)?));
+    Ok(with_it(&draft.text).or_else(|error| instead.find_map(Result::ok).ok_or(error))?)
+}
+
+/// Returns a text in which all that a proposal edits is as in the baseline.
+fn taken_back(text: &str, offer: &Offer, baseline: &Side) -> Result<String, Problems> {
+    transfer(text, &offer.edited, &baseline.authored)
+}

@@ -1,0 +1,79 @@
+//! The left side of the meeting view: the map, the what-ifs and the named proposals.
+
+use super::changes::{as_edits, changes};
+use super::choices::{Choice, Settings, choices, has_other_changes, settings};
+use super::map::{Map, map};
+use super::parts::checked_name;
+use crate::edit::apply;
+use crate::rejection::Rejection;
+use crate::session::{NamedProposal, Pair, Session};
+use folkmoot_study::command_line::Edit;
+use serde::Serialize;
+
+pub const MAX_NAMED_PROPOSALS: usize = 3;
+
+#[derive(Serialize)]
+pub struct Meeting {
+    pub map: Map,
+    pub what_ifs: Vec<Choice>,
+    pub settings: Settings,
+    /// All that the draft changes, in words.
+    pub changes: Vec<String>,
+    /// Whether some of that is no what-if.
+    pub has_other_changes: bool,
+    /// The name of each proposal, and whether it is the draft.
+    named: Vec<(String, bool)>,
+}
+
+impl Meeting {
+    pub fn of(session: &Session, pair: &Pair) -> Meeting {
+        let (settings, draft) = (settings(session, pair), draft_edits(pair));
+        Meeting {
+            map: map(pair),
+            what_ifs: choices(pair, &settings),
+            has_other_changes: has_other_changes(pair, &settings),
+            settings,
+            changes: changes(pair).into_iter().map(|change| change.text).collect(),
+            named: session.named.iter().map(|it| (it.name.clone(), it.edits == draft)).collect(),
+        }
+    }
+}
+
+fn draft_edits(Pair { sides: [baseline, draft], .. }: &Pair) -> Vec<Edit> {
+    as_edits(&baseline.authored, &draft.authored)
+}
+
+/// Keeps the draft under a name, in place of any proposal of that name.
+pub fn keep(session: &mut Session, name: &str) -> Result<(), Rejection> {
+    let (name, pair) = (checked_name(name, "Name")?.to_owned(), session.valid_pair()?);
+    if pair.is_unchanged() {
+        return Err(Rejection::invalid("There is no proposal yet. Change a rule first."));
+    }
+    let mut named = session.named.clone();
+    named.retain(|other| other.name != name);
+    if named.len() == MAX_NAMED_PROPOSALS {
+        return Err(Rejection::invalid("Three proposals are kept already. Remove one first."));
+    }
+    named.push(NamedProposal { name, edits: draft_edits(pair) });
+    session.set_named(named);
+    Ok(())
+}
+
+pub fn forget(session: &mut Session, name: &str) {
+    session.set_named(session.named.iter().filter(|it| it.name != name).cloned().collect());
+}
+
+/// Makes the draft one of the two sides with these edits.
+pub fn try_edits(session: &mut Session, side: usize, edits: &[Edit]) -> Result<(), Rejection> {
+    let text = apply(&session.name(), &session.valid_pair()?.sides[side].text, edits)?;
+    session.load_side(&text, None)?;
+    session.change([session.texts[0].clone(), text], None);
+    Ok(())
+}
+
+/// Makes a named proposal the draft.
+pub fn recall(session: &mut Session, name: &str) -> Result<(), Rejection> {
+    let found = session.named.iter().find(|it| it.name == name).cloned();
+    let unknown = || Rejection::invalid(format!("There is no proposal \u{2018}{name}\u{2019}."));
+    try_edits(session, 0, &found.ok_or_else(unknown)?.edits)
+}

@@ -1,0 +1,250 @@
+//! Adds, renames and removes the parts on the map. Each corrects a fact, so it changes both sides.
+
+use super::amounts::{amount_as_toml, read_amount};
+use super::kind_path;
+use crate::edit::{Tree, apply, join, quoted, rewrite};
+use crate::rejection::Rejection;
+use crate::roles::{funders, gives_money, main_kind, pledged, with_article};
+use crate::session::{Session, Side};
+use folkmoot_base::text::{is_hidden, snake_case};
+use folkmoot_model::scenario::{MECHANISMS, Problems, Scenario, split_path};
+use folkmoot_study::command_line::Edit;
+use serde::Deserialize;
+
+const MAX_NAME_LENGTH: usize = 60;
+
+/// Words that a scenario or a column of its results uses for something else.
+const RESERVED_KEYS: [&str; 12] = [
+    "adversary",
+    "community_seat",
+    "honest",
+    "imbalance",
+    "nobody",
+    "none",
+    "other_members",
+    "own_cell",
+    "sd",
+    "top",
+    "unchanged",
+    "what_if",
+];
+
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PartKind {
+    Funder,
+    Body,
+    Team,
+}
+
+/// Returns a name without the spaces around it.
+pub fn checked_name<'t>(typed: &'t str, label: &str) -> Result<&'t str, Rejection> {
+    let name = typed.trim();
+    let is_fit = (1..=MAX_NAME_LENGTH).contains(&name.chars().count()) && !name.contains(is_hidden);
+    is_fit.then_some(name).ok_or_else(|| {
+        Rejection::invalid(format!(
+            "{label}: expected 1 to {MAX_NAME_LENGTH} characters on one line, found \u{2018}{name}\u{2019}."
+        ))
+    })
+}
+
+/// Returns the key for a new part: its name in ASCII or else `noun`, with a number if that is taken.
+pub fn free_key(name: &str, noun: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
+    let own = snake_case(name);
+    let stem = if own.starts_with(|it: char| it.is_ascii_alphabetic()) { &own } else { noun };
+    let mut keys = (1..).map(|n| if n == 1 { stem.to_owned() } else { format!("{stem}_{n}") });
+    let is_free = |key: &String| !is_taken(key) && !RESERVED_KEYS.contains(&key.as_str());
+    keys.find(is_free).expect("numbers do not end")
+}
+
+/// Changes both texts, or neither if one would be invalid. `refusal` starts the message.
+pub fn correct(
+    session: &mut Session,
+    refusal: &str,
+    edit: &dyn Fn(&Side) -> Result<String, Problems>,
+) -> Result<(), Rejection> {
+    let checked =
+        |side: &Side| edit(side).and_then(|text| session.load_side(&text, None).and(Ok(text)));
+    let explained =
+        |problems| Rejection::invalid(format!("{refusal} {}", Rejection::from(problems).1));
+    let [baseline, draft] = &session.valid_pair()?.sides;
+    let texts = [checked(baseline).map_err(explained)?, checked(draft).map_err(explained)?];
+    session.change(texts, None);
+    Ok(())
+}
+
+pub fn add(
+    session: &mut Session,
+    kind: PartKind,
+    name: &str,
+    amount: &str,
+) -> Result<(), Rejection> {
+    let (name, [baseline, draft]) = (checked_name(name, "Name")?, &session.valid_pair()?.sides);
+    let taken = [baseline, draft].map(|side| crate::edit::part_names(&side.resolved)).concat();
+    let key = &free_key(name, "part", &|key| taken.iter().any(|other| snake_case(other) == key));
+    let currency = &baseline.scenario.currency;
+    let edits = match kind {
+        PartKind::Funder => {
+            let pledge = read_amount(amount, currency).filter(|it| *it > 0.0).ok_or_else(|| {
+                let expected = "expected a sum above 0, such as 100 000 or 100k";
+                Rejection::invalid(format!("Amount: {expected}, found \u{2018}{amount}\u{2019}."))
+            })?;
+            new_funder(baseline, key, pledge)
+        }
+        PartKind::Team => new_team(baseline, key),
+        PartKind::Body => new_body(&baseline.scenario, key),
+    };
+    let mut edits = edits.ok_or_else(|| Rejection::invalid("There is no such part to copy."))?;
+    edits.push((join("names", key), quoted(name)));
+    correct(session, "It cannot be added.", &|side| apply("", &side.text, &edits))
+}
+
+/// Returns the edits that copy a table without some keys, and list the copy wherever the original is.
+fn copy(side: &Side, table: &str, [model, key]: [&str; 2], dropped: &[&str]) -> Option<Vec<Edit>> {
+    let mut copy = side.authored.at(&join(table, model))?.clone();
+    dropped.iter().for_each(|key| copy.put(key, None));
+    let has_model = |path: &String| {
+        let list = side.authored.at(path).and_then(Tree::elements).unwrap_or_default();
+        list.iter().any(|name| name.plain() == model)
+    };
+    let lists = name_lists(&side.authored).into_iter().filter(has_model);
+    let entries = lists.map(|path| (path + ".+", quoted(key)));
+    Some([(join(table, key), copy.inline())].into_iter().chain(entries).collect())
+}
+
+/// Returns the paths of the lists that name groups or bodies.
+fn name_lists(tree: &Tree) -> Vec<String> {
+    let places = [("people", "seats"), ("cells", "seats"), ("decisions", "brought_by")];
+    let paths = places.into_iter().flat_map(|(table, key)| {
+        entries(tree, table).iter().map(move |(name, _)| format!("{}.{key}", join(table, name)))
+    });
+    paths.chain(["constituents".to_owned()]).collect()
+}
+
+fn entries<'t>(tree: &'t Tree, path: &str) -> &'t [(String, Tree)] {
+    tree.at(path).map_or(&[], Tree::entries)
+}
+
+fn new_funder(side: &Side, key: &str, pledge: f64) -> Option<Vec<Edit>> {
+    let smallest =
+        funders(&side.scenario).min_by(|one, other| pledged(one).total_cmp(&pledged(other)))?;
+    let dropped = ["table", "columns", "members", "decimals"];
+    let mut edits = copy(side, "people", [&smallest.name, key], &dropped)?;
+    let own = [("count", "1".to_owned()), ("pledge", amount_as_toml(pledge))];
+    edits.extend(own.map(|(setting, value)| (format!("people.{key}.{setting}"), value)));
+    Some(edits)
+}
+
+fn new_team(side: &Side, key: &str) -> Option<Vec<Edit>> {
+    copy(side, "cells", [&side.scenario.cells.last()?.name, key], &["later"])
+}
+
+/// Five members who meet every month, and vote on what the last step of the route has passed.
+fn new_body(scenario: &Scenario, key: &str) -> Option<Vec<Edit>> {
+    let (kind, name) = (main_kind(scenario)?, quoted(key));
+    let above = kind.route.last().and_then(|stage| stage.guard.cost_above);
+    let when =
+        above.map(|it| format!("when = {{ cost_above = {} }}, ", amount_as_toml(it.major())));
+    let stage =
+        format!("{{ name = {name}, {}vote = {{ body = {name} }} }}", when.unwrap_or_default());
+    let group = format!("{{ archetype = \"strategic_partner\", count = 5, seats = [{name}] }}");
+    let body = r#"{ kind = "council", meets = { every = "1 month", attendance = "80%" } }"#;
+    Some(vec![
+        (join("people", key), group),
+        (join("bodies", key), body.to_owned()),
+        (kind_path(&kind.name) + ".route.+", stage),
+    ])
+}
+
+/// Splits the path of a part that the draft has into its table and its key.
+pub fn table_and_key<'p>(draft: &Side, path: &'p str) -> Option<[&'p str; 2]> {
+    let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
+    let [table @ ("people" | "bodies" | "cells"), key] = words[..] else { return None };
+    draft.authored.at(path).map(|_| [table, key])
+}
+
+fn existing<'p>(session: &Session, path: &'p str) -> Result<[&'p str; 2], Rejection> {
+    table_and_key(&session.valid_pair()?.sides[1], path)
+        .ok_or_else(|| Rejection::invalid(format!("There is no part `{path}`.")))
+}
+
+/// The key stays, and with it the random numbers and every result.
+pub fn rename(session: &mut Session, path: &str, name: &str) -> Result<(), Rejection> {
+    let [_, key] = existing(session, path)?;
+    let edit = [(join("names", key), quoted(checked_name(name, "Name")?))];
+    correct(session, "It cannot have this name.", &|side| {
+        apply("", &side.text, if side.authored.at(path).is_some() { &edit } else { &[] })
+    })
+}
+
+pub fn remove(session: &mut Session, path: &str) -> Result<(), Rejection> {
+    let part = existing(session, path)?;
+    correct(session, "The rules need this part.", &|side| {
+        rewrite("", &side.text, without(side, part).0)
+    })
+}
+
+/// Returns the content of a side without a part, and in words what else goes with it.
+pub fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String>) {
+    let Side { authored, scenario, .. } = side;
+    let (mut tree, mut also, mut gone) = (authored.clone(), Vec::new(), vec![key]);
+    tree.put(&join(table, key), None);
+    let sits_only_here = |name: &str| {
+        let seats = authored.at(&(join("people", name) + ".seats")).and_then(Tree::elements);
+        table == "bodies" && matches!(seats, Some([only]) if only.plain() == key)
+    };
+    for group in scenario.groups.iter().filter(|it| sits_only_here(&it.name) && !gives_money(it)) {
+        tree.put(&join("people", &group.name), None);
+        also.push(match group.name == key {
+            true => "its members".to_owned(),
+            false => with_article(&scenario.called(&group.name)),
+        });
+        gone.push(&group.name);
+    }
+    for path in name_lists(authored) {
+        // A group may have the name of a body that stays.
+        let names_bodies = path != "constituents";
+        let is_gone = |name: &Tree| match names_bodies {
+            true => table != "people" && name.plain() == key,
+            false => gone[usize::from(table == "bodies")..].contains(&name.plain()),
+        };
+        remove_elements(&mut tree, &path, &is_gone);
+    }
+    let is_decided_by_it = |stage: &Tree| {
+        let mut bodies = MECHANISMS.iter().filter_map(|rule| stage.child(rule)?.child("body"));
+        table != "people" && bodies.any(|body| body.plain() == key)
+    };
+    for (kind, _) in entries(authored, "decisions") {
+        let path = kind_path(kind) + ".route";
+        let stages = remove_elements(&mut tree, &path, &is_decided_by_it);
+        let names = stages.iter().filter_map(Tree::name).map(|name| scenario.called(name));
+        also.extend(names.map(|name| format!("the step \u{2018}{name}\u{2019}")));
+    }
+    for (section, noun) in [("proposals", "the requests"), ("changes", "the change")] {
+        for (name, _) in entries(authored, section).iter().filter(|(_, it)| mentions(it, &gone)) {
+            tree.put(&join(section, name), None);
+            also.push(format!("{noun} \u{2018}{}\u{2019}", scenario.called(name)));
+        }
+    }
+    (tree, also)
+}
+
+/// Removes elements from the list at a path, if there is one, and returns them.
+fn remove_elements(tree: &mut Tree, path: &str, is_gone: &dyn Fn(&Tree) -> bool) -> Vec<Tree> {
+    let Some(list) = tree.at(path).and_then(Tree::elements) else { return Vec::new() };
+    let (removed, kept) = list.iter().cloned().partition(is_gone);
+    tree.put(path, Some(Tree::List(kept)));
+    removed
+}
+
+/// Returns whether a value, or the path of an edit in it, names one of these parts.
+fn mentions(tree: &Tree, names: &[&str]) -> bool {
+    match tree {
+        Tree::Leaf { plain, .. } => names.contains(&plain.as_str()),
+        Tree::List(elements) => elements.iter().any(|element| mentions(element, names)),
+        Tree::Table(entries) => entries.iter().any(|(path, value)| {
+            split_path(path).skip(1).any(|(_, word)| names.contains(&word))
+                || mentions(value, names)
+        }),
+    }
+}

@@ -1,0 +1,68 @@
+//! The errors and warnings of a draft, each at its place and in the words of the page.
+
+use crate::edit::{Tree, join, part_names};
+use folkmoot_base::rules::Flaw;
+use folkmoot_base::text::capital;
+use folkmoot_model::scenario::{Document, Node, Problem, Severity, entries};
+use serde_json::{Value, json};
+
+/// Lists problems, each with its line and dotted path in the draft, if it has a place there.
+pub fn problems(problems: &[Problem], text: &str) -> Value {
+    let document = Document::parse("", text).ok();
+    Value::from_iter(problems.iter().map(|problem| {
+        let start = problem.span.as_ref().filter(|_| problem.text == text).map(|span| span.start);
+        let mut root = document.iter().flat_map(|document| &document.root);
+        let path = start.and_then(|at| root.find_map(|(key, node)| path_at(join("", key.get_ref()), key.span(), node, at)));
+        let place = if start.is_none() && problem.span.is_some() { format!(" ({})", problem.place()) } else { String::new() };
+        json!({
+            "is_error": problem.severity == Severity::Error,
+            "plain": in_plain_words(problem, text),
+            "fix": path.as_ref().and_then(|_| window_fix(problem)),
+            "path": path,
+            "line": start.map(|at| text.bytes().take(at).filter(|byte| *byte == b'\n').count() + 1),
+            "message": format!("{}{place}.", capital(&problem.message)),
+            "hint": problem.hint.as_ref().map(|hint| capital(hint.trim_end_matches('.')) + if hint.ends_with('?') { "" } else { "." }),
+        })
+    }))
+}
+
+/// Returns the path of the innermost entry, at or below `path`, whose key or value contains a byte.
+fn path_at(path: String, key: std::ops::Range<usize>, node: &Node, at: usize) -> Option<String> {
+    // A stage without a name has been given one, with the span of the whole stage.
+    let mut written = entries(node).filter(|(key, _)| key.span() != node.span());
+    let in_table =
+        written.find_map(|(key, value)| path_at(join(&path, key.get_ref()), key.span(), value, at));
+    let in_list =
+        node.get_ref().as_array().into_iter().flatten().enumerate().find_map(|(index, element)| {
+            let name = element.get_ref().get("name").and_then(|name| name.get_ref().as_str());
+            path_at(join(&path, name.unwrap_or(&index.to_string())), 0..0, element, at)
+        });
+    in_table
+        .or(in_list)
+        .or_else(|| (key.contains(&at) || node.span().contains(&at)).then_some(path))
+}
+
+/// Returns a drafting flaw with the names that people use; `None` if it speaks of other keys.
+fn in_plain_words(problem: &Problem, text: &str) -> Option<String> {
+    let tree = problem.flaw.and_then(|_| Tree::parse("", text).ok())?;
+    let is_counted = problem.flaw == Some(Flaw::ShortWindow);
+    let counted = problem.message.rsplit_once(", in ").filter(|_| is_counted);
+    let (finding, parts) =
+        (counted.map_or(&*problem.message, |(first, _)| first), part_names(&tree));
+    let piece = |(at, piece): (usize, &str)| {
+        if at % 2 == 0 {
+            return Some(piece.replace("proposal", "request"));
+        }
+        let name = tree.at(&join("names", piece)).map(|name| name.plain().to_owned());
+        let name = name.unwrap_or_else(|| piece.replace('_', " "));
+        parts.iter().any(|part| part == piece).then(|| format!("\u{2018}{name}\u{2019}"))
+    };
+    Some(capital(&finding.split('`').enumerate().map(piece).collect::<Option<String>>()?) + ".")
+}
+
+/// Offers the length that would do for a window that is too short.
+fn window_fix(problem: &Problem) -> Option<Value> {
+    let hint = problem.hint.as_ref().filter(|_| problem.flaw == Some(Flaw::ShortWindow))?;
+    let length = hint.strip_prefix("write `")?.split('"').nth(1)?;
+    Some(json!({ "label": format!("Allow {length}"), "value": length }))
+}

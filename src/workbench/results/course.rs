@@ -1,0 +1,84 @@
+//! Runs trials, and notes from the same runs how the money and the requests went.
+
+use folkmoot_base::units::Money;
+use folkmoot_model::event::{Event, Outcome};
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::world::World;
+use folkmoot_study::error::Error;
+use folkmoot_study::experiment::brief::Trials;
+use folkmoot_study::runs::{Pool, Run, Worker};
+use std::ops::Range;
+use std::sync::atomic::AtomicBool;
+
+/// The money left is noted in so many runs, on about so many days.
+pub const N_CHARTED_RUNS: usize = 200;
+pub const N_DATES: u32 = 104;
+
+/// What the meeting view needs of a run, besides its trial.
+#[derive(Default)]
+pub struct Course {
+    /// `money_spent`; `None` if the run failed.
+    pub spent: Option<f64>,
+    /// Honest requests that were carried out, and the harmful ones among them.
+    pub n_funded: u32,
+    pub n_harmful: u32,
+    /// `money_uncommitted` after each tick of [`charted_ticks`].
+    pub money_left: Vec<f64>,
+}
+
+/// Returns the first tick, the last, and evenly spaced ones between them, counted from 1.
+pub fn charted_ticks(scenario: &Scenario) -> Vec<u32> {
+    let last = scenario.horizon.0;
+    (1..last).step_by(last.div_ceil(N_DATES).max(1) as usize).chain([last]).collect()
+}
+
+impl Course {
+    fn observe(&mut self, scenario: &Scenario, ticks: &[u32], world: &World, events: &[Event]) {
+        let table = world.proposals();
+        for event in events {
+            let Event::Decided(id, Outcome::Executed) = *event else { continue };
+            let is_motion = scenario.sources[table.source()[id.idx()].idx()].is_motion;
+            if !is_motion && table.diverted()[id.idx()] == Money(0) {
+                self.n_funded += 1;
+                self.n_harmful += u32::from(table.worth()[id.idx()] < 0.0);
+            }
+        }
+        if ticks.get(self.money_left.len()) == Some(&world.now().0) {
+            self.money_left.push(world.treasury().at_hand().major());
+        }
+    }
+}
+
+/// Runs these replicates; `None` if `stop` was set.
+pub fn run_trials(
+    scenario: &Scenario,
+    replicates: Range<u64>,
+    threads: usize,
+    stop: &AtomicBool,
+) -> Result<Option<(Trials, Vec<Course>)>, Error> {
+    let (n_runs, ticks) = (replicates.end - replicates.start, &charted_ticks(scenario));
+    let (pool, mut courses) =
+        (Pool::start(threads, n_runs, scenario.demand.bytes(), stop)?, Vec::new());
+    let trials = Trials::of_runs(scenario, &mut |metrics| {
+        let ids = [metrics, &["money_spent".to_owned()]].concat();
+        let answers: Option<Vec<(Run, Course)>> = pool.answers(n_runs, || {
+            let mut worker = Worker::new(scenario, stop).without_series().with_metrics(&ids);
+            move |job| {
+                let (replicate, mut course) = (replicates.start + job, Course::default());
+                let ticks = if replicate < N_CHARTED_RUNS as u64 { &ticks[..] } else { &[] };
+                let watch = &mut |world: &World, events: &[Event]| {
+                    course.observe(scenario, ticks, world, events)
+                };
+                let mut run = worker.run_watched(replicate, watch)?;
+                course.spent = run.metrics.pop().flatten();
+                Some((run, course))
+            }
+        });
+        Ok(answers.map(|answers| {
+            let runs;
+            (runs, courses) = answers.into_iter().unzip();
+            runs
+        }))
+    })?;
+    Ok(trials.map(|trials| (trials, courses)))
+}

@@ -1,0 +1,111 @@
+//! The chart of the money left. Lines are in a box of 1 000 by 300, and labels at shares of it.
+
+use super::Look;
+use crate::results::course::{Course, charted_ticks};
+use folkmoot_base::format;
+use folkmoot_base::sort::sort_numbers;
+use folkmoot_base::stats::quantile;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_study::export::brief::numbers::money;
+use serde::Serialize;
+use std::sync::Arc;
+
+pub const DAYS_PER_MONTH: f64 = 365.25 / 12.0;
+
+#[derive(Serialize)]
+pub struct Chart {
+    /// The chart in a sentence.
+    pub description: String,
+    /// The median of each side.
+    pub lines: Vec<String>,
+    /// From the 5th to the 95th percentile, of the last side.
+    pub band: String,
+    /// The median without the events, and its label.
+    pub reference: Option<[String; 2]>,
+    pub amounts: Vec<Label>,
+    pub months: Vec<Label>,
+    pub run_out: Option<Label>,
+}
+
+#[derive(Serialize)]
+pub struct Label {
+    pub at: f64,
+    pub text: String,
+}
+
+/// A day, and the 5th, 50th and 95th percentile of the money left on it.
+type Point = (f64, [f64; 3]);
+
+fn percentiles(scenario: &Scenario, courses: &[Arc<Course>]) -> Vec<Point> {
+    let point = |(at, tick): (usize, u32)| {
+        let runs = courses.iter().filter(|course| course.spent.is_some());
+        let mut left = Vec::from_iter(runs.filter_map(|course| course.money_left.get(at).copied()));
+        sort_numbers(&mut left);
+        let [low, median, high] = [0.05, 0.5, 0.95].map(|share| quantile(&left, share));
+        Some((f64::from(tick - 1) * scenario.clock.days_per_tick(), [low?, median?, high?]))
+    };
+    charted_ticks(scenario).into_iter().enumerate().filter_map(point).collect()
+}
+
+/// Returns the least of these steps that reaches `most` in at most four, after whole powers of ten.
+fn round_step(most: f64, steps: &[f64]) -> f64 {
+    let powers = std::iter::successors(Some(1.0), |power| Some(10.0 * power));
+    let mut all = powers.flat_map(|power| steps.iter().map(move |step| step * power));
+    all.find(|step| 4.0 * step >= most).expect("steps grow without end")
+}
+
+/// `None` if there never is any money.
+pub fn chart(look: &Look) -> Option<Chart> {
+    let (found, last) = (&look.proposal, look.n_sides() - 1);
+    let sides = Vec::from_iter(
+        (0..=last).map(|side| percentiles(found.scenarios[side], &found.courses[side])),
+    );
+    let reference = look.event.as_ref().map(|it| percentiles(it.scenarios[0], &it.courses[0]));
+    let points = || sides.iter().chain(&reference).flatten();
+    let top = points().map(|(_, [.., high])| *high).reduce(f64::max).filter(|top| *top > 0.0)?;
+    let days = points().map(|(day, _)| *day).fold(1.0, f64::max);
+    let place = |day: f64, amount: f64| {
+        format!("{:.0},{:.0}", 1_000.0 * day / days, 300.0 * (1.0 - amount / top))
+    };
+    let line = |points: &[Point], at: usize| {
+        Vec::from_iter(points.iter().map(|(day, amounts)| place(*day, amounts[at])))
+    };
+    let band = line(&sides[last], 0).into_iter().chain(line(&sides[last], 2).into_iter().rev());
+    let labels = |step: f64, most: f64, text: &dyn Fn(f64) -> String| {
+        let values = (0..=4).map(|n| f64::from(n) * step).filter(|value| *value <= 1.01 * most);
+        Vec::from_iter(values.map(|value| Label { at: (value / most).min(1.0), text: text(value) }))
+    };
+    let (months, currency) = (days / DAYS_PER_MONTH, &found.scenarios[last].currency);
+    let month_step = [1.0, 3.0, 6.0].into_iter().find(|step| 4.1 * step >= months);
+    let month_step =
+        month_step.unwrap_or_else(|| 12.0 * round_step(months / 12.1, &[1.0, 2.0, 5.0]));
+    let amount = |point: Option<&Point>| Some(money(currency, point?.1[1], top / 200.0));
+    // The headline names the baseline's month unless the proposal changes it.
+    let is_changed = (0..2).any(|side| found.sooner_run_out(side).is_some());
+    let run_out =
+        found.run_out(0).filter(|_| !is_changed).or(found.run_out(last)).map(|it| Label {
+            at: ((it.month - 0.5) / months).min(1.0),
+            text: format!(
+                "{} out in month {}",
+                if it.share_of_runs < 0.5 { "May run" } else { "Runs" },
+                format::fixed(it.month, 0)
+            ),
+        });
+    Some(Chart {
+        description: format!(
+            "Money left starts at {} and ends at about {}.",
+            money(currency, sides[last].first()?.1[1], top / 2_000.0),
+            amount(sides[last].last())?
+        ),
+        lines: sides.iter().map(|points| line(points, 1).join(" ")).collect(),
+        band: Vec::from_iter(band).join(" "),
+        reference: reference
+            .as_ref()
+            .map(|it| [line(it, 1).join(" "), format!("without the {}", look.event_noun())]),
+        amounts: labels(round_step(top, &[1.0, 2.0, 3.0, 5.0]), top, &|amount| {
+            money(currency, amount, 0.0)
+        }),
+        months: labels(month_step, months, &|month| format::fixed(month, 0)),
+        run_out,
+    })
+}

@@ -1,0 +1,91 @@
+//! Who gives the money and who has the say: formal power, summed over four kinds of member.
+
+use super::Comparison;
+use crate::roles::{
+    committee, gives_money, groups_of, in_sentence, is_team, pledged, with_article,
+};
+use folkmoot_base::format;
+use folkmoot_base::text::capital;
+use folkmoot_model::metrics::{GroupBalance, PowerBalance};
+use folkmoot_model::scenario::Group;
+use serde::Serialize;
+
+#[derive(Serialize)]
+pub struct Row {
+    pub label: String,
+    /// The label as it stands in a sentence.
+    #[serde(skip)]
+    pub subject: String,
+    pub money: Share,
+    /// On each side.
+    pub say: Vec<Share>,
+    /// The groups that it sums, if there are several.
+    groups: Vec<Row>,
+}
+
+#[derive(Serialize)]
+pub struct Share {
+    pub text: String,
+    pub bar: f64,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Role {
+    Funder,
+    Committee,
+    Team,
+    Other,
+}
+
+pub fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
+    let [baseline, draft] = found.scenarios;
+    let balances = [0, 1].map(|side| found.trials.power_balance(side, found.scenarios[side]));
+    let committee = committee(baseline).map(|(_, body)| body);
+    // Whoever the proposal seats is not among the committee's own members.
+    let is_seated = |group: &Group| {
+        committee.is_some_and(|body| groups_of(baseline, body).any(|it| it.name == group.name))
+    };
+    let role = |group: &Group| match () {
+        () if is_team(draft, group) || is_team(baseline, group) => Role::Team,
+        () if gives_money(group) => Role::Funder,
+        () if is_seated(group) => Role::Committee,
+        () => Role::Other,
+    };
+    let only_before =
+        baseline.groups.iter().filter(|it| draft.groups.iter().all(|own| own.name != it.name));
+    let all = Vec::from_iter(draft.groups.iter().chain(only_before));
+    let sum = |label: String, subject: String, groups: &[&Group]| {
+        let share = |balance: &PowerBalance, of: fn(&GroupBalance) -> Option<f64>| {
+            let own =
+                balance.groups.iter().filter(|it| groups.iter().any(|own| own.name == it.group));
+            let share = own.filter_map(of).fold(0.0, |sum, share| sum + share);
+            // The shares of all groups sum to 1 but for rounding.
+            let bar = if share > 1.0 - 1e-9 { 1.0 } else { share };
+            Share { text: format::whole_percent(bar), bar }
+        };
+        let say =
+            balances[..n_sides].iter().map(|it| share(it, |group| group.formal_power)).collect();
+        let money = share(&balances[0], |group| group.money_given);
+        Row { label: capital(&label), subject, money, say, groups: Vec::new() }
+    };
+    let single =
+        |group: &Group| sum(draft.called(&group.name), in_sentence(draft, &group.name), &[group]);
+    let counts = |row: &Row| row.money.bar > 0.0 || row.say.iter().any(|share| share.bar > 0.0);
+    let row = |wanted: Role| {
+        let groups = Vec::from_iter(
+            all.iter().copied().filter(|it| role(it) == wanted && counts(&single(it))),
+        );
+        let label = match (wanted, groups.len()) {
+            (_, 0) => return None,
+            (_, 1) => return Some(single(groups[0])),
+            (Role::Funder, _) if groups.iter().any(|it| pledged(it) > 0.0) => "funders".to_owned(),
+            (Role::Funder, _) => "paying members".to_owned(),
+            (Role::Committee, _) => draft.called(&committee?.name),
+            (Role::Team, _) => "teams".to_owned(),
+            (Role::Other, _) => "others".to_owned(),
+        };
+        let parts = groups.iter().map(|group| single(group)).collect();
+        Some(Row { groups: parts, ..sum(label.clone(), with_article(&label), &groups) })
+    };
+    [Role::Funder, Role::Committee, Role::Team, Role::Other].into_iter().filter_map(row).collect()
+}

@@ -1,0 +1,116 @@
+//! Who is who in a scenario: its funders, its committee, and what to call them in a sentence.
+
+use folkmoot_base::format;
+use folkmoot_base::rules::Stage;
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::text::is_plural;
+use folkmoot_base::units::Money;
+use folkmoot_model::scenario::{Body, Change, Effect, Group, Kind, Scenario};
+use folkmoot_study::export::brief::numbers::duration_words;
+
+/// A stage, and the body that decides it.
+pub type Step<'s> = (&'s Stage, &'s Body);
+
+/// Returns what all members of a group pledge, as a mean in major units.
+pub fn pledged(group: &Group) -> f64 {
+    let mean = group.pledge.moments().0.max(0.0);
+    let listed = group.members.iter().take(group.count as usize);
+    let n_others = group.count as usize - listed.len();
+    n_others as f64 * mean + listed.map(|member| member.pledge.unwrap_or(mean)).sum::<f64>()
+}
+
+pub fn gives_money(group: &Group) -> bool {
+    pledged(group) > 0.0 || group.dues.is_some()
+}
+
+pub fn is_team(scenario: &Scenario, group: &Group) -> bool {
+    scenario.cells.iter().any(|cell| cell.name == group.name)
+}
+
+/// Returns the groups that pledge money and are no teams, in the order of the file.
+pub fn funders(scenario: &Scenario) -> impl Iterator<Item = &Group> {
+    scenario.groups.iter().filter(|group| pledged(group) > 0.0 && !is_team(scenario, group))
+}
+
+pub fn groups_of<'s>(scenario: &'s Scenario, body: &'s Body) -> impl Iterator<Item = &'s Group> {
+    body.groups.iter().map(|id| &scenario.groups[id.idx()])
+}
+
+/// Returns the kind of decision on which most money is asked.
+pub fn main_kind(scenario: &Scenario) -> Option<&Kind> {
+    Some(&scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()])
+}
+
+pub fn body_of<'s>(scenario: &'s Scenario, stage: &Stage) -> Option<&'s Body> {
+    if let Decider::Body(id) = stage.decider { Some(&scenario.bodies[id.idx()]) } else { None }
+}
+
+/// Returns the stages of the main route that a named body decides without an escalation.
+fn usual_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item = Step<'_>> {
+    let route = main_kind(scenario).into_iter().flat_map(|kind| kind.route.iter());
+    let usual = route.filter(|stage| !stage.guard.only_escalated);
+    usual.filter_map(|stage| Some((stage, body_of(scenario, stage)?)))
+}
+
+/// Returns the step that most money passes through; of equals, the first.
+pub fn committee(scenario: &Scenario) -> Option<Step<'_>> {
+    let cost = &scenario.sources[scenario.dearest_source()?.idx()].cost;
+    let costs = Vec::from_iter((0..100).map(|at| cost.quantile((f64::from(at) + 0.5) / 100.0)));
+    let money = |(stage, _): &Step| {
+        let above = stage.guard.cost_above.map_or(f64::NEG_INFINITY, Money::major);
+        let at_most = stage.guard.cost_at_most.map_or(f64::INFINITY, Money::major);
+        costs.iter().filter(|cost| above < **cost && **cost <= at_most).sum::<f64>()
+    };
+    usual_steps(scenario).rev().max_by(|one, other| money(one).total_cmp(&money(other)))
+}
+
+/// Returns the last step whose body consists mostly of funders.
+pub fn funders_step(scenario: &Scenario) -> Option<Step<'_>> {
+    usual_steps(scenario).rfind(|(_, body)| {
+        let funders = groups_of(scenario, body).filter(|group| pledged(group) > 0.0);
+        2 * funders.map(|group| group.count).sum::<u32>() > body.members(&scenario.groups)
+    })
+}
+
+/// Returns the name of a group in a sentence: `the core team`, but `City` for a funder of that name.
+pub fn in_sentence(scenario: &Scenario, key: &str) -> String {
+    let Some(at) = scenario.groups.iter().position(|group| group.name == key) else {
+        return with_article(&scenario.called(key));
+    };
+    let (group, name) = (&scenario.groups[at], scenario.people(at));
+    let is_proper =
+        group.count == 1 && pledged(group) > 0.0 && !name.starts_with(char::is_lowercase);
+    if is_proper { name } else { with_article(&name) }
+}
+
+pub fn with_article(name: &str) -> String {
+    if name.to_lowercase().starts_with("the ") { name.to_owned() } else { format!("the {name}") }
+}
+
+/// Returns a group with the form of a verb that suits it: `the partners give`.
+pub fn with_verb(scenario: &Scenario, key: &str, [singular, plural]: [&str; 2]) -> String {
+    let name = in_sentence(scenario, key);
+    let is_one = scenario.groups.iter().any(|group| group.name == key && group.count == 1);
+    format!("{name} {}", if is_plural(&name) && !is_one { plural } else { singular })
+}
+
+/// Returns `the lead funder leaves after one year` for a change that only moves whole groups on a
+/// fixed day.
+pub fn describe_event(scenario: &Scenario, change: &Change) -> Option<String> {
+    let is_certain = change.when.is_empty() && change.chance.is_none() && change.proposed.is_none();
+    let is_plain = is_certain && !change.never && change.edits.is_empty() && change.at.0 > 0;
+    let clause = |effect: &Effect| {
+        let (movement, verb) = match effect {
+            Effect::Leaves(it) if it.notice => (it, ["gives notice", "give notice"]),
+            Effect::Leaves(it) => (it, ["leaves", "leave"]),
+            Effect::Joins(it) => (it, ["joins", "join"]),
+            _ => return None,
+        };
+        let group = &scenario.groups[movement.group.idx()];
+        movement.count.is_none().then(|| with_verb(scenario, &group.name, verb))
+    };
+    let clauses: Vec<String> = change.effects.iter().map(clause).collect::<Option<_>>()?;
+    let time = duration_words(scenario.clock.days(change.at));
+    (is_plain && change.after == Default::default() && !clauses.is_empty())
+        .then(|| format!("{} after {time}", format::list(&clauses)))
+}

@@ -1,0 +1,106 @@
+//! The rule sets as they are run: with the chosen events on top of the texts.
+
+use super::{Pair, Session, Side};
+use crate::edit::apply;
+use crate::editor::{Settings, what_ifs};
+use crate::rejection::Rejection;
+use folkmoot_study::command_line::Edit;
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// A draft that is kept. As edits of the baseline, it follows later corrections of facts.
+#[derive(Clone, Deserialize, Serialize)]
+pub struct NamedProposal {
+    pub name: String,
+    pub edits: Vec<Edit>,
+}
+
+/// All that is compared. An event is measured from the reference to the baseline, and a proposal
+/// from the baseline to the draft.
+#[derive(Clone)]
+pub struct Staged {
+    pub pair: Pair,
+    /// The baseline without the events; `None` if there are none.
+    pub reference: Option<Arc<Side>>,
+    /// Each event as what follows "If".
+    pub events: Vec<String>,
+    /// The named proposals that are still valid.
+    pub named: Vec<(String, Arc<Side>)>,
+}
+
+impl Session {
+    /// Returns the rule sets with the events, unless the draft is invalid.
+    pub fn staged(&self) -> Result<&Staged, Rejection> {
+        self.valid_pair().map(|_| self.staged.as_ref().expect("every valid pair is staged"))
+    }
+
+    /// Replaces the events, unless they do not fit the rules.
+    pub fn set_events(&mut self, events: Settings) -> Result<(), Rejection> {
+        self.with_events(&self.texts, &events)?;
+        self.events = events;
+        self.load();
+        Ok(())
+    }
+
+    pub fn set_named(&mut self, named: Vec<NamedProposal>) {
+        self.named = named;
+        self.load();
+    }
+
+    /// Returns the baseline and the draft of a named proposal, without events.
+    pub fn named_sides(&self, proposal: &NamedProposal) -> Option<[Arc<Side>; 2]> {
+        let draft = apply("", &self.texts[0], &proposal.edits).ok()?;
+        self.load_sides(&[self.texts[0].clone(), draft]).ok()
+    }
+
+    /// Drops the events that no longer fit, such as the notice of a funder who was removed.
+    pub(super) fn stage(&mut self) {
+        let Some(pair) = self.pair.clone() else { return };
+        let mut sides = self.with_events(&self.texts, &self.events);
+        if sides.is_err() {
+            for (id, values) in std::mem::take(&mut self.events) {
+                self.events.insert(id.clone(), values);
+                if self.with_events(&self.texts, &self.events).is_err() {
+                    self.events.remove(&id);
+                }
+            }
+            sides = self.with_events(&self.texts, &self.events);
+        }
+        let clause = |(id, values): (&String, &Vec<String>)| {
+            Some(what_ifs::find(id)?.clause?(&pair.sides[0].scenario, values))
+        };
+        let named = |proposal: &NamedProposal| {
+            let texts = self.named_sides(proposal)?.map(|side| side.text.clone());
+            let [_, side] = self.with_events(&texts, &self.events).ok()?;
+            Some((proposal.name.clone(), side))
+        };
+        self.staged = Some(Staged {
+            reference: (!self.events.is_empty()).then(|| pair.sides[0].clone()),
+            events: self.events.iter().filter_map(clause).collect(),
+            named: self.named.iter().filter_map(named).collect(),
+            pair: Pair { sides: sides.unwrap_or_else(|_| pair.sides.clone()), ..pair },
+        });
+    }
+
+    fn with_events(
+        &self,
+        texts: &[String; 2],
+        events: &Settings,
+    ) -> Result<[Arc<Side>; 2], Rejection> {
+        let plain = match self.pair.as_ref().filter(|_| *texts == self.texts) {
+            Some(pair) => pair.sides.clone(),
+            None => self.load_sides(texts)?,
+        };
+        if events.is_empty() {
+            return Ok(plain);
+        }
+        let misfit = || Rejection::invalid("This event does not fit both rule sets.");
+        let staged = |side: &Side| {
+            let edits = events.iter().map(|(id, values)| (what_ifs::find(id)?.edits)(side, values));
+            let edits = edits.collect::<Option<Vec<_>>>().ok_or_else(misfit)?.concat();
+            Ok::<_, Rejection>(apply(&self.name(), &side.text, &edits)?)
+        };
+        let texts = [staged(&plain[0])?, staged(&plain[1])?];
+        Some(self.load_sides(&texts)?).filter(|sides| sides[0].text == texts[0]).ok_or_else(misfit)
+    }
+}

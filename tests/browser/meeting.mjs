@@ -1,0 +1,335 @@
+// The meeting view as a facilitator uses it, and the page to take home: node --test tests/browser/meeting.mjs
+// FOLKMOOT_HAS_ENGINE says that the program was built with the engine as WebAssembly.
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { after, test } from 'node:test'
+import { PARTNERSHIP, describeValley, inspect, launchBrowser, openFile, openWorkbench } from './harness.mjs'
+
+const browser = await launchBrowser()
+after(() => browser.close())
+
+const HAS_ENGINE = Boolean(process.env.FOLKMOOT_HAS_ENGINE)
+const PHONE = { viewport: { width: 390, height: 844 } }
+const NOTICE = 'Foundation gives notice after one year'
+
+function task(name, text, steps) {
+  test(name, async (context) => {
+    const bench = await openWorkbench(browser, text, { showsDetails: false })
+    context.after(bench.close)
+    await steps(bench, bench.page, context)
+    assert.deepEqual(bench.faults, [])
+  })
+}
+
+const text = async (page, selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
+const settled = (page, runs = 1000, checked = '[data-checked=true]') => page.waitForSelector(`.right:not(.stale)[data-runs="${runs}"]${checked}`)
+const means = (page) => page.$$eval('.figure', (all) => Object.fromEntries(all.map(({ dataset }) => [dataset.figure, JSON.parse(dataset.means)])))
+const number = (words, pattern) => Number(words.match(pattern)?.[1].replaceAll(' ', ''))
+
+function assertNear(found, expected, margin) {
+  assert.ok(Math.abs(found - expected) <= margin, `${found} is not within ${margin} of ${expected}`)
+}
+
+/** The figures on a page must be the means of `compare`, for this command of the workbench. */
+async function assertAsCompare(bench, page, command, runs) {
+  const { pairs: [{ metrics }], scenarios } = JSON.parse(bench.shell(`${command} --replicates ${runs} --no-verdicts --json`))
+  const say = scenarios.map(({ power_balance }) => Math.round(100 * power_balance.groups.find(({ group }) => group === 'core').formal_power))
+  assert.equal(await text(page, '[data-say="Steering committee"] td:last-child'), `${say[0]} % ${say[1]} %`)
+  const shown = Object.entries(await means(page))
+  assert.equal(shown.length, 4)
+  for (const [id, [a, b]] of shown) [[a, metrics[id].a], [b, metrics[id].b]].forEach(([own, theirs]) => assertNear(own, theirs, 1e-9 * theirs))
+}
+
+/** Clicks the slider at one of its five stops. */
+async function moveLimit(page, stop) {
+  const slider = page.getByLabel('A team may spend alone')
+  const { width, height } = await slider.boundingBox()
+  await slider.click({ position: { x: 8 + ((width - 16) * stop) / 4, y: height / 2 } })
+}
+
+async function takeHome({ page, click, folder }) {
+  await click('Take home')
+  assert.match(await text(page, 'dialog'), /contains all names and amounts/)
+  const [download] = await Promise.all([page.waitForEvent('download', { timeout: 900_000 }), click('Download')])
+  await download.saveAs(join(folder, 'home.html'))
+  return join(folder, 'home.html')
+}
+
+async function finishJob(page) {
+  const job = await page.waitForSelector('.job:not([data-state=running])', { timeout: 900_000 })
+  assert.equal(await job.getAttribute('data-state'), 'done')
+}
+
+async function addAndRemove({ page, click }, noun, name, check) {
+  await click(`Add a ${noun}`)
+  await page.getByLabel('Name', { exact: true }).fill(name)
+  if (noun === 'funder') await page.getByLabel('Amount').fill('100 000')
+  await click('Add')
+  await page.locator('.map').getByText(name).waitFor()
+  await settled(page, 1000, '')
+  await check()
+  await page.locator('.map').getByText(name).click()
+  await click('Remove')
+  await page.locator('.map').getByText(name).waitFor({ state: 'detached' })
+  await settled(page)
+}
+
+task('walk-through: from names and amounts to a page on a phone, by mouse', null, async (bench, page, context) => {
+  await page.evaluate(() => addEventListener('click', () => (globalThis.clicks = (globalThis.clicks ?? 0) + 1), true))
+  const headline = () => text(page, '.lede')
+  await describeValley(bench)
+  await settled(page)
+  assert.match(await text(page, '.map'), /Foundation €600 000 City €250 000 Trust €50 000 .*Steering committee .*Water Food Housing Youth Research/)
+  assert.doesNotMatch(await text(page, 'body'), /warning|theft|stole|dishonest/i)
+  assertNear(number(await headline(), /^The Steering committee has (\d+) % of the say/), 88, 8)
+  await inspect(bench, page, 'meeting')
+  const first = await means(page)
+
+  await addAndRemove(bench, 'funder', 'Lottery', async () => assert.match(await page.locator('.chart').getAttribute('aria-label'), /starts at €1\s000\s000/))
+  assert.deepEqual(await means(page), first)
+  await addAndRemove(bench, 'team', 'Energy', async () => assert.ok((await means(page)).money_spent[0] > first.money_spent[0]))
+  await addAndRemove(bench, 'body', 'Advisers', async () => assert.match(await text(page, '.say'), /Advisers/))
+  await bench.click('Water')
+  await inspect(bench, page, 'part')
+  await page.getByLabel('Name', { exact: true }).fill('Clean water')
+  await bench.click('Close')
+  await page.locator('.lanes').getByText('Clean water').waitFor()
+  await settled(page)
+  assert.deepEqual(await means(page), first)
+
+  await moveLimit(page, 2)
+  await settled(page)
+  assertNear(number(await headline(), /^Teams decide (\d+) of 100 requests alone, up from (9|10|11) /), 38, 3)
+  assert.match(await text(page, '.figures'), /Typical wait [789] days now [234] days .* Bad ideas funded .* of 100 funded requests/)
+  await page.getByLabel('A community seat').click()
+  await page.waitForSelector('.seats i:nth-child(6).new')
+  await settled(page)
+  assertNear(number(await text(page, '[data-say=Community]'), /(\d+) %$/), 13, 4)
+
+  await page.getByLabel(NOTICE).click()
+  await settled(page)
+  assertNear(number(await headline(), new RegExp(`^If ${NOTICE}, the money runs out in month (\\d+) The proposal does not change that\\.`)), 21, 2)
+  assertNear(number(await text(page, '[data-figure=money_spent]'), /€([\d ]+) without the event/), 570_000, 40_000)
+  assertNear((await means(page)).money_spent[0], 460_000, 30_000)
+  await bench.click('Take all back')
+  await page.locator('.figure .before').first().waitFor({ state: 'detached' })
+  await settled(page)
+  assert.doesNotMatch(await text(page, '.right'), /\bgain|better|fewer|sooner|up from|down from/i)
+  await moveLimit(page, 2)
+  await page.getByLabel('A community seat').click()
+  await settled(page)
+  const [title, command] = [await text(page, 'h1'), await page.locator('.right').getAttribute('data-command')]
+  await assertAsCompare(bench, page, command, 1000)
+
+  await bench.click('Year 2')
+  await inspect(bench, page, 'event')
+  const crosses = page.locator('button.request.unaffordable')
+  const places = await crosses.evaluateAll((all) => all.map(({ style }) => Number(style.getPropertyValue('--at'))))
+  assert.ok(places.length >= 3 && places.every((at) => at > 0.3), `${places}`)
+  await crosses.last().click()
+  const [, proposal, replicate] = (await text(page, 'dialog h2')).match(/Request (\S+) in run (\d+)/)
+  assert.match(await text(page, 'dialog .lane.s1'), /over budget/)
+  const trace = command.replace(' compare ', ' trace ').replace(/--with ('?)draft:/g, '--set $1')
+  assert.equal(await page.locator('dialog pre').last().textContent(), bench.shell(`${trace} --replicate ${replicate} --proposal ${proposal}`))
+  await bench.click('Close')
+
+  await bench.click('Present')
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await assertFitsTheScreen(page)
+  await inspect(bench, page, 'present', [[1280, 720]])
+  await bench.click('Y one year')
+  await assertFitsTheScreen(page)
+  await inspect(bench, page, 'present-year', [[1280, 720]])
+  await bench.click('H hide')
+  assert.doesNotMatch(await text(page, '.right'), /\d/)
+  await bench.click('Esc leave')
+
+  const home = await takeHome(bench)
+  await moveLimit(page, 3)
+  await page.locator('.passage ins').getByText('6 000').waitFor()
+  const atSixThousand = await page.locator('.right').getAttribute('data-command')
+  await page.getByLabel('Meet twice as often').click()
+  await page.locator('.map').getByText('every seven days').waitFor()
+  const unprepared = await page.locator('.right').getAttribute('data-command')
+  for (let n = 0; n < 2; n++) await bench.click('Undo')
+  await page.locator('.passage ins').getByText('4 000').waitFor()
+  const original = readFileSync(join(bench.folder, 'our-rules.toml'))
+  await bench.click('Save')
+  await bench.click('Save the file')
+  await page.getByText('Saved.').waitFor()
+  const saved = readFileSync(join(bench.folder, 'our-rules.toml'), 'utf8')
+  assert.ok(/cost_at_most = 4_000/.test(saved) && saved.includes('[people.community_seat]') && !saved.includes('what_if'))
+  assert.match(bench.shell('folkmoot check our-rules.toml'), /is valid/)
+  assert.ok((await page.evaluate(() => globalThis.clicks)) <= 60)
+  await page.goto('about:blank')
+  bench.server.kill()
+  await once(bench.server, 'exit')
+  bench.write('our-rules.toml', original)
+
+  assert.ok(statSync(home).size < 5_000_000)
+  const phone = await openFile(browser, home, bench.faults, PHONE)
+  context.after(() => phone.context().close())
+  await settled(phone, 200)
+  assert.equal((await text(phone, 'h1')).replace(/\d+$/, ''), title.replace(/\d+$/, ''))
+  assert.match(await text(phone, '.source:not(:empty)'), HAS_ENGINE ? /runs in this browser/ : /holds \d+ prepared settings/)
+  await assertAsCompare(bench, phone, command, 200)
+  await inspect(bench, phone, 'home')
+  await moveLimit(phone, 3)
+  await phone.locator('.passage ins').getByText('6 000').waitFor()
+  await settled(phone, 200, '')
+  await assertAsCompare(bench, phone, atSixThousand, 200)
+  assert.equal(await phone.getByLabel('Meet twice as often').isEnabled(), HAS_ENGINE)
+  if (HAS_ENGINE) {
+    await phone.getByLabel('Meet twice as often').click()
+    await phone.locator('.map').getByText('every seven days').waitFor()
+    await settled(phone, 200)
+    await assertAsCompare(bench, phone, unprepared, 200)
+  }
+  const preview = await openFile(browser, home, bench.faults, { ...PHONE, javaScriptEnabled: false })
+  context.after(() => preview.context().close())
+  assert.match(await text(preview, 'main'), new RegExp(`These controls need scripts.*If ${NOTICE}, the money runs out.*Spent on work.*Money left`))
+  assert.ok(await preview.getByLabel(NOTICE).isDisabled() && await preview.getByLabel(NOTICE).isChecked())
+  if (process.env.FOLKMOOT_PICTURES) await preview.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/no-scripts.png`, fullPage: true })
+})
+
+/** Nothing scrolls, no type is below 20 px, and no two texts overlap. */
+async function assertFitsTheScreen(page) {
+  const faults = await page.evaluate(() => {
+    const scrolling = [document.documentElement, ...document.querySelectorAll('.left, .right')]
+      .filter((it) => it.scrollHeight > it.clientHeight || it.scrollWidth > it.clientWidth)
+    const [walker, texts] = [document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT), []]
+    for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+      const range = new Range()
+      range.selectNode(node)
+      if (node.data.trim()) texts.push(...[...range.getClientRects()].map((box) => [node, box]))
+    }
+    // A line's box is taller than its letters.
+    const overlap = (one, other) => one.left + 1 < other.right && other.left + 1 < one.right && one.top + 10 < other.bottom && other.top + 10 < one.bottom
+    return [
+      ...scrolling.map((it) => `${it.className} scrolls by ${it.scrollWidth - it.clientWidth}, ${it.scrollHeight - it.clientHeight}`),
+      ...texts.filter(([node]) => parseFloat(getComputedStyle(node.parentElement).fontSize) < 20).map(([node]) => `small: ${node.data}`),
+      ...texts.flatMap(([node, box], at) => texts.slice(0, at).filter(([other, its]) => other !== node && overlap(box, its)).map(() => `hit: ${node.data}`)),
+    ]
+  })
+  assert.deepEqual(faults, [])
+}
+
+const MARKUP = '</script><b>'
+
+task('start: by keyboard alone, with markup for a name, and the answers can be revised', null, async (bench, page, context) => {
+  /** Presses Tab until this element has the focus, and then these keys. */
+  const press = async (locator, ...keys) => {
+    await locator.waitFor()
+    for (let n = 0; !(await locator.evaluate((it) => it === document.activeElement)); n++) {
+      assert.ok(n < 300, `Tab does not reach ${locator}`)
+      await page.keyboard.press('Tab')
+    }
+    for (const key of keys) await (/^[A-Z][a-zA-Z]+$/.test(key) ? page.keyboard.press(key) : page.keyboard.type(key))
+  }
+  const button = (name) => page.getByRole('button', { name, exact: true })
+  await press(page.getByLabel('Name of funder 1'), MARKUP, 'Tab', 'a lot', 'Enter')
+  assert.match(await text(page, '.notice'), /Amount of funder 1: expected a number .* found ‘a lot’/)
+  await press(page.getByLabel('Years'), '0.5')
+  await press(page.getByLabel('Amount of funder 1'), '1.2 million', 'Enter')
+  await press(page.locator('.funders .part').first(), 'Enter')
+  assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), MARKUP)
+  await page.keyboard.press('Escape')
+  await press(button('Add a team'), 'Enter')
+  await press(page.getByLabel('Name', { exact: true }), 'clean energy', 'Enter')
+  await page.locator('dialog').waitFor({ state: 'detached' })
+  await press(page.getByLabel('A team may spend alone'), 'ArrowRight')
+  await press(page.getByRole('checkbox', { name: 'pays half' }), 'Space')
+  await page.locator('h1', { hasText: `If ${MARKUP} pays half` }).waitFor()
+  await press(page.locator('button.request[tabindex="0"]'), 'ArrowLeft', 'Enter')
+  await page.locator('dialog pre').first().waitFor()
+  await page.keyboard.press('Escape')
+  await press(button('Revise the answers'), 'Enter')
+  assert.equal(await page.getByLabel('Amount of funder 1').inputValue(), '1.2 million')
+  await press(page.getByLabel('Amount of funder 2'), '300k', 'Enter')
+  await page.locator('.map').getByText('€300 000').waitFor()
+  assert.match(await text(page, '.map'), /^Our partnership .*<\/script><b> €1 200 000 .* above €4 000 .*Clean energy/)
+  assert.equal(bench.shell('ls'), 'our-rules.toml\n')
+  await press(button('Present'), 'Enter')
+  await page.waitForSelector('.present input:focus')
+  await page.keyboard.press('Escape')
+  await page.waitForSelector('#present:focus')
+
+  bench.shell('folkmoot brief our-rules.toml --interactive --quick --replicates 2 --out home')
+  for (const javaScriptEnabled of [true, false]) {
+    const home = await openFile(browser, join(bench.folder, 'home/brief.html'), bench.faults, { javaScriptEnabled })
+    context.after(() => home.context().close())
+    await home.locator(javaScriptEnabled ? '.watch' : '.chart').waitFor()
+    assert.equal(await home.locator('.part b').first().innerText(), MARKUP)
+  }
+})
+
+task('proposals: three are kept beside the present rules, and settings travel as a line', null, async (bench, page) => {
+  await describeValley(bench)
+  for (const [label, name] of [['Votes follow money', 'By money'], ['Funders only object', 'Object'], ['A facilitator leads', 'Led']]) {
+    await page.getByLabel(label).click()
+    await bench.click('Keep this proposal')
+    await page.getByLabel('Name', { exact: true }).fill(name)
+    await bench.click('Keep')
+    await page.locator('.named').getByText(name).waitFor()
+  }
+  // The second proposal rules out the first.
+  assert.ok(!(await page.getByLabel('Votes follow money').isChecked()))
+  await bench.click('By money')
+  await page.locator('.kept [aria-pressed=true]', { hasText: 'By money' }).waitFor()
+  assert.ok(await page.getByLabel('Votes follow money').isChecked() && !(await page.getByLabel('Funders only object').isChecked()))
+  await settled(page)
+  await inspect(bench, page, 'named')
+  await bench.click('Paste settings')
+  const paste = (line) => page.getByLabel('Line of settings').fill(line).then(() => page.keyboard.press('Enter'))
+  await paste('{"meet_twice":[],"no_such":[]}')
+  await page.getByText('offer no what-if ‘no_such’').waitFor()
+  assert.ok(!(await page.getByLabel('Meet twice as often').isChecked()))
+  await paste('{“team_limit”:[“3000”],"twice_the_requests":[]}')
+  await page.locator('h1', { hasText: 'If there are twice the requests' }).waitFor()
+  assert.match(await text(page, '.lever'), /€3 000 1 000 2 000 3 000 4 000/)
+  await bench.click('Details')
+  await bench.click('Make the brief')
+  await finishJob(page)
+  assert.match(bench.shell('cat output/workbench/our-rules/brief/brief.html'), /Present rules[^]*By money[^]*Object[^]*Led/)
+})
+
+task('jobs: suggestions become proposals, and the present rules get a brief', readFileSync('scenarios/funder_control.toml', 'utf8'), async (bench, page) => {
+  await bench.click('Details')
+  await bench.click('Make the brief')
+  await finishJob(page)
+  assert.match(bench.shell('cat output/workbench/partnership/brief/brief.html'), /The funders have \d+\s% of the say[^]*Money left/)
+  await bench.click('Meeting view')
+  await bench.click('Suggest better rules')
+  await page.locator('dialog h2', { hasText: 'Better rules' }).waitFor()
+  await finishJob(page)
+  await inspect(bench, page, 'suggestions')
+  assert.match(await page.locator('.finding').first().innerText(), /gain, holds/)
+  await page.getByRole('button', { name: 'Try it' }).first().click()
+  await page.locator('.figure .before').first().waitFor()
+})
+
+task('jobs: a stress test runs to its end, with an attack to watch and a change to try', PARTNERSHIP.replace('"2 years"', '"90 days"'), async (bench, page) => {
+  await bench.click('Details')
+  await bench.click('Stress test')
+  await finishJob(page)
+  await bench.click('Show')
+  assert.doesNotMatch(await text(page, 'dialog'), /First attack found|folkmoot trace/)
+  await inspect(bench, page, 'stress')
+  await page.getByRole('button', { name: 'Watch it' }).first().click()
+  await page.locator('h1', { hasText: 'If insiders attack as in the stress test' }).waitFor()
+  await page.locator('.lanes').getByText('Dishonest').waitFor()
+  await bench.click('Show')
+  await page.getByRole('button', { name: 'Try it' }).first().click()
+  await page.locator('.figure .before').first().waitFor()
+  await settled(page, 1000, '')
+  assert.match(await text(page, '.what-ifs'), /The proposal: /)
+})
+
+task('a window that is too short is explained, and a button lengthens it', PARTNERSHIP.replace('"72 hours"', '"1 day"'), async (bench, page) => {
+  assert.match(await text(page, '.what-ifs .problem:has(button:not(.link))'), /After 1 day too few members of ‘stakeholders’ have read a request/)
+  await page.getByRole('button', { name: /^Allow \d+ days/ }).click()
+  await page.locator('.figure .before').first().waitFor()
+  await page.locator('.what-ifs .problem').waitFor({ state: 'detached' })
+})
