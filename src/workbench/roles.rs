@@ -3,7 +3,7 @@
 use folkmoot_base::format;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
-use folkmoot_base::text::is_plural;
+use folkmoot_base::text;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::{Body, Change, Effect, Group, Kind, Scenario};
 use folkmoot_study::export::brief::numbers::duration_words;
@@ -85,6 +85,11 @@ pub fn in_sentence(scenario: &Scenario, key: &str) -> String {
 
 pub fn with_article(name: &str) -> String {
     if name.to_lowercase().starts_with("the ") { name.to_owned() } else { format!("the {name}") }
+}
+
+/// Returns whether a name stands for several, which `Congress` and `campus` do not.
+pub fn is_plural(name: &str) -> bool {
+    text::is_plural(name) && !["ss", "us", "is"].iter().any(|end| name.ends_with(end))
 }
 
 /// Returns a group with the form of a verb that suits it: `the partners give`.

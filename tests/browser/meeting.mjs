@@ -110,7 +110,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
 
   await page.getByLabel(NOTICE).click()
   await settled(page)
-  assertNear(number(await headline(), new RegExp(`^If ${NOTICE}, the money runs out in month (\\d+) The proposal does not change that\\.`)), 21, 2)
+  assertNear(number(await headline(), new RegExp(`^If ${NOTICE}, the money runs out in month (\\d+) of 24 The proposal does not change that\\.`)), 21, 2)
   assertNear(number(await text(page, '[data-figure=money_spent]'), /€([\d ]+) without the event/), 570_000, 40_000)
   assertNear((await means(page)).money_spent[0], 460_000, 30_000)
   await bench.click('Take all back')
@@ -172,7 +172,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   const phone = await openFile(browser, home, bench.faults, PHONE)
   context.after(() => phone.context().close())
   await settled(phone, 200)
-  assert.equal((await text(phone, 'h1')).replace(/\d+$/, ''), title.replace(/\d+$/, ''))
+  assert.equal((await text(phone, 'h1')).replace(/\d+ of/, ''), title.replace(/\d+ of/, ''))
   assert.match(await text(phone, '.source:not(:empty)'), HAS_ENGINE ? /runs in this browser/ : /holds \d+ prepared settings/)
   await assertAsCompare(bench, phone, command, 200)
   await inspect(bench, phone, 'home')

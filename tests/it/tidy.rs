@@ -191,19 +191,12 @@ fn a_run_depends_on_no_clock_thread_or_environment() {
     }
 }
 
+/// It runs in a browser too, where a `Pool` works on the calling thread.
 #[test]
-fn the_workbench_library_starts_no_thread_and_reads_no_clock() {
+fn the_workbench_library_starts_no_thread_of_its_own_and_reads_no_clock() {
     forbid(
         "src/workbench",
-        &[
-            "std::thread",
-            "std::net",
-            "Instant",
-            "SystemTime::now",
-            "Stopwatch",
-            "Pool",
-            "Trials::run",
-        ],
+        &["std::thread", "std::net", "Instant", "SystemTime::now", "Stopwatch"],
     );
 }
 

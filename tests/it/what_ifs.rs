@@ -5,7 +5,7 @@ use crate::cli::{Place, code, stderr, stdout};
 use folkmoot::scenario::Scenario;
 use folkmoot_workbench::editor::{Meeting, Operation, Selection};
 use folkmoot_workbench::session::Session;
-use folkmoot_workbench::take_home::Engine;
+use folkmoot_workbench::take_home::{Engine, Setup};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 
@@ -98,7 +98,7 @@ fn every_shipped_scenario_has_a_map_and_results_with_each_what_if_that_it_offers
         let session = open(&name);
         let Meeting { map, what_ifs, .. } = meeting(&session);
         assert!(!map.steps.is_empty() || !map.teams.parts.is_empty(), "{name}");
-        let setup = folkmoot_workbench::take_home::Setup::of(&session).unwrap();
+        let setup = Setup::of(&session).unwrap();
         let mut engine = Engine::new(1);
         for choice in what_ifs {
             let state = json!({ "setup": setup, "settings": { choice.id: choice.values }, "n": 1, "checks": false });
@@ -142,6 +142,7 @@ fn an_edit_of_the_map_that_cannot_be_made_changes_nothing() {
     let mut session = open("scenarios/partnership.toml");
     for (operation, message) in [
         (json!({ "op": "remove_part", "path": "people.core" }), "The rules need this part."),
+        (json!({ "op": "remove_part", "path": "bodies.core" }), "The rules need this part."),
         (json!({ "op": "remove_part", "path": "exit" }), "There is no part `exit`."),
         (json!({ "op": "rename", "path": "people.core", "name": " " }), "Name: expected 1 to 60"),
         (
@@ -165,6 +166,46 @@ fn an_edit_of_the_map_that_cannot_be_made_changes_nothing() {
             !session.is_unsaved() && !session.can_undo() && session.events.is_empty(),
             "{message}"
         );
+    }
+}
+
+#[test]
+fn a_correction_keeps_the_proposal_and_reaches_the_kept_ones() {
+    let (mut session, route) = (open("scenarios/partnership.toml"), "decisions.operational.route");
+    edit(&mut session, json!({ "op": "what_if", "id": "funders_approve", "values": [] })).unwrap();
+    edit(&mut session, json!({ "op": "keep_proposal", "name": "Approve" })).unwrap();
+    edit(&mut session, json!({ "op": "settings", "settings": { "team_limit": ["6000"] } }))
+        .unwrap();
+    for (stage, value) in [("review", "60k"), ("core", "3 000")] {
+        let path = format!("{route}.{stage}.when.cost_above");
+        edit(&mut session, json!({ "op": "set_fact", "path": path, "value": value })).unwrap();
+    }
+    assert_eq!(meeting(&session).settings["team_limit"], ["6000"]);
+    assert!(run_texts(&session)[0].contains("cost_at_most = 3000"));
+    edit(&mut session, json!({ "op": "recall_proposal", "name": "Approve" })).unwrap();
+    assert!(run_texts(&session).iter().all(|text| text.contains("cost_above = 60000")));
+    assert_eq!(Vec::from_iter(meeting(&session).settings.into_keys()), ["funders_approve"]);
+}
+
+#[test]
+fn the_headline_answers_the_question_of_the_what_if() {
+    let session = open("scenarios/all_honest.toml");
+    let (setup, mut engine) = (Setup::of(&session).unwrap(), Engine::new(2));
+    for (settings, part) in [
+        (json!({}), "The core team has "),
+        (json!({ "overcharging": [] }), " is lost to theft and audits, up from "),
+        (
+            json!({ "funder_pays_half": ["lead_funder"] }),
+            "If the lead funder pays half, the money runs out in month ",
+        ),
+        (json!({ "team_limit": ["6000"] }), "Teams decide "),
+    ] {
+        let request =
+            json!({ "state": { "setup": setup, "settings": settings, "n": 60, "checks": false } });
+        let state: Value =
+            serde_json::from_str(&engine.answer(request.to_string().as_bytes())).unwrap();
+        let title = &state["summary"]["headline"][0];
+        assert!(title.as_str().unwrap().contains(part), "{settings}: {title}");
     }
 }
 

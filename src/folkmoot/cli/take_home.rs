@@ -4,11 +4,11 @@ use super::run_options::STOP;
 use super::variant::Alternative;
 use super::{Failure, run_options};
 use crate::scenario::{Problems, portable};
-use folkmoot_workbench::edit::{TextFile, Tree, apply};
-use folkmoot_workbench::editor::{MAX_NAMED_PROPOSALS, Settings, as_edits};
+use folkmoot_workbench::edit::{TextFile, apply};
+use folkmoot_workbench::editor::MAX_NAMED_PROPOSALS;
 use folkmoot_workbench::rejection::Rejection;
 use folkmoot_workbench::results::{MAX_TRIALS, TRIALS_BEFORE_CHECK};
-use folkmoot_workbench::session::NamedProposal;
+use folkmoot_workbench::session::{NamedProposal, Settings};
 use folkmoot_workbench::take_home::{Assets, Extent, Page, Setup};
 use std::sync::atomic::Ordering;
 
@@ -76,16 +76,13 @@ pub fn of_variants(
         ));
     }
     let texts = variants.iter().map(own_text).collect::<Result<Vec<String>, _>>()?;
-    let present = Tree::parse("", &texts[0])?;
-    let named = |(variant, text): (&Alternative, &String)| {
-        Ok(NamedProposal {
-            name: variant.title(),
-            edits: as_edits(&present, &Tree::parse("", text)?),
-        })
+    let named = |(variant, text): (&Alternative, &String)| NamedProposal {
+        name: variant.title(),
+        texts: [texts[0].clone(), text.clone()],
     };
     let others = variants.iter().zip(&texts).skip(1).filter(|_| variants.len() > 2);
     let setup = Setup {
-        named: others.map(named).collect::<Result<_, Problems>>()?,
+        named: others.map(named).collect(),
         texts: [texts[0].clone(), texts.get(1).unwrap_or(&texts[0]).clone()],
         events: Settings::new(),
     };

@@ -6,12 +6,16 @@
 //!
 //! So an edit means the same in a file as on the command line.
 
+mod amounts;
 mod preview;
 mod restructure;
+mod routes;
 mod text_file;
 mod tree;
 
+pub use amounts::{amount_as_toml, read_amount};
 pub use preview::Preview;
+pub(crate) use routes::{adjoining_limits, kind_path, route_path, stage_path};
 pub use text_file::TextFile;
 pub use tree::{Difference, Tree, differences, join, quoted};
 

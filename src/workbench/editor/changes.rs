@@ -149,7 +149,7 @@ pub fn compare_command(session: &Session, pair: &Pair) -> Option<String> {
 }
 
 /// Expresses differences as `--set` edits. A key is removed by setting the table around it.
-pub fn as_edits(old: &Tree, new: &Tree) -> Vec<Edit> {
+fn as_edits(old: &Tree, new: &Tree) -> Vec<Edit> {
     let mut edits: Vec<Edit> = Vec::new();
     for found in differences(old, new) {
         let (last, way) = found.steps.split_last().expect("both roots are tables");

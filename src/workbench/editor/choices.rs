@@ -2,28 +2,16 @@
 //!
 //! A proposal is chosen if the draft has its edits, so it follows undo and edits made elsewhere.
 
-use super::what_ifs::{
-    self, ATTACK, Field, LIMIT, NOTICE, WHAT_IFS, WhatIf, limit_option, own_limit,
-};
 use crate::edit::{Tree, apply, differences, transfer};
 use crate::rejection::Rejection;
-use crate::session::{Pair, Session, Side};
+use crate::roles::funders;
+use crate::session::what_ifs::{
+    self, ATTACK, Field, LIMIT, NOTICE, Offer, WHAT_IFS, WhatIf, limit_option, own_limit,
+};
+use crate::session::{Pair, Session, Settings, Side};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Problems, Scenario};
 use serde::Serialize;
-use std::collections::BTreeMap;
-
-/// The chosen what-ifs by id, each with the values of its fields.
-pub type Settings = BTreeMap<String, Vec<String>>;
-
-/// A what-if that gives a valid scenario.
-#[derive(Clone)]
-pub struct Offer {
-    what_if: &'static WhatIf,
-    fields: Vec<Field>,
-    /// The baseline with it.
-    edited: Tree,
-}
 
 /// A what-if on the page.
 #[derive(Serialize)]
@@ -116,7 +104,13 @@ pub fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
                 .filter(move |[own, _]| own == value)
                 .map(|[_, label]| label.as_str())
         });
-        let texts = Vec::from_iter(what_if.label.split("{}"));
+        let is_many = funders(scenario).any(|it| it.count > 1 && values.first() == Some(&it.name));
+        let verb = |text: &'static str| match (is_many, text) {
+            (true, " gives notice after ") => " give notice after ",
+            (true, " pays half") => " pay half",
+            _ => text,
+        };
+        let texts = Vec::from_iter(what_if.label.split("{}").map(verb));
         let gap = if what_if.id == LIMIT { " " } else { "" };
         let label = texts.iter().flat_map(|text| [*text, gap, labels.next().unwrap_or_default()]);
         let days = chosen.filter(|_| what_if.id == NOTICE).and_then(|it| it[1].parse().ok());

@@ -1,15 +1,16 @@
 //! The map: who gives the money, which bodies a request passes, and who asks.
 
+use super::condition;
 use super::controls::{Control, Form, Scope};
 use super::parts::{table_and_key, without};
 use super::values::mechanism;
-use super::{condition, stage_path};
-use crate::edit::join;
+use crate::edit::{join, stage_path};
 use crate::roles::{self, body_of, funders, gives_money, groups_of, is_team, main_kind, pledged};
-use crate::session::{Pair, Side};
+use crate::session::Pair;
 use folkmoot_base::format;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::{Body, Group, Scenario};
 use folkmoot_study::export::brief::numbers::duration_words;
@@ -106,7 +107,7 @@ fn describe_gift(scenario: &Scenario, group: &Group) -> String {
     if group.count == 1 {
         gift.to_owned()
     } else {
-        format!("{gift} from {}", format::count(group.count))
+        format!("{gift} from {} members", format::count(group.count))
     }
 }
 
@@ -154,7 +155,11 @@ fn describe_rule(scenario: &Scenario, stage: &Stage) -> String {
     let rule = match stage.mechanism.key() {
         "consent" => "must agree".to_owned(),
         "optimistic" => "can object".to_owned(),
-        "vote" => "a vote".to_owned(),
+        "vote" => match stage.mechanism.weighting().basis {
+            Basis::Contribution => "votes follow money".to_owned(),
+            Basis::Tokens => "votes follow tokens".to_owned(),
+            _ => "a vote".to_owned(),
+        },
         key => mechanism(key).map_or(key, |term| &term.label).to_lowercase(),
     };
     let meets = body_of(scenario, stage).and_then(|body| body.meets.as_ref());
@@ -177,9 +182,12 @@ pub struct Card {
     removal: Option<String>,
 }
 
-pub fn card(pair: &Pair, form: &Form, path: &str) -> Option<Card> {
-    let draft @ Side { scenario, .. } = &*pair.sides[1];
-    let part @ [_, key] = table_and_key(draft, path)?;
+/// It shows the facts, which are the baseline's values, unless only the draft has the part.
+pub fn card(pair: &Pair, path: &str) -> Option<Card> {
+    let side = pair.sides.iter().find(|side| side.authored.at(path).is_some())?;
+    let facts = Pair { sides: [side.clone(), side.clone()], ..pair.clone() };
+    let (form, scenario) = (Form::new(&facts, &side.text), &side.scenario);
+    let part @ [_, key] = table_and_key(side, path)?;
     let is_shown =
         |it: &Control| it.is_common && !it.text.is_empty() && !it.path.ends_with(".seats");
     let mut controls = Vec::from_iter(form.controls(path, Scope::All).into_iter().filter(is_shown));
@@ -205,7 +213,7 @@ pub fn card(pair: &Pair, form: &Form, path: &str) -> Option<Card> {
             stages.filter_map(|it| find(&stage_path(&kind.name, &it.name), "when.cost_above")),
         );
     }
-    let (_, also) = without(draft, part);
+    let (_, also) = without(side, part);
     Some(Card {
         path: path.to_owned(),
         name: capital(&scenario.called(key)),

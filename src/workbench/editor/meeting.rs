@@ -1,12 +1,12 @@
 //! The left side of the meeting view: the map, the what-ifs and the named proposals.
 
-use super::changes::{as_edits, changes};
-use super::choices::{Choice, Settings, choices, has_other_changes, settings};
+use super::changes::changes;
+use super::choices::{Choice, choices, has_other_changes, settings};
 use super::map::{Map, map};
 use super::parts::checked_name;
-use crate::edit::apply;
+use crate::edit::{Tree, apply};
 use crate::rejection::Rejection;
-use crate::session::{NamedProposal, Pair, Session};
+use crate::session::{NamedProposal, Pair, Session, Settings};
 use folkmoot_study::command_line::Edit;
 use serde::Serialize;
 
@@ -27,20 +27,20 @@ pub struct Meeting {
 
 impl Meeting {
     pub fn of(session: &Session, pair: &Pair) -> Meeting {
-        let (settings, draft) = (settings(session, pair), draft_edits(pair));
+        let (settings, [baseline, draft]) = (settings(session, pair), &pair.sides);
+        let is_draft = |proposal: &NamedProposal| {
+            let content = proposal.applied_to(&baseline.text).and_then(|it| Tree::parse("", &it));
+            content.is_ok_and(|content| content == draft.authored)
+        };
         Meeting {
             map: map(pair),
             what_ifs: choices(pair, &settings),
             has_other_changes: has_other_changes(pair, &settings),
             settings,
             changes: changes(pair).into_iter().map(|change| change.text).collect(),
-            named: session.named.iter().map(|it| (it.name.clone(), it.edits == draft)).collect(),
+            named: session.named.iter().map(|it| (it.name.clone(), is_draft(it))).collect(),
         }
     }
-}
-
-fn draft_edits(Pair { sides: [baseline, draft], .. }: &Pair) -> Vec<Edit> {
-    as_edits(&baseline.authored, &draft.authored)
 }
 
 /// Keeps the draft under a name, in place of any proposal of that name.
@@ -54,7 +54,7 @@ pub fn keep(session: &mut Session, name: &str) -> Result<(), Rejection> {
     if named.len() == MAX_NAMED_PROPOSALS {
         return Err(Rejection::invalid("Three proposals are kept already. Remove one first."));
     }
-    named.push(NamedProposal { name, edits: draft_edits(pair) });
+    named.push(NamedProposal { name, texts: session.texts.clone() });
     session.set_named(named);
     Ok(())
 }
@@ -66,6 +66,10 @@ pub fn forget(session: &mut Session, name: &str) {
 /// Makes the draft one of the two sides with these edits.
 pub fn try_edits(session: &mut Session, side: usize, edits: &[Edit]) -> Result<(), Rejection> {
     let text = apply(&session.name(), &session.valid_pair()?.sides[side].text, edits)?;
+    replace_draft(session, text)
+}
+
+fn replace_draft(session: &mut Session, text: String) -> Result<(), Rejection> {
     session.load_side(&text, None)?;
     session.change([session.texts[0].clone(), text], None);
     Ok(())
@@ -75,5 +79,6 @@ pub fn try_edits(session: &mut Session, side: usize, edits: &[Edit]) -> Result<(
 pub fn recall(session: &mut Session, name: &str) -> Result<(), Rejection> {
     let found = session.named.iter().find(|it| it.name == name).cloned();
     let unknown = || Rejection::invalid(format!("There is no proposal \u{2018}{name}\u{2019}."));
-    try_edits(session, 0, &found.ok_or_else(unknown)?.edits)
+    let text = found.ok_or_else(unknown)?.applied_to(&session.texts[0])?;
+    replace_draft(session, text)
 }

@@ -1,7 +1,6 @@
 //! The left half of the page: the map and the what-ifs, or the route diagram and the sections of
 //! settings; and the problems of the draft.
 
-mod amounts;
 mod changes;
 mod choices;
 mod controls;
@@ -11,18 +10,16 @@ mod operations;
 mod parts;
 mod problems;
 mod values;
-pub mod what_ifs;
 
-pub use amounts::{amount_as_toml, read_amount};
-pub use changes::{as_edits, changes};
-pub use choices::{Choice, Offer, Settings, choose_all};
+pub use changes::changes;
+pub use choices::{Choice, choose_all};
 pub use meeting::{MAX_NAMED_PROPOSALS, Meeting};
 pub use operations::Operation;
 pub use parts::{checked_name, correct, free_key};
 pub use problems::problems;
 
-use crate::edit::{Tree, join};
-use crate::session::{Pair, Session};
+use crate::edit::{Tree, join, kind_path, stage_path};
+use crate::session::{Pair, Session, what_ifs};
 use controls::{Form, Scope};
 use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::Stage;
@@ -109,7 +106,7 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
     let staged = session.staged().ok();
     view["is_presenting"] = is_presenting.into();
     view["meeting"] = json!(Meeting::of(session, pair));
-    view["card"] = json!(selection.part.as_ref().and_then(|path| map::card(pair, &form, path)));
+    view["card"] = json!(selection.part.as_ref().and_then(|path| map::card(pair, path)));
     view["rules"] = json!({
         "fingerprint": fingerprint(pair),
         "changes": changes(pair),
@@ -130,14 +127,6 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
 /// Identifies the two rule sets, so that the page can tell whether a job is about the current ones.
 pub fn fingerprint(pair: &Pair) -> [String; 2] {
     pair.scenarios().map(|scenario| sha256(scenario.resolved.as_bytes()))
-}
-
-fn kind_path(kind: &str) -> String {
-    join("decisions", kind)
-}
-
-fn stage_path(kind: &str, stage: &str) -> String {
-    join(&(kind_path(kind) + ".route"), stage)
 }
 
 /// Returns the stage that has the last word on most of the money.

@@ -3,10 +3,10 @@
 use super::controls::{Scope, is_circumstance};
 use super::parts::{self, PartKind};
 use super::values::{example, from_typed, mechanism, term_at};
-use super::{Section, Selection, Settings, choices, meeting, stage_path};
-use crate::edit::{Tree, apply, join, rewrite};
+use super::{Section, Selection, choices, meeting};
+use crate::edit::{Tree, adjoining_limits, apply, join, rewrite, route_path, stage_path};
 use crate::rejection::Rejection;
-use crate::session::Session;
+use crate::session::{Session, Settings};
 use folkmoot_model::scenario::{MECHANISMS, Problems, quantity, split_path};
 use folkmoot_study::command_line::Edit;
 
@@ -166,10 +166,6 @@ fn add_stage(session: &mut Session, kind: &str, key: &str) -> Result<String, Rej
         .to_owned())
 }
 
-fn route_path(kind: &str) -> String {
-    super::kind_path(kind) + ".route"
-}
-
 /// Returns both texts after a key is set. A circumstance changes in the baseline too, if that stays
 /// valid.
 fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Rejection> {
@@ -200,7 +196,7 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
     Ok([baseline, edit(&session.texts[1])?])
 }
 
-/// Sets a key on each side that has the part which it belongs to.
+/// Sets a key on each side that has its part, unless the draft proposes another value.
 fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Rejection> {
     let term = term_at(path)
         .ok_or_else(|| Rejection::invalid(format!("A scenario has no key `{path}`.")))?;
@@ -208,9 +204,13 @@ fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Reject
     let value = Some(value.as_str()).filter(|_| !typed.trim().is_empty());
     let part = split_path(path).take(2).fold(String::new(), |part, (_, word)| join(&part, word));
     let name = session.name();
-    parts::correct(session, &format!("{}:", term.label), &|side| match side.resolved.at(&part) {
-        Some(_) => write_value(&name, &side.text, path, value, &side.resolved),
-        None => Ok(side.text.clone()),
+    let fact = session.valid_pair()?.sides[0].resolved.at(path).cloned();
+    parts::correct(session, &format!("{}:", term.label), &|side| {
+        let is_proposal = fact.is_some() && side.resolved.at(path) != fact.as_ref();
+        match side.resolved.at(&part).filter(|_| !is_proposal) {
+            Some(_) => write_value(&name, &side.text, path, value, &side.resolved),
+            None => Ok(side.text.clone()),
+        }
     })
 }
 
@@ -248,24 +248,6 @@ fn write_value(
         .into_iter()
         .chain(paths.map(|path| (path, value.to_owned())));
     apply(name, text, &Vec::from_iter(edits))
-}
-
-/// If `path` is the upper limit of a stage, returns the lower limits in its route that equal it,
-/// and the reverse. They are one boundary, so they move together.
-pub(super) fn adjoining_limits(path: &str, authored: &Tree) -> Vec<String> {
-    let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
-    let ["decisions", kind, "route", _, "when", key] = words[..] else { return Vec::new() };
-    let other = if key == "cost_above" { "cost_at_most" } else { "cost_above" };
-    let names = authored
-        .at(&route_path(kind))
-        .and_then(Tree::elements)
-        .unwrap_or_default()
-        .iter()
-        .filter_map(Tree::name);
-    let limits = names.map(|name| format!("{}.when.{other}", stage_path(kind, name)));
-    limits
-        .filter(|limit| authored.at(limit).is_some_and(|limit| Some(limit) == authored.at(path)))
-        .collect()
 }
 
 /// Returns the edits that write out the required keys of the tables around `path`, where those

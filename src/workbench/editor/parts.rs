@@ -1,11 +1,10 @@
 //! Adds, renames and removes the parts on the map. Each corrects a fact, so it changes both sides.
 
-use super::amounts::{amount_as_toml, read_amount};
-use super::kind_path;
-use crate::edit::{Tree, apply, join, quoted, rewrite};
+use crate::edit::{Tree, amount_as_toml, apply, join, kind_path, quoted, read_amount, rewrite};
 use crate::rejection::Rejection;
 use crate::roles::{funders, gives_money, main_kind, pledged, with_article};
 use crate::session::{Session, Side};
+use folkmoot_base::rules::Flaw;
 use folkmoot_base::text::{is_hidden, snake_case};
 use folkmoot_model::scenario::{MECHANISMS, Problems, Scenario, split_path};
 use folkmoot_study::command_line::Edit;
@@ -178,9 +177,17 @@ pub fn rename(session: &mut Session, path: &str, name: &str) -> Result<(), Rejec
 }
 
 pub fn remove(session: &mut Session, path: &str) -> Result<(), Rejection> {
+    const NEEDED: &str = "The rules need this part.";
     let part = existing(session, path)?;
-    correct(session, "The rules need this part.", &|side| {
-        rewrite("", &side.text, without(side, part).0)
+    let n_gaps = |session: &Session| {
+        let warnings = session.pair.iter().flat_map(|pair| &pair.sides[0].warnings);
+        warnings.filter(|it| it.flaw == Some(Flaw::GapOrOverlap)).count()
+    };
+    let before = n_gaps(session);
+    session.as_one_step(|session| {
+        correct(session, NEEDED, &|side| rewrite("", &side.text, without(side, part).0))?;
+        let gap = format!("{NEEDED} Without it, some requests would be paid unexamined.");
+        if n_gaps(session) > before { Err(Rejection::invalid(gap)) } else { Ok(()) }
     })
 }
 

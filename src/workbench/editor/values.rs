@@ -1,8 +1,7 @@
 //! Values of the catalogue's keys: how they are shown, how typed text is read, and what a new one
 //! starts as.
 
-use super::amounts::{amount_as_toml, read_amount};
-use crate::edit::{Tree, quoted};
+use crate::edit::{Tree, amount_as_toml, quoted, read_amount};
 use folkmoot_base::format;
 use folkmoot_model::scenario::{Scenario, Term, shown, split_path};
 

@@ -1,11 +1,12 @@
 //! The open scenario: the texts of the baseline and the draft, their history, and the file on disk.
 
 mod staging;
+pub mod what_ifs;
 
 pub use staging::{NamedProposal, Staged};
+pub use what_ifs::Settings;
 
 use crate::edit::{Preview, TextFile, Tree};
-use crate::editor::{Offer, Settings};
 use crate::opened_folder::{self, Stamps};
 use crate::rejection::Rejection;
 use folkmoot_model::scenario::{Problem, Problems, Scenario};
@@ -15,6 +16,7 @@ use serde_json::{Value, json};
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
+use what_ifs::Offer;
 
 /// Undo keeps at most this much text.
 const MAX_HISTORY_BYTES: usize = 16_000_000;

@@ -1,18 +1,25 @@
 //! The rule sets as they are run: with the chosen events on top of the texts.
 
-use super::{Pair, Session, Side};
-use crate::edit::apply;
-use crate::editor::{Settings, what_ifs};
+use super::{Pair, Session, Settings, Side, what_ifs};
+use crate::edit::{Tree, apply, transfer};
 use crate::rejection::Rejection;
-use folkmoot_study::command_line::Edit;
+use folkmoot_model::scenario::Problems;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// A draft that is kept. As edits of the baseline, it follows later corrections of facts.
+/// A draft that is kept. Only what it changes counts, so it follows later corrections of facts.
 #[derive(Clone, Deserialize, Serialize)]
 pub struct NamedProposal {
     pub name: String,
-    pub edits: Vec<Edit>,
+    /// The baseline and the draft at that time.
+    pub texts: [String; 2],
+}
+
+impl NamedProposal {
+    /// Returns a baseline with the changes.
+    pub fn applied_to(&self, baseline: &str) -> Result<String, Problems> {
+        transfer(baseline, &Tree::parse("", &self.texts[0])?, &Tree::parse("", &self.texts[1])?)
+    }
 }
 
 /// All that is compared. An event is measured from the reference to the baseline, and a proposal
@@ -26,6 +33,15 @@ pub struct Staged {
     pub events: Vec<String>,
     /// The named proposals that are still valid.
     pub named: Vec<(String, Arc<Side>)>,
+}
+
+impl Staged {
+    /// Returns whether the only event is that somebody is dishonest.
+    pub fn is_only_an_attack(&self) -> bool {
+        let plan = |side: &Side| side.resolved.at("adversary").cloned();
+        let is_new = |reference: &Arc<Side>| plan(reference) != plan(&self.pair.sides[0]);
+        self.events.len() == 1 && self.reference.as_ref().is_some_and(is_new)
+    }
 }
 
 impl Session {
@@ -49,7 +65,7 @@ impl Session {
 
     /// Returns the baseline and the draft of a named proposal, without events.
     pub fn named_sides(&self, proposal: &NamedProposal) -> Option<[Arc<Side>; 2]> {
-        let draft = apply("", &self.texts[0], &proposal.edits).ok()?;
+        let draft = proposal.applied_to(&self.texts[0]).ok()?;
         self.load_sides(&[self.texts[0].clone(), draft]).ok()
     }
 

@@ -1,9 +1,9 @@
 //! Answers the page to take home: in advance for its stored results, and in a browser as WebAssembly.
 
-use crate::editor::{Meeting, Settings, choose_all};
+use crate::editor::{Meeting, choose_all};
 use crate::rejection::{Cause, Rejection};
 use crate::results::{Halt, MAX_TRIALS, Runner, Summary};
-use crate::session::{NamedProposal, Session, Side};
+use crate::session::{NamedProposal, Session, Settings, Side};
 use folkmoot_model::scenario::{Problems, Scenario, portable};
 use folkmoot_study::runs::Worker;
 use serde::{Deserialize, Serialize};

@@ -1,10 +1,11 @@
 //! Computes the stored results of a page to take home, and writes it as one HTML file.
 
 use super::engine::{Engine, Setup, State, metrics};
-use crate::editor::what_ifs::LIMIT;
-use crate::editor::{Choice, Meeting, Settings};
+use crate::editor::{Choice, Meeting};
 use crate::rejection::Rejection;
 use crate::results::Summary;
+use crate::session::Settings;
+use crate::session::what_ifs::LIMIT;
 use askama::Template;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -158,9 +159,8 @@ impl PageTemplate<'_> {
         visible(self.title).into_owned()
     }
 
-    /// Returns a part of the headline whose numbers do not break over lines.
-    fn headline(&self, part: usize) -> String {
-        let words = words(&self.summary.headline[part]).into_iter();
-        Vec::from_iter(words.map(|word| word.replace(' ', "\u{a0}"))).join(" ")
+    /// Returns a text whose numbers do not break over lines.
+    fn whole(&self, text: &str) -> String {
+        Vec::from_iter(words(text).into_iter().map(|word| word.replace(' ', "\u{a0}"))).join(" ")
     }
 }

@@ -5,7 +5,7 @@ use crate::results::findings::{Findings, MIN_TRIALS};
 use crate::results::wording::Wording;
 use folkmoot_base::format;
 use folkmoot_base::stats::{mean, t_interval};
-use folkmoot_model::metrics::MONEY_RUNS_OUT_MONTH;
+use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, last_month};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials, bounds};
 use folkmoot_study::experiment::robustness::Verdict;
@@ -25,6 +25,7 @@ pub struct Comparison<'s> {
 #[derive(Clone, Copy)]
 pub struct RunOut {
     pub month: f64,
+    pub n_months: f64,
     pub share_of_runs: f64,
 }
 
@@ -40,15 +41,29 @@ impl<'s> Comparison<'s> {
         Comparison { scenarios, differs, findings: Findings::of(&trials), trials, courses }
     }
 
-    /// Returns the mean of the money spent, and half the width of its interval.
-    pub fn spent(&self, side: usize) -> Option<(f64, f64)> {
-        let values = Vec::from_iter(self.courses[side].iter().filter_map(|course| course.spent));
+    /// Returns a mean over the runs, and half the width of its interval.
+    pub fn estimate(&self, side: usize, of: fn(&Course) -> Option<f64>) -> Option<(f64, f64)> {
+        let values = Vec::from_iter(self.courses[side].iter().filter_map(|course| of(course)));
         Some((mean(&values)?, t_interval(&values, 0.95).map_or(0.0, |it| it.half_width())))
+    }
+
+    /// Returns whether honest requests ask for money at all.
+    pub fn is_about_spending(&self) -> bool {
+        self.trials.power_balance(0, self.scenarios[0]).is_about_spending
+    }
+
+    /// Says what funders take back in the first rule set, if that is a noticeable part of the money.
+    pub fn describe_withdrawals(&self) -> Option<String> {
+        let (mean, half) = self.estimate(0, |course| course.withdrawn)?;
+        let amount = money(&self.scenarios[0].currency, mean, half);
+        (mean > 0.02 * self.trials.paid_in(0)).then(|| {
+            format!("Funders also leave of their own accord, and take back {amount} on average.")
+        })
     }
 
     pub fn spent_text(&self, side: usize) -> String {
         let text = |(mean, half)| money(&self.scenarios[side].currency, mean, half);
-        self.spent(side).map_or(NO_VALUE.to_owned(), text)
+        self.estimate(side, |course| course.spent).map_or(NO_VALUE.to_owned(), text)
     }
 
     pub fn paid_in_text(&self) -> String {
@@ -61,7 +76,8 @@ impl<'s> Comparison<'s> {
         let mean = |_, id: &str| self.trials.mean_of(side, id);
         describe_money_running_out(&[self.scenarios[side]], &[], &mean)?;
         let share_of_runs = self.trials.typical(side, Criterion::RunsOut)?;
-        Some(RunOut { month: mean(side, MONEY_RUNS_OUT_MONTH)?, share_of_runs })
+        let n_months = last_month(self.scenarios[side]);
+        Some(RunOut { month: mean(side, MONEY_RUNS_OUT_MONTH)?, n_months, share_of_runs })
     }
 
     /// Returns when the money runs out on one side, if that is a month sooner or clearly more often
@@ -91,6 +107,9 @@ impl<'s> Comparison<'s> {
         let among_funded = self.bad_among_funded().filter(|_| row == Criterion::Harmful);
         let mean = among_funded.map(|shares| shares[side]).or(self.trials.typical(side, row))?;
         Some(match row {
+            Criterion::Value if self.trials.value_base(0).is_some() => {
+                format::fixed(100.0 * mean / self.trials.value_base(0)?, places)
+            }
             Criterion::Taken | Criterion::Value => {
                 Wording::new(&self.trials, self.scenarios[side]).mean(side, row)
             }
@@ -140,13 +159,14 @@ impl<'s> Comparison<'s> {
             Criterion::Blockers => ("groups", "the number of groups that can block all work is {}"),
             Criterion::Left => ("of the funders", "{} of the funders leave"),
             Criterion::Shortfall | Criterion::Dependence => ("of the plans", "{} of the plans would lack money if the largest funder left"),
-            Criterion::Value => ("useful work; now = 100", "the rules deliver {} useful work"),
+            Criterion::Value => ("the present rules = 100", "the rules deliver {} useful work"),
         }
     }
 
     pub fn unit(&self, row: Criterion) -> String {
         match row {
-            Criterion::Wait => {
+            // Beside a verdict, the long wait would leave open which wait that is about.
+            Criterion::Wait if !self.differs => {
                 format!(
                     "1 in 10 waits over {}",
                     self.level(1, Criterion::Long).replace("under ", "")
@@ -164,11 +184,11 @@ impl<'s> Comparison<'s> {
             return sentence.replace("{}", &wording.difference(contrast));
         }
         let way = if contrast.is_some_and(|it| it.paired.difference > 0.0) { "up" } else { "down" };
-        format!(
-            "{}, {way} from {}",
-            sentence.replace("{}", &self.level(1, row)),
-            self.level(0, row)
-        )
+        let places = usize::from(self.number(0, row, 0) == self.number(1, row, 0));
+        let [before, after] = [0, 1].map(|side| self.number(side, row, places).unwrap_or_default());
+        let change =
+            if before == after { "as before".to_owned() } else { format!("{way} from {before}") };
+        format!("{}, {change}", sentence.replace("{}", &after))
     }
 
     /// Returns the verdict on a difference in a few words.
@@ -180,8 +200,12 @@ impl<'s> Comparison<'s> {
             _ if self.trials.n() < MIN_TRIALS => "too early to say".to_owned(),
             (Some(Verdict::Depends), _) => "depends on assumptions".to_owned(),
             _ if !contrast.is_significant => "no clear difference".to_owned(),
+            _ if contrast.size().abs() < 0.2 => "about the same".to_owned(),
             _ if contrast.size().abs() < 1.0 => "too small to count".to_owned(),
-            (_, Some(why)) => format!("no {side}: one side {}", why.reason()),
+            (_, Some(why)) if side == "gain" => {
+                format!("not counted: the proposal {}", why.reason())
+            }
+            (_, Some(why)) => format!("not counted: the present rule set {}", why.reason()),
             (Some(Verdict::TooSmall), _) => "too small to count".to_owned(),
             (Some(verdict), _) => format!("a {side} that {}", verdict.words()),
             (None, _) => format!("a {side}, not yet checked"),

@@ -5,8 +5,9 @@ use super::comparison::{Comparison, RunOut};
 use super::{Look, is_notable, say};
 use crate::results::TRIALS_BEFORE_CHECK;
 use crate::results::findings::Contrast;
+use crate::roles::is_plural;
 use folkmoot_base::format::{fixed, whole_percent};
-use folkmoot_base::text::{capital, is_plural};
+use folkmoot_base::text::capital;
 use folkmoot_model::story::indirect_leader;
 use folkmoot_study::experiment::brief::{Criterion, bounds};
 use folkmoot_study::export::brief::alerts::describe_alerts;
@@ -25,14 +26,17 @@ pub fn headline(look: &Look, say: &[say::Row]) -> [String; 3] {
             .map_or("Now it usually lasts".to_owned(), |it| format!("Now {}", describe(it)));
         return [title, format!("{} {now}.", frequency(run_out)), in_brief(proposal)];
     }
-    let [title, lead, rest] =
-        if proposal.differs { of_proposal(proposal) } else { of_say(proposal, say) };
+    let [title, lead, rest] = if proposal.differs {
+        of_proposal(proposal, say::largest_shift(say))
+    } else {
+        of_say(proposal, say)
+    };
     [title, lead, format!("{rest} {}", alerts(proposal)).trim().to_owned()]
 }
 
-fn describe(RunOut { month, share_of_runs }: RunOut) -> String {
+fn describe(RunOut { month, n_months, share_of_runs }: RunOut) -> String {
     let verb = if share_of_runs >= 0.5 { "runs" } else { "may run" };
-    format!("the money {verb} out in month {}", fixed(month, 0))
+    format!("the money {verb} out in month {} of {}", fixed(month, 0), fixed(n_months, 0))
 }
 
 fn frequency(run_out: RunOut) -> String {
@@ -67,9 +71,16 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
         let lead = proposal.map_or_else(|| frequency(run_out), effect_on_run_out);
         return [format!("{condition}, {}", describe(run_out)), lead, rest];
     }
+    // The requests of a thief change the waits too, but the question is what it takes.
+    let is_theft = look.task.is_only_an_attack();
+    if is_theft && event.trials.typical(1, Criterion::Paid) == Some(0.0) {
+        let lead = "None of the dishonest requests is paid.".to_owned();
+        return [format!("{condition}, the rules stop it"), lead, rest];
+    }
     // That a funder who gives notice leaves is no finding.
     let follows = |it: &Contrast| !matches!(it.row, Criterion::Left | Criterion::Shortfall);
-    let Some(loss) = event.findings.largest_where(true, &follows) else {
+    let lost = event.findings.get(Criterion::Taken).filter(|it| is_theft && it.size() > 0.0);
+    let Some(loss) = lost.or_else(|| event.findings.largest_where(true, &follows)) else {
         let so_far = if event.trials.n() < TRIALS_BEFORE_CHECK { " so far" } else { "" };
         return [format!("{condition}, no clear loss shows{so_far}"), alerts(&look.proposal), rest];
     };
@@ -112,7 +123,23 @@ fn in_brief(proposal: &Comparison) -> String {
     })
 }
 
-fn of_proposal(proposal: &Comparison) -> [String; 3] {
+/// `shift` is the largest change in who has the say. It follows from the rules, and is neither a gain
+/// nor a price.
+fn of_proposal(proposal: &Comparison, shift: Option<String>) -> [String; 3] {
+    let counts = |it: &Contrast| it.size().abs() >= 1.0;
+    let has_finding =
+        [false, true].iter().any(|it| proposal.findings.largest_where(*it, &counts).is_some());
+    let [title, lead, rest] = of_findings(proposal);
+    match shift.map(|shift| capital(&shift)) {
+        Some(shift) if has_finding => [title, lead, format!("{rest} {shift}.")],
+        Some(shift) => {
+            [shift, "Nothing else differs by enough to count.".to_owned(), String::new()]
+        }
+        None => [title, lead, rest],
+    }
+}
+
+fn of_findings(proposal: &Comparison) -> [String; 3] {
     let findings = &proposal.findings;
     let main = findings.main().and_then(|row| findings.get(row));
     let Some(first) =
@@ -178,5 +205,9 @@ fn of_say(found: &Comparison, rows: &[say::Row]) -> [String; 3] {
     let indirect = indirect_leader(&balance).map_or_else(String::new, |(group, share)| {
         format!("Indirectly, most lies with the {}: {}.", group.name, whole_percent(share))
     });
-    [capital(&format!("{} {}", strongest.subject, holds(strongest))), lead, indirect]
+    let is_attacked = found.scenarios[0].organisation.adversary.is_some();
+    let theft = format!("In the assumed attack, {} is lost.", found.level(0, Criterion::Taken));
+    let rest = [Some(indirect), is_attacked.then_some(theft), found.describe_withdrawals()];
+    let rest = Vec::from_iter(rest.into_iter().flatten()).join(" ");
+    [capital(&format!("{} {}", strongest.subject, holds(strongest))), lead, rest]
 }

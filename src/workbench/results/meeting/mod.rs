@@ -1,6 +1,7 @@
 //! The results of the meeting view, in figures and sentences that can be read aloud.
 
 mod comparison;
+mod figures;
 mod headline;
 mod money;
 mod say;
@@ -36,28 +37,13 @@ pub struct Summary {
     pub is_checked: bool,
     /// The title, the sentence that qualifies it, and the rest.
     pub headline: [String; 3],
-    pub figures: Vec<Figure>,
+    pub figures: Vec<figures::Figure>,
     pub say: Vec<say::Row>,
     pub money: Option<money::Chart>,
     /// A table with a column for the present rules and for each named proposal; empty without any.
     pub named: Vec<Vec<String>>,
     pub method: String,
 }
-
-#[derive(Serialize)]
-pub struct Figure {
-    /// The id of its metric.
-    id: &'static str,
-    pub label: &'static str,
-    pub values: Vec<String>,
-    means: Vec<Option<f64>>,
-    pub note: String,
-    /// On the proposal's difference.
-    pub verdict: Option<String>,
-}
-
-/// The criteria that always have a figure. The proposal's largest other price follows them.
-const USUAL_FIGURES: [Criterion; 2] = [Criterion::Autonomy, Criterion::Wait];
 
 /// Returns whether a difference is large enough to be named beside the main one.
 fn is_notable(contrast: &Contrast) -> bool {
@@ -71,61 +57,22 @@ impl Look<'_> {
 
     pub fn summary(&self) -> Summary {
         let Look { proposal, event, .. } = self;
-        let price = proposal
-            .findings
-            .largest_where(true, &|it| is_notable(it) && !USUAL_FIGURES.contains(&it.row));
-        let price = price.map_or(Criterion::Stopped, |it| it.row);
-        let figures = USUAL_FIGURES.into_iter().chain([price]).map(|row| self.figure(row));
         let is_checked = |it: &Comparison| !it.differs || it.trials.coverage().is_some();
         let say = say::rows(proposal, self.n_sides());
         Summary {
             n: proposal.trials.n(),
             is_checked: is_checked(proposal) && event.iter().all(is_checked),
             headline: headline::headline(self, &say),
-            figures: [self.spending()].into_iter().chain(figures).collect(),
+            figures: self.figures(),
             say,
-            money: money::chart(self),
+            money: money::chart(self).filter(|_| proposal.is_about_spending()),
             named: self.named_table(),
             method: self.method(),
         }
     }
 
-    /// Spending is neither better nor worse, so it has no verdict.
-    fn spending(&self) -> Figure {
-        let (proposal, sides) = (&self.proposal, 0..self.n_sides());
-        let note = match &self.event {
-            Some(event) => format!("{} without the {}", event.spent_text(0), self.event_noun()),
-            None => format!("of {} paid in", proposal.paid_in_text()),
-        };
-        Figure {
-            id: "money_spent",
-            label: "Spent on work",
-            values: sides.clone().map(|side| proposal.spent_text(side)).collect(),
-            means: sides.map(|side| proposal.spent(side).map(|(mean, _)| mean)).collect(),
-            note,
-            verdict: None,
-        }
-    }
-
     fn event_noun(&self) -> &'static str {
         if self.task.events.len() == 1 { "event" } else { "events" }
-    }
-
-    fn figure(&self, row: Criterion) -> Figure {
-        let (proposal, sides) = (&self.proposal, 0..self.n_sides());
-        Figure {
-            id: row.id(),
-            label: match row {
-                Criterion::Autonomy => "Teams decide alone",
-                Criterion::Wait => "Typical wait",
-                Criterion::Power => "Top member\u{2019}s say",
-                _ => row.label(),
-            },
-            values: sides.clone().map(|side| proposal.level(side, row)).collect(),
-            means: sides.map(|side| proposal.trials.typical(side, row)).collect(),
-            note: proposal.unit(row),
-            verdict: proposal.differs.then(|| proposal.verdict(row)),
-        }
     }
 
     fn named_table(&self) -> Vec<Vec<String>> {
@@ -144,10 +91,10 @@ impl Look<'_> {
             levels.map(|(label, of)| row(label, &|found, side| found.whole_level(side, of)));
         let names = self.task.named.iter().map(|(name, _)| name.as_str());
         let head = ["Kept proposals", "Now"].into_iter().chain(names).map(str::to_owned).collect();
-        [head, row("Spent on work", &|found, side| found.spent_text(side))]
-            .into_iter()
-            .chain(levels)
-            .collect()
+        let currency = first.scenarios[0].currency.as_str();
+        let label = format!("Spent on work, {currency}");
+        let spent = |found: &Comparison, side| found.spent_text(side).replacen(currency, "", 1);
+        [head, row(label.trim_end_matches([',', ' ']), &spent)].into_iter().chain(levels).collect()
     }
 
     fn method(&self) -> String {

@@ -16,6 +16,10 @@ pub const DAYS_PER_MONTH: f64 = 365.25 / 12.0;
 pub struct Chart {
     /// The chart in a sentence.
     pub description: String,
+    /// Where money goes that no figure shows.
+    pub caption: Option<String>,
+    /// The length of the longest amount.
+    pub n_letters: usize,
     /// The median of each side.
     pub lines: Vec<String>,
     /// From the 5th to the 95th percentile, of the last side.
@@ -93,10 +97,12 @@ pub fn chart(look: &Look) -> Option<Chart> {
         });
     Some(Chart {
         description: format!(
-            "Money left starts at {} and ends at about {}.",
+            "Money left starts at {} and ends at {}.",
             money(currency, sides[last].first()?.1[1], top / 2_000.0),
             amount(sides[last].last())?
         ),
+        caption: look.event.as_ref().unwrap_or(found).describe_withdrawals(),
+        n_letters: money(currency, top, 0.0).chars().count(),
         lines: sides.iter().map(|points| line(points, 1).join(" ")).collect(),
         band: Vec::from_iter(band).join(" "),
         reference: reference

@@ -89,3 +89,18 @@ pub fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
     };
     [Role::Funder, Role::Committee, Role::Team, Role::Other].into_iter().filter_map(row).collect()
 }
+
+/// Returns `the say of the funders rises from 3 % to 14 %` for the row that a proposal raises most, or
+/// else for the group; `None` if none moves by much.
+pub fn largest_shift(rows: &[Row]) -> Option<String> {
+    let shift = |row: &Row| row.say.get(1).map_or(0.0, |after| after.bar - row.say[0].bar);
+    let among = |all: Vec<&Row>, least: f64| {
+        let moved = all.into_iter().filter(|row| shift(row).abs() >= least);
+        let row = moved.max_by(|one, other| shift(one).total_cmp(&shift(other)))?;
+        let verb = if shift(row) > 0.0 { "rises" } else { "falls" };
+        let [before, after] = [0, 1].map(|side| &row.say[side].text);
+        Some(format!("the say of {} {verb} from {before} to {after}", row.subject))
+    };
+    let groups = rows.iter().flat_map(|row| &row.groups).collect();
+    among(rows.iter().collect(), 0.05).or_else(|| among(groups, 0.015))
+}

@@ -8,7 +8,7 @@ use folkmoot_base::math;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{Money, Tick, Ticks};
 use folkmoot_model::event::Outcome;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_model::scenario::{Pays, Scenario};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -62,9 +62,9 @@ pub fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
         let (kind, answer) = outcome(request);
         let key = &scenarios[side].groups[request.proposer_group].name;
         let asks = capital(&with_verb(scenarios[side], key, ["asks", "ask"]));
-        let what = match request.cost {
-            Money(0) => "a decision".to_owned(),
-            cost => format::money(&draft.currency, cost),
+        let what = match (scenarios[side].sources[request.fate.source.idx()].pays, request.cost) {
+            (Pays::Nothing, _) | (_, Money(0)) => "a decision".to_owned(),
+            (_, cost) => format::money(&draft.currency, cost),
         };
         let (name, month) =
             (lane_name(side, request), (days(request.submitted) / DAYS_PER_MONTH).floor() + 1.0);

@@ -1,7 +1,8 @@
 //! The six questions of the start page, and how their answers are read.
 
 use folkmoot_base::format;
-use folkmoot_workbench::editor::{checked_name, read_amount};
+use folkmoot_workbench::edit::read_amount;
+use folkmoot_workbench::editor::checked_name;
 use folkmoot_workbench::rejection::Rejection;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -3,10 +3,10 @@
 use super::questions::Answers;
 use crate::scenario::Scenario;
 use folkmoot_base::format;
-use folkmoot_workbench::edit::{apply, quoted};
-use folkmoot_workbench::editor::what_ifs::overcharging_edits;
-use folkmoot_workbench::editor::{amount_as_toml, free_key};
+use folkmoot_workbench::edit::{amount_as_toml, apply, quoted};
+use folkmoot_workbench::editor::free_key;
 use folkmoot_workbench::rejection::Rejection;
+use folkmoot_workbench::session::what_ifs::overcharging_edits;
 
 const TEMPLATE: &str = include_str!("template.toml");
 const TEMPLATE_KEYS: [&str; 5] = ["core", "funders", "small", "large", "operational"];
@@ -123,13 +123,19 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
     let mut edits = Vec::new();
     let mut set =
         |path: &str, value: &str| edits.push((path.replace("ROUTE", ROUTE), value.to_owned()));
-    set("currency", &quoted(answers.text("currency")));
+    let currency = answers.text("currency");
+    let gap = if currency.len() > 1 && currency.ends_with(char::is_alphabetic) { " " } else { "" };
+    set("currency", &quoted(&format!("{currency}{gap}")));
     set("horizon", &format!("{} days", (365.0 * answers.number("years", 0.25..=30.0)?).round()));
     set("people.core.count", &core.to_string());
     for (id, path) in [("title", "title"), ("committee", "names.core")] {
         if answers.has(id) {
             set(path, &quoted(&answers.name(id)?));
         }
+    }
+    // One person needs no meeting to decide.
+    if core == 1 {
+        set("ROUTE.core.at", "any_day");
     }
     if answers.has("meets") {
         set("bodies.core.meets.every", &format!("{} days", answers.count("meets", 1..=366)?));
@@ -144,7 +150,7 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
         0 => set("ROUTE.large.optimistic.objections.seats", if n_funders > 3 { "2" } else { "1" }),
         3 => set("ROUTE.large", "none"),
         say => {
-            let period = if say == 2 { ", period = \"14 days\"" } else { "" };
+            let period = if say == 2 || n_funders == 1 { ", period = \"14 days\"" } else { "" };
             set("ROUTE.large.optimistic", "none");
             set("ROUTE.large.vote", &format!("{{ body = \"funders\"{period} }}"));
         }
@@ -181,7 +187,7 @@ mod tests {
         #[rustfmt::skip]
         let sizes: [&[(&str, &str)]; 3] = [
             &[],
-            &[("funder_name_2", ""), ("funder_amount_2", ""), ("funder_name_3", ""), ("funder_amount_3", ""), ("core", "1")],
+            &[("funder_name_2", ""), ("funder_amount_2", ""), ("funder_name_3", ""), ("funder_amount_3", ""), ("core", "1"), ("funder_amount_1", "1m")],
             &[("funder_amount_1", "90m"), ("cost", "80k"), ("small", "30k"), ("large", "150k"), ("requests", "12"), ("meets", "30")],
         ];
         for (size, (id, _, _, choices)) in sizes.iter().flat_map(|size| FIELDS.map(|it| (size, it)))
@@ -190,7 +196,12 @@ mod tests {
                 written(&[size, &[(id, at.to_string().as_str())][..]].concat()).expect(id)
             };
             let texts = format::distinct((0..choices.len()).map(text));
-            assert_eq!(texts.len(), choices.len(), "{id}");
+            // A single funder has no meeting to vote at.
+            assert_eq!(
+                texts.len() + usize::from(id == "say" && *size == sizes[1]),
+                choices.len(),
+                "{id}"
+            );
             for text in texts {
                 let (_, warnings, _) =
                     Scenario::review_with_tables("answers", &text, &[], &[]).expect(id);

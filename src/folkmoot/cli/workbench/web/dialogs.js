@@ -54,6 +54,7 @@ function saveContent({ preview, is_conflict, receipt }, editor) {
   const reload = () => send('edit', { op: 'reload' }).then(close)
   const body = [
     is_conflict && h('p.problem.error', {}, 'The file has changed on disk since it was opened. Saving replaces those changes, as shown below.'),
+    !state.showsDetails && editor.rules?.changes.length ? h('p', {}, 'The proposal becomes the rules of this file. Events are not saved.') : null,
     h('pre.diff', {}, preview.lines.map(({ sign, line, text }) => h(sign === '-' ? 'del' : 'ins', {}, `${String(line).padStart(4)} ${sign} ${text}`))),
     preview.mentions.map(({ message }) => h('p.problem.warning', {}, `Note: ${message}. You can reword it on the File tab.`)),
   ]

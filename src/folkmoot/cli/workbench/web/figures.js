@@ -16,9 +16,9 @@ export function figuresView({ figures }) {
 }
 
 /** @param {Figure} figure */
-function figureView({ id, label, values, means, note, verdict }) {
+function figureView({ id, label, values, means, n_letters, note, verdict }) {
   const hasProposal = values.length > 1
-  return h('section.figure', { 'data-figure': id, 'data-means': JSON.stringify(means) },
+  return h('section.figure', { 'data-figure': id, 'data-means': JSON.stringify(means), vars: { letters: n_letters } },
     h('h2', {}, label),
     hasProposal && h('p.before', {}, mark(0), values[0], h('small', {}, ' now')),
     h('p.level', {}, hasProposal && h('i.mark.s1', { role: 'img', 'aria-label': 'proposed' }), values.at(-1)),
@@ -57,19 +57,20 @@ function sayRows({ label, money, say, groups }, isInner) {
 }
 
 /** @param {Chart} chart */
-function moneyView({ description, lines, band, reference, amounts, months, run_out }) {
+function moneyView({ description, caption, n_letters, lines, band, reference, amounts, months, run_out }) {
   const label = (/** @type {string} */ selector) => (/** @type {Label} */ { at, text }) => h(selector, { vars: { at } }, text)
   const key = [!(reference && state.isPresenting) && 'band: nine runs in ten', reference && `dashed: ${reference[1]}`].filter(Boolean)
   return h('section.money-left', {},
     h('div.head', {}, h('h2', {}, 'Money left'), h('small', {}, key.join('; '))),
-    h('div.chart', { role: 'img', 'aria-label': description },
+    h('div.chart', { role: 'img', 'aria-label': description, vars: { letters: n_letters } },
       amounts.map(label('span.y')),
       h('svg', { viewBox: '0 0 1000 300', preserveAspectRatio: 'none' },
         h(`polygon.s${lines.length - 1}`, { points: band }),
         reference && h('polyline.reference', { points: reference[0] }),
         lines.map((points, side) => h(`polyline.s${side}`, { points, class: side < lines.length - 1 && 'before' }))),
       months.map(label('span.x')),
-      run_out && label('b.run-out')(run_out)))
+      run_out && label('b.run-out')(run_out)),
+    caption && !state.isPresenting && h('p.small', {}, caption))
 }
 
 /** @param {Summary} summary */

@@ -9,6 +9,8 @@ import { attempt, change, send, showDetails, state } from './store.js'
 /** The name of each job, and the sides that it is about. @type {Record<JobKind, [string, number[]]>} */
 const JOBS = { stress: ['Stress test', [1]], brief: ['Brief', [0, 1]], suggest: ['Better rules', [0]] }
 
+const SEARCHED = 'The search looks for more useful work, less say for the top member and, under attack, less loss. It does not look for shorter waits.'
+
 /**
  * Returns whether a job is about the rules on screen.
  * @param {JobKind} kind
@@ -68,6 +70,7 @@ function cardsView(kind, { cards: { attacks, changes }, state: now, output, mess
   return [
     section('Attacks', attacks, 'None was found. That does not prove that the rules are safe.'),
     section(heading, changes, 'None was found.'),
+    kind === 'suggest' && h('p.small', {}, SEARCHED),
     !attacks && !changes && h('p', {}, messages || (now === 'running' && 'The search takes a minute or two.')),
     h('details', { open: now === 'failed' }, h('summary', {}, 'The full report'), h('pre', {}, output), h('pre', {}, messages)),
   ]

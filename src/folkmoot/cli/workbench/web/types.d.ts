@@ -42,11 +42,11 @@ export interface Meeting {
 }
 
 // Without a proposal, the lists of a summary have the baseline alone.
-export interface Figure { id: string, label: string, values: string[], means: (number | null)[], note: string, verdict: string | null }
+export interface Figure { id: string, label: string, values: string[], means: (number | null)[], n_letters: number, note: string, verdict: string | null }
 export interface SayRow { label: string, money: Bar, say: Bar[], groups: SayRow[] }
 export interface Label { at: number, text: string }
 export interface Chart {
-  description: string, lines: string[], band: string, reference: [points: string, label: string] | null,
+  description: string, caption: string | null, n_letters: number, lines: string[], band: string, reference: [points: string, label: string] | null,
   amounts: Label[], months: Label[], run_out: Label | null,
 }
 export interface Summary {

@@ -20,6 +20,7 @@ export function whatIfsView({ what_ifs, settings }, tools, notes) {
     heading('we change a rule?', 'the proposal'),
     what_ifs.filter(({ id }) => id === SLIDER).map(sliderView),
     h('div.chips', {}, chips(false)),
+    what_ifs.every(({ is_event }) => is_event) && h('p.small', {}, 'No ready-made proposal fits these rules.'),
     !state.isPresenting && tools,
     heading('something happens?', 'under both rule sets'),
     h('div.chips', {}, chips(true)),

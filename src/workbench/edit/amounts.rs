@@ -13,9 +13,12 @@ const MULTIPLES: [(&str, f64); 10] = [
 ///
 /// Money has no three decimals, so a point or comma before exactly three digits separates thousands.
 pub fn read_amount(typed: &str, currency: &str) -> Option<f64> {
-    let mut text = typed.to_lowercase().replace(&currency.to_lowercase(), "");
+    let mut text = typed.to_lowercase().replace(&currency.trim().to_lowercase(), "");
     text.retain(|letter| !letter.is_whitespace() && !"_'\u{2019}".contains(letter));
-    let text = text.trim_end_matches(",-").trim_end_matches(".-");
+    let text = text
+        .strip_suffix(['-', '\u{2013}'])
+        .and_then(|it| it.strip_suffix(['.', ',']))
+        .unwrap_or(&text);
     let multiple = |(end, factor): (&str, f64)| Some((text.strip_suffix(end)?, factor));
     let (digits, factor) = MULTIPLES.into_iter().find_map(multiple).unwrap_or((text, 1.0));
     let marks = Vec::from_iter(digits.matches(['.', ',']));

@@ -2,12 +2,9 @@
 //!
 //! A proposal edits the draft. An event applies on top of both sides, and is never saved.
 
-use super::amounts::{amount_as_toml, read_amount};
-use super::operations::adjoining_limits;
-use super::stage_path;
-use crate::edit::{Tree, join, quoted};
+use super::Side;
+use crate::edit::{Tree, adjoining_limits, amount_as_toml, join, quoted, read_amount, stage_path};
 use crate::roles::{self, Step, committee, funders, funders_step, main_kind, pledged, with_verb};
-use crate::session::Side;
 use folkmoot_base::format;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::Decider;
@@ -17,6 +14,7 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_study::command_line::Edit;
 use folkmoot_study::export::brief::numbers::duration_words;
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// One what-if.
 pub struct WhatIf {
@@ -38,6 +36,18 @@ pub struct Field {
     pub options: Vec<[String; 2]>,
     /// The value until another is chosen.
     pub usual: String,
+}
+
+/// The chosen what-ifs by id, each with the values of its fields.
+pub type Settings = BTreeMap<String, Vec<String>>;
+
+/// A what-if that gives a valid scenario.
+#[derive(Clone)]
+pub struct Offer {
+    pub what_if: &'static WhatIf,
+    pub fields: Vec<Field>,
+    /// The baseline with it.
+    pub edited: Tree,
 }
 
 pub const LIMIT: &str = "team_limit";

@@ -1,0 +1,101 @@
+//! The four figures below the headline.
+
+use super::{Look, is_notable};
+use crate::results::course::Course;
+use folkmoot_base::format;
+use folkmoot_study::experiment::brief::Criterion;
+use serde::Serialize;
+
+#[derive(Serialize)]
+pub struct Figure {
+    /// The id of its metric.
+    id: &'static str,
+    pub label: &'static str,
+    pub values: Vec<String>,
+    /// The length of the longest value.
+    pub n_letters: usize,
+    means: Vec<Option<f64>>,
+    pub note: String,
+    /// On the proposal's difference.
+    pub verdict: Option<String>,
+}
+
+/// The criteria that have a figure wherever they have a value.
+const USUAL_FIGURES: [Criterion; 2] = [Criterion::Autonomy, Criterion::Wait];
+
+impl Figure {
+    fn new(
+        id: &'static str,
+        label: &'static str,
+        sides: Vec<(Option<f64>, String)>,
+        note: String,
+    ) -> Figure {
+        let (means, values): (_, Vec<String>) = sides.into_iter().unzip();
+        let n_letters = values.iter().map(|value| value.chars().count()).max().unwrap_or(1);
+        Figure { id, label, values, n_letters, means, note, verdict: None }
+    }
+}
+
+impl Look<'_> {
+    /// Returns the money spent, the teams' autonomy, the wait and the proposal's largest other price.
+    /// Others take the place of those that these rules do not have.
+    pub(super) fn figures(&self) -> Vec<Figure> {
+        let found = &self.proposal;
+        let price = found
+            .findings
+            .largest_where(true, &|it| is_notable(it) && !USUAL_FIGURES.contains(&it.row));
+        let theft = found.scenarios[1].organisation.adversary.is_some().then_some(Criterion::Taken);
+        let spare =
+            theft.into_iter().chain([Criterion::Stopped, Criterion::Harmful, Criterion::Long]);
+        let rows =
+            format::distinct(USUAL_FIGURES.into_iter().chain(price.map(|it| it.row)).chain(spare));
+        let rows = rows.into_iter().filter(|row| found.trials.typical(1, *row).is_some());
+        let first = if found.is_about_spending() { self.spending() } else { self.accepted() };
+        [first].into_iter().chain(rows.take(3).map(|row| self.figure(row))).collect()
+    }
+
+    /// Spending is neither better nor worse, so it has no verdict.
+    fn spending(&self) -> Figure {
+        let found = &self.proposal;
+        let note = match &self.event {
+            Some(event) => format!("{} without the {}", event.spent_text(0), self.event_noun()),
+            None => format!("of {} paid in", found.paid_in_text()),
+        };
+        let side =
+            |side| (found.estimate(side, |it| it.spent).map(|it| it.0), found.spent_text(side));
+        Figure::new("money_spent", "Spent on work", (0..self.n_sides()).map(side).collect(), note)
+    }
+
+    fn accepted(&self) -> Figure {
+        let count = |course: &Course| course.spent.map(|_| f64::from(course.n_funded));
+        let side = |side| {
+            let mean = self.proposal.estimate(side, count).map(|(mean, _)| mean);
+            (mean, format::fixed(mean.unwrap_or(0.0), 0))
+        };
+        let sides = (0..self.n_sides()).map(side).collect();
+        Figure::new("accepted", "Requests accepted", sides, "in the whole time".to_owned())
+    }
+
+    fn figure(&self, row: Criterion) -> Figure {
+        let found = &self.proposal;
+        let label = match row {
+            Criterion::Autonomy => "Teams decide alone",
+            Criterion::Wait => "Typical wait",
+            Criterion::Power => "Top member\u{2019}s say",
+            Criterion::Value => "Useful work",
+            _ => row.label(),
+        };
+        // What an event makes better is no gain, and is not pointed out.
+        let worsened = self.event.as_ref().filter(|event| {
+            row != Criterion::Value
+                && event.findings.get(row).is_some_and(|it| it.is_significant && it.size() >= 1.0)
+        });
+        let before =
+            worsened.map(|it| format!("; {} without the {}", it.level(0, row), self.event_noun()));
+        let sides = (0..self.n_sides())
+            .map(|side| (found.trials.typical(side, row), found.level(side, row)));
+        let note = found.unit(row) + &before.unwrap_or_default();
+        let verdict = found.differs.then(|| found.verdict(row));
+        Figure { verdict, ..Figure::new(row.id(), label, sides.collect(), note) }
+    }
+}
