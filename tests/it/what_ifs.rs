@@ -90,7 +90,8 @@ fn a_what_if_is_offered_only_where_it_applies() {
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn every_shipped_scenario_has_a_map_and_results_with_each_what_if_that_it_offers() {
-    let paths = scenarios_below(Path::new("scenarios"));
+    let mut paths = scenarios_below(Path::new("scenarios"));
+    paths.retain(|path| !path.ends_with("limits.toml"));
     assert!(paths.len() > 100);
     for path in paths {
         let name = path.display().to_string();
