@@ -26,13 +26,13 @@ export function launchBrowser() {
 }
 
 /** Opens `partnership.toml` with this text, or an empty folder if the text is null. Call `close` at the end. */
-export async function openWorkbench(browser, text = PARTNERSHIP, { showsDetails = true } = {}) {
+export async function openWorkbench(browser, text = PARTNERSHIP, { showsDetails = true, serves = program } = {}) {
   const parent = mkdtempSync(join(tmpdir(), 'folkmoot-'))
   const folder = join(parent, 'opened')
   const file = join(folder, 'partnership.toml')
   mkdirSync(folder)
   if (text !== null) writeFileSync(file, text)
-  const server = spawn(program, ['serve', text === null ? folder : file, '--no-open'], { env, stdio: ['ignore', 'pipe', 'pipe'] })
+  const server = spawn(serves, ['serve', text === null ? folder : file, '--no-open'], { env, stdio: ['ignore', 'pipe', 'pipe'] })
   const [link] = await once(createInterface(server.stdout), 'line')
   const messages = createInterface(server.stderr)[Symbol.asyncIterator]()
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } })

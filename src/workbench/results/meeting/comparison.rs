@@ -7,7 +7,7 @@ use folkmoot_base::format;
 use folkmoot_base::stats::{mean, t_interval};
 use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, last_month};
 use folkmoot_model::scenario::Scenario;
-use folkmoot_study::experiment::brief::{Criterion, Trials, bounds};
+use folkmoot_study::experiment::brief::{Criterion, NoCredit, Trials, bounds};
 use folkmoot_study::experiment::robustness::Verdict;
 use folkmoot_study::export::brief::alerts::describe_money_running_out;
 use folkmoot_study::export::brief::numbers::money;
@@ -30,6 +30,11 @@ pub struct RunOut {
 }
 
 const NO_VALUE: &str = "\u{2013}";
+
+/// Running out of money may still be rare on both sides.
+fn reason(why: NoCredit) -> &'static str {
+    if why == NoCredit::RunsOutOfMoney { "runs out of money more often" } else { why.reason() }
+}
 
 impl<'s> Comparison<'s> {
     pub fn new(
@@ -57,7 +62,7 @@ impl<'s> Comparison<'s> {
         let (mean, half) = self.estimate(0, |course| course.withdrawn)?;
         let amount = money(&self.scenarios[0].currency, mean, half);
         (mean > 0.02 * self.trials.paid_in(0)).then(|| {
-            format!("Funders also leave of their own accord, and take back {amount} on average.")
+            format!("funders leave of their own accord, and take back {amount} on average.")
         })
     }
 
@@ -203,9 +208,9 @@ impl<'s> Comparison<'s> {
             _ if contrast.size().abs() < 0.2 => "about the same".to_owned(),
             _ if contrast.size().abs() < 1.0 => "too small to count".to_owned(),
             (_, Some(why)) if side == "gain" => {
-                format!("not counted: the proposal {}", why.reason())
+                format!("not counted: the proposal {}", reason(why))
             }
-            (_, Some(why)) => format!("not counted: the present rule set {}", why.reason()),
+            (_, Some(why)) => format!("not counted: the present rule set {}", reason(why)),
             (Some(Verdict::TooSmall), _) => "too small to count".to_owned(),
             (Some(verdict), _) => format!("a {side} that {}", verdict.words()),
             (None, _) => format!("a {side}, not yet checked"),

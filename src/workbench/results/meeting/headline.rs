@@ -119,7 +119,7 @@ fn effect_on_run_out(proposal: &Comparison) -> String {
 fn in_brief(proposal: &Comparison) -> String {
     let row = proposal.findings.main().filter(|row| *row != Criterion::RunsOut);
     row.map_or_else(String::new, |row| {
-        format!("With it, {} ({}).", proposal.sentence(row), proposal.verdict(row))
+        format!("With the proposal, {} ({}).", proposal.sentence(row), proposal.verdict(row))
     })
 }
 
@@ -207,7 +207,11 @@ fn of_say(found: &Comparison, rows: &[say::Row]) -> [String; 3] {
     });
     let is_attacked = found.scenarios[0].organisation.adversary.is_some();
     let theft = format!("In the assumed attack, {} is lost.", found.level(0, Criterion::Taken));
-    let rest = [Some(indirect), is_attacked.then_some(theft), found.describe_withdrawals()];
+    let rest = [
+        Some(indirect),
+        is_attacked.then_some(theft),
+        found.describe_withdrawals().map(|it| format!("Some {it}")),
+    ];
     let rest = Vec::from_iter(rest.into_iter().flatten()).join(" ");
     [capital(&format!("{} {}", strongest.subject, holds(strongest))), lead, rest]
 }

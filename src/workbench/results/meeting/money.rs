@@ -101,7 +101,12 @@ pub fn chart(look: &Look) -> Option<Chart> {
             money(currency, sides[last].first()?.1[1], top / 2_000.0),
             amount(sides[last].last())?
         ),
-        caption: look.event.as_ref().unwrap_or(found).describe_withdrawals(),
+        caption: match &look.event {
+            Some(event) => event
+                .describe_withdrawals()
+                .map(|it| format!("Even without the {}, {it}", look.event_noun())),
+            None => found.describe_withdrawals().map(|it| format!("Under the present rules, {it}")),
+        },
         n_letters: money(currency, top, 0.0).chars().count(),
         lines: sides.iter().map(|points| line(points, 1).join(" ")).collect(),
         band: Vec::from_iter(band).join(" "),

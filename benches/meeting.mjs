@@ -1,10 +1,10 @@
-// The speed of the engine as WebAssembly against the program, and the time to first figures in the page to take home:
-//   export FOLKMOOT_WEB_ENGINE=$(src/web/build.sh); cargo build --release --locked && .ci/tools browser && node benches/take_home.mjs
+// The meeting view against the workbench of another program, the engine as WebAssembly against this program, and the page to take home:
+//   export FOLKMOOT_WEB_ENGINE=$(src/web/build.sh); cargo build --release --locked && .ci/tools browser && node benches/meeting.mjs OTHER_PROGRAM
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { PARTNERSHIP, launchBrowser, loadEngine, openFile, program } from '../tests/browser/harness.mjs'
+import { PARTNERSHIP, launchBrowser, loadEngine, openFile, openWorkbench, program } from '../tests/browser/harness.mjs'
 
 const N_ROUNDS = 5
 const out = mkdtempSync(join(tmpdir(), 'folkmoot-'))
@@ -15,6 +15,33 @@ function timed(work) {
   work()
   return performance.now() - start
 }
+
+/** Returns the milliseconds from an edit of the teams' limit to its first figures, and waits until the workbench is idle again. */
+async function firstFigures(page, limit) {
+  const time = await page.evaluate(async (value) => {
+    const [{ send }, start] = [await import('/store.js'), performance.now()]
+    send('edit', { op: 'set', path: 'decisions.operational.route.core.when.cost_above', value })
+    await new Promise((done) => new MutationObserver(() => document.querySelector('[data-runs]:not(.stale)') && done())
+      .observe(document.body, { subtree: true, attributes: true }))
+    return performance.now() - start
+  }, String(limit))
+  await page.evaluate(async () => {
+    const { state } = await import('/store.js')
+    while (state.topics.robustness?.revision !== state.topics.editor.revision) await new Promise((done) => setTimeout(done, 100))
+  })
+  return time
+}
+
+const browser = await launchBrowser()
+const benches = [await openWorkbench(browser, PARTNERSHIP, { showsDetails: false }), await openWorkbench(browser, PARTNERSHIP, { serves: process.argv[2] })]
+for (const { page } of benches) await page.waitForSelector('[data-runs="1000"]')
+const firsts = []
+for (let round = 0; round < 2 * N_ROUNDS + 1; round++) {
+  firsts.push([await firstFigures(benches[0].page, 2100 + round), await firstFigures(benches[1].page, 2100 + round)])
+}
+const [own, other] = [0, 1].map((at) => median(firsts.map((times) => times[at])))
+console.log(`first figures: ${own.toFixed(0)} ms, ${(own / other).toFixed(2)} times the other program's`)
+for (const bench of benches) await bench.close()
 
 /** Both make 1 000 runs of the present rules on one thread, and the results of the meeting view. */
 const { ask } = loadEngine()
@@ -29,7 +56,6 @@ console.log(`WebAssembly runs at ${median(ratios).toFixed(2)} times the native s
 
 const seconds = timed(() => execFileSync(program, ['brief', 'scenarios/partnership.toml', '--interactive', '--out', out], { stdio: 'pipe' })) / 1000
 console.log(`the page takes ${seconds.toFixed(1)} s to write, and ${(statSync(join(out, 'brief.html')).size / 1e6).toFixed(1)} MB`)
-const browser = await launchBrowser()
 const page = await openFile(browser, join(out, 'brief.html'), [], {})
 await page.getByText('runs in this browser').waitFor()
 await page.getByLabel('Twice the requests').click()
