@@ -61,10 +61,10 @@ await page.getByText('runs in this browser').waitFor()
 await page.getByLabel('Twice the requests').click()
 const times = []
 for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight']) {
-  await page.waitForSelector('.right:not(.stale)[data-runs="200"]')
+  await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   const start = performance.now()
   await page.getByLabel('A team may spend alone').press(key)
-  await page.waitForSelector('.right:not(.stale):not([data-runs="200"])')
+  await page.waitForSelector('.findings:not(.stale):not([data-runs="200"])')
   times.push(performance.now() - start)
 }
 console.log(`first figures for a setting that is not stored: ${median(times).toFixed(0)} ms`)

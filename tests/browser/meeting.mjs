@@ -24,7 +24,7 @@ function task(name, text, steps) {
 }
 
 const text = async (page, selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
-const settled = (page, runs = 1000, checked = '[data-checked=true]') => page.waitForSelector(`.right:not(.stale)[data-runs="${runs}"]${checked}`)
+const settled = (page, runs = 1000, checked = '[data-checked=true]') => page.waitForSelector(`.findings:not(.stale)[data-runs="${runs}"]${checked}`)
 const means = (page) => page.$$eval('.figure', (all) => Object.fromEntries(all.map(({ dataset }) => [dataset.figure, JSON.parse(dataset.means)])))
 const number = (words, pattern) => Number(words.match(pattern)?.[1].replaceAll(' ', ''))
 
@@ -116,11 +116,11 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await bench.click('Take all back')
   await page.locator('.figure .before').first().waitFor({ state: 'detached' })
   await settled(page)
-  assert.doesNotMatch(await text(page, '.right'), /\bgain|better|fewer|sooner|up from|down from/i)
+  assert.doesNotMatch(await text(page, '.findings'), /\bgain|better|fewer|sooner|up from|down from/i)
   await moveLimit(page, 2)
   await page.getByLabel('A community seat').click()
   await settled(page)
-  const [title, command] = [await text(page, 'h1'), await page.locator('.right').getAttribute('data-command')]
+  const [title, command] = [await text(page, 'h1'), await page.locator('.findings').getAttribute('data-command')]
   await assertAsCompare(bench, page, command, 1000)
 
   await bench.click('Year 2')
@@ -143,16 +143,16 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await assertFitsTheScreen(page)
   await inspect(bench, page, 'present-year', [[1280, 720]])
   await bench.click('H hide')
-  assert.doesNotMatch(await text(page, '.right'), /\d/)
+  assert.doesNotMatch(await text(page, '.findings'), /\d/)
   await bench.click('Esc leave')
 
   const home = await takeHome(bench)
   await moveLimit(page, 3)
   await page.locator('.passage ins').getByText('6 000').waitFor()
-  const atSixThousand = await page.locator('.right').getAttribute('data-command')
+  const atSixThousand = await page.locator('.findings').getAttribute('data-command')
   await page.getByLabel('Meet twice as often').click()
   await page.locator('.map').getByText('every seven days').waitFor()
-  const unprepared = await page.locator('.right').getAttribute('data-command')
+  const unprepared = await page.locator('.findings').getAttribute('data-command')
   for (let n = 0; n < 2; n++) await bench.click('Undo')
   await page.locator('.passage ins').getByText('4 000').waitFor()
   const original = readFileSync(join(bench.folder, 'our-rules.toml'))
@@ -197,7 +197,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
 /** Nothing scrolls, no type is below 20 px, and no two texts overlap. */
 async function assertFitsTheScreen(page) {
   const faults = await page.evaluate(() => {
-    const scrolling = [document.documentElement, ...document.querySelectorAll('.left, .right')]
+    const scrolling = [document.documentElement, ...document.querySelectorAll('.choices, .findings')]
       .filter((it) => it.scrollHeight > it.clientHeight || it.scrollWidth > it.clientWidth)
     const [walker, texts] = [document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT), []]
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {

@@ -49,7 +49,7 @@ task('a week: the page shows the numbers of the command in its footer', PARTNERS
   await bench.click('Export')
   const lost = (await downloaded(bench, 'Trials')).split('\n').filter((line) => line.startsWith('draft,')).map((line) => Number(line.split(',')[2]))
   assert.ok(Math.abs(lost.reduce((sum, value) => sum + value) / 1000 - metrics.money_diverted.b) < 1e-6)
-  assert.match(await downloaded(bench, 'Rules'), /^# Decision rules[^]*7 days/)
+  assert.match(await downloaded(bench, /^Rules/), /^# Decision rules[^]*7 days/)
 })
 
 task('drag and undo: no stale results, and a pinned baseline', PARTNERSHIP, async (bench, page) => {

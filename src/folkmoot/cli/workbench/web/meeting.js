@@ -28,8 +28,8 @@ export function meetingView(meeting, { tools, notes, command }) {
   ]
   const instead = hidesResults ? ['What do you expect?', 'Press H to reveal the result.'] : [failure ?? 'Running the first trials\u2026']
   return h('main.meeting', { class: [isPresenting && 'present', state.hidesBaseline && 'no-baseline'].filter(Boolean).join(' ') },
-    h('div.left', {}, !isPresenting && mapView(meeting.map), whatIfsView(meeting, tools, notes)),
-    h('div.right', props, results || ledeView(instead), isPresenting && keysView()))
+    h('div.choices', {}, !isPresenting && mapView(meeting.map), whatIfsView(meeting, tools, notes)),
+    h('div.findings', props, results || ledeView(instead), isPresenting && keysView()))
 }
 
 /** The keys of a presentation; the page adds `escape`. @type {Record<string, (() => unknown) | undefined>} */
