@@ -6,7 +6,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PARTNERSHIP, launchBrowser, loadEngine, openFile, openWorkbench, program } from '../tests/browser/harness.mjs'
 
-const N_ROUNDS = 5
+const N_ROUNDS = 3
+const N_EDITS = 15
 const out = mkdtempSync(join(tmpdir(), 'folkmoot-'))
 const median = (values) => values.toSorted((one, other) => one - other)[values.length >> 1]
 
@@ -16,7 +17,7 @@ function timed(work) {
   return performance.now() - start
 }
 
-/** Returns the milliseconds from an edit of the teams' limit to its first figures, and waits until the workbench is idle again. */
+/** Returns the milliseconds from an edit of the teams' limit to its first figures, and takes the edit back, so that the workbench is idle. */
 async function firstFigures(page, limit) {
   const time = await page.evaluate(async (value) => {
     const [{ send }, start] = [await import('/store.js'), performance.now()]
@@ -25,10 +26,9 @@ async function firstFigures(page, limit) {
       .observe(document.body, { subtree: true, attributes: true }))
     return performance.now() - start
   }, String(limit))
-  await page.evaluate(async () => {
-    const { state } = await import('/store.js')
-    while (state.topics.robustness?.revision !== state.topics.editor.revision) await new Promise((done) => setTimeout(done, 100))
-  })
+  await page.getByRole('button', { name: 'Undo' }).click()
+  await page.waitForSelector('[data-runs="1000"]:not(.stale)')
+  await page.waitForTimeout(500)
   return time
 }
 
@@ -36,7 +36,7 @@ const browser = await launchBrowser()
 const benches = [await openWorkbench(browser, PARTNERSHIP, { showsDetails: false }), await openWorkbench(browser, PARTNERSHIP, { serves: process.argv[2] })]
 for (const { page } of benches) await page.waitForSelector('[data-runs="1000"]')
 const firsts = []
-for (let round = 0; round < 2 * N_ROUNDS + 1; round++) {
+for (let round = 0; round < N_EDITS; round++) {
   firsts.push([await firstFigures(benches[0].page, 2100 + round), await firstFigures(benches[1].page, 2100 + round)])
 }
 const [own, other] = [0, 1].map((at) => median(firsts.map((times) => times[at])))
