@@ -28,6 +28,7 @@ pub struct Simulation<'s> {
     preference_buffer: Vec<(f64, usize)>,
     canvassed: Vec<PartyId>,
     rallying: Vec<(f64, PartyId)>,
+    consultation: agents::Consultation,
 }
 
 impl<'s> Simulation<'s> {
@@ -41,6 +42,7 @@ impl<'s> Simulation<'s> {
             preference_buffer: Vec::new(),
             canvassed: Vec::new(),
             rallying: Vec::new(),
+            consultation: agents::Consultation::default(),
         };
         sim.reset(replicate);
         sim
@@ -69,16 +71,30 @@ impl<'s> Simulation<'s> {
         self.step_in_order(|_| {})
     }
 
-    /// The same, with the acts of the day worked off in another order. Nothing may depend on it: a
+    /// Runs one tick like [`Simulation::step`], but `voter` responds for the groups that it claims.
+    /// A voter that keeps the built-in responses changes nothing.
+    pub fn step_with(&mut self, voter: &mut dyn agents::Voter) -> bool {
+        self.step_revising(|sim| {
+            let (view, (reads, _)) = (View::new(&sim.world), sim.world.due_to_act());
+            sim.consultation.revise(view, reads, voter, &mut sim.intents);
+        })
+    }
+
+    /// The same as `step`, with the acts of the day worked off in another order. Nothing may depend on it: a
     /// test shuffles them.
     pub fn step_in_order(&mut self, mut order: impl FnMut(&mut [Intent])) -> bool {
+        self.step_revising(|sim| order(&mut sim.intents))
+    }
+
+    /// Runs one tick, in which `revise` may change the members' intents before they take effect.
+    fn step_revising(&mut self, revise: impl FnOnce(&mut Self)) -> bool {
         if self.world.now().0 >= self.world.scenario().horizon.0 {
             return false;
         }
         self.world.begin_tick();
         self.run_arrival_phase();
         self.run_decision_phase();
-        order(&mut self.intents);
+        revise(self);
         self.run_if(!self.intents.is_empty(), |sim| sim.world.apply_intents(&sim.intents));
         if self.world.features().rally {
             self.rally_supporters();

@@ -111,6 +111,7 @@ mod value_unit;
 mod vectors;
 mod verdicts;
 mod versions;
+mod voters;
 mod what_ifs;
 mod whole_way;
 mod without;

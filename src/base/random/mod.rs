@@ -160,6 +160,9 @@ pub enum Purpose {
     /// Whether a body's check of identity refuses a member. Subject: body. Position: index in the
     /// group.
     Identity = 60,
+    /// The number that a caller's own voter gets. Subject: lineage, stage, round and revision.
+    /// Position: index in the group.
+    Voter = 61,
 }
 
 /// The purposes that draw one number per axis, by axis.

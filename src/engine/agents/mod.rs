@@ -14,6 +14,7 @@ mod leaving;
 mod opinion;
 mod proposer;
 mod protesting;
+mod voter;
 mod whistleblowing;
 
 pub(crate) use ballots_and_objections::{keep_prospective_supporters, keep_supporters};
@@ -26,6 +27,8 @@ pub use opinion::Opinion;
 pub use proposer::shade;
 pub use proposer::{adapt_proposal, wants_to_submit};
 pub use protesting::decide as decide_to_protest;
+pub(crate) use voter::Consultation;
+pub use voter::{Reading, Response, Voter};
 pub use whistleblowing::speak_up;
 
 use crate::world::{Hearing, Intent, Slot, View};

@@ -36,6 +36,7 @@ mod procedures;
 mod queries;
 mod run;
 mod view;
+mod voter_view;
 mod work;
 
 pub use crate::behaviour::judgement::{Evidence, Judging};

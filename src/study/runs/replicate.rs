@@ -2,6 +2,7 @@
 //! study.
 
 use super::Stopwatch;
+use folkmoot_model::agents::Voter;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::Event;
 use folkmoot_model::metrics::{Columns, Recorder, StageLedger, is_formal_power, needs_pivots};
@@ -137,13 +138,17 @@ impl<'s> Buffers<'s> {
         self.record.reset();
     }
 
-    fn step(&mut self) -> bool {
+    fn step(&mut self, voter: &mut Option<&mut dyn Voter>) -> bool {
         let Buffers { simulation, unswayed_twin, record } = self;
-        let stepped = simulation.step();
+        let mut step = |simulation: &mut Simulation| match voter {
+            Some(voter) => simulation.step_with(*voter),
+            None => simulation.step(),
+        };
+        let stepped = step(simulation);
         if stepped {
             record.observe(simulation.world(), simulation.events());
             if let Some(unswayed_twin) = unswayed_twin {
-                unswayed_twin.step();
+                step(unswayed_twin);
                 record.observe_twin(simulation.world(), unswayed_twin.world());
             }
         }
@@ -207,6 +212,13 @@ impl<'s> Worker<'s> {
         Worker { finds_pivots, ..Worker::new(scenario, stop).without_series().with_metrics(ids) }
     }
 
+    /// Finds out who was decisive, whatever the metrics need, so that no event is missing.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_pivots(self) -> Worker<'s> {
+        Worker { finds_pivots: true, ..self }
+    }
+
     /// The same, counting what each stage does or not.
     #[must_use]
     pub fn with_stages(self, counts_stages: bool) -> Worker<'s> {
@@ -231,6 +243,17 @@ impl<'s> Worker<'s> {
         replicate: u64,
         watch: &mut dyn FnMut(&World, &[Event]),
     ) -> Option<Run> {
+        self.run_with(replicate, None, watch)
+    }
+
+    /// Runs one replicate like [`Worker::run_watched`], with a caller's own voter if one is given.
+    /// Where the funders' leverage is measured, the voter also answers for the run without it.
+    pub fn run_with(
+        &mut self,
+        replicate: u64,
+        voter: Option<&mut dyn Voter>,
+        watch: &mut dyn FnMut(&World, &[Event]),
+    ) -> Option<Run> {
         let blank = Run {
             point: 0,
             replicate,
@@ -240,7 +263,7 @@ impl<'s> Worker<'s> {
             stages: Vec::new(),
             note: String::new(),
         };
-        let mut run = run_catching_panics(&blank, |run| self.simulate(run, watch))?;
+        let mut run = run_catching_panics(&blank, |run| self.simulate(run, voter, watch))?;
         if let Some(numbers) = &self.selected_columns {
             run.metrics = numbers.iter().map(|number| run.metrics[(*number)?]).collect();
         }
@@ -252,6 +275,7 @@ impl<'s> Worker<'s> {
     fn simulate(
         &mut self,
         run: &mut Run,
+        mut voter: Option<&mut dyn Voter>,
         watch: &mut dyn FnMut(&World, &[Event]),
     ) -> Option<(Status, String)> {
         if let Some(problem) = &self.scenario.too_large {
@@ -265,7 +289,7 @@ impl<'s> Worker<'s> {
         let mut series = run.series.iter_mut();
         let mut ticks = 0;
         let mut ledger = self.collects_stage_totals.then(|| StageLedger::new(self.scenario));
-        while scratch.step() {
+        while scratch.step(&mut voter) {
             ledger.iter_mut().for_each(|ledger| ledger.observe(scratch.simulation.world()));
             watch(scratch.simulation.world(), scratch.simulation.events());
             ticks += 1;

@@ -1,0 +1,147 @@
+//! A caller's own voting behaviour, in place of the built-in ballots and objections.
+
+use super::{Opinion, ballots_and_objections};
+use crate::event::Ballot;
+use crate::world::{Intent, Slot, View};
+use folkmoot_base::rules::Asks;
+use folkmoot_base::units::{GroupId, PartyId, ProposalId, Tick};
+
+/// Decides how some groups respond to the proposals that they read; see
+/// [`Simulation::step_with`](crate::engine::Simulation::step_with).
+///
+/// It answers for ballots, consent rounds and objection periods. Elections, ballots over several
+/// proposals, judges, rallies and calls for a special meeting keep the built-in behaviour.
+pub trait Voter {
+    /// Returns whether this voter answers for the members of a group.
+    fn claims(&self, group: GroupId) -> bool;
+
+    /// Answers the readings of one tick, which are never empty and are sorted by proposal and
+    /// member. `responses` has one entry for each, and starts as the built-in responses.
+    fn respond(&mut self, now: Tick, readings: &[Reading], responses: &mut [Response]);
+}
+
+/// A member who has read a proposal and may respond to it now.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Reading {
+    /// Who has read it.
+    pub member: PartyId,
+    /// The member's group.
+    pub group: GroupId,
+    /// What was read.
+    pub proposal: ProposalId,
+    /// What the member is asked for: a ballot, consent or objections.
+    pub asks: Asks,
+    /// What the member thinks of it.
+    pub opinion: Opinion,
+    /// Whether the built-in response ignores the opinion, because the member has proposed it or
+    /// follows the adversary's plan.
+    pub is_committed: bool,
+    /// A uniform number in [0, 1) for this member, proposal and stage.
+    pub random: f64,
+    /// The built-in response.
+    pub response: Response,
+    slot: Slot,
+}
+
+/// What a member does about a proposal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Response {
+    /// Vote in favour, or consent. In an objection period, stay silent.
+    Yes,
+    /// Vote against. Where there is no ballot, object.
+    No,
+    /// Take part in a ballot without taking a side. Elsewhere, stay silent.
+    Abstain,
+    /// Object. In a ballot, vote against, with a veto if the ballot offers one.
+    Object,
+    /// Stay silent.
+    Nothing,
+}
+
+/// Buffers for consulting a [`Voter`]. They stay empty in a run without one.
+#[derive(Default)]
+pub(crate) struct Consultation {
+    readings: Vec<Reading>,
+    responses: Vec<Response>,
+}
+
+impl Consultation {
+    /// Asks the voter about today's readings, and replaces the intents that it answers otherwise.
+    pub(crate) fn revise(
+        &mut self,
+        view: View,
+        reads: &[(PartyId, Slot)],
+        voter: &mut dyn Voter,
+        intents: &mut Vec<Intent>,
+    ) {
+        let Consultation { readings, responses } = self;
+        let key = |reading: &Reading| (reading.proposal, reading.member);
+        let claimed = reads.iter().filter(|(member, _)| voter.claims(view.group(*member)));
+        readings.clear();
+        readings.extend(claimed.filter_map(|(member, slot)| reading(view, *member, *slot)));
+        readings.sort_unstable_by_key(key);
+        readings.dedup_by_key(|reading| key(reading));
+        if readings.is_empty() {
+            return;
+        }
+        responses.clear();
+        responses.extend(readings.iter().map(|reading| reading.response));
+        voter.respond(view.now(), readings, responses);
+
+        let is_replaced = |member: PartyId, slot: Slot| {
+            let found = readings.binary_search_by_key(&(view.proposal(slot), member), key);
+            found.is_ok_and(|at| responses[at] != readings[at].response)
+        };
+        intents.retain(|intent| match *intent {
+            Intent::Vote(member, slot, ..)
+            | Intent::Object(member, slot, _)
+            | Intent::ChangeMind(member, slot, _) => !is_replaced(member, slot),
+            _ => true,
+        });
+        let changed = readings.iter().zip(&*responses).filter(|(it, new)| it.response != **new);
+        intents.extend(changed.filter_map(|(reading, new)| intent(view, reading, *new)));
+    }
+}
+
+/// Returns `None` where the member is asked for no ballot, consent or objection.
+fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
+    let (group, matter) = (view.group(member), view.matter(slot));
+    if matches!(matter.asks, Asks::Choice(_) | Asks::Nothing) || !view.may_act(member, slot) {
+        return None;
+    }
+    let crowd = view.crowd(group, matter.source);
+    let response = match ballots_and_objections::act(view, member, &matter, &crowd) {
+        Some(Intent::Vote(_, _, Ballot::Yes, _)) => Response::Yes,
+        Some(Intent::Vote(_, _, Ballot::No, _)) => Response::No,
+        Some(Intent::Vote(_, _, Ballot::Abstain, _)) => Response::Abstain,
+        Some(Intent::Vote(_, _, Ballot::Veto, _) | Intent::Object(..)) => Response::Object,
+        _ => Response::Nothing,
+    };
+    Some(Reading {
+        member,
+        group,
+        proposal: view.proposal(slot),
+        asks: matter.asks,
+        opinion: Opinion::of(&crowd, &view.sight(member, &matter, &crowd)),
+        is_committed: view.is_behind(member, &matter) || view.is_against(member, &matter),
+        random: view.voter_draw(member, slot),
+        response,
+        slot,
+    })
+}
+
+fn intent(view: View, reading: &Reading, response: Response) -> Option<Intent> {
+    let Reading { member, slot, asks, opinion, .. } = *reading;
+    let matter = view.matter(slot);
+    let ground = if matter.is_motion() { view.pretext(&matter) } else { opinion.worst_ground() };
+    let vote = |ballot, ground| Some(Intent::Vote(member, slot, ballot, ground));
+    match (response, asks) {
+        (Response::Yes, Asks::Ballot | Asks::Consent) => vote(Ballot::Yes, None),
+        (Response::Abstain, Asks::Ballot) => vote(Ballot::Abstain, None),
+        (Response::Object, Asks::Ballot) if matter.may_veto => vote(Ballot::Veto, Some(ground)),
+        (Response::No | Response::Object, Asks::Ballot) => vote(Ballot::No, Some(ground)),
+        (Response::No | Response::Object, _) => Some(Intent::Object(member, slot, ground)),
+        (Response::Yes | Response::Abstain | Response::Nothing, _) => None,
+    }
+}
