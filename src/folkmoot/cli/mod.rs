@@ -12,6 +12,8 @@ mod compare;
 mod completions;
 mod discover;
 mod edit;
+#[doc(hidden)]
+pub mod embedding;
 mod explain;
 mod key_examples;
 mod man;
@@ -140,12 +142,7 @@ const BAD_REQUEST_EXIT_CODE: u8 = 2;
 /// Does what the command line says.
 pub fn main() -> ExitCode {
     // The `folkmoot` program has already set the commit of its checkout; this is for other callers.
-    let build = Build {
-        commit: env!("FOLKMOOT_PACKAGED_COMMIT"),
-        rustc: env!("FOLKMOOT_RUSTC"),
-        target: env!("FOLKMOOT_TARGET"),
-    };
-    BUILD.get_or_init(|| build);
+    embedding::record_commit(env!("FOLKMOOT_PACKAGED_COMMIT"));
     match parse_command_line() {
         Ok((verb, json)) => verb.run().unwrap_or_else(|failure| failure.tell(json)),
         Err(error) => report_parse_error(&error),
@@ -154,8 +151,9 @@ pub fn main() -> ExitCode {
 
 /// The verb of the command line, and whether it was given `--json`, which not all of them have.
 fn parse_command_line() -> Result<(Verb, bool), clap::Error> {
-    let line =
-        help::group_commands(CommandLine::command()).version(version_text()).try_get_matches()?;
+    let command = help::group_commands(CommandLine::command()).version(version_text());
+    let line = command
+        .try_get_matches_from(["folkmoot".into()].into_iter().chain(embedding::arguments()))?;
     line.subcommand().into_iter().for_each(|(_, args)| plot_option::record_choice(args));
     let json = line
         .subcommand()
@@ -188,12 +186,13 @@ fn default_args<A: clap::Args, O: Into<OsString>>(
 /// Help, the version, or a line that makes no sense.
 fn report_parse_error(error: &clap::Error) -> ExitCode {
     if error.use_stderr() && error.kind() != ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand {
-        let verb = std::env::args_os()
-            .nth(1)
+        let verb = embedding::arguments()
+            .into_iter()
+            .next()
             .and_then(|word| word.into_string().ok())
             .filter(|word| !word.starts_with('-'));
         return usage_errors::failure(error, verb.as_deref())
-            .tell(std::env::args_os().any(|arg| arg == "--json"));
+            .tell(embedding::arguments().iter().any(|arg| arg == "--json"));
     }
     // A closed pipe is the reader's way of having seen enough.
     let _ = error.print();

@@ -33,10 +33,7 @@ pub mod explaining {}
 #[doc = concat!("```python\n", include_str!("../../../tests/python/read_duckdb.py"), "```")]
 #[doc = concat!("```r\n", include_str!("../../../tests/r/read.R"), "```")]
 ///
-/// An engine for exploratory modelling can drive the program as a black box. This script does so
-/// with EMA Workbench:
-///
-#[doc = concat!("```python\n", include_str!("../../../tests/python/ema_black_box.py"), "```")]
+/// To drive Folkmoot from SALib or EMA Workbench, see `docs/guides/python.md`.
 pub mod other_tools {}
 
 /// Size limits, browsers, signals and file systems: see `docs/reference/limits.md` and

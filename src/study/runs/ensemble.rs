@@ -3,12 +3,13 @@
 
 use super::{Pool, Run, Worker, in_order};
 use crate::error::Error;
+use folkmoot_model::metrics::Columns;
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
-/// Replicates that are run as one job, in the same buffers.
-const REPLICATES_PER_JOB: u64 = 25;
+/// The most replicates that are run as one job, in the same buffers.
+const MAX_REPLICATES_PER_JOB: u64 = 25;
 
 /// Several scenarios to run with common random numbers, keeping the results in memory.
 pub struct Ensemble<'a> {
@@ -34,8 +35,29 @@ impl Ensemble<'_> {
         stop: &AtomicBool,
         mut done: impl FnMut(),
     ) -> Result<Option<Vec<Vec<Run>>>, Error> {
+        let mut rows = vec![Vec::new(); self.scenarios.len()];
+        let is_finished = self.stream(&[], stop, &mut |run| {
+            if run.replicate + 1 == self.replicates.end {
+                done();
+            }
+            rows[run.point].push(run);
+        })?;
+        Ok(is_finished.then_some(rows))
+    }
+
+    /// Hands the runs to `take` in order, with the metrics in `series` at each reporting date.
+    /// Returns `false` if `stop` was set.
+    #[doc(hidden)]
+    pub fn stream(
+        &self,
+        series: &[String],
+        stop: &AtomicBool,
+        take: &mut dyn FnMut(Run),
+    ) -> Result<bool, Error> {
         let Range { start, end } = self.replicates;
-        let batches = (end - start).div_ceil(REPLICATES_PER_JOB);
+        let n_runs = (end - start) * self.scenarios.len() as u64;
+        let per_job = n_runs.div_ceil(self.threads.max(1) as u64).clamp(1, MAX_REPLICATES_PER_JOB);
+        let batches = (end - start).div_ceil(per_job);
         let jobs = batches * self.scenarios.len() as u64;
         let bytes =
             self.scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
@@ -44,27 +66,36 @@ impl Ensemble<'_> {
             // A worker keeps what it has computed for its scenario, such as formal power.
             let mut last: Option<(usize, Worker)> = None;
             move |job: u64| {
-                let (point, from) =
-                    ((job / batches) as usize, start + job % batches * REPLICATES_PER_JOB);
+                let (point, from) = ((job / batches) as usize, start + job % batches * per_job);
                 last.take_if(|(other, _)| *other != point);
-                let (_, worker) = last.get_or_insert_with(|| {
-                    (point, Worker::for_metrics(self.scenarios[point], self.metrics, stop))
-                });
-                (from..end.min(from + REPLICATES_PER_JOB))
+                let (_, worker) =
+                    last.get_or_insert_with(|| (point, self.worker(point, series, stop)));
+                (from..end.min(from + per_job))
                     .map(|replicate| Some(Run { point, ..worker.run(replicate)? }))
                     .collect()
             }
         };
-        let mut rows = vec![Vec::new(); self.scenarios.len()];
         let take = |runs: Vec<Run>| {
-            for run in runs {
-                if run.replicate + 1 == end {
-                    done();
-                }
-                rows[run.point].push(run);
-            }
+            runs.into_iter().for_each(&mut *take);
             Ok::<(), Error>(())
         };
-        Ok((in_order(0..jobs, &pool, worker, take)? == jobs).then_some(rows))
+        Ok(in_order(0..jobs, &pool, worker, take)? == jobs)
+    }
+
+    /// Returns the worker that [`Ensemble::stream`] uses for one of the scenarios.
+    #[doc(hidden)]
+    pub fn worker<'w>(
+        &'w self,
+        point: usize,
+        series: &[String],
+        stop: &'w AtomicBool,
+    ) -> Worker<'w> {
+        let scenario = self.scenarios[point];
+        if series.is_empty() {
+            return Worker::for_metrics(scenario, self.metrics, stop);
+        }
+        let columns = Columns::of(scenario);
+        let numbers = series.iter().map(|id| columns.all().position(|column| column.id == *id));
+        Worker::new(scenario, stop).with_metrics(self.metrics).with_series(numbers.collect())
     }
 }

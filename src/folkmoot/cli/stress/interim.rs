@@ -37,7 +37,9 @@ impl Findings {
             renderer.report_attack_cards(attacks);
             // If standard output is closed, printing the rest of the report fails too and reports
             // it.
-            if !renderer.json {
+            if renderer.json {
+                messages::offer_text(|| renderer.render_attacks(attacks, n_runs));
+            } else {
                 _ = bar.suspend(|| messages::print(&renderer.render_attacks(attacks, n_runs)));
             }
         };

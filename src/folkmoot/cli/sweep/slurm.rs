@@ -34,7 +34,7 @@ struct JobScripts<'a> {
 /// When a script exists already, or cannot be written.
 pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Failure> {
     let given = forward::command()
-        .try_get_matches_from(std::env::args_os().skip(1))
+        .try_get_matches_from(crate::cli::embedding::arguments())
         .expect("the same line was parsed before");
     let jobs = JobScripts::new(args, &given, (name, out), parts)?;
     let files = [format!("{name}.sbatch"), format!("{name}-merge.sbatch")].map(PathBuf::from);
@@ -147,7 +147,7 @@ impl<'a> JobScripts<'a> {
     }
 
     fn render_script(&self, head: &str, commands: &str) -> String {
-        let program = std::env::current_exe()
+        let program = crate::cli::embedding::program()
             .map_or_else(|_| "folkmoot".to_owned(), |path| shell_quoted_path(&path));
         format!(
             "#!/bin/sh

@@ -1,8 +1,9 @@
 //! Writes to standard output and standard error. A closed pipe is not an error, and users' text
 //! cannot send control sequences to the terminal.
 
-use crate::cli::Failure;
+use crate::cli::{Failure, embedding};
 use crate::text::visible_lines;
+use serde_json::{Value, json};
 use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
 
@@ -32,7 +33,22 @@ pub fn say(text: &str) {
 /// The same of words that are harmless already and may have colours, as those of
 /// [`Problem::render`](crate::scenario::Problem::render).
 pub fn say_rendered(text: &str) {
+    if embedding::has_parent() {
+        return say_json(&json!({ "message": text }));
+    }
     let _ = writeln!(io::stderr().lock(), "{text}");
+}
+
+/// Writes one line for a supervising program to standard error.
+pub fn say_json(line: &Value) {
+    let _ = writeln!(io::stderr().lock(), "{}", visible_lines(&line.to_string()));
+}
+
+/// Gives the Python package the text of an answer that is printed as JSON.
+pub fn offer_text(text: impl FnOnce() -> String) {
+    if embedding::has_parent() {
+        say_json(&json!({ "text": visible_lines(&text()) }));
+    }
 }
 
 impl Failure {

@@ -23,13 +23,14 @@ pub struct Output<'a> {
 }
 
 impl<'a> Output<'a> {
-    /// Words for people or, with `json`, an object for programs; the other is never made.
+    /// Words for people or, with `json`, an object for programs.
     pub fn new<J: Serialize>(
         json: bool,
         words: impl FnOnce() -> String,
         object: impl FnOnce() -> J,
     ) -> Self {
         Self::from_text(if json {
+            messages::offer_text(words);
             serde_json::to_string(&object()).expect("numbers and names are JSON") + "\n"
         } else {
             words()

@@ -26,22 +26,27 @@ impl SupervisorArgs {
         if !self.supervised {
             return;
         }
-        IS_SUPERVISED.store(true, Ordering::Relaxed);
         // The call fails if the priority is already lower.
         #[cfg(unix)]
         let _ = rustix::process::setpriority_process(None, 10);
-        std::thread::spawn(|| {
-            let _ = std::io::copy(&mut std::io::stdin(), &mut std::io::sink());
-            STOP.store(true, Ordering::Relaxed);
-        });
+        report_to_parent();
     }
+}
+
+/// Reports progress from now on, and stops the command when standard input closes.
+pub fn report_to_parent() {
+    IS_SUPERVISED.store(true, Ordering::Relaxed);
+    std::thread::spawn(|| {
+        let _ = std::io::copy(&mut std::io::stdin(), &mut std::io::sink());
+        STOP.store(true, Ordering::Relaxed);
+    });
 }
 
 /// Reports answers that a page can show as cards, in place of any earlier ones on this topic, if the
 /// command is supervised.
 pub fn report_cards(topic: &str, list: serde_json::Value) {
     if IS_SUPERVISED.load(Ordering::Relaxed) {
-        messages::say(&serde_json::json!({ "cards": topic, "list": list }).to_string());
+        messages::say_json(&serde_json::json!({ "cards": topic, "list": list }));
     }
 }
 
@@ -53,8 +58,8 @@ pub fn follow(bar: &ProgressBar) {
     let bar = bar.clone();
     std::thread::spawn(move || {
         while !bar.is_finished() {
-            messages::say(
-                &serde_json::json!({ "done": bar.position(), "total": bar.length() }).to_string(),
+            messages::say_json(
+                &serde_json::json!({ "done": bar.position(), "total": bar.length() }),
             );
             std::thread::sleep(REPORT_INTERVAL);
         }

@@ -1,0 +1,64 @@
+//! What the Python package needs of the command line. It is no part of the library's interface.
+
+use super::shipped::{self, FILES, Kind};
+use std::ffi::OsString;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::sync::OnceLock;
+
+pub use super::run_options::thread_count;
+
+static INVOCATION: OnceLock<Invocation> = OnceLock::new();
+
+/// A command that runs inside another program, whose own arguments and path are not Folkmoot's.
+pub struct Invocation {
+    /// The command line, without the program's name.
+    pub arguments: Vec<OsString>,
+    /// An executable that runs Folkmoot's commands, for jobs and Slurm scripts.
+    pub program: PathBuf,
+    /// Whether a parent process follows the command. Progress, messages and the text of a JSON
+    /// answer then go to standard error as JSON lines, and the command stops when standard input
+    /// closes.
+    pub has_parent: bool,
+}
+
+impl Invocation {
+    /// Runs the command. It sets state of the whole process, which should end afterwards.
+    pub fn run(self) -> ExitCode {
+        if INVOCATION.get_or_init(|| self).has_parent {
+            super::supervisor::report_to_parent();
+        }
+        super::main()
+    }
+}
+
+/// Records the commit that the embedding program was built from.
+pub fn record_commit(commit: &'static str) {
+    let (rustc, target) = (env!("FOLKMOOT_RUSTC"), env!("FOLKMOOT_TARGET"));
+    super::BUILD.get_or_init(|| super::Build { commit, rustc, target });
+}
+
+/// Returns the names of the shipped scenarios.
+pub fn shipped_names() -> Vec<&'static str> {
+    FILES.iter().filter(|file| file.kind() == Kind::Scenario).map(|file| file.preset.name).collect()
+}
+
+/// Returns the text of a shipped scenario, as `folkmoot new` writes it.
+pub fn shipped_text(name: &str) -> Option<String> {
+    shipped::find_by_name(name).filter(|file| file.kind() == Kind::Scenario).map(|file| file.text())
+}
+
+/// Returns the command line, without the program's name.
+pub(super) fn arguments() -> Vec<OsString> {
+    let own = || std::env::args_os().skip(1).collect();
+    INVOCATION.get().map_or_else(own, |invocation| invocation.arguments.clone())
+}
+
+/// Returns the path that starts Folkmoot again.
+pub(super) fn program() -> std::io::Result<PathBuf> {
+    INVOCATION.get().map_or_else(std::env::current_exe, |it| Ok(it.program.clone()))
+}
+
+pub(super) fn has_parent() -> bool {
+    INVOCATION.get().is_some_and(|invocation| invocation.has_parent)
+}

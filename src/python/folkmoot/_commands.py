@@ -1,0 +1,221 @@
+"""The commands that give a report. Each option is the command's flag of the same name."""
+
+from __future__ import annotations
+
+import tempfile
+from collections.abc import Iterable, Mapping, Sequence
+from os import PathLike
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from . import _native, _study
+from ._errors import invalid
+from ._process import run_command
+from ._report import Report
+
+if TYPE_CHECKING:
+    from ._scenario import Scenario
+
+Folder: TypeAlias = str | PathLike[str]
+
+
+def compare(
+    scenarios: Sequence[Scenario] | Mapping[str, Scenario],
+    metrics: str | Iterable[str] | None = None,
+    *,
+    replicates: int | None = None,
+    seed: int | None = None,
+    verdicts: bool = True,
+    threads: int | None = None,
+    out: Folder | None = None,
+    resume: bool = False,
+    force: bool = False,
+    progress: bool | None = None,
+) -> Report:
+    """Compares rule sets with common random numbers, as `folkmoot compare` does.
+
+    A dict gives their labels. In a list, a repeated name gets its position: `partnership_2`.
+    """
+    labelled = _labelled(scenarios)
+    (label, first), *others = labelled.items()
+    n_shared = len(first.edits)
+    flags = _flags(replicates=replicates, seed=seed, threads=threads, resume=resume, force=force)
+    flags += _flags(no_verdicts=not verdicts, metrics=_listed(metrics))
+    if all(
+        it.text == first.text and it.edits[:n_shared] == first.edits and it.edits[n_shared:]
+        for _, it in others
+    ):
+        files = {label: first.text}
+        flags += _sets(first)
+        for name, variant in others:
+            flags += [f"--with={name}:{path}={value}" for path, value in variant.edits[n_shared:]]
+    else:
+        files = {name: _in_comparison(name, it, labelled) for name, it in labelled.items()}
+    return _report("compare", files, flags, labelled.values(), out, progress)
+
+
+def power(
+    scenario: Scenario,
+    *,
+    replicates: int | None = None,
+    seed: int | None = None,
+    threads: int | None = None,
+    out: Folder | None = None,
+    force: bool = False,
+) -> Report:
+    """Measures who holds power, as `folkmoot power` does."""
+    flags = _flags(replicates=replicates, seed=seed, threads=threads, force=force)
+    return _report_on(scenario, "power", flags, out)
+
+
+def stress(
+    scenario: Scenario,
+    *,
+    goal: str | None = None,
+    budget: float | None = None,
+    moves: str | Iterable[str] | None = None,
+    search_runs: int | None = None,
+    replicates: int | None = None,
+    mitigations: bool = True,
+    seed: int | None = None,
+    threads: int | None = None,
+    out: Folder | None = None,
+    resume: bool = False,
+    force: bool = False,
+    progress: bool | None = None,
+) -> Report:
+    """Searches for attacks and for rule changes against them, as `folkmoot stress` does."""
+    # With three decimals, the command would take the point for a separator of thousands.
+    amount = f"{budget:.2f}" if isinstance(budget, float) else budget
+    flags = _flags(goal=goal, budget=amount, moves=_listed(moves), search_runs=search_runs)
+    flags += _flags(replicates=replicates, no_mitigations=not mitigations, seed=seed)
+    flags += _flags(threads=threads, resume=resume, force=force)
+    return _report_on(scenario, "stress", flags, out, progress)
+
+
+def explain(scenario: Scenario, *, out: Folder | None = None) -> Report:
+    """Describes the rules in plain words, as `folkmoot explain` does."""
+    return _report_on(scenario, "explain", [], out)
+
+
+def sweep(
+    experiment: Folder,
+    out: Folder | None = None,
+    *,
+    replicates: int | None = None,
+    seed: int | None = None,
+    threads: int | None = None,
+    resume: bool = False,
+    force: bool = False,
+    progress: bool | None = None,
+) -> Report:
+    """Runs an experiment file into a result folder, as `folkmoot sweep` does.
+
+    To sweep a table of points in memory, use `Scenario.sweep`.
+    """
+    if not isinstance(experiment, str | PathLike):
+        hint = "for a table of points, call `scenario.sweep(points)`"
+        raise invalid("sweep", f"`{experiment!r:.60}`", "the path of an experiment file", hint)
+    folder = Path("output", Path(experiment).stem) if out is None else Path(out)
+    flags = _flags(replicates=replicates, seed=seed, threads=threads, resume=resume, force=force)
+    line = ["sweep", "--json", f"--out={folder}", *flags, "--", str(Path(experiment))]
+    return run_command(line, folder=None, out=folder, is_kept=True, progress=progress)
+
+
+def _report_on(
+    scenario: Scenario,
+    command: str,
+    flags: list[str],
+    out: Folder | None,
+    progress: bool | None = None,
+) -> Report:
+    native = _unwrap(scenario, command)
+    files = {native.name: native.text}
+    return _report(command, files, flags + _sets(native), [native], out, progress)
+
+
+def _report(
+    command: str,
+    files: Mapping[str, str],
+    flags: list[str],
+    scenarios: Iterable[_native.Scenario],
+    out: Folder | None,
+    progress: bool | None,
+) -> Report:
+    """Runs a command on scenario files, which are given by name and text."""
+    if out is None and "--resume" in flags:
+        raise invalid("resume", "no `out`", "a folder to continue", "repeat the earlier `out`")
+    if out is None and command in ("compare", "stress"):
+        flags = [*flags, "--plots=svg"]
+    with tempfile.TemporaryDirectory() as temporary:
+        folder = Path(temporary)
+        for name, text in files.items():
+            (folder / f"{name}.toml").write_bytes(text.encode())
+        results = Path("results") if out is None else Path(out).absolute()
+        paths = [f"{name}.toml" for name in files]
+        return run_command(
+            [command, "--json", f"--out={results}", *flags, "--", *paths],
+            folder=folder,
+            out=folder / results,
+            is_kept=out is not None,
+            progress=progress,
+            known_warnings=[message for it in scenarios for message, _ in it.warnings],
+        )
+
+
+def _labelled(
+    scenarios: Sequence[Scenario] | Mapping[str, Scenario],
+) -> dict[str, _native.Scenario]:
+    if not isinstance(scenarios, Sequence | Mapping) or len(scenarios) < 2:
+        hint = "for example `compare([base, base.set(changes)])`"
+        raise invalid("compare", f"`{scenarios!r:.60}`", "two or more scenarios", hint)
+    if isinstance(scenarios, Mapping):
+        for label in map(str, scenarios):
+            if not label or label != label.strip() or set(label) & set("/\\:"):
+                expected = "a label that can name a file"
+                raise invalid("compare", f"`{label}`", expected, "leave out `/`, `\\` and `:`")
+        return {str(label): _unwrap(it, "compare") for label, it in scenarios.items()}
+    labelled: dict[str, _native.Scenario] = {}
+    for position, scenario in enumerate(scenarios, 1):
+        native = _unwrap(scenario, "compare")
+        label = native.name
+        while label in labelled:
+            label += f"_{position}"
+        labelled[label] = native
+    return labelled
+
+
+def _in_comparison(
+    label: str, scenario: _native.Scenario, labelled: Mapping[str, _native.Scenario]
+) -> str:
+    """Returns the text of a rule set. Variants of one file go by their labels, as with `--with`."""
+    first = next(iter(labelled.values()))
+    if scenario.text == first.text:
+        scenario = _study.share_defaults(scenario, first)
+    if sum(other.text == scenario.text for other in labelled.values()) > 1:
+        scenario = _native.Scenario(label, scenario.text, [*scenario.edits, ("title", "none")])
+    return scenario.edited_text()
+
+
+def _unwrap(scenario: Scenario, place: str) -> _native.Scenario:
+    native = getattr(scenario, "_native", None)
+    if not isinstance(native, _native.Scenario):
+        raise invalid(place, f"`{scenario!r:.60}`", "a scenario", "`folkmoot.load` reads one")
+    return native
+
+
+def _sets(scenario: _native.Scenario) -> list[str]:
+    return [f"--set={path}={value}" for path, value in scenario.edits]
+
+
+def _listed(names: str | Iterable[str] | None) -> str | None:
+    return None if names is None else ",".join(_study.names(names))
+
+
+def _flags(**options: Any) -> list[str]:
+    """Returns `--name=value` for a value, `--name` for `True`, and nothing for `False` or `None`."""
+    given = {name: it for name, it in options.items() if it is not None and it is not False}
+    return [
+        "--" + name.replace("_", "-") + ("" if value is True else f"={value}")
+        for name, value in given.items()
+    ]

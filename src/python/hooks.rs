@@ -1,0 +1,137 @@
+//! Runs that call Python: a researcher's own voter during a run, and an observer after it. They use
+//! the calling thread, where exceptions and debuggers work as usual.
+
+use crate::record::RunRecord;
+use crate::simulation::POLL_INTERVAL;
+use folkmoot::agents::{Opinion, Reading, Response, Voter};
+use folkmoot::event::Event;
+use folkmoot::rules::Asks;
+use folkmoot::runs::{Ensemble, Run, Status, Stopwatch};
+use folkmoot::scenario::Scenario;
+use folkmoot::units::{GroupId, Tick, Ticks};
+use folkmoot::world::World;
+use pyo3::prelude::*;
+use std::cell::OnceCell;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+/// The responses, in the order of their codes in `_voters.py`.
+const RESPONSES: [Response; 5] =
+    [Response::Yes, Response::No, Response::Abstain, Response::Object, Response::Nothing];
+
+/// The callbacks. They are read from the attributes of a Python object.
+#[derive(FromPyObject)]
+pub struct Hooks {
+    /// The names of the groups that `vote` answers for.
+    groups: Vec<String>,
+    /// Takes the day and a row of numbers for each reading; returns the codes of the responses.
+    vote: Py<PyAny>,
+    /// Takes the tables of a run as JSON, or `None` if it has failed.
+    observe: Option<Py<PyAny>>,
+}
+
+/// The first exception, which stops the run.
+struct Abort<'a> {
+    stop: &'a AtomicBool,
+    error: OnceCell<PyErr>,
+}
+
+impl Abort<'_> {
+    fn check(&self, outcome: PyResult<()>) {
+        if let Err(error) = outcome {
+            self.error.get_or_init(|| error);
+            self.stop.store(true, Ordering::Relaxed);
+        }
+    }
+}
+
+/// Runs the ensemble on this thread, until a hook or `poll` fails.
+pub fn run_here(
+    ensemble: &Ensemble,
+    series: &[String],
+    hooks: &Hooks,
+    take: &mut dyn FnMut(Run),
+    poll: &dyn Fn() -> PyResult<()>,
+) -> PyResult<()> {
+    let (stop, mut since_poll) = (&AtomicBool::new(false), Stopwatch::start());
+    for (point, scenario) in ensemble.scenarios.iter().enumerate() {
+        let mut worker = ensemble.worker(point, series, stop);
+        if hooks.observe.is_some() {
+            worker = worker.with_pivots();
+        }
+        let claim = |name: &String| hooks.groups.iter().position(|claimed| claimed == name);
+        let claims = Vec::from_iter(scenario.groups.iter().map(|group| claim(&group.name)));
+        for replicate in ensemble.replicates.clone() {
+            let abort = Abort { stop, error: OnceCell::new() };
+            let mut voter = PythonVoter { scenario, claims: &claims, hooks, abort: &abort };
+            let mut record = hooks.observe.as_ref().map(|_| RunRecord::new(scenario));
+            let mut watch = |world: &World, events: &[Event]| {
+                record.iter_mut().for_each(|record| record.observe(world, events));
+                if since_poll.elapsed() >= POLL_INTERVAL {
+                    abort.check(poll());
+                    since_poll = Stopwatch::start();
+                }
+            };
+            let run = worker.run_with(replicate, Some(&mut voter), &mut watch);
+            abort.error.into_inner().map_or(Ok(()), Err)?;
+            let run = run.expect("only an exception stops a run");
+            if let Some(observe) = &hooks.observe {
+                let tables = record.filter(|_| run.status == Status::Ok).map(RunRecord::finish);
+                Python::attach(|py| observe.call1(py, (replicate, tables)).map(drop))?;
+            }
+            take(Run { point, ..run });
+        }
+    }
+    Ok(())
+}
+
+struct PythonVoter<'a> {
+    scenario: &'a Scenario,
+    /// By group, its position in [`Hooks::groups`].
+    claims: &'a [Option<usize>],
+    hooks: &'a Hooks,
+    abort: &'a Abort<'a>,
+}
+
+impl PythonVoter<'_> {
+    /// Returns the numbers of a reading, in the order of `_COLUMNS` in `_voters.py`.
+    fn row(&self, reading: &Reading) -> [f64; 14] {
+        let code = |position: Option<usize>| position.expect("a known value") as f64;
+        let asked = [Asks::Ballot, Asks::Consent, Asks::Objection];
+        let Opinion { course, risk, own, merit, loss, strain } = reading.opinion;
+        [
+            code(self.claims[reading.group.idx()]),
+            reading.member.idx() as f64,
+            reading.proposal.idx() as f64,
+            code(asked.iter().position(|asks| *asks == reading.asks)),
+            course,
+            risk,
+            own,
+            merit,
+            loss,
+            strain,
+            reading.opinion.total(),
+            f64::from(reading.is_committed),
+            reading.random,
+            code(RESPONSES.iter().position(|response| *response == reading.response)),
+        ]
+    }
+}
+
+impl Voter for PythonVoter<'_> {
+    fn claims(&self, group: GroupId) -> bool {
+        self.claims[group.idx()].is_some() && self.abort.error.get().is_none()
+    }
+
+    fn respond(&mut self, now: Tick, readings: &[Reading], responses: &mut [Response]) {
+        let numbers = readings.iter().flat_map(|reading| self.row(reading));
+        let bytes = Vec::from_iter(numbers.flat_map(f64::to_ne_bytes));
+        let day = self.scenario.clock.days(Ticks(now.0));
+        self.abort.check(Python::attach(|py| {
+            let codes: Vec<u8> = self.hooks.vote.call1(py, (day, bytes))?.extract(py)?;
+            for (response, code) in responses.iter_mut().zip(codes) {
+                *response = RESPONSES[usize::from(code)];
+            }
+            Ok(())
+        }));
+    }
+}
