@@ -1,4 +1,4 @@
-# Tests on Linux, macOS and Windows. A version tag or a manual start also builds a release binary for each, kept as an artifact of the run.
+# Tests on Linux, macOS and Windows. A version tag or a manual start also builds a release binary and a wheel for each, kept as artifacts of the run.
 name: CI
 
 on:
@@ -58,4 +58,22 @@ jobs:
         with:
           name: folkmoot-${{ runner.os }}-${{ runner.arch }}
           path: folkmoot.tar.gz
+          if-no-files-found: error
+      - uses: actions/setup-python@v5
+        with:
+          python-version: "3.11"
+      - name: Build the wheel
+        run: |
+          pip install 'maturin>=1.16,<2'
+          FOLKMOOT_WEB_ENGINE=target/web/engine.wasm.gz maturin build --release --out wheels
+      - name: Use the wheel in an empty folder
+        run: |
+          pip install wheels/*.whl
+          mkdir empty-python && cd empty-python
+          folkmoot new partnership
+          python -c 'import folkmoot as fm; print(fm.load("partnership.toml").run(3), fm.power(fm.load("partnership")).text)'
+      - uses: actions/upload-artifact@v4
+        with:
+          name: wheel-${{ runner.os }}-${{ runner.arch }}
+          path: wheels/*.whl
           if-no-files-found: error

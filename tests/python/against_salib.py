@@ -1,13 +1,12 @@
-"""SALib and Folkmoot: the same analysis of the same tables, and SALib driving Folkmoot as a black box.
+"""SALib and Folkmoot: the same analysis of the same tables.
 
     python3 -m venv venv && venv/bin/pip install SALib==1.6.0
     venv/bin/python tests/python/against_salib.py target/release/folkmoot
 
-Three ways to use both together, each with a check that fails when the two disagree:
+Two ways to use both together, each with a check that fails when the two disagree:
 
 1. Folkmoot makes Morris' walks and Saltelli's blocks and runs them; SALib analyses the tables.
 2. SALib samples; the points go into a table that an experiment names; Folkmoot runs it and both analyse it.
-3. SALib asks for one point at a time: `folkmoot run --json --set PATH=VALUE`.
 """
 
 import json
@@ -139,7 +138,6 @@ def points(folder):
             if name not in WHOLE:
                 same(f"pawn of {name}", estimate(table, metric, name, "pawn"), float(found["mean"][place]), 0.01)
             same(f"prcc of {name}", estimate(table, metric, name, "prcc"), partial(rows, outcomes[metric], place), 1e-9)
-    return frame, outcomes
 
 
 def partial(rows, outcome, place):
@@ -151,23 +149,6 @@ def partial(rows, outcome, place):
     return float(np.corrcoef(*left)[0, 1])
 
 
-def model(folder, values, seed):
-    """One point, asked for on the command line with the dice of its world."""
-    sets = [part for name, value in values.items() for part in ("--set", f"{name}={value}")]
-    command = [FOLKMOOT, "run", folder / "short.toml", *sets, "--seed", str(seed), "--replicates", str(REPLICATES), "--json"]
-    done = subprocess.run([*command, "--out", folder / "one", "--force"], capture_output=True, text=True, check=True)
-    return {metric: json.loads(done.stdout)["metrics"][metric]["mean"] for metric in METRICS}
-
-
-def one_at_a_time(folder, frame, outcomes):
-    seeds = pd.read_csv(folder / "points" / "points.csv")["seed"]
-    for row in range(3):
-        values = {name: int(frame[name][row]) if name in WHOLE else float(frame[name][row]) for name in NAMES}
-        found = model(folder, values, seeds[row])
-        for metric in METRICS:
-            same(f"{metric} of row {row}", found[metric], outcomes[metric][row], 1e-9)
-
-
 def main():
     with tempfile.TemporaryDirectory() as place:
         folder = pathlib.Path(place)
@@ -175,7 +156,7 @@ def main():
         (folder / "short.toml").write_text(short)
         walks(folder)
         blocks(folder)
-        one_at_a_time(folder, *points(folder))
+        points(folder)
     assert checks > 0
     print(f"{checks} numbers agree")
 

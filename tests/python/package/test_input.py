@@ -1,0 +1,141 @@
+"""Values as users give them, and input that is refused."""
+
+import pickle
+import tomllib
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+import polars as pl
+import pytest
+
+import folkmoot as fm
+
+COUNT, CONTEXT = "people.core.count", "people.core.context"
+WITH_A_TABLE = """schema = 1
+title = "Is <b>this</b> text?"
+question = "?"
+horizon = "60 days"
+people.partners = { archetype = "strategic_partner", seats = ["board"], table = "members.csv" }
+bodies.board = { kind = "stakeholder_group" }
+proposals.plans = { body = "board", kind = "operational", arrivals = "1 per week", size = 10 }
+decisions.operational.route = [{ vote = { body = "board", period = "7 days" } }]
+"""
+
+
+@pytest.mark.parametrize(
+    ("path", "value", "plain"),
+    [
+        (COUNT, np.int32(5), 5),
+        (COUNT, np.float64(5), 5),
+        (CONTEXT, np.float32(0.4), 0.4),
+        (CONTEXT, {"uniform": np.array([0.2, 0.5])}, {"uniform": (0.2, 0.5)}),
+        ("people.core.alone", np.True_, True),
+    ],
+)
+def test_numpy_values_are_plain_values(base, path, value, plain):
+    assert base.set({path: value}) == base.set({path: plain}) != base
+
+
+@pytest.mark.parametrize("text", ["2027", "true", 'a "b"\n\\ é 😀 = ]', "\x7f"])
+def test_text_stays_text(base, text):
+    assert tomllib.loads(base.set({"title": text}).to_toml())["title"] == text
+
+
+def test_none_removes_a_key(base):
+    honest = base.set({"adversary": None, "captured": None})
+    assert honest == base.set({"adversary": "none", "captured": "none"})
+    assert honest.run(3)["drained_share"].max() == 0 < base.run(3)["drained_share"].max()
+
+
+def test_every_form_of_points_gives_the_same_rows(base):
+    columns = {COUNT: [3, 5], CONTEXT: [0.4, 0.7]}
+    frame = pd.DataFrame(columns, index=[9, 2])
+    forms = [columns, frame, pl.DataFrame(columns), frame.to_dict("records")]
+    forms += [frame.to_records(index=False), {k: np.array(v) for k, v in columns.items()}]
+    first, *others = [base.sweep(points, 2, "backlog").to_pandas() for points in forms]
+    assert first[COUNT].tolist() == [3, 5, 3, 5]
+    assert all(first.equals(other) for other in others)
+
+
+def test_an_undefined_value_is_nan_or_null(base):
+    base = base.set({"adversary": None, "captured": None})
+    runs = base.run(2, ["capture_day", "backlog"])
+    assert np.isnan(runs.to_numpy()["capture_day"]).all()
+    assert runs.to_polars().null_count().row(0) == (0, 0, 0, 0, 2, 0)
+    model = base.model({"count": COUNT}, "capture_day", 2)
+    with pytest.warns(fm.FolkmootWarning, match="2 of 2 runs"):
+        assert np.isnan(model(count=5)["capture_day"])
+    with pytest.warns(fm.FolkmootWarning), pytest.raises(fm.ScenarioError, match="sample 0"):
+        model.evaluate([[5]])
+
+
+def test_a_scenario_needs_no_files_once_loaded():
+    Path("ours.toml").write_bytes(b"\xef\xbb\xbf" + WITH_A_TABLE.replace("\n", "\r\n").encode())
+    Path("members.csv").write_bytes(b"name;pledge\r\nZo\xeb;300\r\nBo;200\r\n")
+    with pytest.warns(fm.FolkmootWarning, match="Windows-1252"):
+        loaded = fm.load("ours.toml")
+    Path("members.csv").unlink()
+    again = pickle.loads(pickle.dumps(loaded))
+    assert again == loaded
+    assert again.set({"seed": 3}).record().members["member"].tolist() == ["Zoë", "Bo"]
+    page = again._repr_html_()
+    assert "&lt;b&gt;this" in page
+    assert "<b>" not in page
+
+
+def test_a_notebook_shows_the_summary_and_plots(base):
+    page = base.run(10)._repr_html_()
+    assert "delivered_value_per_month" in page
+    assert 'alt="power"' in page
+    swept = base.sweep({COUNT: [3, 5, 7, 5]}, 5, "delay_p90_days")
+    assert "data:image/svg+xml" in swept._repr_html_()
+    assert "Runs of partnership: 1," in base.run(1, [])._repr_html_()
+
+
+def test_a_warning_comes_once_and_points_at_the_caller(base):
+    with pytest.warns(fm.FolkmootWarning, match="review_every") as caught:
+        base.set({"cells.gardens.review_every": "30 days"}).set({COUNT: 5}).explain()
+    assert [warning.filename for warning in caught] == [__file__]
+
+
+@pytest.mark.parametrize(
+    ("call", "place", "words"),
+    [
+        (lambda base: fm.load("partnershp"), "load", "`partnership`"),
+        (lambda base: fm.load("missing.toml"), "missing.toml", "missing.toml"),
+        (lambda base: base.set({CONTEXT: 40}), "set:1:21", "40"),
+        (lambda base: base.set({CONTEXT: float("nan")}), CONTEXT, "finite"),
+        (lambda base: base.set({COUNT: 4.5}), "set:1:19", "4.5"),
+        (lambda base: base.run(0), "replicates", "whole number"),
+        (lambda base: base.run(2.5), "replicates", "whole number"),
+        (lambda base: base.run(2, threads=0), "threads", "whole number"),
+        (lambda base: base.run(2, ["delay_p90"]), "metrics", "`delay_p90_days`"),
+        (lambda base: base.run(2, "delay_p90_days", series=True), "series", "time series"),
+        (lambda base: base.run(2, voters={"cor": len}), "voters", "`core`"),
+        (lambda base: base.run(2, extra={"backlog": len}), "extra", "rename"),
+        (lambda base: base.run(2, extra={"x": str}), "the metric `x`", "one number"),
+        (lambda base: base.run(2, voters={"core": lambda _: "ye"}), "the voter of `core`", "`yes`"),
+        (lambda base: base.run(2, voters={"core": lambda _: []}), "the voter of `core`", "each"),
+        (lambda base: base.sweep({COUNT: [3], CONTEXT: [0.1, 0.2]}), "points", "one length"),
+        (lambda base: base.sweep({COUNT: "35"}), "points", "a row for each"),
+        (lambda base: base.sweep([{COUNT: 3}, {CONTEXT: 0.1}]), "point 1", "first point"),
+        (lambda base: base.sweep({CONTEXT: [0.5, 7]}, 10**6), "set:1:21", "in point 1"),
+        (lambda base: base.model({"n": COUNT}, "backlog")(m=3), "the model's inputs", "`n`"),
+        (lambda base: base.model({"n": COUNT}, "backlog").evaluate([3, 4]), "samples", "shape"),
+        (lambda base: fm.compare([base]), "compare", "two or more"),
+        (lambda base: fm.compare({"a/b": base, "c": base}), "compare", "label"),
+        (lambda base: fm.compare([base, base], "nothing"), "--metrics", "nothing"),
+        (lambda base: fm.power("partnership"), "power", "folkmoot.load"),
+    ],
+)
+def test_invalid_input_is_refused(base, call, place, words):
+    with pytest.raises(fm.ScenarioError, match=words) as caught:
+        call(base)
+    assert pickle.loads(pickle.dumps(caught.value)).place == place
+    assert caught.value.hint
+
+
+def test_an_unknown_option_is_refused(base):
+    with pytest.raises(TypeError, match="`threads`"):
+        base.run(2, thread=1)
