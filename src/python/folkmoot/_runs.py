@@ -63,7 +63,8 @@ class Runs(Table):
         with tempfile.TemporaryDirectory() as temporary:
             folder = Path(temporary, scenario.name)
             self._write(folder, metrics)
-            line = ["plot", "--json", "--", scenario.name]
+            kind = [] if self._paths else ["--kind=intervals"]
+            line = ["plot", "--json", f"--metrics={','.join(metrics)}", *kind, "--", scenario.name]
             try:
                 return plots | run_command(line, folder=folder.parent, out=folder).plots
             except ScenarioError:
@@ -81,7 +82,8 @@ class Runs(Table):
     def _caption(self) -> str:
         own = ", with custom behaviour" if self.custom_behaviour else ""
         failed = (self["status"] != "ok").sum()
-        return f"Runs of {self._source[0]}{own}: {len(self)}, of which {failed} failed."
+        note = f", of which {failed} failed" if failed else ""
+        return f"Runs of {self._source[0]}{own}: {len(self)}{note}."
 
     def _metrics(self) -> list[str]:
         return [name for name in self.columns if name not in KEYS and name not in self._paths]

@@ -90,7 +90,7 @@ def test_a_notebook_shows_the_summary_and_plots(base):
     assert 'alt="power"' in page
     swept = base.sweep({COUNT: [3, 5, 7, 5]}, 5, "delay_p90_days")
     assert "data:image/svg+xml" in swept._repr_html_()
-    assert "Runs of partnership: 1," in base.run(1, [])._repr_html_()
+    assert "Runs of partnership: 1." in base.run(1, [])._repr_html_()
 
 
 def test_a_warning_comes_once_and_points_at_the_caller(base):
