@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from . import _native, _study
-from ._errors import invalid
+from ._errors import invalid, whole_number
 from ._process import run_command
 from ._report import Report
 
@@ -34,7 +34,8 @@ def compare(
 ) -> Report:
     """Compares rule sets with common random numbers, as `folkmoot compare` does.
 
-    A dict gives their labels. In a list, a repeated name gets its position: `partnership_2`.
+    A dict gives their labels. In a list, an edited or repeated scenario gets its position after
+    its name: `partnership_2`.
     """
     labelled = _labelled(scenarios)
     (label, first), *others = labelled.items()
@@ -153,7 +154,7 @@ def _report(
             (folder / f"{name}.toml").write_bytes(text.encode())
         results = Path("results") if out is None else Path(out).absolute()
         paths = [f"{name}.toml" for name in files]
-        return run_command(
+        report = run_command(
             [command, "--json", f"--out={results}", *flags, "--", *paths],
             folder=folder,
             out=folder / results,
@@ -161,6 +162,8 @@ def _report(
             progress=progress,
             known_warnings=[message for it in scenarios for message, _ in it.warnings],
         )
+    report.files = {f"{name}.toml": text for name, text in files.items()}
+    return report
 
 
 def _labelled(
@@ -178,7 +181,7 @@ def _labelled(
     labelled: dict[str, _native.Scenario] = {}
     for position, scenario in enumerate(scenarios, 1):
         native = _unwrap(scenario, "compare")
-        label = native.name
+        label = f"{native.name}_{position}" if native.edits else native.name
         while label in labelled:
             label += f"_{position}"
         labelled[label] = native
@@ -214,6 +217,8 @@ def _listed(names: str | Iterable[str] | None) -> str | None:
 
 def _flags(**options: Any) -> list[str]:
     """Returns `--name=value` for a value, `--name` for `True`, and nothing for `False` or `None`."""
+    if options.get("threads") is not None:
+        whole_number("threads", options["threads"], 1, _study.MAX_THREADS)
     given = {name: it for name, it in options.items() if it is not None and it is not False}
     return [
         "--" + name.replace("_", "-") + ("" if value is True else f"={value}")

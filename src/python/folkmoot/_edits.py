@@ -23,8 +23,8 @@ def to_edits(changes: Mapping[str, Any]) -> list[Edit]:
     if not isinstance(changes, Mapping) or not all(isinstance(path, str) for path in changes):
         raise invalid("set", f"`{changes!r}`", "values by dotted path", f"for example {_EXAMPLE}")
     return [
-        (str(path), "none" if value is None else _toml(path, value))
-        for path, value in changes.items()
+        (path, "none" if value is None else _toml(path, value))
+        for path, value in plain(changes).items()
     ]
 
 
@@ -35,6 +35,9 @@ def to_points(points: Any) -> list[Point]:
     elif hasattr(points, "columns"):
         if len(set(points.columns)) < len(points.columns):
             raise invalid("points", "a column twice", "one column for each path", "drop one")
+        for name in filter(None, getattr(getattr(points, "index", None), "names", ())):
+            hint = "`reset_index()` makes it a column, and `reset_index(drop=True)` drops it"
+            raise invalid("points", f"the index `{name}`", "paths in columns only", hint)
         points = {path: points[path] for path in points.columns}
     rows = _rows_of_columns(points) if isinstance(points, Mapping) else points
     rows = list(rows) if _is_list(rows) else []
@@ -46,13 +49,13 @@ def to_points(points: Any) -> list[Point]:
         if row.keys() != rows[0].keys():
             expected = f"the paths of the first point, {list(rows[0])}"
             raise invalid(f"point {number}", str(list(row)), expected, "give each path a value")
-    return [{path: _plain(row[path]) for path in rows[0]} for row in rows]
+    return [{path: row[path] for path in rows[0]} for row in rows]
 
 
 def _rows_of_columns(columns: Mapping[str, Any]) -> list[Point]:
     if not all(_is_list(column) for column in columns.values()):
         return []
-    lists = [it.to_list() if hasattr(it, "to_list") else list(it) for it in columns.values()]
+    lists = [_to_list(column) for column in columns.values()]
     lengths = [len(column) for column in lists]
     if len(set(lengths)) > 1:
         hint = "each row is one point; `itertools.product` makes a grid"
@@ -60,11 +63,22 @@ def _rows_of_columns(columns: Mapping[str, Any]) -> list[Point]:
     return [dict(zip(columns, row, strict=True)) for row in zip(*lists, strict=True)]
 
 
+def _to_list(column: Any) -> list[Any]:
+    if str(getattr(column, "dtype", "")).lower() == "float32":
+        return list(np.asarray(column, np.float32))
+    return list(column.to_list() if hasattr(column, "to_list") else column)
+
+
 def _is_list(value: object) -> bool:
     return isinstance(value, Iterable) and not isinstance(value, str | bytes | Mapping)
 
 
-def _plain(value: Any) -> Any:
+def plain(value: Any) -> Any:
+    """Returns the value with Python's numbers, texts and lists in place of NumPy's."""
+    if isinstance(value, Mapping):
+        return {plain(key): plain(item) for key, item in value.items()}
+    if isinstance(value, list | tuple) or (isinstance(value, np.ndarray) and value.ndim):
+        return [plain(item) for item in value]
     if isinstance(value, np.floating):
         # By way of its digits, so that a 32-bit 0.4 is 0.4 and not 0.4000000059604645.
         return float(str(value))
@@ -73,7 +87,6 @@ def _plain(value: Any) -> Any:
 
 
 def _toml(path: str, value: Any) -> str:
-    value = _plain(value)
     if isinstance(value, bool | int | str):
         return json.dumps(value, ensure_ascii=False).replace("\x7f", "\\u007f")
     if isinstance(value, float) and math.isfinite(value):
@@ -82,7 +95,7 @@ def _toml(path: str, value: Any) -> str:
     if isinstance(value, Mapping):
         pairs = (f"{_toml(path, str(key))} = {_toml(path, it)}" for key, it in value.items())
         return "{ " + ", ".join(pairs) + " }"
-    if isinstance(value, list | tuple):
+    if isinstance(value, list):
         return "[" + ", ".join(_toml(path, item) for item in value) + "]"
     hint = 'write a duration or a share as text, such as `"7 days"`; `None` removes a key'
     if isinstance(value, float):

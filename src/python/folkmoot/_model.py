@@ -31,7 +31,7 @@ class Model:
         options: _study.Options,
     ) -> None:
         self.inputs = _checked(inputs)
-        self.metrics = _study.names(metrics)
+        self.metrics = _study.names([*_study.names(metrics), *(options.get("extra") or ())])
         if not self.metrics:
             raise invalid("metrics", "none", "at least one metric", "see `Scenario.metrics`")
         self._scenario, self._replicates, self._options = scenario, replicates, options
@@ -52,7 +52,10 @@ class Model:
         Raises `ScenarioError` if a mean is undefined, which would spoil an analysis.
         """
         rows = to_points(samples) if hasattr(samples, "columns") else self._rows(samples)
-        means = self._means([self._point(row) for row in rows])
+        points = [self._point(row) for row in rows]
+        for name in (name for name in self.inputs if name not in rows[0]):
+            raise invalid("samples", f"none for `{name}`", "a column for each input", "add it")
+        means = self._means(points)
         for row, column in np.argwhere(np.isnan(means)):
             found = f"no run with a value of `{self.metrics[column]}` at {rows[row]}"
             hint = "use more replicates, narrower bounds or another metric"
@@ -75,7 +78,7 @@ class Model:
             raise unknown("the model's inputs", name, "an input", self.inputs)
         given = [(self.inputs[name], values[name]) for name in self.inputs if name in values]
         return dict(
-            (to, value) if isinstance(to, str) else (to[0], to[1].format(value))
+            (to, value) if isinstance(to, str) else (to[0], _formatted(to[1], value))
             for to, value in given
         )
 
@@ -92,13 +95,24 @@ class Model:
         return means
 
 
+def _formatted(template: str, value: Any) -> str | float:
+    """Applies a format. One that only rounds gives a number."""
+    text = template.format(value)
+    try:
+        return float(text)
+    except ValueError:
+        return text
+
+
 def _checked(inputs: Mapping[str, Input]) -> dict[str, Input]:
     hint = 'for example `{"every": ("bodies.core.meets.every", "{:.0f} days")}`'
     if not isinstance(inputs, Mapping):
         raise invalid("inputs", f"`{inputs!r:.60}`", "paths by name", hint)
     paths = []
     for name, to in inputs.items():
-        if not isinstance(to, str) and not (len(to) == 2 and "{" in to[1]):
+        if not isinstance(to, str) and not (
+            isinstance(to, Sequence) and len(to) == 2 and "{" in to[1]
+        ):
             raise invalid(f"the input `{name}`", f"`{to}`", "a path, or a path and a format", hint)
         paths.append(to if isinstance(to, str) else to[0])
         if paths[-1] in paths[:-1]:

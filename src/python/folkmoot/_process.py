@@ -7,6 +7,7 @@ not share with them.
 import contextlib
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -31,7 +32,7 @@ def run_command(
     arguments: Iterable[str],
     *,
     folder: Path | None,
-    out: Path | None,
+    out: Path,
     is_kept: bool = False,
     progress: bool | None = False,
     known_warnings: Collection[str] = (),
@@ -65,11 +66,11 @@ def run_command(
             warn(message)
     _check_exit(code, output, messages)
     report = Report(json.loads(output))
-    report.text, report.plots = text, read_plots(out) if out else {}
+    report.text, report.plots, report.files = text, _read_plots(out), {}
     return report
 
 
-def read_plots(folder: Path) -> dict[str, str]:
+def _read_plots(folder: Path) -> dict[str, str]:
     """Returns the plots of a result folder as SVG, by name."""
     return {path.stem: path.read_text("utf-8") for path in sorted(folder.glob("plots/*.svg"))}
 
@@ -91,13 +92,19 @@ def _follow(lines: Iterable[bytes], is_shown: bool | None) -> tuple[str, list[st
     return text, messages
 
 
+def _with_keywords(error: str) -> str:
+    """Names the keyword arguments in an error, in place of their flags."""
+    error = re.sub(r"`--(force|resume)`", r"`\1=True`", error).replace("`--out DIR`", "`out=`")
+    return re.sub(r'"place":"--([a-z-]+)', lambda it: '"place":"' + it[1].replace("-", "_"), error)
+
+
 def _check_exit(code: int, output: str, messages: list[str]) -> None:
     if code == _SOME_RUNS_FAILED:
         warn("some runs failed, and the report leaves them out")
     elif code == _INTERRUPTED:
         raise KeyboardInterrupt("\n".join(messages[-1:]))
     elif code and '{"error"' in output:
-        error = from_json(output.splitlines()[-1])
+        error = from_json(_with_keywords(output.splitlines()[-1]))
         raise error if code == _INVALID_INPUT else OSError(str(error))
     elif code:
         raise RuntimeError("\n".join([f"the command ended with code {code}", *messages[-5:]]))

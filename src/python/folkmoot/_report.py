@@ -10,10 +10,12 @@ class Report(dict[str, Any]):
     """A command's `--json` output as a dict.
 
     `text` is what the command prints without `--json`, and `plots` holds its plots as SVG by name.
+    `files` holds the scenario files that the commands in the report refer to, by name.
     """
 
     text: str
     plots: dict[str, str]
+    files: dict[str, str]
 
     def _repr_html_(self) -> str:
         return to_html(self.text, self.plots)

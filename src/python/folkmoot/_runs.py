@@ -11,7 +11,7 @@ from . import _native
 from ._errors import ScenarioError
 from ._process import run_command
 from ._report import to_html
-from ._table import Column, Table, to_column
+from ._table import Column, Table, aligned, to_cell, to_column
 
 KEYS = ["run_id", "point", "replicate", "status", "custom_behaviour"]
 """The columns that say which run a row is."""
@@ -74,7 +74,8 @@ class Runs(Table):
     def _repr_html_(self) -> str:
         metrics, points = self._main_metrics(), self._points()
         shown = points[: max(1, _MAX_ROWS_SHOWN // max(1, len(metrics)))]
-        lines = [self._caption(), "", *_aligned(self._summary(metrics, shown))]
+        summary = self._summary(metrics, shown)
+        lines = [self._caption(), "", *aligned(summary, summary.columns[1:], len(summary))]
         if len(shown) < len(points) or len(metrics) < len(self._metrics()):
             lines.append("\nsummary() has every point and metric.")
         return to_html("\n".join(lines), self.plots())
@@ -129,23 +130,6 @@ class Runs(Table):
         }
         folder.mkdir()
         for file, (names, rows) in tables.items():
-            cells = ([_cell(it) for it in self[name][rows].tolist()] for name in names)
+            cells = ([to_cell(it) for it in self[name][rows].tolist()] for name in names)
             with (folder / file).open("w", encoding="utf-8", newline="") as table:
                 csv.writer(table).writerows([names, *zip(*cells, strict=True)])
-
-
-def _cell(value: object, number_format: str = "") -> str:
-    if isinstance(value, float):
-        return format(value, number_format) if np.isfinite(value) else ""
-    return "none" if value is None else str(value)
-
-
-def _aligned(summary: Table) -> list[str]:
-    """Returns the lines of a summary, without the ids of its points."""
-    columns = []
-    for name in summary.columns[1:]:
-        cells = [name, *(_cell(value, ".4g") for value in summary[name].tolist())]
-        pad = str.ljust if summary[name].dtype == object else str.rjust
-        width = max(map(len, cells))
-        columns.append([pad(cell, width) for cell in cells])
-    return ["  ".join(row) for row in zip(*columns, strict=True)]

@@ -9,7 +9,7 @@ from typing import Any, Unpack
 
 from . import _commands, _native, _study
 from ._edits import Edit, to_edits, to_points
-from ._errors import warn, whole_number
+from ._errors import invalid, warn, whole_number
 from ._model import Input, Model
 from ._record import Record
 from ._report import Report
@@ -19,16 +19,24 @@ from ._voters import Voter
 
 
 def load(source: str | PathLike[str]) -> Scenario:
-    """Loads a scenario from a file, from a result folder, or by the name of a shipped one.
+    """Loads a scenario from a file, from a result folder of `run`, or by the name of a shipped one.
 
     Raises `ScenarioError` if it is invalid.
     """
     path = Path(source)
-    is_word = isinstance(source, str) and source == path.stem
-    if is_word and not path.is_file():
+    if (path / "scenario.toml").is_file():
+        if (path / "points.csv").exists():
+            hint = "load the scenario that its experiment names, and set the experiment's seed"
+            raise invalid(str(path), "the results of a sweep", "those of one scenario", hint)
+        text = _native.Scenario.from_file(path / "scenario.toml").text
+        native = _native.Scenario(path.resolve().name, text, [])
+    elif source == path.stem and not path.is_file():
         native = _native.Scenario.shipped(path.stem)
+        own = path.with_suffix(".toml")
+        if own.is_file() and own.read_bytes() != native.text.encode():
+            warn(f"`{path}` is the shipped scenario; for the file in this folder, load `{own}`")
     else:
-        native = _native.Scenario.from_file(path / "scenario.toml" if path.is_dir() else path)
+        native = _native.Scenario.from_file(path)
     for _, text in native.warnings:
         warn(text)
     return Scenario(native)
@@ -79,6 +87,7 @@ class Scenario:
         Args:
             replicates: The number of runs; by default the scenario's.
             metrics: The ids of the metrics; by default all. Fewer are faster.
+            seed: The random seed; by default the scenario's.
             series: Whether to fill `Runs.series`.
             extra: Own metrics by name. Each takes the `Record` of a run and returns a number.
             voters: Own voting behaviour by group. Each takes `Readings` and returns responses.

@@ -11,13 +11,15 @@ from typing import Any, Protocol, TypedDict
 import numpy as np
 
 from . import _native
-from ._edits import Edit, Point, to_edits
+from ._edits import Edit, Point, plain, to_edits
 from ._errors import ScenarioError, invalid, unknown, warn, whole_number
 from ._progress import Progress
 from ._runs import KEYS, Runs
 from ._table import Column, Table, to_column
 from ._task import Metric, Part, Task
 from ._voters import Voter
+
+MAX_THREADS = 2**16
 
 # Loaded scenarios take memory, so a task has no more points than this.
 _MAX_POINTS_PER_TASK = 128
@@ -35,6 +37,7 @@ class Executor(Protocol):
 class Options(TypedDict, total=False):
     """The options of `run`, `sweep` and `model`. See `Scenario.run`."""
 
+    seed: int | None
     series: bool
     extra: Mapping[str, Metric]
     voters: Mapping[str, Voter]
@@ -90,10 +93,18 @@ def simulate(
         raise TypeError(f"unexpected keyword argument `{option}`; {hint}")
     replicates = base.replicates if replicates is None else replicates
     replicates = whole_number("replicates", replicates, 1, _native.MAX_RUNS)
+    if (seed := options.get("seed")) is not None:
+        # As text, because a TOML integer ends at 2^63 - 1.
+        base = edit(base, to_edits({"seed": str(whole_number("seed", seed, 0, 2**64 - 1))}))
+    if "replicates" in points[0]:
+        hint = "all points have the same number; pass it as `replicates=`"
+        raise invalid("points", "`replicates`", "paths that can differ between points", hint)
     design = _design(base, points)
     whole = _task(base, design, replicates, metrics, options)
-    for name in whole.extra.keys() & {*KEYS, *design.has_series, *points[0]}:
-        raise invalid("extra", f"`{name}`", "a name that no column has", "rename the metric")
+    for name in whole.extra.keys() & {*KEYS, "row", *design.has_series, *points[0]}:
+        raise invalid(
+            "extra", f"`{name}`", "a name that Folkmoot does not use", "rename the metric"
+        )
     with Progress(options.get("progress"), len(points) * replicates) as progress:
         executor = options.get("executor")
         if executor is None:
@@ -154,7 +165,7 @@ def _task(
         hint = "`folkmoot metrics` shows which have one"
         raise invalid("series", str(ids), "a metric with a time series", hint)
     threads = options.get("threads")
-    threads = None if threads is None else whole_number("threads", threads, 1, 2**16)
+    threads = None if threads is None else whole_number("threads", threads, 1, MAX_THREADS)
     return Task(
         base.name, base.text, ids, series, extra, voters, threads, (0, replicates), design.edits
     )
@@ -206,7 +217,8 @@ def _run_on(executor: Executor, whole: Task, progress: Progress) -> Iterator[Par
             yield part
     finally:
         for future in futures:
-            future.cancel()
+            if not future.done():
+                future.cancel()
 
 
 def _join(
@@ -219,5 +231,5 @@ def _join(
     keys = {name: columns.pop(name) for name in KEYS if name in columns}
     if task.voters:
         keys["custom_behaviour"] = np.ones(len(rows), bool)
-    values = {path: to_column([point[path] for point in points])[rows] for path in points[0]}
+    values = {path: to_column([plain(point[path]) for point in points])[rows] for path in points[0]}
     return keys | values | columns

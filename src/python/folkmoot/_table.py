@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 import numpy as np
@@ -16,6 +16,9 @@ if TYPE_CHECKING:
     import polars
 
 Column: TypeAlias = NDArray[Any]
+
+_SHOWN_ROWS = 20
+_SHOWN_COLUMNS = 10
 
 
 class Table:
@@ -34,15 +37,17 @@ class Table:
             raise KeyError(f"no column `{name}`; {unknown('', name, '', self._columns).hint}")
         return self._columns[name]
 
-    def __contains__(self, name: object) -> bool:
-        return name in self._columns
+    def __iter__(self) -> Iterator[str]:
+        """Yields the names of the columns, as a data frame of pandas does."""
+        return iter(self._columns)
 
     def __len__(self) -> int:
         """Returns the number of rows."""
         return len(next(iter(self._columns.values()), ()))
 
     def __repr__(self) -> str:
-        return f"<folkmoot.{type(self).__name__}: {len(self)} rows, {len(self._columns)} columns>"
+        size = f"<folkmoot.{type(self).__name__}: {len(self)} rows, {len(self._columns)} columns>"
+        return "\n".join([size, *aligned(self, self.columns[:_SHOWN_COLUMNS], _SHOWN_ROWS)])
 
     def to_numpy(self) -> NDArray[np.void]:
         """Returns a structured array with one field for each column."""
@@ -81,3 +86,21 @@ def to_column(values: Sequence[Any]) -> Column:
         return np.array(values, float)
     texts = [it if it is None or isinstance(it, str) else json.dumps(it) for it in values]
     return np.array(texts, object)
+
+
+def to_cell(value: object, number_format: str = "") -> str:
+    """Returns a value as text, which is empty for an undefined number."""
+    if isinstance(value, float):
+        return format(value, number_format) if np.isfinite(value) else ""
+    return "none" if value is None else str(value)
+
+
+def aligned(table: Table, names: Sequence[str], n_rows: int) -> list[str]:
+    """Returns the header and the first rows of some columns, as lines."""
+    columns = []
+    for name in names:
+        cells = [name, *(to_cell(value, ".6g") for value in table[name][:n_rows].tolist())]
+        pad = str.ljust if table[name].dtype == object else str.rjust
+        width = max(map(len, cells))
+        columns.append([pad(cell, width) for cell in cells])
+    return ["  ".join(row).rstrip() for row in zip(*columns, strict=True)]

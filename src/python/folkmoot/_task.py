@@ -3,7 +3,7 @@
 import math
 import numbers
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import partial
 from types import SimpleNamespace
 from typing import TypeAlias
@@ -18,6 +18,8 @@ from ._table import Column
 from ._voters import Voter, consult
 
 Metric: TypeAlias = Callable[[Record], float | None]
+
+_VERSION = f"version {_native.VERSION} with model {_native.MODEL_VERSION}"
 
 
 @dataclass(frozen=True)
@@ -44,14 +46,13 @@ class Task:
     replicates: tuple[int, int]
     points: Sequence[Sequence[Edit]] = ()
     first_point: int = 0
-    model_version: str = field(default=_native.MODEL_VERSION)
+    version: str = _VERSION
 
     def __call__(self) -> Part:
         """Runs the task on a worker."""
-        if self.model_version != _native.MODEL_VERSION:
+        if self.version != _VERSION:
             hint = "install the same version of Folkmoot on every worker"
-            expected = f"model version {self.model_version}"
-            raise invalid("a worker", _native.MODEL_VERSION, expected, hint)
+            raise invalid("a worker", _VERSION, self.version, hint)
         return self.run(self.load(), lambda _done: None)
 
     def load(self) -> list[_native.Scenario]:
@@ -93,9 +94,12 @@ class Task:
     def _measure(self, record: Record | None) -> list[float]:
         values = {name: metric(record) if record else None for name, metric in self.extra.items()}
         for name, value in values.items():
-            if not isinstance(value, numbers.Real | np.bool_ | None):
+            if not isinstance(value, numbers.Real | np.bool_ | None) or value in (
+                math.inf,
+                -math.inf,
+            ):
                 hint = "return `None` or NaN where the metric is undefined"
-                raise invalid(f"the metric `{name}`", f"`{value!r:.60}`", "one number", hint)
+                raise invalid(f"the metric `{name}`", f"`{value!r:.60}`", "one finite number", hint)
         return [math.nan if value is None else float(value) for value in values.values()]
 
 

@@ -77,7 +77,7 @@ def test_an_own_metric_can_repeat_a_built_in_one_and_changes_none(base):
     assert runs["longest"].equals(runs["delay_max_days"])
     np.testing.assert_array_equal(runs["number"], [np.nan, 1, 2, 3])
     assert runs.drop(columns=list(extra)).equals(base.run(4).to_pandas())
-    assert base.model({}, "longest", 4, extra=extra)() == {"longest": runs["longest"].mean()}
+    assert base.model({}, [], 4, extra={"own": longest_wait})() == {"own": runs["longest"].mean()}
 
 
 def test_the_tables_of_an_uneventful_run_have_their_columns(base):

@@ -12,6 +12,7 @@ import pytest
 import folkmoot as fm
 
 COUNT, CONTEXT = "people.core.count", "people.core.context"
+TWO = {COUNT: [3, 5], CONTEXT: [0.4, 0.7]}
 WITH_A_TABLE = """schema = 1
 title = "Is <b>this</b> text?"
 question = "?"
@@ -21,6 +22,23 @@ bodies.board = { kind = "stakeholder_group" }
 proposals.plans = { body = "board", kind = "operational", arrivals = "1 per week", size = 10 }
 decisions.operational.route = [{ vote = { body = "board", period = "7 days" } }]
 """
+
+
+def two_inputs(base):
+    return base.model({"n": (COUNT, "{:.0f}"), "context": (CONTEXT, "{:.1f}")}, "backlog", 2)
+
+
+def test_a_format_can_round_a_number(base):
+    expected = base.set({COUNT: 6, CONTEXT: 0.4}).run(2)["backlog"].mean()
+    assert two_inputs(base).evaluate([[5.7, 0.42]]) == [expected]
+
+
+@pytest.mark.parametrize("seed", [3, 2**64 - 1])
+def test_a_seed_is_that_of_the_command(base, command, seed):
+    command(
+        "run", "partnership.toml", f"--seed={seed}", "--replicates=1", "--plots=none", "--out=out"
+    )
+    assert base.run(1, seed=seed)["run_id"][0] in Path("out/runs.csv").read_text()
 
 
 @pytest.mark.parametrize(
@@ -49,13 +67,32 @@ def test_none_removes_a_key(base):
 
 
 def test_every_form_of_points_gives_the_same_rows(base):
-    columns = {COUNT: [3, 5], CONTEXT: [0.4, 0.7]}
-    frame = pd.DataFrame(columns, index=[9, 2])
-    forms = [columns, frame, pl.DataFrame(columns), frame.to_dict("records")]
-    forms += [frame.to_records(index=False), {k: np.array(v) for k, v in columns.items()}]
+    frame = pd.DataFrame(TWO, index=[9, 2])
+    forms = [TWO, frame, pl.DataFrame(TWO), frame.to_dict("records")]
+    forms += [frame.astype({CONTEXT: "float32"}), pl.DataFrame(TWO).cast({CONTEXT: pl.Float32})]
+    forms += [frame.to_records(index=False), {k: np.array(v) for k, v in TWO.items()}]
     first, *others = [base.sweep(points, 2, "backlog").to_pandas() for points in forms]
     assert first[COUNT].tolist() == [3, 5, 3, 5]
     assert all(first.equals(other) for other in others)
+
+
+def test_numpy_values_work_in_points_and_in_models(base):
+    spread = [{CONTEXT: {"uniform": np.array([0.2, 0.5])}}]
+    assert base.sweep(spread, 1, "backlog")[CONTEXT].tolist() == ['{"uniform": [0.2, 0.5]}']
+    model = base.model({"count": COUNT}, "backlog", 2)
+    assert model(count=np.int64(6)) == model(count=6) != model()
+
+
+def test_a_result_folder_loads_and_a_namesake_of_a_shipped_scenario_is_pointed_out(base, command):
+    command("run", "partnership.toml", "--replicates=1", "--seed=3", "--plots=none", "--out=three")
+    loaded = fm.load("three")
+    assert (loaded.name, loaded.run(1)["run_id"]) == (
+        "three",
+        base.set({"seed": 3}).run(1)["run_id"],
+    )
+    command("edit", "partnership.toml", "--set=seed=3")
+    with pytest.warns(fm.FolkmootWarning, match="load `partnership.toml`"):
+        assert fm.load("partnership") == base
 
 
 def test_an_undefined_value_is_nan_or_null(base):
@@ -114,10 +151,15 @@ def test_a_warning_comes_once_and_points_at_the_caller(base):
         (lambda base: base.run(2, "delay_p90_days", series=True), "series", "time series"),
         (lambda base: base.run(2, voters={"cor": len}), "voters", "`core`"),
         (lambda base: base.run(2, extra={"backlog": len}), "extra", "rename"),
-        (lambda base: base.run(2, extra={"x": str}), "the metric `x`", "one number"),
+        (lambda base: base.run(2, extra={"x": str}), "the metric `x`", "one finite number"),
+        (lambda base: base.run(2, extra={"x": lambda _: np.inf}), "the metric `x`", "finite"),
+        (lambda base: base.run(2, extra={"row": len}), "extra", "rename"),
+        (lambda base: base.sweep(pd.DataFrame(TWO).set_index(COUNT)), "points", "reset_index"),
+        (lambda base: two_inputs(base).evaluate(pd.DataFrame({"n": [3]})), "samples", "`context`"),
         (lambda base: base.run(2, voters={"core": lambda _: "ye"}), "the voter of `core`", "`yes`"),
         (lambda base: base.run(2, voters={"core": lambda _: []}), "the voter of `core`", "each"),
         (lambda base: base.sweep({COUNT: [3], CONTEXT: [0.1, 0.2]}), "points", "one length"),
+        (lambda base: base.sweep({"replicates": [3]}), "points", "the same number"),
         (lambda base: base.sweep({COUNT: "35"}), "points", "a row for each"),
         (lambda base: base.sweep([{COUNT: 3}, {CONTEXT: 0.1}]), "point 1", "first point"),
         (lambda base: base.sweep({CONTEXT: [0.5, 7]}, 10**6), "set:1:21", "in point 1"),
@@ -125,7 +167,7 @@ def test_a_warning_comes_once_and_points_at_the_caller(base):
         (lambda base: base.model({"n": COUNT}, "backlog").evaluate([3, 4]), "samples", "shape"),
         (lambda base: fm.compare([base]), "compare", "two or more"),
         (lambda base: fm.compare({"a/b": base, "c": base}), "compare", "label"),
-        (lambda base: fm.compare([base, base], "nothing"), "--metrics", "nothing"),
+        (lambda base: fm.compare([base, base], "nothing"), "metrics", "nothing"),
         (lambda base: fm.power("partnership"), "power", "folkmoot.load"),
     ],
 )

@@ -2,6 +2,7 @@
 
 import json
 import os
+import shlex
 import subprocess
 import sys
 from pathlib import Path
@@ -59,8 +60,10 @@ def test_sweep_of_an_experiment(command, threads):
     assert report == command("sweep", "grid.toml", "--json", "--out=theirs")
     assert Path("ours/runs.csv").read_bytes() == Path("theirs/runs.csv").read_bytes()
     assert report.plots
-    with pytest.raises(fm.ScenarioError, match="force"):
+    with pytest.raises(fm.ScenarioError, match="`force=True`"):
         fm.sweep("grid.toml", out="ours")
+    with pytest.raises(fm.ScenarioError, match="the results of a sweep"):
+        fm.load("ours")
 
 
 def test_sweep_of_more_points_than_one_task_holds(base):
@@ -93,6 +96,22 @@ def test_compare_of_other_files_and_of_sibling_variants(base, command):
     [found] = fm.compare(siblings, replicates=20)["pairs"]
     [expected] = command(*line, f"--set={PLEDGE}=300000", f"--with=b:{PLEDGE}=900000")["pairs"]
     assert (found["b"], found["metrics"]) == ("partnership_2", expected["metrics"])
+
+
+@pytest.mark.parametrize("is_variant", [False, True])
+def test_the_commands_in_a_comparison_repeat_its_runs(base, command, is_variant):
+    week = base.set({WINDOW: "7 days"})
+    other = (week if is_variant else base).set({PLEDGE: 300_000})
+    report = fm.compare([week, other], "delay_p90_days", replicates=3)
+    assert "partnership.toml" not in report.files
+    for name, text in report.files.items():
+        Path(name).write_text(text)
+    for side, scenario in zip("ab", report["scenarios"], strict=True):
+        again = command(
+            *shlex.split(scenario["command"])[1:], "--json", "--plots=none", f"--out={side}"
+        )
+        expected = report["pairs"][0]["metrics"]["delay_p90_days"][side]
+        assert again["metrics"]["delay_p90_days"]["mean"] == expected
 
 
 def test_power_and_stress(base, command):
