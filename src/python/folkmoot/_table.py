@@ -12,8 +12,9 @@ from numpy.typing import NDArray
 from ._errors import unknown
 
 if TYPE_CHECKING:
-    import pandas
-    import polars
+    # Both are optional, and pandas has its types in a package of its own.
+    import pandas as _pandas  # type: ignore[import-not-found, import-untyped, unused-ignore]
+    import polars as _polars  # type: ignore[import-not-found, unused-ignore]
 
 Column: TypeAlias = NDArray[Any]
 
@@ -57,17 +58,17 @@ class Table:
             array[name] = column
         return array
 
-    def to_pandas(self) -> pandas.DataFrame:
+    def to_pandas(self) -> _pandas.DataFrame:
         """Returns a pandas data frame."""
         import pandas
 
         return pandas.DataFrame(self._columns)
 
-    def to_polars(self) -> polars.DataFrame:
+    def to_polars(self) -> _polars.DataFrame:
         """Returns a Polars data frame, in which an undefined value is null."""
         import polars
 
-        def series(name: str, column: Column) -> polars.Series:
+        def series(name: str, column: Column) -> _polars.Series:
             if column.dtype == object:
                 return polars.Series(name, column.tolist(), dtype=polars.String)
             return polars.Series(name, column, nan_to_null=True)
