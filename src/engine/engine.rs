@@ -56,6 +56,15 @@ impl<'s> Simulation<'s> {
         self
     }
 
+    /// The same without valuing each funder's exit at every reporting date, which is slow among
+    /// many funders. The metrics of dependence are then wrong; all else happens as before.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_dependency(mut self) -> Simulation<'s> {
+        self.world.stop_tracking_dependency();
+        self
+    }
+
     /// Starts over with another replicate, keeping the buffers.
     pub fn reset(&mut self, replicate: u64) {
         self.world.restart(replicate);

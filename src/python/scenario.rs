@@ -12,6 +12,7 @@ use folkmoot_workbench::edit::{TextFile, apply};
 use pyo3::prelude::*;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
+use std::sync::OnceLock;
 
 /// A dotted path and a TOML value.
 type Edit = (String, String);
@@ -30,6 +31,7 @@ pub struct Scenario {
     /// The message and the full text of each warning.
     #[pyo3(get)]
     warnings: Vec<(String, String)>,
+    point: OnceLock<String>,
 }
 
 impl Scenario {
@@ -45,7 +47,7 @@ impl Scenario {
     ) -> Scenario {
         let warnings = warnings.into_iter().map(in_python_terms);
         let warnings = warnings.map(|it| (it.message.clone(), it.render(false))).collect();
-        Scenario { loaded, text, edits, warnings }
+        Scenario { loaded, text, edits, warnings, point: OnceLock::new() }
     }
 
     fn summaries(&self, samples: &Samples) -> BTreeMap<String, Summary> {
@@ -98,8 +100,8 @@ impl Scenario {
         self.loaded.replicates
     }
 
-    pub fn point(&self) -> String {
-        Identity::of(&self.loaded.resolved).point
+    pub fn point(&self) -> &str {
+        self.point.get_or_init(|| Identity::of(&self.loaded.resolved).point)
     }
 
     fn groups(&self) -> Vec<&str> {

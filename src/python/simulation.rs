@@ -58,7 +58,7 @@ pub fn simulate(
     let (mut values, mut series, n_done) = (Vec::new(), Vec::new(), AtomicU64::new(0));
     let mut take = |run: Run| {
         let bytes = |value: Option<f64>| value.unwrap_or(f64::NAN).to_ne_bytes();
-        run_ids.push(run_id(&points[run.point], run.replicate));
+        run_ids.push(run_id(points[run.point], run.replicate));
         statuses.push(run.status.word());
         values.extend(run.metrics.into_iter().flat_map(bytes));
         series.extend(run.series.into_iter().flat_map(bytes));

@@ -26,6 +26,8 @@ pub(super) struct Run<'s> {
     pub now: Tick,
     /// Pairs of a member and an open proposal, summed over the ticks so far.
     pub n_pairs: u64,
+    /// Whether the dependence on funders is measured at every reporting date, or only at the last.
+    pub tracks_dependency: bool,
 }
 
 /// The replicate whose people everybody gets where people are fixed: one that no run has.
@@ -46,7 +48,12 @@ impl<'s> Run<'s> {
             rng: RandomSource::new(scenario.seed, replicate),
             now: Tick(0),
             n_pairs: 0,
+            tracks_dependency: true,
         }
+    }
+
+    pub fn stop_tracking_dependency(&mut self) {
+        self.tracks_dependency = false;
     }
 
     /// Returns the random numbers from which the members are drawn.

@@ -5,6 +5,7 @@ use super::{Pool, Run, Worker, in_order};
 use crate::error::Error;
 use folkmoot_model::metrics::Columns;
 use folkmoot_model::scenario::Scenario;
+use std::cell::LazyCell;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
@@ -45,7 +46,8 @@ impl Ensemble<'_> {
         Ok(is_finished.then_some(rows))
     }
 
-    /// Hands the runs to `take` in order, with the metrics in `series` at each reporting date.
+    /// Hands the runs to `take` in order, with those of the metrics that `series` names at each
+    /// reporting date.
     /// Returns `false` if `stop` was set.
     #[doc(hidden)]
     pub fn stream(
@@ -91,11 +93,8 @@ impl Ensemble<'_> {
         stop: &'w AtomicBool,
     ) -> Worker<'w> {
         let scenario = self.scenarios[point];
-        if series.is_empty() {
-            return Worker::for_metrics(scenario, self.metrics, stop);
-        }
-        let columns = Columns::of(scenario);
+        let columns = LazyCell::new(|| Columns::of(scenario));
         let numbers = series.iter().map(|id| columns.all().position(|column| column.id == *id));
-        Worker::new(scenario, stop).with_metrics(self.metrics).with_series(numbers.collect())
+        Worker::for_metrics(scenario, self.metrics, stop).with_series(numbers.collect())
     }
 }

@@ -120,6 +120,7 @@ pub struct Worker<'s> {
     time_limit: Option<Duration>,
     collects_stage_totals: bool,
     finds_pivots: bool,
+    tracks_dependency: bool,
     scratch: Option<Buffers<'s>>,
 }
 
@@ -175,6 +176,7 @@ impl<'s> Worker<'s> {
             time_limit: None,
             collects_stage_totals: false,
             finds_pivots: true,
+            tracks_dependency: true,
             scratch: None,
         }
     }
@@ -201,15 +203,18 @@ impl<'s> Worker<'s> {
         Worker { selected_columns: Some(numbers), ..self }
     }
 
-    /// A worker for these metrics of whole runs and nothing else: it finds out who was decisive
-    /// only if one of them needs that.
+    /// A worker for these metrics of whole runs and nothing else: it finds out who was decisive,
+    /// and who depends on whom, only if one of them needs that.
     pub(crate) fn for_metrics(
         scenario: &'s Scenario,
         ids: &[String],
         stop: &'s AtomicBool,
     ) -> Worker<'s> {
         let finds_pivots = ids.iter().any(|id| needs_pivots(id, scenario));
-        Worker { finds_pivots, ..Worker::new(scenario, stop).without_series().with_metrics(ids) }
+        let tracks_dependency =
+            ids.iter().any(|id| id.starts_with("dependency_") || id == "funder_dependence");
+        let worker = Worker::new(scenario, stop).without_series().with_metrics(ids);
+        Worker { finds_pivots, tracks_dependency, ..worker }
     }
 
     /// Finds out who was decisive, whatever the metrics need, so that no event is missing.
@@ -355,7 +360,10 @@ impl<'s> Worker<'s> {
             }
             Some(_) | None => Recorder::new(self.scenario),
         };
-        let simulation = Simulation::new(self.scenario, replicate);
+        let mut simulation = Simulation::new(self.scenario, replicate);
+        if !self.tracks_dependency {
+            simulation = simulation.without_dependency();
+        }
         Buffers {
             simulation: if self.finds_pivots { simulation } else { simulation.without_pivots() },
             unswayed_twin: self
@@ -504,6 +512,12 @@ mod tests {
             let alone =
                 Worker::for_metrics(&scenario, std::slice::from_ref(&column.id), &stop).run(1);
             assert_eq!(alone.map(|run| run.metrics), Some(vec![expected]), "{}", column.id);
+        }
+        for (number, column) in columns.all().enumerate().filter(|(_, it)| it.has_series()) {
+            let alone = Worker::for_metrics(&scenario, std::slice::from_ref(&column.id), &stop);
+            let [alone, among_all] = [alone, Worker::new(&scenario, &stop)]
+                .map(|worker| worker.with_series(vec![Some(number)]).run(1).map(|run| run.series));
+            assert_eq!(alone, among_all, "{}", column.id);
         }
     }
 

@@ -153,7 +153,8 @@ impl Attitudes {
         // Who leans is moved every day; nobody else asks but metrics, at reporting dates.
         let leans = run.features.deference && (!run.evolves || leans_towards_funders(scenario));
         let is_reported = |end: u32| {
-            end.is_multiple_of(scenario.report_every.0.max(1)) || end >= scenario.horizon.0
+            run.tracks_dependency && end.is_multiple_of(scenario.report_every.0.max(1))
+                || end >= scenario.horizon.0
         };
         if leans || is_reported(run.now.0 + 1) {
             self.update_payouts(run, members, finance);

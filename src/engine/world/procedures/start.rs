@@ -16,6 +16,11 @@ impl<'s> World<'s> {
         })
     }
 
+    /// Measures the dependence on funders at the horizon only, in this run and those that follow.
+    pub(crate) fn stop_tracking_dependency(&mut self) {
+        self.run.stop_tracking_dependency();
+    }
+
     /// Puts the world of a replicate before its first tick, in the buffers of the last one.
     pub(crate) fn restart(&mut self, replicate: u64) {
         let World {
@@ -31,7 +36,8 @@ impl<'s> World<'s> {
             attack,
             events,
         } = self;
-        *run = Run::new(run.day_zero, replicate);
+        *run =
+            Run { tracks_dependency: run.tracks_dependency, ..Run::new(run.day_zero, replicate) };
         events.clear();
         // Open stages let go of their weights before the seats are weighed anew.
         decisions.restart_open_proposals(bodies);
