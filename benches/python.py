@@ -94,7 +94,7 @@ def against_mesa(command: str) -> None:
     theirs = partial(output, *shlex.split(command.format(n=MEMBERS, r=4)))
     rounds = [(seconds(ours) / 40, json.loads(theirs())) for _ in range(5)]
     show("seconds a run, Mesa over Folkmoot", [it["wall_s"] / 4 / own for own, it in rounds])
-    found = [outputs(shape.record(replicate)) for replicate in range(4)]
+    found = [outputs(shape.record(replicate)) for replicate in range(2)]
     for name in found[0]:
         mean = statistics.mean(run[name] for run in found)
         print(f"  {name}: Folkmoot {mean:.3g}, Mesa {rounds[0][1][name][0]:.3g}")
