@@ -34,8 +34,8 @@ def compare(
 ) -> Report:
     """Compares rule sets with common random numbers, as `folkmoot compare` does.
 
-    A dict gives their labels. In a list, an edited or repeated scenario gets its position after
-    its name: `partnership_2`.
+    A dict gives their labels. In a list, a scenario that could be taken for another of its name
+    gets its position after it: `partnership_2`.
     """
     labelled = _labelled(scenarios)
     (label, first), *others = labelled.items()
@@ -178,10 +178,13 @@ def _labelled(
                 expected = "a label that can name a file"
                 raise invalid("compare", f"`{label}`", expected, "leave out `/`, `\\` and `:`")
         return {str(label): _unwrap(it, "compare") for label, it in scenarios.items()}
+    natives = [_unwrap(scenario, "compare") for scenario in scenarios]
     labelled: dict[str, _native.Scenario] = {}
-    for position, scenario in enumerate(scenarios, 1):
-        native = _unwrap(scenario, "compare")
-        label = f"{native.name}_{position}" if native.edits else native.name
+    for position, native in enumerate(natives, 1):
+        texts = [it.text for it in natives if it.name == native.name]
+        # Only the first keeps its own unit of value and prices among variants of one file.
+        is_plain = not native.edits and len(set(texts) if position == 1 else texts) == 1
+        label = native.name if is_plain else f"{native.name}_{position}"
         while label in labelled:
             label += f"_{position}"
         labelled[label] = native

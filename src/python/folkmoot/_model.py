@@ -97,7 +97,11 @@ class Model:
 
 def _formatted(template: str, value: Any) -> str | float:
     """Applies a format. One that only rounds gives a number."""
-    text = template.format(value)
+    try:
+        text = template.format(value)
+    except (LookupError, TypeError, ValueError):
+        expected, hint = f"a format that fits `{value!r}`", 'for example `"{:.0f} days"`'
+        raise invalid("the model's inputs", f"`{template}`", expected, hint) from None
     try:
         return float(text)
     except ValueError:
@@ -111,7 +115,7 @@ def _checked(inputs: Mapping[str, Input]) -> dict[str, Input]:
     paths = []
     for name, to in inputs.items():
         if not isinstance(to, str) and not (
-            isinstance(to, Sequence) and len(to) == 2 and "{" in to[1]
+            isinstance(to, Sequence) and len(to) == 2 and "{" in str(to[1])
         ):
             raise invalid(f"the input `{name}`", f"`{to}`", "a path, or a path and a format", hint)
         paths.append(to if isinstance(to, str) else to[0])

@@ -64,7 +64,8 @@ class Runs(Table):
             folder = Path(temporary, scenario.name)
             self._write(folder, metrics)
             kind = [] if self._paths else ["--kind=intervals"]
-            line = ["plot", "--json", f"--metrics={','.join(metrics)}", *kind, "--", scenario.name]
+            ids = ",".join(map(_without_commas, metrics))
+            line = ["plot", "--json", f"--metrics={ids}", *kind, "--", scenario.name]
             try:
                 return plots | run_command(line, folder=folder.parent, out=folder).plots
             except ScenarioError:
@@ -130,6 +131,12 @@ class Runs(Table):
         }
         folder.mkdir()
         for file, (names, rows) in tables.items():
+            header = map(_without_commas, names)
             cells = ([to_cell(it) for it in self[name][rows].tolist()] for name in names)
             with (folder / file).open("w", encoding="utf-8", newline="") as table:
-                csv.writer(table).writerows([names, *zip(*cells, strict=True)])
+                csv.writer(table).writerows([header, *zip(*cells, strict=True)])
+
+
+def _without_commas(name: str) -> str:
+    """Returns a name that can stand in a list of a command's flag."""
+    return name.replace(",", ";")

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from os import PathLike
-from pathlib import Path
 from typing import Any, Unpack
 
-from . import _commands, _native, _study
+from . import _commands, _native, _sources, _study
 from ._edits import Edit, to_edits, to_points
-from ._errors import invalid, warn, whole_number
+from ._errors import warn, whole_number
 from ._model import Input, Model
 from ._record import Record
 from ._report import Report
@@ -23,20 +22,7 @@ def load(source: str | PathLike[str]) -> Scenario:
 
     Raises `ScenarioError` if it is invalid.
     """
-    path = Path(source)
-    if (path / "scenario.toml").is_file():
-        if (path / "points.csv").exists():
-            hint = "load the scenario that its experiment names, and set the experiment's seed"
-            raise invalid(str(path), "the results of a sweep", "those of one scenario", hint)
-        text = _native.Scenario.from_file(path / "scenario.toml").text
-        native = _native.Scenario(path.resolve().name, text, [])
-    elif source == path.stem and not path.is_file():
-        native = _native.Scenario.shipped(path.stem)
-        own = path.with_suffix(".toml")
-        if own.is_file() and own.read_bytes() != native.text.encode():
-            warn(f"`{path}` is the shipped scenario; for the file in this folder, load `{own}`")
-    else:
-        native = _native.Scenario.from_file(path)
+    native = _sources.read(source)
     for _, text in native.warnings:
         warn(text)
     return Scenario(native)
@@ -125,12 +111,18 @@ class Scenario:
         """
         return Model(self, inputs, metrics, replicates, options)
 
-    def record(self, replicate: int = 0, *, voters: Mapping[str, Voter] | None = None) -> Record:
+    def record(
+        self,
+        replicate: int = 0,
+        *,
+        seed: int | None = None,
+        voters: Mapping[str, Voter] | None = None,
+    ) -> Record:
         """Simulates one run, and returns its events, proposals and members."""
         first = whole_number("replicate", replicate, 0, _native.MAX_RUNS)
         records: list[Record] = []
         options: Options = {"extra": {"record": records.append}, "voters": voters or {}}
-        failure = _study.simulate_one(self._native, first, options).failure
+        failure = _study.simulate_one(_study.seeded(self._native, seed), first, options).failure
         if failure:
             raise RuntimeError(f"replicate {first} failed: {failure}")
         return records[0]

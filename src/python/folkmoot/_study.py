@@ -67,6 +67,14 @@ def edit(base: _native.Scenario, edits: Sequence[Edit]) -> _native.Scenario:
     return edited
 
 
+def seeded(base: _native.Scenario, seed: int | None) -> _native.Scenario:
+    """Returns the scenario with this seed, if one is given."""
+    if seed is None:
+        return base
+    # As text, because a TOML integer ends at 2^63 - 1.
+    return edit(base, to_edits({"seed": str(whole_number("seed", seed, 0, 2**64 - 1))}))
+
+
 def share_defaults(variant: _native.Scenario, base: _native.Scenario) -> _native.Scenario:
     """Returns the variant with the unit of value and the prices of its base."""
     shared = variant.edits_to_share_defaults(base)
@@ -93,9 +101,7 @@ def simulate(
         raise TypeError(f"unexpected keyword argument `{option}`; {hint}")
     replicates = base.replicates if replicates is None else replicates
     replicates = whole_number("replicates", replicates, 1, _native.MAX_RUNS)
-    if (seed := options.get("seed")) is not None:
-        # As text, because a TOML integer ends at 2^63 - 1.
-        base = edit(base, to_edits({"seed": str(whole_number("seed", seed, 0, 2**64 - 1))}))
+    base = seeded(base, options.get("seed"))
     if "replicates" in points[0]:
         hint = "all points have the same number; pass it as `replicates=`"
         raise invalid("points", "`replicates`", "paths that can differ between points", hint)

@@ -86,13 +86,20 @@ def test_numpy_values_work_in_points_and_in_models(base):
 def test_a_result_folder_loads_and_a_namesake_of_a_shipped_scenario_is_pointed_out(base, command):
     command("run", "partnership.toml", "--replicates=1", "--seed=3", "--plots=none", "--out=three")
     loaded = fm.load("three")
-    assert (loaded.name, loaded.run(1)["run_id"]) == (
-        "three",
-        base.set({"seed": 3}).run(1)["run_id"],
-    )
+    assert loaded.name == "three"
+    assert loaded.run()["run_id"].tolist() == base.run(1, seed=3)["run_id"].tolist()
+    Path("three").rename("partnership")
+    with pytest.warns(fm.FolkmootWarning, match="load `./partnership`"):
+        assert fm.load("partnership") == base != fm.load("./partnership")
+    Path("partnership").rename("three")
     command("edit", "partnership.toml", "--set=seed=3")
     with pytest.warns(fm.FolkmootWarning, match="load `partnership.toml`"):
         assert fm.load("partnership") == base
+
+
+def test_a_record_takes_a_seed(base):
+    days = [it.events["day"].tolist() for it in [base.record(seed=3), base.record()]]
+    assert days[0] == base.set({"seed": 3}).record().events["day"].tolist() != days[1]
 
 
 def test_an_undefined_value_is_nan_or_null(base):
@@ -127,6 +134,8 @@ def test_a_notebook_shows_the_summary_and_plots(base):
     assert 'alt="power"' in page
     swept = base.sweep({COUNT: [3, 5, 7, 5]}, 5, "delay_p90_days")
     assert "data:image/svg+xml" in swept._repr_html_()
+    own = base.run(3, [], extra={"events, all": lambda record: len(record.events)})
+    assert "events; all" in "".join(own.plots().values()).lower()
     assert "Runs of partnership: 1." in base.run(1, [])._repr_html_()
 
 
@@ -141,6 +150,7 @@ def test_a_warning_comes_once_and_points_at_the_caller(base):
     [
         (lambda base: fm.load("partnershp"), "load", "`partnership`"),
         (lambda base: fm.load("missing.toml"), "missing.toml", "missing.toml"),
+        (lambda base: fm.load("."), ".", "a result folder of `run`"),
         (lambda base: base.set({CONTEXT: 40}), "set:1:21", "40"),
         (lambda base: base.set({CONTEXT: float("nan")}), CONTEXT, "finite"),
         (lambda base: base.set({COUNT: 4.5}), "set:1:19", "4.5"),
@@ -160,6 +170,13 @@ def test_a_warning_comes_once_and_points_at_the_caller(base):
         (lambda base: base.run(2, voters={"core": lambda _: []}), "the voter of `core`", "each"),
         (lambda base: base.sweep({COUNT: [3], CONTEXT: [0.1, 0.2]}), "points", "one length"),
         (lambda base: base.sweep({"replicates": [3]}), "points", "the same number"),
+        (lambda base: base.sweep({COUNT: {3, 5}}), "points", "a set"),
+        (lambda base: base.sweep({k: pd.Series(v, v) for k, v in TWO.items()}), "points", "index"),
+        (
+            lambda base: base.model({"n": (COUNT, "{n}")}, "backlog")(n=3),
+            "the model's inputs",
+            "fits",
+        ),
         (lambda base: base.sweep({COUNT: "35"}), "points", "a row for each"),
         (lambda base: base.sweep([{COUNT: 3}, {CONTEXT: 0.1}]), "point 1", "first point"),
         (lambda base: base.sweep({CONTEXT: [0.5, 7]}, 10**6), "set:1:21", "in point 1"),

@@ -114,6 +114,13 @@ def test_the_commands_in_a_comparison_repeat_its_runs(base, command, is_variant)
         assert again["metrics"]["delay_p90_days"]["mean"] == expected
 
 
+def test_no_other_rule_set_of_a_comparison_has_the_name_of_a_file(base, command):
+    command("run", "partnership.toml", "--replicates=1", "--plots=none", f"--set={WINDOW}=7 days")
+    for first in [fm.load("output/partnership"), base.set({"cells.research.work.size": 30_000})]:
+        report = fm.compare([first, base], "delay_p90_days", replicates=2, verdicts=False)
+        assert list(report.files) == ["partnership_1.toml", "partnership_2.toml"]
+
+
 def test_power_and_stress(base, command):
     five = base.set({"people.core.count": 5, "horizon": "1 year"})
     line = ["partnership.toml", "--set=people.core.count=5", '--set=horizon="1 year"']
