@@ -14,8 +14,12 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Each release, the version of its model if it had one, and the runs in its interrupted sweep.
-const RELEASES: [(&str, Option<&str>, u32); 3] =
-    [("1af6806", None, 3), ("867b4b4", Some("0.1.0"), 3), ("4d92d106", Some("0.3.0"), 2)];
+const RELEASES: [(&str, Option<&str>, u32); 4] = [
+    ("1af6806", None, 3),
+    ("867b4b4", Some("0.1.0"), 3),
+    ("4d92d106", Some("0.3.0"), 2),
+    ("c1e13eb9", Some("0.6.2"), 44),
+];
 
 pub fn copy(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("a folder can be made");
@@ -146,10 +150,8 @@ fn runs_of_a_release_are_repeated_exactly_if_this_build_gives_their_values() {
             .map(|it| (it, format!("run {it}/scenario.toml")))
             .chain(sweeps.map(|it| (it, format!("sweep {it}/experiment.toml"))));
         for (folder, command) in inputs {
-            let (before, n) = (
-                place.results(folder),
-                place.manifest(folder)["replicates"].as_u64().expect("a number").min(4),
-            );
+            let before = place.results(folder);
+            let n = place.manifest(folder)["replicates"].as_u64().expect("a number");
             exits(
                 &place,
                 &format!("{command} --replicates {n} --plots none --force --out fresh"),

@@ -1,5 +1,5 @@
-//! Every format that commit 4d92d106 stores still opens. `crate::stored` has the result folders of
-//! every release.
+//! Every format that commit 4d92d106 stores still opens, as do the voting records of version 0.2.0.
+//! `crate::stored` has the result folders of every release.
 
 use crate::cli::{Place, assert_same};
 use crate::stored::{exits, is_current, read, release, rows};
@@ -84,19 +84,11 @@ fn assert_keeps(place: &Place, stored: &str, new: &str) {
     }
 }
 
-#[test]
-fn stored_records_are_recounted_to_the_same_tables_and_fitted() {
-    let place = release(RELEASE);
-    for (at, (arguments, stored)) in [
-        ("records/record records/stricter.toml", "records/recount"),
-        ("workbench/our-record records/stricter.toml", "records/recount"),
-        ("records/minutes", "records/minutes_recount"),
-        ("records/polls", "records/polls_recount"),
-        ("records/governor", "records/governor_recount"),
-    ]
-    .into_iter()
-    .enumerate()
-    {
+/// Recounts with each list of arguments, compares with the stored folder, and fits a scenario.
+#[track_caller]
+fn assert_recounts_and_fits(commit: &str, recounts: &[(&str, &str)]) {
+    let place = release(commit);
+    for (at, (arguments, stored)) in recounts.iter().enumerate() {
         exits(&place, &format!("recount {arguments} --plots none --out {at}"), 0);
         for table in place.results(stored).into_keys().filter(|name| name.ends_with(".csv")) {
             assert_keeps(&place, &format!("{stored}/{table}"), &format!("{at}/{table}"));
@@ -104,6 +96,19 @@ fn stored_records_are_recounted_to_the_same_tables_and_fitted() {
     }
     exits(&place, "fit records/record --draws 200 --out fitted.toml", 0);
     Scenario::load(place.path("fitted.toml")).expect("the fit is a scenario");
+}
+
+#[test]
+fn stored_records_are_recounted_to_the_same_tables_and_fitted() {
+    let recounts = [
+        ("records/record records/stricter.toml", "records/recount"),
+        ("records/polls", "records/polls_recount"),
+        ("workbench/our-record records/stricter.toml", "records/recount"),
+        ("records/minutes", "records/minutes_recount"),
+        ("records/governor", "records/governor_recount"),
+    ];
+    assert_recounts_and_fits(RELEASE, &recounts);
+    assert_recounts_and_fits("c1e13eb9", &recounts[..2]);
 }
 
 #[test]
