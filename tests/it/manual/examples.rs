@@ -83,7 +83,8 @@ fn run(command: &str, folder: &Path) -> String {
     let script = format!("folkmoot() {{ \"$0\" \"$@\" || echo $? >.failed; }}\n{command}");
     let mut shell = Command::new("sh");
     let output = shell
-        .args(["-c", &script, env!("CARGO_BIN_EXE_folkmoot")])
+        .args(["-c", &script])
+        .arg(crate::help_examples::program())
         .current_dir(folder)
         .env("FOLKMOOT_BROWSER", "none")
         .output();
