@@ -17,6 +17,9 @@ const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')
 /** The limit only ends a test that hangs. */
 const WAIT_MS = Number(process.env.FOLKMOOT_WAIT_MS ?? 180_000)
 
+/** The same for a job. It has a low priority, so it gets little time beside the other tests of the full gate. */
+export const JOB_WAIT = { timeout: 2_400_000 }
+
 export const WINDOW = 'decisions.operational.route.review.optimistic.window'
 export const PARTNERSHIP = readFileSync('scenarios/partnership.toml', 'utf8')
 
@@ -50,6 +53,8 @@ export async function openWorkbench(browser, text = PARTNERSHIP, { showsDetails 
     /** Runs a shell command in the folder. */
     shell: (command) => execFileSync('sh', ['-c', command], { cwd: folder, env, encoding: 'utf8', stdio: 'pipe' }),
     click: (name) => page.getByRole('button', { name, exact: true }).click(),
+    /** For a button that moves while results arrive: a click could end beside it. */
+    press: (name) => page.getByRole('button', { name, exact: true }).press('Enter'),
     /** Waits for results of the current draft, from so many runs or from any number. */
     results: (runs) => page.waitForSelector(`.frame:not(.stale)${runs ? `[data-runs="${runs}"]` : ''}`),
     row: (id) => page.locator(`[data-row="${id}"]`),

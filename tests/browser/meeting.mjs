@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
-import { PARTNERSHIP, describeValley, inspect, launchBrowser, openFile, openWorkbench } from './harness.mjs'
+import { JOB_WAIT, PARTNERSHIP, describeValley, inspect, launchBrowser, openFile, openWorkbench } from './harness.mjs'
 
 const browser = await launchBrowser()
 after(() => browser.close())
@@ -52,13 +52,13 @@ async function moveLimit(page, stop) {
 async function takeHome({ page, click, folder }) {
   await click('Take home')
   assert.match(await text(page, 'dialog'), /contains all names and amounts/)
-  const [download] = await Promise.all([page.waitForEvent('download', { timeout: 900_000 }), click('Download')])
+  const [download] = await Promise.all([page.waitForEvent('download', JOB_WAIT), click('Download')])
   await download.saveAs(join(folder, 'home.html'))
   return join(folder, 'home.html')
 }
 
 async function finishJob(page) {
-  const job = await page.waitForSelector('.job:not([data-state=running])', { timeout: 900_000 })
+  const job = await page.waitForSelector('.job:not([data-state=running])', JOB_WAIT)
   assert.equal(await job.getAttribute('data-state'), 'done')
 }
 

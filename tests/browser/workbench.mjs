@@ -5,7 +5,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { PARTNERSHIP, WINDOW, launchBrowser, openWorkbench } from './harness.mjs'
+import { JOB_WAIT, PARTNERSHIP, WINDOW, launchBrowser, openWorkbench } from './harness.mjs'
 
 const browser = await launchBrowser()
 after(() => browser.close())
@@ -76,7 +76,7 @@ task('drag and undo: no stale results, and a pinned baseline', PARTNERSHIP, asyn
   assert.deepEqual([...new Set(await page.locator('tbody .last').allInnerTexts())].map((text) => text.trim()), ['no difference'])
   assert.equal(await draftText(bench), PARTNERSHIP)
   await bench.type(WINDOW, '7')
-  await bench.click('pin as baseline')
+  await bench.press('pin as baseline')
   await bench.type(WINDOW, '14')
   await bench.results()
   assert.match(await page.locator('.differences thead').innerText(), /Baseline: 7 days[^]*Draft: 14 days/)
@@ -209,7 +209,7 @@ task('story: one request is told as `trace` tells it', PARTNERSHIP, async (bench
     await page.keyboard.press('Enter')
   }
   await page.waitForSelector('.story[data-subject="1 adversary-2"]')
-  await bench.click('Read day by day')
+  await bench.press('Read day by day')
   await page.locator('dialog').getByText('Request adversary-2 in run 1').waitFor()
   const trace = (edit) => bench.shell(`folkmoot trace partnership.toml --replicate 1 --proposal adversary-2 ${edit}`)
   assert.deepEqual(await page.locator('dialog pre').allTextContents(), [trace(''), trace(`--set '${WINDOW}="7 days"'`)])
@@ -230,7 +230,7 @@ task('jobs: a stress test survives a reload and is cancelled; the brief is that 
   await bench.type('horizon', '180')
   await bench.results()
   await bench.click('Make the brief')
-  await page.waitForSelector('.job[data-state=done]', { timeout: 900_000 })
+  await page.waitForSelector('.job[data-state=done]', JOB_WAIT)
   await bench.click('Show')
   const html = await downloaded(bench, 'Download HTML')
   bench.shell(`FOLKMOOT_BROWSER=none ${(await page.locator('dialog code').innerText()).replace(/--out .*/, '--out again')}`)
@@ -241,7 +241,7 @@ task('jobs: a stress test survives a reload and is cancelled; the brief is that 
 task('jobs: a stress test shows each answer when it is known, and keeps them when cancelled', PARTNERSHIP, async (bench, page) => {
   await bench.click('Stress test')
   await bench.click('Show')
-  const shows = (name) => page.getByRole('button', { name }).first().waitFor({ timeout: 900_000 })
+  const shows = (name) => page.getByRole('button', { name }).first().waitFor(JOB_WAIT)
   await shows('Watch it')
   await shows('Try it')
   await bench.click('Cancel the job')
