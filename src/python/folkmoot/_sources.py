@@ -9,7 +9,7 @@ from ._errors import ScenarioError, invalid, warn
 
 
 def read(source: str | PathLike[str]) -> _native.Scenario:
-    """Reads a scenario. A shipped name means the shipped one, whatever lies in this folder."""
+    """Reads a scenario. A shipped name goes before a folder of that name, but not before a file."""
     path = Path(source)
     if source == path.stem and not path.is_file():
         try:
