@@ -33,6 +33,16 @@ pub fn without_unit(text: &str) -> Option<String> {
     unambiguous_form(number.trim_end()).filter(|_| is_currency || unit == "%")
 }
 
+/// How to write a percentage where a plain number is expected: `0.4` for `40 %`.
+pub(crate) fn percentage_as_fraction(text: &str) -> Option<String> {
+    let Figure::One(percent, _) = Figure::read(text.strip_suffix('%')?.trim_end())? else {
+        return None;
+    };
+    // Dividing by 100 would round: 1.1 would give 0.011000000000000001.
+    let fraction: f64 = format!("{percent}e-2").parse().ok()?;
+    Some(format!("for a share, write `{fraction}`"))
+}
+
 /// Whether a key counts money or votes.
 pub fn is_counted(key: &str) -> bool {
     AMOUNT_KEYS.split(' ').any(|other| other == key)
