@@ -65,6 +65,16 @@ fn no_plot_of_a_run_of_several_runs_or_of_a_sweep_is_taller_than_a_page() {
 }
 
 #[test]
+fn the_plot_of_errors_mentions_the_adversary_only_if_there_is_one() {
+    let place = Place::new();
+    for (flag, out, is_mentioned) in [("", "attacked", true), (" --honest", "honest", false)] {
+        succeed(&place, &format!("run small.toml --replicates 2 --out {out}{flag}"));
+        let svg = read(&place, &format!("{out}/plots/delay_and_errors.svg"));
+        assert_eq!(texts(&svg).join(" ").contains("adversary"), is_mentioned, "{out}");
+    }
+}
+
+#[test]
 #[ignore = "slow: writes PNG files"]
 fn plot_does_not_draw_the_means_of_a_sweep_a_second_time() {
     let place = Place::new();

@@ -23,6 +23,11 @@ use std::sync::Once;
 /// Units of the SVG per point.
 pub const SCALE: f64 = 10.0;
 
+/// Text is laid out for Open Sans. The other fonts are about as wide; DejaVu Sans, the default on
+/// many Linux systems, would run off the page.
+const FONT_FAMILIES: &str =
+    "'Open Sans', Arial, 'Liberation Sans', 'Noto Sans', 'DejaVu Sans Condensed', sans-serif";
+
 /// plotters writes this part of a font's size into the file.
 const FONT_SIZE_FACTOR: f64 = 1.0 / 1.24;
 
@@ -111,13 +116,20 @@ pub fn first_fitting(
     Ok(last)
 }
 
-/// Gives the SVG its printed size and its words for a screen reader.
+/// Gives the SVG its printed size, its fonts and its words for a screen reader.
 fn finish_svg(svg: &str, size: (f64, f64), units: (u32, u32), title: &str, text: &str) -> String {
     let old = format!("width=\"{}\" height=\"{}\"", units.0, units.1);
-    let new = format!("role=\"img\" width=\"{}\" height=\"{}\"", size.0, size.1);
+    let new = format!(
+        "role=\"img\" width=\"{}\" height=\"{}\" font-family=\"{FONT_FAMILIES}\"",
+        size.0, size.1
+    );
     let words =
         format!("<title>{}</title>\n<desc>{}</desc>\n", escape_xml(title), escape_xml(text));
-    svg.replacen(&old, &new, 1).replacen(">\n", &format!(">\n{words}"), 1)
+    svg.replace(" font-family=\"sans-serif\"", "").replacen(&old, &new, 1).replacen(
+        ">\n",
+        &format!(">\n{words}"),
+        1,
+    )
 }
 
 fn escape_xml(text: &str) -> String {

@@ -24,13 +24,18 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let is_capped = story.runs.ok > error_rates::DOTS as u64;
     let dots =
         if is_capped { format!("the first {} runs", error_rates::DOTS) } else { "runs".to_owned() };
+    let attack = if story.scenario.organisation.adversary.is_some() {
+        " Harmful proposals include any by the adversary."
+    } else {
+        ""
+    };
     Page {
         finding: titles::errors(story),
         subject: "waits and wrong decisions",
         signs: Vec::new(),
         notes: format!(
             "Dots are {dots}. Red: mean over runs with its 95 % interval, also in brackets. Shares leave out what was submitted \
-             too late to be decided."
+             too late to be decided.{attack}"
         ),
         rows: PANEL_HEIGHTS.map(panel::row).to_vec(),
         draw: Box::new(move |canvas, rows| {
