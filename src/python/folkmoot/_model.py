@@ -51,6 +51,8 @@ class Model:
         The columns of an array are in the order of `inputs`; those of a data frame go by name.
         Raises `ScenarioError` if a mean is undefined, which would spoil an analysis.
         """
+        if hasattr(samples, "reset_index") and self.inputs.keys().isdisjoint(samples.index.names):
+            samples = samples.reset_index(drop=True)
         rows = to_points(samples) if hasattr(samples, "columns") else self._rows(samples)
         points = [self._point(row) for row in rows]
         for name in (name for name in self.inputs if name not in rows[0]):

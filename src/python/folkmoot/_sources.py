@@ -36,11 +36,16 @@ def _of_folder(folder: Path) -> _native.Scenario:
     if (folder / "points.csv").exists():
         hint = "load the scenario that its experiment names, and set the experiment's seed"
         raise invalid(str(folder), "the results of a sweep", expected, hint)
+    manifest = folder / "manifest.json"
     try:
-        replicates = int(json.loads((folder / "manifest.json").read_bytes())["replicates"])
+        replicates = json.loads(manifest.read_bytes())["replicates"]
     except (OSError, ValueError, KeyError, TypeError):
         found = "a folder without a readable `manifest.json`"
         raise invalid(str(folder), found, expected, "name a scenario file instead") from None
+    if type(replicates) is not int or not 1 <= replicates <= _native.MAX_RUNS:
+        expected = f"a number of replicates from 1 to {_native.MAX_RUNS}"
+        hint = f"load `{folder / 'scenario.toml'}` instead"
+        raise invalid(str(manifest), f"`{json.dumps(replicates):.60}`", expected, hint)
     name, text = folder.resolve().name, _native.Scenario.from_file(folder / "scenario.toml").text
     text = _native.Scenario(name, text, [("replicates", str(replicates))]).edited_text()
     return _native.Scenario(name, text, [])

@@ -33,6 +33,13 @@ def test_a_format_can_round_a_number(base):
     assert two_inputs(base).evaluate([[5.7, 0.42]]) == [expected]
 
 
+def test_a_model_ignores_a_named_index_unless_it_is_an_input(base):
+    model, frame = two_inputs(base), pd.DataFrame({"n": [6], "context": [0.4]})
+    assert model.evaluate(frame.rename_axis("sample")) == model.evaluate(frame)
+    with pytest.raises(fm.ScenarioError, match="the index `n`"):
+        model.evaluate(frame.set_index("n"))
+
+
 @pytest.mark.parametrize("seed", [3, 2**64 - 1])
 def test_a_seed_is_that_of_the_command(base, command, seed):
     command(
@@ -95,6 +102,15 @@ def test_a_result_folder_loads_and_a_namesake_of_a_shipped_scenario_is_pointed_o
     command("edit", "partnership.toml", "--set=seed=3")
     with pytest.warns(fm.FolkmootWarning, match="load `partnership.toml`"):
         assert fm.load("partnership") == base
+
+
+@pytest.mark.parametrize("replicates", ["0", "2.5", "true", '"many"', "99999999999"])
+def test_a_manifest_with_invalid_replicates_is_named(replicates):
+    Path("stored").mkdir()
+    Path("stored/manifest.json").write_text(f'{{"replicates": {replicates}}}')
+    with pytest.raises(fm.ScenarioError) as raised:
+        fm.load("stored")
+    assert (raised.value.place, raised.value.found) == ("stored/manifest.json", f"`{replicates}`")
 
 
 def test_a_record_takes_a_seed(base):
