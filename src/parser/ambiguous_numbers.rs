@@ -23,24 +23,13 @@ pub fn unambiguous_form(text: &str) -> Option<String> {
     })
 }
 
-/// The same of a number with a currency or `%` behind it, which is left out: `12.50 EUR`. Other
-/// letters may say how large it is.
+/// The same of a number with a currency behind it, which is left out: `12.50 EUR`. Other letters,
+/// and `%`, say how large it is.
 pub fn without_unit(text: &str) -> Option<String> {
-    let (number, unit) =
-        text.split_at(text.find(|letter: char| letter.is_alphabetic() || letter == '%')?);
+    let (number, unit) = text.split_at(text.find(char::is_alphabetic)?);
     let is_currency =
         (3..=4).contains(&unit.len()) && unit.bytes().all(|byte| byte.is_ascii_uppercase());
-    unambiguous_form(number.trim_end()).filter(|_| is_currency || unit == "%")
-}
-
-/// How to write a percentage where a plain number is expected: `0.4` for `40 %`.
-pub(crate) fn percentage_as_fraction(text: &str) -> Option<String> {
-    let Figure::One(percent, _) = Figure::read(text.strip_suffix('%')?.trim_end())? else {
-        return None;
-    };
-    // Dividing by 100 would round: 1.1 would give 0.011000000000000001.
-    let fraction: f64 = format!("{percent}e-2").parse().ok()?;
-    Some(format!("for a share, write `{fraction}`"))
+    unambiguous_form(number.trim_end()).filter(|_| is_currency)
 }
 
 /// Whether a key counts money or votes.

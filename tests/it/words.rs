@@ -111,6 +111,7 @@ const GUESSES: &[(&str, &str, &str, &str)] = &[
         "expected a number in plain digits, found `10.000.000`",
         "write `10000000`",
     ),
+    ("10_000", r#""70 %""#, "expected a number, or a distribution", "in currency units"),
     ("10_000", r#""10.000.000""#, "expected a number, or a distribution", "write `10000000`"),
     (
         "10_000",

@@ -1,8 +1,6 @@
 //! Rewrites parser errors in the project's form: place, value found, what was expected, and a hint.
 
-use crate::ambiguous_numbers::{
-    has_two_meanings, percentage_as_fraction, unambiguous_form, without_unit,
-};
+use crate::ambiguous_numbers::{has_two_meanings, unambiguous_form, without_unit};
 
 /// The message of a deserialiser, reworded, and a way out if there is one. Our own messages carry
 /// it on a second line.
@@ -37,13 +35,11 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
             let quoted = found.strip_prefix("string \"").and_then(|text| text.strip_suffix('"'));
             let wants_number =
                 ["number", "amount", "u8", "u32", "u64"].iter().any(|word| expected.contains(word));
-            let may_be_share = expected.starts_with("a number") && !expected.contains("votes");
             let number = quoted.filter(|_| wants_number);
             let hint = number.and_then(|text| match text.parse::<f64>() {
                 Ok(number) if number.is_finite() && !has_two_meanings(text) => {
                     Some(format!("remove the quotes: `{text}`"))
                 }
-                _ if text.ends_with('%') && may_be_share => percentage_as_fraction(text),
                 _ => unambiguous_form(text).or_else(|| without_unit(text)),
             });
             let hint = hint.or_else(|| braces_hint(found, expected).map(str::to_owned));
@@ -191,21 +187,6 @@ mod tests {
                 "invalid type: string \"15\", expected a number",
                 "expected a number, found `15`",
                 Some("remove the quotes: `15`"),
-            ),
-            (
-                "invalid type: string \"40 %\", expected a number, or a distribution",
-                "expected a number, or a distribution, found `40 %`",
-                Some("for a share, write `0.4`"),
-            ),
-            (
-                "invalid type: string \"1,1%\", expected a number above 0",
-                "expected a number above 0, found `1,1%`",
-                Some("for a share, write `0.011`"),
-            ),
-            (
-                "invalid type: string \"40%\", expected a number of votes",
-                "expected a number of votes, found `40%`",
-                Some("write `40`"),
             ),
             (
                 "invalid value: integer `-1`, expected u32",

@@ -6,6 +6,8 @@
 use crate::ambiguous_numbers::{is_counted, unambiguous_form, without_unit};
 use std::ops::Range;
 
+const AMOUNT_HINT: &str = "write the amount itself; if this key takes a share, put it in quotes";
+
 /// A slip: where it is, what was expected and found, and what to write instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SyntaxHint {
@@ -322,6 +324,7 @@ impl<'t> MaskedLine<'t> {
             .next()
             .unwrap_or_default();
         let number = without_unit(written)
+            .or_else(|| written.ends_with('%').then(|| AMOUNT_HINT.to_owned()))
             .filter(|_| is_counted(key) && unambiguous_form(written).is_none());
         let (message, hint) = match number {
             Some(hint) => (format!("expected a number, found `{written}`"), hint),
@@ -502,7 +505,7 @@ mod tests {
                 "expected a number in plain digits, found `12.50 EUR`",
                 "write `12.50`",
             ),
-            ("a = { size = 60% }", 15, "60%", "expected a number, found `60%`", "write `60`"),
+            ("a = { size = 60% }", 15, "60%", "expected a number, found `60%`", AMOUNT_HINT),
             (
                 "a = 10k",
                 4,
