@@ -57,8 +57,8 @@ def _rows_of_columns(columns: Mapping[str, Any]) -> list[Point]:
         return []
     for path in (path for path, column in columns.items() if isinstance(column, set | frozenset)):
         raise invalid("points", f"a set for `{path}`", "values in order", "write a list")
-    indexes = [list(column.index) for column in columns.values() if hasattr(column, "iloc")]
-    if any(index != indexes[0] for index in indexes):
+    indexes = [column.index for column in columns.values() if hasattr(column, "iloc")]
+    if not all(index.equals(indexes[0]) for index in indexes):
         hint = "`pandas.DataFrame(points)` matches them by index"
         raise invalid("points", "series with different indexes", "columns of one table", hint)
     lists = [_to_list(column) for column in columns.values()]

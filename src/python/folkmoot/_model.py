@@ -51,8 +51,10 @@ class Model:
         The columns of an array are in the order of `inputs`; those of a data frame go by name.
         Raises `ScenarioError` if a mean is undefined, which would spoil an analysis.
         """
-        if hasattr(samples, "reset_index") and self.inputs.keys().isdisjoint(samples.index.names):
-            samples = samples.reset_index(drop=True)
+        if hasattr(samples, "rename_axis"):
+            # An index only labels the samples, unless it holds values that would be lost.
+            names = [it if it in {*self.inputs, "seed"} else None for it in samples.index.names]
+            samples = samples.rename_axis(names)
         rows = to_points(samples) if hasattr(samples, "columns") else self._rows(samples)
         points = [self._point(row) for row in rows]
         for name in (name for name in self.inputs if name not in rows[0]):
@@ -101,7 +103,7 @@ def _formatted(template: str, value: Any) -> str | float:
     """Applies a format. One that only rounds gives a number."""
     try:
         text = template.format(value)
-    except (LookupError, TypeError, ValueError):
+    except (AttributeError, LookupError, TypeError, ValueError):
         expected, hint = f"a format that fits `{value!r}`", 'for example `"{:.0f} days"`'
         raise invalid("the model's inputs", f"`{template}`", expected, hint) from None
     try:

@@ -33,11 +33,13 @@ def test_a_format_can_round_a_number(base):
     assert two_inputs(base).evaluate([[5.7, 0.42]]) == [expected]
 
 
-def test_a_model_ignores_a_named_index_unless_it_is_an_input(base):
+def test_a_model_ignores_a_named_index_unless_it_is_an_input_or_a_seed(base):
     model, frame = two_inputs(base), pd.DataFrame({"n": [6], "context": [0.4]})
     assert model.evaluate(frame.rename_axis("sample")) == model.evaluate(frame)
-    with pytest.raises(fm.ScenarioError, match="the index `n`"):
-        model.evaluate(frame.set_index("n"))
+    assert model.evaluate(frame.set_axis([np.nan])) == model.evaluate(frame)
+    for name in ["n", "seed"]:
+        with pytest.raises(fm.ScenarioError, match=f"the index `{name}`"):
+            model.evaluate(frame.assign(sample=0, **{name: 6}).set_index(["sample", name]))
 
 
 @pytest.mark.parametrize("seed", [3, 2**64 - 1])
@@ -190,6 +192,11 @@ def test_a_warning_comes_once_and_points_at_the_caller(base):
         (lambda base: base.sweep({k: pd.Series(v, v) for k, v in TWO.items()}), "points", "index"),
         (
             lambda base: base.model({"n": (COUNT, "{n}")}, "backlog")(n=3),
+            "the model's inputs",
+            "fits",
+        ),
+        (
+            lambda base: base.model({"n": (COUNT, "{0.x}")}, "backlog")(n=3),
             "the model's inputs",
             "fits",
         ),
