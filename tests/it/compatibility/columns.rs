@@ -2,8 +2,8 @@
 //! column.
 
 use super::stored_formats::RELEASE;
-use crate::cli::Place;
-use crate::stored::{exits, release};
+use crate::compatibility::stored::release;
+use crate::support::{Place, copy};
 use std::collections::BTreeSet;
 use std::fs;
 
@@ -41,7 +41,7 @@ fn assert_has_columns_of(place: &Place, stored: &str) {
 fn assert_columns_are_kept(cases: &[(&str, &str)]) {
     let place = release(RELEASE);
     for (stored, command) in cases {
-        exits(&place, &format!("{command} --out new"), if *stored == "gate" { 4 } else { 0 });
+        place.exits(&format!("{command} --out new"), if *stored == "gate" { 4 } else { 0 });
         assert_has_columns_of(&place, stored);
         fs::remove_dir_all(place.path("new")).expect("it can be removed");
     }
@@ -63,15 +63,15 @@ fn runs_and_comparisons_keep_their_columns() {
 fn analyses_of_new_and_stored_sweeps_keep_their_columns() {
     let place = release(RELEASE);
     let analyse = || {
-        exits(&place, "summarize new", 0);
-        exits(&place, "sensitivity new --plots none", 0);
-        exits(&place, "discover new --where delay_median_days>14 --plots none", 0);
+        place.exits("summarize new", 0);
+        place.exits("sensitivity new --plots none", 0);
+        place.exits("discover new --where delay_median_days>14 --plots none", 0);
         assert_has_columns_of(&place, "sampled");
     };
-    exits(&place, "sweep sampled.toml --plots none --out new", 0);
+    place.exits("sweep sampled.toml --plots none --out new", 0);
     analyse();
     fs::remove_dir_all(place.path("new")).expect("it can be removed");
-    crate::stored::copy(&place.path("sampled"), &place.path("new"));
+    copy(&place.path("sampled"), &place.path("new"));
     for derived in ["settings.csv", "contrasts.csv", "sensitivity.csv", "boxes.csv", "peeling.csv"]
     {
         fs::remove_file(place.path("new").join(derived)).expect("it is there");

@@ -1,8 +1,7 @@
 //! Every argument and flag of commit 4d92d106 is still accepted, with its short form and listed
 //! values.
 
-use crate::cli::{Place, code, stderr, stdout};
-use crate::stored::exits;
+use crate::support::{Place, code, stderr, stdout};
 use std::collections::BTreeMap;
 
 /// One line per argument: `SUBCOMMAND SYNTAX`, then `(-s)` for a short form and `= a|b` for listed
@@ -118,7 +117,7 @@ fn every_released_positional_argument_keeps_its_place() {
 fn a_former_flag_is_hidden_and_means_its_present_name() {
     let place = Place::new().with_plots("all");
     for (subcommand, old, new) in RENAMED {
-        let help = exits(&place, &format!("{subcommand} --help"), 0);
+        let help = place.exits(&format!("{subcommand} --help"), 0);
         let words = Vec::from_iter(
             help.split(|letter: char| letter != '-' && !letter.is_ascii_lowercase()),
         );
@@ -127,7 +126,7 @@ fn a_former_flag_is_hidden_and_means_its_present_name() {
         // present name.
         let takes_value = help.contains(&format!("{new} <"));
         let error =
-            exits(&place, &format!("{subcommand} {old}{}", if takes_value { "" } else { "=1" }), 2);
+            place.exits(&format!("{subcommand} {old}{}", if takes_value { "" } else { "=1" }), 2);
         assert!(error.contains(&format!("--> {new}")), "{error}");
     }
 }

@@ -1,13 +1,12 @@
 //! Every format that commit 4d92d106 stores still opens, as do the voting records of version 0.2.0.
-//! `crate::stored` has the result folders of every release.
+//! `crate::compatibility::stored` has the result folders of every release.
 
-use crate::cli::{Place, assert_same};
-use crate::stored::{exits, is_current, read, release, rows};
+use crate::compatibility::stored::{is_current, release};
+use crate::support::{Place, assert_same};
 use folkmoot::engine::Simulation;
 use folkmoot::plan::{Overrides, Plan};
 use folkmoot::runs::Identity;
 use folkmoot::scenario::Scenario;
-use std::fs;
 
 pub const RELEASE: &str = "4d92d106";
 
@@ -67,7 +66,7 @@ fn stored_inputs_keep_their_ids() {
     }
     let rule_sets = plan("rule_sets.toml");
     assert!(
-        rule_sets.is_adaptive() && rule_sets.points.len() == 2 * rows(&place, "points.csv").len()
+        rule_sets.is_adaptive() && rule_sets.points.len() == 2 * place.rows("points.csv").len()
     );
 }
 
@@ -75,7 +74,7 @@ fn stored_inputs_keep_their_ids() {
 /// columns.
 #[track_caller]
 fn assert_keeps(place: &Place, stored: &str, new: &str) {
-    let [old, new] = [stored, new].map(|table| rows(place, table));
+    let [old, new] = [stored, new].map(|table| place.rows(table));
     assert_eq!(old.len(), new.len(), "{stored}");
     for (old, new) in old.iter().zip(&new) {
         old.iter().for_each(|(column, cell)| {
@@ -89,12 +88,12 @@ fn assert_keeps(place: &Place, stored: &str, new: &str) {
 fn assert_recounts_and_fits(commit: &str, recounts: &[(&str, &str)]) {
     let place = release(commit);
     for (at, (arguments, stored)) in recounts.iter().enumerate() {
-        exits(&place, &format!("recount {arguments} --plots none --out {at}"), 0);
+        place.exits(&format!("recount {arguments} --plots none --out {at}"), 0);
         for table in place.results(stored).into_keys().filter(|name| name.ends_with(".csv")) {
             assert_keeps(&place, &format!("{stored}/{table}"), &format!("{at}/{table}"));
         }
     }
-    exits(&place, "fit records/record --draws 200 --out fitted.toml", 0);
+    place.exits("fit records/record --draws 200 --out fitted.toml", 0);
     Scenario::load(place.path("fitted.toml")).expect("the fit is a scenario");
 }
 
@@ -116,7 +115,7 @@ fn a_stored_mapping_gives_the_same_record_under_both_flags() {
     let place = release(RELEASE);
     for flag in ["map", "mapping"] {
         let files = "records/minutes.csv records/motions.csv records/register.csv";
-        exits(&place, &format!("import {files} --{flag} records/minutes.toml --out {flag}"), 0);
+        place.exits(&format!("import {files} --{flag} records/minutes.toml --out {flag}"), 0);
         for table in ["ballots.csv", "proposals.csv", "holders.csv"] {
             assert_keeps(&place, &format!("records/minutes/{table}"), &format!("{flag}/{table}"));
         }
@@ -126,10 +125,9 @@ fn a_stored_mapping_gives_the_same_record_under_both_flags() {
 #[test]
 fn a_stored_list_of_written_files_tells_ours_from_edited_ones() {
     let place = release(RELEASE);
-    fs::write(place.path("records/recount/decisive.csv"), "edited\n")
-        .expect("the file can be written");
+    place.write("records/recount/decisive.csv", "edited\n");
     // Another rule, so that both tables change.
-    let said = exits(&place, "recount records/record --plots none --out records/recount", 0);
+    let said = place.exits("recount records/record --plots none --out records/recount", 0);
     let kept = Vec::from_iter(said.lines().filter(|line| line.starts_with("kept: ")));
     assert!(kept.len() == 1 && kept[0].contains("decisive"), "{said}");
 }
@@ -153,14 +151,14 @@ fn stored_checkpoints_are_resumed_only_by_their_own_model() {
         let (resume, before) =
             (format!("{command} --plots none --resume --out {folder}"), place.results(folder));
         if is_current(&place) {
-            exits(&place, &resume, 0);
-            exits(&place, &format!("{command} --plots none --out whole_{folder}"), 0);
+            place.exits(&resume, 0);
+            place.exits(&format!("{command} --plots none --out whole_{folder}"), 0);
             assert_eq!(
-                read(&place, &format!("{folder}/{table}")),
-                read(&place, &format!("whole_{folder}/{table}"))
+                place.read(&format!("{folder}/{table}")),
+                place.read(&format!("whole_{folder}/{table}"))
             );
         } else {
-            assert!(exits(&place, &resume, 2).contains("found runs of another"));
+            assert!(place.exits(&resume, 2).contains("found runs of another"));
             assert_same(&place.results(folder), &before);
         }
     }

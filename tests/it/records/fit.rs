@@ -1,7 +1,7 @@
 //! Fits of records that were simulated from known parameters, without the engine.
 
 use super::{json, refusal, rows, with_files};
-use crate::cli::Place;
+use crate::support::Place;
 use folkmoot::engine::Simulation;
 use folkmoot::math;
 use folkmoot::random::{Key, Purpose, RandomSource};
@@ -95,7 +95,7 @@ fn a_simulated_record_gives_its_parameters_back_and_the_scenario_reproduces_it()
         (per_proposal * 1500.0 / rows(&place, "r/ballots.csv").len() as f64 - 1.0).abs() < 0.05,
         "{per_proposal}"
     );
-    let text = std::fs::read_to_string(place.path("ours.toml")).unwrap();
+    let text = place.read("ours.toml");
     let has_number = |line: &&str| {
         !line.starts_with(['#', '['])
             && !line.starts_with("schema")

@@ -6,16 +6,13 @@ mod import;
 mod public;
 mod recount;
 
-use crate::cli::Place;
+use crate::support::Place;
 use serde_json::Value;
-use std::fs;
 
 /// Returns a folder with these files in it.
 fn with_files(files: &[(&str, &str)]) -> Place {
     let place = Place::new();
-    files.iter().for_each(|(name, text)| {
-        fs::write(place.path(name), text).expect("the file can be written")
-    });
+    files.iter().for_each(|(name, text)| place.write(name, text));
     place
 }
 
@@ -37,12 +34,7 @@ fn refusal(place: &Place, command: &str) -> String {
 
 /// Returns the rows of a table without its header.
 fn rows(place: &Place, name: &str) -> Vec<String> {
-    fs::read_to_string(place.path(name))
-        .expect("the table exists")
-        .lines()
-        .skip(1)
-        .map(str::to_owned)
-        .collect()
+    place.read(name).lines().skip(1).map(str::to_owned).collect()
 }
 
 /// Returns the ids of the decisions that pass under only one rule: 0 for that in force, 1 for the

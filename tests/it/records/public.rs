@@ -3,7 +3,7 @@
 //! it, so they are ignored by default.
 
 use super::{json, passing_only_under, rows};
-use crate::cli::Place;
+use crate::support::Place;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -76,7 +76,7 @@ fn assert_amount(found: &Value, expected: &Value, place: &str) {
 }
 
 fn recount(place: &Place, rule: &str, option: &str) -> Value {
-    std::fs::write(place.path("new.toml"), rule).expect("the file can be written");
+    place.write("new.toml", rule);
     json(place, &format!("recount r new.toml{option}"))
 }
 
@@ -173,7 +173,7 @@ fn the_public_records_of_polls_agree_with_their_expected_facts() {
     for name in ["snapshot-reports", "snapshot-spaces"] {
         let (place, _, expected) = import(&folder, name);
         // The expected scores are first preferences, and shares before any square root.
-        std::fs::write(place.path("r/rule.toml"), "method = 'sum'").unwrap();
+        place.write("r/rule.toml", "method = 'sum'");
         let recount = recount(&place, "method = 'sum'\nweight = 'per_seat'", "");
         let closed = Vec::from_iter(
             expected["by_proposal"]

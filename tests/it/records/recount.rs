@@ -1,7 +1,7 @@
 //! Recounts whose results can be worked out by hand.
 
 use super::{json, passing_only_under, refusal, with_files};
-use crate::cli::Place;
+use crate::support::Place;
 use serde_json::json;
 
 /// Yes to no: a 100 to 0, b 100 to 18, c 18 to 100, d 9 to 0.
@@ -45,7 +45,7 @@ fn each_rule_changes_the_decisions_that_it_should_for_the_reason_that_it_should(
             "majority",
         ),
     ] {
-        std::fs::write(place.path("new.toml"), &rule).unwrap();
+        place.write("new.toml", &rule);
         let recount = json(&place, "recount r new.toml");
         assert_eq!(
             [passing_only_under(&recount, 0), passing_only_under(&recount, 1)],
@@ -67,7 +67,7 @@ fn each_rule_changes_the_decisions_that_it_should_for_the_reason_that_it_should(
 #[test]
 fn voters_are_decisive_under_each_rule_and_the_plot_says_what_changes() {
     let place = record();
-    std::fs::write(place.path("new.toml"), "weight = 'per_seat'").unwrap();
+    place.write("new.toml", "weight = 'per_seat'");
     let voter = |name, ballots, decisive: [u32; 2]| json!({ "voter": name, "ballots": ballots, "decisive": decisive });
     assert_eq!(
         json(&place, "recount r new.toml")["decisive"],
@@ -94,7 +94,7 @@ fn a_rule_that_the_record_cannot_settle_is_refused() {
         ("kinds.grant.majority = 'half'", "found `grant`"),
         ("qourum = 'none'", "did you mean `quorum`"),
     ] {
-        std::fs::write(place.path("new.toml"), rule).unwrap();
+        place.write("new.toml", rule);
         assert!(refusal(&place, "recount r new.toml").contains(cause), "{rule}");
     }
 }

@@ -29,7 +29,7 @@ pub const MOST_VALUES: u64 = 200_000;
 pub const MOST_RUNS: u64 = 100_000_000;
 
 /// Bytes of a run that is asked for next to nothing, and of each thing that it is asked for.
-/// `tests/it/alloc.rs` measures them.
+/// `tests/it/engine/alloc.rs` measures them.
 const BASE_BYTES_PER_RUN: f64 = 100e3;
 const BYTES_PER_MEMBER: f64 = 250.0;
 /// A party, for each open proposal that it may read: alone, or from a desk that holds all of them.

@@ -1,5 +1,5 @@
 //! The keys of an experiment file, for `folkmoot rules` and the manual.
-//! `tests/it/manual/experiments.rs` compares them with those that the reader accepts.
+//! `tests/it/project/manual/experiments.rs` compares them with those that the reader accepts.
 
 use crate::cli::trace_text::wrapped;
 use crate::scenario::Term;

@@ -1,4 +1,4 @@
-//! The limits of `import` that lie beyond one table. `tests/it/size_limits.rs` has those of a
+//! The limits of `import` that lie beyond one table. `tests/it/parser/size_limits.rs` has those of a
 //! table, for every command.
 
 use crate::workbook_files::{ods_cell, ods_of_rows, ods_row};

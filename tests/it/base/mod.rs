@@ -1,0 +1,3 @@
+//! The crate `folkmoot-base`. Most of its tests are beside its code.
+
+mod discovery_oracle;

@@ -1,0 +1,95 @@
+//! What `run` prints by default fits one screen, and leads with what happens when nobody is
+//! dishonest.
+
+use crate::support::{Place, code, stderr, stdout};
+use std::fs;
+
+/// Runs a scenario, and returns its summary after checking that it fits.
+fn summary(place: &Place, args: &[&str]) -> String {
+    let done = place.folkmoot(&[&["run", "--force", "--out", "out"], args].concat());
+    assert_eq!(code(&done), 0, "{args:?}: {}", stderr(&done));
+    let text = stdout(&done);
+    assert!(text.lines().count() < 45, "{args:?} prints {} lines:\n{text}", text.lines().count());
+    text
+}
+
+#[test]
+fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order() {
+    let place = Place::new();
+    let text = summary(&place, &["small.toml"]);
+    let parts = [
+        "of the formal power over spending",
+        "With nobody dishonest: ",
+        "Under attack: without `review`, ",
+        "can stop alone",
+        "Formal power is about spending.",
+        "How much gets done?",
+        "Unit of value: ",
+        "What does the attack cost?",
+        "Plots: out/plots",
+    ];
+    let places =
+        parts.map(|part| text.find(part).unwrap_or_else(|| panic!("`{part}` is missing:\n{text}")));
+    assert!(places.is_sorted() && place.path("out/plots/power.svg").is_file(), "{text}");
+    let all = stdout(&place.folkmoot(&["run", "small.toml", "--out", "out", "--resume", "--all"]));
+    for part in [
+        "What did each rule do?",
+        "governance_hours_per_decision",
+        "Here: stage `review` of `operational`.",
+    ] {
+        assert!(all.contains(part) && !text.contains(part), "{part}");
+    }
+}
+
+#[test]
+fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
+    let place = Place::new().with_plots("none");
+    let differences = |table: &str| {
+        let table = fs::read_to_string(place.path("out").join(table)).expect("it is written");
+        // The last columns are adjusted for the number of rows.
+        Vec::from_iter(table.lines().map(|row| Vec::from_iter(row.split(',').take(13)).join(",")))
+    };
+    let attacked = summary(&place, &["small.toml"]);
+    let (found, under_attack) = (differences("without_honest.csv"), differences("without.csv"));
+    let honest = summary(&place, &["small.toml", "--honest"]);
+    let expected = differences("without.csv");
+    assert!(found.len() > 5 && found.iter().all(|row| expected.contains(row)), "{found:#?}");
+    assert!(!found.iter().all(|row| under_attack.contains(row)));
+    assert!(!place.path("out/without_honest.csv").exists() && attacked.contains("Tables: out\n"));
+    assert!(!honest.contains("attack"), "{honest}");
+}
+
+#[test]
+fn many_groups_and_a_long_question_still_fit() {
+    let place = Place::new().with_plots("none");
+    let group = |n| {
+        format!(
+            "people.partner_{n}={{ archetype = 'domain_expert', count = 1, seats = ['stakeholders'] }}"
+        )
+    };
+    let edits =
+        Vec::from_iter((0..20).map(group).chain([format!("question='{}'", "Why? ".repeat(200))]));
+    let args = Vec::from_iter(edits.iter().flat_map(|edit| ["--set", edit]).chain([
+        "small.toml",
+        "--replicates",
+        "3",
+    ]));
+    let text = summary(&place, &args);
+    assert!(text.contains("  core team (4) ") && text.contains(" more groups"), "{text}");
+}
+
+#[test]
+#[ignore = "slow: `.ci/run full` runs it"]
+fn every_shipped_scenario_fits() {
+    let (place, paths) = (
+        Place::new().with_plots("none"),
+        crate::engine::power::measures::shipped_scenarios("scenarios".as_ref()),
+    );
+    assert!(paths.len() > 120);
+    for path in paths {
+        summary(
+            &place,
+            &[&std::path::absolute(path).expect("a path").to_string_lossy(), "--replicates", "3"],
+        );
+    }
+}

@@ -1,0 +1,18 @@
+//! The command line: messages, exit codes, signals and whatever else concerns every command.
+
+mod bounds;
+#[cfg(unix)]
+mod browser;
+#[cfg(all(unix, feature = "plots"))]
+mod first_screen;
+mod fuzz;
+#[cfg(unix)]
+mod help_examples;
+#[cfg(unix)]
+mod permissions;
+mod power;
+mod run;
+pub mod shipped;
+#[cfg(unix)]
+mod signals;
+mod words;

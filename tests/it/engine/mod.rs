@@ -1,0 +1,38 @@
+//! The crate `folkmoot-engine`, mostly through whole runs.
+
+pub mod accountability;
+mod alloc;
+pub mod attack;
+mod auditor;
+pub mod bylaws;
+mod bylaws_procedures;
+mod change_checks;
+mod change_metrics;
+mod choices;
+mod common_random_numbers;
+pub mod control_warnings;
+mod controls;
+mod counts;
+mod deliberation;
+mod determinism;
+mod drafting;
+mod elections;
+mod electorates;
+pub mod evolution;
+pub mod golden;
+mod groups;
+mod income;
+mod laws;
+mod mechanisms;
+mod meetings;
+mod offices;
+mod oracles;
+mod organisation;
+mod parameters;
+mod participation;
+pub mod people;
+pub mod power;
+pub mod random;
+mod relations;
+pub mod turnout;
+mod voters;

@@ -1,0 +1,8 @@
+//! The crate `folkmoot-model`: rule sets and runs in words.
+
+mod accountability_reports;
+mod change_reports;
+mod explain;
+mod markup;
+mod reference;
+mod trace;

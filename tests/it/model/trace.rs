@@ -1,0 +1,513 @@
+//! Stories: everything that can happen has a sentence, and what is told explains what came out.
+
+use crate::support::{folkmoot, printed, refused};
+use expect_test::expect;
+use folkmoot::engine::Simulation;
+use folkmoot::event::{Ballot, Event, Outcome};
+use folkmoot::event::{Means, Reason};
+use folkmoot::metrics::{self, Recorder};
+use folkmoot::rules::optimistic::Ground;
+use folkmoot::rules::route::Ending;
+use folkmoot::scenario::Scenario;
+use folkmoot::story::{self, Focus, Names, Narrator, Scene, Tallies, words};
+use folkmoot::units::{
+    BodyId, CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick,
+};
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+const PARTNERSHIP: &str = "scenarios/partnership.toml";
+
+fn load(path: &str) -> Scenario {
+    Scenario::load(path).unwrap_or_else(|problems| panic!("{problems}"))
+}
+
+/// One of every event, about the first proposal, stage and party.
+fn one_of_each() -> Vec<Event> {
+    let (p, party, stage) = (ProposalId(0), PartyId(5), StageId(0));
+    vec![
+        Event::KeptBack(SourceId(0)),
+        Event::Submitted(p),
+        Event::StageOpened(p, stage),
+        Event::Read(party, p),
+        Event::Met(BodyId(1), 3, true),
+        Event::Tabled(BodyId(1), p, 3),
+        Event::Voted(party, p, Ballot::Yes),
+        Event::Objected(party, p, Ground::SelfDealing),
+        Event::Judged(party, p, false, 2),
+        Event::StageEnded(p, stage, Ending::Block),
+        Event::Escalated(p, StageId(3)),
+        Event::Revised(p),
+        Event::Decided(p, Outcome::Rejected),
+        Event::Completed(p, CellId(0)),
+        Event::Diverted(p, Money(100_000)),
+        Event::Discovered(p),
+        Event::Decisive(party, p),
+        Event::GroupDecisive(GroupId(0), p),
+        Event::AdversaryDecisive(p),
+        Event::GaveNotice(party, Reason::Estranged),
+        Event::TookBack(party),
+        Event::Left(party, Reason::Run, Money(500)),
+        Event::Skipped(party),
+        Event::Bought(Money(12_300)),
+        Event::Captured(Means::Drain),
+        Event::TookPart(p, 2, 6),
+        Event::CouldTurn(party, p),
+        Event::Warned(party, p),
+    ]
+}
+
+#[test]
+fn every_event_has_a_sentence_of_its_own() {
+    let scenario = load(PARTNERSHIP);
+    let mut sim = Simulation::new(&scenario, 0);
+    assert!(
+        sim.step() && sim.world().proposals().count() == 1,
+        "the adversary proposes on the first day"
+    );
+    let names = Names::of(&scenario);
+    let scene = Scene { names: &names, world: sim.world(), now: Tick(0) };
+    let mut tallies = Tallies::default();
+    tallies.see(Tick(0), &Event::Submitted(ProposalId(0)), &[]);
+    let mut told = String::new();
+    for event in one_of_each() {
+        let mut fresh =
+            if matches!(event, Event::Submitted(_)) { Tallies::default() } else { tallies.clone() };
+        let strands = story::strands(Tick(0), &[event], &[], &mut fresh);
+        told += &format!("{}: {}\n", story::name(&event), scene.sentence(&strands[0].moments[0]));
+    }
+    let expected = expect![[r#"
+        kept_back: one idea of playbooks is not submitted
+        submitted: the adversary, through core 1, asks for €100 000, of which €50 000 would be diverted (adversary-1, harmful: worth -1.62 on the merit scale)
+        stage_opened: cell opens: core must consent
+        read: community_representative reads it
+        met: core meets, three present
+        tabled: core considers it, three of those present may take part
+        voted: community_representative votes in favour
+        objected: community_representative objects (self-dealing)
+        judged: the objection of community_representative is dismissed by two judges
+        stage_ended: stage cell ends the same day: nobody is left to decide
+        escalated: it is escalated to vote
+        revised: it goes back to its proposer, who concedes half
+        decided: it is rejected the same day
+        completed: cell playbooks delivers it the same day
+        diverted: €1 000 of its money is diverted, unnoticed so far
+        discovered: the diversion of its money is discovered
+        decisive: community_representative is decisive
+        group_decisive: without all of lead_funder the outcome would have been different
+        adversary_decisive: the adversary's insiders are decisive
+        gave_notice: community_representative gives notice: it disagrees with the organisation's position
+        took_back: community_representative withdraws the notice
+        left: community_representative leaves with €5: it fears that earlier leavers will take all the money
+        skipped: community_representative withholds a payment that is due
+        bought: the adversary buys votes for €123
+        captured: the organisation counts as captured: too much of the money was diverted
+        took_part: two of six took part
+        could_turn: community_representative could have changed the outcome
+        warned: community_representative warns others that its money would be diverted
+    "#]];
+    expected.assert_eq(&told);
+    let names: BTreeSet<String> = one_of_each().iter().map(story::name).collect();
+    assert_eq!(names.len(), one_of_each().len(), "two events have one name");
+}
+
+#[test]
+fn whatever_happens_in_shipped_scenarios_reads_well() {
+    for name in [
+        "partnership",
+        "board_approval",
+        "token_vote",
+        "open_network",
+        "all_honest",
+        "attacker_alone",
+    ] {
+        let scenario = load(&format!("scenarios/{name}.toml"));
+        for focus in [Focus::Everything, Focus::Party(PartyId(0))] {
+            let mut teller = Narrator::new(&scenario, focus.clone());
+            let mut sim = Simulation::new(&scenario, 1);
+            let mut lines = 0;
+            while sim.step() {
+                for line in teller.hear(sim.world(), sim.events()) {
+                    let clean = line.ends_with('.')
+                        && !line.contains("  ")
+                        && !line.contains("..")
+                        && !line.contains(" ;");
+                    assert!(clean && !line.contains("NaN"), "{name}: {line}");
+                    lines += 1;
+                }
+            }
+            let all = teller.in_all(sim.world());
+            assert!(
+                (lines > 0 || focus != Focus::Everything)
+                    && all.iter().all(|line| line.ends_with('.')),
+                "{name}: {all:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_story_of_every_proposal_ends_as_the_proposal_did() {
+    let scenario = load(PARTNERSHIP);
+    let mut sim = Simulation::new(&scenario, 2);
+    while sim.step() {}
+    let names = Names::of(&scenario);
+    let n = u32::try_from(sim.world().proposals().count()).expect("few");
+    for p in (0..n).map(ProposalId) {
+        let name = names.proposal(sim.world(), p);
+        let is_called_so = |other: &ProposalId| names.proposal(sim.world(), *other) == name;
+        assert!(
+            (0..n).map(ProposalId).filter(is_called_so).eq([p]),
+            "{name} is the name of one proposal"
+        );
+        let mut teller = Narrator::new(&scenario, Focus::Proposal(name.clone()));
+        let mut again = Simulation::new(&scenario, 2);
+        let mut story = String::new();
+        while again.step() {
+            teller.hear(again.world(), again.events()).iter().for_each(|line| story += line);
+        }
+        assert_eq!(teller.chosen, Some(p));
+        let table = sim.world().proposals();
+        let said = match table.outcome()[p.idx()] {
+            Some(Outcome::Executed) => "it is accepted|it is carried out",
+            Some(Outcome::Unfunded) => "there is no money",
+            Some(Outcome::Rejected) => "it is rejected",
+            Some(Outcome::Lapsed) => "it lapses",
+            Some(Outcome::Withdrawn) => "its proposer withdraws it",
+            None => "opens",
+        };
+        assert!(said.split('|').any(|words| story.contains(words)), "{name}: {story}");
+        assert_eq!(
+            story.contains("delivers it"),
+            table.completed()[p.idx()] != Tick::NEVER && !table.adversary()[p.idx()],
+            "{name}: {story}"
+        );
+        let last = teller.in_all(sim.world()).join(" ");
+        let end = table.outcome()[p.idx()].map_or("still open at the end", words::outcome);
+        assert!(last.starts_with(&format!("{name}: {end}")), "{last}");
+    }
+}
+
+#[test]
+fn the_story_of_a_run_explains_the_shares_of_the_summary() {
+    let scenario = load(PARTNERSHIP);
+    for replicate in 0..5 {
+        let (mut sim, mut record) =
+            (Simulation::new(&scenario, replicate), Recorder::new(&scenario));
+        let mut teller = Narrator::new(&scenario, Focus::Everything);
+        let mut told = Vec::new();
+        while sim.step() {
+            record.observe(sim.world(), sim.events());
+            told.extend(teller.hear(sim.world(), sim.events()));
+        }
+        let all = teller.in_all(sim.world());
+        let numbers: Vec<f64> = all[1]
+            .split(|c: char| !c.is_ascii_digit())
+            .filter_map(|word| word.parse().ok())
+            .collect();
+        let &[harmful, passed, good, stopped] = numbers.as_slice() else {
+            panic!("four numbers in {}", all[1])
+        };
+        let value = |id: &str| {
+            metrics::all()
+                .find(|metric| metric.id == id)
+                .and_then(|metric| metric.value.of_run()(&record))
+        };
+        for (id, share) in
+            [("harm_passed_share", passed / harmful), ("good_blocked_share", stopped / good)]
+        {
+            let found = value(id).unwrap_or_else(|| panic!("{id} has a value"));
+            assert!(
+                (found - share).abs() < 1e-12,
+                "replicate {replicate}: {id} is {found}, told is {share}"
+            );
+        }
+        let mentions =
+            |what: &str| told.iter().map(|line| line.matches(what).count()).sum::<usize>();
+        let harms = mentions("harmful: worth");
+        let submitted =
+            sim.world().proposals().worth().iter().filter(|worth| **worth < 0.0).count();
+        assert_eq!(harms, submitted, "each is told with its worth when it is submitted");
+        let left = mentions(" leaves with ") as f64;
+        assert!(
+            (left - value("exits").unwrap_or(-1.0)).abs() < 0.5,
+            "replicate {replicate}: {left} left"
+        );
+    }
+}
+
+#[test]
+fn listening_changes_no_run_and_programs_hear_every_event() {
+    let scenario = load(PARTNERSHIP);
+    let (mut silent, mut heard) = (Simulation::new(&scenario, 3), Simulation::new(&scenario, 3));
+    let mut teller = Narrator::new(&scenario, Focus::Everything);
+    let mut events = 0;
+    while silent.step() {
+        assert!(heard.step());
+        assert_eq!(silent.events(), heard.events());
+        events += silent.events().len();
+        teller.hear(heard.world(), heard.events());
+    }
+    let lines = printed(&["trace", PARTNERSHIP, "--replicate", "3", "--json"]);
+    assert_eq!(lines.lines().count(), events);
+}
+
+#[test]
+fn every_key_of_an_event_is_explained_by_the_help() {
+    let help = printed(&["trace", "--help"]);
+    let words: BTreeSet<&str> =
+        help.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').collect();
+    let mut keys = BTreeSet::new();
+    for scenario in [PARTNERSHIP, "scenarios/token_vote.toml"] {
+        for line in printed(&["trace", scenario, "--json"]).lines() {
+            let Value::Object(object) = serde_json::from_str(line).expect("a line is an object")
+            else {
+                panic!("{line}")
+            };
+            keys.extend(object.keys().cloned());
+        }
+    }
+    let unexplained: Vec<&String> =
+        keys.iter().filter(|key| !words.contains(key.as_str())).collect();
+    assert!(unexplained.is_empty() && keys.len() > 20, "{unexplained:?} of {keys:?}");
+}
+
+#[test]
+fn a_run_is_told_day_by_day() {
+    let told = printed(&["trace", PARTNERSHIP, "--to", "34"]);
+    expect![[r#"
+        partnership, replicate 0, seed 7, days 0 to 34 of 730.
+        Days without events are omitted. Filter with --proposal, --member, --from and --to, or use --json.
+
+        Day 0.    The adversary, through core 1, asks for €100 000, of which €50 000 would be diverted
+                    (adversary-1, harmful: worth -1.62 on the merit scale).
+        Day 6.    adversary-1: core 2 speaks on it; core 3 and core 4 speak on it, and lie; core 2 objects
+                    (over budget); stage core ends after 6 days: three of three took part, one objection
+                    upheld; it has no consent; without core 2 the outcome would have been different; it is
+                    rejected after 6 days.
+        Day 8.    Cell research asks for €13 320 (research-1, harmful: worth -0.69 on the merit scale).
+        Day 13.   research-1: core 1, core 2 and core 4 speak on it; core 2 and core 4 object (of low
+                    value); the discussion turns core 4 against it; stage core ends after 5 days: three of
+                    four took part, two objections upheld; it has no consent; it is rejected after 5 days.
+        Day 27.   Cell playbooks asks for €6 533 (playbooks-1, good: worth 0.11 on the merit scale); core 2,
+                    core 3 and core 4 speak on it; stage core ends the same day: three of four took part,
+                    nobody objected; it has consent; it is accepted the same day and waits for its cell.
+        Day 30.   The adversary, through core 1, asks for €99 347, of which €49 673 would be diverted
+                    (adversary-2, harmful: worth -1.62 on the merit scale).
+        Day 31.   core 1 makes a proposal (budgets-1, harmful: worth -0.06 on the merit scale).
+                  core 1 makes a proposal (plans-1, good: worth 1.29 on the merit scale).
+        Day 34.   adversary-2: core 2 speaks on it; core 3 and core 4 speak on it, and lie; core 2 objects
+                    (over budget); stage core ends after 4 days: three of three took part, one objection
+                    upheld; it has no consent; without core 2 the outcome would have been different; it is
+                    rejected after 4 days.
+                  plans-1: core 2, core 3 and core 4 speak on it; stage core ends after 3 days: four of four
+                    took part, nobody objected; it has consent.
+
+        In the whole run
+          127 proposals: 92 carried out, 34 rejected, 1 still open; 87 delivered.
+          Harmful: 45, of which 17 carried out. Good: 77, of which 3 stopped (counting, as the metrics do,
+          only those with time to be decided).
+          Money: €1 000 000 paid in; €800 431 spent, €9 234 committed to work, €116 650 diverted, €0
+          refunded, €73 685 left.
+    "#]]
+    .assert_eq(&told);
+}
+
+#[test]
+fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
+    let told = printed(&["trace", PARTNERSHIP, "--proposal", "research-3"]);
+    expect![[r#"
+        partnership, replicate 0, seed 7, days 0 to 729 of 730.
+        Days without matching events are omitted.
+
+        Day 48.   Cell research asks for €12 249 (research-3, good: worth 1.59 on the merit scale); core
+                    opens: core must consent at a meeting.
+        Day 55.   core 2 reads it; core considers it, one of those present may take part; core 2 consents;
+                    stage core ends after 7 days: one of four took part, nobody objected; it has consent;
+                    core 1, core 3 and core 4 read it.
+        Day 56.   review opens: stakeholders may object until day 59.
+        Day 57.   domain_expert reads it.
+        Day 58.   strategic_partners 2 reads it.
+        Day 59.   stage review ends after 3 days: two of six read it, nobody objected; it passes; it is
+                    accepted after 11 days and waits for its cell.
+        Day 103.  Cell research delivers it after 55 days.
+
+        In the whole run
+          research-3: carried out after 11 days, delivered after 55 days; good: worth 1.59 on the merit
+          scale when it was submitted, rightly accepted.
+          A decision of kind operational, proposed by research 1; cost €12 249, risk 0.85.
+    "#]]
+    .assert_eq(&told);
+    let other = printed(&["trace", PARTNERSHIP, "--proposal", "research-3", "--replicate", "1"]);
+    assert_ne!(told, other);
+}
+
+/// The first stage of a shipped scenario that ended in these words.
+fn ending(name: &str, words: &str) -> String {
+    let told = printed(&["trace", &format!("scenarios/mechanisms/{name}.toml")]);
+    let told = told.split_whitespace().collect::<Vec<&str>>().join(" ");
+    let end = told.find(words).unwrap_or_else(|| panic!("{name}: no stage ends in `{words}`"));
+    let start = told[..end].rfind("stage ").expect("a stage ends");
+    format!("{name}: {}\n", &told[start..end + words.len()])
+}
+
+#[test]
+fn what_is_decided_by_weight_is_told_by_weight() {
+    let told = [
+        ("federation", "it passes"),
+        ("four_weights", "it passes"),
+        ("capped_veto", "it is blocked"),
+        ("delegation", "it passes"),
+        ("vote_replacement", "it passes"),
+        ("weighted_choice", "it is chosen"),
+        ("ranked_choice", "it is chosen"),
+        ("cast_majority", "needed"),
+        ("four_weights", "needed"),
+        ("which_ballots", "needed"),
+        ("growing_quorum", "needed"),
+        ("square_root_quorum", "needed"),
+    ];
+    expect![[r#"
+        federation: stage vote ends after 30 days: 7 for with 12.5 of 18 votes, 11 against with 5.5, out of 18; it passes
+        four_weights: stage meeting ends after 14 days: four for with 3.57 of 7 votes, nobody against, out of seven; it passes
+        capped_veto: stage veto ends the same day: four of ten read it, three objections upheld with 65 074 of 135 834 votes; it is blocked
+        delegation: stage vote ends after 7 days: 87 for, 8 against, out of 125, delegated votes included; it passes
+        vote_replacement: stage vote ends after 21 days: 10 for, 5 against, out of 15; it passes
+        weighted_choice: stage choice ends after 14 days: 31 of 31 chose, it appears on one ballot with 4 000 of 7 000 tokens; it is chosen
+        ranked_choice: stage choice ends after 29 days: 40 of 40 chose, it appears on 24 ballots, first on 13; it is chosen
+        cast_majority: stage vote ends after 7 days: 6 for, 2 against, 7 abstained, out of 15; it falls short of its majority: 6 of 15 ballots, 8 needed
+        four_weights: stage meeting ends after 14 days: two for with 2.91 of 7 votes, nobody against, out of seven; it lapses for want of votes: 2.91 of 7 votes took part, 3.5 needed
+        which_ballots: stage vote ends after 10 days: 7 for, 4 against, out of 40; it lapses for want of votes: 4 of 40 against, 6 needed
+        growing_quorum: stage vote ends after 7 days: 8 for, 7 against, out of 60; it lapses for want of votes: 8 of 60 in favour, 12 needed
+        square_root_quorum: stage vote ends after 7 days: 12 for, 2 against, out of 100; it lapses for want of votes: 14 of 100 took part, 15 needed
+    "#]].assert_eq(&told.map(|(name, words)| ending(name, words)).concat());
+}
+
+#[test]
+fn a_party_is_told_by_what_it_does() {
+    let told = printed(&["trace", PARTNERSHIP, "--member", "domain_expert", "--to", "160"]);
+    expect![[r#"
+        partnership, replicate 0, seed 7, days 0 to 160 of 730.
+        Days without matching events are omitted.
+
+        Day 57.   domain_expert reads research-3.
+        Day 59.   domain_expert reads budgets-1; is against budgets-1; speaks on budgets-1.
+        Day 67.   domain_expert reads adversary-3.
+        Day 69.   domain_expert is for adversary-3.
+        Day 127.  domain_expert reads adversary-5.
+        Day 132.  domain_expert is against adversary-5.
+        Day 155.  domain_expert reads playbooks-10.
+        Day 158.  domain_expert reads adversary-6.
+        Day 160.  domain_expert is against adversary-6.
+
+        In the whole run
+          domain_expert read 29 proposals, cast twelve ballots (eight against), objected three times, and
+          was decisive in two stages.
+          It submitted no proposals; it is still a member, with a satisfaction of 0.44.
+          Of €30 000 pledged it paid in €30 000 and took back €0.
+    "#]]
+    .assert_eq(&told);
+}
+
+#[test]
+fn the_facts_of_a_party_or_proposal_are_about_it() {
+    let of = |args: &[&str]| -> Vec<Value> {
+        let line = |line: &str| serde_json::from_str(line).expect("a line is an object");
+        printed(&[&["trace", PARTNERSHIP, "--json"], args].concat()).lines().map(line).collect()
+    };
+    let proposal = of(&["--proposal", "research-3"]);
+    assert!(proposal.len() > 5 && proposal.iter().all(|fact| fact["proposal"] == "research-3"));
+    assert_eq!(
+        (&proposal[0]["event"], &proposal[0]["kind"]),
+        (&"submitted".into(), &"operational".into())
+    );
+    let party = of(&["--member", "domain_expert"]);
+    assert!(party.len() > 5 && party.iter().all(|fact| fact["party"] == "domain_expert"));
+    let days = of(&["--from", "40", "--to", "50"]);
+    assert!(
+        !days.is_empty()
+            && days
+                .iter()
+                .all(|fact| (40.0..=50.0).contains(&fact["day"].as_f64().expect("a number")))
+    );
+}
+
+#[test]
+fn edits_and_seed_make_another_story() {
+    let told = |args: &[&str]| printed(&[&["trace", PARTNERSHIP, "--to", "60"], args].concat());
+    let plain = told(&[]);
+    assert_ne!(plain, told(&["--seed", "8"]));
+    assert_ne!(plain, told(&["--set", "adversary.insiders.seats=1"]));
+    assert_eq!(plain, told(&["--seed", "7"]));
+}
+
+#[test]
+fn names_and_days_that_are_not_there_are_refused() {
+    refused(
+        &folkmoot(&["trace", PARTNERSHIP, "--proposal", "gardens-9999"]),
+        &expect![[r#"
+            error: expected a proposal that is submitted in replicate 0, found `gardens-9999`
+              --> --proposal
+            hint: `gardens` submits 31 from gardens-1 to gardens-40; its other ideas were not submitted
+        "#]],
+    );
+    refused(
+        &folkmoot(&["trace", PARTNERSHIP, "--proposal", "gardins-2"]),
+        &expect![[r#"
+        error: expected a proposal that is submitted in replicate 0, found `gardins-2`
+          --> --proposal
+        hint: did you mean `gardens-2`?
+    "#]],
+    );
+    refused(
+        &folkmoot(&["trace", PARTNERSHIP, "--member", "core"]),
+        &expect![[r#"
+            error: expected a member of the scenario, found `core`
+              --> --member
+            hint: `core` is a group: name one of 'core 1' to 'core 4'
+        "#]],
+    );
+    refused(
+        &folkmoot(&["trace", PARTNERSHIP, "--member", "domain_exprt"]),
+        &expect![[r#"
+            error: expected a member of the scenario, found `domain_exprt`
+              --> --member
+            hint: did you mean `domain_expert`?
+        "#]],
+    );
+    refused(
+        &folkmoot(&["trace", PARTNERSHIP, "--from", "9", "--to", "3"]),
+        &expect![[r#"
+            error: expected a first day that is not after the last, found day 9 after day 3
+              --> --from
+            hint: swap `--from` and `--to`
+        "#]],
+    );
+    refused(
+        &folkmoot(&["trace", PARTNERSHIP, "--to", "730"]),
+        &expect![[r#"
+            error: expected days from 0 to 729, found day 730
+              --> --to
+            hint: `--from 0 --to 729` covers the whole run
+        "#]],
+    );
+    refused(
+        &folkmoot(&["trace", PARTNERSHIP, "--from", "NaN"]),
+        &expect![[r#"
+            error: expected days from 0 to 729, found day NaN
+              --> --from
+            hint: `--from 0 --to 729` covers the whole run
+        "#]],
+    );
+    refused(
+        &folkmoot(&["trace", PARTNERSHIP, "--replicate", "-1"]),
+        &expect![[r#"
+            error: expected a number of at least 0, found `-1`
+              --> the command line
+            hint: no option takes a negative number
+        "#]],
+    );
+    let json = folkmoot(&["trace", PARTNERSHIP, "--member", "core", "--json"]);
+    let error: Value = serde_json::from_slice(&json.stdout).expect("an error is an object");
+    assert_eq!((json.status.code(), &error["error"]["place"]), (Some(2), &"--member".into()));
+}

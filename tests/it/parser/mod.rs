@@ -1,0 +1,7 @@
+//! The crate `folkmoot-parser`: scenario files and tables as people write them.
+
+mod edit;
+mod registers;
+pub mod scenario;
+mod size_limits;
+mod tables;

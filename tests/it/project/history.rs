@@ -1,0 +1,50 @@
+//! Captures of real organisations fall as they did, and stand with a change. What does not come
+//! out: `docs/case-studies.md`.
+
+use crate::support::edited;
+use folkmoot::engine::Simulation;
+use folkmoot::event::Event;
+
+const VETO: &str =
+    r#"{ optimistic = { body = "guardian", window = "2 days", objections = { seats = 3 } } }"#;
+const WAIT_FIRST: &str = r#"[{ timelock = { delay = "2 days" } },
+    { vote = { body = "community", period = "1 day", weight = "tokens", quorum = { for = "2/3" } } }]"#;
+
+/// Of 200 runs.
+fn captures(text: &str, edits: &[(&str, &str)]) -> usize {
+    let scenario = edited(text, edits);
+    assert!(
+        scenario.kinds.iter().flat_map(|kind| &kind.route).all(|stage| !stage.name.is_empty()),
+        "a new stage is named too"
+    );
+    let falls = |replicate: &u64| {
+        let mut sim = Simulation::new(&scenario, *replicate);
+        std::iter::from_fn(|| {
+            sim.step().then(|| sim.events().iter().any(|event| matches!(event, Event::Captured(_))))
+        })
+        .any(|is| is)
+    };
+    (0..200).filter(falls).count()
+}
+
+#[test]
+fn six_organisations_fall_as_they_were_and_stand_with_a_change() {
+    for (name, place, change) in [
+        ("beanstalk", "", WAIT_FIRST),
+        ("compound", ".delay", VETO),
+        ("build_finance", ".vote.vote.quorum", r#"{ for = "10%" }"#),
+        ("audius", ".+", VETO),
+        ("swedish_committee", "bodies.committee.votes_after", "60 days"),
+        ("detroit", ".+", r#"{ executive = { body = "direction" } }"#),
+    ] {
+        let text = std::fs::read_to_string(format!("scenarios/history/{name}.toml"))
+            .expect("it is shipped");
+        let path = if place.starts_with("bodies") {
+            place.to_owned()
+        } else {
+            format!("decisions.operational.route{place}")
+        };
+        let (before, after) = (captures(&text, &[]), captures(&text, &[(&path, change)]));
+        assert!(before > 100 && after < 20, "{name}: {before}, then {after}");
+    }
+}

@@ -1,0 +1,89 @@
+//! Runs the examples of a page, in a folder of its own that has a copy of `scenarios`.
+//!
+//! A code block with `file=NAME` after its language is saved as that file. In a `console` block,
+//! each line that starts with `$ ` is run by the shell, with the lines that a final backslash joins
+//! to it, and is followed by what it prints.
+#![cfg(all(unix, feature = "plots", feature = "parquet"))]
+
+use super::{files, read};
+use crate::support::{copy, shell};
+use expect_test::expect_file;
+use std::fs;
+use std::path::Path;
+
+/// Pages whose examples run in the ordinary gate.
+const QUICK: [&str; 2] = ["README.md", "docs/tutorial.md"];
+
+#[test]
+fn the_readme_and_the_tutorial_show_what_the_program_prints() {
+    for page in QUICK {
+        assert!(check(Path::new(page)) > 0, "{page} has an example");
+    }
+}
+
+#[test]
+#[ignore = "slow: `.ci/run full` runs it"]
+fn the_guides_show_what_the_program_prints() {
+    let pages = files(Path::new("docs"), "md")
+        .into_iter()
+        .filter(|page| !QUICK.iter().any(|quick| page == Path::new(quick)));
+    assert!(pages.map(|page| check(&page)).sum::<usize>() > 0);
+}
+
+/// Compares a page with its examples' output, and returns the number of commands.
+fn check(page: &Path) -> usize {
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    copy(Path::new("scenarios"), &folder.path().join("scenarios"));
+    let (text, mut expected, mut n_commands) = (read(page), String::new(), 0);
+    let mut lines = text.lines();
+    while let Some(line) = lines.next() {
+        expected += &format!("{line}\n");
+        let Some(info) = line.strip_prefix("```") else { continue };
+        let mut block: String = lines
+            .by_ref()
+            .take_while(|line| *line != "```")
+            .flat_map(|line| [line, "\n"])
+            .collect();
+        if let Some((_, name)) = info.split_once(" file=") {
+            fs::write(folder.path().join(name), &block).expect("the file can be written");
+        } else if info == "console" {
+            let commands = commands(&block);
+            n_commands += commands.len();
+            block = commands
+                .iter()
+                .flat_map(|command| [format!("$ {command}\n"), run(command, folder.path())])
+                .collect();
+        }
+        expected += &format!("{block}```\n");
+    }
+    expect_file![format!("../../../../{}", page.display())].assert_eq(&expected);
+    n_commands
+}
+
+fn commands(block: &str) -> Vec<String> {
+    let mut commands: Vec<String> = Vec::new();
+    for line in block.lines() {
+        match commands.last_mut() {
+            Some(last) if last.ends_with('\\') => *last = format!("{last}\n{line}"),
+            _ => commands.extend(line.strip_prefix("$ ").map(str::to_owned)),
+        }
+    }
+    commands
+}
+
+fn run(command: &str, folder: &Path) -> String {
+    // A pipe would hide the program's exit code, so a failure leaves a file.
+    let script =
+        format!("folkmoot() {{ command folkmoot \"$@\" || echo $? >.failed; }}\n{command}");
+    let output = shell(&script, folder);
+    assert!(
+        output.status.success() && !folder.join(".failed").exists(),
+        "{command}: {}",
+        String::from_utf8_lossy(&output.stderr)
+    );
+    String::from_utf8(output.stdout)
+        .expect("it prints text")
+        .lines()
+        .flat_map(|line| [line.trim_end(), "\n"])
+        .collect()
+}

@@ -1,0 +1,112 @@
+//! The README and the manual match the program.
+//! `UPDATE_EXPECT=1 cargo test --locked --test it manual -- --include-ignored` rewrites the output
+//! of their examples and the generated reference.
+
+mod examples;
+mod experiments;
+mod reference;
+mod tables;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// The README's commands, which the gate runs.
+const RUN: &str = "cargo run --release --locked -- run scenarios/partnership.toml --replicates 200";
+const TEST: &str = "cargo test --locked";
+
+/// Returns the files below a folder that have this extension, sorted.
+fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
+    let mut paths: Vec<PathBuf> = fs::read_dir(folder)
+        .expect("a folder")
+        .map(|entry| entry.expect("readable").path())
+        .collect();
+    paths.sort();
+    let (folders, mut found): (Vec<PathBuf>, Vec<PathBuf>) =
+        paths.into_iter().partition(|path| path.is_dir());
+    found.retain(|path| path.extension().is_some_and(|own| own == extension));
+    found.into_iter().chain(folders.iter().flat_map(|folder| files(folder, extension))).collect()
+}
+
+fn read(path: impl AsRef<Path>) -> String {
+    fs::read_to_string(path).expect("the page exists")
+}
+
+#[test]
+fn the_readme_is_short_and_gives_the_two_commands_exactly() {
+    let readme = read("README.md");
+    assert!(readme.lines().count() <= 110, "details belong in `docs`");
+    for command in [RUN, TEST] {
+        assert!(
+            readme.contains(&format!("```sh\n{command}\n```")),
+            "`{command}` in a block of its own"
+        );
+    }
+}
+
+/// Returns whether the target of a link exists, with the heading that it names.
+fn is_there(page: &Path, target: &str) -> bool {
+    let Some((file, anchor)) = target.split_once('#') else {
+        return page.with_file_name(target).exists();
+    };
+    let text = fs::read_to_string(if file.is_empty() {
+        page.to_owned()
+    } else {
+        page.with_file_name(file)
+    })
+    .unwrap_or_default();
+    let is_dropped = |letter: char| !letter.is_alphanumeric() && !" -_".contains(letter);
+    let mut headings =
+        text.lines().filter(|line| line.starts_with('#')).map(|line| line.replace(is_dropped, ""));
+    headings.any(|heading| heading.trim().replace(' ', "-").to_lowercase() == anchor)
+}
+
+#[test]
+fn every_link_leads_to_a_file_and_the_index_lists_every_page() {
+    let (pages, index) = (files(Path::new("docs"), "md"), read("docs/README.md"));
+    let mut broken = Vec::new();
+    for page in pages
+        .iter()
+        .cloned()
+        .chain(["README.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(PathBuf::from))
+    {
+        let text = read(&page);
+        let targets = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+        let missing = targets.filter(|target| !target.contains("://") && !is_there(&page, target));
+        broken.extend(missing.map(|target| format!("{}: {target}", page.display())));
+    }
+    let names = pages
+        .iter()
+        .filter_map(|page| Some(page.strip_prefix("docs").ok()?.to_str()?.replace('\\', "/")));
+    broken
+        .extend(names.filter(|name| name != "README.md" && !index.contains(&format!("]({name})"))));
+    assert_eq!(broken, [""; 0]);
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn the_plots_that_are_shown_are_those_of_the_readmes_command() {
+    let place = crate::support::Place::new();
+    fs::create_dir(place.path("scenarios")).expect("a folder can be made");
+    fs::copy("scenarios/partnership.toml", place.path("scenarios/partnership.toml"))
+        .expect("it can be copied");
+    let (_, args) = RUN.split_once("-- ").expect("the program's arguments follow");
+    assert!(place.folkmoot(&args.split(' ').collect::<Vec<_>>()).status.success());
+    for name in ["power", "throughput"] {
+        let drawn = read(place.path(&format!("output/partnership/plots/{name}.svg")));
+        assert!(drawn.len() < 300_000, "{name}.svg has {} bytes", drawn.len());
+        expect_test::expect_file![format!("../../../../output/readme/{name}.svg")]
+            .assert_eq(&drawn);
+    }
+}
+
+#[cfg(feature = "plots")]
+#[test]
+#[ignore = "slow: `.ci/run full` runs it"]
+fn the_plot_of_verdicts_is_that_of_funder_control_and_the_partnership() {
+    let place = crate::support::Place::new();
+    let [a, b] = ["funder_control", "partnership"]
+        .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
+    assert!(place.folkmoot(&["compare", &a, &b, "--out", "out"]).status.success());
+    let drawn = read(place.path("out/plots/verdicts_funder_control_partnership.svg"));
+    expect_test::expect_file!["../../../../output/readme/verdicts.svg"].assert_eq(&drawn);
+}

@@ -1,0 +1,219 @@
+//! `brief` and `compare` measure against the first rule set, and give no credit for doing less.
+
+use super::{FOUNDATION, FOUNDATION_LEAVES};
+use crate::support::Place;
+use serde_json::{Value, json};
+
+const FUNDERS_APPROVE: [&str; 2] =
+    ["--with", "Strict:decisions.operational.route.funders.when.cost_above=2000"];
+
+/// Runs a verb on `present.toml`, beside which lies `leaves.toml`, and returns its output on one
+/// line.
+fn said(verb: &str, args: &[&str]) -> String {
+    let place = Place::new();
+    place.write("present.toml", FOUNDATION);
+    place.write("leaves.toml", FOUNDATION.replace("Present rules", "Leaves") + FOUNDATION_LEAVES);
+    let quick = if verb == "brief" { "--quick" } else { "--no-verdicts" };
+    let line = [&[verb, "present.toml"], args, &[quick, "--replicates", "100"]].concat();
+    place.printed(&line).replace('\n', " ")
+}
+
+fn brief(args: &[&str]) -> Value {
+    serde_json::from_str(&said("brief", &[args, &["--json"]].concat())).expect("it prints JSON")
+}
+
+fn row<'b>(brief: &'b Value, id: &str) -> &'b Value {
+    brief["rows"].as_array().expect("a list").iter().find(|row| row["id"] == id).expect("a row")
+}
+
+fn value(brief: &Value, id: &str, set: usize) -> f64 {
+    row(brief, id)["values"][set]["value"].as_f64().expect("a mean")
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("a string")
+}
+
+#[test]
+fn gains_are_measured_against_the_first_rule_set_and_not_the_runner_up() {
+    let edits = [
+        ("Higher", "team.when.cost_at_most=5000"),
+        ("Higher", "committee.when.cost_above=5000"),
+        ("Checked", "team.when.cost_at_most=4000"),
+        ("Checked", "committee.when.cost_above=4000"),
+        ("Checked", "funders.when.cost_above=4000"),
+    ];
+    let edits =
+        edits.map(|(name, edit)| format!("--with={name}:decisions.operational.route.{edit}"));
+    let brief = brief(&edits.each_ref().map(String::as_str));
+    let advice =
+        ["rule_set", "runner_up", "compared_with"].map(|key| text(&brief["recommendation"][key]));
+    assert_eq!(advice, ["Higher", "Checked", "Present rules"]);
+    let [present, higher, checked] =
+        [0, 1, 2].map(|set| value(&brief, "delivered_value_per_month", set));
+    assert!(
+        higher > 1.1 * checked && higher < 1.05 * present,
+        "it gains value over the runner-up only"
+    );
+    let sooner = value(&brief, "delay_median_days", 0).round()
+        - value(&brief, "delay_median_days", 1).round();
+    let title = format!(
+        "Choose ‘Higher’ over ‘Present rules’: it lets teams decide more and decides {sooner} days sooner"
+    );
+    assert_eq!(brief["page"]["finding"], title);
+    assert!(!text(&brief["page"]["price"]).contains("Checked"), "{}", brief["page"]["price"]);
+    assert_eq!(row(&brief, "delivered_value_per_month")["values"][0]["text"], "100");
+}
+
+#[test]
+fn spending_less_of_the_same_money_is_no_better_balance_of_power() {
+    let found = brief(&FUNDERS_APPROVE);
+    assert!(
+        value(&found, "funder_shortfall", 1) < value(&found, "funder_shortfall", 0) - 0.05,
+        "it leads"
+    );
+    assert_eq!(row(&found, "funder_shortfall")["values"][1]["tick"], false);
+    assert_eq!(found["recommendation"]["rule_set"], "Present rules");
+    assert_eq!(found["recommendation"]["decided_by"], "delivered_value_per_month");
+    assert!(!found["recommendation"]["loses_on"].to_string().contains("funder_shortfall"));
+    let compared = said(
+        "compare",
+        &[&FUNDERS_APPROVE[..], &["--metrics", "funder_shortfall,funder_dependence"]].concat(),
+    );
+    assert_eq!(
+        compared.matches("points lower (no credit: Strict only spends less)").count(),
+        2,
+        "{compared}"
+    );
+    assert!(compared.contains("reserves short within the horizon (180 days), "), "{compared}");
+}
+
+#[test]
+fn better_exit_terms_earn_credit_for_a_lower_shortfall() {
+    let found = brief(&["--with", "Bound:exit.takes=\"nothing\""]);
+    assert_eq!(found["recommendation"]["rule_set"], "Bound");
+    assert_eq!(found["recommendation"]["decided_by"], "funder_shortfall");
+}
+
+#[test]
+fn the_page_shows_the_shortfall_over_the_rest_of_the_run_with_its_period() {
+    let pledges =
+        ["--set", "people.foundation.pledge=320000", "--set", "people.other_funders.pledge=60000"];
+    let found = brief(&[&pledges[..], &["--with", "Twin:title=\"Twin\""]].concat());
+    // The other funders give 120 000, and the plans cost about 190 000.
+    assert!(
+        (0.30..0.45).contains(&value(&found, "funder_shortfall", 0)),
+        "{}",
+        row(&found, "funder_shortfall")
+    );
+    assert!(value(&found, "funder_dependence", 0) < 0.1);
+    assert_eq!(row(&found, "funder_shortfall")["note"], "of plans for the rest of the two years");
+    let shown = ["funder_shortfall", "funder_dependence", "blocking_groups"]
+        .map(|id| row(&found, id)["is_shown"] == true);
+    assert_eq!(shown, [true, false, false]);
+}
+
+#[test]
+fn a_page_says_first_that_the_money_runs_out_and_counts_no_side_effect_as_a_gain() {
+    let found = brief(&["leaves.toml"]);
+    let compared: Value =
+        serde_json::from_str(&said("compare", &["leaves.toml", "--json"])).expect("it prints JSON");
+    let metrics = &compared["pairs"][0]["metrics"];
+    let share = value(&found, "ended_without_money", 1);
+    assert!(
+        share > 0.75
+            && value(&found, "harm_passed_share_honest", 1)
+                < value(&found, "harm_passed_share_honest", 0) - 0.05
+    );
+    assert_eq!(found["recommendation"]["loses_on"], json!([]));
+    assert_eq!(metrics["harm_passed_share_honest"]["no_credit"], "runs_out_of_money");
+    assert_eq!(metrics["delivered_value_per_month"]["no_credit"], Value::Null);
+    let title = text(&found["page"]["finding"]);
+    let (month, rest) =
+        title.strip_prefix("Under ‘Leaves’ the money runs out in month ").expect(title).split_at(2);
+    assert!(("14".."24").contains(&month), "{title}");
+    assert!(
+        rest.starts_with(&format!(
+            " of 24 ({:.0} % of runs). Choose ‘Present rules’ over ‘Leaves’",
+            100.0 * share
+        )),
+        "{title}"
+    );
+    let compared = said("compare", &["leaves.toml", "--metrics", "delay_median_days"]);
+    assert!(
+        compared.starts_with(&format!("Under leaves the money runs out in month {month} of 24")),
+        "{compared}"
+    );
+}
+
+#[test]
+fn money_that_lasts_earns_credit_unless_the_rules_hold_work_back() {
+    let tight =
+        brief(&[&["--set", "people.foundation.pledge=80000"], &FUNDERS_APPROVE[..]].concat());
+    assert!(value(&tight, "standstill_share", 0) > value(&tight, "standstill_share", 1) + 0.1);
+    assert_eq!(tight["recommendation"]["rule_set"], "Present rules");
+    let busy = brief(&["--with", "Busy:cells.projects.work.arrivals=\"4 per month\""]);
+    assert_eq!(busy["recommendation"]["unworkable"], json!(["Busy"]));
+}
+
+#[test]
+fn a_rule_set_whose_meetings_hardly_ever_reach_their_quorum_is_not_called_better() {
+    // Teams decide more alone, which would win on power.
+    let edits = [
+        "--with=Empty:bodies.funders.meets.attendance=\"10%\"",
+        "--with=Empty:decisions.operational.route.team.when.cost_at_most=5000",
+        "--with=Empty:decisions.operational.route.committee.when.cost_above=5000",
+    ];
+    let found = brief(&edits);
+    assert!(
+        value(&found, "team_autonomy_share", 1) > value(&found, "team_autonomy_share", 0) + 0.2
+    );
+    assert_eq!(found["recommendation"]["unworkable"], json!(["Empty"]));
+    assert!(
+        text(&found["page"]["finding"])
+            .starts_with("Under ‘Empty’ one body’s meetings hardly ever reach their quorum")
+    );
+    assert!(
+        found["rows"]
+            .as_array()
+            .expect("a list")
+            .iter()
+            .all(|row| row["values"][1]["tick"] == false)
+    );
+    let compared = said("compare", &edits);
+    assert!(
+        compared.contains("(no credit: Empty hardly ever has a quorum)")
+            && !compared.contains("(better)"),
+        "{compared}"
+    );
+    let both = said(
+        "brief",
+        &[&["--set", "bodies.funders.meets.attendance=\"10%\""], &edits[1..]].concat(),
+    );
+    assert!(
+        both.starts_with("Under both rule sets ")
+            && both.contains("No rule set can be recommended"),
+        "{both}"
+    );
+}
+
+#[test]
+fn no_percentage_of_value_is_given_against_a_first_rule_set_that_delivers_next_to_nothing() {
+    let arrivals = "cells.projects.work.arrivals";
+    let edits = [
+        format!("--set={arrivals}=\"1 per year\""),
+        format!("--with=Busy:{arrivals}=\"2 per month\""),
+    ];
+    let edits = edits.each_ref().map(String::as_str);
+    let found = brief(&edits);
+    assert!(value(&found, "delivered_value_per_month", 0) > 0.0);
+    assert!(
+        text(&found["page"]["finding"]).contains(": it delivers more value"),
+        "{}",
+        found["page"]["finding"]
+    );
+    assert_eq!(row(&found, "delivered_value_per_month")["note"], "monthly score; below 0 is harm");
+    let compared =
+        said("compare", &[&edits[..], &["--metrics", "delivered_value_per_month"]].concat());
+    assert!(compared.contains(" per 30 days higher (better)"), "{compared}");
+}

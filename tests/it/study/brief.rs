@@ -1,0 +1,367 @@
+//! The page that funders get: what it says is true of what came out, and a browser shows nothing
+//! but that.
+
+use crate::support::Place;
+use serde_json::{Value, json};
+use std::fs;
+use std::process::Output;
+
+/// One large funder and four small ones, who vote on the work of one team.
+const MEMBERS: &str = r#"
+schema = 1
+title = "Equal votes"
+question = "Who should decide?"
+horizon = "120 days"
+seed = 7
+[people.patron]
+archetype = "strategic_partner"
+count = 1
+seats = ["members"]
+pledge = 90_000
+turnout = "100%"
+[people.members]
+archetype = "strategic_partner"
+count = 4
+seats = ["members"]
+pledge = 2_000
+[bodies.members]
+kind = "community"
+[cells.workshop]
+members = 4
+work = { arrivals = "4 per month", size = 400 }
+[[decisions.operational.route]]
+vote = { body = "members", period = "14 days", quorum = { participation = "20%" } }
+"#;
+
+/// A rule set that is faster, and in which the large funder decides alone.
+const PATRON: [&str; 4] = [
+    "--with",
+    "Patron:decisions.operational.route.vote.vote.weight=\"contribution\"",
+    "--with",
+    "Patron:decisions.operational.route.vote.vote.period=\"2 days\"",
+];
+
+/// A rule set that differs only in its name.
+const TWIN: [&str; 2] = ["--with", "Twin:title=\"Twin\""];
+
+const QUICK: [&str; 3] = ["--quick", "--replicates", "20"];
+
+/// Runs `brief` on [`MEMBERS`] without a browser, and returns its output and the page, if it wrote
+/// one.
+fn brief(args: &[&[&str]]) -> (Output, String) {
+    let place = Place::new();
+    place.write("members.toml", MEMBERS);
+    let done = place.folkmoot(&[vec!["brief", "members.toml"], args.concat()].concat());
+    let page = fs::read_to_string(place.path("output/brief/brief.html")).unwrap_or_default();
+    (done, page.replace('\u{a0}', " "))
+}
+
+/// What the terminal says, and the page.
+fn written(args: &[&[&str]]) -> (String, String) {
+    let (done, page) = brief(args);
+    assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
+    (String::from_utf8(done.stdout).expect("it prints text"), page)
+}
+
+fn report(args: &[&[&str]]) -> (Value, String) {
+    let (json, page) = written(&[args, &[&["--json"]]].concat());
+    (serde_json::from_str(&json).expect("it prints JSON"), page)
+}
+
+fn items(list: &Value) -> &[Value] {
+    list.as_array().expect("a list")
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("a string")
+}
+
+/// Returns the part of a page between two pieces of its markup.
+fn between<'p>(page: &'p str, start: &str, end: &str) -> &'p str {
+    page.split_once(start)
+        .and_then(|(_, rest)| rest.split_once(end))
+        .unwrap_or_else(|| panic!("no {start}"))
+        .0
+}
+
+const TICK: &str = "class=\"tick\"";
+
+#[test]
+fn the_recommendation_follows_the_priority_and_the_page_names_the_order_that_changes_it() {
+    let (said, _) = written(&[&PATRON, &QUICK]);
+    assert!(
+        said.starts_with(
+            "Choose ‘Equal votes’ over ‘Patron’: it shares power over spending more evenly"
+        ),
+        "{said}"
+    );
+    assert!(said.contains("But it ") && said.contains(" later"), "{said}");
+    assert!(said.contains("Our priorities, in order: power, delivery, safety, speed."), "{said}");
+    assert!(said.contains("speed comes first, choose ‘Patron’."), "{said}");
+    let (said, page) = written(&[&PATRON, &QUICK, &["--priority", "speed"]]);
+    assert!(said.starts_with("Choose ‘Patron’ over ‘Equal votes’: it decides "), "{said}");
+    assert!(
+        said.contains("But it shares power over spending less evenly")
+            && said.contains("the patron can stop most spending"),
+        "{said}"
+    );
+    assert!(said.contains("Our priorities, in order: speed, power, delivery, safety."), "{said}");
+    assert!(
+        between(&page, "id=\"slide\"", "</table>").contains("Typical wait"),
+        "the slide shows what its title claims"
+    );
+}
+
+#[test]
+fn other_assumptions_are_judged_by_the_same_priority_and_a_lead_that_they_remove_gets_no_tick() {
+    let (json, _) = report(&[&PATRON, &["--replicates", "20", "--priority", "speed"]]);
+    let steps = items(&json["results"]["asked"]).iter().flat_map(|asked| items(&asked["steps"]));
+    let winners: Vec<_> = steps.map(|step| (&step["best"], text(&step["decided_by"]))).collect();
+    assert!(
+        winners.len() > 20
+            && winners.iter().all(|(best, row)| **best == 1 && row.starts_with("delay_")),
+        "{winners:?}"
+    );
+    assert_eq!(json["sensitivity"]["reversals"], json!([]));
+    let value = items(&json["rows"]).iter().find(|row| row["id"] == "delivered_value_per_month");
+    let value = &value.expect("a row")["values"][1];
+    assert_eq!(
+        (&value["robustness"]["verdict"], &value["tick"]),
+        (&json!("may_vanish"), &json!(false))
+    );
+    let sure = text(&json["page"]["sure"]);
+    assert!(sure.contains("‘Patron’ is the choice in 64 of 64 plausible sets"), "{sure}");
+}
+
+#[test]
+fn an_assumption_gets_more_trials_only_while_its_verdict_is_open_whatever_the_threads() {
+    let [one, two] = ["1", "2"].map(|threads| {
+        report(&[&PATRON, &["--replicates", "60", "--priority", "delivery", "--threads", threads]])
+            .0
+    });
+    assert_eq!(one["results"], two["results"]);
+    let steps = || items(&one["results"]["asked"]).iter().flat_map(|asked| items(&asked["steps"]));
+    let stopped_at_once: Vec<&Value> = steps().filter(|step| step["n"] == 20).collect();
+    assert!(
+        !stopped_at_once.is_empty()
+            && steps().any(|step| step["assumed"] == false && step["n"] != 20)
+    );
+    let best = &one["results"]["stated_choice"]["best"];
+    assert!(
+        stopped_at_once.iter().all(|step| step["best"] == *best && step["lost_leads"] == json!([]))
+    );
+}
+
+#[test]
+#[ignore = "slow: `.ci/run full` runs it"]
+fn an_assumption_that_reverses_the_recommendation_gets_all_trials() {
+    let [first, second] = ["partnership", "board_approval"]
+        .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
+    let results = &Place::new().json(&["brief", &first, &second, "--replicates", "160"])["results"];
+    let steps = items(&results["asked"]).iter().flat_map(|asked| items(&asked["steps"]));
+    let trials: Vec<&Value> = steps
+        .filter(|step| step["best"] != results["stated_choice"]["best"])
+        .map(|step| &step["n"])
+        .collect();
+    assert!(!trials.is_empty() && trials.iter().all(|n| **n == 160), "{trials:?}");
+}
+
+#[test]
+fn the_json_has_the_numbers_and_ticks_of_the_page() {
+    let (json, page) = report(&[&PATRON, &QUICK]);
+    assert_eq!(json["recommendation"]["rule_set"], "Equal votes");
+    assert_eq!(json["recommendation"]["decided_by"], "formal_power_top");
+    assert_eq!(json["priority"], json!(["power", "delivery", "safety", "speed"]));
+    let speed_first =
+        items(&json["other_orders"]).iter().filter(|order| order["priority"][0] == "speed");
+    assert_eq!(Vec::from_iter(speed_first.map(|order| text(&order["rule_set"]))), ["Patron"; 6]);
+    let shown: Vec<&Value> =
+        items(&json["rows"]).iter().filter(|row| row["is_shown"] == true).collect();
+    let rows: Vec<&str> = between(&page, "class=\"compared\"", "</table>")
+        .split("role=\"rowheader\"")
+        .skip(1)
+        .collect();
+    assert_eq!(shown.len(), rows.len());
+    for (row, markup) in shown.iter().zip(rows) {
+        assert!(markup.contains(text(&row["label"])), "{row}");
+        for (value, cell) in items(&row["values"]).iter().zip(markup.split("<td").skip(1)) {
+            assert_eq!(
+                (between(cell, "</svg>", "<"), cell.contains(TICK)),
+                (text(&value["text"]), value["tick"] == true)
+            );
+        }
+    }
+    // Five equal votes, and a member with 90 of 98 votes.
+    let top = items(&json["power_balance"])
+        .iter()
+        .map(|balance| format!("{:.2}", balance["top_member"].as_f64().unwrap_or(0.0)));
+    assert_eq!(Vec::from_iter(top), ["0.20", "1.00"]);
+    assert_eq!(
+        Vec::from_iter(items(&shown[0]["values"]).iter().map(|value| text(&value["text"]))),
+        ["20 %", "100 %"]
+    );
+}
+
+#[test]
+fn a_significant_difference_that_is_too_small_to_count_gets_no_tick() {
+    let (json, page) = report(&[
+        &["--with", "Longer:decisions.operational.route.vote.vote.period=\"17 days\""],
+        &QUICK,
+    ]);
+    let row = |id: &str| items(&json["rows"]).iter().find(|row| row["id"] == id).expect("a row");
+    let cells = |id: &str| {
+        Vec::from_iter(
+            items(&row(id)["values"]).iter().map(|it| (text(&it["text"]), it["tick"] == true)),
+        )
+    };
+    assert_eq!(cells("delay_median_days"), [("14 days", true), ("17 days", false)]);
+    assert_eq!(
+        cells("delay_p90_days"),
+        [("14 days", false), ("17 days", false)],
+        "long waits count from a week"
+    );
+    assert!(!between(&page, "Long wait", "</tr>").contains(TICK));
+}
+
+#[test]
+fn rules_that_are_the_same_make_no_difference_and_get_no_tick() {
+    let (said, page) = written(&[&TWIN, &QUICK]);
+    assert!(said.starts_with("These rules make no difference here\n"), "{said}");
+    assert!(!page.contains(TICK));
+}
+
+#[test]
+fn an_attack_is_presented_as_a_test_and_honest_removes_every_word_of_it() {
+    let plan = r#"[{ self_deal = { share_of_pool = "5%", diverted = "50%", every = "30 days" } }]"#;
+    let attack =
+        format!(r#"adversary={{ insiders = {{ group = "members", seats = 2 }}, plan = {plan} }}"#);
+    let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack]]);
+    assert!(
+        page.contains(
+            "we suppose that two of the members are dishonest and overcharge every month"
+        ) && between(&page, "Money lost", "</th>").contains("in the attack test")
+    );
+    assert!(between(&page, "<h1>", "</h1>").contains("shares power"));
+    let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack, "--honest"]]);
+    let page = between(&page, "<main>", "<footer");
+    assert!(page.contains("nobody is dishonest") && page.contains("Funders who leave"));
+    assert_eq!(
+        ["attack", "steal", "stole", "theft", "Money lost"]
+            .into_iter()
+            .find(|word| page.contains(word)),
+        None
+    );
+}
+
+#[test]
+fn an_unknown_or_repeated_priority_is_refused_with_a_hint() {
+    for (list, hint) in [
+        ("power,sped", "did you mean `speed`?"),
+        ("speed,speed", "remove one"),
+        ("", "separate them with commas"),
+    ] {
+        let (done, page) = brief(&[&TWIN, &["--priority", list, "--json"]]);
+        let said = String::from_utf8_lossy(&[done.stdout, done.stderr].concat()).into_owned();
+        assert!(
+            done.status.code() == Some(2)
+                && page.is_empty()
+                && said.contains(&format!("\"hint\":\"{hint}")),
+            "{said}"
+        );
+    }
+}
+
+#[test]
+fn a_few_trials_are_too_few_to_tell() {
+    let (said, page) = written(&[&PATRON, &["--quick", "--replicates", "19"]]);
+    assert!(
+        said.contains("too close to call") && said.contains("too few") && !page.contains(TICK),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_rule_set_that_decides_nothing_is_out_and_gets_no_tick_for_its_few_errors() {
+    let stalled = [
+        ["--set", "decisions.operational.route.vote.vote.weight=\"contribution\""],
+        ["--with", "Stalled:decisions.operational.route.vote.vote.weight=\"per_seat\""],
+        ["--with", "Stalled:decisions.operational.route.vote.vote.period=\"110 days\""],
+    ];
+    let (json, page) = report(&[&stalled.concat(), &QUICK]);
+    let ticks = |id: &str| {
+        let row = items(&json["rows"]).iter().find(|row| row["id"] == id).expect("a row");
+        Vec::from_iter(items(&row["values"]).iter().map(|value| value["tick"] == true))
+    };
+    assert_eq!(ticks("formal_power_top"), [false, true], "it would win on power");
+    assert_eq!(json["recommendation"]["rule_set"], "Equal votes");
+    assert_eq!(json["recommendation"]["unworkable"], json!(["Stalled"]));
+    assert!(page.contains("‘Stalled’ is out: it "));
+    assert_eq!(ticks("open_at_horizon_share"), [true, false]);
+    assert!(
+        ["good_blocked_share", "harm_passed_share_honest", "funder_shortfall"]
+            .iter()
+            .all(|id| !ticks(id)[1])
+    );
+}
+
+#[test]
+fn the_flagship_names_the_funders_and_agrees_with_compare() {
+    let place = Place::new();
+    let files = ["funder_control", "partnership"]
+        .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
+    let json =
+        |verb: &str, args: &[&str]| place.json(&[&[verb, &files[0], &files[1]], args].concat());
+    let (brief, compared) =
+        (json("brief", &["--quick", "--replicates", "4"]), json("compare", &["--replicates", "4"]));
+    let mean =
+        |id: &str, side: &str| compared["pairs"][0]["metrics"][id][side].as_f64().expect("a mean");
+    for id in ["delay_median_days", "delay_p90_days", "team_autonomy_share"] {
+        let row = items(&brief["rows"]).iter().find(|row| row["id"] == id).expect("a row");
+        for (value, side) in items(&row["values"]).iter().zip(["a", "b"]) {
+            assert!(
+                (value["value"].as_f64().expect("a mean") - mean(id, side)).abs() < 1e-9,
+                "{id}"
+            );
+        }
+    }
+    assert!(
+        mean("team_autonomy_share", "b") < mean("local_share", "b") - 0.05,
+        "dishonest requests are no autonomy"
+    );
+    let page = brief["page"].to_string();
+    for words in ["Community", "Three other teams"] {
+        assert!(page.contains(words), "{words}");
+    }
+}
+
+#[test]
+fn rules_that_differ_are_never_told_as_the_same() {
+    let cases = [
+        (
+            "on_lapse={ revise = { at_most = 1, takes = \"1 day\" } }",
+            "if too few vote, it goes back to be changed",
+        ),
+        ("vote.rounding=\"floor\"", "The same, but rounding: floor."),
+    ];
+    for (edit, told) in cases {
+        let with = format!("Other:decisions.operational.route.vote.{edit}");
+        let (_, page) = written(&[&["--with", &with, "--quick", "--replicates", "2"]]);
+        assert!(page.contains(told) && !page.contains("The same rules"), "{edit}: {told}");
+    }
+}
+
+#[test]
+fn the_page_asks_nobody_and_runs_nothing() {
+    let with = [
+        "--with",
+        "<script>alert(1)</script>:decisions.operational.route.vote.vote.period=\"2 days\"",
+    ];
+    let (_, page) = written(&[&with, &["--quick", "--replicates", "30"]]);
+    assert!(
+        page.contains("&#60;script&#62;alert(1)&#60;/script&#62;"),
+        "the name stands there as it was typed"
+    );
+    assert!(!page.contains("<script") && !page.contains("http") && page.len() < 1_000_000);
+    let (_, one) = written(&[&with, &["--quick", "--replicates", "30", "--threads", "1"]]);
+    assert!(page == one, "threads change nothing");
+}

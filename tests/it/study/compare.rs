@@ -1,0 +1,566 @@
+//! Comparisons: the same random numbers on both sides, so that whatever differs is the rule.
+
+use crate::support::{command, folkmoot, load, printed, refused};
+use expect_test::expect;
+use folkmoot::event::Outcome;
+use folkmoot::experiment::compare::{CompareRequest, Comparison, compare};
+use folkmoot::metrics::Unit;
+use folkmoot::scenario::Scenario;
+use serde_json::Value;
+use std::fs;
+use std::path::Path;
+use std::process::Child;
+use std::sync::atomic::AtomicBool;
+use std::time::Duration;
+
+const PARTNERSHIP: &str = "scenarios/partnership.toml";
+const ONE_DAY: &str = "day:decisions.operational.route.review.optimistic.window=\"1 day\"";
+
+fn compared(scenarios: &[Scenario], metrics: &[&str], replicates: u64) -> Comparison {
+    let metrics: Vec<String> = metrics.iter().map(|id| (*id).to_owned()).collect();
+    let contest = CompareRequest { scenarios, metrics: &metrics, replicates, threads: 2 };
+    compare(&contest, Vec::new(), &AtomicBool::new(false), &mut |_| Ok(()))
+        .expect("there is room")
+        .expect("nobody stops it")
+}
+
+const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
+
+#[test]
+fn a_rule_set_does_not_differ_from_itself() {
+    let same = [load(PARTNERSHIP, &[]), load(PARTNERSHIP, &[])];
+    let ids: Vec<&str> = folkmoot::metrics::all().map(|metric| metric.id).collect();
+    let verdict = compared(&same, &ids, 6);
+    let pair = &verdict.pairs[0];
+    assert!(
+        2 * pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).count()
+            > pair.contrasts.len()
+    );
+    for contrast in &pair.contrasts {
+        let metric = &verdict.standings[contrast.metric].metric;
+        let id = &metric.id;
+        let Some(paired) = contrast.paired else { continue };
+        let interval = paired.interval.map_or((0.0, 0.0), |interval| (interval.low, interval.high));
+        // Six runs of yes or no leave room for a difference that was not seen.
+        let seen = if metric.unit == Unit::YesNo { (0.0, 0.0) } else { interval };
+        let zero = [paired.difference, seen.0, seen.1].iter().all(|number| number.abs() < 1e-300);
+        let around = interval.0 <= 0.0 && interval.1 >= 0.0;
+        assert!(
+            zero && around && paired.variance_ratio.is_none() && paired.p.is_none_or(|p| p >= 1.0),
+            "{id}: {paired:?}"
+        );
+    }
+    let changes = &pair.changes;
+    assert_eq!((changes.changed, changes.kinds().len()), (0, 0));
+    assert!(changes.matched > 500 && changes.submitted == [changes.matched; 2], "{changes:?}");
+    let halves = |best: &Vec<f64>| best.iter().all(|share| (share - 0.5).abs() < 1e-12);
+    assert!(verdict.standings.iter().all(|standing| halves(&standing.best)));
+}
+
+#[test]
+fn a_shorter_window_lets_pass_what_a_longer_one_blocks() {
+    let two = [load(PARTNERSHIP, &[(WINDOW, "14 days")]), load(PARTNERSHIP, &[(WINDOW, "1 day")])];
+    let verdict = compared(&two, &["participation", "delay_p90_days", "harm_passed_share"], 20);
+    let pair = &verdict.pairs[0];
+    let blocked = |side: &str| side == "stage review: it is blocked";
+    let passed = |side: &str| side == "stage review: it passes";
+    let count = |from: fn(&str) -> bool, to: fn(&str) -> bool| -> u64 {
+        let kinds = pair
+            .changes
+            .kinds()
+            .into_iter()
+            .filter(|change| from(&change.parted[0]) && to(&change.parted[1]));
+        kinds.map(|change| change.n).sum()
+    };
+    let (freed, stopped) = (count(blocked, passed), count(passed, blocked));
+    // What passed before moves people, so that now and then it is the other way round.
+    assert!(
+        freed >= 10 && 4 * stopped < freed,
+        "{freed} pass only the short window, {stopped} only the long one"
+    );
+    let through = pair
+        .changes
+        .kinds()
+        .into_iter()
+        .filter(|change| change.outcomes == [Some(Outcome::Rejected), Some(Outcome::Executed)]);
+    assert!(through.map(|change| change.n).sum::<u64>() > 0);
+    for (contrast, sign) in pair.contrasts.iter().zip([-1.0, -1.0, 1.0]) {
+        let paired = contrast.paired.expect("every run has a value");
+        assert!(
+            paired.difference * sign > 0.0,
+            "{}: {paired:?}",
+            verdict.standings[contrast.metric].metric.id
+        );
+    }
+    assert!(pair.contrasts[..2].iter().all(|contrast| contrast.p_holm.is_some_and(|p| p < 0.01)));
+    let helped = pair
+        .contrasts
+        .iter()
+        .filter(|contrast| contrast.paired.is_some_and(|paired| paired.variance_ratio > Some(1.0)));
+    assert!(helped.count() >= 2, "the same dice make most differences surer");
+}
+
+#[test]
+fn every_change_is_counted_once_and_its_example_can_be_traced() {
+    let verdict = compared(
+        &[load(PARTNERSHIP, &[]), load(PARTNERSHIP, &[(WINDOW, "14 days")])],
+        &["backlog"],
+        12,
+    );
+    let changes = &verdict.pairs[0].changes;
+    assert!(changes.changed > 0);
+    assert_eq!(changes.kinds().iter().map(|change| change.n).sum::<u64>(), changes.changed);
+    for change in changes.kinds() {
+        let example = &change.example;
+        let replicate = example.replicate.to_string();
+        let trace =
+            ["trace", PARTNERSHIP, "--replicate", &replicate, "--proposal", &example.proposal];
+        let edit = format!("{WINDOW}=14 days");
+        let told = [printed(&trace), printed(&[&trace[..], &["--set", &edit]].concat())];
+        for ((story, example), outcome) in told.iter().zip(&example.told).zip(change.outcomes) {
+            let plain = story.split_whitespace().collect::<Vec<&str>>().join(" ");
+            if let Some((day, sentence)) =
+                example.strip_prefix("day ").and_then(|told| told.split_once(": "))
+            {
+                assert!(
+                    plain.contains(sentence) && plain.contains(&format!("Day {day}.")),
+                    "{example}\n{story}"
+                );
+            }
+            let end = outcome.map_or("still open at the end", folkmoot::story::words::outcome);
+            assert!(plain.contains(end), "{end}\n{story}");
+        }
+    }
+}
+
+#[test]
+fn other_streams_and_bodies_match_where_they_can() {
+    let fewer = load(PARTNERSHIP, &[("cells.gardens.members", "3"), ("people.core.count", "5")]);
+    let other = Scenario::load("scenarios/board_approval.toml")
+        .unwrap_or_else(|problems| panic!("{problems}"));
+    let verdict = compared(&[load(PARTNERSHIP, &[]), fewer, other], &["decisions_per_month"], 4);
+    assert_eq!(
+        verdict.pairs.iter().map(|pair| pair.of).collect::<Vec<_>>(),
+        [[0, 1], [0, 2], [1, 2]]
+    );
+    for pair in &verdict.pairs {
+        let changes = &pair.changes;
+        let least = changes.submitted.into_iter().min().unwrap_or(0);
+        assert!(changes.matched <= least && 2 * changes.matched > least, "{changes:?}");
+    }
+    let best: f64 = verdict.standings[0].best.iter().sum();
+    assert!((best - 1.0).abs() < 1e-12);
+}
+
+#[test]
+fn a_comparison_does_not_depend_on_threads() {
+    let args = ["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "9"];
+    for json in [&[][..], &["--json"]] {
+        let of = |threads: &str| printed(&[&args[..], &["--threads", threads], json].concat());
+        assert_eq!(of("1"), of("3"));
+    }
+}
+
+#[test]
+fn a_metric_that_only_some_runs_have_says_on_how_many_its_difference_rests() {
+    // Not every run is captured, so that some have no day of it.
+    let with = ["--with", "two:adversary.insiders.seats=2", "--metrics", "capture_day,exits"];
+    let args = [&["compare", PARTNERSHIP, "--replicates", "40"], &with[..]].concat();
+    let json: Value =
+        serde_json::from_str(&printed(&[&args[..], &["--json"]].concat())).expect("it is JSON");
+    let pair = &json["pairs"][0];
+    let n = pair["metrics"]["capture_day"]["n"].as_u64().expect("a number");
+    assert!(n > 0 && n < 40, "{n} runs have a value under both");
+    let warning = pair["warning"].as_str().expect("there is one");
+    assert!(
+        warning.starts_with("not every run has a value of capture_day under both rule sets: "),
+        "{warning}"
+    );
+    let words = printed(&args).split_whitespace().collect::<Vec<&str>>().join(" ");
+    assert!(
+        words.contains(&format!(") {n} x")) && words.contains(&format!("warning: {warning}")),
+        "{words}"
+    );
+}
+
+#[test]
+fn a_comparison_reads_in_plain_words() {
+    let metrics = "harm_passed_share,delay_p90_days,captured";
+    let told = printed(&[
+        "compare",
+        PARTNERSHIP,
+        "--with",
+        ONE_DAY,
+        "--replicates",
+        "20",
+        "--metrics",
+        metrics,
+    ]);
+    expect![[r#"
+        Under both rule sets the money runs out in month 20 to 21 of 24 (70 % to 95 % of runs with an
+        attack).
+
+        Compared with partnership, day differs significantly in 1 chosen metric: long wait, 2.77 days
+        shorter (no credit: day runs out of money).
+
+        No verdicts: other assumptions were not checked; that takes 100 replicates.
+
+        A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
+        B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20
+
+        20 runs of 730 days each, with common random numbers, seed 7.
+        In brackets: 95 % intervals. p: Holm-adjusted. pairing: variance reduction from pairing the runs.
+
+        B - A: what changes from partnership to day
+
+        metric             A              B              difference              runs  pairing  p        best
+        harm_passed_share  41.3 %         43.2 %         +1.93 (-0.02 to +3.87)  20    x3.61    0.104    A 65 %, B 35 %
+        delay_p90_days     10.6 days      7.78 days      -2.77 (-3.37 to -2.18)  20    x1.75    < 0.001  no credit
+        captured           100 % of runs  100 % of runs  0.0 (-16.1 to +16.1)    20             1.000    A 50 %, B 50 %
+
+        2866 proposals were submitted in A, 2853 in B, 2852 of them in both.
+        The outcome changed for 268 of these proposals, over all runs.
+
+          163 carried out in A, rejected in B (29 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
+          playbooks-34 of replicate 0:
+            A: day 566: stage core ends the same day: two of four took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-34
+            B: day 566: stage core ends the same day: two of four took part, one objection upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-34
+
+          40 rejected in A, carried out in B (40 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
+          adversary-3 of replicate 0:
+            A: day 68: stage review ends after 5 days: six of six read it, three objections upheld; it is blocked.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-3
+            B: day 64: stage review ends after 1 day: one of six read it, nobody objected; it passes.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-3
+
+          16 carried out in A, rejected in B. In A, stage stakeholders: it passes; in B, stage stakeholders: it is voted down.
+          budgets-3 of replicate 0:
+            A: day 389: stage stakeholders ends after 56 days: six for, nobody against, out of six; it passes.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal budgets-3
+            B: day 389: stage stakeholders ends after 56 days: nobody for, six against, out of six; it is voted down.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal budgets-3
+
+          12 rejected in A, carried out in B (12 of them harmful). In A, stage review: it is blocked; in B, carried out.
+          adversary-20 of replicate 1:
+            A: day 577: stage review ends after 3 days: six of six read it, two objections upheld, one not yet judged; it is blocked.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal adversary-20
+            B: carried out.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal adversary-20
+
+          9 carried out in A, rejected in B (9 of them harmful). In A, stage core: it has consent; in B, stage cell: it has no consent.
+          adversary-25 of replicate 2:
+            A: day 720: stage core ends the same day: two of three took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 2 --proposal adversary-25
+            B: day 720: stage cell ends the same day: four of four took part, one objection upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 2 --proposal adversary-25
+
+          7 carried out in A, rejected in B (1 of them harmful). In A, stage review: it passes; in B, stage review: it is blocked.
+          adversary-16 of replicate 0:
+            A: day 458: stage review ends after 3 days: three of six read it, one objection not yet judged; it passes.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-16
+            B: day 458: stage review ends after 3 days: six of six read it, three objections upheld; it is blocked.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-16
+          21 more changed in 8 other ways.
+    "#]].assert_eq(&told);
+}
+
+/// Runs a comparison, and returns its verdict on one line and the metric ids of its table.
+fn verdict_and_rows(options: &[&str]) -> (String, Vec<String>) {
+    let text = printed(&[&["compare", PARTNERSHIP, "--replicates", "20"], options].concat());
+    let verdict = text
+        .split("\n\n")
+        .find(|part| !part.starts_with("Under "))
+        .expect("there is a verdict")
+        .replace('\n', " ");
+    // Only the lines of the table have columns that are two spaces apart.
+    let table = text.lines().skip_while(|line| !line.starts_with("metric ")).skip(1);
+    (verdict, table.map_while(|line| Some(line.split_once("  ")?.0.to_owned())).collect())
+}
+
+#[test]
+fn the_text_starts_with_a_verdict_and_shows_ten_rows_unless_asked_for_all() {
+    let board = "scenarios/board_approval.toml";
+    let (honest, _) = verdict_and_rows(&[board, "--honest"]);
+    let wait = honest.split("; ").find(|part| part.starts_with("typical wait for a decision"));
+    assert!(wait.is_some_and(|wait| wait.contains(" days longer (worse)")), "{honest}");
+    let (verdict, rows) = verdict_and_rows(&[board]);
+    assert!(
+        verdict.starts_with("Compared with partnership, board_approval differs significantly in "),
+        "{verdict}"
+    );
+    assert!(
+        verdict.contains(": top member’s power over spending, ")
+            && verdict.contains("; share of all money stolen, "),
+        "{verdict}"
+    );
+    assert!(rows.len() == 10 && rows.iter().any(|id| id == "drained_share"), "{rows:?}");
+
+    let (same_verdict, all) = verdict_and_rows(&[board, "--all"]);
+    assert_eq!(same_verdict, verdict);
+    assert!(all.len() > 50 && rows.iter().all(|id| all.contains(id)), "{all:?}");
+
+    let (verdict, chosen) = verdict_and_rows(&[board, "--metrics", &all[..12].join(",")]);
+    assert!(verdict.contains(" chosen metrics"), "{verdict}");
+    assert_eq!(chosen, all[..12]);
+}
+
+#[test]
+fn equal_rule_sets_have_no_significant_difference_and_chosen_metrics_are_still_shown() {
+    let (verdict, rows) = verdict_and_rows(&["--with", "copy:people.core.count=4"]);
+    assert_eq!(
+        verdict,
+        "No headline metric differs significantly between partnership and copy in 20 runs."
+    );
+    assert!(rows.is_empty(), "{rows:?}");
+    assert_eq!(
+        verdict_and_rows(&["--with", "copy:people.core.count=4", "--metrics", "backlog"]).1,
+        ["backlog"]
+    );
+}
+
+#[test]
+fn programs_read_one_object_as_the_help_says() {
+    let args = ["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "8", "--json"];
+    let object: Value = serde_json::from_str(&printed(&args)).expect("it is JSON");
+    let help = printed(&["compare", "--help"]);
+    let keys = |value: &Value| {
+        value.as_object().expect("an object").keys().cloned().collect::<Vec<String>>()
+    };
+    let pair = &object["pairs"][0];
+    let shapes = [
+        &object,
+        &object["scenarios"][0],
+        pair,
+        &pair["metrics"]["backlog"],
+        &pair["fates"],
+        &pair["fates"]["changes"][0],
+    ];
+    for key in shapes.into_iter().flat_map(keys) {
+        assert!(help.contains(&key), "`{key}` is not in the help");
+    }
+    let example = &pair["fates"]["changes"][0]["example"];
+    for side in ["trace_a", "trace_b"] {
+        assert!(
+            example[side]
+                .as_str()
+                .is_some_and(|line| line.starts_with("folkmoot trace scenarios/partnership.toml"))
+        );
+    }
+    assert_eq!(object["metrics"]["backlog"]["n"], 8);
+}
+
+#[test]
+fn a_folder_holds_tables_and_a_picture() {
+    let place = tempfile::tempdir().expect("a folder can be made");
+    let out = place.path().join("a-b").display().to_string();
+    let args = ["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "8", "--out", &out];
+    printed(&args);
+    let read = |name: &str| {
+        fs::read_to_string(place.path().join("a-b").join(name))
+            .unwrap_or_else(|error| panic!("{name}: {error}"))
+    };
+    let contrasts = read("contrasts.csv");
+    assert!(
+        contrasts.lines().count() == 1 + folkmoot::metrics::all().count() + 3
+            && contrasts.contains("partnership,day,harm_passed_share")
+    );
+    assert!(read("changes.csv").starts_with("a,b,from,to,n,harmful,parted_a,parted_b,"));
+    if cfg!(feature = "plots") {
+        let svg = read("plots/contrasts_partnership_day.svg");
+        assert!(
+            svg.contains(
+                "<title>From \u{2018}Partners can object\u{2019} to \u{2018}Day\u{2019}: "
+            ) && !svg.contains("NaN")
+        );
+    }
+    let again = folkmoot(&args);
+    assert_eq!(again.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&again.stderr).contains("a file that is already there"));
+    printed(&[&args[..], &["--force"]].concat());
+}
+
+#[test]
+fn yes_or_no_has_an_interval_of_its_own() {
+    let object: Value = serde_json::from_str(&printed(&[
+        "compare",
+        PARTNERSHIP,
+        "--with",
+        ONE_DAY,
+        "--replicates",
+        "8",
+        "--set",
+        "horizon='1 year'",
+        "--json",
+    ]))
+    .expect("it is JSON");
+    let metrics = &object["pairs"][0]["metrics"];
+    assert_eq!(
+        (&metrics["survived"]["method"], &metrics["backlog"]["method"]),
+        (&"newcombe".into(), &"t".into())
+    );
+    // Every run survives under both: nothing differs, which eight runs do not prove.
+    let [difference, low, high, p] =
+        ["difference", "low", "high", "p"].map(|key| metrics["survived"][key].as_f64());
+    assert!(difference == Some(0.0) && p == Some(1.0), "{metrics}");
+    assert!(
+        low.is_some_and(|low| low < -0.2) && high.is_some_and(|high| high > 0.2),
+        "{low:?} {high:?}"
+    );
+}
+
+/// Starts a comparison of 400 runs and waits until some are kept.
+fn begun(out: &str, args: &[&str]) -> Child {
+    let all =
+        [&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "400", "--out", out], args]
+            .concat();
+    let mut child = command(&all).spawn().expect("the program starts");
+    for _ in 0..60_000 {
+        let kept =
+            fs::metadata(Path::new(out).join("compare.partial")).map_or(0, |meta| meta.len());
+        if kept > 30_000 || child.try_wait().expect("it can be asked").is_some() {
+            return child;
+        }
+        std::thread::sleep(Duration::from_millis(1));
+    }
+    panic!("no runs within a minute");
+}
+
+#[test]
+#[ignore = "slow, and sends a Unix signal: `.ci/run full` runs it"]
+fn a_comparison_that_is_interrupted_or_killed_goes_on_to_the_same_words() {
+    let place = tempfile::tempdir().expect("a folder can be made");
+    let [one, other] = ["one", "other"].map(|name| place.path().join(name).display().to_string());
+    let args = ["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "400", "--out"];
+    let whole = printed(&[&args[..], &[&one]].concat());
+    let child = begun(&other, &[]);
+    crate::support::signal("INT", &child);
+    let output = child.wait_with_output().expect("it ends");
+    let said = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!((output.status.code(), output.stdout.len()), (Some(130), 0), "{said}");
+    assert!(
+        said.starts_with("interrupted after ")
+            && said.contains(&format!(" of 400 runs of each, which are kept in {other}\n"))
+    );
+    assert!(said.ends_with("hint: to continue, repeat the command with `--resume`\n"), "{said}");
+    assert!(crate::support::kill(begun(&other, &["--resume"])), "it was under way");
+    let unasked = folkmoot(&[&args[..], &[&other]].concat());
+    assert_eq!(
+        String::from_utf8_lossy(&unasked.stderr),
+        format!(
+            "error: expected a new folder, found an unfinished comparison\n  --> {other}/compare.partial\nhint: `--resume` continues \
+             it, `--force` replaces it, `--out DIR` writes elsewhere\n"
+        )
+    );
+    let another = [
+        "compare",
+        PARTNERSHIP,
+        "--with",
+        ONE_DAY,
+        "--seed",
+        "8",
+        "--replicates",
+        "400",
+        "--resume",
+        "--out",
+        &other,
+    ];
+    let done = folkmoot(&another);
+    assert!(
+        String::from_utf8_lossy(&done.stderr).contains("found runs of another comparison\n"),
+        "{done:?}"
+    );
+    assert_eq!(printed(&[&args[..], &[&other, "--resume"]].concat()), whole);
+    for name in ["contrasts.csv", "changes.csv"] {
+        let read = |folder: &str| fs::read(Path::new(folder).join(name)).expect("there is a table");
+        assert_eq!(read(&one), read(&other), "{name}");
+    }
+    assert!(!Path::new(&other).join("compare.partial").exists());
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+#[cfg_attr(not(unix), ignore = "sends a Unix signal")]
+fn an_interrupted_comparison_without_a_folder_says_that_nothing_is_kept() {
+    let args = ["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "1000000"];
+    let mut child = command(&args).spawn().expect("the program starts");
+    let status = format!("/proc/{}/status", child.id());
+    let catches_sigint = || {
+        let status = fs::read_to_string(&status).unwrap_or_default();
+        let mask = status
+            .lines()
+            .find_map(|line| u64::from_str_radix(line.strip_prefix("SigCgt:")?.trim(), 16).ok());
+        mask.is_some_and(|mask| mask & 0b10 != 0)
+    };
+    crate::support::Place::new().wait_for(&mut child, catches_sigint);
+    crate::support::signal("INT", &child);
+    let output = child.wait_with_output().expect("it ends");
+    let said = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!((output.status.code(), output.stdout.len()), (Some(130), 0), "{said}");
+    assert!(
+        said.ends_with("; nothing is kept\nhint: with `--out DIR` finished runs are kept, and `--resume` continues from them\n"),
+        "{said}"
+    );
+}
+
+#[test]
+fn files_and_versions_stand_in_one_table() {
+    let text = printed(&[
+        "compare",
+        PARTNERSHIP,
+        "scenarios/all_honest.toml",
+        "--with",
+        ONE_DAY,
+        "--replicates",
+        "3",
+    ]);
+    assert!(["partnership", "all_honest", "day"].iter().all(|name| text.contains(name)), "{text}");
+}
+
+#[test]
+fn requests_that_compare_nothing_are_refused() {
+    refused(
+        &folkmoot(&["compare", PARTNERSHIP]),
+        &expect![[r#"
+            error: expected two or more to compare, found one rule set
+              --> the command line
+            hint: give a second file, or a variant of this one: `--with five:people.core.count=5`
+        "#]],
+    );
+    refused(
+        &folkmoot(&["compare", PARTNERSHIP, PARTNERSHIP]),
+        &expect![[r#"
+            error: expected distinct names, found `partnership` twice
+              --> the command line
+            hint: rename one of the files or variants
+        "#]],
+    );
+    refused(
+        &folkmoot(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--metrics", "harm"]),
+        &expect![[r#"
+        error: expected a metric of `partnership`, found `harm`
+          --> --metrics
+        hint: `folkmoot metrics` lists them
+    "#]],
+    );
+    refused(
+        &folkmoot(&["compare", PARTNERSHIP, "--with", "day"]),
+        &expect![[r#"
+            error: expected NAME:PATH=VALUE, such as `five:people.core.count=5`, found `day`
+              --> --with <NAME:PATH=VALUE>
+            hint: see `folkmoot compare --help`
+        "#]],
+    );
+    refused(
+        &folkmoot(&["compare", PARTNERSHIP, "--with", "x:people.cores.count=2"]),
+        &expect![[r#"
+        error: there is no `cores` in `people`
+         --> command line:1:14
+          |
+        1 | --set people.cores.count=2
+          |              ^^^^^
+        hint: did you mean `core`?
+    "#]],
+    );
+}

@@ -1,0 +1,35 @@
+//! The crate `folkmoot-study`: experiments, their folders, tables, plots and advice.
+
+pub mod advice;
+mod brief;
+mod cluster;
+mod compare;
+mod discover;
+#[cfg(target_os = "linux")]
+mod disks;
+mod ending;
+pub mod folders;
+#[cfg(feature = "parquet")]
+mod parquet;
+mod patterns;
+mod plot;
+#[cfg(feature = "plots")]
+mod plot_pages;
+mod reform;
+mod replay;
+pub mod robust;
+pub mod scenario_lists;
+mod sensitivity;
+mod series;
+mod stages;
+pub mod stress;
+mod stress_evolution;
+mod stress_interrupted;
+mod summarize;
+mod sweep;
+mod sweep_size;
+mod value_unit;
+mod verdicts;
+mod without;
+#[cfg(target_os = "linux")]
+mod writer;

@@ -1,0 +1,273 @@
+//! `folkmoot plot`: pictures from tables alone, each with its finding as title, and every wrong
+//! request refused.
+
+#[cfg(feature = "plots")]
+use crate::support::stdout;
+use crate::support::{Place, code, refused, stderr};
+use expect_test::{Expect, expect};
+#[cfg(feature = "plots")]
+use serde_json::Value;
+use std::fs;
+
+/// A folder `table` with two levers of three values, a dozen runs each: `x` falls with the window,
+/// `y` rises with it, `z` is luck.
+fn grid() -> Place {
+    let (mut points, mut runs) = (
+        "point,route.window,seats\n".to_owned(),
+        "point,replicate,decisions_per_month,harm_passed_share,z\n".to_owned(),
+    );
+    for (number, (window, seats)) in
+        [1, 3, 7].into_iter().flat_map(|window| [1, 2, 3].map(|seats| (window, seats))).enumerate()
+    {
+        points += &format!("p{number},{window} days,{seats}\n");
+        for replicate in 0..12 {
+            let luck = f64::from(replicate % 4) / 10.0;
+            let luck_of_point = (number * 5 + replicate as usize * 3) % 7;
+            let (x, y) = (9.0 - f64::from(window) + luck, 0.1 * f64::from(seats) + 0.01 * luck);
+            runs += &format!("p{number},{replicate},{x},{y},{luck_of_point}\n");
+        }
+    }
+    table(&points, &runs)
+}
+
+fn table(points: &str, runs: &str) -> Place {
+    let place = Place::new();
+    fs::create_dir(place.path("table")).expect("a folder can be made");
+    place.write("table/points.csv", points);
+    place.write("table/runs.csv", runs);
+    place
+}
+
+#[cfg(feature = "plots")]
+#[track_caller]
+fn drawn(place: &Place, args: &[&str]) -> Value {
+    let done = place.folkmoot(&[&["plot", "table", "--json"], args].concat());
+    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    serde_json::from_str(&stdout(&done)).expect("one object")
+}
+
+/// The title of a picture that was drawn.
+#[cfg(feature = "plots")]
+#[track_caller]
+fn title(place: &Place, kind: &str) -> String {
+    let svg = place.read(&format!("table/plots/{kind}.svg"));
+    assert!(!svg.contains("NaN") && !svg.contains("inf"), "{kind}");
+    let dots = fs::read(place.path(&format!("table/plots/{kind}.png"))).expect("it was drawn");
+    assert!(dots.starts_with(b"\x89PNG"));
+    let (_, rest) = svg.split_once("<title>").expect("a title");
+    rest.split_once("</title>").expect("an end").0.to_owned()
+}
+
+#[cfg(feature = "plots")]
+#[test]
+#[ignore = "slow: `.ci/run full` runs it"]
+fn whatever_fits_is_drawn_with_its_finding_as_title() {
+    let place = grid();
+    let found = drawn(&place, &["--metrics", "harm_passed_share,decisions_per_month"]);
+    let skipped: Vec<&str> = found["skipped"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(|one| one["kind"].as_str())
+        .collect();
+    assert_eq!(skipped, ["ribbon", "intervals", "multiples", "ecdf", "time"]);
+    assert_eq!(found["written"].as_array().map(Vec::len), Some(4));
+    for (kind, told) in [
+        ("map", "Harmful proposals passed: lowest with seats = 1, whatever window"),
+        ("multiples", "Harmful proposals passed: lowest with seats = 1, whatever window"),
+        (
+            "front",
+            "Window = 1 days, seats = 1 beats all others in decisions a month and harmful proposals passed",
+        ),
+    ] {
+        let front = ["--front", "decisions_per_month,harm_passed_share", "--kind", kind];
+        drawn(
+            &place,
+            &[&["--metrics", "harm_passed_share,decisions_per_month"], &front[..]].concat(),
+        );
+        assert_eq!(title(&place, kind), told);
+    }
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn one_lever_of_numbers_makes_a_ribbon_and_lines_of_runs() {
+    let place = grid();
+    drawn(
+        &place,
+        &["--by", "window", "--metrics", "decisions_per_month", "--kind", "ribbon,ecdf,intervals"],
+    );
+    assert_eq!(title(&place, "ribbon"), "Decisions a month: highest with window = 1 days");
+    assert_eq!(
+        title(&place, "ecdf"),
+        "Decisions a month in the median run: 2.15 with window = 7 days; 8.15 with window = 1 days"
+    );
+    assert_eq!(title(&place, "intervals"), title(&place, "ribbon"));
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn luck_is_not_drawn_as_a_finding() {
+    let place = grid();
+    drawn(&place, &["--by", "seats", "--metrics", "z", "--kind", "intervals"]);
+    assert!(title(&place, "intervals").starts_with("Z: from "), "nobody says which way is better");
+    let same: String = (0..6)
+        .map(|row| format!("p{},{},{}\n", row % 2, row / 2, (row * 5 + row / 2) % 3))
+        .collect();
+    let place = table(
+        "point,rule\np0,old\np1,new\n",
+        &format!("point,replicate,harm_passed_share\n{same}"),
+    );
+    drawn(&place, &["--kind", "intervals"]);
+    assert_eq!(
+        title(&place, "intervals"),
+        "Harmful proposals passed: no significant difference between the 2 settings"
+    );
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn a_sampled_design_is_drawn_axis_by_axis() {
+    let (mut points, mut runs) =
+        ("point,a,b,rule\n".to_owned(), "point,replicate,harm_passed_share\n".to_owned());
+    for point in 0..200_u32 {
+        let (a, b) = (point * 37 % 200, point * 91 % 200);
+        points +=
+            &format!("p{point},0.{a:03}1,{b},{}\n", if point % 3 == 0 { "old" } else { "new" });
+        runs +=
+            &format!("p{point},0,{}\n", f64::from(a) / 400.0 + f64::from(point * 7 % 11) / 100.0);
+    }
+    let place = table(&points, &runs);
+    let found = drawn(&place, &[]);
+    assert_eq!(found["written"].as_array().map(Vec::len), Some(2));
+    let told = title(&place, "multiples");
+    assert!(
+        told.starts_with("\u{2018}a\u{2019} explains 9")
+            && told.ends_with(
+                "of the variance of \u{2018}harmful proposals passed\u{2019}, more than any other"
+            ),
+        "{told}"
+    );
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn a_sweep_and_its_tables_give_the_same_map() {
+    let place = Place::new().with_plots("all");
+    let levers = "[levers]\n\"decisions.operational.route.review.optimistic.window\" = [\"24 hours\", \"7 days\"]\n\
+        \"decisions.operational.route.review.optimistic.objections.seats\" = [1, 3]\n";
+    let head = "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 6\nmetrics = [\"harm_passed_share\"]\n";
+    place.write("what.toml", format!("{head}{levers}"));
+    place.folkmoot(&["sweep", "what.toml", "--out", "table"]);
+    let done = place.folkmoot(&["plot", "table", "--kind", "map"]);
+    assert_eq!(
+        (code(&done), stderr(&done).as_str()),
+        (0, "written: table/plots/map.svg, table/plots/map.png\n")
+    );
+    let read = |name: &str| place.read(&format!("table/plots/{name}.svg"));
+    // All but the caption, which says how to get it again.
+    let body = |svg: &str| {
+        svg.lines()
+            .filter(|line| {
+                !line.contains("24 runs") && !line.contains("Again") && !line.contains("folkmoot")
+            })
+            .count()
+    };
+    assert_eq!(title(&place, "map"), title(&place, "levers"));
+    assert!(body(&read("map")).abs_diff(body(&read("levers"))) <= 2);
+}
+
+#[track_caller]
+fn refuses(args: &[&str], message: &Expect) {
+    let place = grid();
+    refused(&place.folkmoot(&[&["plot"], args].concat()), message);
+    assert!(!place.path("table/plots").exists());
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn a_kind_that_does_not_fit_says_what_it_needs() {
+    refuses(
+        &["table", "--kind", "ribbon"],
+        &expect![[r#"
+            error: expected one numeric lever with three or more values, found 9 settings of window and seats
+              --> ribbon of table
+            hint: `--by PATH,...` chooses the levers to group by; without `--kind`, every plot that fits the design is drawn
+        "#]],
+    );
+}
+
+#[test]
+fn what_is_not_there_is_refused() {
+    refuses(
+        &["table", "--metrics", "harm_pased_share"],
+        &expect![[r#"
+            error: expected a metric in the result tables, found `harm_pased_share`
+              --> --metrics
+            hint: did you mean `harm_passed_share`?
+        "#]],
+    );
+    refuses(
+        &["table", "--front", "z,harm_passed_share"],
+        &expect![[r#"
+            error: expected a metric with a direction, found `z`
+              --> --front
+            hint: write `z:up` if higher is better, `z:down` if lower is better
+        "#]],
+    );
+    refuses(
+        &["table", "--front", "z:up"],
+        &expect![[r#"
+            error: expected two metrics with a comma between them, found `z:up`
+              --> --front
+            hint: for example `--front decisions_per_month:up,power_imbalance:down`
+        "#]],
+    );
+    refuses(
+        &["nowhere"],
+        &expect![[r#"
+            error: expected a result folder with a table `runs.csv`, found nothing
+              --> nowhere
+            hint: `folkmoot run` and `folkmoot sweep` write one under `output/`
+        "#]],
+    );
+    let place = grid();
+    let unknown = place.folkmoot(&["plot", "table", "--kind", "pie"]);
+    assert!(
+        code(&unknown) == 2
+            && stderr(&unknown)
+                .contains("expected one of map, ribbon, multiples, intervals, front, ecdf"),
+        "{}",
+        stderr(&unknown)
+    );
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn the_plots_option_chooses_the_files_and_changes_no_table() {
+    let place = Place::new().with_plots("all");
+    let run = ["run", "small.toml", "--resume", "--out", "out"];
+    let compare =
+        ["compare", "small.toml", "--with", "two:people.core.count=5", "--force", "--out", "pair"];
+    for (command, out) in [(&run[..], "out"), (&compare[..], "pair")] {
+        // Later commands add replicates to the same folder, so a plot that stayed behind would be
+        // stale.
+        for (replicates, plots, extensions) in
+            [("2", None, "png svg"), ("3", Some("svg"), "svg"), ("4", Some("none"), "")]
+        {
+            let plots: Vec<&str> = plots.into_iter().flat_map(|plots| ["--plots", plots]).collect();
+            let done = place.folkmoot(&[command, &["--replicates", replicates], &plots].concat());
+            assert_eq!(code(&done), 0, "{}", stderr(&done));
+            let files = place.results(out).into_keys();
+            let found: std::collections::BTreeSet<String> = files
+                .filter(|name| name.starts_with("plots"))
+                .map(|name| name[name.len() - 3..].to_owned())
+                .collect();
+            assert_eq!(Vec::from_iter(found).join(" "), extensions, "{out} {plots:?}");
+        }
+    }
+    place.folkmoot(&["run", "small.toml", "--replicates", "4", "--plots", "svg", "--out", "drawn"]);
+    let mut drawn = place.results("drawn");
+    drawn.retain(|name, _| !name.starts_with("plots"));
+    crate::support::assert_same(&place.results("out"), &drawn);
+}

@@ -1,0 +1,153 @@
+//! The plots of power and throughput, and the size of every plot.
+
+use crate::support::{Place, code, stderr};
+use folkmoot_base::format::whole_percent;
+use std::fs;
+
+#[track_caller]
+fn succeed(place: &Place, command: &str) {
+    let done = place.folkmoot(&command.split(' ').collect::<Vec<&str>>());
+    assert_eq!(code(&done), 0, "{command}: {}", stderr(&done));
+}
+
+/// Returns the texts of an SVG in the order in which they are drawn.
+fn texts(svg: &str) -> Vec<String> {
+    let text = |element: &str| {
+        Some(element.split_once('>')?.1.split_once("</text>")?.0.trim().replace('\u{a0}', " "))
+    };
+    svg.split("<text").skip(1).filter_map(text).collect()
+}
+
+/// Asserts that a folder has exactly these SVG files, and that each fits on an A4 page at a width
+/// of 17 cm.
+#[track_caller]
+fn assert_pages(place: &Place, folder: &str, stems: &[&str]) {
+    let files =
+        fs::read_dir(place.path(&format!("{folder}/plots"))).expect("there are plots").flatten();
+    let mut found: Vec<String> = files
+        .filter_map(|file| Some(file.file_name().to_str()?.strip_suffix(".svg")?.to_owned()))
+        .collect();
+    found.sort();
+    assert_eq!(found, stems, "{folder}");
+    for stem in stems {
+        let svg = place.read(&format!("{folder}/plots/{stem}.svg"));
+        let size = |name: &str| {
+            svg.split_once(&format!(" {name}=\""))?.1.split_once('"')?.0.parse::<f64>().ok()
+        };
+        let (width, height) = size("width").zip(size("height")).expect("it has a size");
+        assert!(height <= 1.45 * width, "{folder}/{stem}: {width} by {height}");
+    }
+}
+
+#[test]
+fn no_plot_of_a_run_of_several_runs_or_of_a_sweep_is_taller_than_a_page() {
+    let place = Place::new();
+    succeed(&place, "run small.toml --replicates 2 --out one");
+    assert_pages(&place, "one", &["delay_and_errors", "money", "people", "power", "throughput"]);
+    succeed(&place, &format!("plot {}--out several", "one ".repeat(16)));
+    assert_pages(&place, "several", &["front", "power"]);
+    let metrics = r#"["formal_power_top", "delivered_value_per_month", "exits", "backlog", "delay_median_days", "participation"]"#;
+    let lever = "\"decisions.operational.route.review.optimistic.window\" = [\"1 day\", \"2 days\", \"3 days\", \"4 days\", \"5 days\"]";
+    let head = "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 2\nreport_every = \"30 days\"";
+    place.write("what.toml", format!("{head}\nmetrics = {metrics}\n[levers]\n{lever}\n"));
+    succeed(&place, "sweep what.toml --out sweep");
+    assert_pages(&place, "sweep", &["front", "levers", "time"]);
+    assert!(
+        texts(&place.read("sweep/plots/levers.svg"))
+            .join(" ")
+            .contains("participation: see folkmoot plot --metrics")
+    );
+}
+
+#[test]
+fn the_plot_of_errors_mentions_the_adversary_only_if_there_is_one() {
+    let place = Place::new();
+    for (flag, out, is_mentioned) in [("", "attacked", true), (" --honest", "honest", false)] {
+        succeed(&place, &format!("run small.toml --replicates 2 --out {out}{flag}"));
+        let svg = place.read(&format!("{out}/plots/delay_and_errors.svg"));
+        assert_eq!(texts(&svg).join(" ").contains("adversary"), is_mentioned, "{out}");
+    }
+}
+
+#[test]
+#[ignore = "slow: writes PNG files"]
+fn plot_does_not_draw_the_means_of_a_sweep_a_second_time() {
+    let place = Place::new();
+    let head = "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 3";
+    place.write("what.toml", format!("{head}\n[levers]\n\"people.core.count\" = [4, 5, 6]\n"));
+    succeed(&place, "sweep what.toml --out sweep");
+    succeed(&place, "plot sweep");
+    assert_pages(&place, "sweep", &["ecdf", "front", "levers"]);
+    let refused = place.folkmoot(&["plot", "sweep", "sweep"]);
+    assert!(
+        code(&refused) == 2 && stderr(&refused).contains("expected the runs of one scenario"),
+        "{}",
+        stderr(&refused)
+    );
+}
+
+#[test]
+fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
+    let place = Place::new();
+    succeed(&place, "run small.toml --replicates 3 --out one");
+    let (summary, drawn) =
+        (place.read("one/summary.csv"), texts(&place.read("one/plots/power.svg")));
+    let means = |prefix: &str| -> Vec<String> {
+        let rows = summary
+            .lines()
+            .filter(|row| row.starts_with(prefix) && !row.starts_with(&format!("{prefix}top,")));
+        rows.map(|row| {
+            whole_percent(row.split(',').nth(3).and_then(|mean| mean.parse().ok()).expect("a mean"))
+        })
+        .collect()
+    };
+    for (heading, prefix) in [
+        ("Money given", "money_share_"),
+        ("Formal power", "formal_power_"),
+        ("Decisions swung", "swung_share_"),
+    ] {
+        // The heading, its note and the three numbers of the axis come before the values.
+        let column = drawn.iter().skip_while(|text| *text != heading).skip(5).take(9);
+        assert_eq!(
+            column
+                .map(|text| text.replace("&lt;", "<").replace("&gt;", ">"))
+                .collect::<Vec<String>>(),
+            means(prefix)
+        );
+    }
+    let text = drawn.join(" ");
+    assert!(
+        text.contains(&format!("single member holds {} of", means("formal_power_top")[0])),
+        "{text}"
+    );
+    assert!(
+        text.contains(&format!(
+            "Shortfall if the largest funder leaves: {} of",
+            means("funder_shortfall")[0]
+        )),
+        "{text}"
+    );
+}
+
+#[test]
+#[ignore = "slow: writes PNG files"]
+fn results_without_formal_power_are_drawn_under_the_names_of_what_they_have() {
+    let place = Place::new();
+    succeed(&place, "run small.toml --replicates 3 --plots none --out old");
+    let runs = place.read("old/runs.csv");
+    let renamed =
+        ["formal_power", "swung_share", "money_share", "funder_dependence"].iter().zip(0..);
+    place.write(
+        "old/runs.csv",
+        renamed.fold(runs, |runs, (id, n)| runs.replace(id, &format!("x{n}"))),
+    );
+    succeed(&place, "plot old old --out both");
+    let [power, front] = ["power", "front"]
+        .map(|stem| texts(&place.read(&format!("both/plots/{stem}.svg"))).join(" "));
+    assert!(
+        power.contains("Decisive")
+            && power.contains("Reserves short")
+            && front.contains("most decisive group")
+    );
+    assert!(!(power + &front).to_lowercase().contains("formal power"));
+}

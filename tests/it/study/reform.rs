@@ -1,0 +1,114 @@
+//! Which rule to change first.
+
+use crate::engine::turnout::association;
+use crate::support::{Place, code, stdout};
+use folkmoot::scenario::Scenario;
+use folkmoot::stress::single_changes;
+use serde_json::Value;
+use std::fs;
+
+#[test]
+fn rules_are_changed_and_nothing_else() {
+    let changes =
+        single_changes(&Scenario::load("scenarios/partnership.toml").expect("a shipped scenario"));
+    assert!(changes.iter().all(|(_, changed)| changed.organisation.adversary.is_some()));
+    let edits: Vec<String> = changes
+        .iter()
+        .flat_map(|(change, _)| &change.edits)
+        .map(|(path, to)| format!("{path}={to}"))
+        .collect();
+    assert!(edits.iter().all(|edit| edit.starts_with("decisions.")
+        || edit.contains(".meets.") && !edit.contains("attendance")));
+    for end in [
+        "objections.seats=1",
+        "objections.seats=3",
+        "majority={ at_least = \"2/3\" }",
+        "cost_above=20000",
+        "quorum=none",
+    ] {
+        assert!(edits.iter().any(|edit| edit.ends_with(end)), "{end} in {edits:#?}");
+    }
+}
+
+#[test]
+fn a_planted_fault_is_changed_first_and_measured_on_runs_that_did_not_choose_it() {
+    for (key, fault) in
+        [("quorum", "{ participation = '75%' }"), ("majority", "{ at_least_of_all = '2/3' }")]
+    {
+        let place = Place::new();
+        let stage = format!("vote = {{ body = 'assembly', period = '7 days', {key} = {fault} }}");
+        place.write("ours.toml", association(&[&stage]));
+        let json = |line: &[&str]| {
+            serde_json::from_str::<Value>(&stdout(&place.folkmoot(line))).expect("one object")
+        };
+        let found = json(&["sensitivity", "ours.toml", "--rules", "--replicates", "2", "--json"]);
+        let (best, text) = (&found["finalists"][0], found["text"].as_str().expect("a sentence"));
+        let [path, value] =
+            [0, 1].map(|at| best["change"]["edits"][0][at].as_str().expect("an edit"));
+        assert!(path.contains(key) && text.contains("worse on harmful proposals passed"), "{text}");
+        let sum = |n: u32| {
+            let told = json(&[
+                "compare",
+                "ours.toml",
+                "--with",
+                &format!("new:{path}={value}"),
+                "--replicates",
+                &n.to_string(),
+                "--json",
+            ]);
+            f64::from(n)
+                * told["pairs"][0]["metrics"]["decision_quality"]["b"].as_f64().expect("a mean")
+        };
+        let after = best["effects"][0]["after"].as_f64().expect("a mean");
+        assert!((after - (sum(12) - sum(2)) / 10.0).abs() < 1e-9, "{best}");
+    }
+}
+
+#[test]
+fn what_cannot_rank_rules_is_a_wrong_request() {
+    let place = Place::new();
+    for rest in [
+        &["small.toml", "--metrics", "open_at_horizon_share"] as &[&str],
+        &["small.toml", "--all-parameters"],
+        &["."],
+    ] {
+        assert_eq!(
+            code(&place.folkmoot(&[&["sensitivity", "--rules"], rest].concat())),
+            2,
+            "{rest:?}"
+        );
+    }
+    assert!(!place.path("output").exists());
+}
+
+#[test]
+fn what_is_no_clear_help_is_no_rival_of_the_best() {
+    let path = fs::canonicalize("scenarios/partnership.toml").expect("a shipped scenario");
+    let said = stdout(&Place::new().folkmoot(&[
+        "sensitivity",
+        &path.to_string_lossy(),
+        "--rules",
+        "--replicates",
+        "10",
+    ]));
+    let parts: Vec<String> = said
+        .split("\n\n")
+        .map(|part| part.split_whitespace().collect::<Vec<&str>>().join(" "))
+        .collect();
+    let rivals = parts[0]
+        .split(". ")
+        .find(|sentence| sentence.contains("may be as good"))
+        .unwrap_or_default();
+    assert!(
+        said.starts_with("This applies to the attack in the scenario")
+            && said.contains("thefts included"),
+        "{said}"
+    );
+    assert!(
+        parts
+            .iter()
+            .filter(|part| part.contains("No significant improvement"))
+            .all(|part| !rivals.contains(&part[..1])),
+        "{said}"
+    );
+}

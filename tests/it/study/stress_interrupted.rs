@@ -1,0 +1,36 @@
+//! `folkmoot stress` shows each answer when it is known, and keeps it if it is interrupted.
+
+use crate::study::stress::place;
+use crate::support::{assert_same, code, stderr, stdout};
+use std::io::{BufRead, BufReader};
+use std::process::Stdio;
+
+/// The board reads every request above 500. The many replicates keep the search busy after its
+/// first change.
+const SEARCH: &str = "stress plain.toml --search-runs 600 --replicates 1000 --moves below_limit \
+    --set people.board.attention=100 --set decisions.operational.route.board.when.cost_above=500";
+
+#[test]
+#[ignore = "slow: searches for rule changes twice"]
+fn an_interrupted_search_keeps_its_answers_and_resumes_to_the_same_files() {
+    let place = place();
+    let line = |more: &'static str| Vec::from_iter(SEARCH.split(' ').chain(more.split(' ')));
+    let mut command = place.command(&line("--supervised --threads 1 --out parts"));
+    let mut child = command.stdin(Stdio::piped()).spawn().unwrap();
+    let mut messages = BufReader::new(child.stderr.take().unwrap()).lines().map_while(Result::ok);
+    assert!(messages.any(|message| message.starts_with("Best change so far")));
+    drop(child.stdin.take());
+    assert!(messages.any(|message| message.starts_with("interrupted after")));
+    let stopped = child.wait_with_output().unwrap();
+    assert!(code(&stopped) == 130 && stdout(&stopped).contains("success rate"));
+    let kept = place.results("parts");
+    let replay = place.folkmoot(&["run", "parts/attack-1.toml", "--replicates", "2"]);
+    assert_eq!(code(&replay), 0, "{}", stderr(&replay));
+    assert!(kept.contains_key("change-so-far.toml") && !kept.contains_key("changes.csv"));
+
+    let resumed = place.folkmoot(&line("--resume --threads 2 --out parts --json"));
+    let whole = place.folkmoot(&line("--threads 2 --out whole --json"));
+    assert_eq!((code(&resumed), stdout(&resumed)), (0, stdout(&whole)));
+    assert_same(&place.results("parts"), &place.results("whole"));
+    assert!(kept["attack-1.toml"] == place.results("whole")["attack-1.toml"]);
+}

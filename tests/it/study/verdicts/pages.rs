@@ -1,0 +1,50 @@
+//! The brief claims only what holds.
+
+use super::{ONE_UNKNOWN, PANEL, SLOW, board_with, unwrapped};
+
+#[test]
+fn a_lead_that_depends_is_a_close_call_and_names_what_to_find_out() {
+    let place = board_with(ONE_UNKNOWN);
+    let args = ["brief", "board.toml", "--with", PANEL, "--replicates", "200"];
+    let text = unwrapped(&place.printed(&args));
+    for part in [
+        "are too close to call",
+        "(depends)",
+        "The difference is gone if the experts understand at least",
+        "Find out first: How much of a request do the experts understand?",
+    ] {
+        assert!(text.contains(part), "`{part}` in {text}");
+    }
+    let quick = unwrapped(&place.printed(&[&args[..], &["--quick"]].concat()));
+    assert!(quick.contains("We did not test other assumptions."), "{quick}");
+    assert!(!quick.contains("too close to call") && !quick.contains("Find out first"), "{quick}");
+}
+
+#[test]
+fn a_lead_that_holds_enters_the_title_in_json_too() {
+    let place = board_with("");
+    let report = place.json(&["brief", "board.toml", "--with", SLOW, "--replicates", "100"]);
+    let title = report["page"]["finding"].as_str().unwrap_or_else(|| panic!("{report:#}"));
+    assert!(title.contains("oard") && title.contains("sooner"), "{title}");
+}
+
+#[test]
+fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
+    let place = board_with("");
+    let vote = "at = \"meeting\"\nvote = { body = \"board\", majority = \"half\" }";
+    let object =
+        "optimistic = { body = \"board\", window = \"7 days\", objections = { seats = 2 } }";
+    let decides = include_str!("charity.toml");
+    let objects = decides.replace(vote, object).replace("Board decides", "Board may object");
+    place.write("decides.toml", decides);
+    place.write("objects.toml", objects);
+    let args = ["brief", "decides.toml", "objects.toml", "--replicates", "200", "--priority"];
+    let text = unwrapped(&place.printed(&[&args[..], &["safety"]].concat()));
+    for part in [
+        "are too close to call",
+        "Only a lead of lower priority holds",
+        "If speed comes first, choose ‘Board may object’.",
+    ] {
+        assert!(text.contains(part), "`{part}` in {text}");
+    }
+}

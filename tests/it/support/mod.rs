@@ -1,0 +1,13 @@
+//! What tests share. Only this module starts the program.
+
+pub mod board;
+mod place;
+mod program;
+mod scenarios;
+
+pub use place::{Place, Row, assert_same, copy};
+pub use program::{
+    code, command, folkmoot, kill, printed, program, refused, script, shell, signal, stderr,
+    stdout, succeeded,
+};
+pub use scenarios::{edited, load, owned, parse, try_edited};

@@ -1,0 +1,4 @@
+//! The crate `folkmoot-validate`: published numbers.
+
+mod thresholds;
+mod vectors;

@@ -1,0 +1,499 @@
+//! The workbench's server admits only its own page, and stays inside the opened folder.
+//! `tests/browser` tests the page.
+
+use crate::study::advice::{FOUNDATION, FOUNDATION_LEAVES};
+use crate::support::{Place, code, stderr};
+use serde_json::{Value, json};
+use std::fs;
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpStream;
+use std::process::Child;
+
+/// A server on the folder `opened`, which holds `small.toml`. Another copy and `members.csv` lie
+/// outside.
+struct Server {
+    place: Place,
+    child: Child,
+    host: String,
+    code: String,
+    token: String,
+}
+
+impl Server {
+    fn start() -> Server {
+        let place = Place::new();
+        fs::create_dir(place.path("opened")).expect("the folder can be made");
+        fs::copy(place.path("small.toml"), place.path("opened/small.toml"))
+            .expect("the file can be copied");
+        place.write("members.csv", "name\nA\n");
+        let (mut child, mut link) =
+            (place.spawn(&["serve", "opened/small.toml", "--no-open"]), String::new());
+        BufReader::new(child.stdout.as_mut().expect("it is a pipe"))
+            .read_line(&mut link)
+            .expect("the server prints a link");
+        let (host, code) = link
+            .trim()
+            .trim_start_matches("http://")
+            .split_once("/#")
+            .expect("the link has a code");
+        let mut server = Server {
+            place,
+            child,
+            host: host.to_owned(),
+            code: code.to_owned(),
+            token: String::new(),
+        };
+        server.token = server.post("session", &json!({ "code": code })).1["token"]
+            .as_str()
+            .expect("the code is new")
+            .to_owned();
+        server
+    }
+
+    fn head(&self, line: &str, length: usize) -> String {
+        let Server { host, token, .. } = self;
+        format!(
+            "{line} HTTP/1.0\r\nHost: {host}\r\nOrigin: http://{host}\r\nAuthorization: Bearer {token}\r\n\
+             Content-Type: application/json\r\nContent-Length: {length}\r\n\r\n"
+        )
+    }
+
+    fn connect(&self, request: &str) -> TcpStream {
+        let mut stream = TcpStream::connect(&self.host).expect("the server listens");
+        // A message that never comes fails the test instead of hanging it.
+        stream
+            .set_read_timeout(Some(std::time::Duration::from_secs(300)))
+            .expect("the limit is above zero");
+        // The server may answer before it has read everything.
+        let _ = stream.write_all(request.as_bytes());
+        stream
+    }
+
+    /// Returns the whole response.
+    fn send(&self, request: &str) -> String {
+        let mut response = Vec::new();
+        let _ = self.connect(request).read_to_end(&mut response);
+        String::from_utf8_lossy(&response).into_owned()
+    }
+
+    fn request(&self, action: &str, body: &Value) -> String {
+        self.head(&format!("POST /api/{action}"), body.to_string().len()) + &body.to_string()
+    }
+
+    fn post(&self, action: &str, body: &Value) -> (u16, Value) {
+        let response = self.send(&self.request(action, body));
+        (
+            status(&response),
+            serde_json::from_str(response.split_once("\r\n\r\n").expect("a response has a body").1)
+                .unwrap_or_default(),
+        )
+    }
+
+    /// Returns the first message on a topic that meets a condition.
+    fn message(&self, topic: &str, is_wanted: impl Fn(&Value) -> bool) -> Value {
+        let lines = BufReader::new(self.connect(&self.head("GET /api/events", 0)))
+            .lines()
+            .map_while(Result::ok);
+        let mut messages = lines.filter_map(|line| serde_json::from_str::<Value>(&line).ok());
+        messages
+            .find(|message| message["topic"] == topic && is_wanted(&message["data"]))
+            .expect("the stream stays open")["data"]
+            .take()
+    }
+
+    fn editor(&self) -> Value {
+        self.message("editor", |_| true)
+    }
+
+    fn set(&self, path: &str, value: &str) -> Value {
+        let (status, answer) =
+            self.post("edit", &json!({ "op": "set", "path": path, "value": value }));
+        assert_eq!(status, 200, "{answer}");
+        answer["revision"].clone()
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        let _ = self.child.kill().and_then(|()| self.child.wait());
+    }
+}
+
+fn status(response: &str) -> u16 {
+    response.split(' ').nth(1).and_then(|code| code.parse().ok()).unwrap_or(0)
+}
+
+#[test]
+fn a_request_from_elsewhere_or_of_too_great_a_size_changes_nothing() {
+    let server = Server::start();
+    let request = server.request("open", &json!({ "example": "recall" }));
+    let (host, token) = (&server.host, &server.token);
+    for (from, to, expected) in [
+        (format!("Authorization: Bearer {token}\r\n"), String::new(), 401),
+        (token.clone(), "0".repeat(64), 401),
+        (format!("Host: {host}"), "Host: example.org".to_owned(), 403),
+        (format!("Origin: http://{host}"), "Origin: http://127.0.0.1:1".to_owned(), 403),
+        (format!("Origin: http://{host}\r\n"), String::new(), 403),
+        ("application/json".to_owned(), "text/plain".to_owned(), 415),
+        ("POST".to_owned(), "GET".to_owned(), 405),
+        ("\r\nHost".to_owned(), format!("\r\nPadding: {}\r\nHost", "x".repeat(40_000)), 431),
+    ] {
+        assert_eq!(status(&server.send(&request.replace(&from, &to))), expected, "{from}");
+    }
+    let large =
+        server.request("open", &json!({ "example": "recall" })).replace(": 20\r", ": 2000020\r")
+            + &" ".repeat(2_000_000);
+    assert_eq!(status(&server.send(&large)), 413);
+    assert_eq!(server.post("session", &json!({ "code": server.code })).0, 403, "a link works once");
+    assert_eq!(status(&server.send(&server.head("GET /api/events", 0).replace(token, ""))), 401);
+    assert!(!server.place.path("opened/recall.toml").exists());
+    assert!(
+        status(&server.send(&request)) == 200 && server.place.path("opened/recall.toml").exists()
+    );
+}
+
+#[test]
+fn every_released_route_is_still_served() {
+    let server = Server::start();
+    // The stream of events never ends, so only the status line is read.
+    let status_of = |route: &str| {
+        let mut line = String::new();
+        BufReader::new(server.connect(&(server.head(route, 2) + "{}")))
+            .read_line(&mut line)
+            .expect("the server answers");
+        status(&line)
+    };
+    let lines = include_str!("../compatibility/routes-4d92d106.txt")
+        .lines()
+        .filter(|line| !line.starts_with('#'));
+    let routes = Vec::from_iter(lines.filter_map(|line| line.split("  ").next()));
+    assert_eq!(routes.len(), 17);
+    for route in routes {
+        // An empty body is malformed for some routes, and lacks the code of a session.
+        let expected: &[u16] = match route {
+            "POST /api/session" => &[403],
+            _ if route.starts_with("GET") => &[200],
+            _ => &[200, 400],
+        };
+        assert!(expected.contains(&status_of(route)), "{route}");
+    }
+    assert_eq!(
+        ["POST /api/unknown", "GET /api/unknown", "GET /unknown"].map(status_of),
+        [404, 405, 404]
+    );
+}
+
+#[test]
+fn only_embedded_files_are_served_and_all_under_the_policy() {
+    let server = Server::start();
+    for (path, expected) in
+        [("/", 200), ("/main.js", 200), ("/small.toml", 404), ("/../members.csv", 404)]
+    {
+        let response = server.send(&server.head(&format!("GET {path}"), 0));
+        assert!(
+            status(&response) == expected
+                && response.contains("content-security-policy: default-src 'none'"),
+            "{path}"
+        );
+    }
+}
+
+#[test]
+#[ignore = "slow: waits for the server's time limit"]
+fn a_request_that_never_ends_is_dropped_while_others_are_answered() {
+    let server = Server::start();
+    let mut unfinished =
+        [server.connect("GET / HTTP/1.1\r\n"), server.connect(&server.head("POST /api/pin", 2))];
+    assert_eq!(server.post("pin", &json!({})).0, 200);
+    let statuses =
+        unfinished.each_mut().map(|stream| status(&std::io::read_to_string(stream).unwrap()));
+    assert_eq!(statuses, [0, 408]);
+}
+
+#[cfg(unix)]
+#[test]
+fn no_path_leads_out_of_the_folder() {
+    let server = Server::start();
+    let outside = server.place.path("small.toml");
+    for (target, link) in
+        [("../small.toml", "link.toml"), ("../members.csv", "link.csv"), ("..", "output")]
+    {
+        std::os::unix::fs::symlink(target, server.place.path("opened").join(link)).unwrap();
+    }
+    for file in [
+        "../small.toml",
+        "../missing.toml",
+        outside.to_str().unwrap(),
+        "link.toml",
+        "output/small.toml",
+    ] {
+        assert_eq!(server.post("open", &json!({ "file": file })).0, 403, "{file}");
+    }
+    assert_eq!(server.post("jobs", &json!({ "kind": "stress" })).0, 403);
+    fs::copy(server.place.path("members.csv"), server.place.path("opened/members.csv")).unwrap();
+    for (table, is_allowed) in [
+        ("../members.csv", false),
+        ("link.csv", false),
+        ("output/members.csv", false),
+        ("members.csv", true),
+    ] {
+        server.set("people.lead_funder.table", table);
+        let editor = server.editor();
+        let is_refused = editor["problems"][0]["message"]
+            .as_str()
+            .is_some_and(|text| text.contains("inside the opened folder"));
+        assert_eq!(
+            (is_refused, editor["is_valid"] == true),
+            (!is_allowed, is_allowed),
+            "{table}: {}",
+            editor["problems"]
+        );
+        assert_eq!(server.post("save", &json!({})).0, if is_allowed { 200 } else { 400 });
+    }
+}
+
+#[test]
+fn the_last_frame_has_the_numbers_of_its_command_and_an_assumption_changes_both_sides() {
+    let server = Server::start();
+    server.set("adversary.insiders.seats", "4");
+    let revision = server.set("decisions.operational.route.review.optimistic.window", "7");
+    let frame =
+        server.message("results", |frame| frame["revision"] == revision && frame["n"] == 1_000);
+    let command = server.editor()["rules"]["command"].as_str().unwrap().to_owned();
+    assert!(
+        command.starts_with(
+            "folkmoot compare small.toml --set adversary.insiders.seats=4 --with 'draft:"
+        ),
+        "{command}"
+    );
+    let output = crate::support::shell(
+        &format!("{command} --replicates 1000 --json"),
+        &server.place.path("opened"),
+    );
+    let metrics = &serde_json::from_slice::<Value>(&output.stdout).unwrap()["pairs"][0]["metrics"];
+    for row in frame["rows"].as_array().unwrap() {
+        let expected =
+            &metrics[row["id"].as_str().unwrap().replace("money_lost", "money_diverted")];
+        assert_eq!(
+            row["difference"]["values"],
+            json!([expected["low"], expected["difference"], expected["high"]]),
+            "{}",
+            row["id"]
+        );
+    }
+}
+
+#[test]
+fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_credit() {
+    let server = Server::start();
+    let write = |text: &str| {
+        server.post("edit", &json!({ "op": "text", "text": text })).1["revision"].clone()
+    };
+    write(FOUNDATION);
+    assert_eq!(server.post("pin", &json!({})).0, 200);
+    let revision = write(&(FOUNDATION.to_owned() + FOUNDATION_LEAVES));
+    let frame = server.message("results", |frame| {
+        let is_checked = !frame["headline"][1].as_str().is_none_or(|it| it.starts_with("So far"));
+        frame["revision"] == revision && frame["n"].as_u64() >= Some(200) && is_checked
+    });
+    let [title, lead] = [0, 1].map(|line| frame["headline"][line].as_str().unwrap());
+    assert!(title.starts_with("Under the draft the money runs out in month "), "{title}");
+    assert!(
+        lead.starts_with("The draft delivers ")
+            && lead.contains("% less value")
+            && !lead.contains("bad ideas"),
+        "{lead}"
+    );
+    assert_eq!(frame["presented"][0], "delivered_value_per_month");
+    let bad_ideas = frame["rows"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|row| row["id"] == "harm_passed_share_honest")
+        .unwrap();
+    assert_eq!(bad_ideas["difference"]["interval"], "no credit: the draft runs out of money");
+}
+
+#[test]
+fn a_difference_gets_its_verdict_and_a_title_only_if_it_holds() {
+    let server = Server::start();
+    let write = |text: &str| {
+        server.post("edit", &json!({ "op": "text", "text": text })).1["revision"].clone()
+    };
+    let board = include_str!("../study/verdicts/board.toml");
+    let ranges = "\n[ranges]\n\"*\" = \"known\"\n\"people.experts.context\" = [0.15, 0.9]\n";
+    write(&(board.to_owned() + ranges));
+    assert_eq!(server.post("pin", &json!({})).0, 200);
+    let revision = write(&(board.replace("body = \"board\"", "body = \"panel\"") + ranges));
+    let panel = server.message("robustness", |panel| panel["revision"] == revision);
+    assert!(panel["tipping_point"].to_string().contains("the experts understand"), "{panel}");
+    assert!(panel["find_out_first"].to_string().contains("the experts understand"), "{panel}");
+    let frame = server.message("results", |frame| frame["revision"] == revision);
+    let rows = frame["rows"].as_array().unwrap();
+    let bad_ideas = rows.iter().find(|row| row["id"] == "harm_passed_share_honest").unwrap();
+    assert_eq!(bad_ideas["difference"]["robustness"], "depends");
+    assert!(!frame["headline"][0].to_string().contains("bad ideas"), "{}", frame["headline"]);
+}
+
+#[test]
+fn a_draft_has_the_unit_of_value_of_the_baseline_until_it_is_pinned() {
+    let server = Server::start();
+    let frame = |revision: Value| {
+        server.message("results", |frame| {
+            frame["revision"] == revision && frame["n"].as_u64() > Some(0)
+        })
+    };
+    let unit = |frame: &Value| {
+        frame["method"]
+            .as_str()
+            .unwrap()
+            .split_once("1 = ")
+            .expect("the unit is stated")
+            .1
+            .to_owned()
+    };
+    let before = unit(&frame(server.editor()["revision"].clone()));
+    let notes = "\n[proposals.notes]\nbody = 'core'\nkind = 'strategy'\narrivals = '30 per month'\nsize = 10\n";
+    let text = server.editor()["text"].as_str().unwrap().to_owned() + notes;
+    let revision =
+        server.post("edit", &json!({ "op": "text", "text": text })).1["revision"].clone();
+    assert_eq!(server.editor()["is_valid"], true, "{}", server.editor()["problems"]);
+    let draft = frame(revision);
+    let value = draft["rows"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|row| row["id"] == "delivered_value_per_month")
+        .unwrap();
+    // In its own unit, the draft would deliver hundreds of times the value.
+    assert!(
+        unit(&draft) == before && value["difference"]["values"][1].as_f64().unwrap().abs() < 10.0,
+        "{value}"
+    );
+    assert!(server.editor()["rules"]["command"].as_str().unwrap().starts_with("folkmoot compare"));
+    assert_eq!(
+        unit(&frame(server.post("pin", &json!({})).1["revision"].clone())),
+        "work of merit 1 that costs €10."
+    );
+}
+
+#[test]
+fn the_listed_changes_are_all_that_the_draft_proposes() {
+    let server = Server::start();
+    let changes = || {
+        Vec::from_iter(
+            server.editor()["rules"]["changes"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(|it| it["label"].clone()),
+        )
+    };
+    let edit = |operation: Value| assert_eq!(server.post("edit", &operation).0, 200);
+    server.set("people.core.count", "5");
+    assert_eq!(changes(), ["Members"]);
+    edit(json!({ "op": "correct", "path": "people.core.count" }));
+    server.set("adversary", "");
+    server.set("adversary", "{ insiders = { group = \"core\", seats = 1 }, plan = [] }");
+    assert!(
+        changes().is_empty()
+            && server.editor()["text"].as_str().unwrap().contains("seats = 3 }    # assumed")
+    );
+    server.set("decisions.operational.route.cell.when.cost_at_most", "€3,000");
+    edit(json!({ "op": "add_step", "kind": "operational", "mechanism": "timelock" }));
+    assert_eq!(changes(), ["Route", "Applies up to", "Applies above"]);
+    edit(json!({ "op": "revert", "path": "decisions.operational.route.core.when.cost_above" }));
+    assert_eq!(changes(), ["Route"]);
+}
+
+#[test]
+fn a_table_that_changes_on_disk_changes_on_both_sides() {
+    let server = Server::start();
+    let write_table = |pledge: &str| {
+        fs::write(server.place.path("opened/members.csv"), format!("name,pledge\nA,{pledge}\n"))
+            .unwrap()
+    };
+    write_table("700000");
+    server.set("people.lead_funder.table", "members.csv");
+    let before = server.editor()["rules"]["fingerprint"].clone();
+    write_table("7000000");
+    server.set("decisions.operational.open_at_most", "5");
+    server.set("decisions.operational.open_at_most", "4");
+    let after = server.editor()["rules"]["fingerprint"].clone();
+    assert!(after[0] == after[1] && after != before);
+}
+
+#[test]
+fn a_missing_path_or_a_busy_port_is_an_ordinary_error() {
+    let (place, busy) = (Place::new(), std::net::TcpListener::bind("127.0.0.1:0").unwrap());
+    let port = busy.local_addr().unwrap().port().to_string();
+    for args in
+        [&["serve", "--no-open", "nothing.toml"][..], &["serve", "--no-open", "--port", &port]]
+    {
+        let output = place.folkmoot(args);
+        assert!(code(&output) == 2 && stderr(&output).contains("hint:"), "{}", stderr(&output));
+    }
+}
+
+#[test]
+fn exports_that_the_page_sends_become_a_record_and_a_scenario_or_nothing() {
+    use base64::prelude::{BASE64_STANDARD, Engine};
+    let server = Server::start();
+    let upload = |text: &str| {
+        server.post(
+            "import",
+            &json!({ "files": [{ "name": "v.csv", "content": BASE64_STANDARD.encode(text) }] }),
+        )
+    };
+    let (status, answer) = upload("name,price\ntea,3\n");
+    assert!(
+        status == 400 && answer["error"].as_str().unwrap().contains("`name`, `price`"),
+        "{answer}"
+    );
+    assert_eq!(
+        server.post("open", &json!({ "record": "our-record" })).0,
+        400,
+        "nothing was written"
+    );
+    let ballots = (0..12)
+        .map(|id| format!("{id},a,yes\n{id},b,no\n"))
+        .fold("proposal,voter,choice\n".to_owned(), |text, rows| text + &rows);
+    let (status, answer) = upload(&ballots);
+    assert!(
+        status == 200 && answer["notice"].as_str().unwrap().contains("fitted to 12 decisions"),
+        "{answer}"
+    );
+    assert_eq!(server.post("open", &json!({ "record": "../our-record" })).0, 400);
+    assert_eq!(server.post("open", &json!({ "record": "our-record" })).0, 200);
+    server.message("editor", |editor| editor["file"] == "our-record-2.toml");
+}
+
+#[test]
+fn an_upload_has_the_limits_and_the_notes_of_an_import() {
+    use base64::prelude::{BASE64_STANDARD, Engine};
+    let server = Server::start();
+    let upload = |bytes: &[u8]| {
+        server.post(
+            "import",
+            &json!({ "files": [{ "name": "v", "content": BASE64_STANDARD.encode(bytes) }] }),
+        )
+    };
+    for (bytes, limit) in [
+        (include_bytes!("../../tables/repeated.ods").to_vec(), "at most 5000000 cells"),
+        (
+            format!("proposal,voter,choice\nRoof,{},yes\n", "x".repeat(200_001)).into(),
+            "at most 200000 bytes",
+        ),
+        (format!("proposal,voter,choice{}\n", ",x".repeat(16_382)).into(), "at most 16384 columns"),
+    ] {
+        let (status, answer) = upload(&bytes);
+        assert!(status == 400 && answer["error"].as_str().unwrap().contains(limit), "{answer}");
+    }
+    let ballots = String::from_iter((0..12).map(|id| format!("{id},a,yes\n{id},b,no\n")));
+    let (status, answer) =
+        upload(&[b"proposal,voter,choice\n0,Zo\xEB,yes\n", ballots.as_bytes()].concat());
+    assert!(
+        status == 200 && answer["notice"].as_str().unwrap().contains("Windows-1252"),
+        "{answer}"
+    );
+}

@@ -1,0 +1,249 @@
+//! The map and the what-ifs of the meeting view, on every shipped scenario, and the page to take
+//! home. `tests/browser` tests the page itself.
+
+use crate::support::{Place, code, stderr, stdout};
+use folkmoot::scenario::Scenario;
+use folkmoot_workbench::editor::{Meeting, Operation, Selection};
+use folkmoot_workbench::session::Session;
+use folkmoot_workbench::take_home::{Engine, Setup};
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+
+fn open(path: &str) -> Session {
+    Session::open(Path::new(path), 0).expect("a shipped scenario")
+}
+
+fn edit(session: &mut Session, operation: Value) -> Result<(), String> {
+    let operation: Operation = serde_json::from_value(operation).expect("a known operation");
+    operation.apply(session, &mut Selection::default()).map_err(|rejection| rejection.1)
+}
+
+fn meeting(session: &Session) -> Meeting {
+    Meeting::of(session, session.valid_pair().expect("the draft is valid"))
+}
+
+/// Returns the resolved texts of the baseline and the draft, as they are run.
+fn run_texts(session: &Session) -> [String; 2] {
+    session.staged().expect("the draft is valid").pair.scenarios().map(|it| it.resolved.clone())
+}
+
+fn scenarios_below(folder: &Path) -> Vec<PathBuf> {
+    let paths = folder.read_dir().expect("it is a folder").flatten().map(|entry| entry.path());
+    let files =
+        paths.flat_map(|path| if path.is_dir() { scenarios_below(&path) } else { vec![path] });
+    files
+        .filter(|path| {
+            path.extension().is_some_and(|it| it == "toml") && !folkmoot::plan::is_experiment(path)
+        })
+        .collect()
+}
+
+/// Ticks each what-if that a scenario offers and takes it back, and returns their ids.
+fn tick_each(path: &str) -> Vec<&'static str> {
+    let mut session = open(path);
+    let (before, offered) = (run_texts(&session), meeting(&session).what_ifs);
+    for choice in &offered {
+        let stop = choice.fields.first().filter(|_| choice.id == "team_limit");
+        let values = stop.map_or(choice.values.clone(), |it| vec![it.options[3][0].clone()]);
+        let place = format!("{path}: {}", choice.id);
+        edit(&mut session, json!({ "op": "what_if", "id": choice.id, "values": values }))
+            .expect(&place);
+        let after = run_texts(&session);
+        assert_eq!(
+            [0, 1].map(|side| after[side] != before[side]),
+            [choice.is_event, true],
+            "{place}"
+        );
+        assert_eq!(session.is_unsaved(), !choice.is_event, "{place}");
+        assert_eq!(meeting(&session).settings, [(choice.id.to_owned(), values)].into(), "{place}");
+        edit(&mut session, json!({ "op": "what_if", "id": choice.id, "values": null }))
+            .expect(&place);
+        assert!(run_texts(&session) == before && !session.is_unsaved(), "{place}");
+    }
+    offered.iter().map(|choice| choice.id).collect()
+}
+
+#[test]
+fn a_what_if_is_offered_only_where_it_applies() {
+    let events = ["funder_leaves", "funder_pays_half", "twice_the_requests", "half_stay_away"];
+    for (name, proposals) in [
+        (
+            "partnership",
+            &["team_limit", "community_seat", "funders_approve", "meet_twice", "facilitator"][..],
+        ),
+        (
+            "board_approval",
+            &[
+                "community_seat",
+                "votes_follow_money",
+                "funders_only_object",
+                "meet_twice",
+                "facilitator",
+            ],
+        ),
+    ] {
+        assert_eq!(tick_each(&format!("scenarios/{name}.toml")), [proposals, &events].concat());
+    }
+    assert_eq!(tick_each("scenarios/all_honest.toml").last(), Some(&"overcharging"));
+}
+
+#[test]
+#[ignore = "slow: `.ci/run full` runs it"]
+fn every_shipped_scenario_has_a_map_and_results_with_each_what_if_that_it_offers() {
+    let mut paths = scenarios_below(Path::new("scenarios"));
+    paths.retain(|path| !path.ends_with("limits.toml"));
+    assert!(paths.len() > 100);
+    for path in paths {
+        let name = path.display().to_string();
+        tick_each(&name);
+        let session = open(&name);
+        let Meeting { map, what_ifs, .. } = meeting(&session);
+        assert!(!map.steps.is_empty() || !map.teams.parts.is_empty(), "{name}");
+        let setup = Setup::of(&session).unwrap();
+        let mut engine = Engine::new(1);
+        for choice in what_ifs {
+            let state = json!({ "setup": setup, "settings": { choice.id: choice.values }, "n": 1, "checks": false });
+            let answer = engine.answer(json!({ "state": state }).to_string().as_bytes());
+            assert!(
+                answer.contains("\"headline\":[") && !answer.contains("runs failed"),
+                "{name}: {}",
+                choice.id
+            );
+        }
+    }
+}
+
+#[test]
+fn a_part_is_added_renamed_and_removed_on_both_sides_and_the_proposal_stays() {
+    for (kind, table) in [("funder", "people"), ("team", "cells"), ("body", "bodies")] {
+        let mut session = open("scenarios/partnership.toml");
+        edit(&mut session, json!({ "op": "what_if", "id": "meet_twice", "values": [] })).unwrap();
+        let (before, path) = (run_texts(&session), format!("{table}.new_one"));
+        edit(
+            &mut session,
+            json!({ "op": "add_part", "kind": kind, "name": "New one", "amount": "80k" }),
+        )
+        .unwrap();
+        edit(&mut session, json!({ "op": "rename", "path": path, "name": "Other \"one\"" }))
+            .unwrap();
+        for text in run_texts(&session) {
+            assert!(text.contains(&format!("[{path}]")), "{kind}");
+            assert_eq!(Scenario::parse("", &text).unwrap().called("new_one"), "Other \"one\"");
+        }
+        assert_eq!(meeting(&session).changes.len(), 1, "{kind}");
+        edit(&mut session, json!({ "op": "remove_part", "path": path })).unwrap();
+        assert_eq!(run_texts(&session), before, "{kind}");
+        session.undo();
+        assert!(session.texts.iter().all(|text| text.contains("new_one")), "{kind}");
+    }
+}
+
+#[test]
+fn an_edit_of_the_map_that_cannot_be_made_changes_nothing() {
+    let mut session = open("scenarios/partnership.toml");
+    for (operation, message) in [
+        (json!({ "op": "remove_part", "path": "people.core" }), "The rules need this part."),
+        (json!({ "op": "remove_part", "path": "bodies.core" }), "The rules need this part."),
+        (json!({ "op": "remove_part", "path": "exit" }), "There is no part `exit`."),
+        (json!({ "op": "rename", "path": "people.core", "name": " " }), "Name: expected 1 to 60"),
+        (
+            json!({ "op": "add_part", "kind": "funder", "name": "A", "amount": "-5" }),
+            "Amount: expected",
+        ),
+        (json!({ "op": "set_fact", "path": "people.core.count", "value": "0" }), "Members:"),
+        (
+            json!({ "op": "what_if", "id": "funder_leaves", "values": ["core", "365"] }),
+            "These rules offer no",
+        ),
+        (
+            json!({ "op": "settings", "settings": { "meet_twice": [], "unknown": [] } }),
+            "These rules offer no",
+        ),
+        (json!({ "op": "keep_proposal", "name": "A" }), "There is no proposal yet."),
+    ] {
+        let found = edit(&mut session, operation).unwrap_err();
+        assert!(found.starts_with(message), "{found}");
+        assert!(
+            !session.is_unsaved() && !session.can_undo() && session.events.is_empty(),
+            "{message}"
+        );
+    }
+}
+
+#[test]
+fn a_correction_keeps_the_proposal_and_reaches_the_kept_ones() {
+    let (mut session, route) = (open("scenarios/partnership.toml"), "decisions.operational.route");
+    edit(&mut session, json!({ "op": "what_if", "id": "funders_approve", "values": [] })).unwrap();
+    edit(&mut session, json!({ "op": "keep_proposal", "name": "Approve" })).unwrap();
+    edit(&mut session, json!({ "op": "settings", "settings": { "team_limit": ["6000"] } }))
+        .unwrap();
+    for (stage, value) in [("review", "60k"), ("core", "3 000")] {
+        let path = format!("{route}.{stage}.when.cost_above");
+        edit(&mut session, json!({ "op": "set_fact", "path": path, "value": value })).unwrap();
+    }
+    assert_eq!(meeting(&session).settings["team_limit"], ["6000"]);
+    assert!(run_texts(&session)[0].contains("cost_at_most = 3000"));
+    edit(&mut session, json!({ "op": "recall_proposal", "name": "Approve" })).unwrap();
+    assert!(run_texts(&session).iter().all(|text| text.contains("cost_above = 60000")));
+    assert_eq!(Vec::from_iter(meeting(&session).settings.into_keys()), ["funders_approve"]);
+}
+
+#[test]
+fn the_headline_answers_the_question_of_the_what_if() {
+    let session = open("scenarios/all_honest.toml");
+    let (setup, mut engine) = (Setup::of(&session).unwrap(), Engine::new(2));
+    for (settings, part) in [
+        (json!({}), "The core team has "),
+        (json!({ "overcharging": [] }), " is lost to theft and audits, up from "),
+        (
+            json!({ "funder_pays_half": ["lead_funder"] }),
+            "If the lead funder pays half, the money runs out in month ",
+        ),
+        (json!({ "team_limit": ["6000"] }), "Teams decide "),
+    ] {
+        let request =
+            json!({ "state": { "setup": setup, "settings": settings, "n": 60, "checks": false } });
+        let state: Value =
+            serde_json::from_str(&engine.answer(request.to_string().as_bytes())).unwrap();
+        let title = &state["summary"]["headline"][0];
+        assert!(title.as_str().unwrap().contains(part), "{settings}: {title}");
+    }
+}
+
+#[test]
+fn an_event_goes_with_its_funder_and_says_what_the_exit_terms_do() {
+    let mut session = open("scenarios/partnership.toml");
+    edit(&mut session, json!({ "op": "set", "path": "exit.lock_up", "value": "2 years" })).unwrap();
+    let events = json!({ "funder_leaves": ["lead_funder", "182"], "half_stay_away": [] });
+    edit(&mut session, json!({ "op": "settings", "settings": events })).unwrap();
+    let notes = Vec::from_iter(meeting(&session).what_ifs.into_iter().filter_map(|it| it.note));
+    assert_eq!(notes, ["These rules allow no exit for two years."]);
+    edit(&mut session, json!({ "op": "remove_part", "path": "people.lead_funder" })).unwrap();
+    assert_eq!(session.staged().unwrap().events, ["half stay away from meetings"]);
+}
+
+#[test]
+fn brief_writes_the_meeting_view_of_one_rule_set_and_refuses_five() {
+    let place = Place::new();
+    let brief = |more: &[&str]| {
+        place.folkmoot(
+            &[&["brief", "small.toml", "--replicates", "4", "--quick", "--json"], more].concat(),
+        )
+    };
+    let page = || place.read("output/brief/brief.html");
+    let summary: Value = serde_json::from_str(&stdout(&brief(&[]))).unwrap();
+    assert!(
+        page().replace('\u{a0}', " ").contains(summary["headline"][0].as_str().unwrap())
+            && !page().contains("<script")
+    );
+    assert_eq!(code(&brief(&["--interactive", "--threads", "1"])), 0);
+    let first = page();
+    assert!(
+        first.contains("<script type=\"module\">") && first.contains("These controls need scripts")
+    );
+    assert!(code(&brief(&["--interactive", "--threads", "3"])) == 0 && page() == first);
+    let variants = ["a", "b", "c", "d"].map(|name| format!("--with={name}:seed=1"));
+    let refused =
+        brief(&[&["--interactive"], &variants.each_ref().map(String::as_str)[..]].concat());
+    assert!(code(&refused) == 2 && page() == first, "{}", stderr(&refused));
+}
