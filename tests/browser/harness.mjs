@@ -6,6 +6,7 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
+import { test as unlimitedTest } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 
@@ -14,11 +15,12 @@ export const program = resolve(process.env.FOLKMOOT_PROGRAM ?? 'target/release/f
 const env = { ...process.env, PATH: `${dirname(program)}:${process.env.PATH}` }
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')
 
-/** The limit only ends a test that hangs. */
+/** The limits only end a test that hangs: one wait, and a whole test, which a job may take nearly all of. */
 const WAIT_MS = Number(process.env.FOLKMOOT_WAIT_MS ?? 180_000)
+const TEST_MS = Math.max(300_000, WAIT_MS)
+export const JOB_WAIT = { timeout: TEST_MS }
 
-/** The same for a job. It has a low priority, so it gets little time beside the other tests of the full gate. */
-export const JOB_WAIT = { timeout: 2_400_000 }
+export const test = (name, steps) => unlimitedTest(name, { timeout: TEST_MS }, steps)
 
 export const WINDOW = 'decisions.operational.route.review.optimistic.window'
 export const PARTNERSHIP = readFileSync('scenarios/partnership.toml', 'utf8')

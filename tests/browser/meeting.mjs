@@ -4,8 +4,8 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
-import { JOB_WAIT, PARTNERSHIP, describeValley, inspect, launchBrowser, openFile, openWorkbench } from './harness.mjs'
+import { after } from 'node:test'
+import { JOB_WAIT, PARTNERSHIP, describeValley, inspect, launchBrowser, openFile, openWorkbench, test } from './harness.mjs'
 
 const browser = await launchBrowser()
 after(() => browser.close())

@@ -1,8 +1,8 @@
 // Visits every view of the details, and checks each with axe-core.
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { after, test } from 'node:test'
-import { WINDOW, inspect as inspectPage, launchBrowser, openWorkbench } from './harness.mjs'
+import { after } from 'node:test'
+import { WINDOW, inspect as inspectPage, launchBrowser, openWorkbench, test } from './harness.mjs'
 
 const browser = await launchBrowser()
 after(() => browser.close())

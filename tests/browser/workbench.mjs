@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { after } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { JOB_WAIT, PARTNERSHIP, WINDOW, launchBrowser, openWorkbench } from './harness.mjs'
+import { JOB_WAIT, PARTNERSHIP, WINDOW, launchBrowser, openWorkbench, test } from './harness.mjs'
 
 const browser = await launchBrowser()
 after(() => browser.close())
