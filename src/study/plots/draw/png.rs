@@ -58,7 +58,7 @@ fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
 }
 
 /// Packs opaque RGBA pixels into RGB, in place. A plain loop, because iterators take seconds per
-/// plot in the unoptimised test profile.
+/// plot in the unoptimised dev profile.
 fn strip_alpha(pixels: &mut [u8]) -> &[u8] {
     let (mut from, mut to) = (0, 0);
     while from < pixels.len() {
