@@ -7,29 +7,7 @@ use std::fs;
 use std::process::Output;
 
 /// Eight people who object or do not.
-const COUNCIL: &str = r#"schema = 1
-question = "What does a longer silence buy?"
-horizon = "30 days"
-replicates = 4
-
-[people.members]
-archetype = "domain_expert"
-count = 8
-seats = ["team"]
-
-[bodies.team]
-kind = "council"
-
-[proposals.ideas]
-body = "team"
-kind = "grants"
-arrivals = "1 per week"
-size = 1000
-merit = { normal = { mean = 0, sd = 1 } }
-
-[decisions.grants]
-route = [{ name = "silence", optimistic = { body = "team", window = "3 days", objections = { seats = 1 } } }]
-"#;
+const COUNCIL: &str = include_str!("../support/council.toml");
 
 fn place() -> Place {
     let place = Place::new();
@@ -90,43 +68,6 @@ fn check(edits: &[&str]) -> Output {
 }
 
 #[test]
-fn each_key_that_makes_a_run_too_large_is_named() {
-    refused(
-        &check(&["people.members.count=4294967295"]),
-        &expect![[r#"
-            error: expected a run that needs at most 400.0 MB of memory, found one that needs 1797.8 GB: 4294967295 members in `members`
-             --> command line:1:28
-              |
-            1 | --set people.members.count=4294967295
-              |                            ^^^^^^^^^^
-            hint: about 950000 would fit
-        "#]],
-    );
-    refused(
-        &check(&["proposals.ideas.arrivals=1e7"]),
-        &expect![[r#"
-            error: expected a run of at most 100000 proposals, found 300000000, most of them from this key
-             --> command line:1:32
-              |
-            1 | --set proposals.ideas.arrivals=1e7
-              |                                ^^^
-            hint: lower the rate, or make the horizon shorter
-        "#]],
-    );
-    refused(
-        &check(&["proposals.ideas.arrivals=1e14"]),
-        &expect![[r#"
-            error: expected a run of at most 100000 proposals, found 3e15, most of them from this key
-             --> command line:1:32
-              |
-            1 | --set proposals.ideas.arrivals=1e14
-              |                                ^^^^
-            hint: lower the rate, or make the horizon shorter
-        "#]],
-    );
-}
-
-#[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn an_organisation_just_below_the_memory_limit_is_accepted() {
     let sound = check(&["people.members.count=900000"]);
@@ -135,43 +76,6 @@ fn an_organisation_just_below_the_memory_limit_is_accepted() {
         (0, true),
         "{}",
         stderr(&sound)
-    );
-}
-
-#[test]
-fn each_key_that_makes_a_run_too_long_is_named() {
-    refused(
-        &check(&["horizon=100 years", "tick=1 hour", "report_every=1 hour"]),
-        &expect![[r#"
-            error: expected at most 200000 values at reporting dates, found 876000 dates of 42 metrics
-             --> command line:1:20
-              |
-            1 | --set report_every=1 hour
-              |                    ^^^^^^
-            hint: make the reporting interval longer
-        "#]],
-    );
-    refused(
-        &check(&["horizon=10000 years", "tick=1 second"]),
-        &expect![[r#"
-        error: expected at most 10000000 ticks, found 3650000 days in ticks of 1 second
-         --> command line:1:15
-          |
-        1 | --set horizon=10000 years
-          |               ^^^^^^^^^^^
-        hint: make the tick longer, or the horizon shorter
-    "#]],
-    );
-    refused(
-        &check(&["replicates=4294967295"]),
-        &expect![[r#"
-            error: expected at most 100000000 replicates, found 4294967295
-             --> command line:1:18
-              |
-            1 | --set replicates=4294967295
-              |                  ^^^^^^^^^^
-            hint: confidence intervals barely narrow beyond a few thousand runs
-        "#]],
     );
 }
 
@@ -218,29 +122,6 @@ fn a_point_that_is_too_large_is_a_row_and_the_others_run() {
     assert_eq!(code(&place.folkmoot(&["merge", "parts", "--out", "merged"])), 3);
     crate::support::assert_same(&place.results("merged"), &place.results("all"));
     assert_eq!(code(&place.folkmoot(&["summarize", "all"])), 0);
-}
-
-#[test]
-fn a_sweep_whose_every_point_is_too_large_is_refused_before_it_begins() {
-    let place = place();
-    let done = sweep(
-        &place,
-        "",
-        "\"people.members.count\" = [3000000000, 4000000000]",
-        &["--out", "none"],
-    );
-    refused(
-        &done,
-        &expect![[r#"
-            error: expected a run that needs at most 400.0 MB of memory, found one that needs 1255.7 GB: 3000000000 members in `members`
-             --> what.toml:6:27
-              |
-            6 | "people.members.count" = [3000000000, 4000000000]
-              |                           ^^^^^^^^^^
-            hint: about 950000 would fit
-        "#]],
-    );
-    assert!(!place.path("none").exists());
 }
 
 #[test]

@@ -11,6 +11,7 @@ mod help_examples;
 #[cfg(unix)]
 mod permissions;
 mod power;
+mod refusals;
 mod run;
 pub mod shipped;
 #[cfg(unix)]

@@ -2,7 +2,7 @@
 //! that survives whatever happens to the process that writes it.
 
 use crate::support::{Place, assert_same, code, kill, refused, signal, stderr, stdout};
-use expect_test::{Expect, expect};
+use expect_test::expect;
 use folkmoot::experiment::{Completion, Progress, RunOptions, RunRequest, run_scenario};
 use folkmoot::export::Plots;
 use folkmoot::folder::Mode;
@@ -443,69 +443,6 @@ fn a_scenario_that_is_not_there_is_a_wrong_request() {
     assert_eq!(code(&json), 2);
 }
 
-/// Runs a scenario that is wrong in one place.
-#[track_caller]
-fn refused_before_anything_runs(right: &str, wrong: &str, message: &Expect) {
-    let place = Place::new();
-    let text = place.read("small.toml");
-    assert!(text.contains(right), "the shipped scenario no longer says `{right}`");
-    place.write("small.toml", text.replacen(right, wrong, 1));
-    refused(&place.folkmoot(&["run", "small.toml"]), message);
-    assert_eq!(
-        fs::read_dir(place.path("")).expect("it is there").count(),
-        1,
-        "nothing but the scenario is there"
-    );
-}
-
-#[test]
-fn a_wrong_key_is_a_wrong_request() {
-    refused_before_anything_runs(
-        "report_every = ",
-        "report_evry  = ",
-        &expect![[r#"
-            error: unknown key `report_evry`
-              --> small.toml:14:1
-               |
-            14 | report_evry  = "7 days"
-               | ^^^^^^^^^^^
-            hint: did you mean `report_every`?
-        "#]],
-    );
-}
-
-#[test]
-fn a_share_of_40_is_a_wrong_request() {
-    refused_before_anything_runs(
-        "objections = { seats = 2 }",
-        "objections = { weight = 40 }",
-        &expect![[r#"
-            error: expected a share between 0 and 1, found 40
-               --> small.toml:134:25
-                |
-            134 | objections = { weight = 40 }              # assumed: one alone cannot stop the work
-                |                         ^^
-            hint: shares are fractions; 40 percent is `0.4`
-        "#]],
-    );
-}
-
-#[test]
-fn a_body_that_is_not_there_is_a_wrong_request() {
-    refused_before_anything_runs(
-        "consent = { body = \"core\" }",
-        "consent = { body = \"kernel\" }",
-        &expect![[r#"
-            error: there is no body `kernel`
-               --> small.toml:122:20
-                |
-            122 | consent = { body = "kernel" }
-                |                    ^^^^^^^^
-            hint: expected `stakeholders`, `core`, `playbooks`, `research` or `gardens`
-        "#]],
-    );
-}
-
 #[test]
 fn a_file_that_cannot_be_read_is_a_wrong_request() {
     let place = Place::new();
@@ -651,14 +588,6 @@ fn a_preset_becomes_a_file_that_is_sound() {
     assert_eq!(code(&place.folkmoot(&["new", "partnership", "ours.toml"])), 0);
     let checked = place.folkmoot(&["check", "ours.toml"]);
     assert!(stdout(&checked).starts_with("ours is valid: "), "{}", stderr(&checked));
-    refused(
-        &place.folkmoot(&["new", "partnership", "ours.toml"]),
-        &expect![[r#"
-            error: expected a new file, found a file that is already there
-              --> ours.toml
-            hint: choose another file name, or remove the existing file
-        "#]],
-    );
 }
 
 /// A cell of one, who does 150 of work a day, and a funder; every idea is submitted.

@@ -1,8 +1,7 @@
 //! What an installed program writes for its user: the files under `scenarios/`, completion scripts
 //! and manual pages.
 
-use crate::support::{Place, code, refused, stderr, stdout};
-use expect_test::expect;
+use crate::support::{Place, code, stderr, stdout};
 use folkmoot::plan::{Overrides, Plan};
 use folkmoot::scenario::Scenario;
 use std::fs;
@@ -101,15 +100,6 @@ fn an_experiment_keeps_an_existing_scenario_and_warns_if_it_differs() {
 #[test]
 fn an_experiment_is_not_left_without_its_scenario() {
     let place = Place::new();
-    refused(
-        &place.folkmoot(&["new", "where_it_fails", "partnership.toml"]),
-        &expect![[r#"
-            error: expected a name for the experiment, found the name of the scenario that the experiment needs
-              --> partnership.toml
-            hint: choose another file name
-        "#]],
-    );
-    assert!(!place.path("partnership.toml").exists());
     fs::create_dir(place.path("partnership.toml")).unwrap();
     assert_ne!(code(&place.folkmoot(&["new", "where_it_fails"])), 0);
     assert!(!place.path("where_it_fails.toml").exists());

@@ -1,6 +1,6 @@
 //! Stories: everything that can happen has a sentence, and what is told explains what came out.
 
-use crate::support::{folkmoot, printed, refused};
+use crate::support::{folkmoot, printed};
 use expect_test::expect;
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Ballot, Event, Outcome};
@@ -442,71 +442,7 @@ fn edits_and_seed_make_another_story() {
 }
 
 #[test]
-fn names_and_days_that_are_not_there_are_refused() {
-    refused(
-        &folkmoot(&["trace", PARTNERSHIP, "--proposal", "gardens-9999"]),
-        &expect![[r#"
-            error: expected a proposal that is submitted in replicate 0, found `gardens-9999`
-              --> --proposal
-            hint: `gardens` submits 31 from gardens-1 to gardens-40; its other ideas were not submitted
-        "#]],
-    );
-    refused(
-        &folkmoot(&["trace", PARTNERSHIP, "--proposal", "gardins-2"]),
-        &expect![[r#"
-        error: expected a proposal that is submitted in replicate 0, found `gardins-2`
-          --> --proposal
-        hint: did you mean `gardens-2`?
-    "#]],
-    );
-    refused(
-        &folkmoot(&["trace", PARTNERSHIP, "--member", "core"]),
-        &expect![[r#"
-            error: expected a member of the scenario, found `core`
-              --> --member
-            hint: `core` is a group: name one of 'core 1' to 'core 4'
-        "#]],
-    );
-    refused(
-        &folkmoot(&["trace", PARTNERSHIP, "--member", "domain_exprt"]),
-        &expect![[r#"
-            error: expected a member of the scenario, found `domain_exprt`
-              --> --member
-            hint: did you mean `domain_expert`?
-        "#]],
-    );
-    refused(
-        &folkmoot(&["trace", PARTNERSHIP, "--from", "9", "--to", "3"]),
-        &expect![[r#"
-            error: expected a first day that is not after the last, found day 9 after day 3
-              --> --from
-            hint: swap `--from` and `--to`
-        "#]],
-    );
-    refused(
-        &folkmoot(&["trace", PARTNERSHIP, "--to", "730"]),
-        &expect![[r#"
-            error: expected days from 0 to 729, found day 730
-              --> --to
-            hint: `--from 0 --to 729` covers the whole run
-        "#]],
-    );
-    refused(
-        &folkmoot(&["trace", PARTNERSHIP, "--from", "NaN"]),
-        &expect![[r#"
-            error: expected days from 0 to 729, found day NaN
-              --> --from
-            hint: `--from 0 --to 729` covers the whole run
-        "#]],
-    );
-    refused(
-        &folkmoot(&["trace", PARTNERSHIP, "--replicate", "-1"]),
-        &expect![[r#"
-            error: expected a number of at least 0, found `-1`
-              --> the command line
-            hint: no option takes a negative number
-        "#]],
-    );
+fn a_refusal_names_its_flag_for_programs() {
     let json = folkmoot(&["trace", PARTNERSHIP, "--member", "core", "--json"]);
     let error: Value = serde_json::from_slice(&json.stdout).expect("an error is an object");
     assert_eq!((json.status.code(), &error["error"]["place"]), (Some(2), &"--member".into()));

@@ -81,22 +81,6 @@ fn a_lost_part_run_again_goes_on_and_a_finished_one_ends_at_once() {
 }
 
 #[test]
-fn all_missing_parts_are_named() {
-    let place = place();
-    for number in ["1/5", "3/5"] {
-        place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", number]);
-    }
-    refused(
-        &place.folkmoot(&["merge", "parts"]),
-        &expect![[r#"
-            error: expected each shard once and finished, found no shards 0, 2 and 4 of 5
-              --> parts
-            hint: `folkmoot sweep what.toml --out parts --shard I/5` runs each; on Slurm, submit the script with `sbatch --array=0,2,4`
-        "#]],
-    );
-}
-
-#[test]
 fn shards_merge_across_commits_but_not_across_models() {
     let place = place();
     for number in ["0/2", "1/2"] {

@@ -1,6 +1,6 @@
 //! Comparisons: the same random numbers on both sides, so that whatever differs is the rule.
 
-use crate::support::{command, folkmoot, load, printed, refused};
+use crate::support::{command, folkmoot, load, printed};
 use expect_test::expect;
 use folkmoot::event::Outcome;
 use folkmoot::experiment::compare::{CompareRequest, Comparison, compare};
@@ -516,51 +516,4 @@ fn files_and_versions_stand_in_one_table() {
         "3",
     ]);
     assert!(["partnership", "all_honest", "day"].iter().all(|name| text.contains(name)), "{text}");
-}
-
-#[test]
-fn requests_that_compare_nothing_are_refused() {
-    refused(
-        &folkmoot(&["compare", PARTNERSHIP]),
-        &expect![[r#"
-            error: expected two or more to compare, found one rule set
-              --> the command line
-            hint: give a second file, or a variant of this one: `--with five:people.core.count=5`
-        "#]],
-    );
-    refused(
-        &folkmoot(&["compare", PARTNERSHIP, PARTNERSHIP]),
-        &expect![[r#"
-            error: expected distinct names, found `partnership` twice
-              --> the command line
-            hint: rename one of the files or variants
-        "#]],
-    );
-    refused(
-        &folkmoot(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--metrics", "harm"]),
-        &expect![[r#"
-        error: expected a metric of `partnership`, found `harm`
-          --> --metrics
-        hint: `folkmoot metrics` lists them
-    "#]],
-    );
-    refused(
-        &folkmoot(&["compare", PARTNERSHIP, "--with", "day"]),
-        &expect![[r#"
-            error: expected NAME:PATH=VALUE, such as `five:people.core.count=5`, found `day`
-              --> --with <NAME:PATH=VALUE>
-            hint: see `folkmoot compare --help`
-        "#]],
-    );
-    refused(
-        &folkmoot(&["compare", PARTNERSHIP, "--with", "x:people.cores.count=2"]),
-        &expect![[r#"
-        error: there is no `cores` in `people`
-         --> command line:1:14
-          |
-        1 | --set people.cores.count=2
-          |              ^^^^^
-        hint: did you mean `core`?
-    "#]],
-    );
 }

@@ -195,56 +195,8 @@ fn refuses(place: &Place, args: &[&str], message: &Expect) {
 }
 
 #[test]
-fn a_condition_that_cannot_be_read_is_pointed_at() {
+fn a_refusal_names_its_place_for_programs() {
     let place = planted();
-    refuses(
-        &place,
-        &["table", "--where", "harm_passed_share"],
-        &expect![[r#"
-            error: expected a comparison such as `drained_share > 10%`, found none
-             --> --where:1:1
-              |
-            1 | harm_passed_share
-              | ^^^^^^^^^^^^^^^^^
-            hint: put one of <, <=, >, >= or = between a metric and a number
-        "#]],
-    );
-    refuses(
-        &place,
-        &["table", "--where", "harm_pased_share > 50%"],
-        &expect![[r#"
-            error: there is no metric `harm_pased_share`
-             --> --where:1:1
-              |
-            1 | harm_pased_share > 50%
-              | ^^^^^^^^^^^^^^^^
-            hint: did you mean `harm_passed_share`?
-        "#]],
-    );
-    refuses(
-        &place,
-        &["table", "--where", "harm_passed_share > 3 days"],
-        &expect![[r#"
-            error: expected a share, found `3 days`
-             --> --where:1:21
-              |
-            1 | harm_passed_share > 3 days
-              |                     ^^^^^^
-            hint: write it as `10%` or `0.1`
-        "#]],
-    );
-    refuses(
-        &place,
-        &["table", "--where", "harm_passed_share >"],
-        &expect![[r#"
-            error: expected a share, found none
-             --> --where:1:19
-              |
-            1 | harm_passed_share >
-              |                   ^
-            hint: write it as `10%` or `0.1`
-        "#]],
-    );
     let json = place.folkmoot(&["discover", "table", "--where", "harm > 1", "--json"]);
     let object: Value = serde_json::from_str(&stdout(&json)).expect("one object");
     assert_eq!((code(&json), &object["error"]["place"]), (2, &"--where:1:1".into()));
@@ -269,48 +221,6 @@ fn all_or_none_of_the_runs_leave_nothing_to_search() {
             error: expected a condition that some runs meet and others do not, found all 500 runs
               --> --where
             hint: in these results `harm_passed_share` ranges from 10.0 % to 79.9 %, with a median of 15.5 %
-        "#]],
-    );
-}
-
-#[test]
-fn what_is_no_sweep_and_what_is_no_axis_is_refused() {
-    let place = planted();
-    refuses(
-        &place,
-        &["table", "--where", "harm_passed_share > 50%", "--inputs", "windov"],
-        &expect![[r#"
-            error: expected an axis of the tables, found `windov`
-              --> --inputs
-            hint: did you mean `window`?
-        "#]],
-    );
-    refuses(
-        &place,
-        &["table", "--where", "harm_passed_share > 50%", "--alpha", "60%"],
-        &expect![[r#"
-            error: expected a share between 0.1 % and 50 %, found 60 %
-              --> --alpha
-            hint: each step removes a small share of the runs: 5 % is usual, 2 % searches more finely
-        "#]],
-    );
-    refuses(
-        &place,
-        &["nowhere", "--where", "harm_passed_share > 50%"],
-        &expect![[r#"
-            error: expected a result folder with a table `runs.csv`, found nothing
-              --> nowhere
-            hint: `folkmoot run` and `folkmoot sweep` write one under `output/`
-        "#]],
-    );
-    place.folkmoot(&["run", "small.toml", "--out", "run", "--replicates", "4"]);
-    refuses(
-        &place,
-        &["run", "--where", "harm_passed_share > 50%"],
-        &expect![[r#"
-            error: expected a sweep, found results in which nothing was varied
-              --> run
-            hint: `folkmoot sweep` varies rules and worlds; `folkmoot new --experiment` writes an experiment to start from
         "#]],
     );
 }

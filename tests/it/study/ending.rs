@@ -1,8 +1,7 @@
 //! What a sweep ends in: the answer in its first line, and what was asked for beside it; wrong
 //! wishes are refused before anything runs.
 
-use crate::support::{Place, code, refused, stderr, stdout};
-use expect_test::expect;
+use crate::support::{Place, code, stderr, stdout};
 use std::fs;
 
 const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
@@ -147,85 +146,6 @@ fn walks_end_in_what_the_outcomes_depend_on() {
         place.manifest("output/what")["result_hash"],
         hash,
         "what is made from results is no part of them"
-    );
-}
-
-#[test]
-fn wishes_that_make_no_sense_are_refused_before_anything_runs() {
-    for (top, message) in [
-        (
-            "cases = \"harm_pased_share > 3\"",
-            expect![[r#"
-            error: there is no metric `harm_pased_share`
-             --> what.toml, `cases`:1:1
-              |
-            1 | harm_pased_share > 3
-              | ^^^^^^^^^^^^^^^^
-            hint: did you mean `harm_passed_share`?
-        "#]],
-        ),
-        (
-            "baseline = { windov = \"7 days\" }",
-            expect![[r#"
-                error: there is no lever `windov`
-                 --> what.toml:5:14
-                  |
-                5 | baseline = { windov = "7 days" }
-                  |              ^^^^^^
-                hint: the levers are `decisions.operational.route.review.optimistic.window`, `decisions.operational.route.review.optimistic.objections.seats`
-            "#]],
-        ),
-        (
-            "baseline = { window = \"8 days\" }",
-            expect![[r#"
-                error: no setting that is run has these values
-                 --> what.toml:5:14
-                  |
-                5 | baseline = { window = "8 days" }
-                  |              ^^^^^^
-                hint: use values that the levers list
-            "#]],
-        ),
-        (
-            "baseline = { window = \"7 days\" }",
-            expect![[r#"
-            error: 2 settings have these values
-             --> what.toml:5:14
-              |
-            5 | baseline = { window = "7 days" }
-              |              ^^^^^^
-            hint: name every lever
-        "#]],
-        ),
-        (
-            "baseline = 3",
-            expect![[r#"
-            error: expected a table of levers and their values
-             --> what.toml:5:12
-              |
-            5 | baseline = 3
-              |            ^
-            hint: for example `baseline = { window = "72 hours" }`
-        "#]],
-        ),
-    ] {
-        let place = place(top, &four());
-        refused(&place.folkmoot(&["sweep", "what.toml"]), &message);
-        assert!(!place.path("output").exists(), "{top}");
-    }
-}
-
-#[test]
-fn parts_of_another_number_are_refused_beside_each_other() {
-    let place = place("replicates = 2", &four());
-    assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--shard", "0/2"])), 0);
-    refused(
-        &place.folkmoot(&["sweep", "what.toml", "--shard", "0/3"]),
-        &expect![[r#"
-            error: expected shards I/3, as requested, found shard 0/2, from a different number of shards
-              --> output/what/shards
-            hint: `--out DIR` writes elsewhere; all shards of a sweep must use the same N
-        "#]],
     );
 }
 

@@ -157,21 +157,6 @@ fn a_folder_of_an_older_version_is_replaced_by_its_names() {
     );
 }
 
-#[test]
-fn a_part_is_not_replaced_by_what_is_made_of_it() {
-    let place = swept();
-    works(&place, &["sweep", "what.toml", "--out", "parts", "--shard", "0/2"]);
-    works(&place, &["sweep", "what.toml", "--out", "parts", "--shard", "1/2"]);
-    refused(
-        &place.folkmoot(&["merge", "parts/shards/0-of-2", "parts/shards/1-of-2", "--force"]),
-        &expect![[r#"
-            error: expected a folder outside the shards, found one of the shards
-              --> parts/shards/0-of-2
-            hint: `--out DIR` names a folder for the merged results
-        "#]],
-    );
-}
-
 #[cfg(unix)]
 #[test]
 fn no_link_in_a_result_folder_is_followed() {

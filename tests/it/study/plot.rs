@@ -1,10 +1,11 @@
 //! `folkmoot plot`: pictures from tables alone, each with its finding as title, and every wrong
 //! request refused.
 
+use crate::support::{Place, code, stderr};
 #[cfg(feature = "plots")]
-use crate::support::stdout;
-use crate::support::{Place, code, refused, stderr};
-use expect_test::{Expect, expect};
+use crate::support::{refused, stdout};
+#[cfg(feature = "plots")]
+use expect_test::expect;
 #[cfg(feature = "plots")]
 use serde_json::Value;
 use std::fs;
@@ -177,69 +178,19 @@ fn a_sweep_and_its_tables_give_the_same_map() {
     assert!(body(&read("map")).abs_diff(body(&read("levers"))) <= 2);
 }
 
-#[track_caller]
-fn refuses(args: &[&str], message: &Expect) {
-    let place = grid();
-    refused(&place.folkmoot(&[&["plot"], args].concat()), message);
-    assert!(!place.path("table/plots").exists());
-}
-
 #[cfg(feature = "plots")]
 #[test]
 fn a_kind_that_does_not_fit_says_what_it_needs() {
-    refuses(
-        &["table", "--kind", "ribbon"],
+    let place = grid();
+    refused(
+        &place.folkmoot(&["plot", "table", "--kind", "ribbon"]),
         &expect![[r#"
             error: expected one numeric lever with three or more values, found 9 settings of window and seats
               --> ribbon of table
             hint: `--by PATH,...` chooses the levers to group by; without `--kind`, every plot that fits the design is drawn
         "#]],
     );
-}
-
-#[test]
-fn what_is_not_there_is_refused() {
-    refuses(
-        &["table", "--metrics", "harm_pased_share"],
-        &expect![[r#"
-            error: expected a metric in the result tables, found `harm_pased_share`
-              --> --metrics
-            hint: did you mean `harm_passed_share`?
-        "#]],
-    );
-    refuses(
-        &["table", "--front", "z,harm_passed_share"],
-        &expect![[r#"
-            error: expected a metric with a direction, found `z`
-              --> --front
-            hint: write `z:up` if higher is better, `z:down` if lower is better
-        "#]],
-    );
-    refuses(
-        &["table", "--front", "z:up"],
-        &expect![[r#"
-            error: expected two metrics with a comma between them, found `z:up`
-              --> --front
-            hint: for example `--front decisions_per_month:up,power_imbalance:down`
-        "#]],
-    );
-    refuses(
-        &["nowhere"],
-        &expect![[r#"
-            error: expected a result folder with a table `runs.csv`, found nothing
-              --> nowhere
-            hint: `folkmoot run` and `folkmoot sweep` write one under `output/`
-        "#]],
-    );
-    let place = grid();
-    let unknown = place.folkmoot(&["plot", "table", "--kind", "pie"]);
-    assert!(
-        code(&unknown) == 2
-            && stderr(&unknown)
-                .contains("expected one of map, ribbon, multiples, intervals, front, ecdf"),
-        "{}",
-        stderr(&unknown)
-    );
+    assert!(!place.path("table/plots").exists());
 }
 
 #[cfg(feature = "plots")]

@@ -1,8 +1,7 @@
 //! Any row of a result folder can be made again, here or elsewhere, and a folder that somebody
 //! changed is found out.
 
-use crate::support::{Place, code, kill, refused, stderr, stdout};
-use expect_test::expect;
+use crate::support::{Place, code, kill, stderr, stdout};
 use serde_json::Value;
 use std::fs;
 
@@ -83,37 +82,6 @@ fn a_run_is_found_by_its_first_digits_and_told_in_words() {
     ]));
     let after_head = |text: &str| text.split_once('\n').map(|(_, rest)| rest.to_owned());
     assert_eq!(after_head(&story), after_head(&told));
-}
-
-#[test]
-fn a_run_that_is_not_there_is_a_wrong_request() {
-    let place = swept();
-    refused(
-        &place.folkmoot(&["replay", "0000000000000000", "output/what"]),
-        &expect![[r#"
-            error: expected a run `0000000000000000`, found none
-              --> output/what
-            hint: RUN_ID is the first column of runs.csv
-        "#]],
-    );
-    refused(
-        &place.folkmoot(&["replay", "seven"]),
-        &expect![[r#"
-            error: expected digits 0 to 9 and a to f, found `seven`
-              --> RUN_ID
-            hint: RUN_ID is the first column of runs.csv
-        "#]],
-    );
-    let both = place.folkmoot(&["replay", ""]);
-    assert_eq!(code(&both), 2);
-    refused(
-        &place.folkmoot(&["verify", "elsewhere"]),
-        &expect![[r#"
-            error: expected a folder with results, found no Folkmoot manifest
-              --> elsewhere
-            hint: name a folder that `run`, `sweep` or `merge` wrote; the shards of a sweep are in its `shards/I-of-N`
-        "#]],
-    );
 }
 
 #[test]
@@ -227,22 +195,6 @@ fn results_of_another_version_are_compared_by_value_and_said_to_be_so() {
     assert_eq!(code(&done), 0, "{}{}", stdout(&done), stderr(&done));
     let said = ["version  written by model version 0.0.1 (commit ", ": the same values\n"];
     assert!(said.iter().all(|said| stdout(&done).contains(said)), "{}", stdout(&done));
-}
-
-#[test]
-fn copies_that_mean_something_else_are_refused() {
-    let place = swept();
-    let copy = place.path("output/what/scenario.toml");
-    let text = fs::read_to_string(&copy).expect("there is a copy");
-    fs::write(&copy, text.replacen("seats = 2", "seats = 1", 1)).expect("it can be written");
-    refused(
-        &place.folkmoot(&["verify", "output/what"]),
-        &expect![[r#"
-            error: expected the inputs that were run, found a scenario or experiment that does not match the hash in manifest.json
-              --> output/what
-            hint: restore scenario.toml and experiment.toml from the original folder
-        "#]],
-    );
 }
 
 #[test]

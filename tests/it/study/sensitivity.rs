@@ -1,8 +1,7 @@
 //! Sensitivity as people and programs meet it: what the tables say is what is told, whoever made
 //! the folder, and every wrong request is refused.
 
-use crate::support::{Place, assert_same, code, refused, signal, stderr, stdout};
-use expect_test::expect;
+use crate::support::{Place, assert_same, code, signal, stderr, stdout};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
@@ -335,35 +334,8 @@ fn where_values_are_missing_the_answer_says_how_much_is_left() {
 
 #[test]
 #[cfg_attr(not(unix), ignore = "sends a Unix signal")]
-fn folders_that_hold_no_finished_sweep_are_refused() {
+fn an_interrupted_sweep_is_refused() {
     let place = place(&three("{ morris = { walks = 4 } }"));
-    fs::create_dir(place.path("empty")).expect("a folder can be made");
-    refused(
-        &place.folkmoot(&["sensitivity", "empty"]),
-        &expect![[r#"
-            error: expected a finished sweep, found no manifest.json written by Folkmoot
-              --> empty
-            hint: `folkmoot sweep EXPERIMENT` makes one
-        "#]],
-    );
-    place.folkmoot(&["run", "small.toml", "--out", "run", "--replicates", "2"]);
-    refused(
-        &place.folkmoot(&["sensitivity", "run"]),
-        &expect![[r#"
-            error: expected a finished sweep, found runs of one scenario
-              --> run
-            hint: `folkmoot sweep EXPERIMENT` varies a scenario; `folkmoot sensitivity SCENARIO` varies the parameters left at their defaults
-        "#]],
-    );
-    place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", "0/2"]);
-    refused(
-        &place.folkmoot(&["sensitivity", "parts/shards/0-of-2"]),
-        &expect![[r#"
-            error: expected a finished sweep, found shard 0/2 of a sweep
-              --> parts/shards/0-of-2
-            hint: `folkmoot merge` combines the shards
-        "#]],
-    );
     let mut child =
         place.spawn(&["sweep", "what.toml", "--replicates", "1000000", "--out", "stopped"]);
     place.wait_for_rows(&mut child, "stopped", 5_000);
@@ -386,48 +358,8 @@ fn folders_that_hold_no_finished_sweep_are_refused() {
 }
 
 #[test]
-fn metrics_that_are_not_there_or_do_not_vary_are_refused() {
-    let place = place(&three("{ morris = { walks = 4 } }"));
-    told(&place, &["what.toml"]);
-    refused(
-        &place.folkmoot(&["sensitivity", "output/what", "--metrics", "harm_pased_share"]),
-        &expect![[r#"
-            error: expected a metric of the sweep, found `harm_pased_share`
-              --> the command line
-            hint: did you mean `harm_passed_share`?
-        "#]],
-    );
-    refused(
-        &place.folkmoot(&["sensitivity", "output/what", "--metrics", "money_pledged"]),
-        &expect![[r#"
-            error: expected values of `money_pledged` that vary, found 1000000 at all 16 points
-              --> output/what
-            hint: choose another metric with `--metrics`, or vary inputs that affect this one
-        "#]],
-    );
-    refused(
-        &place.folkmoot(&["sensitivity", "output/what", "--all-parameters"]),
-        &expect![[r#"
-            error: expected a folder without this option, found `--all-parameters` and a folder
-              --> the command line
-            hint: omit the option: it does not apply to results that already exist
-        "#]],
-    );
-}
-
-#[test]
 fn too_few_rows_and_designs_with_gaps_are_refused() {
-    let place = place(&three("{ morris = { walks = 3 } }"));
-    let output = place.folkmoot(&["sensitivity", "what.toml"]);
-    refused(
-        &output,
-        &expect![[r#"
-            error: expected at least 4 walks, found 3
-              --> what.toml
-            hint: raise `walks`; ten or more are usual
-        "#]],
-    );
-    assert!(!place.path("output").exists(), "nothing is run for nothing");
+    let place = Place::new();
     write(&place, "", &format!("[levers]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n"));
     let output = place.folkmoot(&["sensitivity", "what.toml", "--out", "grid"]);
     assert!(
@@ -473,22 +405,6 @@ fn a_bound_that_is_another_axis_holds_in_every_row() {
             && rows.iter().any(|row| number(&row[2]) > 3),
         "{rows:?}"
     );
-    write(
-        &place,
-        "",
-        "[worlds]\n\"adversary.insiders.seats\" = { from = 1, to = \"core.count\", step = 1 }\n",
-    );
-    refused(
-        &place.folkmoot(&["sweep", "what.toml", "--out", "none"]),
-        &expect![[r#"
-            error: there is no axis `core.count` above this one
-             --> what.toml:8:47
-              |
-            8 | "adversary.insiders.seats" = { from = 1, to = "core.count", step = 1 }
-              |                                               ^^^^^^^^^^^^
-            hint: a bound can name an axis listed above it in the same table, by its path or the end of its path
-        "#]],
-    );
 }
 
 #[test]
@@ -532,29 +448,4 @@ fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
         all.len() > rows.len()
             && all.iter().any(|row| row[1] == WINDOW && row[2] == "double" && row[8] == "6 days")
     );
-}
-
-#[test]
-fn a_tornado_asks_for_a_metric_and_a_folder_of_its_own() {
-    let place = Place::new();
-    refused(
-        &place.folkmoot(&["sensitivity", "small.toml", "--metrics", "exitz"]),
-        &expect![[r#"
-            error: expected a metric of the scenario, found `exitz`
-              --> the command line
-            hint: did you mean `exits`?
-        "#]],
-    );
-    fs::create_dir(place.path("mine")).expect("a folder can be made");
-    place.write("mine/notes.txt", "dear diary");
-    refused(
-        &place.folkmoot(&["sensitivity", "small.toml", "--out", "mine"]),
-        &expect![[r#"
-            error: expected a new or empty folder, or one with a tornado analysis, found `notes.txt`
-              --> mine
-            hint: `--out DIR` writes elsewhere
-        "#]],
-    );
-    let output = place.folkmoot(&["sensitivity", "nothing.toml"]);
-    assert!(code(&output) == 2 && stderr(&output).contains("nothing.toml"), "{}", stderr(&output));
 }

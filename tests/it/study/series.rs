@@ -1,8 +1,7 @@
 //! How metrics go over time in a sweep: only where it is asked for, the same as at a point alone,
 //! and the same bytes whatever happens on the way.
 
-use crate::support::{Place, assert_same, code, kill, refused, stderr};
-use expect_test::{Expect, expect};
+use crate::support::{Place, assert_same, code, kill, stderr};
 use std::collections::BTreeMap;
 
 const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
@@ -138,80 +137,6 @@ fn the_course_of_every_run_makes_the_means_of_all() {
             "{row:?}: {mean}"
         );
     }
-}
-
-/// Sweeps an experiment that is wrong in one place.
-#[track_caller]
-fn refused_before_anything_runs(top: &str, more: &[&str], message: &Expect) {
-    let place = Place::new();
-    write(&place, top, TWO);
-    refused(&place.folkmoot(&[&["sweep", "when.toml"], more].concat()), message);
-    assert!(!place.path("output").exists());
-}
-
-#[test]
-fn dates_that_cannot_be_are_pointed_at() {
-    refused_before_anything_runs(
-        "report_every = \"2 years\"",
-        &[],
-        &expect![[r#"
-            error: expected a reporting date within the horizon of 90 days, found the first after 730 days
-             --> when.toml:5:16
-              |
-            5 | report_every = "2 years"
-              |                ^^^^^^^^^
-            hint: `report_every`: Time between reporting dates, above 0; the last day is also a reporting date. Dates times metrics may not exceed 200 000. Default: 7 days
-        "#]],
-    );
-    refused_before_anything_runs(
-        "report_every = \"30 dais\"",
-        &[],
-        &expect![[r#"
-        error: expected a length of time, found `30 dais`
-         --> when.toml:5:16
-          |
-        5 | report_every = "30 dais"
-          |                ^^^^^^^^^
-        hint: write a number and a unit: milliseconds, seconds, minutes, hours, days, weeks, months (30 days) or years (365 days)
-    "#]],
-    );
-    refused_before_anything_runs(
-        "",
-        &["--series", "raw"],
-        &expect![[r#"
-            error: expected one with `report_every`, found an experiment without reporting dates
-              --> --series raw
-            hint: set `report_every = "30 days"` at the top of the experiment, or omit `--series`
-        "#]],
-    );
-    let place = Place::new();
-    let head = "schema = 1\nquestion = \"When?\"\nscenario = \"small.toml\"\nmetrics = [\"delay_p90_days\"]\n";
-    place.write("when.toml", format!("{head}{ASKED}\n[levers]\n\"{WINDOW}\" = {TWO}\n"));
-    refused(
-        &place.folkmoot(&["sweep", "when.toml"]),
-        &expect![[r#"
-            error: none of the reported metrics has a time series
-             --> when.toml:5:16
-              |
-            5 | report_every = "30 days"
-              |                ^^^^^^^^^
-            hint: `folkmoot metrics` marks those that have one (`run and series`): add one to `metrics`, or remove this key
-        "#]],
-    );
-}
-
-#[test]
-fn what_was_not_kept_is_not_made_up() {
-    let place = place();
-    swept(&place, "out", &[]);
-    refused(
-        &place.folkmoot(&["sweep", "when.toml", "--out", "out", "--resume", "--series", "raw"]),
-        &expect![[r#"
-            error: expected `series_raw.csv`, found finished results without a time series for each run
-              --> out
-            hint: `--force` runs it again and keeps them, `--out DIR` writes elsewhere
-        "#]],
-    );
 }
 
 #[cfg(feature = "plots")]

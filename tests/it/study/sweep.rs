@@ -2,7 +2,7 @@
 //! wrong request refused before anything runs.
 
 use crate::support::{Place, assert_same, code, kill, refused, signal, stderr, stdout};
-use expect_test::{Expect, expect};
+use expect_test::expect;
 use folkmoot::random::{Key, Purpose, RandomSource};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -371,77 +371,6 @@ fn an_extension_that_is_killed_loses_no_row() {
 }
 
 #[test]
-fn a_changed_experiment_is_refused_in_a_used_folder() {
-    let place = four();
-    swept(&place, "used", &[]);
-    refused(
-        &place.folkmoot(&["sweep", "what.toml", "--out", "used"]),
-        &expect![[r#"
-            error: expected a new or empty folder, found 48 of 48 runs of `what` (complete)
-              --> used
-            hint: `--resume` continues them, `--force` replaces them, `--out DIR` writes elsewhere
-        "#]],
-    );
-    refused(
-        &place.folkmoot(&["sweep", "what.toml", "--out", "used", "--resume", "--replicates", "5"]),
-        &expect![[r#"
-            error: expected at most 5, as requested, found 12 replicates of each point
-              --> used
-            hint: `--replicates 12` or more keeps them, `--force` replaces the results, `--out DIR` writes elsewhere
-        "#]],
-    );
-    write(
-        &place,
-        "replicates = 12",
-        &format!("\"{WINDOW}\" = [\"24 hours\"]\n\"{SEATS}\" = [1, 3]\n"),
-    );
-    refused(
-        &place.folkmoot(&["sweep", "what.toml", "--out", "used", "--resume"]),
-        &expect![[r#"
-            error: expected only points of this experiment, found 2 of 4 points that are not in this experiment
-              --> used
-            hint: a sweep can only be extended with more values and replicates; `--force` replaces the results, `--out DIR` writes elsewhere
-        "#]],
-    );
-    let run = place.folkmoot(&["run", "small.toml", "--out", "used", "--resume"]);
-    assert_eq!(code(&run), 2, "{}", stderr(&run));
-    place.folkmoot(&["run", "small.toml", "--out", "run"]);
-    refused(
-        &place.folkmoot(&["sweep", "what.toml", "--out", "run", "--resume"]),
-        &expect![[r#"
-            error: expected results of a sweep, found runs of one scenario
-              --> run
-            hint: `--force` replaces the results, `--out DIR` writes elsewhere
-        "#]],
-    );
-}
-
-#[test]
-fn rows_of_a_finished_sweep_that_somebody_changed_are_not_built_upon() {
-    let place = four();
-    swept(&place, "changed", &[]);
-    let table = place.path("changed/runs.csv");
-    let text = fs::read_to_string(&table).expect("there are rows");
-    fs::write(&table, text.replacen(",ok,", ",panicked,", 1)).expect("it can be written");
-    refused(
-        &place.folkmoot(&[
-            "sweep",
-            "what.toml",
-            "--out",
-            "changed",
-            "--resume",
-            "--replicates",
-            "13",
-        ]),
-        &expect![[r#"
-            error: expected unmodified results, found files that were changed since they were written
-              --> changed
-            hint: `--force` replaces the results, `--out DIR` writes elsewhere
-        "#]],
-    );
-}
-
-#[test]
 fn a_result_folder_gives_itself_again() {
     let place = four();
     let first = swept(&place, "first", &["--seed", "9", "--replicates", "5"]);
@@ -589,31 +518,6 @@ fn json_of_a_sweep_has_the_shape_that_the_help_promises() {
     assert_eq!((&object["points"], &object["runs"]), (&4.into(), &48.into()));
 }
 
-/// Sweeps an experiment that is wrong in one place.
-#[track_caller]
-fn refused_before_anything_runs(top: &str, levers: &str, message: &Expect) {
-    let place = Place::new();
-    write(&place, top, levers);
-    refused(&place.folkmoot(&["sweep", "what.toml"]), message);
-    assert!(!place.path("output").exists());
-}
-
-#[test]
-fn a_path_that_leads_nowhere_is_pointed_at() {
-    refused_before_anything_runs(
-        "",
-        "\"decisions.operational.route.reviev.optimistic.window\" = [\"1 day\", \"2 days\"]\n",
-        &expect![[r#"
-            error: there is no `reviev` in `route`
-             --> what.toml:8:1
-              |
-            8 | "decisions.operational.route.reviev.optimistic.window" = ["1 day", "2 days"]
-              | ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-            hint: did you mean `review`?
-        "#]],
-    );
-}
-
 #[test]
 fn a_text_of_several_lines_has_one_line_in_tables() {
     let place = place("question = [\"x\", \"a\\nb\"]\n");
@@ -624,128 +528,7 @@ fn a_text_of_several_lines_has_one_line_in_tables() {
 }
 
 #[test]
-fn a_value_that_does_not_fit_is_pointed_at() {
-    refused_before_anything_runs(
-        "",
-        &format!("\"{WINDOW}\" = [\"1 day\", \"2 dais\"]\n"),
-        &expect![[r#"
-        error: expected a length of time, found `2 dais`
-         --> what.toml:8:68
-          |
-        8 | "decisions.operational.route.review.optimistic.window" = ["1 day", "2 dais"]
-          |                                                                    ^^^^^^^^
-        hint: write a number and a unit: milliseconds, seconds, minutes, hours, days, weeks, months (30 days) or years (365 days)
-    "#]],
-    );
-}
-
-#[test]
-fn an_unknown_key_or_design_or_metric_is_pointed_at() {
-    refused_before_anything_runs(
-        "replicate = 3",
-        &format!("\"{WINDOW}\" = [\"1 day\"]\n"),
-        &expect![[r#"
-        error: unknown key `replicate`
-         --> what.toml:4:1
-          |
-        4 | replicate = 3
-          | ^^^^^^^^^
-        hint: did you mean `replicates`?
-    "#]],
-    );
-    refused_before_anything_runs(
-        "",
-        &format!("design = \"grit\"\n\"{WINDOW}\" = [\"1 day\"]\n"),
-        &expect![[r#"
-        error: unknown word `grit`
-         --> what.toml:8:10
-          |
-        8 | design = "grit"
-          |          ^^^^^^
-        hint: did you mean `grid`?
-    "#]],
-    );
-    let target = "replicates = { min = 4, max = 8, until = { metric = \"harm_pased_share\", half_width = 0.1 } }";
-    refused_before_anything_runs(
-        target,
-        &format!("\"{WINDOW}\" = [\"1 day\"]\n"),
-        &expect![[r#"
-            error: there is no metric `harm_pased_share`
-             --> what.toml:4:14
-              |
-            4 | replicates = { min = 4, max = 8, until = { metric = "harm_pased_share", half_width = 0.1 } }
-              |              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-            hint: did you mean `harm_passed_share`?
-        "#]],
-    );
-}
-
-#[test]
-fn constraints_that_leave_nothing_are_pointed_at() {
-    refused_before_anything_runs(
-        "constraints = [\"window <= 3 days\", \"window >= 5 days\"]",
-        &format!("\"{WINDOW}\" = [\"1 day\", \"2 days\", \"7 days\"]\n"),
-        &expect![[r#"
-            error: none of 3 points meets the constraints
-             --> what.toml:4:36
-              |
-            4 | constraints = ["window <= 3 days", "window >= 5 days"]
-              |                                    ^^^^^^^^^^^^^^^^^^
-            hint: this constraint excludes 2 of them: remove it, or give its axes other values
-        "#]],
-    );
-    refused_before_anything_runs(
-        "constraints = [\"windov <= 3 days\"]",
-        &format!("\"{WINDOW}\" = [\"1 day\", \"2 days\"]\n"),
-        &expect![[r#"
-            error: `windov` is neither an axis nor a number
-             --> what.toml:4:16
-              |
-            4 | constraints = ["windov <= 3 days"]
-              |                ^^^^^^^^^^^^^^^^^^
-            hint: each side is a number or an axis, named by its path or the end of its path, such as `decisions.operational.route.review.optimistic.window`
-        "#]],
-    );
-}
-
-#[test]
-fn a_bound_that_leaves_no_room_is_pointed_at() {
-    refused_before_anything_runs(
-        "",
-        &format!(
-            "\"people.core.count\" = [3, 4]\n\"{SEATS}\" = {{ from = 4, to = \"core.count\", step = 1 }}\n"
-        ),
-        &expect![[r#"
-            error: expected bounds from low to high, found 4 and 3 for `decisions.operational.route.review.optimistic.objections.seats`, where people.core.count = 3
-             --> what.toml:9:1
-              |
-            9 | "decisions.operational.route.review.optimistic.objections.seats" = { from = 4, to = "core.count", step = 1 }
-              | ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-            hint: choose ranges in which the lower bound never exceeds the upper bound
-        "#]],
-    );
-}
-
-#[test]
-fn a_scenario_that_is_not_there_is_pointed_at() {
-    let place = Place::new();
-    let text = "schema = 1\nquestion = \"What if?\"\nscenario = \"smal.toml\"\n[levers]\n\"people.core.count\" = [3, 4]\n";
-    place.write("what.toml", text);
-    refused(
-        &place.folkmoot(&["sweep", "what.toml"]),
-        &expect![[r#"
-            error: expected a scenario, found nothing at `smal.toml`
-             --> what.toml:3:12
-              |
-            3 | scenario = "smal.toml"
-              |            ^^^^^^^^^^^
-            hint: the path is relative to the experiment's folder; `folkmoot new partnership` writes a scenario
-        "#]],
-    );
-}
-
-#[test]
-fn a_seed_that_is_varied_is_used_and_set_nowhere_else() {
+fn a_seed_that_is_varied_is_used() {
     let place = place("\"seed\" = [1, 2, 3]\n");
     let results = swept(&place, "seeds", &["--replicates", "1"]);
     let mut values: Vec<String> = lines(&results, "runs.csv")
@@ -761,61 +544,6 @@ fn a_seed_that_is_varied_is_used_and_set_nowhere_else() {
         0,
         "the copy of the experiment gives the same rows"
     );
-    refused(
-        &place.folkmoot(&["sweep", "what.toml", "--seed", "5"]),
-        &expect![[r#"
-            error: the seed is set twice: by this axis and by `--seed`
-             --> what.toml:8:1
-              |
-            8 | "seed" = [1, 2, 3]
-              | ^^^^^^
-            hint: remove one of the two
-        "#]],
-    );
-}
-
-#[test]
-fn values_that_mean_the_same_are_refused_in_a_grid() {
-    refused_before_anything_runs(
-        "",
-        &format!("\"{WINDOW}\" = [\"1 day\", \"24 hours\"]\n"),
-        &expect![[r#"
-            error: 24 hours means the same as 1 day
-             --> what.toml:8:1
-              |
-            8 | "decisions.operational.route.review.optimistic.window" = ["1 day", "24 hours"]
-              | ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-            hint: remove one of the two
-        "#]],
-    );
-    refused_before_anything_runs(
-        "",
-        &format!("\"{WINDOW}\" = [\"1 day\", \"1 day\"]\n"),
-        &expect![[r#"
-            error: the value `"1 day"` appears twice
-             --> what.toml:8:68
-              |
-            8 | "decisions.operational.route.review.optimistic.window" = ["1 day", "1 day"]
-              |                                                                    ^^^^^^^
-            hint: remove one of the two
-        "#]],
-    );
-}
-
-#[test]
-fn a_law_needs_a_design_that_samples() {
-    refused_before_anything_runs(
-        "",
-        "\"people.core.context\" = { uniform = [0.2, 0.8] }\n",
-        &expect![[r#"
-            error: `people.core.context` is drawn from a distribution, but the design does not sample
-             --> what.toml:8:1
-              |
-            8 | "people.core.context" = { uniform = [0.2, 0.8] }
-              | ^^^^^^^^^^^^^^^^^^^^^
-            hint: add `design = { latin_hypercube = { samples = 64 } }` to its table, or give a list
-        "#]],
-    );
 }
 
 #[test]
@@ -829,14 +557,6 @@ fn an_experiment_to_start_from_can_be_swept() {
         let done = place.folkmoot(args);
         assert_eq!(code(&done), 0, "{args:?}: {}", stderr(&done));
     }
-    refused(
-        &place.folkmoot(&["new", "--experiment"]),
-        &expect![[r#"
-            error: expected a new file, found a file that is already there
-              --> experiment.toml
-            hint: choose another file name, or remove the existing file
-        "#]],
-    );
 }
 
 #[test]

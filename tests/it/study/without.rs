@@ -1,7 +1,6 @@
 //! The rule that a question is about, beside its absence.
 
-use crate::support::{Place, assert_same, code, refused, stderr, stdout};
-use expect_test::expect;
+use crate::support::{Place, assert_same, code, stderr, stdout};
 use folkmoot::experiment::{Completion, Progress, RunOptions, RunRequest, run_scenario};
 use folkmoot::scenario::Scenario;
 use serde_json::Value;
@@ -59,44 +58,6 @@ fn a_run_states_what_compare_says_of_the_rule() {
     }
     let again = place.folkmoot(&["run", "small.toml", "--out", "run", "--resume"]);
     assert_eq!((code(&again), stdout(&again)), (0, text));
-}
-
-#[test]
-fn a_rule_that_is_not_there_is_a_wrong_request() {
-    let place = Place::new();
-    refused(
-        &place.folkmoot(&[
-            "run",
-            "small.toml",
-            "--set",
-            "without=decisions.operational.route.revue",
-        ]),
-        &expect![[r#"
-        error: expected the path of a rule that the file has, found `decisions.operational.route.revue`
-         --> command line:1:15
-          |
-        1 | --set without=decisions.operational.route.revue
-          |               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-        hint: for example `without = "decisions.operational.route.vote"`
-    "#]],
-    );
-    refused(
-        &place.folkmoot(&["run", "small.toml", "--set", "without=people.core"]),
-        &expect![[r#"
-            error: expected a rule that can be removed, found `people.core`, without which the scenario is invalid: there is no group `core` any more, but `constituents.5` still uses it
-              --> without
-            hint: name a whole part, such as a stage of a route: `without = "decisions.operational.route.review"`
-        "#]],
-    );
-    refused(
-        &place.folkmoot(&["check", "small.toml", "--set", "without=people.core"]),
-        &expect![[r#"
-            error: expected a rule that can be removed, found `people.core`, without which the scenario is invalid: there is no group `core` any more, but `constituents.5` still uses it
-              --> without
-            hint: name a whole part, such as a stage of a route: `without = "decisions.operational.route.review"`
-        "#]],
-    );
-    assert!(!place.path("output").exists());
 }
 
 #[test]

@@ -260,87 +260,17 @@ fn what_fails_is_told_with_its_source() {
     );
 }
 
-/// The message about a file that makes no sense.
-#[track_caller]
-fn refused(text: &str, message: &Expect) {
-    check(&folkmoot(text, &[]), 2, &expect![""], message);
-}
-
-fn with(pointer: &str, value: Value) -> String {
-    let mut changed = vector();
-    *changed.pointer_mut(pointer).expect("the vector has it") = value;
-    file(&changed)
-}
-
 #[test]
-fn a_file_that_makes_no_sense_is_refused_where_it_does_not() {
-    refused(
-        "{ \"schema\": ",
+fn a_file_that_ends_too_soon_is_refused() {
+    check(
+        &folkmoot("{ \"schema\": ", &[]),
+        2,
+        &expect![""],
         &expect![[r#"
         error: expected JSON, found text that is not JSON: EOF while parsing a value
           --> vectors.json: line 1, column 12
         hint: see the shipped file of vectors
     "#]],
-    );
-    refused(
-        "{ \"schema\": \"other/1\", \"vectors\": [] }",
-        &expect![[r#"
-        error: expected `folkmoot-vectors/1`, found `other/1`
-          --> vectors.json: schema
-        hint: the vectors of this version are written for schema `folkmoot-vectors/1`
-    "#]],
-    );
-    refused(
-        "{ \"schema\": \"folkmoot-vectors/1\" }",
-        &expect![[r#"
-        error: expected a list of vectors, found nothing
-          --> vectors.json: vectors
-        hint: the vectors of this version are written for schema `folkmoot-vectors/1`
-    "#]],
-    );
-    refused(
-        "{ \"schema\": \"folkmoot-vectors/1\", \"count\": 3, \"vectors\": [] }",
-        &expect![[r#"
-        error: expected 0, the number of vectors, found 3
-          --> vectors.json: count
-        hint: the file may have been cut off; count again and correct `count`, or leave it out
-    "#]],
-    );
-    refused(
-        &with("/tolerance/type", json!("roughly")),
-        &expect![[r#"
-        error: expected type `exact`, `abs` or `rel` with a value of at least 0, or `order-of-magnitude`, found `{"type":"roughly"}`
-          --> vectors.json: vectors[0] (one).tolerance
-        hint: every vector has id, kind, inputs, expected and tolerance
-    "#]],
-    );
-    refused(
-        &with("/expected", json!({})),
-        &expect![[r#"
-        error: expected at least one output to compare, found `{}`
-          --> vectors.json: vectors[0] (one).expected
-        hint: every vector has id, kind, inputs, expected and tolerance
-    "#]],
-    );
-    refused(
-        &with("/id", json!(3)),
-        &expect![[r#"
-        error: expected text, found `3`
-          --> vectors.json: vectors[0].id
-        hint: every vector has id, kind, inputs, expected and tolerance
-    "#]],
-    );
-}
-
-#[test]
-fn a_kind_that_nobody_knows_is_refused() {
-    refused(
-        &with("/kind", json!("noun.fork")),
-        &expect![[r#"
-            error: expected a known kind of rule, found `noun.fork`
-              --> vectors.json: vectors[0] (one).kind
-            hint: did you mean `nouns.fork`?
-        "#]],
     );
 }
 
