@@ -121,7 +121,7 @@ fn a_point_that_is_too_large_is_a_row_and_the_others_run() {
     }
     assert_eq!(code(&place.folkmoot(&["merge", "parts", "--out", "merged"])), 3);
     crate::support::assert_same(&place.results("merged"), &place.results("all"));
-    assert_eq!(code(&place.folkmoot(&["summarize", "all"])), 0);
+    place.printed(&["summarize", "all"]);
 }
 
 #[test]
@@ -219,16 +219,10 @@ fn more_names_or_stages_than_tables_have_room_for_are_refused() {
 #[test]
 fn there_are_no_more_threads_than_runs_or_cores() {
     let place = place();
-    assert_eq!(
-        code(&place.folkmoot(&["run", "council.toml", "--threads", "1000", "--out", "run"])),
-        0
-    );
+    place.printed(&["run", "council.toml", "--threads", "1000", "--out", "run"]);
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     assert_eq!(place.manifest("run")["parts"][0]["threads"], cores.min(4));
-    assert_eq!(
-        code(&place.folkmoot(&["run", "council.toml", "--replicates", "1", "--out", "one"])),
-        0
-    );
+    place.printed(&["run", "council.toml", "--replicates", "1", "--out", "one"]);
     assert_eq!(place.manifest("one")["parts"][0]["threads"], 1);
 }
 
@@ -236,7 +230,7 @@ fn there_are_no_more_threads_than_runs_or_cores() {
 #[cfg(target_os = "linux")]
 fn what_this_machine_cannot_hold_is_refused_before_anything_is_replaced() {
     let place = place();
-    assert_eq!(code(&place.folkmoot(&["run", "council.toml", "--out", "out"])), 0);
+    place.printed(&["run", "council.toml", "--out", "out"]);
     let before = place.results("out");
     let large = "run council.toml --set people.members.count=900000 --out out --force";
     let done = within(&place, 300_000, large);

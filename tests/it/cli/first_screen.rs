@@ -1,14 +1,12 @@
 //! What `run` prints by default fits one screen, and leads with what happens when nobody is
 //! dishonest.
 
-use crate::support::{Place, code, stderr, stdout};
+use crate::support::{Place, stdout};
 use std::fs;
 
 /// Runs a scenario, and returns its summary after checking that it fits.
 fn summary(place: &Place, args: &[&str]) -> String {
-    let done = place.folkmoot(&[&["run", "--force", "--out", "out"], args].concat());
-    assert_eq!(code(&done), 0, "{args:?}: {}", stderr(&done));
-    let text = stdout(&done);
+    let text = place.printed(&[&["run", "--force", "--out", "out"], args].concat());
     assert!(text.lines().count() < 45, "{args:?} prints {} lines:\n{text}", text.lines().count());
     text
 }

@@ -1,7 +1,7 @@
 //! The command line as people and programs meet it: whole messages, exit codes, and a result folder
 //! that survives whatever happens to the process that writes it.
 
-use crate::support::{Place, assert_same, code, kill, refused, signal, stderr, stdout};
+use crate::support::{Place, assert_same, code, kill, load, refused, signal, stderr, stdout};
 use expect_test::expect;
 use folkmoot::experiment::{Completion, Progress, RunOptions, RunRequest, run_scenario};
 use folkmoot::export::Plots;
@@ -9,7 +9,6 @@ use folkmoot::folder::Mode;
 use folkmoot::metrics::{self, Columns};
 use folkmoot::random::{Key, Purpose, RandomSource};
 use folkmoot::runs::Order;
-use folkmoot::scenario::Scenario;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};
@@ -88,7 +87,7 @@ fn a_used_folder_is_refused_and_the_message_names_the_ways_out() {
     .assert_eq(&stdout(&json));
     assert_eq!((code(&json), stderr(&json).as_str()), (2, ""));
     assert_same(&place.results("output/small"), &before);
-    assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--force"])), 0);
+    place.printed(&["run", "small.toml", "--force"]);
     assert_same(&place.results("output/small"), &before);
 }
 
@@ -124,7 +123,7 @@ fn force_removes_our_files_and_no_others() {
     let place = Place::new();
     place.folkmoot(&["run", "small.toml"]);
     place.write("output/small/notes.txt", "dear diary");
-    assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--force", "--seed", "8"])), 0);
+    place.printed(&["run", "small.toml", "--force", "--seed", "8"]);
     assert_eq!(place.manifest("output/small")["seed"], 8);
     assert_eq!(
         fs::read_to_string(place.path("output/small/notes.txt")).ok().as_deref(),
@@ -148,7 +147,7 @@ fn more_replicates_give_the_bytes_of_one_go() {
     let place = Place::new();
     let whole = uninterrupted(&place, 40);
     place.folkmoot(&["run", "small.toml", "--replicates", "15"]);
-    assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--replicates", "40", "--resume"])), 0);
+    place.printed(&["run", "small.toml", "--replicates", "40", "--resume"]);
     assert_same(&place.results("output/small"), &whole);
     refused(
         &place.folkmoot(&["run", "small.toml", "--replicates", "10", "--resume"]),
@@ -187,18 +186,14 @@ fn threads_change_no_byte() {
     let whole = uninterrupted(&place, 24);
     for threads in ["1", "2", "3", "8"] {
         let out = format!("threads-{threads}");
-        assert_eq!(
-            code(&place.folkmoot(&["run", "small.toml", "--threads", threads, "--out", &out])),
-            0
-        );
+        place.printed(&["run", "small.toml", "--threads", threads, "--out", &out]);
         assert_same(&place.results(&out), &whole);
     }
 }
 
 /// Conducts the small scenario in this process until `rows` rows are written.
 fn conduct_until(place: &Place, out: &str, order: Order, replicates: u64, rows: u64) {
-    let scenario =
-        Scenario::load(place.path("small.toml")).unwrap_or_else(|problems| panic!("{problems}"));
+    let scenario = load(place.path("small.toml"), &[]);
     let (stop, out) = (AtomicBool::new(false), place.path(out));
     let command = format!("folkmoot run small.toml --seed 7 --replicates {replicates}");
     let how = RunOptions {
@@ -292,8 +287,7 @@ fn killed_at_any_moment_it_goes_on_to_the_same_bytes() {
         n_kills += u32::from(kill(child));
     }
     assert!(n_kills > 0, "no kill arrived in time");
-    let done = place.folkmoot(&args);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(&args);
     assert_same(&place.results("killed"), &whole);
 }
 
@@ -321,18 +315,15 @@ fn an_interruption_is_tidy_and_says_how_to_go_on() {
             (&"interrupted".into(), &"interrupted".into())
         );
         let replicates = (rows + 5).to_string();
-        assert_eq!(
-            code(&place.folkmoot(&[
-                "run",
-                "small.toml",
-                "--replicates",
-                &replicates,
-                "--out",
-                name,
-                "--resume"
-            ])),
-            0
-        );
+        place.printed(&[
+            "run",
+            "small.toml",
+            "--replicates",
+            &replicates,
+            "--out",
+            name,
+            "--resume",
+        ]);
         assert_same(&place.results(name), &uninterrupted(&place, rows + 5));
         assert_eq!(place.manifest(name)["parts"][1]["from"], rows);
     }
@@ -362,7 +353,7 @@ fn two_processes_never_write_into_one_folder() {
             hint: `--resume` continues them, `--force` replaces them, `--out DIR` writes elsewhere
         "#]],
     );
-    assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--force"])), 0);
+    place.printed(&["run", "small.toml", "--force"]);
 }
 
 /// Runs with files limited to so many blocks of 512 bytes, as a full disk limits them.
@@ -401,7 +392,7 @@ fn a_full_disk_loses_no_whole_row_and_leaves_no_half_file() {
     );
     assert_eq!(place.manifest("full")["status"], "failed");
     assert_eq!(temporary_files(&place, "full"), Vec::<String>::new());
-    assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--out", "full", "--resume"])), 0);
+    place.printed(&["run", "small.toml", "--out", "full", "--resume"]);
     assert_same(&place.results("full"), &whole);
 }
 
@@ -419,7 +410,7 @@ fn a_disk_that_is_full_at_the_end_costs_no_run() {
     assert!(stderr(&output).contains("--> full/plots/delay_and_errors.png"), "{}", stderr(&output));
     assert_eq!((code(&output), temporary_files(&place, "full")), (1, Vec::new()));
     assert_eq!(place.manifest("full")["runs"]["ok"], 24);
-    assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--out", "full", "--resume"])), 0);
+    place.printed(&["run", "small.toml", "--out", "full", "--resume"]);
     assert_same(&place.results("full"), &whole);
 }
 
@@ -473,9 +464,7 @@ fn shape(keys: &[&str]) -> Vec<String> {
 
 /// The columns of the small scenario.
 fn columns(place: &Place) -> Columns {
-    Columns::of(
-        &Scenario::load(place.path("small.toml")).unwrap_or_else(|problems| panic!("{problems}")),
-    )
+    Columns::of(&load(place.path("small.toml"), &[]))
 }
 
 #[test]
@@ -585,7 +574,7 @@ fn one_run_is_enough_for_a_folder() {
 #[test]
 fn a_preset_becomes_a_file_that_is_sound() {
     let place = Place::new();
-    assert_eq!(code(&place.folkmoot(&["new", "partnership", "ours.toml"])), 0);
+    place.printed(&["new", "partnership", "ours.toml"]);
     let checked = place.folkmoot(&["check", "ours.toml"]);
     assert!(stdout(&checked).starts_with("ours is valid: "), "{}", stderr(&checked));
 }

@@ -1,9 +1,8 @@
 //! What an installed program writes for its user: the files under `scenarios/`, completion scripts
 //! and manual pages.
 
-use crate::support::{Place, code, stderr, stdout};
+use crate::support::{Place, code, load, stderr, stdout};
 use folkmoot::plan::{Overrides, Plan};
-use folkmoot::scenario::Scenario;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -72,7 +71,7 @@ fn every_shipped_file_is_listed_and_loads_where_it_is_written() {
                 .unwrap_or_else(|problems| panic!("{problems}"));
             assert!(stderr(&output).contains("`folkmoot sweep "), "{}", stderr(&output));
         } else if !found.contains_key("limit") {
-            Scenario::load(&written).unwrap_or_else(|problems| panic!("{problems}"));
+            load(&written, &[]);
         }
         assert_eq!(found, expected, "{name}");
         assert!(
@@ -111,7 +110,7 @@ fn completions_and_manual_pages_cover_every_subcommand() {
     let scripts = ["bash", "elvish", "fish", "powershell", "zsh"]
         .map(|shell| stdout(&place.folkmoot(&["completions", shell])));
     for _ in ["install", "upgrade"] {
-        assert_eq!(code(&place.folkmoot(&["man", "--out", "man1"])), 0);
+        place.printed(&["man", "--out", "man1"]);
     }
     let page = |name: &str| place.read(&format!("man1/{name}.1"));
     assert_eq!(page("folkmoot"), stdout(&place.folkmoot(&["man"])));

@@ -428,8 +428,7 @@ fn a_spreadsheet_runs_no_cell_and_ours_reads_it_as_it_was() {
         "schema = 1\nquestion = \"q\"\nscenario = \"small.toml\"\nreplicates = 2\n\n[levers]\n{levers}\n"
     );
     place.write("formula.toml", sweep);
-    let swept = place.folkmoot(&["sweep", "formula.toml", "--out", "out"]);
-    assert_eq!(code(&swept), 0, "{}", stderr(&swept));
+    place.printed(&["sweep", "formula.toml", "--out", "out"]);
     for name in ["points.csv", "runs.csv", "summary.csv", "columns.csv"] {
         let mut table =
             csv::Reader::from_path(place.path("out").join(name)).expect("there is a table");
@@ -455,8 +454,7 @@ fn a_spreadsheet_runs_no_cell_and_ours_reads_it_as_it_was() {
         .join("\n");
     place.write("out/questions.csv", cells);
     place.write("again.toml", again);
-    let swept = place.folkmoot(&["sweep", "again.toml", "--out", "again"]);
-    assert_eq!(code(&swept), 0, "{}", stderr(&swept));
+    place.printed(&["sweep", "again.toml", "--out", "again"]);
     assert_eq!(
         fs::read_to_string(place.path("again/points.csv")).ok(),
         Some(points),

@@ -1,5 +1,6 @@
 //! Scenarios whose outcome is known beforehand: nobody dishonest, and nobody who could object.
 
+use crate::support::load;
 use folkmoot::engine::Simulation;
 use folkmoot::event::Means;
 use folkmoot::event::{Event, Outcome};
@@ -12,7 +13,7 @@ const REPLICATES: u64 = 200;
 /// Runs every replicate to its end; `sees` looks at the world and each event of the day, and says
 /// what it counts.
 fn counts(path: &str, sees: fn(&World, &Event) -> bool) -> Vec<u32> {
-    let scenario = Scenario::load(path).unwrap_or_else(|problems| panic!("{problems}"));
+    let scenario = load(path, &[]);
     let mut sim = Simulation::new(&scenario, 0);
     let mut counts = Vec::new();
     for replicate in 0..REPLICATES {

@@ -1,7 +1,7 @@
 //! Every mechanism at work: the small scenarios of `scenarios/mechanisms` run through the engine,
 //! and what they show is gone when the one line that they are about says something else.
 
-use crate::support::owned;
+use crate::support::{load, owned};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
 use folkmoot::scenario::Scenario;
@@ -817,7 +817,7 @@ fn what_they_say_is_written_out_and_read_again() {
         .expect("there are scenarios")
         .map(|entry| entry.expect("readable").path());
     for path in entries {
-        let scenario = Scenario::load(&path).unwrap_or_else(|problems| panic!("{problems}"));
+        let scenario = load(&path, &[]);
         let again = Scenario::parse(&scenario.name, &scenario.resolved)
             .unwrap_or_else(|problems| panic!("{problems}"));
         assert_eq!(

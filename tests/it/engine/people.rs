@@ -2,7 +2,7 @@
 //! Each answer was once another.
 
 use crate::engine::random::Choices;
-use crate::support::edited;
+use crate::support::{edited, load};
 use folkmoot::engine::Simulation;
 use folkmoot::metrics::Columns;
 use folkmoot::runs::Worker;
@@ -447,8 +447,7 @@ fn more_leave_the_more_is_stolen() {
 
 #[test]
 fn where_nobody_diverts_hardly_anybody_is_distrusted() {
-    let scenario =
-        Scenario::load("scenarios/all_honest.toml").unwrap_or_else(|problems| panic!("{problems}"));
+    let scenario = load("scenarios/all_honest.toml", &[]);
     let mut sim = Simulation::new(&scenario, 0);
     let (mut distrust, mut n) = (0.0, 0.0);
     for replicate in 0..40 {

@@ -1,6 +1,6 @@
 //! `explain`, `trace`, `compare` and the brief on limits, sanctions, audits and instalments.
 
-use crate::support::owned;
+use crate::support::edited;
 use folkmoot::engine::Simulation;
 use folkmoot::experiment::brief::{Criterion, Trials};
 use folkmoot::experiment::compare::{Changes, Fates};
@@ -51,10 +51,7 @@ drained_above = "50%"
 "#;
 
 fn scenario(edits: &[(&str, &str)]) -> Scenario {
-    let edits = owned(edits);
-    Scenario::parse_with("clerk", SCENARIO, &edits)
-        .unwrap_or_else(|problems| panic!("{problems}"))
-        .0
+    edited(SCENARIO, edits)
 }
 
 fn narrate(scenario: &Scenario, focus: Focus) -> String {

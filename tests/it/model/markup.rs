@@ -1,6 +1,6 @@
 //! Users' text never becomes markup in the Markdown that `explain` writes.
 
-use crate::support::{Place, code, stderr, stdout};
+use crate::support::Place;
 
 #[test]
 fn no_text_of_a_scenario_becomes_markup() {
@@ -19,9 +19,7 @@ fn no_text_of_a_scenario_becomes_markup() {
     scenario = scenario.replace("Do 72 hours", text).replace("lead_funder", "_live_");
     place.write("`live`.toml", scenario);
     for option in ["--odd", "--markdown"] {
-        let done = place.folkmoot(&["explain", "`live`.toml", option]);
-        assert_eq!(code(&done), 0, "{}", stderr(&done));
-        let all = stdout(&done);
+        let all = place.printed(&["explain", "`live`.toml", option]);
         let (markdown, diagram) = all.split_once("```mermaid").unwrap_or((&all, ""));
         assert!(markdown.contains(r"\<live\> \[l\](live.html)"), "{option}: the text is shown");
         for markup in ["`live`", "<live>", "[l](", "**live", "https://live", "{live}", " _live_ "] {

@@ -1,6 +1,6 @@
 //! Stories: everything that can happen has a sentence, and what is told explains what came out.
 
-use crate::support::{folkmoot, printed};
+use crate::support::{folkmoot, load, printed};
 use expect_test::expect;
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Ballot, Event, Outcome};
@@ -8,7 +8,6 @@ use folkmoot::event::{Means, Reason};
 use folkmoot::metrics::{self, Recorder};
 use folkmoot::rules::optimistic::Ground;
 use folkmoot::rules::route::Ending;
-use folkmoot::scenario::Scenario;
 use folkmoot::story::{self, Focus, Names, Narrator, Scene, Tallies, words};
 use folkmoot::units::{
     BodyId, CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick,
@@ -17,10 +16,6 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 
 const PARTNERSHIP: &str = "scenarios/partnership.toml";
-
-fn load(path: &str) -> Scenario {
-    Scenario::load(path).unwrap_or_else(|problems| panic!("{problems}"))
-}
 
 /// One of every event, about the first proposal, stage and party.
 fn one_of_each() -> Vec<Event> {
@@ -59,7 +54,7 @@ fn one_of_each() -> Vec<Event> {
 
 #[test]
 fn every_event_has_a_sentence_of_its_own() {
-    let scenario = load(PARTNERSHIP);
+    let scenario = load(PARTNERSHIP, &[]);
     let mut sim = Simulation::new(&scenario, 0);
     assert!(
         sim.step() && sim.world().proposals().count() == 1,
@@ -121,7 +116,7 @@ fn whatever_happens_in_shipped_scenarios_reads_well() {
         "all_honest",
         "attacker_alone",
     ] {
-        let scenario = load(&format!("scenarios/{name}.toml"));
+        let scenario = load(format!("scenarios/{name}.toml"), &[]);
         for focus in [Focus::Everything, Focus::Party(PartyId(0))] {
             let mut teller = Narrator::new(&scenario, focus.clone());
             let mut sim = Simulation::new(&scenario, 1);
@@ -148,7 +143,7 @@ fn whatever_happens_in_shipped_scenarios_reads_well() {
 
 #[test]
 fn the_story_of_every_proposal_ends_as_the_proposal_did() {
-    let scenario = load(PARTNERSHIP);
+    let scenario = load(PARTNERSHIP, &[]);
     let mut sim = Simulation::new(&scenario, 2);
     while sim.step() {}
     let names = Names::of(&scenario);
@@ -190,7 +185,7 @@ fn the_story_of_every_proposal_ends_as_the_proposal_did() {
 
 #[test]
 fn the_story_of_a_run_explains_the_shares_of_the_summary() {
-    let scenario = load(PARTNERSHIP);
+    let scenario = load(PARTNERSHIP, &[]);
     for replicate in 0..5 {
         let (mut sim, mut record) =
             (Simulation::new(&scenario, replicate), Recorder::new(&scenario));
@@ -238,7 +233,7 @@ fn the_story_of_a_run_explains_the_shares_of_the_summary() {
 
 #[test]
 fn listening_changes_no_run_and_programs_hear_every_event() {
-    let scenario = load(PARTNERSHIP);
+    let scenario = load(PARTNERSHIP, &[]);
     let (mut silent, mut heard) = (Simulation::new(&scenario, 3), Simulation::new(&scenario, 3));
     let mut teller = Narrator::new(&scenario, Focus::Everything);
     let mut events = 0;

@@ -53,7 +53,7 @@ fn a_link_stays_a_link_and_its_target_keeps_its_permissions() {
     let place = Place::new();
     fs::set_permissions(place.path("small.toml"), fs::Permissions::from_mode(0o600)).unwrap();
     symlink("small.toml", place.path("link.toml")).unwrap();
-    assert_eq!(code(&place.folkmoot(&["edit", "link.toml", "--set", "seed=8"])), 0);
+    place.printed(&["edit", "link.toml", "--set", "seed=8"]);
     assert!(
         place.path("link.toml").is_symlink()
             && Scenario::load(place.path("small.toml")).unwrap().seed == 8

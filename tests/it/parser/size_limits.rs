@@ -95,12 +95,12 @@ fn a_scenario_may_reach_the_limit_and_exceed_it_in_a_result_folder() {
     let place = Place::new();
     let padded = |size: usize| small(&place) + &"#".repeat(size - small(&place).len());
     place.write("full.toml", padded(2_000_000));
-    assert_eq!(code(&place.folkmoot(&["explain", "full.toml"])), 0);
+    place.printed(&["explain", "full.toml"]);
     place.write("scenario.toml", padded(2_000_001));
     place.write("manifest.json", "{}");
     assert_rejected(&place, "explain scenario.toml", "at most 2 MB");
     place.write("manifest.json", r#"{ "scenario_hash": "" }"#);
-    assert_eq!(code(&place.folkmoot(&["explain", "scenario.toml"])), 0);
+    place.printed(&["explain", "scenario.toml"]);
 }
 
 #[test]

@@ -2,8 +2,8 @@
 //! lines of the scenarios and checked against the files, the scenarios and the vectors.
 //! `UPDATE_EXPECT=1 cargo test --release --locked --test it coverage` writes it anew.
 
+use crate::support::load;
 use expect_test::expect_file;
-use folkmoot::scenario::Scenario;
 use serde_json::Value;
 use std::fs;
 use std::path::PathBuf;
@@ -49,8 +49,7 @@ fn the_table_of_mechanisms_is_up_to_date() {
          vectors. Written by a test.\n\n| mechanism | rule | key in a scenario | scenario | its question | vectors |\n|---|---|---|---|---|---|\n",
     );
     for Row { mechanism, rule, key, name, vectors } in rows() {
-        let scenario = Scenario::load(format!("scenarios/mechanisms/{name}.toml"))
-            .unwrap_or_else(|problems| panic!("{problems}"));
+        let scenario = load(format!("scenarios/mechanisms/{name}.toml"), &[]);
         let vectors: Vec<String> = vectors.iter().map(|kind| format!("`{kind}`")).collect();
         let path = rule.replace('/', "::");
         let question = &scenario.question;

@@ -1,11 +1,10 @@
 //! Parts of a sweep as engines for clusters deal them out.
 
-use crate::support::{Place, assert_same, code, kill, refused, stderr, stdout};
+use crate::support::{Place, WINDOW, assert_same, code, kill, refused, stderr, stdout};
 use expect_test::expect;
 use std::fs;
 use std::process::Output;
 
-const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
 const NUMBERS: [&str; 4] =
     ["SLURM_ARRAY_TASK_ID", "JOB_COMPLETION_INDEX", "AWS_BATCH_JOB_ARRAY_INDEX", "HQ_TASK_ID"];
 
@@ -31,7 +30,7 @@ fn part(place: &Place, args: &[&str], set: &[(&str, &str)]) -> Output {
 #[test]
 fn every_engine_says_which_part_it_is() {
     let place = place();
-    assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--out", "whole"])), 0);
+    place.printed(&["sweep", "what.toml", "--out", "whole"]);
     for (number, name) in NUMBERS.iter().enumerate() {
         let number = number.to_string();
         let done = part(
@@ -42,7 +41,7 @@ fn every_engine_says_which_part_it_is() {
         assert_eq!((code(&done), stdout(&done).as_str()), (0, ""), "{name}: {}", stderr(&done));
         assert!(place.path(&format!("parts/shards/{number}-of-4/runs.csv")).is_file(), "{name}");
     }
-    assert_eq!(code(&place.folkmoot(&["merge", "parts", "--out", "merged"])), 0);
+    place.printed(&["merge", "parts", "--out", "merged"]);
     assert_same(&place.results("merged"), &place.results("whole"));
 }
 
@@ -71,8 +70,7 @@ fn a_lost_part_run_again_goes_on_and_a_finished_one_ends_at_once() {
     let mut child = place.spawn(&args);
     place.wait_for_rows(&mut child, "parts/shards/0-of-2", 20_000);
     assert!(kill(child), "it was under way");
-    let again = place.folkmoot(&args);
-    assert_eq!(code(&again), 0, "{}", stderr(&again));
+    place.printed(&args);
     assert!(place.manifest("parts/shards/0-of-2")["parts"][1]["from"].as_u64() > Some(0));
     assert!(
         stderr(&place.folkmoot(&args))
@@ -108,7 +106,7 @@ fn shards_merge_across_commits_but_not_across_models() {
 #[cfg_attr(not(unix), ignore = "needs a POSIX shell")]
 fn slurm_scripts_run_the_parts_and_the_merge_by_themselves() {
     let place = place();
-    let written = place.folkmoot(&[
+    place.printed(&[
         "sweep",
         "what.toml",
         "--slurm",
@@ -120,7 +118,6 @@ fn slurm_scripts_run_the_parts_and_the_merge_by_themselves() {
         "--seed",
         "9",
     ]);
-    assert_eq!(code(&written), 0, "{}", stderr(&written));
     let script = place.read("what.sbatch");
     for line in [
         "#!/bin/sh",
@@ -145,7 +142,7 @@ fn slurm_scripts_run_the_parts_and_the_merge_by_themselves() {
     );
     let merged = job("what-merge.sbatch", "");
     assert_eq!(code(&merged), 0, "{}", stderr(&merged));
-    assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--out", "whole", "--seed", "9"])), 0);
+    place.printed(&["sweep", "what.toml", "--out", "whole", "--seed", "9"]);
     assert_eq!(place.manifest("out dir")["result_hash"], place.manifest("whole")["result_hash"]);
     refused(
         &place.folkmoot(&["sweep", "what.toml", "--slurm", "3"]),
@@ -155,7 +152,7 @@ fn slurm_scripts_run_the_parts_and_the_merge_by_themselves() {
             hint: submit it as it is, or delete it; `--force` replaces it, and makes the jobs replace their results too
         "#]],
     );
-    assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--slurm", "3", "--force"])), 0);
+    place.printed(&["sweep", "what.toml", "--slurm", "3", "--force"]);
     assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--slurm", "1001"])), 2);
 }
 

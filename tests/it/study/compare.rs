@@ -1,6 +1,6 @@
 //! Comparisons: the same random numbers on both sides, so that whatever differs is the rule.
 
-use crate::support::{command, folkmoot, load, printed};
+use crate::support::{WINDOW, command, folkmoot, load, printed};
 use expect_test::expect;
 use folkmoot::event::Outcome;
 use folkmoot::experiment::compare::{CompareRequest, Comparison, compare};
@@ -23,8 +23,6 @@ fn compared(scenarios: &[Scenario], metrics: &[&str], replicates: u64) -> Compar
         .expect("there is room")
         .expect("nobody stops it")
 }
-
-const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
 
 #[test]
 fn a_rule_set_does_not_differ_from_itself() {

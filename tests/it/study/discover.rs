@@ -40,17 +40,13 @@ fn planted() -> Place {
 
 #[track_caller]
 fn object(place: &Place, args: &[&str]) -> Value {
-    let done = place.folkmoot(&[&["discover"], args, &["--json"]].concat());
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
-    serde_json::from_str(&stdout(&done)).expect("one object")
+    place.json(&[&["discover"], args].concat())
 }
 
 #[test]
 fn a_planted_box_comes_out_in_a_sentence() {
     let place = planted();
-    let done = place.folkmoot(&["discover", "table", "--where", "harm_passed_share > 50%"]);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
-    let text = stdout(&done);
+    let text = place.printed(&["discover", "table", "--where", "harm_passed_share > 50%"]);
     let first = text.lines().next().unwrap_or_default();
     assert!(
         first.starts_with("harm_passed_share > 50% in ")
@@ -154,9 +150,7 @@ fn rules_are_taken_out_by_name() {
 #[test]
 fn luck_alone_is_said_to_be_luck() {
     let place = table(|_, _, _| 0.1);
-    let done = place.folkmoot(&["discover", "table", "--where", "harm_passed_share > 15%"]);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
-    let text = stdout(&done);
+    let text = place.printed(&["discover", "table", "--where", "harm_passed_share > 15%"]);
     for part in [
         "of 500 runs. No box was found: no region of the inputs has significantly more cases.",
         "No box: the best box that peeling finds is no better than those in permuted results (p = ",
@@ -173,8 +167,7 @@ fn a_sweep_of_ours_is_searched_over_levers_and_worlds() {
         design = { latin_hypercube = { samples = 30 } }\n\"adversary.insiders.seats\" = [1, 4]\n\n[worlds]\n\
         design = { latin_hypercube = { samples = 4 } }\n\"people.core.context\" = { uniform = [0.2, 0.8] }\n";
     place.write("what.toml", text);
-    let done = place.folkmoot(&["sweep", "what.toml", "--out", "swept"]);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(&["sweep", "what.toml", "--out", "swept"]);
     let found = object(&place, &["swept", "--where", "harm_passed_share > 50%"]);
     assert!(
         found["points"].as_u64().is_some_and(|points| points <= 8)

@@ -71,11 +71,11 @@ fn a_disk_that_may_not_be_written_is_said_to_be_so() {
     let whole = swept(&place, "disk/out");
     disk.remount("ro");
     // What is only read may be read-only: checking, making a run again.
-    assert_eq!(code(&place.folkmoot(&["verify", "disk/out"])), 0);
+    place.printed(&["verify", "disk/out"]);
     let row = String::from_utf8_lossy(&whole["runs.csv"])
         .lines()
         .nth(1)
         .map(|row| row[..16].to_owned())
         .expect("a row");
-    assert_eq!(code(&place.folkmoot(&["replay", &row, "disk/out"])), 0);
+    place.printed(&["replay", &row, "disk/out"]);
 }

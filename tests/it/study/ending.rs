@@ -1,11 +1,9 @@
 //! What a sweep ends in: the answer in its first line, and what was asked for beside it; wrong
 //! wishes are refused before anything runs.
 
-use crate::support::{Place, code, stderr, stdout};
+use crate::support::{Place, SEATS, WINDOW, code, stderr, stdout};
 use std::fs;
 
-const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
-const SEATS: &str = "decisions.operational.route.review.optimistic.objections.seats";
 const CONTEXT: &str = "people.core.context";
 
 /// A folder with the small scenario and an experiment with these keys and tables.
@@ -20,16 +18,9 @@ fn four() -> String {
     format!("[levers]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 3]\n")
 }
 
-#[track_caller]
-fn told(place: &Place) -> String {
-    let done = place.folkmoot(&["sweep", "what.toml"]);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
-    stdout(&done)
-}
-
 #[test]
 fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
-    let text = told(&place("replicates = 12", &four()));
+    let text = place("replicates = 12", &four()).printed(&["sweep", "what.toml"]);
     let lines: Vec<&str> = text.lines().collect();
     for (line, id) in lines.iter().zip(["harm_passed_share", "delay_p90_days"]) {
         assert!(line.starts_with(&format!("{id} (lower is better): ")), "{text}");
@@ -45,7 +36,7 @@ fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
 
 #[test]
 fn one_run_of_each_setting_is_told_without_marks_or_intervals() {
-    let text = told(&place("replicates = 1", &four()));
+    let text = place("replicates = 1", &four()).printed(&["sweep", "what.toml"]);
     assert!(
         text.lines().next().is_some_and(
             |line| line.ends_with("One run per setting is too few to test differences.")
@@ -61,7 +52,7 @@ fn a_sample_shows_ten_rows_and_says_where_the_others_are() {
         "[levers]\ndesign = {{ latin_hypercube = {{ samples = 70 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n"
     );
     let place = place("replicates = 1", &sample).with_plots("all");
-    let text = told(&place);
+    let text = place.printed(&["sweep", "what.toml"]);
     assert!(
         text.contains("\nand 60 more settings in summary.csv\n") && text.lines().count() < 25,
         "{text}"
@@ -82,7 +73,7 @@ fn cases_are_searched_at_the_end_and_drawn() {
         "[levers]\ndesign = {{ latin_hypercube = {{ samples = 80 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n"
     );
     let place = place("replicates = 2\ncases = \"harm_passed_share > 60%\"", &sample);
-    let text = told(&place);
+    let text = place.printed(&["sweep", "what.toml"]);
     assert!(text.starts_with("harm_passed_share > 60% in "), "{text}");
     assert!(
         text.contains("\nwhat: What if?\n")
@@ -112,7 +103,7 @@ fn cases_that_no_run_is_are_said_and_the_sweep_is_whole() {
 #[test]
 fn a_baseline_of_the_experiment_is_what_others_differ_from() {
     let place = place("replicates = 6\nbaseline = { window = \"7 days\", seats = 3 }", &four());
-    let text = told(&place);
+    let text = place.printed(&["sweep", "what.toml"]);
     assert!(
         text.contains(
             "Differences are from window = 7 days, seats = 3, with common random numbers"
@@ -137,7 +128,7 @@ fn walks_end_in_what_the_outcomes_depend_on() {
         "[worlds]\ndesign = {{ morris = {{ walks = 4 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n\"{WINDOW}\" = {{ from = 1, to = 9, step = 1, unit = \"days\" }}\n"
     );
     let place = place("replicates = 3", &walks);
-    let text = told(&place);
+    let text = place.printed(&["sweep", "what.toml"]);
     assert!(text.starts_with("harm_passed_share depends "), "{text}");
     assert!(place.path("output/what/sensitivity.csv").exists());
     let hash = place.manifest("output/what")["result_hash"].clone();
@@ -155,7 +146,7 @@ fn tables_that_were_spoilt_are_refused_by_every_verb_that_reads_them() {
         "[levers]\ndesign = {{ latin_hypercube = {{ samples = 24 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n"
     );
     let place = place("replicates = 1", &sample);
-    told(&place);
+    place.printed(&["sweep", "what.toml"]);
     let spoil = |name: &str, change: &dyn Fn(&str) -> String| {
         let path = place.path(&format!("output/what/{name}"));
         let text = fs::read_to_string(&path).expect("the sweep wrote it");
@@ -203,5 +194,5 @@ fn tables_that_were_spoilt_are_refused_by_every_verb_that_reads_them() {
         stderr(&done)
     );
     spoil("runs.csv", &|_| before.clone());
-    assert_eq!(code(&place.folkmoot(&["summarize", "output/what"])), 0);
+    place.printed(&["summarize", "output/what"]);
 }

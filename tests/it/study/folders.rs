@@ -1,7 +1,7 @@
 //! Result folders that somebody edited, linked, spoilt or may not write into: nothing is lost,
 //! nothing of anybody else is touched, and no number is wrong in silence.
 
-use crate::support::{Place, assert_same, code, refused, stderr, stdout};
+use crate::support::{Place, WINDOW, assert_same, code, refused, stderr, stdout, succeeded};
 use expect_test::expect;
 use folkmoot::random::Key;
 use std::fs;
@@ -19,8 +19,6 @@ const COMPARE: [&str; 8] = [
     "compared",
 ];
 
-const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
-
 /// A small sweep in `swept`.
 fn swept() -> Place {
     let place = Place::new();
@@ -31,22 +29,15 @@ fn swept() -> Place {
          [levers]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n"
     );
     place.write("what.toml", text);
-    works(&place, &["sweep", "what.toml", "--out", "swept"]);
+    place.printed(&["sweep", "what.toml", "--out", "swept"]);
     place
 }
 
 /// Runs of one scenario in `run`.
 fn run() -> Place {
     let place = Place::new();
-    works(&place, &["run", "small.toml", "--replicates", "3", "--out", "run"]);
+    place.printed(&["run", "small.toml", "--replicates", "3", "--out", "run"]);
     place
-}
-
-#[track_caller]
-fn works(place: &Place, args: &[&str]) -> Output {
-    let done = place.folkmoot(args);
-    assert_eq!(code(&done), 0, "{args:?}: {}", stderr(&done));
-    done
 }
 
 /// The program on a disk that takes no byte.
@@ -83,7 +74,7 @@ fn old_results_stay_until_a_full_disk_takes_the_new_inputs() {
 fn what_is_run_again_may_lie_in_the_folder_that_is_replaced() {
     let place = swept();
     let before = place.results("swept");
-    works(&place, &["sweep", "swept/experiment.toml", "--out", "swept", "--force"]);
+    place.printed(&["sweep", "swept/experiment.toml", "--out", "swept", "--force"]);
     // Pictures say the name of the file.
     let tables = |mut files: std::collections::BTreeMap<String, Vec<u8>>| {
         files.retain(|name, _| !name.starts_with("plots"));
@@ -101,27 +92,34 @@ fn what_is_run_again_may_lie_in_the_folder_that_is_replaced() {
     let changed =
         format!("{before}# two of us\n[people.core]\n{traits}table = \"core.csv\"\n{rest}");
     place.write("run/scenario.toml", &changed);
-    let done = works(
-        &place,
-        &["run", "run/scenario.toml", "--replicates", "3", "--out", "run", "--force"],
-    );
+    let done = place.folkmoot(&[
+        "run",
+        "run/scenario.toml",
+        "--replicates",
+        "3",
+        "--out",
+        "run",
+        "--force",
+    ]);
+    succeeded(&done);
     assert!(stderr(&done).contains("kept: run/scenario.kept.toml"), "{}", stderr(&done));
     assert_eq!(place.read("run/scenario.kept.toml"), changed);
     assert_eq!(place.read("run/core.csv").lines().count(), 4);
-    works(&place, &["verify", "run"]);
+    place.printed(&["verify", "run"]);
 }
 
 #[test]
 fn force_removes_what_we_wrote_and_nothing_else() {
     let place = run();
-    works(&place, &["summarize", "run"]);
-    works(&place, &["plot", "run", "--kind", "ecdf"]);
+    place.printed(&["summarize", "run"]);
+    place.printed(&["plot", "run", "--kind", "ecdf"]);
     let own = ["run/experiment.toml", "run/boxes.csv", "run/plots/map.svg", "run/plots/mine.svg"];
     own.iter().for_each(|name| place.write(name, "mine"));
     place.write("run/summary.csv", "my own words");
     for kept in ["run/summary.kept.csv", "run/summary.kept2.csv"] {
         let done =
-            works(&place, &["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
+            place.folkmoot(&["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
+        succeeded(&done);
         assert!(stderr(&done).contains(&format!("kept: {kept}")), "{}", stderr(&done));
         assert_eq!(place.read(kept), "my own words");
         assert!(own.iter().all(|name| place.read(name) == "mine"));
@@ -136,22 +134,22 @@ fn force_removes_what_we_wrote_and_nothing_else() {
         place.write("run/summary.csv", "my own words");
     }
     // Asked again for a picture that somebody has painted over, we draw ours and keep theirs.
-    works(&place, &["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
+    place.printed(&["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
     place.write("run/plots/ecdf.svg", "painted");
-    works(&place, &["plot", "run", "--kind", "ecdf"]);
+    place.printed(&["plot", "run", "--kind", "ecdf"]);
     assert_eq!(place.read("run/plots/ecdf.kept.svg"), "painted");
 }
 
 #[test]
 fn a_folder_of_an_older_version_is_replaced_by_its_names() {
     let place = run();
-    works(&place, &["plot", "run", "--kind", "ecdf"]);
+    place.printed(&["plot", "run", "--kind", "ecdf"]);
     let mut manifest = place.manifest("run");
     assert!(manifest.as_object_mut().is_some_and(|parts| parts.remove("files").is_some()));
     place.write("run/manifest.json", &manifest.to_string());
     place.write("run/experiment.toml", "mine");
-    works(&place, &["verify", "run"]);
-    works(&place, &["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
+    place.printed(&["verify", "run"]);
+    place.printed(&["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
     assert!(
         !place.path("run/plots/ecdf.svg").exists() && place.read("run/experiment.toml") == "mine"
     );
@@ -194,7 +192,8 @@ fn no_link_in_a_result_folder_is_followed() {
     fs::remove_dir_all(place.path("run/plots")).expect("there are pictures");
     symlink("../album", place.path("run/plots")).expect("a link can be made");
     let done =
-        works(&place, &["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
+        place.folkmoot(&["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
+    succeeded(&done);
     assert!(stdout(&done).contains("3 runs of 90 days"), "{}", stderr(&done));
     let names: Vec<_> = fs::read_dir(place.path("album"))
         .expect("it is there")
@@ -208,7 +207,7 @@ fn no_link_in_a_result_folder_is_followed() {
     // The folder itself may be a link: somebody wants it so.
     let place = run();
     symlink("run", place.path("latest")).expect("a link can be made");
-    works(&place, &["run", "small.toml", "--replicates", "4", "--out", "latest", "--resume"]);
+    place.printed(&["run", "small.toml", "--replicates", "4", "--out", "latest", "--resume"]);
     assert_eq!(place.manifest("run")["runs"]["ok"], 4);
 }
 
@@ -279,7 +278,7 @@ fn a_spoilt_folder_is_told_or_refused_and_never_read_in_silence() {
     };
     let right = verbs.map(|verb| {
         lay_out("", b"");
-        stdout(&works(&place, verb))
+        place.printed(verb)
     });
     const SEED: u64 = 14;
     println!("seed {SEED}");
@@ -354,7 +353,7 @@ fn two_stages_and_two_pairs_have_pictures_of_their_own() {
         )
     };
     place.write("two.toml", &format!("{text}{}{}", kind("a", "b_c"), kind("a_b", "c")));
-    works(&place, &["power", "two.toml", "--out", "power"]);
+    place.printed(&["power", "two.toml", "--out", "power"]);
     let pictures = |folder: &str| {
         fs::read_dir(place.path(folder)).map_or(0, |entries| entries.flatten().count())
     };
@@ -371,7 +370,7 @@ fn two_stages_and_two_pairs_have_pictures_of_their_own() {
         "--out",
         "compared",
     ];
-    works(&place, &args);
+    place.printed(&args);
     assert_eq!(pictures("compared/plots"), if cfg!(feature = "plots") { 10 } else { 0 });
 }
 
@@ -389,7 +388,7 @@ fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
             hint: `folkmoot verify` shows what was changed; give more digits to skip this line
         "#]],
     );
-    works(&place, &["replay", &id, "run"]);
+    place.printed(&["replay", &id, "run"]);
     place.write("run/runs.csv", &rows);
     let manifest = place.read("run/manifest.json");
     place.write(
@@ -444,13 +443,14 @@ fn tables_in_a_folder_of_their_own_are_replaced_and_changes_to_them_kept() {
         (&["power", "small.toml", "--out", "power"], &["--force"], "power/power"),
         (&sensitivity, &[], "tornado/sensitivity"),
     ] {
-        works(&place, args);
+        place.printed(args);
         let (table, kept) = (format!("{file}.csv"), format!("{file}.kept.csv"));
         let before = place.read(&table);
         let again = [args, force].concat();
         place.write(&table, "my own words");
         for _ in 0..2 {
-            let done = works(&place, &again);
+            let done = place.folkmoot(&again);
+            succeeded(&done);
             assert_eq!(
                 (place.read(&kept), place.read(&table)),
                 ("my own words".to_owned(), before.clone())
@@ -500,7 +500,7 @@ fn tables_that_say_different_levers_are_refused_whichever_was_changed() {
         );
         place.write(name, &before);
     }
-    works(&place, &["summarize", "swept"]);
+    place.printed(&["summarize", "swept"]);
 }
 
 #[test]
@@ -514,7 +514,7 @@ fn a_sweep_that_is_added_to_loses_no_run_and_no_table() {
         place.write("what.toml", &text.replace("replicates = 6", &format!("replicates = {rule}")));
     };
     until("0.0001");
-    works(&place, &["sweep", "what.toml", "--out", "until", "--series", "raw"]);
+    place.printed(&["sweep", "what.toml", "--out", "until", "--series", "raw"]);
     let before = place.results("until");
     until("0.9");
     let done = place.folkmoot(&["sweep", "what.toml", "--out", "until", "--resume"]);
@@ -524,11 +524,11 @@ fn a_sweep_that_is_added_to_loses_no_run_and_no_table() {
         stderr(&done)
     );
     assert_same(&place.results("until"), &before);
-    works(&place, &["sweep", "what.toml", "--out", "until", "--resume", "--replicates", "9"]);
+    place.printed(&["sweep", "what.toml", "--out", "until", "--resume", "--replicates", "9"]);
     let rows = |name: &str| place.read(name).lines().count();
     assert_eq!([rows("until/runs.csv"), rows("until/series_raw.csv")], [1 + 2 * 9, 1 + 2 * 9 * 3]);
-    works(&place, &["run", "small.toml", "--replicates", "2", "--out", "run", "--series", "raw"]);
-    works(&place, &["run", "small.toml", "--replicates", "3", "--out", "run", "--resume"]);
+    place.printed(&["run", "small.toml", "--replicates", "2", "--out", "run", "--series", "raw"]);
+    place.printed(&["run", "small.toml", "--replicates", "3", "--out", "run", "--resume"]);
     assert!(rows("run/series_raw.csv") > 4);
 }
 

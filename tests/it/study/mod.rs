@@ -12,6 +12,7 @@ pub mod folders;
 #[cfg(feature = "parquet")]
 mod parquet;
 mod patterns;
+#[cfg(feature = "plots")]
 mod plot;
 #[cfg(feature = "plots")]
 mod plot_pages;

@@ -1,15 +1,12 @@
 //! `--format parquet`: every table once more, cell by cell the same, and the same bytes however it
 //! came about.
 
-use crate::support::{Place, assert_same, code, stderr};
+use crate::support::{Place, SEATS, WINDOW, assert_same, code, stderr};
 use ::parquet::basic::Type;
 use ::parquet::file::reader::{FileReader, SerializedFileReader};
 use ::parquet::record::Field;
 use std::fs::{self, File};
 use std::path::Path;
-
-const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
-const SEATS: &str = "decisions.operational.route.review.optimistic.objections.seats";
 
 fn swept(args: &[&str]) -> Place {
     let place = Place::new();
@@ -17,8 +14,7 @@ fn swept(args: &[&str]) -> Place {
         "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 5\n[levers]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 2]\n"
     );
     place.write("what.toml", text);
-    let done = place.folkmoot(args);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(args);
     place
 }
 
@@ -60,8 +56,7 @@ fn same(table: &Path) {
 #[test]
 fn every_table_has_a_twin_that_says_the_same() {
     let place = swept(&["sweep", "what.toml", "--format", "parquet"]);
-    let done = place.folkmoot(&["run", "small.toml", "--replicates", "6", "--format", "parquet"]);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(&["run", "small.toml", "--replicates", "6", "--format", "parquet"]);
     for table in
         ["what/points", "what/runs", "what/summary", "small/runs", "small/series", "small/summary"]
     {
@@ -70,7 +65,7 @@ fn every_table_has_a_twin_that_says_the_same() {
     for table in ["stages", "without"] {
         same(&place.path(&format!("output/small/{table}.csv")));
     }
-    assert_eq!(code(&place.folkmoot(&["verify", "output/small"])), 0);
+    place.printed(&["verify", "output/small"]);
     let reader = SerializedFileReader::new(
         File::open(place.path("output/what/runs.parquet")).expect("it is there"),
     );
@@ -95,21 +90,12 @@ fn it_is_the_same_bytes_whole_in_parts_resumed_or_added() {
         swept(&["sweep", "what.toml", "--format", "parquet", "--out", "whole", "--threads", "1"]);
     let whole = place.results("whole");
     for part in ["0/3", "1/3", "2/3"] {
-        assert_eq!(
-            code(&place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", part])),
-            0
-        );
+        place.printed(&["sweep", "what.toml", "--out", "parts", "--shard", part]);
     }
-    assert_eq!(
-        code(&place.folkmoot(&["merge", "parts", "--out", "merged", "--format", "parquet"])),
-        0
-    );
+    place.printed(&["merge", "parts", "--out", "merged", "--format", "parquet"]);
     assert_same(&place.results("merged"), &whole);
-    assert_eq!(
-        code(&place.folkmoot(&["sweep", "what.toml", "--out", "later", "--replicates", "3"])),
-        0
-    );
-    assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--out", "later", "--resume"])), 0);
+    place.printed(&["sweep", "what.toml", "--out", "later", "--replicates", "3"]);
+    place.printed(&["sweep", "what.toml", "--out", "later", "--resume"]);
     assert!(!place.path("later/runs.parquet").exists());
     let added = place.folkmoot(&[
         "sweep",
@@ -123,13 +109,13 @@ fn it_is_the_same_bytes_whole_in_parts_resumed_or_added() {
     assert_eq!(stderr(&added), "already complete, nothing to do: later\n");
     assert_same(&place.results("later"), &whole);
     assert_eq!(place.manifest("later")["result_hash"], place.manifest("whole")["result_hash"]);
-    assert_eq!(code(&place.folkmoot(&["verify", "later"])), 0);
+    place.printed(&["verify", "later"]);
 }
 
 #[test]
 fn a_twin_gets_the_rows_that_are_added() {
     let place = swept(&["sweep", "what.toml", "--format", "parquet"]);
-    assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--replicates", "7", "--resume"])), 0);
+    place.printed(&["sweep", "what.toml", "--replicates", "7", "--resume"]);
     let at_once =
         ["sweep", "what.toml", "--replicates", "7", "--format", "parquet", "--out", "at_once"];
     assert_eq!(code(&place.folkmoot(&at_once)), 0);

@@ -1,12 +1,8 @@
 //! `folkmoot plot`: pictures from tables alone, each with its finding as title, and every wrong
 //! request refused.
 
-use crate::support::{Place, code, stderr};
-#[cfg(feature = "plots")]
-use crate::support::{refused, stdout};
-#[cfg(feature = "plots")]
+use crate::support::{Place, code, refused, stderr, stdout};
 use expect_test::expect;
-#[cfg(feature = "plots")]
 use serde_json::Value;
 use std::fs;
 
@@ -39,7 +35,6 @@ fn table(points: &str, runs: &str) -> Place {
     place
 }
 
-#[cfg(feature = "plots")]
 #[track_caller]
 fn drawn(place: &Place, args: &[&str]) -> Value {
     let done = place.folkmoot(&[&["plot", "table", "--json"], args].concat());
@@ -48,7 +43,6 @@ fn drawn(place: &Place, args: &[&str]) -> Value {
 }
 
 /// The title of a picture that was drawn.
-#[cfg(feature = "plots")]
 #[track_caller]
 fn title(place: &Place, kind: &str) -> String {
     let svg = place.read(&format!("table/plots/{kind}.svg"));
@@ -59,7 +53,6 @@ fn title(place: &Place, kind: &str) -> String {
     rest.split_once("</title>").expect("an end").0.to_owned()
 }
 
-#[cfg(feature = "plots")]
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn whatever_fits_is_drawn_with_its_finding_as_title() {
@@ -90,7 +83,6 @@ fn whatever_fits_is_drawn_with_its_finding_as_title() {
     }
 }
 
-#[cfg(feature = "plots")]
 #[test]
 fn one_lever_of_numbers_makes_a_ribbon_and_lines_of_runs() {
     let place = grid();
@@ -106,7 +98,6 @@ fn one_lever_of_numbers_makes_a_ribbon_and_lines_of_runs() {
     assert_eq!(title(&place, "intervals"), title(&place, "ribbon"));
 }
 
-#[cfg(feature = "plots")]
 #[test]
 fn luck_is_not_drawn_as_a_finding() {
     let place = grid();
@@ -126,7 +117,6 @@ fn luck_is_not_drawn_as_a_finding() {
     );
 }
 
-#[cfg(feature = "plots")]
 #[test]
 fn a_sampled_design_is_drawn_axis_by_axis() {
     let (mut points, mut runs) =
@@ -151,7 +141,6 @@ fn a_sampled_design_is_drawn_axis_by_axis() {
     );
 }
 
-#[cfg(feature = "plots")]
 #[test]
 fn a_sweep_and_its_tables_give_the_same_map() {
     let place = Place::new().with_plots("all");
@@ -178,7 +167,6 @@ fn a_sweep_and_its_tables_give_the_same_map() {
     assert!(body(&read("map")).abs_diff(body(&read("levers"))) <= 2);
 }
 
-#[cfg(feature = "plots")]
 #[test]
 fn a_kind_that_does_not_fit_says_what_it_needs() {
     let place = grid();
@@ -193,7 +181,6 @@ fn a_kind_that_does_not_fit_says_what_it_needs() {
     assert!(!place.path("table/plots").exists());
 }
 
-#[cfg(feature = "plots")]
 #[test]
 fn the_plots_option_chooses_the_files_and_changes_no_table() {
     let place = Place::new().with_plots("all");
@@ -207,8 +194,7 @@ fn the_plots_option_chooses_the_files_and_changes_no_table() {
             [("2", None, "png svg"), ("3", Some("svg"), "svg"), ("4", Some("none"), "")]
         {
             let plots: Vec<&str> = plots.into_iter().flat_map(|plots| ["--plots", plots]).collect();
-            let done = place.folkmoot(&[command, &["--replicates", replicates], &plots].concat());
-            assert_eq!(code(&done), 0, "{}", stderr(&done));
+            place.printed(&[command, &["--replicates", replicates], &plots].concat());
             let files = place.results(out).into_keys();
             let found: std::collections::BTreeSet<String> = files
                 .filter(|name| name.starts_with("plots"))

@@ -4,12 +4,6 @@ use crate::support::{Place, code, stderr};
 use folkmoot_base::format::whole_percent;
 use std::fs;
 
-#[track_caller]
-fn succeed(place: &Place, command: &str) {
-    let done = place.folkmoot(&command.split(' ').collect::<Vec<&str>>());
-    assert_eq!(code(&done), 0, "{command}: {}", stderr(&done));
-}
-
 /// Returns the texts of an SVG in the order in which they are drawn.
 fn texts(svg: &str) -> Vec<String> {
     let text = |element: &str| {
@@ -42,15 +36,15 @@ fn assert_pages(place: &Place, folder: &str, stems: &[&str]) {
 #[test]
 fn no_plot_of_a_run_of_several_runs_or_of_a_sweep_is_taller_than_a_page() {
     let place = Place::new();
-    succeed(&place, "run small.toml --replicates 2 --out one");
+    place.exits("run small.toml --replicates 2 --out one", 0);
     assert_pages(&place, "one", &["delay_and_errors", "money", "people", "power", "throughput"]);
-    succeed(&place, &format!("plot {}--out several", "one ".repeat(16)));
+    place.exits(&format!("plot {}--out several", "one ".repeat(16)), 0);
     assert_pages(&place, "several", &["front", "power"]);
     let metrics = r#"["formal_power_top", "delivered_value_per_month", "exits", "backlog", "delay_median_days", "participation"]"#;
     let lever = "\"decisions.operational.route.review.optimistic.window\" = [\"1 day\", \"2 days\", \"3 days\", \"4 days\", \"5 days\"]";
     let head = "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 2\nreport_every = \"30 days\"";
     place.write("what.toml", format!("{head}\nmetrics = {metrics}\n[levers]\n{lever}\n"));
-    succeed(&place, "sweep what.toml --out sweep");
+    place.exits("sweep what.toml --out sweep", 0);
     assert_pages(&place, "sweep", &["front", "levers", "time"]);
     assert!(
         texts(&place.read("sweep/plots/levers.svg"))
@@ -63,7 +57,7 @@ fn no_plot_of_a_run_of_several_runs_or_of_a_sweep_is_taller_than_a_page() {
 fn the_plot_of_errors_mentions_the_adversary_only_if_there_is_one() {
     let place = Place::new();
     for (flag, out, is_mentioned) in [("", "attacked", true), (" --honest", "honest", false)] {
-        succeed(&place, &format!("run small.toml --replicates 2 --out {out}{flag}"));
+        place.exits(&format!("run small.toml --replicates 2 --out {out}{flag}"), 0);
         let svg = place.read(&format!("{out}/plots/delay_and_errors.svg"));
         assert_eq!(texts(&svg).join(" ").contains("adversary"), is_mentioned, "{out}");
     }
@@ -75,8 +69,8 @@ fn plot_does_not_draw_the_means_of_a_sweep_a_second_time() {
     let place = Place::new();
     let head = "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 3";
     place.write("what.toml", format!("{head}\n[levers]\n\"people.core.count\" = [4, 5, 6]\n"));
-    succeed(&place, "sweep what.toml --out sweep");
-    succeed(&place, "plot sweep");
+    place.exits("sweep what.toml --out sweep", 0);
+    place.exits("plot sweep", 0);
     assert_pages(&place, "sweep", &["ecdf", "front", "levers"]);
     let refused = place.folkmoot(&["plot", "sweep", "sweep"]);
     assert!(
@@ -89,7 +83,7 @@ fn plot_does_not_draw_the_means_of_a_sweep_a_second_time() {
 #[test]
 fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
     let place = Place::new();
-    succeed(&place, "run small.toml --replicates 3 --out one");
+    place.exits("run small.toml --replicates 3 --out one", 0);
     let (summary, drawn) =
         (place.read("one/summary.csv"), texts(&place.read("one/plots/power.svg")));
     let means = |prefix: &str| -> Vec<String> {
@@ -133,7 +127,7 @@ fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
 #[ignore = "slow: writes PNG files"]
 fn results_without_formal_power_are_drawn_under_the_names_of_what_they_have() {
     let place = Place::new();
-    succeed(&place, "run small.toml --replicates 3 --plots none --out old");
+    place.exits("run small.toml --replicates 3 --plots none --out old", 0);
     let runs = place.read("old/runs.csv");
     let renamed =
         ["formal_power", "swung_share", "money_share", "funder_dependence"].iter().zip(0..);
@@ -141,7 +135,7 @@ fn results_without_formal_power_are_drawn_under_the_names_of_what_they_have() {
         "old/runs.csv",
         renamed.fold(runs, |runs, (id, n)| runs.replace(id, &format!("x{n}"))),
     );
-    succeed(&place, "plot old old --out both");
+    place.exits("plot old old --out both", 0);
     let [power, front] = ["power", "front"]
         .map(|stem| texts(&place.read(&format!("both/plots/{stem}.svg"))).join(" "));
     assert!(

@@ -1,11 +1,9 @@
 //! Any row of a result folder can be made again, here or elsewhere, and a folder that somebody
 //! changed is found out.
 
-use crate::support::{Place, code, kill, stderr, stdout};
+use crate::support::{Place, WINDOW, code, kill, stderr, stdout};
 use serde_json::Value;
 use std::fs;
-
-const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
 
 /// A small sweep in `output/what`: two points, five replicates.
 fn swept() -> Place {
@@ -14,8 +12,7 @@ fn swept() -> Place {
         "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 5\n[levers]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n"
     );
     place.write("what.toml", text);
-    let done = place.folkmoot(&["sweep", "what.toml"]);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(&["sweep", "what.toml"]);
     place
 }
 
@@ -242,8 +239,7 @@ fn a_folder_stands_alone_wherever_it_goes() {
         &["sweep", "from/what.toml", "--out", "to/sweep"][..],
         &["run", "from/small.toml", "--replicates", "3", "--out", "to/run"],
     ] {
-        let done = place.folkmoot(args);
-        assert_eq!(code(&done), 0, "{}", stderr(&done));
+        place.printed(args);
     }
     fs::remove_dir_all(place.path("from")).expect("it can be removed");
     fs::rename(place.path("to"), place.path("elsewhere")).expect("it can be moved");
@@ -256,7 +252,7 @@ fn a_folder_stands_alone_wherever_it_goes() {
             stderr(&done)
         );
         let id = rows(&place, folder)[1][0].clone();
-        assert_eq!(code(&place.folkmoot(&["replay", &id, folder])), 0);
+        place.printed(&["replay", &id, folder]);
     }
 }
 
@@ -318,8 +314,7 @@ fn runs_that_ran_out_of_time_are_run_again_when_there_is_more() {
         place.folkmoot(
             &[args, &["--out", "late", "--force", "--time-limit", "0.000000001"]].concat(),
         );
-        let again = place.folkmoot(&[args, &["--out", "late", "--resume"]].concat());
-        assert_eq!(code(&again), 0, "{}", stderr(&again));
+        place.printed(&[args, &["--out", "late", "--resume"]].concat());
         if whole == "plain" {
             place.folkmoot(&[args, &["--out", whole]].concat());
         }

@@ -1,14 +1,11 @@
 //! What a machine may do to a sweep: fill its disk, start it twice, stop it anywhere. No whole row
 //! is lost, nothing is half-written, and it ends with the same bytes.
 
-use crate::support::{Place, assert_same, code, kill, refused, stderr};
+use crate::support::{Place, SEATS, WINDOW, assert_same, code, kill, refused, stderr};
 use expect_test::expect;
 use std::collections::BTreeMap;
 use std::fs;
 use std::process::Output;
-
-const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
-const SEATS: &str = "decisions.operational.route.review.optimistic.objections.seats";
 
 pub fn place() -> Place {
     let place = Place::new();
@@ -24,8 +21,7 @@ fn write(place: &Place, replicates: u64, levers: &str) {
 }
 
 pub fn swept(place: &Place, out: &str) -> BTreeMap<String, Vec<u8>> {
-    let done = place.folkmoot(&["sweep", "what.toml", "--out", out, "--resume"]);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(&["sweep", "what.toml", "--out", out, "--resume"]);
     place.results(out)
 }
 
@@ -115,7 +111,7 @@ fn two_processes_share_a_sweep_only_by_parts() {
         stderr(&both[0]),
         stderr(&both[1])
     );
-    assert_eq!(code(&place.folkmoot(&["merge", "parts", "--out", "merged"])), 0);
+    place.printed(&["merge", "parts", "--out", "merged"]);
     assert_same(&place.results("merged"), &swept(&place, "whole"));
 }
 
@@ -189,10 +185,7 @@ fn a_merge_that_is_killed_is_made_again() {
     place.write("small.toml", text.replace("\"90 days\"", "\"7 days\""));
     let whole = swept(&place, "whole");
     for number in ["0/3", "1/3", "2/3"] {
-        assert_eq!(
-            code(&place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", number])),
-            0
-        );
+        place.printed(&["sweep", "what.toml", "--out", "parts", "--shard", number]);
     }
     let mut n_kills = 0;
     for share in [0.01, 0.5, 0.9] {
@@ -201,6 +194,6 @@ fn a_merge_that_is_killed_is_made_again() {
         n_kills += u32::from(kill(child));
     }
     assert!(n_kills > 0, "no kill arrived in time");
-    assert_eq!(code(&place.folkmoot(&["merge", "parts", "--out", "merged", "--resume"])), 0);
+    place.printed(&["merge", "parts", "--out", "merged", "--resume"]);
     assert_same(&place.results("merged"), &whole);
 }

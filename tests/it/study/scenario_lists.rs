@@ -1,6 +1,6 @@
 //! Experiments over a list of scenarios, and values that an experiment sets in all of them.
 
-use crate::support::{Place, assert_same, code, owned, stderr, stdout};
+use crate::support::{Place, assert_same, owned};
 use folkmoot::plan::{Overrides, Plan};
 use folkmoot::scenario::Scenario;
 use std::collections::BTreeMap;
@@ -48,9 +48,7 @@ fn plan(place: &Place, rest: &str) -> Result<Plan, String> {
 
 #[track_caller]
 fn succeed(place: &Place, line: &str) -> String {
-    let output = place.folkmoot(&line.split(' ').collect::<Vec<_>>());
-    assert_eq!(code(&output), 0, "{line}\n{}", stderr(&output));
-    stdout(&output)
+    place.printed(&line.split(' ').collect::<Vec<_>>())
 }
 
 fn rows(folder: &Path) -> Vec<BTreeMap<String, String>> {

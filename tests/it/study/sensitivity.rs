@@ -1,14 +1,12 @@
 //! Sensitivity as people and programs meet it: what the tables say is what is told, whoever made
 //! the folder, and every wrong request is refused.
 
-use crate::support::{Place, assert_same, code, signal, stderr, stdout};
+use crate::support::{Place, SEATS, WINDOW, assert_same, code, signal, stderr, stdout};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
 
 const CONTEXT: &str = "people.core.context";
-const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
-const SEATS: &str = "decisions.operational.route.review.optimistic.objections.seats";
 const EVERY: &str = "bodies.core.meets.every";
 
 /// Three inputs in a design.
@@ -32,14 +30,6 @@ fn write(place: &Place, top: &str, axes: &str) {
     let text =
         format!("{head}metrics = [\"harm_passed_share\", \"delay_p90_days\"]\n{top}\n{axes}");
     place.write("what.toml", text);
-}
-
-/// Asks, and gives what was printed.
-#[track_caller]
-fn told(place: &Place, args: &[&str]) -> String {
-    let done = place.folkmoot(&[&["sensitivity"], args].concat());
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
-    stdout(&done)
 }
 
 /// A table as rows of cells, without its header.
@@ -89,7 +79,7 @@ fn design(place: &Place, folder: &str) -> Vec<String> {
 #[test]
 fn an_experiment_is_swept_and_its_effects_are_those_of_its_tables() {
     let place = place(&three("{ morris = { walks = 6 } }"));
-    let text = told(&place, &["what.toml"]);
+    let text = place.printed(&["sensitivity", "what.toml"]);
     let first = text.lines().next().expect("it says something");
     assert!(
         first.starts_with("harm_passed_share depends most on ")
@@ -144,11 +134,11 @@ fn an_experiment_is_swept_and_its_effects_are_those_of_its_tables() {
 #[test]
 fn the_answer_is_the_same_whoever_made_the_folder_and_is_made_anew_when_the_sweep_grows() {
     let place = place(&three("{ morris = { walks = 4 } }"));
-    told(&place, &["what.toml", "--threads", "1"]);
+    place.printed(&["sensitivity", "what.toml", "--threads", "1"]);
     let whole = place.results("output/what");
     assert!(whole.contains_key("sensitivity.csv"));
     let hash = place.manifest("output/what")["result_hash"].clone();
-    let again = told(&place, &["output/what", "--json"]);
+    let again = place.printed(&["sensitivity", "output/what", "--json"]);
     assert_same(&place.results("output/what"), &whole);
     assert_eq!(
         place.manifest("output/what")["result_hash"],
@@ -161,19 +151,15 @@ fn the_answer_is_the_same_whoever_made_the_folder_and_is_made_anew_when_the_swee
         (&"morris".into(), &"harm_passed_share".into())
     );
     for part in ["0/2", "1/2"] {
-        assert_eq!(
-            code(&place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", part])),
-            0
-        );
+        place.printed(&["sweep", "what.toml", "--out", "parts", "--shard", part]);
     }
-    assert_eq!(code(&place.folkmoot(&["merge", "parts", "--out", "merged"])), 0);
-    told(&place, &["merged"]);
+    place.printed(&["merge", "parts", "--out", "merged"]);
+    place.printed(&["sensitivity", "merged"]);
     assert_same(&place.results("merged"), &whole);
     // The same line takes up a sweep that is there, and more replicates give another answer.
-    told(&place, &["what.toml"]);
+    place.printed(&["sensitivity", "what.toml"]);
     assert_same(&place.results("output/what"), &whole);
-    let more = place.folkmoot(&["sweep", "what.toml", "--replicates", "8", "--resume"]);
-    assert_eq!(code(&more), 0, "{}", stderr(&more));
+    place.printed(&["sweep", "what.toml", "--replicates", "8", "--resume"]);
     assert_ne!(place.results("output/what")["sensitivity.csv"], whole["sensitivity.csv"]);
 }
 
@@ -183,7 +169,7 @@ fn saltellis_design_gives_indices_for_each_setting_of_the_levers() {
         "[levers]\n\"{WINDOW}\" = [\"1 day\", \"7 days\"]\n\n{}",
         three("{ saltelli = { samples = 16 } }")
     ));
-    let text = told(&place, &["what.toml", "--metrics", "harm_passed_share"]);
+    let text = place.printed(&["sensitivity", "what.toml", "--metrics", "harm_passed_share"]);
     let firsts: Vec<&str> = text.lines().take(2).collect();
     for (line, value) in firsts.iter().zip(["1 day", "7 days"]) {
         assert!(
@@ -215,7 +201,7 @@ fn any_other_design_is_taken_as_it_is() {
         "{}\"exit.takes\" = [\"own_uncommitted\", \"deposit\"]\n",
         three("{ latin_hypercube = { samples = 60 } }")
     ));
-    let text = told(&place, &["what.toml"]);
+    let text = place.printed(&["sensitivity", "what.toml"]);
     assert!(text.contains("of 1 by PAWN (") && text.contains("rank correlation"), "{text}");
     let found = estimates(&place, "output/what");
     let has = |input: &str, measure: &str| {
@@ -236,7 +222,7 @@ fn an_axis_that_repeats_another_is_named_and_blanks_nothing() {
     let linked = "\"people.strategic_partners.context\" = { uniform = [0.1, 0.7] }\n\"people.domain_expert.context\" = { uniform = \
                   [\"strategic_partners.context\", \"strategic_partners.context\"] }\n";
     let place = place(&(three("{ latin_hypercube = { samples = 60 } }") + linked));
-    let text = told(&place, &["what.toml"]);
+    let text = place.printed(&["sensitivity", "what.toml"]);
     let warning = "warning: strategic_partners.context and domain_expert.context vary together: ";
     assert_eq!(text.matches(warning).count(), 1, "{text}");
     let found = estimates(&place, "output/what");
@@ -249,7 +235,8 @@ fn an_axis_that_repeats_another_is_named_and_blanks_nothing() {
         .map(|who| of(&format!("people.{who}.context"), "prcc_together"));
     assert!(one.is_some() && one == other, "{one:?} {other:?}");
     let json: Value =
-        serde_json::from_str(&told(&place, &["output/what", "--json"])).expect("it is JSON");
+        serde_json::from_str(&place.printed(&["sensitivity", "output/what", "--json"]))
+            .expect("it is JSON");
     assert_eq!(
         json["answers"][0]["together"],
         serde_json::json!([["people.strategic_partners.context", "people.domain_expert.context"]])
@@ -277,7 +264,7 @@ fn rewrite(place: &Place, folder: &str, metric: &str, value: impl Fn(&str) -> Op
 #[test]
 fn a_small_effect_that_is_sure_is_told_by_its_rank_correlation() {
     let place = place(&three("{ latin_hypercube = { samples = 60 } }"));
-    told(&place, &["what.toml", "--replicates", "1"]);
+    place.printed(&["sensitivity", "what.toml", "--replicates", "1"]);
     let points: BTreeMap<String, Vec<String>> = table(&place, "output/what/points.csv")
         .into_iter()
         .map(|row| (row[0].clone(), row))
@@ -287,7 +274,7 @@ fn a_small_effect_that_is_sure_is_told_by_its_rank_correlation() {
     rewrite(&place, "output/what", "delay_p90_days", |id| {
         Some(100.0 * number(id, 1) + number(id, 3))
     });
-    let text = told(&place, &["output/what", "--metrics", "delay_p90_days"]);
+    let text = place.printed(&["sensitivity", "output/what", "--metrics", "delay_p90_days"]);
     let found = estimates(&place, "output/what");
     let of = |measure: &str| found[&["delay_p90_days", SEATS, measure].map(str::to_owned)];
     assert!(of("pawn") < of("floor") && of("prcc") > of("prcc_floor"), "{text}");
@@ -304,7 +291,7 @@ fn where_values_are_missing_the_answer_says_how_much_is_left() {
         [("morris = { walks = 6 }", 4, "walks"), ("saltelli = { samples = 16 }", 5, "samples")]
     {
         let place = place(&three(&format!("{{ {rule} }}")));
-        told(&place, &["what.toml", "--replicates", "2"]);
+        place.printed(&["sensitivity", "what.toml", "--replicates", "2"]);
         let rows = design(&place, "output/what");
         let left = if what == "walks" { 1 } else { 9 };
         let some = &rows[..left * size];
@@ -312,15 +299,18 @@ fn where_values_are_missing_the_answer_says_how_much_is_left() {
             rows.iter().position(|row| row == id).filter(|_| some.iter().any(|row| row == id))
         };
         rewrite(&place, "output/what", "delay_p90_days", |id| values(id).map(|place| place as f64));
-        let text = told(&place, &["output/what", "--metrics", "delay_p90_days"]);
+        let text = place.printed(&["sensitivity", "output/what", "--metrics", "delay_p90_days"]);
         let (first, second) = text.split_once('\n').expect("there are lines");
         assert!(first.contains(&format!(" in {left} of {} {what}", rows.len() / size)), "{first}");
         assert!(what != "walks" || !first.contains(" to "), "one walk has no interval: {first}");
         assert!(second.starts_with("warning: delay_p90_days has a value in "), "{second}");
-        let json: Value = serde_json::from_str(&told(
-            &place,
-            &["output/what", "--metrics", "delay_p90_days", "--json"],
-        ))
+        let json: Value = serde_json::from_str(&place.printed(&[
+            "sensitivity",
+            "output/what",
+            "--metrics",
+            "delay_p90_days",
+            "--json",
+        ]))
         .expect("JSON");
         let answer = &json["answers"][0];
         assert_eq!(answer["runs"], 2 * table(&place, "output/what/points.csv").len());
@@ -397,7 +387,7 @@ fn a_bound_that_is_another_axis_holds_in_every_row() {
         "[worlds]\ndesign = { morris = { walks = 5 } }\n\"people.core.count\" = { from = 3, to = 6, step = 1 }\n\
          \"adversary.insiders.seats\" = { from = 1, to = \"core.count\", step = 1 }\n",
     );
-    told(&place, &["what.toml"]);
+    place.printed(&["sensitivity", "what.toml"]);
     let rows = table(&place, "output/what/points.csv");
     let number = |cell: &str| cell.parse::<u32>().expect("a number");
     assert!(
@@ -411,8 +401,15 @@ fn a_bound_that_is_another_axis_holds_in_every_row() {
 #[ignore = "slow: `.ci/run full` runs it"]
 fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
     let place = Place::new();
-    let args = ["small.toml", "--replicates", "6", "--metrics", "harm_passed_share,delay_p90_days"];
-    let text = told(&place, &args);
+    let args = [
+        "sensitivity",
+        "small.toml",
+        "--replicates",
+        "6",
+        "--metrics",
+        "harm_passed_share,delay_p90_days",
+    ];
+    let text = place.printed(&args);
     let first = text.lines().next().expect("it says something");
     assert!(first.starts_with("harm_passed_share depends "), "{first}");
     let unwrapped = text.split_whitespace().collect::<Vec<&str>>().join(" ");
@@ -440,9 +437,9 @@ fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
     let found: f64 = row[3].parse().expect("a number");
     assert!((found - difference).abs() < 1e-9, "{found} {difference}");
     let before = place.results("output/small-assumptions");
-    told(&place, &[&args[..], &["--threads", "1"]].concat());
+    place.printed(&[&args[..], &["--threads", "1"]].concat());
     assert_same(&place.results("output/small-assumptions"), &before);
-    told(&place, &[&args[..], &["--all-parameters", "--out", "all"]].concat());
+    place.printed(&[&args[..], &["--all-parameters", "--out", "all"]].concat());
     let all = table(&place, "all/sensitivity.csv");
     assert!(
         all.len() > rows.len()

@@ -1,10 +1,9 @@
 //! How metrics go over time in a sweep: only where it is asked for, the same as at a point alone,
 //! and the same bytes whatever happens on the way.
 
-use crate::support::{Place, assert_same, code, kill, stderr};
+use crate::support::{Place, WINDOW, assert_same, code, kill, stderr};
 use std::collections::BTreeMap;
 
-const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
 const ASKED: &str = "report_every = \"30 days\"";
 const TWO: &str = "[\"24 hours\", \"7 days\"]";
 
@@ -21,8 +20,7 @@ fn place() -> Place {
 
 #[track_caller]
 fn swept(place: &Place, out: &str, more: &[&str]) -> BTreeMap<String, Vec<u8>> {
-    let done = place.folkmoot(&[&["sweep", "when.toml", "--out", out], more].concat());
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(&[&["sweep", "when.toml", "--out", out], more].concat());
     place.results(out)
 }
 
@@ -146,8 +144,7 @@ fn a_series_makes_a_picture_over_time() {
     swept(&place, "out", &[]);
     let svg = place.read("out/plots/time.svg");
     assert!(svg.contains("panels: time to object") && !svg.contains("NaN"));
-    let again = place.folkmoot(&["plot", "out", "--kind", "time", "--metrics", "exits"]);
-    assert_eq!(code(&again), 0, "{}", stderr(&again));
+    place.printed(&["plot", "out", "--kind", "time", "--metrics", "exits"]);
     let only = place.read("out/plots/time.svg");
     assert!(only.contains("exits") && !only.contains("harm passed share, %"));
 }

@@ -1,7 +1,7 @@
 //! `folkmoot stress` shows each answer when it is known, and keeps it if it is interrupted.
 
 use crate::study::stress::place;
-use crate::support::{assert_same, code, stderr, stdout};
+use crate::support::{assert_same, code, stdout};
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;
 
@@ -24,8 +24,7 @@ fn an_interrupted_search_keeps_its_answers_and_resumes_to_the_same_files() {
     let stopped = child.wait_with_output().unwrap();
     assert!(code(&stopped) == 130 && stdout(&stopped).contains("success rate"));
     let kept = place.results("parts");
-    let replay = place.folkmoot(&["run", "parts/attack-1.toml", "--replicates", "2"]);
-    assert_eq!(code(&replay), 0, "{}", stderr(&replay));
+    place.printed(&["run", "parts/attack-1.toml", "--replicates", "2"]);
     assert!(kept.contains_key("change-so-far.toml") && !kept.contains_key("changes.csv"));
 
     let resumed = place.folkmoot(&line("--resume --threads 2 --out parts --json"));

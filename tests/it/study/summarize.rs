@@ -1,14 +1,11 @@
 //! `folkmoot summarize`: answers from the tables alone, ours or anybody's, and every wrong request
 //! refused.
 
-use crate::support::{Place, code, refused, stderr, stdout};
+use crate::support::{Place, SEATS, WINDOW, code, refused, stderr, stdout};
 use expect_test::{Expect, expect};
 use folkmoot::random::{Key, Purpose, RandomSource};
 use serde_json::Value;
 use std::fs;
-
-const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
-const SEATS: &str = "decisions.operational.route.review.optimistic.objections.seats";
 
 /// A sweep of two levers with two values each, in a folder `swept`.
 fn swept() -> Place {
@@ -18,8 +15,7 @@ fn swept() -> Place {
     let levers =
         format!("[levers]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n\"{SEATS}\" = [1, 3]\n");
     place.write("what.toml", format!("{head}{metrics}{levers}"));
-    let done = place.folkmoot(&["sweep", "what.toml", "--out", "swept"]);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(&["sweep", "what.toml", "--out", "swept"]);
     place
 }
 
@@ -36,9 +32,7 @@ fn foreign(runs: &str, points: Option<&str>) -> Place {
 
 #[track_caller]
 fn object(place: &Place, args: &[&str]) -> Value {
-    let done = place.folkmoot(&[&["summarize"], args, &["--json"]].concat());
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
-    serde_json::from_str(&stdout(&done)).expect("one object")
+    place.json(&[&["summarize"], args].concat())
 }
 
 fn close(found: &Value, expected: f64) {
@@ -101,9 +95,7 @@ fn settings_in_one_world_are_summed_up_as_the_sweep_did() {
 fn what_was_made_from_a_sweep_goes_when_it_is_extended_or_replaced() {
     let place = swept();
     place.folkmoot(&["summarize", "swept"]);
-    let done =
-        place.folkmoot(&["sweep", "what.toml", "--out", "swept", "--replicates", "13", "--resume"]);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(&["sweep", "what.toml", "--out", "swept", "--replicates", "13", "--resume"]);
     assert!(
         !place.path("swept/settings.csv").exists() && !place.path("swept/contrasts.csv").exists()
     );

@@ -1,15 +1,14 @@
 //! Sweeps as people and programs meet them: the same bytes whatever happens on the way, and every
 //! wrong request refused before anything runs.
 
-use crate::support::{Place, assert_same, code, kill, refused, signal, stderr, stdout};
+use crate::support::{
+    Place, SEATS, WINDOW, assert_same, code, kill, refused, signal, stderr, stdout,
+};
 use expect_test::expect;
 use folkmoot::random::{Key, Purpose, RandomSource};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
-
-const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
-const SEATS: &str = "decisions.operational.route.review.optimistic.objections.seats";
 
 /// A folder with the small scenario and an experiment over it.
 fn place(levers: &str) -> Place {
@@ -34,8 +33,7 @@ fn write(place: &Place, top: &str, levers: &str) {
 /// Sweeps into a folder and gives what it holds.
 #[track_caller]
 fn swept(place: &Place, out: &str, more: &[&str]) -> BTreeMap<String, Vec<u8>> {
-    let done = place.folkmoot(&[&["sweep", "what.toml", "--out", out], more].concat());
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(&[&["sweep", "what.toml", "--out", out], more].concat());
     place.results(out)
 }
 
@@ -217,18 +215,9 @@ fn parts_of_many_rows_put_together_are_the_whole() {
     let place = quick();
     let whole = swept(&place, "whole", &[]);
     for part in 0..3 {
-        let done = place.folkmoot(&[
-            "sweep",
-            "what.toml",
-            "--out",
-            "parts",
-            "--shard",
-            &format!("{part}/3"),
-        ]);
-        assert_eq!(code(&done), 0, "{}", stderr(&done));
+        place.printed(&["sweep", "what.toml", "--out", "parts", "--shard", &format!("{part}/3")]);
     }
-    let merged = place.folkmoot(&["merge", "parts"]);
-    assert_eq!(code(&merged), 0, "{}", stderr(&merged));
+    place.printed(&["merge", "parts"]);
     let mut results = place.results("parts");
     results.retain(|name, _| !name.starts_with("shards/"));
     assert_same(&results, &whole);
@@ -278,16 +267,7 @@ fn parts_put_together_are_the_whole() {
         write(&place, top, &format!("\"{WINDOW}\" = [\"24 hours\", \"72 hours\", \"7 days\"]\n"));
         let whole = swept(&place, "whole", &["--force"]);
         for part in ["1/4", "0/4", "3/4", "2/4"] {
-            let done = place.folkmoot(&[
-                "sweep",
-                "what.toml",
-                "--out",
-                "parts",
-                "--force",
-                "--shard",
-                part,
-            ]);
-            assert_eq!(code(&done), 0, "{}", stderr(&done));
+            place.printed(&["sweep", "what.toml", "--out", "parts", "--force", "--shard", part]);
         }
         let merged = place.folkmoot(&["merge", "parts", "--out", "merged", "--force"]);
         assert_eq!(code(&merged), 0, "{}", stderr(&merged));
@@ -554,8 +534,7 @@ fn an_experiment_to_start_from_can_be_swept() {
         &["new", "partnership"],
         &["sweep", "experiment.toml", "--replicates", "2"],
     ] {
-        let done = place.folkmoot(args);
-        assert_eq!(code(&done), 0, "{args:?}: {}", stderr(&done));
+        place.printed(args);
     }
 }
 
@@ -641,8 +620,7 @@ fn worlds_have_dice_of_their_own_and_one_run_gives_their_rows_again() {
         "--replicates",
         "3",
     ];
-    let done = place.folkmoot(&[&one[..], &["--out", "one"]].concat());
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(&[&one[..], &["--out", "one"]].concat());
     // Behind run, point, replicate, status and two axes.
     let metrics = |rows: Vec<String>, stem: usize| -> Vec<String> {
         let cells = |row: &String| {
@@ -691,8 +669,7 @@ fn a_study_holds_its_own_control() {
     let results = swept(&place, "control", &[]);
     let ids: Vec<String> =
         lines(&results, "points.csv")[1..].iter().map(|row| row[..12].to_owned()).collect();
-    let done = place.folkmoot(&["run", "small.toml", "--replicates", "2", "--out", "plain"]);
-    assert_eq!(code(&done), 0, "{}", stderr(&done));
+    place.printed(&["run", "small.toml", "--replicates", "2", "--out", "plain"]);
     let plain = lines(&place.results("plain"), "runs.csv");
     assert!(
         plain[1].contains(&ids[3]),

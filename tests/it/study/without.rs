@@ -1,6 +1,6 @@
 //! The rule that a question is about, beside its absence.
 
-use crate::support::{Place, assert_same, code, stderr, stdout};
+use crate::support::{Place, assert_same, code, load, stderr, stdout};
 use folkmoot::experiment::{Completion, Progress, RunOptions, RunRequest, run_scenario};
 use folkmoot::scenario::Scenario;
 use serde_json::Value;
@@ -77,8 +77,7 @@ fn without_the_key_or_the_rule_nothing_is_compared() {
 
 #[test]
 fn a_resolved_scenario_keeps_its_rule() {
-    let scenario = Scenario::load("scenarios/partnership.toml")
-        .unwrap_or_else(|problems| panic!("{problems}"));
+    let scenario = load("scenarios/partnership.toml", &[]);
     assert_eq!(scenario.without, [REVIEW]);
     let again = Scenario::parse("partnership", &scenario.resolved)
         .unwrap_or_else(|problems| panic!("{problems}"));
@@ -98,8 +97,7 @@ fn where_nobody_attacks_there_is_no_word_of_theft() {
 #[test]
 fn runs_without_the_rule_go_on_where_they_were_stopped() {
     let place = Place::new();
-    let scenario =
-        Scenario::load(place.path("small.toml")).unwrap_or_else(|problems| panic!("{problems}"));
+    let scenario = load(place.path("small.toml"), &[]);
     // More than may run ahead of what is kept.
     let (stop, out) = (AtomicBool::new(false), place.path("cut"));
     let how = RunOptions::new("folkmoot run small.toml --seed 7 --replicates 150", &out);

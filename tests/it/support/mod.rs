@@ -5,7 +5,7 @@ mod place;
 mod program;
 mod scenarios;
 
-pub use place::{Place, Row, assert_same, copy};
+pub use place::{Place, Row, SEATS, WINDOW, assert_same, copy};
 pub use program::{
     code, command, folkmoot, kill, printed, program, refused, script, shell, signal, stderr,
     stdout, succeeded,

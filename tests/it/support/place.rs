@@ -16,6 +16,11 @@ pub type Row = BTreeMap<String, String>;
 /// give none.
 pub struct Place(TempDir, &'static str);
 
+/// The path of the review's window in the small scenario.
+pub const WINDOW: &str = "decisions.operational.route.review.optimistic.window";
+/// The path of the number of objections that stop a proposal in that review.
+pub const SEATS: &str = "decisions.operational.route.review.optimistic.objections.seats";
+
 /// The subcommands that have `--plots`.
 const WITH_PLOTS: [&str; 7] =
     ["compare", "discover", "merge", "run", "sensitivity", "stress", "sweep"];

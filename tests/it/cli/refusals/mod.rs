@@ -6,6 +6,7 @@
 //! # A claim               starts a case in a fresh `Place`
 //! write FILE              writes the text
 //! append FILE             appends the text
+//! mkdir FOLDER            makes an empty folder
 //! copy SOURCE FILE        copies a file of the repository
 //! replace FILE OLD NEW    replaces the first OLD; `\n` is a line break
 //! given folkmoot ARGS     must succeed
@@ -123,6 +124,7 @@ fn prepare(place: &Place, Step { at, line, text }: &Step) {
         }
         ["append", file] => place.write(file, place.read(file) + text),
         _ if !text.is_empty() => panic!("{at}: `{line}` takes no text"),
+        ["mkdir", folder] => fs::create_dir(place.path(folder)).expect(at),
         ["copy", source, file] => place.write(file, fs::read(source).expect(at)),
         ["replace", file, old, new] => {
             let (content, old) = (place.read(file), old.replace("\\n", "\n"));

@@ -1,8 +1,8 @@
 //! The three measures of power: their values in closed form, and their equality across commands.
 #![cfg(unix)]
 
-use crate::support::shell;
 use crate::support::{code, stderr};
+use crate::support::{edited, shell};
 use folkmoot::experiment::measure_power;
 use folkmoot::metrics::PowerBalance;
 use folkmoot::runs::Worker;
@@ -34,9 +34,7 @@ const VOTE: &str = r#"{ name = "vote", vote = { body = "board", period = "3 days
 
 fn scenario(stages: &[&str], edits: &[(&str, &str)]) -> Scenario {
     let text = format!("{PEOPLE}[decisions.grants]\nroute = [{}]\n", stages.join(", "));
-    let edits: Vec<(String, String)> =
-        edits.iter().map(|(path, value)| (path.to_string(), value.to_string())).collect();
-    Scenario::parse_with("power", &text, &edits).unwrap_or_else(|problems| panic!("{problems}")).0
+    edited(&text, edits)
 }
 
 fn balance(scenario: &Scenario, replicates: u64) -> PowerBalance {

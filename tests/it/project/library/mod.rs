@@ -3,6 +3,7 @@
 
 pub mod published;
 
+use crate::support::load;
 use folkmoot::scenario::Scenario;
 use std::fs;
 use std::path::PathBuf;
@@ -54,7 +55,7 @@ pub fn all() -> Vec<Entry> {
 
 impl Entry {
     pub fn scenario(&self) -> Scenario {
-        Scenario::load(&self.path).unwrap_or_else(|problems| panic!("{problems}"))
+        load(&self.path, &[])
     }
 
     /// Returns the first paragraph of the opening comment that starts with `start`, on one line and

@@ -8,7 +8,6 @@
 use super::{Entry, all};
 use crate::support::{Place, code, stderr};
 use std::collections::BTreeMap;
-use std::path::Path;
 
 /// How a figure relates to its simulated counterpart. The gallery defines these.
 const STATUSES: [&str; 3] = ["check", "fitted", "different measure"];
@@ -68,8 +67,8 @@ impl Results {
         let days = scenario.clock.days(scenario.horizon) - scenario.clock.days(scenario.warm_up);
         Results {
             inputs: entry.text.parse().expect("it is TOML"),
-            summary: rows(&place.path("out/summary.csv")),
-            stages: rows(&place.path("out/stages.csv")),
+            summary: place.rows("out/summary.csv"),
+            stages: place.rows("out/stages.csv"),
             years: f64::from(n_runs) * days / 365.0,
         }
     }
@@ -118,11 +117,6 @@ impl Results {
         let count = |row: &Row| row[column].parse::<f64>().expect("a count");
         self.stages.iter().filter(is_named).map(count).reduce(|sum, next| sum + next)
     }
-}
-
-fn rows(path: &Path) -> Vec<Row> {
-    let mut reader = csv::Reader::from_path(path).expect("there is a table");
-    reader.deserialize().map(|row| row.expect("a row")).collect()
 }
 
 fn percent(share: f64) -> String {
