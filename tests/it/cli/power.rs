@@ -3,7 +3,7 @@
 use crate::support::{Place, refused, stderr, stdout, succeeded};
 use expect_test::{Expect, expect};
 use serde_json::Value;
-use std::fs;
+
 use std::process::Output;
 
 fn power(place: &Place, args: &[&str]) -> Output {
@@ -525,7 +525,7 @@ fn a_picture_is_written_once() {
         "#]],
     );
     assert!(power(&place, &[&args[..], &["--force"]].concat()).status.success());
-    assert_eq!(fs::read_to_string(place.path("power.svg")).ok(), Some(svg), "the same picture");
+    assert_eq!(place.read("power.svg"), svg, "the same picture");
     refuses(
         &place,
         &["--weights", "1", "--quota", "1", "--out", "power.pdf"],

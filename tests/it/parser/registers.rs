@@ -28,7 +28,7 @@ impl Club {
         place.write("members.csv", table);
         place.write(
             "club.toml",
-            &format!(
+            format!(
                 r#"
 schema     = 1
 question   = "What does a register of members give?"
@@ -157,7 +157,7 @@ fn a_register_that_is_written_out_means_the_same() {
     let club = Club::of("table = \"members.csv\"\ndecimals = 18", table);
     let resolved = club.0.folkmoot(&["check", "club.toml", "--resolved"]);
     let results = club.results();
-    club.0.write("club.toml", &stdout(&resolved));
+    club.0.write("club.toml", stdout(&resolved));
     assert_eq!(stdout(&club.0.folkmoot(&["check", "club.toml", "--resolved"])), stdout(&resolved));
     let again = club.0.folkmoot(&["run", "club.toml", "--out", "again"]);
     assert_eq!(code(&again), 0, "{}", stderr(&again));

@@ -146,7 +146,7 @@ fn a_folder_of_an_older_version_is_replaced_by_its_names() {
     place.printed(&["plot", "run", "--kind", "ecdf"]);
     let mut manifest = place.manifest("run");
     assert!(manifest.as_object_mut().is_some_and(|parts| parts.remove("files").is_some()));
-    place.write("run/manifest.json", &manifest.to_string());
+    place.write("run/manifest.json", manifest.to_string());
     place.write("run/experiment.toml", "mine");
     place.printed(&["verify", "run"]);
     place.printed(&["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
@@ -352,7 +352,7 @@ fn two_stages_and_two_pairs_have_pictures_of_their_own() {
              route = [{{ name = \"{stage}\", optimistic = {{ body = \"team\", window = \"3 days\", weight = \"tokens\", objections = {{ weight = \"20%\" }} }} }}]\n"
         )
     };
-    place.write("two.toml", &format!("{text}{}{}", kind("a", "b_c"), kind("a_b", "c")));
+    place.write("two.toml", format!("{text}{}{}", kind("a", "b_c"), kind("a_b", "c")));
     place.printed(&["power", "two.toml", "--out", "power"]);
     let pictures = |folder: &str| {
         fs::read_dir(place.path(folder)).map_or(0, |entries| entries.flatten().count())
@@ -379,7 +379,7 @@ fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
     let place = run();
     let rows = place.read("run/runs.csv");
     let id = rows.lines().nth(1).map(|row| row[..16].to_owned()).expect("a row");
-    place.write("run/runs.csv", &rows.replacen('\n', &format!("\n{}\n", &id[..3]), 1));
+    place.write("run/runs.csv", rows.replacen('\n', &format!("\n{}\n", &id[..3]), 1));
     refused(
         &place.folkmoot(&["replay", &id[..3], "run"]),
         &expect![[r#"
@@ -393,7 +393,7 @@ fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
     let manifest = place.read("run/manifest.json");
     place.write(
         "run/manifest.json",
-        &manifest
+        manifest
             .replace("\"ok\": 3", "\"ok\": 18446744073709551615")
             .replace("panicked\": 0", "panicked\": 1"),
     );
@@ -405,7 +405,7 @@ fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
             hint: `--out DIR` runs it again elsewhere; a copy of the folder without this file can still be read
         "#]],
     );
-    place.write("run/manifest.json", &manifest.replace("\"ok\": 3", "\"ok\": 2"));
+    place.write("run/manifest.json", manifest.replace("\"ok\": 3", "\"ok\": 2"));
     let done = place.folkmoot(&["summarize", "run"]);
     assert!(
         code(&done) == 2
@@ -427,7 +427,7 @@ fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
 fn tables_in_a_folder_of_their_own_are_replaced_and_changes_to_them_kept() {
     let place = Place::new();
     let small = place.read("small.toml");
-    place.write("small.toml", &small.replace("\"90 days\"", "\"30 days\""));
+    place.write("small.toml", small.replace("\"90 days\"", "\"30 days\""));
     let sensitivity = [
         "sensitivity",
         "small.toml",
@@ -489,7 +489,7 @@ fn tables_that_say_different_levers_are_refused_whichever_was_changed() {
     };
     for name in ["swept/points.csv", "swept/runs.csv"] {
         let before = place.read(name);
-        place.write(name, &swap(&before));
+        place.write(name, swap(&before));
         let done = place.folkmoot(&["summarize", "swept"]);
         let said = stderr(&done);
         assert!(
@@ -511,7 +511,7 @@ fn a_sweep_that_is_added_to_loses_no_run_and_no_table() {
         let rule = format!(
             "{{ min = 4, max = 8, until = {{ metric = \"harm_passed_share\", half_width = {width} }} }}"
         );
-        place.write("what.toml", &text.replace("replicates = 6", &format!("replicates = {rule}")));
+        place.write("what.toml", text.replace("replicates = 6", &format!("replicates = {rule}")));
     };
     until("0.0001");
     place.printed(&["sweep", "what.toml", "--out", "until", "--series", "raw"]);

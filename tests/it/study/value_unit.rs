@@ -26,7 +26,7 @@ fn place() -> Place {
     let halves = WHOLE.replace("'2 per month', size = 6000", "'4 per month', size = 3000");
     place.write("whole.toml", WHOLE);
     place.write("halves.toml", &halves);
-    place.write("own.toml", &format!("value.reference_cost = 500\n{halves}"));
+    place.write("own.toml", format!("value.reference_cost = 500\n{halves}"));
     place
 }
 
@@ -126,10 +126,9 @@ fn a_sweep_has_one_unit_in_shards_and_when_it_is_extended_verified_or_replayed()
     let pieces = "'cells.team.work.size' = [3000, 6000]\n'cells.team.work.arrivals' = ['4 per month', '2 per month']";
     place.write(
         "pieces.toml",
-        &format!("{top}scenario = 'whole.toml'\n[levers]\ndesign = 'zip'\n{pieces}"),
+        format!("{top}scenario = 'whole.toml'\n[levers]\ndesign = 'zip'\n{pieces}"),
     );
-    place
-        .write("files.toml", &format!("{top}scenario = ['whole.toml', 'halves.toml', 'own.toml']"));
+    place.write("files.toml", format!("{top}scenario = ['whole.toml', 'halves.toml', 'own.toml']"));
     for (name, n_points) in [("pieces", 2), ("files", 3)] {
         for shard in 0..2 {
             place.exits(
@@ -249,8 +248,8 @@ fn the_scenario_without_its_rule_keeps_the_unit_and_the_prices() {
 #[test]
 fn a_variant_with_more_money_pays_the_prices_of_its_original_and_another_file_its_own() {
     let place = Place::new();
-    place.write("a.toml", &attacked(100_000));
-    place.write("b.toml", &attacked(300_000));
+    place.write("a.toml", attacked(100_000));
+    place.write("b.toml", attacked(300_000));
     let whole = |cost: &Value| cost.as_f64().expect("a cost").round() as u32;
     let costs = |other: &[&str]| {
         let found = place.json(
@@ -266,7 +265,7 @@ fn a_variant_with_more_money_pays_the_prices_of_its_original_and_another_file_it
     let levers = "[levers]\n'people.funder.pledge' = [100000, 300000]";
     place.write(
         "money.toml",
-        &format!("schema = 1\nquestion = '?'\nreplicates = 1\nscenario = 'a.toml'\n{levers}"),
+        format!("schema = 1\nquestion = '?'\nreplicates = 1\nscenario = 'a.toml'\n{levers}"),
     );
     let swept = place.json(&["sweep", "money.toml", "--plots", "none"]);
     (0..2).for_each(|point| {

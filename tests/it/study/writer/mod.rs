@@ -26,7 +26,7 @@ fn two_records() -> Place {
         let ballots = (1..=12).flat_map(|motion| {
             voters.iter().take(1 + motion % 2).map(move |it| format!("M{motion},{it}\n"))
         });
-        place.write(name, &format!("proposal,voter,choice,weight\n{}", String::from_iter(ballots)));
+        place.write(name, format!("proposal,voter,choice,weight\n{}", String::from_iter(ballots)));
     }
     place.write("register.csv", "voter,weight\nNorth,1\nSouth,2\n");
     works(&place, "import old.csv register.csv --out old");
@@ -223,7 +223,7 @@ fn a_journal_that_leads_out_of_its_folder_is_refused() {
     for name in ["../planted", "up/planted"] {
         place.write(
             "old/.folkmoot.tmp/journal.json",
-            &format!(r#"[{{"name":"{name}","hash":null,"old":"removed"}}]"#),
+            format!(r#"[{{"name":"{name}","hash":null,"old":"removed"}}]"#),
         );
         assert_eq!(code(&run(&place, "import new.csv --out old --force")), 2);
         assert!(!place.path("planted").exists());
