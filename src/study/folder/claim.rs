@@ -386,6 +386,11 @@ fn ensure_results_match(
         return Err(manifest.model_mismatch_error(path));
     }
     let elsewhere = "`--force` replaces the results, `--out DIR` writes elsewhere";
+    // The manifest of a sweep names no point.
+    if manifest.point.is_empty() {
+        let found = "results of a sweep".to_owned();
+        return Err(refusal(path, found, "runs of one scenario", elsewhere));
+    }
     if manifest.scenario_hash != identity.scenario {
         let found = format!(
             "results of another scenario or seed (point {}, seed {})",
