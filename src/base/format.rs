@@ -9,6 +9,7 @@
 //! lines splits text with [`words`].
 
 use crate::units::Money;
+use std::fmt::Display;
 
 /// Inserts `separator` between groups of three digits.
 pub fn group_digits(digits: &str, separator: char) -> String {
@@ -56,7 +57,13 @@ pub fn plain(value: f64, places: usize) -> String {
 /// Formats a number with about three significant digits: two decimals below 10, one below 100, none
 /// above.
 pub fn significant(value: f64) -> String {
-    fixed(value, [99.95, 9.995].iter().filter(|bound| value.abs() < **bound).count())
+    fixed(value, places(value.abs(), &[99.95, 9.995]))
+}
+
+/// Returns the decimals for a number of this size: one for each bound that it is below.
+#[doc(hidden)]
+pub fn places(size: f64, bounds: &[f64]) -> usize {
+    bounds.iter().filter(|bound| size < **bound).count()
 }
 
 /// Formats a number for a sentence: whole from 10 on, with at most one decimal below 10 and just
@@ -128,6 +135,39 @@ pub fn money(currency: &str, amount: Money) -> String {
     exact_money(currency, if amount.0 < 100 * Money::MAJOR { amount } else { rounded })
 }
 
+/// Chooses the words that agree with a count: `one` for 1, and `many` for any other count.
+#[doc(hidden)]
+pub fn agreeing<'w>(n: impl TryInto<u8>, one: &'w str, many: &'w str) -> &'w str {
+    if matches!(n.try_into(), Ok(1)) { one } else { many }
+}
+
+/// Returns the ending of a verb whose subject is `n` people or things: `s` for one.
+#[doc(hidden)]
+pub fn verb_ending(n: impl TryInto<u8>) -> &'static str {
+    agreeing(n, "s", "")
+}
+
+/// Formats a count and a noun whose plural takes an `s`: `1 run`, `1 200 runs`.
+#[doc(hidden)]
+pub fn count_of(n: impl ToString, noun: &str) -> String {
+    with_noun(count(n), noun)
+}
+
+/// Formats a count and the words that agree with it: `1 body`, `1 200 bodies`.
+#[doc(hidden)]
+pub fn count_with(n: usize, one: &str, many: &str) -> String {
+    format!("{} {}", count(n), agreeing(n, one, many))
+}
+
+/// Appends a noun to a formatted number. The noun takes an `s` unless the number reads as one:
+/// `1 day`, `one day`, `under 1 day`, `3.5 days`.
+#[doc(hidden)]
+pub fn with_noun(number: impl Display, noun: &str) -> String {
+    let number = number.to_string();
+    let is_one = matches!(number.trim_start_matches("under "), "1" | "one");
+    format!("{number} {noun}{}", if is_one { "" } else { "s" })
+}
+
 /// Lists names: `nobody`, `a`, `a and b`, `a, b and c`.
 pub fn list(names: &[String]) -> String {
     if names.is_empty() { "nobody".to_owned() } else { joined(names, "and") }
@@ -156,6 +196,12 @@ pub fn words(text: &str) -> Vec<&str> {
     }
     words.push(&text[start..]);
     words
+}
+
+/// Gives the numbers in a text no-break spaces, for a page that a browser lays out.
+#[doc(hidden)]
+pub fn with_unbroken_numbers(text: &str) -> String {
+    Vec::from_iter(words(text).iter().map(|word| word.replace(' ', "\u{a0}"))).join(" ")
 }
 
 /// Returns each item once, in the order of first appearance.
@@ -215,6 +261,16 @@ mod tests {
         ] {
             assert_eq!(text, expected);
         }
+    }
+
+    #[test]
+    fn only_one_is_singular() {
+        assert_eq!([0, 1, 2, 257].map(|n| agreeing(n, "is", "are")), ["are", "is", "are", "are"]);
+        assert_eq!([1, 1200].map(|n| count_with(n, "body", "bodies")), ["1 body", "1 200 bodies"]);
+        assert_eq!(
+            ["1", "one", "under 1", "0", "1.5", "11"].map(|number| with_noun(number, "day")),
+            ["1 day", "one day", "under 1 day", "0 days", "1.5 days", "11 days"]
+        );
     }
 
     #[test]

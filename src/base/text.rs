@@ -151,7 +151,7 @@ pub fn count(n: u32) -> String {
 
 /// A count and what is counted; the plural takes an `s`.
 pub fn counted(n: u32, what: &str) -> String {
-    format!("{} {what}{}", count(n), if n == 1 { "" } else { "s" })
+    format::with_noun(count(n), what)
 }
 
 /// A share as people say it: `half`, `two thirds`, `15 %`, `four of seven`.
@@ -246,6 +246,12 @@ pub fn capital(sentence: &str) -> String {
 /// does not.
 pub fn is_plural(name: &str) -> bool {
     name.split(" of ").next().is_some_and(|noun| noun.ends_with('s'))
+}
+
+/// Returns the ending of a verb whose subject has this name: `s` unless the name [`is_plural`].
+#[doc(hidden)]
+pub fn verb_ending_after(name: &str) -> &'static str {
+    if is_plural(name) { "" } else { "s" }
 }
 
 /// A word as a shell takes it.

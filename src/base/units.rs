@@ -49,6 +49,18 @@ pub struct Clock {
 /// Milliseconds in a day.
 pub const DAY_MS: u64 = 86_400_000;
 
+/// Days in a month, as scenario files count it and as rates are stated.
+#[doc(hidden)]
+pub const DAYS_PER_MONTH: f64 = 30.0;
+
+/// Days in a mean year of the calendar.
+#[doc(hidden)]
+pub const DAYS_PER_CALENDAR_YEAR: f64 = 365.25;
+
+/// Days in a mean month of the calendar, 30.44, so that a run of two years has 24 months.
+#[doc(hidden)]
+pub const DAYS_PER_CALENDAR_MONTH: f64 = DAYS_PER_CALENDAR_YEAR / 12.0;
+
 impl Clock {
     /// Days in one tick.
     pub fn days_per_tick(self) -> f64 {

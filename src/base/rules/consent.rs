@@ -5,6 +5,7 @@ use super::objection::Test;
 use super::optimistic::{Ground, default_judge};
 use super::resolve::default_one;
 use super::{Article, Asks, Draft, Electors, Facts, Opening, Resolve, Rule, Verdict};
+use crate::format::verb_ending;
 use crate::text::{Prose, count, counted};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -136,7 +137,7 @@ impl Rule for Consent {
 
     fn blocked_if(&self, article: &Article) -> Option<String> {
         let objections = self.blocked_by.max(1);
-        let s = if objections == 1 { "s" } else { "" };
+        let s = verb_ending(objections);
         let agreed = if self.has_grounds() { " on agreed grounds" } else { "" };
         (!article.is_final && !article.is_own_cell)
             .then(|| format!("if {} object{s}{agreed}", count(objections)))
@@ -176,7 +177,7 @@ impl Rule for Consent {
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, .. } = article;
         let among = if meeting.is_empty() { "them" } else { "those present" };
-        let s = if self.blocked_by == 1 { "s" } else { "" };
+        let s = verb_ending(self.blocked_by);
         let answers = match self.missing {
             None => "all must answer first: silence is not consent".to_owned(),
             Some(missing) => format!(

@@ -7,6 +7,7 @@ use super::quorum_check::QuorumCheck;
 use super::{
     Article, Draft, Electors, Facts, GameForm, Opening, Resolve, Rule, Side, Tempo, Verdict,
 };
+use crate::format::verb_ending;
 use crate::text::{Prose, at_least, count, counted, exact_part};
 use crate::units::{Ratio, Ticks};
 use crate::written::{Length, Threshold};
@@ -304,7 +305,7 @@ impl Rule for Council {
 
     fn blocked_if(&self, article: &Article) -> Option<String> {
         let vetoes = self.vetoes.filter(|_| !article.is_final)?;
-        Some(format!("if {} object{}", count(vetoes), if vetoes == 1 { "s" } else { "" }))
+        Some(format!("if {} object{}", count(vetoes), verb_ending(vetoes)))
     }
 
     fn tells_who_turned_it(&self) -> bool {
@@ -313,10 +314,10 @@ impl Rule for Council {
 
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, time, .. } = article;
-        let approve = |n: u32| if n == 1 { "approves" } else { "approve" };
+
         let passes = match (self.committees, self.approvals) {
             (None, 0) => "it needs no approval".to_owned(),
-            (None, n) => format!("it passes when {} of them {}", count(n), approve(n)),
+            (None, n) => format!("it passes when {} of them approve{}", count(n), verb_ending(n)),
             (Some(groups), n) => {
                 let each = if groups == 1 { "" } else { "each of " };
                 format!(

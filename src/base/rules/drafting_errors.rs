@@ -1,6 +1,7 @@
 //! Drafting errors: rules that run, but do not do what they appear to.
 
 use super::Enough;
+use crate::format::with_noun;
 use crate::units::Ratio;
 use serde::Serialize;
 
@@ -130,10 +131,8 @@ impl Defect {
         seats: Option<u32>,
     ) -> Option<Defect> {
         let seats = seats.filter(|seats| needed > *seats)?;
-        let never = format!(
-            "{needed} {what} can never block: the body has {seats} seat{}",
-            if seats == 1 { "" } else { "s" }
-        );
+        let never =
+            format!("{needed} {what} can never block: the body has {}", with_noun(seats, "seat"));
         Some(Defect::new(Flaw::FutileObjections, key, never, format!("ask for at most {seats}")))
     }
 

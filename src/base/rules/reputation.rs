@@ -1,5 +1,6 @@
 //! Reputation: points earned for delivered work, which decay over time.
 
+use crate::format::with_noun;
 use crate::text::{Prose, exact_part};
 use crate::units::{Money, Ratio, Ticks, Weight};
 use crate::written::Length;
@@ -69,9 +70,7 @@ impl Reputation {
 
     /// In words, with the `reference` cost; `time` says a length.
     pub fn provisions(&self, reference: &str, time: &dyn Fn(Ticks) -> String) -> Prose {
-        let points = |points: Weight| {
-            format!("{} point{}", points.votes(), if points == Weight::ONE { "" } else { "s" })
-        };
+        let points = |points: Weight| with_noun(points.votes(), "point");
         Prose::of(format!("everybody starts with {} of reputation", points(self.start)))
             .and(format!(
                 "finished work earns {} for every {reference} that it cost",

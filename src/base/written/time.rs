@@ -7,7 +7,8 @@
 use super::number::{NonNegative, write_number};
 use super::scalar::{Parsed, ScalarVisitor};
 use super::share::parse_decimal;
-use crate::units::{Clock, DAY_MS, Ticks};
+use crate::format::with_noun;
+use crate::units::{Clock, DAY_MS, DAYS_PER_MONTH, Ticks};
 use serde::de::{Deserialize, Deserializer, Error, Unexpected};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
@@ -25,7 +26,7 @@ const UNITS: [(&str, &str, u64); 8] = [
     ("hour", "h", HOUR_MS),
     ("day", "d", DAY_MS),
     ("week", "w", 7 * DAY_MS),
-    ("month", "month", 30 * DAY_MS),
+    ("month", "month", DAYS_PER_MONTH as u64 * DAY_MS),
     ("year", "y", 365 * DAY_MS),
 ];
 
@@ -70,8 +71,7 @@ impl fmt::Display for Length {
         let fits = |(_, _, ms): &&(&str, &str, u64)| *ms <= DAY_MS && self.0.is_multiple_of(*ms);
         let (name, _, ms) =
             UNITS.iter().rev().find(fits).expect("every length is a whole number of milliseconds");
-        let count = self.0 / ms;
-        write!(out, "{count} {name}{}", if count == 1 { "" } else { "s" })
+        out.write_str(&with_noun(self.0 / ms, name))
     }
 }
 

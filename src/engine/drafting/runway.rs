@@ -2,11 +2,10 @@
 
 use super::pilot::Observations;
 use super::{RARE_EVENT_SHARE, body_path};
-use crate::scenario::outlook::DAYS_PER_MONTH;
 use crate::scenario::{Group, Scenario};
 use folkmoot_base::format;
 use folkmoot_base::rules::{Defect, Flaw};
-use folkmoot_base::units::{GroupId, Tick, Ticks};
+use folkmoot_base::units::{DAYS_PER_MONTH, GroupId, Tick, Ticks};
 
 /// Less is paid in than is asked for, or it is not there when it is needed.
 pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {

@@ -4,10 +4,7 @@ use super::{Better, Metric, Topic, Unit, Value};
 use crate::reuse::ReusableBuffer;
 use crate::scenario::Scenario;
 use crate::world::World;
-use folkmoot_base::units::{Money, Tick, Ticks, share_of};
-
-/// Calendar months, so that a run of two years has 24.
-const DAYS_PER_MONTH: f64 = 365.25 / 12.0;
+use folkmoot_base::units::{DAYS_PER_CALENDAR_MONTH, Money, Tick, Ticks, share_of};
 
 /// The least time between two looks ahead. Every weekly reporting date would cost four times as
 /// much, and tell no more.
@@ -50,7 +47,7 @@ pub fn last_month(scenario: &Scenario) -> f64 {
 }
 
 fn month_of(scenario: &Scenario, tick: Tick) -> f64 {
-    (scenario.clock.days(Ticks(tick.0)) / DAYS_PER_MONTH).floor() + 1.0
+    (scenario.clock.days(Ticks(tick.0)) / DAYS_PER_CALENDAR_MONTH).floor() + 1.0
 }
 
 /// The money for the rest of the run on one date, in major units.

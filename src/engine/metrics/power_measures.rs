@@ -5,7 +5,7 @@ use super::{Better, Family, Metric, Recorder, Topic, Unit, Value};
 use crate::control::flows::asks_for_money;
 use crate::scenario::Scenario;
 use folkmoot_base::format::whole_percent;
-use folkmoot_base::text::{capital, is_plural};
+use folkmoot_base::text::{capital, verb_ending_after};
 use folkmoot_base::units::share_of;
 use serde::Serialize;
 
@@ -281,7 +281,7 @@ impl PowerBalance {
             let what = if self.is_about_spending { "request for money" } else { "proposal" };
             return format!("Formal power has no value: no {what} could pass in any run.");
         };
-        let s = |group: &GroupBalance| if is_plural(&group.name) { "" } else { "s" };
+        let s = |group: &GroupBalance| verb_ending_after(&group.name);
         let share = group.formal_power.unwrap_or_default();
         let money = group.money_given.filter(|given| *given > 0.0);
         let gives = money.map_or_else(String::new, |given| {

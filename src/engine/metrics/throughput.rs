@@ -6,10 +6,7 @@ use crate::event::Outcome;
 use crate::scenario::Pays;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
-use folkmoot_base::units::share_of;
-
-/// Days that a rate is stated for.
-const DAYS_PER_MONTH: f64 = 30.0;
+use folkmoot_base::units::{DAYS_PER_MONTH, share_of};
 
 /// Days before a reporting date that a delay at that date looks back.
 pub const LATELY_DAYS: f64 = 90.0;

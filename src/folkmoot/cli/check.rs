@@ -1,6 +1,6 @@
 //! `folkmoot check`: validates a scenario and shows it in full.
 
-use super::number_format::{count, prefixed};
+use super::number_format::prefixed;
 use super::run_options::{self, STOP};
 use super::{Failure, Output, messages, scenario};
 use crate::experiment::dead::Baseline;
@@ -8,7 +8,7 @@ use crate::experiment::robustness::Ranges;
 use crate::report::check::{CheckReport, InertParametersReport, TestedParameter};
 use crate::rules::Flaw;
 use crate::scenario::{Problems, Scenario, in_bytes, json_schema};
-use folkmoot_base::format;
+use folkmoot_base::format::{self, count_of, count_with};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -119,30 +119,26 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// money.
 fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     let parts = [
-        count(report.parties as usize, "member", "members")
-            + if scenario.evolves() { " on day 0" } else { "" },
-        count(scenario.bodies.len(), "body", "bodies"),
-        count(scenario.cells.len(), "cell", "cells"),
-        count(
+        count_of(report.parties, "member") + if scenario.evolves() { " on day 0" } else { "" },
+        count_with(scenario.bodies.len(), "body", "bodies"),
+        count_of(scenario.cells.len(), "cell"),
+        count_of(
             scenario.sources.iter().filter(|source| !source.is_motion).count(),
             "proposal stream",
-            "proposal streams",
         ),
-        count(scenario.kinds.len(), "kind of decision", "kinds of decision"),
+        count_with(scenario.kinds.len(), "kind of decision", "kinds of decision"),
     ];
     let mut text = format!("{} is valid: {}\n", report.name, parts.join(", "));
     if let Some(versions) = report.versions {
-        let changes = count(scenario.live_changes().len(), "change is", "changes are");
+        let changes = count_with(scenario.live_changes().len(), "change is", "changes are");
         text += &format!(
             "{changes} switched on, and the rules have {}\n",
-            count(versions, "version", "versions")
+            count_of(versions, "version")
         );
     }
-    let dates = count(report.dates as usize, "reporting date", "reporting dates");
-    let (ticks, proposals) = (
-        count(report.ticks as usize, "tick", "ticks"),
-        format::fixed(scenario.demand.proposals(), 0),
-    );
+    let dates = count_of(report.dates, "reporting date");
+    let (ticks, proposals) =
+        (count_of(report.ticks, "tick"), format::fixed(scenario.demand.proposals(), 0));
     let memory = in_bytes(scenario.demand.bytes());
     text += &format!(
         "a run has {ticks}, {dates} and about {proposals} proposals, and needs about {memory} of memory\n"

@@ -54,11 +54,6 @@ pub fn more_line(total: usize, shown: usize, what: &str) -> String {
     if total > shown { format!("and {} {what}\n", total - shown) } else { String::new() }
 }
 
-/// How many there are of something.
-pub fn count(n: usize, one: &str, many: &str) -> String {
-    format!("{} {}", format::count(n), if n == 1 { one } else { many })
-}
-
 /// How many of so many settings are listed on a screen: all that a reader can compare, of a sample
 /// a few to show what there is.
 pub fn n_listed(settings: usize) -> usize {

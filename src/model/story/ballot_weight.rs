@@ -3,6 +3,7 @@
 use super::stage_tally::{Tally, head_count};
 use super::words;
 use crate::scenario::Scenario;
+use folkmoot_base::format::agreeing;
 use folkmoot_base::rules::quorum::{Gap, QuorumBase};
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::weight::{Basis, Curve};
@@ -85,11 +86,9 @@ impl WeightWords {
         match among {
             None => format!("{had} of {all}{which}, {needed} needed"),
             Some(_) => {
-                let (had, s) = (
-                    if had == "nobody" { "none" } else { had.as_str() },
-                    if whole.seats == 1 { "" } else { "s" },
-                );
-                format!("{had} of {all} ballot{s}{which}, {needed} needed")
+                let had = if had == "nobody" { "none" } else { had.as_str() };
+                let ballots = agreeing(whole.seats, "ballot", "ballots");
+                format!("{had} of {all} {ballots}{which}, {needed} needed")
             }
         }
     }

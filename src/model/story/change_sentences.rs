@@ -5,6 +5,7 @@ use super::scene::Scene;
 use super::words::{self, count, counted, number};
 use crate::event::{Event, Indicator};
 use crate::scenario::{Conditions, Survey};
+use folkmoot_base::format::{agreeing, verb_ending};
 use folkmoot_base::units::{CellId, ChangeId, GroupId, PartyId, Ratio, Tick, Ticks};
 
 impl Scene<'_> {
@@ -39,11 +40,7 @@ impl Scene<'_> {
     pub(super) fn describe_split(&self, from: PartyId, to: PartyId, n: u32) -> String {
         let [old, new] = [from, to].map(|party| self.names.group(self.group_of(party)));
         let verb = if self.cell_opened(self.group_of(to)).is_some() { "form" } else { "join" };
-        format!(
-            "cell {old} splits: {} {verb}{} cell {new}",
-            counted(n, "member"),
-            if n == 1 { "s" } else { "" }
-        )
+        format!("cell {old} splits: {} {verb}{} cell {new}", counted(n, "member"), verb_ending(n))
     }
 
     /// Returns a group's cell, if it has formed today.
@@ -184,7 +181,7 @@ fn describe_answers(unhappy: u32, answered: u32) -> String {
             "{} of the {} who answer {} unhappy",
             count(unhappy),
             count(answered),
-            if unhappy == 1 { "is" } else { "are" }
+            agreeing(unhappy, "is", "are")
         ),
     }
 }

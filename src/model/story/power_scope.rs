@@ -6,7 +6,7 @@ use crate::control::scope::{Holder, Scope};
 use crate::metrics::{GroupBalance, PowerBalance};
 use crate::scenario::Scenario;
 use folkmoot_base::format::whole_percent;
-use folkmoot_base::text::{capital, counted, is_plural, name};
+use folkmoot_base::text::{capital, counted, name, verb_ending_after};
 use folkmoot_base::units::KindId;
 
 /// Further holders of other kinds of decision are only counted.
@@ -78,7 +78,7 @@ fn describe_amendments(scenario: &Scenario, scope: &Scope) -> String {
 }
 
 fn holds(holder: &Holder) -> String {
-    let s = if is_plural(&holder.name) { "" } else { "s" };
+    let s = verb_ending_after(&holder.name);
     let most = if holder.share > 0.5 { "" } else { " most, with" };
     format!("the {} hold{s}{most} {}", name(&holder.name), whole_percent(holder.share))
 }

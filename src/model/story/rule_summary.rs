@@ -114,8 +114,7 @@ pub(super) fn sized_body(name: &str, n: u32) -> String {
 
 /// `1 vote`, `1 200.5 tokens`.
 pub(super) fn amount_with_unit(amount: f64, unit: &str) -> String {
-    let number = format::trimmed(amount, 6);
-    format!("{number} {unit}{}", if number == "1" { "" } else { "s" })
+    format::with_noun(format::trimmed(amount, 6), unit)
 }
 
 fn stage_sentence(

@@ -69,9 +69,7 @@ pub fn times(n: u32) -> String {
 
 /// A length of time.
 pub fn length(clock: Clock, length: Ticks) -> String {
-    let days = format::trimmed(clock.days(length), 2);
-    let s = if days == "1" { "" } else { "s" };
-    format!("{days} day{s}")
+    format::with_noun(format::trimmed(clock.days(length), 2), "day")
 }
 
 /// How long after something.

@@ -1,6 +1,7 @@
 //! Rewrites parser errors in the project's form: place, value found, what was expected, and a hint.
 
 use crate::ambiguous_numbers::{has_two_meanings, unambiguous_form, without_unit};
+use folkmoot_base::format::joined;
 
 /// The message of a deserialiser, reworded, and a way out if there is one. Our own messages carry
 /// it on a second line.
@@ -108,11 +109,7 @@ const MAX_COMPARED_CHARS: usize = 100;
 /// `` `a`, `b` or `c` ``.
 pub fn list(words: &[&str]) -> String {
     let quoted: Vec<String> = words.iter().map(|word| format!("`{word}`")).collect();
-    match quoted.as_slice() {
-        [] => "nothing".into(),
-        [only] => only.clone(),
-        [first @ .., last] => format!("{} or {last}", first.join(", ")),
-    }
+    if quoted.is_empty() { "nothing".into() } else { joined(&quoted, "or") }
 }
 
 fn backticked_words(text: &str) -> Vec<&str> {

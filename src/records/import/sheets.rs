@@ -6,6 +6,7 @@ use super::read_tables;
 use super::spreadsheet::listed;
 use crate::invalid;
 use crate::table::{Content, Notation, Score};
+use folkmoot_base::format::agreeing;
 use folkmoot_model::scenario::{Problem, Problems, TableText};
 use folkmoot_model::table::workbook::{self, Sheet, Workbook};
 
@@ -96,5 +97,5 @@ fn heading_score(sheet: &Sheet, score: Score) -> usize {
 }
 
 fn describe(names: &[String]) -> String {
-    format!("sheet{} {}", if names.len() == 1 { "" } else { "s" }, listed(names))
+    format!("{} {}", agreeing(names.len(), "sheet", "sheets"), listed(names))
 }

@@ -14,7 +14,7 @@ use crate::runs::variants::Halt;
 use crate::runs::{Status, Worker};
 use folkmoot_base::math;
 use folkmoot_base::stats::{mean, t_interval};
-use folkmoot_base::units::{ChangeId, Tick, Ticks, distance_squared};
+use folkmoot_base::units::{ChangeId, DAYS_PER_MONTH, Tick, Ticks, distance_squared};
 use folkmoot_model::event::Event;
 use folkmoot_model::scenario::{Pays, Scenario};
 use folkmoot_model::world::World;
@@ -29,10 +29,6 @@ const MAX_MOMENTS: u32 = 2_000;
 
 /// The share of its peak that the gap must stay below.
 const RECOVERED_SHARE: f64 = 0.1;
-
-/// The window of delivered value, and the least time for which the gap must be seen to stay low, in
-/// days.
-const MONTH: f64 = 30.0;
 
 /// How one metric recovers from a change.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -165,7 +161,7 @@ fn follow(worker: &mut Worker, replicate: u64, changes: &[ChangeId]) -> Option<C
 /// in the month up to it.
 fn delivered_lately(world: &World) -> Vec<f64> {
     let (scenario, table) = (world.scenario(), world.proposals());
-    let window = ((MONTH / scenario.clock.days_per_tick()).round() as usize).max(1);
+    let window = ((DAYS_PER_MONTH / scenario.clock.days_per_tick()).round() as usize).max(1);
     let mut delivered = vec![0.0; scenario.horizon.0 as usize];
     for (at, completed) in
         table.completed().iter().enumerate().filter(|(_, completed)| **completed != Tick::NEVER)
@@ -233,7 +229,7 @@ fn assess(metric: &str, gaps: &[&[f64]], step_days: f64) -> Recovery {
     // look a week (Bonferroni).
     found.status = if !exceeds(peak, 0.0, 1.0 - (1.0 - LEVEL) / (followed / 7.0).max(1.0)) {
         RecoveryStatus::WithinNoise
-    } else if days + MONTH <= followed {
+    } else if days + DAYS_PER_MONTH <= followed {
         found.recovery_days = Some(days);
         RecoveryStatus::Recovered
     } else if exceeds(means.len() - 1, bound, LEVEL) {

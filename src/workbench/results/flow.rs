@@ -4,6 +4,7 @@
 use super::requests::{Log, Request};
 use folkmoot_base::format;
 use folkmoot_base::rules::Ending;
+use folkmoot_base::units::DAYS_PER_MONTH;
 use folkmoot_model::event::Outcome;
 use folkmoot_model::scenario::{Kind, Scenario};
 use folkmoot_study::export::brief::numbers::{duration_words, format_wait};
@@ -71,7 +72,11 @@ fn kind_flow(
             format!("{}{} submitted in {length}", ideas.unwrap_or_default(), per_run(n_submitted))
         }
         _ if at == last => {
-            format!("{}, or {} a month", per_run(*arrived), per_run(arrived * 30.0 / horizon))
+            format!(
+                "{}, or {} a month",
+                per_run(*arrived),
+                per_run(arrived * DAYS_PER_MONTH / horizon)
+            )
         }
         _ if *arrived <= 0.0 => "No request was decided here".to_owned(),
         _ => format!(

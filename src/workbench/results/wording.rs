@@ -63,10 +63,7 @@ impl<'t> Wording<'t> {
             _ => 100.0,
         };
         let size = factor * low.abs().max(high.abs());
-        format::fixed(
-            factor * difference,
-            [9.95, 0.195].into_iter().filter(|bound| size < *bound).count(),
-        )
+        format::fixed(factor * difference, format::places(size, &[9.95, 0.195]))
     }
 
     /// Returns `€11 000 less`, `3.4 days longer` or the like.

@@ -11,7 +11,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use folkmoot_base::format::{distinct, words};
+use folkmoot_base::format::{distinct, with_unbroken_numbers};
 use folkmoot_base::text::visible;
 use folkmoot_study::export::brief::FONTS;
 use serde_json::{Value, json};
@@ -161,6 +161,6 @@ impl PageTemplate<'_> {
 
     /// Returns a text whose numbers do not break over lines.
     fn whole(&self, text: &str) -> String {
-        Vec::from_iter(words(text).into_iter().map(|word| word.replace(' ', "\u{a0}"))).join(" ")
+        with_unbroken_numbers(text)
     }
 }

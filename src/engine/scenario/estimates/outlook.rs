@@ -4,10 +4,7 @@ use crate::behaviour::capability::effective_members;
 use crate::scenario::expected_merit::submitted_by;
 use crate::scenario::{ChangeSet, Effect, Group, Movement, Pays, Scenario, Source};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, Ticks};
-
-/// Days in a month, as scenario files count them.
-pub(crate) const DAYS_PER_MONTH: f64 = 30.0;
+use folkmoot_base::units::{BodyId, CellId, ChangeId, DAYS_PER_MONTH, GroupId, Ticks};
 
 /// Loads and runway if everything that is submitted were approved, and every change began once, as
 /// early as it can.

@@ -3,13 +3,13 @@
 use super::robustness;
 use super::verdict::{self, format_difference};
 use crate::cli::balance_text;
-use crate::cli::number_format::{aligned_table, count, in_currency, value, with_unit};
+use crate::cli::number_format::{aligned_table, in_currency, value, with_unit};
 use crate::cli::trace_text::wrapped;
 use crate::experiment::compare::{Change, Contrast, Pair};
 use crate::metrics::Unit;
 use crate::report::{Alternative, CompareReport};
 use crate::story::words;
-use folkmoot_base::format;
+use folkmoot_base::format::{self, count_of};
 
 /// Kinds of change that are listed one by one.
 const MAX_LISTED_CHANGES: usize = 6;
@@ -25,7 +25,7 @@ pub fn render(report: &CompareReport, all: bool) -> String {
     text += &format!(
         "\n{} of {days} each, with common random numbers, seed {}.\n\
          In brackets: 95 % intervals. p: Holm-adjusted. pairing: variance reduction from pairing the runs.\n",
-        count(n as usize, "run", "runs"),
+        count_of(n, "run"),
         first.seed
     );
     let has_value = report

@@ -1,7 +1,7 @@
 //! Selects the differences that matter most, and words them.
 
 use super::robustness;
-use crate::cli::number_format::{count, difference_suffix, display_factor, in_currency};
+use crate::cli::number_format::{difference_suffix, display_factor, in_currency};
 use crate::cli::trace_text::wrapped;
 use crate::experiment::brief::Criterion;
 use crate::experiment::compare::{Contrast, LEVEL, Pair};
@@ -9,7 +9,7 @@ use crate::export::brief::alerts::describe_alerts;
 use crate::export::brief::numbers::describe_shortfall_period;
 use crate::metrics::{self, NET_LOSS, Unit, control_metrics};
 use crate::report::CompareReport;
-use folkmoot_base::format;
+use folkmoot_base::format::{self, count_of, count_with};
 
 const GROSS_LOSS: &str = "drained_share";
 
@@ -79,14 +79,14 @@ fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     );
     let n_others = pair.contrasts.iter().filter(|it| is_significant(it)).count() - main.len();
     if main.is_empty() {
-        let runs = count(report.replicates as usize, "run", "runs");
+        let runs = count_of(report.replicates, "run");
         let none = format!("No {kind} metric differs significantly between {a} and {b} in {runs}.");
         return match n_others {
             0 => none,
-            n => format!("{none} {}.", count(n, "other metric does", "other metrics do")),
+            n => format!("{none} {}.", count_with(n, "other metric does", "other metrics do")),
         };
     }
-    let number = count(main.len(), &format!("{kind} metric"), &format!("{kind} metrics"));
+    let number = count_of(main.len(), &format!("{kind} metric"));
     let lead = if main.len() > MAX_STATED_DIFFS { ", among them" } else { "" };
     let stated: Vec<String> = main
         .iter()
@@ -249,10 +249,8 @@ pub fn format_difference(report: &CompareReport, contrast: &Contrast) -> String 
         .interval
         .map_or((paired.difference, paired.difference), |interval| (interval.low, interval.high));
     let size = factor * paired.difference.abs().max(ends.0.abs()).max(ends.1.abs());
-    let places = [99.5, 9.95, 0.095, 0.0095, 0.00095]
-        .iter()
-        .filter(|bound| 0.0 < size && size < **bound)
-        .count();
+    let places =
+        if size > 0.0 { format::places(size, &[99.5, 9.95, 0.095, 0.0095, 0.00095]) } else { 0 };
     let shown = |number: f64| format::signed(&format::fixed(factor * number, places));
     let interval = paired
         .interval

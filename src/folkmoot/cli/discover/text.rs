@@ -3,7 +3,7 @@
 use crate::cli::number_format::aligned_table;
 use crate::discovery::{FinalBox, Node, SEARCHES};
 use crate::report::discovery::{DiscoveryReport, inputs, inputs::short_name};
-use folkmoot_base::format;
+use folkmoot_base::format::{self, agreeing};
 
 /// Renders the report; `command` reproduces it.
 pub fn render(report: &DiscoveryReport, command: &str) -> String {
@@ -125,7 +125,7 @@ fn box_section(report: &DiscoveryReport, at: usize, found: &FinalBox) -> String 
 
 fn stop_reason(report: &DiscoveryReport) -> String {
     let Some(ending) = &report.found.last else { return String::new() };
-    let these = if report.found.boxes.len() == 1 { "this" } else { "these" };
+    let these = agreeing(report.found.boxes.len(), "this", "these");
     let p = format::p_value(ending.p);
     match report.found.boxes.len() {
         0 => format!(

@@ -2,8 +2,9 @@
 //! meaning and evidence.
 
 use super::layout::hanging;
-use crate::cli::number_format::{count, distinct, prefixed};
+use crate::cli::number_format::{distinct, prefixed};
 use crate::scenario::{Basis, SourcedValue};
+use folkmoot_base::format::count_with;
 
 /// Returns the defaults that apply to this scenario.
 fn applicable_defaults(all: &[SourcedValue]) -> impl Iterator<Item = &SourcedValue> {
@@ -64,7 +65,7 @@ pub fn render_summary(all: &[SourcedValue]) -> String {
         distinct(others.iter().filter_map(|group| group[0].path.split('.').next())).join(", ");
     let rest = format!(
         "{} assumed without any source{}.",
-        count(others.len(), "more is", "more are"),
+        count_with(others.len(), "more is", "more are"),
         prefixed(", under ", &tables)
     );
     let rest = hanging(

@@ -2,7 +2,7 @@
 
 use super::text::{index, label, render_sheet};
 use crate::cli::balance_text;
-use crate::cli::number_format::{aligned_table, count, header_row};
+use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::control::ABOVE_LIMIT;
 use crate::power::{Estimate, Method};
@@ -12,7 +12,7 @@ use crate::scenario::Scenario;
 use crate::story::words::{decisions, list};
 use crate::text::message_line;
 use crate::units::Money;
-use folkmoot_base::format::{exact_money, whole_percent};
+use folkmoot_base::format::{count_of, exact_money, whole_percent};
 use std::cmp::Reverse;
 
 const COALITION_NOTE: &str = "A coalition can carry a proposal if the proposal passes even when all other members vote against it and \
@@ -59,7 +59,7 @@ pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
     text += &format!("{}\n{}\n", scenario.name, scenario.question);
     text += &match &report.power_balance {
         Some(balance) => {
-            let runs = count(report.replicates as usize, "run", "runs");
+            let runs = count_of(report.replicates, "run");
             let (table, legend) = (
                 balance_text::render_table(balance, true, balance_text::MAX_GROUPS),
                 wrapped(&balance_text::legend(balance, true), ""),

@@ -2,12 +2,12 @@
 
 use super::{RecordArgs, SimulationArgs, estimates_line, left_out_line, paragraph};
 use crate::cli::command_line::file_name;
-use crate::cli::number_format::{aligned_table, count, header_row};
+use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::{Failure, NewFiles, Output, messages};
 use crate::folder::folder_and_name;
 use crate::records::{Fit, fit};
 use crate::text::quoted;
-use folkmoot_base::format::percent;
+use folkmoot_base::format::{count_of, percent};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -75,9 +75,9 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 fn text(fitted: &Fit) -> String {
-    let voters = count(fitted.estimates.voters, "voter", "voters");
+    let voters = count_of(fitted.estimates.voters, "voter");
     let among = if fitted.members > fitted.estimates.voters {
-        format!(", among {}", count(fitted.members, "member", "members"))
+        format!(", among {}", count_of(fitted.members, "member"))
     } else {
         String::new()
     };

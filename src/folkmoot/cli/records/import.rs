@@ -1,12 +1,12 @@
 //! `folkmoot import`: reads exports of past votes into a record.
 
 use super::{nonzero, paragraph, report};
-use crate::cli::number_format::{aligned_table, count, header_row, more_line};
+use crate::cli::number_format::{aligned_table, header_row, more_line};
 use crate::cli::{Failure, NewFiles, Output};
 use crate::folder::refuse_results;
 use crate::records::{ImportSummary, Record, import};
 use crate::text::shortened;
-use folkmoot_base::format::{percent, trimmed};
+use folkmoot_base::format::{count_of, percent, trimmed};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -109,12 +109,9 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 
 fn text(summary: &ImportSummary, out: &Path) -> String {
     let ImportSummary { proposals, decided, polls, ballots, .. } = *summary;
-    let (ballots_read, voters) = (
-        count(summary.ballots_read, "ballot", "ballots"),
-        count(summary.voters, "voter", "voters"),
-    );
-    let source =
-        format!("{} ({})", count(summary.files, "file", "files"), summary.formats.join(", "));
+    let (ballots_read, voters) =
+        (count_of(summary.ballots_read, "ballot"), count_of(summary.voters, "voter"));
+    let source = format!("{} ({})", count_of(summary.files, "file"), summary.formats.join(", "));
     let kinds = [
         (decided - polls, "decided by yes or no"),
         (polls, "decided among options"),
@@ -140,8 +137,8 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
         sentence(
             &format!(
                 "The record has {} and {}: ",
-                count(ballots, "ballot", "ballots"),
-                count(proposals, "proposal", "proposals")
+                count_of(ballots, "ballot"),
+                count_of(proposals, "proposal")
             ),
             nonzero(&kinds),
         ),
@@ -191,7 +188,7 @@ fn caution(summary: &ImportSummary) -> String {
         0 => String::new(),
         n => format!(
             "\nThe import gave {}. Check before you rely on the record.\n",
-            count(n, "warning", "warnings")
+            count_of(n, "warning")
         ),
     }
 }
@@ -204,7 +201,7 @@ fn differing_results(summary: &ImportSummary) -> String {
     let warning = format!(
         "The stated result of {} differs from what the ballots give under the rule in force. That rule may be wrong, or ballots \
          may be missing.",
-        count(differing.len(), "proposal", "proposals")
+        count_of(differing.len(), "proposal")
     );
     let short = |text: &str| shortened(text, 30).into_owned();
     let rows = differing
@@ -235,7 +232,7 @@ fn discrepancies(summary: &ImportSummary) -> String {
         "The ballots of {} of the {} are missing or do not add up to the stated totals, so the export may be truncated, or counted in another way.{}{} Such proposals are left out of \
          `recount`, `fit` and `backtest` unless `--incomplete` is given.",
         summary.incomplete,
-        count(summary.decided, "decided proposal", "decided proposals"),
+        count_of(summary.decided, "decided proposal"),
         empty.unwrap_or_default(),
         missing.unwrap_or_default(),
     );

@@ -7,12 +7,11 @@ pub mod recount;
 mod recount_files;
 mod recount_text;
 
-use super::number_format::count;
 use super::trace_text::wrapped;
 use super::{Failure, messages, run_options};
 use crate::records::{Estimates, FitOptions, LeftOut, Record, Support};
 use crate::scenario::Problem;
-use folkmoot_base::format::whole_percent;
+use folkmoot_base::format::{count_with, whole_percent};
 use folkmoot_base::math;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
@@ -70,7 +69,8 @@ fn paragraph(text: &str, margin: &str) -> String {
 
 /// Joins the counts that are not zero, each with its words: `2 open, 1 cancelled`.
 fn nonzero(counts: &[(usize, &str)]) -> String {
-    let parts = counts.iter().filter(|(n, _)| *n > 0).map(|(n, words)| count(*n, words, words));
+    let parts =
+        counts.iter().filter(|(n, _)| *n > 0).map(|(n, words)| count_with(*n, words, words));
     Vec::from_iter(parts).join(", ")
 }
 

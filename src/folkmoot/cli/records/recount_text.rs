@@ -1,10 +1,10 @@
 //! The text of `folkmoot recount`.
 
 use super::{left_out_line, paragraph};
-use crate::cli::number_format::{aligned_table, count, header_row, more_line};
+use crate::cli::number_format::{aligned_table, header_row, more_line};
 use crate::records::{Cause, Counted, Decision, Poll, Recount, Reproduction};
 use crate::text::shortened;
-use folkmoot_base::format::{trimmed, whole_percent};
+use folkmoot_base::format::{count_of, trimmed, whole_percent};
 
 /// Rows of a list that are shown; the tables have them all.
 const MAX_LISTED: usize = 10;
@@ -30,7 +30,7 @@ pub fn render(report: &Recount, has_other: bool) -> String {
 pub fn headline(report: &Recount) -> String {
     let n_changed =
         report.decisions.iter().filter(|decision| decision.changed_by.is_some()).count();
-    let all = count(report.decisions.len(), "decision", "decisions");
+    let all = count_of(report.decisions.len(), "decision");
     format!("{n_changed} of {all} would have gone differently, if everybody had voted as they did")
 }
 
@@ -65,7 +65,7 @@ fn reproduction(report: &Recount) -> String {
         text += &format!(
             " It passes {} of {}.",
             report.passed[0],
-            count(report.decisions.len(), "decision", "decisions")
+            count_of(report.decisions.len(), "decision")
         );
     }
     paragraph(&text, "")
@@ -173,7 +173,7 @@ fn poll_lines(poll: &Poll, lists: &[(&str, String)]) -> String {
 
 fn polls(report: &Recount, has_other: bool) -> String {
     let (all, changed) = (
-        count(report.polls.len(), "poll", "polls"),
+        count_of(report.polls.len(), "poll"),
         Vec::from_iter(report.polls.iter().filter(|poll| poll.is_changed)),
     );
     if report.polls.is_empty() {

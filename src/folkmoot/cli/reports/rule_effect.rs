@@ -306,7 +306,7 @@ fn describe_shares((rule, it): (&str, &str), wording: [&str; 2], paired: &Paired
 
 /// Formats the size of an effect with one or two significant digits.
 fn format_effect_size(size: f64) -> String {
-    let places = [9.95, 0.095].iter().filter(|bound| size < **bound).count();
+    let places = format::places(size, &[9.95, 0.095]);
     if size < 0.0095 { "less than 0.01".to_owned() } else { format::trimmed(size, places) }
 }
 

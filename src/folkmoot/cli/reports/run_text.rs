@@ -3,7 +3,7 @@
 use super::balance_text;
 use super::timeline_text::{render_recovery, render_timeline};
 use crate::cli::number_format::{
-    aligned_table, count, in_currency, is_percent, unit_suffix, value, with_unit,
+    aligned_table, in_currency, is_percent, unit_suffix, value, with_unit,
 };
 use crate::cli::rule_effect::{describe_rule_effect, labelled};
 use crate::cli::stage_table;
@@ -17,7 +17,7 @@ use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Summary};
 use crate::story::words::length;
 use crate::text::message_line;
-use folkmoot_base::format::trimmed;
+use folkmoot_base::format::{count_of, trimmed};
 
 /// Metrics that are broken down by cause: the id, the opening words, and the metric and name of
 /// each cause.
@@ -116,7 +116,7 @@ pub(super) fn opening(report: &RunReport, scenario: &Scenario) -> String {
 /// States how many runs the figures rest on.
 pub(super) fn describe_runs(report: &RunReport, scenario: &Scenario) -> String {
     let (counts, days) = (report.results.runs, length(scenario.clock, scenario.horizon));
-    let runs = count(counts.total() as usize, "run", "runs");
+    let runs = count_of(counts.total(), "run");
     let failed = if counts.failed() > 0 {
         format!("{} of them failed and are not counted.\n", counts.failed())
     } else {

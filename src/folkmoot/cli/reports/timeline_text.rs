@@ -1,13 +1,13 @@
 //! The sections of a run's summary on change: the timeline, and the recovery from a change.
 
-use crate::cli::number_format::{aligned_table, count, header_row};
+use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::trace_text::wrapped;
 use crate::experiment::{Recovery, RecoveryStatus};
 use crate::metrics::Milestone;
 use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::story::words::joined;
-use folkmoot_base::format;
+use folkmoot_base::format::{self, count_of, count_with};
 
 /// Renders the timeline; it is empty without changes, and if no run finished.
 pub fn render_timeline(scenario: &Scenario, report: &RunReport) -> String {
@@ -50,7 +50,7 @@ pub fn render_recovery(scenario: &Scenario, recovery: &[Recovery]) -> String {
     let definition = format!(
         "recovery_days is the time from the beginning of the change until the mean gap between runs with and without it stays \
          below a tenth of its peak; {}.",
-        count(first.n, "pair of runs", "pairs of runs")
+        count_with(first.n, "pair of runs", "pairs of runs")
     );
     heading
         + &recovery
@@ -62,7 +62,7 @@ pub fn render_recovery(scenario: &Scenario, recovery: &[Recovery]) -> String {
 }
 
 fn describe_recovery(found: &Recovery) -> String {
-    let days = |days: Option<f64>| count(days.unwrap_or(0.0).round() as usize, "day", "days");
+    let days = |days: Option<f64>| count_of(days.unwrap_or(0.0).round() as usize, "day");
     let [peak, last] = [found.peak_gap, found.final_gap]
         .map(|gap| format::signed(&format::significant(gap.unwrap_or(0.0))));
     let gaps = format!("The gap peaks at {peak} and is {last} after {}", days(found.followed_days));

@@ -4,7 +4,7 @@
 use super::Args;
 use super::one_at_a_time::{output_folder, reproducing_command};
 use crate::cli::command_line::Line;
-use crate::cli::number_format::{aligned_table, count, with_unit};
+use crate::cli::number_format::{aligned_table, with_unit};
 use crate::cli::progress::with_variant_bar;
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::cli::{Failure, Output, run_options, scenario, supervisor};
@@ -21,7 +21,7 @@ use crate::report::json;
 use crate::runs::MODEL_VERSION;
 use crate::stats::Paired;
 use crate::text::capital;
-use folkmoot_base::format;
+use folkmoot_base::format::{self, count_of, count_with};
 use serde_json::{Value, json};
 use std::process::ExitCode;
 
@@ -79,7 +79,7 @@ fn headline(front: &Front) -> String {
         0 => "No change has a gain that holds".to_owned(),
         n => format!(
             "{} a gain that holds",
-            count(n, "rule set on the front has", "rule sets on the front have")
+            count_with(n, "rule set on the front has", "rule sets on the front have")
         ),
     }
 }
@@ -168,8 +168,8 @@ fn describe_method(request: &FrontRequest, front: &Front) -> String {
         "{} were screened on {} each, seed {}; {} of them stalled. The numbers above come from {FINAL_RUNS} new runs, and the \
          verdicts compare each rule set with the present rules under other plausible assumptions.{loss} {}{}{} Before you adopt \
          a change, run `folkmoot stress` with its `--set`, which lets the adversary adapt.",
-        count(front.n_screened, "rule set", "rule sets"),
-        count(request.replicates as usize, "run", "runs"),
+        count_of(front.n_screened, "rule set"),
+        count_of(request.replicates, "run"),
         request.scenario.seed,
         front.n_stalling,
         request.scenario.describe_value_unit(),

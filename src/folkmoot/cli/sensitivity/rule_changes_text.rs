@@ -2,7 +2,7 @@
 //! costs.
 
 use crate::cli::command_line::Line;
-use crate::cli::number_format::{aligned_table, count, difference_suffix};
+use crate::cli::number_format::{aligned_table, difference_suffix};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::experiment::reform::{FINAL_FACTOR, ReformRequest, Reforms, RuleEffect};
 use crate::metrics::{Better, Column, Unit};
@@ -10,7 +10,7 @@ use crate::report::rule_changes::{
     RuleChangeReport, describe_shift, format_value, metric_effects, metric_name,
 };
 use crate::text::capital;
-use folkmoot_base::format;
+use folkmoot_base::format::{self, count_of};
 
 /// Renders the report; `again` is the command that reproduces it.
 pub fn render(request: &ReformRequest, report: &RuleChangeReport, again: &str) -> String {
@@ -46,7 +46,7 @@ pub fn render(request: &ReformRequest, report: &RuleChangeReport, again: &str) -
 /// Describes the method and its limits.
 fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
     let ReformRequest { scenario, metrics, replicates, .. } = *request;
-    let (n, runs) = (found.screening.len(), count(replicates as usize, "run", "runs"));
+    let (n, runs) = (found.screening.len(), count_of(replicates, "run"));
     let mut text = format!("The goal is {}. {} ", metrics[0].id, metrics[0].definition);
     text += &format!(
         "{n} single rule changes were screened on {runs} each, with common random numbers, seed {}.",

@@ -1,13 +1,12 @@
 //! Text output of a tornado analysis: the main finding, then a table per outcome.
 
-use crate::cli::number_format::{
-    aligned_table, count, difference_suffix, more_line, prefixed, with_unit,
-};
+use crate::cli::number_format::{aligned_table, difference_suffix, more_line, prefixed, with_unit};
 use crate::cli::trace_text::wrapped;
 use crate::experiment::tornado::{Outcome, SwingEnd, Tornado, TornadoRequest};
 use crate::metrics::Unit;
 use crate::report::tornado::{TornadoReport, describe_finding, signed_value};
 use crate::stats::Interval;
+use folkmoot_base::format::count_of;
 
 /// Bars that are listed of each outcome.
 const MAX_LISTED_BARS: usize = 12;
@@ -16,7 +15,7 @@ const MAX_LISTED_BARS: usize = 12;
 pub fn describe_runs(report: &TornadoReport) -> String {
     let TornadoRequest { scenario, assumptions, replicates, .. } = report.request;
     let (n, variants, runs) =
-        (assumptions.len(), report.found.versions, count(replicates as usize, "run", "runs"));
+        (assumptions.len(), report.found.versions, count_of(replicates, "run"));
     let (days, seed) = (scenario.clock.days(scenario.horizon), scenario.seed);
     format!(
         "{n} parameters, {variants} variants with {runs} of {days} days each, common random numbers, seed {seed}."

@@ -7,7 +7,7 @@ use crate::story::words::joined;
 use crate::stress::{Attack, Mean, Remedies, Remedy, Vulnerabilities};
 use crate::text::capital;
 use crate::units::Money;
-use folkmoot_base::format::{percent, short};
+use folkmoot_base::format::{percent, short, with_noun};
 
 /// The rules as they are, then every change behind its letter.
 pub fn lettered(remedies: &Remedies) -> impl Iterator<Item = (String, &Remedy)> + Clone {
@@ -323,8 +323,5 @@ fn best_mitigations(holes: &Vulnerabilities, remedies: &Remedies) -> String {
 }
 
 pub fn days(wait: Option<Mean>) -> String {
-    match wait.map(|wait| short(wait.mean)) {
-        None => "unknown".to_owned(),
-        Some(days) => format!("{days} day{}", if days == "1" { "" } else { "s" }),
-    }
+    wait.map_or_else(|| "unknown".to_owned(), |wait| with_noun(short(wait.mean), "day"))
 }

@@ -10,7 +10,7 @@ use crate::report::evidence::{finding_lines, has_replicates, interval_text, is_t
 use crate::stats::RankedSetting;
 use crate::story::words::list;
 use crate::tables::{Answer, Measure, Over};
-use folkmoot_base::format;
+use folkmoot_base::format::{self, agreeing, with_noun};
 
 /// Renders the report.
 pub fn render(report: &SummaryReport) -> String {
@@ -80,17 +80,11 @@ fn describe_runs(report: &SummaryReport) -> String {
         String::new()
     };
     let beside = prefixed(", ", &settings.beside());
-    let mut text = format!(
-        "{}: {of}{worlds}{beside}, {} in all. ",
-        tables.about.name,
-        format_count_with_noun(runs, "run")
-    );
+    let mut text =
+        format!("{}: {of}{worlds}{beside}, {} in all. ", tables.about.name, count_runs(runs));
     if tables.failed > 0 {
-        let are = if tables.failed == 1 { "is" } else { "are" };
-        text += &format!(
-            "{} failed and {are} not counted. ",
-            format_count_with_noun(tables.failed as usize, "run")
-        );
+        let are = agreeing(tables.failed, "is", "are");
+        text += &format!("{} failed and {are} not counted. ", count_runs(tables.failed as usize));
     }
     if report.answers.iter().any(|answer| has_replicates(&answer.sights)) {
         let over = match settings.over {
@@ -123,8 +117,8 @@ fn describe_runs(report: &SummaryReport) -> String {
     text
 }
 
-fn format_count_with_noun(n: usize, what: &str) -> String {
-    if n == 1 { format!("one {what}") } else { format!("{} {what}s", format::count(n)) }
+fn count_runs(n: usize) -> String {
+    with_noun(agreeing(n, "one", &format::count(n)), "run")
 }
 
 fn metric_heading(measure: &Measure) -> String {

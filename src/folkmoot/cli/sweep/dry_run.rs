@@ -2,11 +2,11 @@
 //! output.
 
 use super::text::describe_design;
-use crate::cli::number_format::{aligned_table, count, more_line};
+use crate::cli::number_format::{aligned_table, more_line};
 use crate::experiment::sweep::{ENOUGH, Probe};
 use crate::plan::Plan;
 use crate::scenario::in_bytes;
-use folkmoot_base::format;
+use folkmoot_base::format::{self, count_of};
 
 /// Points that are listed.
 const MAX_LISTED_POINTS: usize = 20;
@@ -44,7 +44,7 @@ pub fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
     }
     let (each, time, size) =
         (probe.seconds_each * 1e3, format_duration(probe.seconds), in_bytes(probe.bytes as f64));
-    let threads = count(threads, "thread", "threads");
+    let threads = count_of(threads, "thread");
     if probe.cut {
         let enough = ENOUGH.as_secs();
         return text

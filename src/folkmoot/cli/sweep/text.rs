@@ -1,7 +1,7 @@
 //! Text output of `sweep`: the finding for each reported metric, then a row per setting.
 
 use crate::cli::number_format::{
-    aligned_table, count, more_line, n_listed, standing_mark, value, with_unit,
+    aligned_table, more_line, n_listed, standing_mark, value, with_unit,
 };
 use crate::experiment::sweep::SweepResults;
 use crate::export::survey::shown_settings;
@@ -12,7 +12,7 @@ use crate::plan::{Plan, Point};
 use crate::report::evidence::{Evidence, finding_lines, is_testable};
 use crate::stats::RankedSetting;
 use crate::tables::Measure;
-use folkmoot_base::format;
+use folkmoot_base::format::{self, count_of};
 use std::collections::BTreeSet;
 
 /// Renders the requested analyses, or else a finding per metric; then the design, and the table
@@ -143,8 +143,8 @@ fn mean_cell(sight: &RankedSetting, unit: Unit, marked: bool) -> String {
 pub fn describe_design(plan: &Plan) -> String {
     let distinct =
         |of: fn(&Point) -> usize| plan.points.iter().map(of).collect::<BTreeSet<usize>>().len();
-    let settings = count(distinct(|point| point.lever), "setting", "settings");
+    let settings = count_of(distinct(|point| point.lever), "setting");
     let n_worlds = distinct(|point| point.world);
     let worlds = if n_worlds > 1 { format!(" in {n_worlds} worlds") } else { String::new() };
-    format!("{settings} of {}{worlds}", count(plan.levers().len(), "lever", "levers"))
+    format!("{settings} of {}{worlds}", count_of(plan.levers().len(), "lever"))
 }

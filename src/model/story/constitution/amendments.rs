@@ -8,7 +8,7 @@ use crate::story::change_conditions::{
     among, criteria, describe_jump, range, survey_range, the_group,
 };
 use crate::story::words::{decisions, list};
-use folkmoot_base::format;
+use folkmoot_base::format::{self, verb_ending};
 use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::{CellId, ChangeId, Ticks};
 
@@ -215,9 +215,8 @@ impl TextRenderer<'_> {
     fn describe_effect(&self, effect: Effect) -> String {
         let scenario = self.scenario;
         let team = |cell: CellId| the_group(scenario, scenario.cells[cell.idx()].group);
-        let members = |n: u32, verb: &str| {
-            format!("{} {verb}{}", counted(n, "member"), if n == 1 { "s" } else { "" })
-        };
+        let members =
+            |n: u32, verb: &str| format!("{} {verb}{}", counted(n, "member"), verb_ending(n));
         let at_once = self.without_notice();
         match effect {
             Effect::Joins(Movement { group, count, .. }) => {
@@ -233,10 +232,8 @@ impl TextRenderer<'_> {
                     scenario.cells.iter().any(|cell| cell.group == group),
                 );
                 let who = count.map_or("every member".to_owned(), |n| counted(n, "member"));
-                let (lot, s) = (
-                    count.map_or("", |_| ", drawn by lot,"),
-                    if count.is_none_or(|n| n == 1) { "s" } else { "" },
-                );
+                let (lot, s) =
+                    (count.map_or("", |_| ", drawn by lot,"), verb_ending(count.unwrap_or(1)));
                 let closes = if is_cell && count.is_none() {
                     "; the team closes when the last has left"
                 } else {

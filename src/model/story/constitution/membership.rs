@@ -5,7 +5,7 @@ use super::amendments::frequency;
 use crate::scenario::{Effect, Group};
 use crate::story::change_conditions::the_group;
 use crate::story::words::list;
-use folkmoot_base::format;
+use folkmoot_base::format::{self, with_noun};
 use folkmoot_base::text::{Prose, is_plural};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, Ticks};
 
@@ -61,12 +61,8 @@ impl TextRenderer<'_> {
         );
         let lends = group.lends.map(|lends| {
             let team = the_group(scenario, scenario.cells[lends.cell.idx()].group);
-            let days = format::trimmed(lends.days.count, 6);
-            format!(
-                "{each} lends {team} {days} day{} of work every {}",
-                if days == "1" { "" } else { "s" },
-                lends.days.within
-            )
+            let days = with_noun(format::trimmed(lends.days.count, 6), "day");
+            format!("{each} lends {team} {days} of work every {}", lends.days.within)
         });
         let (membership, at_once) =
             (group.membership, if group.is_funder() { self.without_notice() } else { "" });

@@ -6,8 +6,7 @@ use super::criteria::{describe_difference, is_shown};
 use super::verdict::Verdict;
 use super::{control_costs, power, robustness};
 use crate::experiment::brief::{Criterion, Priorities, Trials};
-use folkmoot_base::format;
-use folkmoot_base::format::distinct;
+use folkmoot_base::format::{self, agreeing, distinct, verb_ending};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::story::words::{joined, list};
 
@@ -179,9 +178,7 @@ fn describe_eliminated(context: &Context) -> Option<String> {
     let left = context.trials.shortlist(context.trials.priorities()).sets;
     let out: Vec<String> =
         context.sets().filter(|set| !left.contains(set)).map(|set| context.name(set)).collect();
-    (!out.is_empty()).then(|| {
-        format!("{} {} behind.", list(&out), if out.len() == 1 { "falls" } else { "fall" })
-    })
+    (!out.is_empty()).then(|| format!("{} fall{} behind.", list(&out), verb_ending(out.len())))
 }
 
 /// Returns each other order of the priorities, and the rule set that wins under it; `None` for a
@@ -233,7 +230,7 @@ fn describe_unworkable(context: &Context) -> String {
             Criterion::Failed => "comes to a standstill too often",
             _ => "delivers under half the best value",
         };
-        format!("{names} {} {why}.", if same.len() == 1 { "is out: it" } else { "are out: each" })
+        format!("{names} {} {why}.", agreeing(same.len(), "is out: it", "are out: each"))
     };
     let sentences = unworkable
         .chunk_by(|one, other| one.1 == other.1)

@@ -8,7 +8,7 @@ use super::handout::{Alternative, Aspect, Handout, Power, Tick};
 use askama::Template;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use folkmoot_base::format::whole_percent;
+use folkmoot_base::format::{whole_percent, with_unbroken_numbers};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::{count, visible_lines};
 
@@ -34,12 +34,7 @@ struct PageTemplate<'a> {
 /// Makes control characters visible and the spaces within numbers non-breaking. The template
 /// escapes the result.
 fn typeset(text: &str) -> String {
-    let text = visible_lines(text);
-    folkmoot_base::format::words(&text)
-        .iter()
-        .map(|word| word.replace(' ', "\u{a0}"))
-        .collect::<Vec<_>>()
-        .join(" ")
+    with_unbroken_numbers(&visible_lines(text))
 }
 
 /// Groups adjacent answers that have the same best rule set.

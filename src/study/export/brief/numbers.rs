@@ -1,8 +1,9 @@
 //! Formats the brief's numbers for lay readers, with only the digits that the runs support.
 
 use folkmoot_base::format;
+use folkmoot_base::text::counted;
+use folkmoot_base::units::{DAYS_PER_CALENDAR_MONTH, DAYS_PER_CALENDAR_YEAR};
 use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::words::count;
 
 /// The largest power of ten that is at most a number of at least 1.
 fn floor_power_of_ten(most: f64) -> f64 {
@@ -38,13 +39,9 @@ pub fn format_wait(days: f64) -> String {
         return "the same day".to_owned();
     }
     let (number, what) =
-        if days <= 100.0 { (days, "day") } else { (days / DAYS_PER_MONTH, "month") };
-    let number = format_whole_number(number);
-    format!("{number} {what}{}", if number.ends_with(" 1") || number == "1" { "" } else { "s" })
+        if days <= 100.0 { (days, "day") } else { (days / DAYS_PER_CALENDAR_MONTH, "month") };
+    format::with_noun(format_whole_number(number), what)
 }
-
-const DAYS_PER_YEAR: f64 = 365.25;
-const DAYS_PER_MONTH: f64 = DAYS_PER_YEAR / 12.0;
 
 /// Whether a number of years is a whole one, as near as a calendar goes.
 fn is_whole_years(years: f64) -> bool {
@@ -58,12 +55,13 @@ pub fn duration_words(days: f64) -> String {
     let off = |unit: f64| (days - unit * (days / unit).round()).abs();
     let (number, what) = match days {
         _ if days < 13.5 => (days, "day"),
-        _ if days <= 60.0 && off(7.0) <= off(DAYS_PER_MONTH) => (days / 7.0, "week"),
-        _ if is_whole_years(days / DAYS_PER_YEAR) => (days / DAYS_PER_YEAR, "year"),
-        _ => (days / DAYS_PER_MONTH, "month"),
+        _ if days <= 60.0 && off(7.0) <= off(DAYS_PER_CALENDAR_MONTH) => (days / 7.0, "week"),
+        _ if is_whole_years(days / DAYS_PER_CALENDAR_YEAR) => {
+            (days / DAYS_PER_CALENDAR_YEAR, "year")
+        }
+        _ => (days / DAYS_PER_CALENDAR_MONTH, "month"),
     };
-    let n = number.round().max(1.0) as u32;
-    format!("{} {what}{}", count(n), if n == 1 { "" } else { "s" })
+    counted(number.round().max(1.0) as u32, what)
 }
 
 /// Returns the small print of the shortfall if the largest funder leaves, which names its period.

@@ -6,7 +6,7 @@ use super::context::Context;
 use folkmoot_base::format::distinct;
 use folkmoot_base::format::{self, whole_percent};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::text::{capital, is_plural};
+use folkmoot_base::text::{capital, verb_ending_after};
 use folkmoot_model::control::veto_holders;
 use folkmoot_model::metrics::{GroupBalance, PowerBalance};
 use folkmoot_model::scenario::Scenario;
@@ -183,7 +183,7 @@ pub fn describe_majority_group(context: &Context) -> Option<String> {
     if let Some((group, share)) =
         indirect_leader(&context.balances[set]).filter(|(_, share)| *share > 0.5)
     {
-        let s = if is_plural(&group.name) { "" } else { "s" };
+        let s = verb_ending_after(&group.name);
         return Some(format!(
             "Indirectly, the {} hold{s} {} of the formal power.",
             group.name,
@@ -194,7 +194,7 @@ pub fn describe_majority_group(context: &Context) -> Option<String> {
         strongest(context, set).filter(|(group, share)| group.members > 1 && *share > 0.5)?;
     let holds = format!(
         "hold{} {} of the formal power",
-        if is_plural(&group.name) { "" } else { "s" },
+        verb_ending_after(&group.name),
         whole_percent(share)
     );
     // A body of everybody is no concentration of power.

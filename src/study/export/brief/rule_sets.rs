@@ -3,8 +3,7 @@
 use super::RuleSet;
 use super::context::Context;
 use super::numbers::money;
-use folkmoot_base::format;
-use folkmoot_base::format::distinct;
+use folkmoot_base::format::{self, agreeing, distinct, verb_ending};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::BodyId;
 use folkmoot_model::attack::Move;
@@ -135,7 +134,7 @@ fn describe_funders(scenario: &Scenario) -> String {
     format!(
         "{} {} {}.",
         capital(&who),
-        if n == 1 { "promises" } else { "promise" },
+        agreeing(n, "promises", "promise"),
         money(&scenario.currency, total, 0.0)
     )
 }
@@ -174,9 +173,8 @@ fn describe_attack(scenario: &Scenario) -> String {
         ),
     };
     let deed = describe_overcharging(&adversary.plan).filter(|_| seats > 0);
-    let deed = deed.map_or_else(String::new, |when| {
-        format!(" and overcharge{} {when}", if seats == 1 { "s" } else { "" })
-    });
+    let deed = deed
+        .map_or_else(String::new, |when| format!(" and overcharge{} {when}", verb_ending(seats)));
     format!(
         "All figures include an attack test, which accuses nobody: we suppose that {who}{deed}."
     )

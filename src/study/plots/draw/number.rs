@@ -49,8 +49,7 @@ pub fn percent(share: f64) -> String {
 
 /// Formats a duration: `1 day`, `3.5 days`.
 pub fn days(days: f64) -> String {
-    let number = format::short(days);
-    typeset(&format!("{number} day{}", if number == "1" { "" } else { "s" }))
+    typeset(&format::with_noun(format::short(days), "day"))
 }
 
 /// An amount of money, major units, in about three digits.

@@ -5,10 +5,10 @@ use super::axis::{Scale, along, draw_y_axis};
 use super::canvas::Canvas;
 use super::frame::Frame;
 use crate::folder::Date;
+use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
 
-/// Days from which on months are easier to read, and those of a month.
+/// Days from which on months are easier to read.
 const MAX_DAYS_ON_DAY_AXIS: f64 = 150.0;
-const DAYS_PER_MONTH: f64 = 365.25 / 12.0;
 
 /// Where days and values lie.
 pub struct TimeAxes {
@@ -26,7 +26,7 @@ impl TimeAxes {
     pub fn new(frame: Frame, last_day: f64, up: Scale) -> TimeAxes {
         let most = ((frame.right - frame.left) / 42.0).clamp(2.0, 10.0) as u32;
         let (time_scale, days_per_unit) = if last_day > MAX_DAYS_ON_DAY_AXIS {
-            (Scale::months(last_day / DAYS_PER_MONTH, most), DAYS_PER_MONTH)
+            (Scale::months(last_day / DAYS_PER_CALENDAR_MONTH, most), DAYS_PER_CALENDAR_MONTH)
         } else {
             (Scale::ending_at(last_day, most), 1.0)
         };

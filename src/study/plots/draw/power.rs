@@ -14,7 +14,7 @@ use super::style::{MARGIN, NAME, WIDTH};
 use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::text::{capital, is_plural};
+use folkmoot_base::text::{capital, verb_ending_after};
 use folkmoot_model::metrics;
 
 const SHORTFALL: &str = "funder_shortfall";
@@ -181,7 +181,7 @@ fn leader(set: &RuleSetSummary, measure: &Measure) -> Option<Leader> {
         1 => Leader {
             name: format!("the {}", group.name),
             share: percent(top),
-            s: if is_plural(&group.name) { "" } else { "s" },
+            s: verb_ending_after(&group.name),
         },
         n => Leader {
             name: format!("{n} groups"),

@@ -3,6 +3,7 @@
 use super::super::{Head, RuleSetSummary};
 use crate::folder::series::Spread;
 use crate::folder::{Counts, Date, Finding};
+use folkmoot_base::format::with_noun;
 use folkmoot_base::stats::Summary;
 use folkmoot_base::text::snake_case;
 use folkmoot_model::metrics::{Milestone, StageTotals, timeline};
@@ -92,13 +93,13 @@ impl<'a> Story<'a> {
         } else {
             String::new()
         };
-        let s = if runs.ok == 1 { "" } else { "s" };
+
         Head {
             name: self.scenario.name.clone(),
             question: self.scenario.question.clone(),
             basis: format!(
-                "{} run{s} of {} days{failed}, seed {}.",
-                runs.ok,
+                "{} of {} days{failed}, seed {}.",
+                with_noun(runs.ok, "run"),
                 self.days(),
                 self.scenario.seed
             ),

@@ -19,6 +19,7 @@ use super::style::{
 };
 use crate::error::Error;
 use crate::plots::{Dot, Picture};
+use folkmoot_base::format::with_noun;
 use folkmoot_base::sort::StableSort;
 
 /// Edge of the square that the dots are in.
@@ -68,15 +69,14 @@ pub fn draw(picture: &Picture, dots: &[Dot]) -> Result<String, Error> {
 }
 
 fn caption(picture: &Picture, dots: &[Dot], spots: &[Cluster]) -> String {
-    let seats = dots.len();
-    let s = if seats == 1 { "" } else { "s" };
+    let seats = with_noun(dots.len(), "seat");
     let arms = if spots.len() <= MAX_UNCROWDED_DOTS && dots.iter().any(is_sampled) {
         " Upright lines are 95 % intervals."
     } else {
         ""
     };
     format!(
-        "{seats} seat{s}; those with the same weight and power share a dot. Power at rest, {}.{arms}",
+        "{seats}; those with the same weight and power share a dot. Power at rest, {}.{arms}",
         picture.note
     )
 }

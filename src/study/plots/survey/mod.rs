@@ -8,6 +8,7 @@ pub use lever::Lever;
 use super::{Head, RuleSetSummary};
 use crate::folder::{Date, Kind};
 use crate::tables::{Measure, Over, Standing};
+use folkmoot_base::format::list;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{RankedSetting, Summary};
 use folkmoot_model::scenario::{NONE, UNCHANGED, all_shown};
@@ -117,12 +118,8 @@ impl Survey {
 
     /// Names of the levers: `window and seats`.
     pub fn names(&self) -> String {
-        let names: Vec<&str> = self.levers.iter().map(|lever| lever.name.as_str()).collect();
-        match names.as_slice() {
-            [] => "nothing".to_owned(),
-            [only] => (*only).to_owned(),
-            [first @ .., last] => format!("{} and {last}", first.join(", ")),
-        }
+        let names = Vec::from_iter(self.levers.iter().map(|lever| lever.name.clone()));
+        if names.is_empty() { "nothing".to_owned() } else { list(&names) }
     }
 
     /// What stands in the way of a kind of picture, in a few words.

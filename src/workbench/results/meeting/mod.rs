@@ -13,7 +13,7 @@ pub use year::years;
 use super::findings::Contrast;
 use super::frame::assumption;
 use crate::session::Staged;
-use folkmoot_base::format;
+use folkmoot_base::format::{self, agreeing};
 use folkmoot_study::experiment::brief::Criterion;
 use folkmoot_study::export::brief::numbers::duration_words;
 use serde::Serialize;
@@ -72,7 +72,7 @@ impl Look<'_> {
     }
 
     fn event_noun(&self) -> &'static str {
-        if self.task.events.len() == 1 { "event" } else { "events" }
+        agreeing(self.task.events.len(), "event", "events")
     }
 
     fn named_table(&self) -> Vec<Vec<String>> {

@@ -5,12 +5,11 @@ use crate::results::course::{Course, charted_ticks};
 use folkmoot_base::format;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
+use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::export::brief::numbers::money;
 use serde::Serialize;
 use std::sync::Arc;
-
-pub const DAYS_PER_MONTH: f64 = 365.25 / 12.0;
 
 #[derive(Serialize)]
 pub struct Chart {
@@ -79,7 +78,7 @@ pub fn chart(look: &Look) -> Option<Chart> {
         let values = (0..=4).map(|n| f64::from(n) * step).filter(|value| *value <= 1.01 * most);
         Vec::from_iter(values.map(|value| Label { at: (value / most).min(1.0), text: text(value) }))
     };
-    let (months, currency) = (days / DAYS_PER_MONTH, &found.scenarios[last].currency);
+    let (months, currency) = (days / DAYS_PER_CALENDAR_MONTH, &found.scenarios[last].currency);
     let month_step = [1.0, 3.0, 6.0].into_iter().find(|step| 4.1 * step >= months);
     let month_step =
         month_step.unwrap_or_else(|| 12.0 * round_step(months / 12.1, &[1.0, 2.0, 5.0]));

@@ -1,12 +1,11 @@
 //! One typical run to watch: a lane for each team, and a mark for each request.
 
-use super::money::DAYS_PER_MONTH;
 use crate::results::requests::{Log, Request};
 use crate::roles::with_verb;
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::math;
 use folkmoot_base::text::capital;
-use folkmoot_base::units::{Money, Tick, Ticks};
+use folkmoot_base::units::{DAYS_PER_CALENDAR_MONTH, Money, Tick, Ticks};
 use folkmoot_model::event::Outcome;
 use folkmoot_model::scenario::{Pays, Scenario};
 use serde_json::{Value, json};
@@ -52,8 +51,8 @@ pub fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
         lanes.splice(MAX_LANES - 1.., ["others".to_owned()]);
     }
     let horizon = draft.clock.days(draft.horizon);
-    let n_months = (horizon / DAYS_PER_MONTH).round().clamp(1.0, 12.0);
-    let period = horizon.min(12.0 * DAYS_PER_MONTH);
+    let n_months = (horizon / DAYS_PER_CALENDAR_MONTH).round().clamp(1.0, 12.0);
+    let period = horizon.min(12.0 * DAYS_PER_CALENDAR_MONTH);
     let largest = used.iter().map(|(_, request)| request.cost.major()).fold(1.0, f64::max);
     let step = runs[0].len().max(runs[1].len()).div_ceil(MAX_MARKS).max(1);
     let mark = |side: usize, request: &Request| {
@@ -66,8 +65,10 @@ pub fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
             (Pays::Nothing, _) | (_, Money(0)) => "a decision".to_owned(),
             (_, cost) => format::money(&draft.currency, cost),
         };
-        let (name, month) =
-            (lane_name(side, request), (days(request.submitted) / DAYS_PER_MONTH).floor() + 1.0);
+        let (name, month) = (
+            lane_name(side, request),
+            (days(request.submitted) / DAYS_PER_CALENDAR_MONTH).floor() + 1.0,
+        );
         json!({
             "name": request.name,
             "lane": lanes.iter().position(|lane| *lane == name).unwrap_or(MAX_LANES - 1),
