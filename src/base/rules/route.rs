@@ -19,6 +19,7 @@
 use super::{Facts, Mechanism, Verdict};
 use crate::units::{BodyId, GroupId, Money, Ratio, StageId, Ticks};
 use serde::Serialize;
+use std::mem::discriminant;
 
 /// The ordered stages of one kind of decision.
 pub type Route = Vec<Stage>;
@@ -168,7 +169,75 @@ impl Ending {
     pub const ALL: [Ending; 3] = [Ending::Pass, Ending::Block, Ending::Lapse];
 }
 
+/// How much two stages have in common, apart from the costs to which they apply.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Likeness {
+    /// They ask other members, or under another rule.
+    Different,
+    /// They ask the same members under the same rule, but differ in name, timing or where they lead.
+    SameQuestion,
+    /// They do the same to a proposal.
+    Same,
+}
+
 impl Stage {
+    /// Compares two stages in everything but the costs to which they apply.
+    #[doc(hidden)]
+    pub fn likeness(&self, other: &Stage) -> Likeness {
+        // Without `..`, so that a new field does not compile until it is compared below.
+        let Stage {
+            name,
+            guard: Guard { cost_above: _, cost_at_most: _, only_escalated },
+            decider,
+            mechanism,
+            judge,
+            at_meeting,
+            recuses_proposer,
+            at_a_time,
+            one_per,
+            lapses_after,
+            judging,
+            on_pass,
+            on_block,
+            on_lapse,
+            recuses_beneficiaries,
+            chair,
+            chair_office,
+            optional,
+            is_skipped_if_urgent,
+            recused_groups,
+            meeting_quorum,
+        } = other;
+        let is_same_question = self.guard.only_escalated == *only_escalated
+            && self.decider == *decider
+            && self.mechanism == *mechanism
+            && self.judge == *judge
+            && self.recuses_proposer == *recuses_proposer
+            && self.recuses_beneficiaries == *recuses_beneficiaries
+            && self.recused_groups == *recused_groups
+            && self.chair == *chair
+            && self.chair_office == *chair_office
+            && self.optional == *optional
+            && self.meeting_quorum == *meeting_quorum
+            && discriminant(&self.on_block) == discriminant(on_block);
+        let is_same_course = self.name == *name
+            && self.at_meeting == *at_meeting
+            && self.at_a_time == *at_a_time
+            && self.one_per == *one_per
+            && self.lapses_after == *lapses_after
+            && self.judging == *judging
+            && self.is_skipped_if_urgent == *is_skipped_if_urgent
+            && self.on_pass == *on_pass
+            && self.on_block == *on_block
+            && self.on_lapse == *on_lapse;
+        match (is_same_question, is_same_course) {
+            (false, _) => Likeness::Different,
+            (true, false) => Likeness::SameQuestion,
+            (true, true) => Likeness::Same,
+        }
+    }
+
     /// The body that judges objections, where the members of `own` brought the question forward;
     /// `None` where nobody does.
     pub fn judges(&self, own: BodyId) -> Option<BodyId> {

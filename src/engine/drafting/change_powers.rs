@@ -6,6 +6,7 @@ use crate::control::{Procedure, procedures};
 use crate::scenario::{Change, ChangeSet, Conditions, Effect, Pending, Scenario};
 use folkmoot_base::format::exact_money;
 use folkmoot_base::power::Compound;
+use folkmoot_base::rules::route::Likeness;
 use folkmoot_base::rules::{Defect, Flaw, Stage};
 use folkmoot_base::text::{count, counted};
 use folkmoot_base::units::{ChangeId, KindId, Money, StageId, Ticks};
@@ -221,29 +222,7 @@ fn weak_amendment(
 
 /// Returns whether two stages put a proposal of this cost to the same members under the same rule.
 fn asks_the_same(old: &Stage, new: &Stage, cost: Money) -> bool {
-    let [old, new] = [old, new].map(|stage| {
-        let entry = (
-            stage.guard.holds(cost),
-            stage.guard.only_escalated,
-            stage.recuses_proposer,
-            stage.recuses_beneficiaries,
-        );
-        (
-            stage.decider,
-            &stage.mechanism,
-            stage.judge,
-            (
-                stage.chair,
-                stage.chair_office,
-                stage.optional,
-                &stage.recused_groups,
-                stage.meeting_quorum,
-            ),
-            entry,
-            std::mem::discriminant(&stage.on_block),
-        )
-    });
-    old == new
+    old.guard.holds(cost) == new.guard.holds(cost) && old.likeness(new) != Likeness::Different
 }
 
 /// Returns the changes that can have begun while exactly these edits are in force.

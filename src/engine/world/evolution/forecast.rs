@@ -6,6 +6,7 @@ use crate::behaviour;
 use crate::behaviour::amendments::Treatment;
 use crate::scenario::{Scenario, Source, has_deadline};
 use crate::world::{Attention, Bodies, Decisions, Finance, Members, Run};
+use folkmoot_base::rules::route::Likeness;
 use folkmoot_base::rules::weight::{Basis, Totals};
 use folkmoot_base::rules::{
     Asks, Count, Facts, GroupFacts, Mechanism, Route, Side, Stage, Verdict,
@@ -40,63 +41,10 @@ pub(in crate::world) struct Forecast<'w> {
 /// Returns whether two routes do the same to a proposal of this cost.
 pub(in crate::world) fn is_same_way(routes: [&Route; 2], cost: Money) -> bool {
     let [one, other] = routes.map(|route| {
-        route.iter().filter(move |stage| stage.guard.only_escalated || stage.guard.holds(cost)).map(
-            |stage| {
-                let Stage {
-                    name,
-                    decider,
-                    mechanism,
-                    judge,
-                    at_meeting,
-                    recuses_proposer,
-                    recuses_beneficiaries,
-                    chair,
-                    ..
-                } = stage;
-                let Stage {
-                    at_a_time,
-                    one_per,
-                    lapses_after,
-                    judging,
-                    on_pass,
-                    on_block,
-                    on_lapse,
-                    ..
-                } = stage;
-                let people = (
-                    name,
-                    decider,
-                    mechanism,
-                    judge,
-                    at_meeting,
-                    recuses_proposer,
-                    recuses_beneficiaries,
-                    chair,
-                );
-                (
-                    people,
-                    (
-                        at_a_time,
-                        one_per,
-                        lapses_after,
-                        judging,
-                        on_pass,
-                        on_block,
-                        on_lapse,
-                        stage.guard.only_escalated,
-                    ),
-                    (
-                        stage.optional,
-                        stage.is_skipped_if_urgent,
-                        stage.chair_office,
-                        &stage.recused_groups,
-                        stage.meeting_quorum,
-                    ),
-                )
-            },
-        )
+        route.iter().filter(move |stage| stage.guard.only_escalated || stage.guard.holds(cost))
     });
-    one.eq(other)
+    one.clone().count() == other.clone().count()
+        && one.zip(other).all(|(one, other)| one.likeness(other) == Likeness::Same)
 }
 
 /// Returns the stages that a proposal of this source and cost goes through if nobody stops it.
