@@ -1,7 +1,7 @@
 //! Turns finished rows into the final tables of a result folder, and has its plots drawn.
 //! [`crate::export`] has the public items.
 
-pub mod answers;
+pub mod by_setting;
 mod scenario;
 pub mod sweep;
 

@@ -4,7 +4,7 @@
 use super::Comparison;
 use crate::error::Error;
 use crate::experiment::robustness::Robustness;
-use crate::final_tables::answers::paired_difference_cells;
+use crate::final_tables::by_setting::paired_difference_cells;
 use crate::folder::{Folder, WITHOUT, cell, columns, table};
 use folkmoot_base::stats::{Interval, Method, Paired};
 use std::path::Path;
