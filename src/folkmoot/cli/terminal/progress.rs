@@ -8,9 +8,15 @@ use crate::runs::{Status, run_id};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use std::io::IsTerminal;
 use std::path::Path;
+use std::sync::Once;
+use std::time::Duration;
 
 /// Failed runs that are listed one by one.
 const MAX_LISTED_FAILURES: usize = 3;
+
+/// How long work must last to count as slow. The number of runs would not tell, because a run of a
+/// large organisation takes as long as thousands of a small one.
+const LONG_WAIT: Duration = Duration::from_secs(2);
 
 /// What a person sees while runs go by.
 pub struct Bar {
@@ -129,5 +135,24 @@ fn new_bar(steps: u64, template: &str, message: &'static str) -> ProgressBar {
     let bar =
         ProgressBar::with_draw_target(Some(steps), target).with_style(style).with_message(message);
     supervisor::follow(&bar);
+    // The level of optimisation would not tell: a release leaves this crate unoptimised too.
+    if terminal && cfg!(debug_assertions) {
+        mention_release_if_slow(&bar);
+    }
     bar
+}
+
+/// Says that an optimised build is faster, once in a process, if the bar is still running after
+/// [`LONG_WAIT`].
+fn mention_release_if_slow(bar: &ProgressBar) {
+    const NOTE: &str =
+        "note: this build is not optimised; one made with `--release` is about five times as fast";
+    static MENTION: Once = Once::new();
+    let bar = bar.downgrade();
+    std::thread::spawn(move || {
+        std::thread::sleep(LONG_WAIT);
+        if let Some(bar) = bar.upgrade().filter(|bar| !bar.is_finished()) {
+            MENTION.call_once(|| bar.suspend(|| messages::say(NOTE)));
+        }
+    });
 }
