@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// A scenario, and what is measured in it.
-pub struct Study {
+pub(crate) struct Study {
     /// File below `scenarios`, without its ending.
     scenario: &'static str,
     /// What is set in it.
@@ -26,7 +26,7 @@ pub struct Study {
 }
 
 /// A published number, and how to come by its counterpart.
-pub struct Anchor {
+pub(crate) struct Anchor {
     what: &'static str,
     published: f64,
     unit: Unit,
@@ -45,7 +45,7 @@ use Measured::{Mean, Median};
 
 /// How a row is to be read.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Standing {
+pub(crate) enum Standing {
     /// It comes out within a factor of two.
     Near,
     /// The same, because a number of the scenario was chosen for it.
@@ -56,7 +56,7 @@ pub enum Standing {
 use Standing::{Far, Near, PutIn};
 
 /// Everything that is measured, in the order of the table.
-pub const STUDIES: &[Study] = &[
+pub(crate) const STUDIES: &[Study] = &[
     Study {
         scenario: "token_vote",
         sets: &[("adversary", "none")],
@@ -216,7 +216,7 @@ pub const STUDIES: &[Study] = &[
 
 impl Study {
     /// What so many runs give for each of its anchors; `None` for what never came up.
-    pub fn measure(&self, runs: u64) -> Vec<Option<f64>> {
+    pub(crate) fn measure(&self, runs: u64) -> Vec<Option<f64>> {
         let path = format!("{}/scenarios/{}.toml", env!("CARGO_MANIFEST_DIR"), self.scenario);
         let sets: Vec<_> = self
             .sets
@@ -252,7 +252,7 @@ impl Study {
     }
 
     /// What was run, as the table has it.
-    pub fn told(&self) -> String {
+    pub(crate) fn told(&self) -> String {
         let sets: String =
             self.sets.iter().map(|(path, value)| format!(" `{path}={value}`")).collect();
         format!("`{}`{sets}, {} runs", self.scenario, self.runs)
@@ -261,12 +261,12 @@ impl Study {
 
 impl Anchor {
     /// The first cells of its row, which do not depend on a run.
-    pub fn told(&self) -> String {
+    pub(crate) fn told(&self) -> String {
         format!("| {} | {} | {} |", self.what, self.shown(self.published), self.source)
     }
 
     /// A value in its unit.
-    pub fn shown(&self, value: f64) -> String {
+    pub(crate) fn shown(&self, value: f64) -> String {
         match self.unit {
             Unit::Share => format!("{:.0} %", 100.0 * value),
             Unit::Days => format!("{value:.0} days"),
@@ -275,7 +275,7 @@ impl Anchor {
     }
 
     /// How many times the published number this is.
-    pub fn ratio(&self, here: f64) -> f64 {
+    pub(crate) fn ratio(&self, here: f64) -> f64 {
         here / self.published
     }
 }

@@ -6,10 +6,10 @@ use rand::rand_core::Rng;
 use rand_chacha::ChaCha8Rng;
 
 /// Days of a run.
-pub const DAYS: u32 = 200;
+pub(crate) const DAYS: u32 = 200;
 
 /// The scenario, with this many members.
-pub fn shape(members: u32) -> Scenario {
+pub(crate) fn shape(members: u32) -> Scenario {
     let text = include_str!("../../scenarios/bench/r1_shape.toml")
         .replace("= 300\n", &format!("= {members}\n"));
     Scenario::parse("r1_shape", &text)
@@ -18,7 +18,7 @@ pub fn shape(members: u32) -> Scenario {
 
 /// Two arrivals with probability 1/2 a day, five days open, members who look with a chance of their
 /// own and judge with noise. Returns the pairs.
-pub fn by_hand(members: usize, seed: u64) -> u64 {
+pub(crate) fn by_hand(members: usize, seed: u64) -> u64 {
     let mut random = ChaCha8Rng::seed_from_u64(seed);
     let mut uniform = || (random.next_u64() >> 11) as f64 / 9_007_199_254_740_992.0;
     let attention: Vec<f64> = (0..members).map(|_| 0.01 + 0.18 * uniform()).collect();

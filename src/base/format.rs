@@ -135,16 +135,10 @@ pub fn money(currency: &str, amount: Money) -> String {
     exact_money(currency, if amount.0 < 100 * Money::MAJOR { amount } else { rounded })
 }
 
-/// Chooses the words that agree with a count: `one` for 1, and `many` for any other count.
-#[doc(hidden)]
-pub fn agreeing<'w>(n: impl TryInto<u8>, one: &'w str, many: &'w str) -> &'w str {
-    if matches!(n.try_into(), Ok(1)) { one } else { many }
-}
-
 /// Returns the ending of a verb whose subject is `n` people or things: `s` for one.
 #[doc(hidden)]
-pub fn verb_ending(n: impl TryInto<u8>) -> &'static str {
-    agreeing(n, "s", "")
+pub fn verb_ending(n: u32) -> &'static str {
+    if n == 1 { "s" } else { "" }
 }
 
 /// Formats a count and a noun whose plural takes an `s`: `1 run`, `1 200 runs`.
@@ -156,7 +150,7 @@ pub fn count_of(n: impl ToString, noun: &str) -> String {
 /// Formats a count and the words that agree with it: `1 body`, `1 200 bodies`.
 #[doc(hidden)]
 pub fn count_with(n: usize, one: &str, many: &str) -> String {
-    format!("{} {}", count(n), agreeing(n, one, many))
+    format!("{} {}", count(n), if n == 1 { one } else { many })
 }
 
 /// Appends a noun to a formatted number. The noun takes an `s` unless the number reads as one:
@@ -265,7 +259,7 @@ mod tests {
 
     #[test]
     fn only_one_is_singular() {
-        assert_eq!([0, 1, 2, 257].map(|n| agreeing(n, "is", "are")), ["are", "is", "are", "are"]);
+        assert_eq!([0, 1, 2].map(verb_ending), ["", "s", ""]);
         assert_eq!([1, 1200].map(|n| count_with(n, "body", "bodies")), ["1 body", "1 200 bodies"]);
         assert_eq!(
             ["1", "one", "under 1", "0", "1.5", "11"].map(|number| with_noun(number, "day")),

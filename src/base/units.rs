@@ -53,13 +53,9 @@ pub const DAY_MS: u64 = 86_400_000;
 #[doc(hidden)]
 pub const DAYS_PER_MONTH: f64 = 30.0;
 
-/// Days in a mean year of the calendar.
-#[doc(hidden)]
-pub const DAYS_PER_CALENDAR_YEAR: f64 = 365.25;
-
 /// Days in a mean month of the calendar, 30.44, so that a run of two years has 24 months.
 #[doc(hidden)]
-pub const DAYS_PER_CALENDAR_MONTH: f64 = DAYS_PER_CALENDAR_YEAR / 12.0;
+pub const DAYS_PER_CALENDAR_MONTH: f64 = 365.25 / 12.0;
 
 impl Clock {
     /// Days in one tick.

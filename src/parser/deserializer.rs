@@ -13,14 +13,14 @@ use toml::de::{DeString, DeTable, DeValue};
 type Node<'t> = Spanned<DeValue<'t>>;
 
 /// Reads a value from a node.
-pub fn from_node<T: DeserializeOwned>(node: &Node) -> Result<T, Error> {
+pub(crate) fn from_node<T: DeserializeOwned>(node: &Node) -> Result<T, Error> {
     T::deserialize(NodeDeserializer(node))
 }
 
 /// What is wrong, and the innermost place that is known.
 #[derive(Debug, thiserror::Error)]
 #[error("{message}")]
-pub struct Error {
+pub(crate) struct Error {
     pub message: String,
     pub span: Option<Range<usize>>,
 }

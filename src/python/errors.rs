@@ -6,7 +6,7 @@ use pyo3::exceptions::PyOSError;
 use pyo3::prelude::*;
 
 /// Returns a `ScenarioError` with the place and the hint of the first problem.
-pub fn from_problems(problems: Problems) -> PyErr {
+pub(crate) fn from_problems(problems: Problems) -> PyErr {
     let problems = Problems(problems.0.into_iter().map(in_python_terms).collect());
     let raise = |py: Python| {
         let build = py.import("folkmoot._errors")?.getattr("from_json")?;
@@ -15,7 +15,7 @@ pub fn from_problems(problems: Problems) -> PyErr {
     Python::attach(raise).unwrap_or_else(|error| error)
 }
 
-pub fn from_error(error: Error) -> PyErr {
+pub(crate) fn from_error(error: Error) -> PyErr {
     match error {
         Error::Refused(refusal) => {
             let message = format!("expected {}, found {}", refusal.expected, refusal.found);
@@ -26,7 +26,7 @@ pub fn from_error(error: Error) -> PyErr {
 }
 
 /// Names `set` as the place of a problem in an edit, where the parser names the command line.
-pub fn in_python_terms(mut problem: Problem) -> Problem {
+pub(crate) fn in_python_terms(mut problem: Problem) -> Problem {
     const FLAG: &str = "--set ";
     if problem.file == "command line" {
         problem.file = "set".to_owned();

@@ -20,7 +20,7 @@ const RESPONSES: [Response; 5] =
 
 /// The callbacks. They are read from the attributes of a Python object.
 #[derive(FromPyObject)]
-pub struct Hooks {
+pub(crate) struct Hooks {
     /// The names of the groups that `vote` answers for.
     groups: Vec<String>,
     /// Takes the day and a row of numbers for each reading; returns the codes of the responses.
@@ -45,7 +45,7 @@ impl Abort<'_> {
 }
 
 /// Runs the ensemble on this thread, until a hook or `poll` fails.
-pub fn run_here(
+pub(crate) fn run_here(
     ensemble: &Ensemble,
     series: &[String],
     hooks: &Hooks,

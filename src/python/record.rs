@@ -8,7 +8,7 @@ use folkmoot::world::World;
 use serde_json::{Value, json};
 
 /// Collects the rows of the three tables.
-pub struct RunRecord<'s> {
+pub(crate) struct RunRecord<'s> {
     names: Names<'s>,
     events: Vec<Value>,
     proposals: Vec<Value>,
@@ -16,13 +16,13 @@ pub struct RunRecord<'s> {
 }
 
 impl<'s> RunRecord<'s> {
-    pub fn new(scenario: &'s Scenario) -> RunRecord<'s> {
+    pub(crate) fn new(scenario: &'s Scenario) -> RunRecord<'s> {
         let names = Names::of(scenario);
         RunRecord { names, events: Vec::new(), proposals: Vec::new(), members: Vec::new() }
     }
 
     /// Takes in the tick that has just ended.
-    pub fn observe(&mut self, world: &World, events: &[Event]) {
+    pub(crate) fn observe(&mut self, world: &World, events: &[Event]) {
         let tick = Tick(world.now().0 - 1);
         self.events.extend(events.iter().map(|event| facts(&self.names, world, tick, event)));
         if world.now().0 == world.scenario().horizon.0 {
@@ -34,7 +34,7 @@ impl<'s> RunRecord<'s> {
     }
 
     /// Returns the events, proposals and members, each as a JSON list of objects.
-    pub fn finish(self) -> [String; 3] {
+    pub(crate) fn finish(self) -> [String; 3] {
         [self.events, self.proposals, self.members].map(|rows| Value::Array(rows).to_string())
     }
 

@@ -13,11 +13,11 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 
 /// How often the calling thread reports progress and looks for Ctrl-C.
-pub const POLL_INTERVAL: Duration = Duration::from_millis(50);
+pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// What to run. It is read from the attributes of a Python object.
 #[derive(FromPyObject)]
-pub struct Request {
+pub(crate) struct Request {
     metrics: Vec<String>,
     series: Vec<String>,
     /// The first replicate, and the one after the last.
@@ -27,7 +27,7 @@ pub struct Request {
 
 /// The runs in order. Values are 64-bit floats, run by run, with NaN where undefined.
 #[derive(IntoPyObject)]
-pub struct Rows {
+pub(crate) struct Rows {
     run_ids: Vec<String>,
     statuses: Vec<&'static str>,
     /// Why the first failed run failed.
@@ -40,7 +40,7 @@ pub struct Rows {
 
 /// Simulates each scenario, and calls `progress` with the number of finished runs now and then.
 #[pyfunction]
-pub fn simulate(
+pub(crate) fn simulate(
     py: Python,
     scenarios: Vec<Py<Scenario>>,
     request: Request,

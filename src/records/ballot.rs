@@ -7,7 +7,7 @@ use std::fmt;
 
 /// One voter's last ballot on a proposal.
 #[derive(Clone, Debug)]
-pub struct Ballot {
+pub(crate) struct Ballot {
     /// The position in the record's list of voters.
     pub voter: u32,
     pub choice: Choice,
@@ -17,19 +17,19 @@ pub struct Ballot {
 }
 
 impl Ballot {
-    pub fn votes(&self) -> Amount {
+    pub(crate) fn votes(&self) -> Amount {
         self.weight.unwrap_or(Amount::ONE)
     }
 
     /// Returns the votes that it gives to an answer.
-    pub fn votes_for(&self, answer: Answer) -> Amount {
+    pub(crate) fn votes_for(&self, answer: Answer) -> Amount {
         self.choice.divide(self.votes())[answer as usize]
     }
 }
 
 /// The answer on a yes-or-no ballot. Its number is its position in a tally.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub(crate) enum Answer {
     Yes,
     No,
     Abstain,
@@ -40,7 +40,7 @@ const ANSWER_WORDS: [&str; 3] = ["yes", "no", "abstain"];
 
 /// What a ballot says. Options are numbered from 1.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Choice {
+pub(crate) enum Choice {
     Answer(Answer),
     /// Encrypted or missing, and written as an empty cell.
     Unknown,
@@ -61,7 +61,7 @@ pub enum Choice {
 
 impl Choice {
     /// Reads a choice among options as [`fmt::Display`] writes it.
-    pub fn parse_options(text: &str) -> Option<Choice> {
+    pub(crate) fn parse_options(text: &str) -> Option<Choice> {
         let option = |text: &str| text.trim().parse::<u32>().ok().filter(|option| *option > 0);
         if let Some(sign) = text.chars().find(|sign| "=:".contains(*sign)) {
             let share = |part: &str| {
@@ -84,7 +84,7 @@ impl Choice {
     }
 
     /// Returns the options that it names.
-    pub fn options(&self) -> Vec<u32> {
+    pub(crate) fn options(&self) -> Vec<u32> {
         match self {
             Choice::Answer(_) | Choice::Unknown | Choice::Invalid | Choice::Divided(_) => {
                 Vec::new()
@@ -97,7 +97,7 @@ impl Choice {
     }
 
     /// Reads a divided choice as [`fmt::Display`] writes it.
-    pub fn parse_divided(text: &str) -> Option<Choice> {
+    pub(crate) fn parse_divided(text: &str) -> Option<Choice> {
         let mut parts = [Amount::ZERO; 3];
         for part in text.split_whitespace() {
             let (word, amount) = part.split_once('=')?;
@@ -109,7 +109,7 @@ impl Choice {
 
     /// Returns the answer among whose voters it is counted. For a divided ballot that is its
     /// largest part, or abstention if two tie.
-    pub fn answer(&self) -> Option<Answer> {
+    pub(crate) fn answer(&self) -> Option<Answer> {
         match self {
             Choice::Answer(answer) => Some(*answer),
             Choice::Divided(parts) if parts[0] > parts[1].max(parts[2]) => Some(Answer::Yes),
@@ -121,7 +121,7 @@ impl Choice {
 
     /// Returns the part of a weight that each [`Answer`] gets. The parts are exact if the weight is
     /// the sum of the choice's amounts.
-    pub fn divide(&self, weight: Amount) -> [Amount; 3] {
+    pub(crate) fn divide(&self, weight: Amount) -> [Amount; 3] {
         let mut parts = [Amount::ZERO; 3];
         if let Choice::Divided(amounts) = self {
             let total: Amount = amounts.iter().copied().sum();

@@ -35,7 +35,7 @@ pub(crate) enum Method {
 
 impl Method {
     /// Returns the polls that it fits, and what it does with them.
-    pub fn description(self) -> (&'static str, &'static str) {
+    pub(crate) fn description(self) -> (&'static str, &'static str) {
         match self {
             Method::Sum => {
                 ("polls", "add up their votes, with a ranking's for its first preference")

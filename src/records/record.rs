@@ -91,28 +91,28 @@ pub(crate) struct PollTerms {
 pub(crate) const ANONYMOUS: &str = "anonymous ";
 
 impl Proposal {
-    pub fn is_decided(&self) -> bool {
+    pub(crate) fn is_decided(&self) -> bool {
         !matches!(self.outcome, Some(Outcome::Open | Outcome::Cancelled))
     }
 
     /// Returns whether its ballots add up to what the source states.
-    pub fn is_complete(&self) -> bool {
+    pub(crate) fn is_complete(&self) -> bool {
         self.discrepancies.is_empty()
     }
 
-    pub fn n_invalid(&self) -> usize {
+    pub(crate) fn n_invalid(&self) -> usize {
         self.ballots.iter().filter(|ballot| ballot.choice == Choice::Invalid).count()
     }
 
     /// Names some of its options.
-    pub fn labels(&self, options: &[u32]) -> String {
+    pub(crate) fn labels(&self, options: &[u32]) -> String {
         let label = |option: &u32| {
             self.options.get(*option as usize - 1).cloned().unwrap_or_else(|| option.to_string())
         };
         Vec::from_iter(options.iter().map(label)).join(" | ")
     }
 
-    pub fn weight_of(&self, answer: Answer) -> Amount {
+    pub(crate) fn weight_of(&self, answer: Answer) -> Amount {
         self.ballots.iter().map(|ballot| ballot.votes_for(answer)).sum()
     }
 }

@@ -10,7 +10,7 @@ use folkmoot_base::sort::sort_numbers;
 const INTERVAL: [f64; 2] = [0.1, 0.9];
 
 /// The distribution of a sample.
-pub struct Sample {
+pub(crate) struct Sample {
     sorted: Vec<f64>,
     /// The sum of the first n values, from n = 0.
     sums: Vec<f64>,
@@ -19,7 +19,7 @@ pub struct Sample {
 }
 
 impl Sample {
-    pub fn new(values: impl Iterator<Item = f64>) -> Sample {
+    pub(crate) fn new(values: impl Iterator<Item = f64>) -> Sample {
         let mut sorted: Vec<f64> = values.collect();
         sort_numbers(&mut sorted);
         let running = sorted.iter().scan(0.0, |sum, value| {
@@ -37,7 +37,7 @@ impl Sample {
 
     /// Returns the continuous ranked probability score of an observation:
     /// `mean |X - y| - mean |X - X'| / 2`.
-    pub fn crps(&self, observed: f64) -> f64 {
+    pub(crate) fn crps(&self, observed: f64) -> f64 {
         let (n, below) =
             (self.sorted.len(), self.sorted.partition_point(|value| *value < observed));
         let distance =
@@ -47,7 +47,7 @@ impl Sample {
 
     /// Returns 1 for an observation inside the central 80 % and 0 for one outside. A tie at an end
     /// counts in proportion.
-    pub fn coverage(&self, observed: f64) -> f64 {
+    pub(crate) fn coverage(&self, observed: f64) -> f64 {
         let share = |count: usize| count as f64 / self.sorted.len() as f64;
         let (low, high) = (
             self.sorted.partition_point(|x| *x < observed),
@@ -61,7 +61,7 @@ impl Sample {
 }
 
 /// Returns the Brier score of an event's probability.
-pub fn brier(probability: f64, happened: bool) -> f64 {
+pub(crate) fn brier(probability: f64, happened: bool) -> f64 {
     (probability - f64::from(happened)) * (probability - f64::from(happened))
 }
 

@@ -7,18 +7,22 @@ use std::io::{Error, ErrorKind};
 use std::path::Path;
 
 /// Reads a file's text; `hint` says what to do if it is missing.
-pub fn read_text(path: &Path, hint: &str) -> Result<String, Problems> {
+pub(crate) fn read_text(path: &Path, hint: &str) -> Result<String, Problems> {
     read_toml(path).map_err(|error| cannot_read(path, &error, hint))
 }
 
-pub fn cannot_read(path: &Path, error: &Error, hint_if_missing: &str) -> Problems {
+pub(crate) fn cannot_read(path: &Path, error: &Error, hint_if_missing: &str) -> Problems {
     let problem = unreadable(&path.display().to_string(), error);
     if error.kind() == ErrorKind::NotFound { problem.hint(hint_if_missing) } else { problem }.into()
 }
 
 /// Parses a text, and refuses numbers with two meanings. `hint` goes with errors that have none of
 /// their own.
-pub fn parse<T: DeserializeOwned>(name: &str, text: &str, hint: &str) -> Result<T, Problems> {
+pub(crate) fn parse<T: DeserializeOwned>(
+    name: &str,
+    text: &str,
+    hint: &str,
+) -> Result<T, Problems> {
     if text.lines().all(|line| line.trim().is_empty() || line.trim_start().starts_with('#')) {
         return Err(crate::invalid(name, "keys and their values", "none", hint));
     }

@@ -5,11 +5,11 @@ use super::input::Input;
 use std::collections::BTreeMap;
 
 /// Accounts by name, with their tokens.
-pub struct Accounts<'v>(BTreeMap<&'v str, u128>);
+pub(crate) struct Accounts<'v>(BTreeMap<&'v str, u128>);
 
 impl<'v> Accounts<'v> {
     /// Those of `weights`.
-    pub fn read(given: &Input<'v>) -> Result<Accounts<'v>, VectorError> {
+    pub(crate) fn read(given: &Input<'v>) -> Result<Accounts<'v>, VectorError> {
         let weights = given.get("weights")?.entries()?;
         weights
             .into_iter()
@@ -20,7 +20,7 @@ impl<'v> Accounts<'v> {
 
     /// The name and the tokens of an account. One that no weight is given for has none, and may
     /// vote all the same.
-    pub fn find(&self, name: &Input<'v>) -> Result<(&'v str, u128), VectorError> {
+    pub(crate) fn find(&self, name: &Input<'v>) -> Result<(&'v str, u128), VectorError> {
         let name = name.text()?;
         Ok((name, self.0.get(name).copied().unwrap_or(0)))
     }

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 /// How the entries of a list are compared, where not one by one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Loose {
+pub(crate) enum Loose {
     /// In any order: what is published is a set.
     Set,
     /// As far as the published list goes.
@@ -15,7 +15,7 @@ pub enum Loose {
 }
 
 /// Every expected output that the answer does not have, or has otherwise.
-pub fn compare(vector: &Vector, answer: &Value, loose: &[(&str, Loose)]) -> Vec<Mismatch> {
+pub(crate) fn compare(vector: &Vector, answer: &Value, loose: &[(&str, Loose)]) -> Vec<Mismatch> {
     let mut missed = Vec::new();
     for (key, expected) in &vector.expected {
         let loose = loose.iter().find(|(of, _)| of == key).map(|(_, how)| *how);

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 /// A number with its sign, in lowest terms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Signed {
+pub(crate) struct Signed {
     /// Whether it is below zero.
     pub negative: bool,
     /// Numerator of its size.
@@ -17,24 +17,24 @@ pub struct Signed {
 
 impl Signed {
     /// Its size as a share; `None` where 64 bits do not hold it.
-    pub fn ratio(self) -> Option<Ratio> {
+    pub(crate) fn ratio(self) -> Option<Ratio> {
         Some(Ratio { num: u64::try_from(self.num).ok()?, den: u64::try_from(self.den).ok()? })
     }
 
     /// The nearest float.
-    pub fn value(self) -> f64 {
+    pub(crate) fn value(self) -> f64 {
         let size = self.num as f64 / self.den as f64;
         if self.negative { -size } else { size }
     }
 }
 
 /// Tokens as an output: a number where JSON has one, text beyond.
-pub fn long(tokens: u128) -> Value {
+pub(crate) fn long(tokens: u128) -> Value {
     u64::try_from(tokens).map_or_else(|_| json!(tokens.to_string()), |tokens| json!(tokens))
 }
 
 /// The same of a gain; a loss is negative.
-pub fn gain(tokens: i128) -> Value {
+pub(crate) fn gain(tokens: i128) -> Value {
     i64::try_from(tokens).map_or_else(|_| json!(tokens.to_string()), |tokens| json!(tokens))
 }
 
@@ -42,7 +42,7 @@ pub fn gain(tokens: i128) -> Value {
 /// numbers all the same.
 ///
 /// * `text`: valid JSON.
-pub fn keep_long_numbers(text: &str) -> String {
+pub(crate) fn keep_long_numbers(text: &str) -> String {
     /// Digits that always fit.
     const MAX_SAFE_DIGITS: usize = 18;
     let is_number = |letter: char| letter.is_ascii_digit() || "+-.eE".contains(letter);
@@ -71,7 +71,7 @@ pub fn keep_long_numbers(text: &str) -> String {
 
 /// Reads a whole number, a decimal or a fraction of two; `None` for anything else, and where 128
 /// bits do not hold it.
-pub fn signed(text: &str) -> Option<Signed> {
+pub(crate) fn signed(text: &str) -> Option<Signed> {
     let (negative, text) = text.strip_prefix('-').map_or((false, text), |rest| (true, rest));
     let (above, below) = match text.split_once('/') {
         Some((num, den)) => (parse_decimal(num)?, parse_decimal(den)?),
@@ -108,12 +108,12 @@ fn parse_decimal(text: &str) -> Option<(u128, u128)> {
 }
 
 /// The exact value of a JSON number, or of a number or fraction in a string.
-pub fn signed_from_json(value: &Value) -> Option<Signed> {
+pub(crate) fn signed_from_json(value: &Value) -> Option<Signed> {
     value.as_str().map_or_else(|| signed(&value.as_number()?.to_string()), signed)
 }
 
 /// As [`signed_from_json`], as a float.
-pub fn float_from_json(value: &Value) -> Option<f64> {
+pub(crate) fn float_from_json(value: &Value) -> Option<f64> {
     value.as_f64().or_else(|| signed(value.as_str()?).map(Signed::value))
 }
 

@@ -7,18 +7,18 @@ use folkmoot_base::rules::{Count, Facts, Side};
 use folkmoot_base::units::{Ratio, Ticks, Weight};
 
 /// A length of time; what does not fit into 32 bits has no end.
-pub fn ticks(length: u64) -> Ticks {
+pub(crate) fn ticks(length: u64) -> Ticks {
     Ticks(u32::try_from(length).unwrap_or(u32::MAX))
 }
 
 /// Somebody with this weight.
-pub fn side(weight: Weight) -> Side {
+pub(crate) fn side(weight: Weight) -> Side {
     Side { seats: u32::from(weight.0 > 0), weight }
 }
 
 /// A question with these ballots, on the first morning of a window of one day or on its last
 /// evening.
-pub fn ballots([yes, no, abstain, all]: [Weight; 4], is_open: bool) -> Facts<'static> {
+pub(crate) fn ballots([yes, no, abstain, all]: [Weight; 4], is_open: bool) -> Facts<'static> {
     let count = Count { yes: side(yes), no: side(no), abstain: side(abstain) };
     // One seat for each side, and one for those who are silent.
     let electorate = Side { seats: 4, weight: all };
@@ -32,7 +32,7 @@ pub fn ballots([yes, no, abstain, all]: [Weight; 4], is_open: bool) -> Facts<'st
 
 /// Returns a finished vote to test against `share`: `part` of `whole` tokens are in favour, and the
 /// rest are against.
-pub fn split(
+pub(crate) fn split(
     given: &Input,
     share: Ratio,
     [part, whole]: [u128; 2],
@@ -43,7 +43,7 @@ pub fn split(
 
 /// Returns a finished vote to test against the quorum `share`: `part` of `whole` tokens are in
 /// favour, and the rest are silent.
-pub fn turnout(
+pub(crate) fn turnout(
     given: &Input,
     share: Ratio,
     [part, whole]: [u128; 2],

@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 /// A value in the inputs, and where it stands.
-pub struct Input<'v> {
+pub(crate) struct Input<'v> {
     json_path: String,
     value: &'v Value,
     /// Places that were asked for, so that what nobody asked for can be refused.
@@ -30,11 +30,11 @@ const RANGE_HINT: &str =
 
 /// Names as numbers, in order of first mention.
 #[derive(Default)]
-pub struct Names(pub Vec<String>);
+pub(crate) struct Names(pub Vec<String>);
 
 impl Names {
     /// The number of a name.
-    pub fn number(&mut self, name: &str) -> u32 {
+    pub(crate) fn number(&mut self, name: &str) -> u32 {
         let place = self.0.iter().position(|known| known == name).unwrap_or_else(|| {
             self.0.push(name.to_owned());
             self.0.len() - 1
@@ -44,7 +44,7 @@ impl Names {
 }
 
 /// What answers a vector.
-pub type Answer = fn(&Input) -> Result<Value, VectorError>;
+pub(crate) type Answer = fn(&Input) -> Result<Value, VectorError>;
 
 impl<'v> Input<'v> {
     /// Answers from all inputs.
@@ -52,7 +52,7 @@ impl<'v> Input<'v> {
     /// # Errors
     /// Those of the answer, and an input that it never asked for: a rule that ignores what it is
     /// given answers another question.
-    pub fn read_fully(
+    pub(crate) fn read_fully(
         place: &str,
         inputs: &'v Value,
         answer: Answer,
@@ -70,7 +70,7 @@ impl<'v> Input<'v> {
     }
 
     /// The same for something that needs some of the inputs only.
-    pub fn read_partially<T>(
+    pub(crate) fn read_partially<T>(
         place: &str,
         inputs: &Value,
         answer: impl FnOnce(&Input) -> Result<T, VectorError>,
@@ -80,12 +80,17 @@ impl<'v> Input<'v> {
     }
 
     /// An error at this place.
-    pub fn refused(&self, expected: &str, hint: &str) -> VectorError {
+    pub(crate) fn refused(&self, expected: &str, hint: &str) -> VectorError {
         malformed(&self.json_path, &describe_value(Some(self.value)), expected, hint)
     }
 
     /// Returns an error at this place unless the condition holds.
-    pub fn require(&self, condition: bool, expected: &str, hint: &str) -> Result<(), VectorError> {
+    pub(crate) fn require(
+        &self,
+        condition: bool,
+        expected: &str,
+        hint: &str,
+    ) -> Result<(), VectorError> {
         if condition { Ok(()) } else { Err(self.refused(expected, hint)) }
     }
 
@@ -94,7 +99,7 @@ impl<'v> Input<'v> {
     }
 
     /// The value of a key; absent and `null` are the same.
-    pub fn find(&self, key: &str) -> Option<Input<'v>> {
+    pub(crate) fn find(&self, key: &str) -> Option<Input<'v>> {
         let json_path = format!("{}.{key}", self.json_path);
         self.accessed_paths.borrow_mut().insert(json_path.clone());
         let value = self.value.get(key).filter(|value| !value.is_null())?;
@@ -102,14 +107,14 @@ impl<'v> Input<'v> {
     }
 
     /// The value of a key that must be there.
-    pub fn get(&self, key: &str) -> Result<Input<'v>, VectorError> {
+    pub(crate) fn get(&self, key: &str) -> Result<Input<'v>, VectorError> {
         self.find(key).ok_or_else(|| {
             malformed(&format!("{}.{key}", self.json_path), "nothing", "a value", SHAPES_HINT)
         })
     }
 
     /// What a key says that may be left out.
-    pub fn optional<T>(
+    pub(crate) fn optional<T>(
         &self,
         key: &str,
         read: impl FnOnce(&Input<'v>) -> Result<T, VectorError>,
@@ -118,7 +123,7 @@ impl<'v> Input<'v> {
     }
 
     /// The entries of a list.
-    pub fn list(&self) -> Result<Vec<Input<'v>>, VectorError> {
+    pub(crate) fn list(&self) -> Result<Vec<Input<'v>>, VectorError> {
         let entries = self.value.as_array().ok_or_else(|| self.type_error("a list"))?;
         let entry = |(idx, value)| {
             let json_path = format!("{}[{idx}]", self.json_path);
@@ -129,7 +134,7 @@ impl<'v> Input<'v> {
     }
 
     /// What each entry of a list says.
-    pub fn each<T>(
+    pub(crate) fn each<T>(
         &self,
         read: impl Fn(&Input<'v>) -> Result<T, VectorError>,
     ) -> Result<Vec<T>, VectorError> {
@@ -137,25 +142,25 @@ impl<'v> Input<'v> {
     }
 
     /// The entries of an object with free keys, in order of key.
-    pub fn entries(&self) -> Result<Vec<(&'v str, Input<'v>)>, VectorError> {
+    pub(crate) fn entries(&self) -> Result<Vec<(&'v str, Input<'v>)>, VectorError> {
         let entries = self.value.as_object().ok_or_else(|| self.type_error("an object"))?;
         Ok(entries.keys().filter_map(|key| Some((key.as_str(), self.find(key)?))).collect())
     }
 
     /// Whether there is nothing here but `null`.
-    pub fn is_null(&self) -> bool {
+    pub(crate) fn is_null(&self) -> bool {
         self.value.is_null()
     }
 
     /// A whole number from 0.
-    pub fn whole(&self) -> Result<u64, VectorError> {
+    pub(crate) fn whole(&self) -> Result<u64, VectorError> {
         let whole = u64::try_from(self.tokens()?).ok().filter(|whole| *whole <= MAX_INTEGER);
         whole.ok_or_else(|| self.refused("a whole number up to 2^60", RANGE_HINT))
     }
 
     /// A whole number from 0 of the smallest units of a token, of which some have eighteen
     /// decimals.
-    pub fn tokens(&self) -> Result<u128, VectorError> {
+    pub(crate) fn tokens(&self) -> Result<u128, VectorError> {
         let whole = self.signed().ok().filter(|number| number.den == 1 && !number.negative);
         let whole = whole.ok_or_else(|| self.type_error("a whole number of at least 0"))?.num;
         if whole <= MAX_TOKEN_UNITS {
@@ -166,7 +171,10 @@ impl<'v> Input<'v> {
     }
 
     /// Reads the token amounts under these keys.
-    pub fn tokens_at<const N: usize>(&self, keys: [&str; N]) -> Result<[u128; N], VectorError> {
+    pub(crate) fn tokens_at<const N: usize>(
+        &self,
+        keys: [&str; N],
+    ) -> Result<[u128; N], VectorError> {
         let mut amounts = [0; N];
         for (amount, key) in amounts.iter_mut().zip(keys) {
             *amount = self.get(key)?.tokens()?;
@@ -175,7 +183,7 @@ impl<'v> Input<'v> {
     }
 
     /// A whole number from 0 of things that are counted one by one.
-    pub fn count(&self) -> Result<u32, VectorError> {
+    pub(crate) fn count(&self) -> Result<u32, VectorError> {
         let few = u32::try_from(self.whole()?).ok().filter(|count| *count <= 1_000_000);
         few.ok_or_else(|| {
             self.refused("a whole number up to a million", "the computation visits every item")
@@ -183,7 +191,7 @@ impl<'v> Input<'v> {
     }
 
     /// The same where each of them meets every other.
-    pub fn small_count(&self) -> Result<usize, VectorError> {
+    pub(crate) fn small_count(&self) -> Result<usize, VectorError> {
         let few = Some(self.count()? as usize).filter(|count| *count <= 10_000);
         few.ok_or_else(|| {
             self.refused("a whole number up to 10000", "the computation visits every pair")
@@ -191,19 +199,19 @@ impl<'v> Input<'v> {
     }
 
     /// A number.
-    pub fn real(&self) -> Result<f64, VectorError> {
+    pub(crate) fn real(&self) -> Result<f64, VectorError> {
         exact_numbers::float_from_json(self.value).ok_or_else(|| self.type_error("a number"))
     }
 
     /// A probability.
-    pub fn probability(&self) -> Result<f64, VectorError> {
+    pub(crate) fn probability(&self) -> Result<f64, VectorError> {
         Some(self.real()?)
             .filter(|chance| (0.0..=1.0).contains(chance))
             .ok_or_else(|| self.type_error("a number from 0 to 1"))
     }
 
     /// A number from 0, decimal or fraction, as it is written.
-    pub fn exact(&self) -> Result<Ratio, VectorError> {
+    pub(crate) fn exact(&self) -> Result<Ratio, VectorError> {
         let signed = Some(self.signed()?)
             .filter(|signed| !signed.negative)
             .ok_or_else(|| self.type_error("a number of at least 0"))?;
@@ -213,23 +221,23 @@ impl<'v> Input<'v> {
     }
 
     /// A number, decimal or fraction, as it is written.
-    pub fn signed(&self) -> Result<Signed, VectorError> {
+    pub(crate) fn signed(&self) -> Result<Signed, VectorError> {
         exact_numbers::signed_from_json(self.value)
             .ok_or_else(|| self.type_error("a number or a fraction such as 3/11"))
     }
 
     /// True or false.
-    pub fn boolean(&self) -> Result<bool, VectorError> {
+    pub(crate) fn boolean(&self) -> Result<bool, VectorError> {
         self.value.as_bool().ok_or_else(|| self.type_error("true or false"))
     }
 
     /// Text.
-    pub fn text(&self) -> Result<&'v str, VectorError> {
+    pub(crate) fn text(&self) -> Result<&'v str, VectorError> {
         self.value.as_str().ok_or_else(|| self.type_error("text"))
     }
 
     /// One of some words.
-    pub fn word<T: Copy>(&self, words: &[(&str, T)]) -> Result<T, VectorError> {
+    pub(crate) fn word<T: Copy>(&self, words: &[(&str, T)]) -> Result<T, VectorError> {
         let found = words.iter().find(|(word, _)| Some(*word) == self.value.as_str());
         found.map(|(_, meaning)| *meaning).ok_or_else(|| {
             let known: Vec<String> = words.iter().map(|(word, _)| format!("`{word}`")).collect();
@@ -238,7 +246,7 @@ impl<'v> Input<'v> {
     }
 
     /// A list of whole numbers that can be added up.
-    pub fn wholes(&self) -> Result<Vec<u64>, VectorError> {
+    pub(crate) fn wholes(&self) -> Result<Vec<u64>, VectorError> {
         let wholes = self.each(Input::whole)?;
         let sum = wholes.iter().copied().fold(0, u64::saturating_add);
         if sum <= MAX_INTEGER {
@@ -249,7 +257,7 @@ impl<'v> Input<'v> {
     }
 
     /// A list of weights, which games add up in 128 bits.
-    pub fn votes(&self) -> Result<Vec<u64>, VectorError> {
+    pub(crate) fn votes(&self) -> Result<Vec<u64>, VectorError> {
         self.each(|given| {
             let weight = u64::try_from(given.tokens()?);
             weight.map_err(|_| given.refused("a whole number below 2^64", RANGE_HINT))
@@ -257,7 +265,7 @@ impl<'v> Input<'v> {
     }
 
     /// A number from 0.
-    pub fn amount(&self) -> Result<f64, VectorError> {
+    pub(crate) fn amount(&self) -> Result<f64, VectorError> {
         Some(self.real()?)
             .filter(|amount| *amount >= 0.0)
             .ok_or_else(|| self.type_error("a number of at least 0"))

@@ -18,7 +18,7 @@ pub enum Basis {
 }
 
 /// A kind of vector.
-pub struct Kind {
+pub(crate) struct Kind {
     /// As the file names it.
     pub name: &'static str,
     /// How it is answered.
@@ -33,27 +33,27 @@ pub struct Kind {
 
 impl Kind {
     /// A kind that a rule answers.
-    pub const fn rule(name: &'static str, answer: Answer) -> Kind {
+    pub(crate) const fn rule(name: &'static str, answer: Answer) -> Kind {
         Kind { name, answered: Basis::Rule, answer: Some(answer), run: None, loose: &[] }
     }
 
     /// A kind that theory answers.
-    pub const fn theory(name: &'static str, answer: Answer) -> Kind {
+    pub(crate) const fn theory(name: &'static str, answer: Answer) -> Kind {
         Kind { name, answered: Basis::Theory, answer: Some(answer), run: None, loose: &[] }
     }
 
     /// A kind that theory answers and a run should confirm.
-    pub const fn engine(name: &'static str, answer: Answer) -> Kind {
+    pub(crate) const fn engine(name: &'static str, answer: Answer) -> Kind {
         Kind { name, answered: Basis::Engine, answer: Some(answer), run: None, loose: &[] }
     }
 
     /// The same with a run.
-    pub const fn simulated_by(self, run: Run) -> Kind {
+    pub(crate) const fn simulated_by(self, run: Run) -> Kind {
         Kind { run: Some(run), ..self }
     }
 
     /// The same with lists that are compared otherwise.
-    pub const fn compared_loosely(self, loose: &'static [(&'static str, Loose)]) -> Kind {
+    pub(crate) const fn compared_loosely(self, loose: &'static [(&'static str, Loose)]) -> Kind {
         Kind { loose, ..self }
     }
 }

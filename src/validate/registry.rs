@@ -31,11 +31,11 @@ const KIND_FAMILIES: &[&[Kind]] = &[
 ];
 
 /// A kind by name.
-pub fn find(name: &str) -> Option<&'static Kind> {
+pub(crate) fn find(name: &str) -> Option<&'static Kind> {
     KIND_FAMILIES.iter().copied().flatten().find(|kind| kind.name == name)
 }
 
 /// Every name.
-pub fn names() -> impl Iterator<Item = &'static str> {
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     KIND_FAMILIES.iter().copied().flatten().map(|kind| kind.name)
 }

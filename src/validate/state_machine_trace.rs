@@ -5,7 +5,7 @@ use super::input::Input;
 use serde_json::{Map, Value};
 
 /// Moments at which a machine is looked at, events that lead it there.
-pub struct Trace<E> {
+pub(crate) struct Trace<E> {
     /// Events with their moment, in the order of the file.
     pub events: Vec<(u64, E)>,
     /// When to look.
@@ -13,7 +13,7 @@ pub struct Trace<E> {
 }
 
 /// What a trace left.
-pub struct Replay {
+pub(crate) struct Replay {
     /// Places in the list of the events that were refused.
     pub refused: Vec<usize>,
     /// What was seen, by moment.
@@ -22,7 +22,7 @@ pub struct Replay {
 
 impl<E> Trace<E> {
     /// `events[].t` with what else an event says, and `query[]`.
-    pub fn read<'v>(
+    pub(crate) fn read<'v>(
         given: &Input<'v>,
         event: impl Fn(&Input<'v>) -> Result<E, VectorError>,
     ) -> Result<Trace<E>, VectorError> {
@@ -33,7 +33,7 @@ impl<E> Trace<E> {
 
     /// Events in order of time, those of one moment in order of the file; a look at a moment comes
     /// after all its events.
-    pub fn replay<S>(
+    pub(crate) fn replay<S>(
         &self,
         state: &mut S,
         act: impl Fn(&mut S, u64, &E) -> bool,

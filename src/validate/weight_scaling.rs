@@ -10,14 +10,14 @@ use super::input::Input;
 use folkmoot_base::units::{Ratio, Weight};
 
 /// Returns the amounts unchanged, if their sum fits into a weight.
-pub fn unchanged<const N: usize>(amounts: [u128; N]) -> Option<[Weight; N]> {
+pub(crate) fn unchanged<const N: usize>(amounts: [u128; N]) -> Option<[Weight; N]> {
     u64::try_from(amounts.iter().sum::<u128>()).ok()?;
     Some(amounts.map(|amount| Weight(amount as u64)))
 }
 
 /// Returns weights of at most `N` that are ordered like the amounts. Equal amounts get equal
 /// weights, and only zero gets zero.
-pub fn ranks<const N: usize>(amounts: [u128; N]) -> [Weight; N] {
+pub(crate) fn ranks<const N: usize>(amounts: [u128; N]) -> [Weight; N] {
     amounts.map(|amount| {
         Weight(amounts.iter().filter(|other| (1..=amount).contains(*other)).count() as u64)
     })
@@ -28,7 +28,7 @@ pub fn ranks<const N: usize>(amounts: [u128; N]) -> [Weight; N] {
 ///
 /// # Errors
 /// The result does not fit into 64 bits, which takes a share with more than eighteen decimals.
-pub fn fraction(
+pub(crate) fn fraction(
     given: &Input,
     share: Ratio,
     amounts: [u128; 2],

@@ -13,7 +13,7 @@ pub enum Criterion {
 }
 
 /// The number of the box to take; the first holds everything.
-pub fn choose(steps: &[Step], wanted: Criterion) -> usize {
+pub(crate) fn choose(steps: &[Step], wanted: Criterion) -> usize {
     let score = |step: &Step| match wanted {
         Criterion::Balance => harmonic_mean(step.coverage, step.density),
         Criterion::Density(least) if step.density >= least => 1.0 + step.coverage,
@@ -31,7 +31,7 @@ fn harmonic_mean(a: f64, b: f64) -> f64 {
 
 /// How much a box stands out: the share of all runs that are cases in it beyond what so many runs
 /// would hold anyway.
-pub fn excess(step: &Step, whole: &Step) -> f64 {
+pub(crate) fn excess(step: &Step, whole: &Step) -> f64 {
     step.mass * (step.density - whole.density)
 }
 

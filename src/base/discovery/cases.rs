@@ -134,7 +134,7 @@ impl Cases {
 }
 
 /// A random order of `n` things.
-pub fn order_of(n: usize, random: &RandomSource, what: &str, number: u64) -> Vec<usize> {
+pub(crate) fn order_of(n: usize, random: &RandomSource, what: &str, number: u64) -> Vec<usize> {
     let mut keys = vec![0.0; n];
     random.fill(Purpose::Resample, Key::of(what).nth(number), Key::NONE, &mut keys);
     argsort(&keys)
@@ -153,7 +153,7 @@ pub(super) mod tests {
 
     /// Points with two uniform inputs and one that means nothing, one run each; a case with this
     /// probability.
-    pub fn planted(n: usize, chance: impl Fn(f64, f64) -> f64) -> Cases {
+    pub(crate) fn planted(n: usize, chance: impl Fn(f64, f64) -> f64) -> Cases {
         let random = RandomSource::new(3, 0);
         let column = |name: &str| -> Vec<f64> {
             let mut numbers = vec![0.0; n];

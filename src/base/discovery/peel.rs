@@ -5,7 +5,7 @@ use super::cases::{CaseCount, Cases, InputValues};
 use super::sorted_inputs::{SortedInputs, TiedGroup, cut_above, cut_below};
 
 /// A box that may come next.
-pub struct Candidate {
+pub(crate) struct Candidate {
     /// Its limits.
     pub bounds: Bounds,
     /// Runs inside, and how many of them are cases.
@@ -13,7 +13,7 @@ pub struct Candidate {
 }
 
 /// All that a step looks at.
-pub struct PeelContext<'c> {
+pub(crate) struct PeelContext<'c> {
     /// The points.
     pub cases: &'c Cases,
     /// Their numbers in order.
@@ -26,7 +26,7 @@ pub struct PeelContext<'c> {
 
 impl PeelContext<'_> {
     /// Boxes with a little less at one end of one input, or without one class.
-    pub fn peels(&self, bounds: &Bounds, inside: &[bool]) -> Vec<Candidate> {
+    pub(crate) fn peels(&self, bounds: &Bounds, inside: &[bool]) -> Vec<Candidate> {
         let mut all = Vec::new();
         for (at, input) in self.cases.inputs.iter().enumerate() {
             match &input.values {
@@ -66,7 +66,7 @@ impl PeelContext<'_> {
     }
 
     /// Boxes with a little more at one end of a limited input, or with one class more.
-    pub fn pastes(&self, bounds: &Bounds) -> Vec<Candidate> {
+    pub(crate) fn pastes(&self, bounds: &Bounds) -> Vec<Candidate> {
         let mut all = Vec::new();
         for at in bounds.restricted() {
             let near: Vec<bool> = (0..self.cases.len())

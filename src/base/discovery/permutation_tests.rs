@@ -78,14 +78,14 @@ fn permutation_p_value(
 
 /// The share of so many shuffles in which something comes up again, the one in which it was seen
 /// among them.
-pub fn share(shuffles: u64, comes_up: impl Fn(u64) -> bool + Sync) -> f64 {
+pub(crate) fn share(shuffles: u64, comes_up: impl Fn(u64) -> bool + Sync) -> f64 {
     let times = parallel::map(shuffles, &comes_up).into_iter().filter(|again| *again).count();
     (1 + times) as f64 / (shuffles + 1) as f64
 }
 
 /// The share of shuffles of what came out of the open points in which a search finds a box that
 /// stands out as much as the best of these steps: whether there is a box at all.
-pub fn search_p(
+pub(crate) fn search_p(
     cases: &Cases,
     order: &SortedInputs,
     open: &[bool],

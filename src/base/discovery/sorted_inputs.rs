@@ -3,11 +3,11 @@
 use super::cases::{CaseCount, Cases, InputValues};
 
 /// By input the points from the smallest number to the largest; empty for classes.
-pub struct SortedInputs(Vec<Vec<usize>>);
+pub(crate) struct SortedInputs(Vec<Vec<usize>>);
 
 impl SortedInputs {
     /// Sorts the points of each input once.
-    pub fn new(cases: &Cases) -> SortedInputs {
+    pub(crate) fn new(cases: &Cases) -> SortedInputs {
         let sorted = |values: &InputValues| match values {
             InputValues::Numbers(numbers) => super::cases::argsort(numbers),
             InputValues::Classes { .. } => Vec::new(),
@@ -16,7 +16,7 @@ impl SortedInputs {
     }
 
     /// Distinct numbers of an input at some points, from the smallest, each with its runs and hits.
-    pub fn groups(
+    pub(crate) fn groups(
         &self,
         cases: &Cases,
         input: usize,
@@ -37,7 +37,7 @@ impl SortedInputs {
 
 /// Points with the same number.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct TiedGroup {
+pub(crate) struct TiedGroup {
     /// The number.
     pub value: f64,
     /// Their runs.
@@ -49,7 +49,7 @@ pub struct TiedGroup {
 ///
 /// # Source
 /// `get_quantile` of EMA Workbench and of sdtoolkit, on runs written out one by one.
-pub fn cut_below(groups: &[TiedGroup], share: f64) -> Option<f64> {
+pub(crate) fn cut_below(groups: &[TiedGroup], share: f64) -> Option<f64> {
     let place = (total_runs(groups)? - 1) as f64 * share;
     let (low, high) =
         (group_at_rank(groups, place.floor() as u64), group_at_rank(groups, place.ceil() as u64));
@@ -58,7 +58,7 @@ pub fn cut_below(groups: &[TiedGroup], share: f64) -> Option<f64> {
 }
 
 /// The same at the upper end.
-pub fn cut_above(groups: &[TiedGroup], share: f64) -> Option<f64> {
+pub(crate) fn cut_above(groups: &[TiedGroup], share: f64) -> Option<f64> {
     let place = (total_runs(groups)? - 1) as f64 * (1.0 - share);
     let (low, high) =
         (group_at_rank(groups, place.floor() as u64), group_at_rank(groups, place.ceil() as u64));

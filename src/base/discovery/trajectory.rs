@@ -35,7 +35,7 @@ pub fn trajectory(cases: &Cases, open: &[bool], patience: PeelOptions) -> Vec<St
 }
 
 /// The same with numbers that are in order already.
-pub fn peel_and_paste(
+pub(crate) fn peel_and_paste(
     cases: &Cases,
     order: &SortedInputs,
     open: &[bool],
@@ -96,14 +96,14 @@ fn best_candidate(
 }
 
 /// What shares are of.
-pub struct Totals {
+pub(crate) struct Totals {
     n_runs: u64,
     n_cases: u64,
 }
 
 impl Totals {
     /// All runs, and the cases among those of the points that are searched.
-    pub fn new(cases: &Cases, open: &[bool]) -> Totals {
+    pub(crate) fn new(cases: &Cases, open: &[bool]) -> Totals {
         Totals {
             n_runs: cases.tally(|_| true).runs,
             n_cases: cases.tally(|point| open[point]).hits,
@@ -115,7 +115,7 @@ impl Totals {
     }
 
     /// A box with what is inside.
-    pub fn step(&self, bounds: Bounds, tally: CaseCount) -> Step {
+    pub(crate) fn step(&self, bounds: Bounds, tally: CaseCount) -> Step {
         let coverage = tally.hits as f64 / self.n_cases.max(1) as f64;
         Step {
             bounds,

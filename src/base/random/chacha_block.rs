@@ -11,7 +11,7 @@ const CHACHA_CONSTANTS: [u64; 2] = [0x3320_646e_6170_7865, 0x6b20_6574_7962_2d32
 /// Block `counter` of stream `nonce` under a key, as eight little-endian numbers. Each row of the
 /// state is one vector.
 #[inline(always)]
-pub fn block(key: &[u64; 4], counter: u64, nonce: u64) -> [u64; 8] {
+pub(crate) fn block(key: &[u64; 4], counter: u64, nonce: u64) -> [u64; 8] {
     let row = |[low, high]: [u64; 2]| {
         u32x4::new([low as u32, (low >> 32) as u32, high as u32, (high >> 32) as u32])
     };

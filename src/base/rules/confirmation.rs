@@ -203,7 +203,7 @@ pub(super) struct Confirmation<'v> {
 }
 
 impl<'v> Confirmation<'v> {
-    pub fn of(vote: &'v Vote) -> Option<Confirmation<'v>> {
+    pub(crate) fn of(vote: &'v Vote) -> Option<Confirmation<'v>> {
         Some(Confirmation { vote, length: vote.confirm?, period: vote.period? })
     }
 
@@ -227,7 +227,7 @@ impl<'v> Confirmation<'v> {
 
     /// Notes in `since` when the confirmation began or, if no ballot changes, will begin. Ballots
     /// count from the next morning.
-    pub fn remember(self, facts: &Facts) -> Memory {
+    pub(crate) fn remember(self, facts: &Facts) -> Memory {
         let (next, last) = (u64::from(facts.elapsed.0) + 1, u64::from(self.period.0));
         let ticks = |time: u64| Ticks(u32::try_from(time).unwrap_or(u32::MAX));
         let passes =
@@ -238,11 +238,11 @@ impl<'v> Confirmation<'v> {
     }
 
     /// Returns when the vote ends if no ballot changes.
-    pub fn ends(self, memory: Memory) -> Ticks {
+    pub(crate) fn ends(self, memory: Memory) -> Ticks {
         memory.since.map_or(self.period, |since| since + self.length)
     }
 
-    pub fn verdict(self, facts: &Facts) -> Verdict {
+    pub(crate) fn verdict(self, facts: &Facts) -> Verdict {
         if facts.elapsed < self.ends(facts.memory) {
             return Verdict::Open;
         }
@@ -252,7 +252,7 @@ impl<'v> Confirmation<'v> {
         }
     }
 
-    pub fn provisions(self, time: &dyn Fn(Ticks) -> String) -> Prose {
+    pub(crate) fn provisions(self, time: &dyn Fn(Ticks) -> String) -> Prose {
         let curves = self
             .vote
             .falling

@@ -5,28 +5,28 @@ use super::{Count, Facts, Mechanism, Side, Timelock};
 use crate::units::{Ratio, Ticks, Weight};
 
 /// So many seats of one vote each.
-pub fn seats(n: u32) -> Side {
+pub(crate) fn seats(n: u32) -> Side {
     Side { seats: n, weight: Weight(u64::from(n) * Weight::ONE.0) }
 }
 
 /// A question that nobody has touched, at the opening, before an electorate.
-pub fn quiet(electorate: Side) -> Facts<'static> {
+pub(crate) fn quiet(electorate: Side) -> Facts<'static> {
     Facts { tabled: false, ..Facts::all_spoken(electorate) }
 }
 
 /// Ballots of one vote each.
-pub fn ballots(yes: u32, no: u32, abstain: u32) -> Count {
+pub(crate) fn ballots(yes: u32, no: u32, abstain: u32) -> Count {
     Count { yes: seats(yes), no: seats(no), abstain: seats(abstain) }
 }
 
 /// A fraction.
-pub fn ratio(num: u64, den: u64) -> Ratio {
+pub(crate) fn ratio(num: u64, den: u64) -> Ratio {
     Ratio::new(num, den).expect("tests divide by something")
 }
 
 /// A stage of a day that nobody is asked in, with what its three endings lead to: pass, block,
 /// lapse.
-pub fn stage(name: &str, guard: Guard, [on_pass, on_block, on_lapse]: [Next; 3]) -> Stage {
+pub(crate) fn stage(name: &str, guard: Guard, [on_pass, on_block, on_lapse]: [Next; 3]) -> Stage {
     Stage {
         name: name.to_owned(),
         guard,

@@ -7,7 +7,7 @@ pub(super) struct Uint320([u64; 5]);
 
 impl Uint320 {
     /// The product of up to five factors.
-    pub fn product<const N: usize>(factors: [u64; N]) -> Uint320 {
+    pub(crate) fn product<const N: usize>(factors: [u64; N]) -> Uint320 {
         const { assert!(N <= 5) }
         factors.into_iter().fold(Uint320([0, 0, 0, 0, 1]), |product, factor| {
             product.mul_add(factor, Uint320([0; 5]))
@@ -16,7 +16,7 @@ impl Uint320 {
 
     /// The sum. Both parts must be products of at most four factors, which leaves room for the
     /// carry.
-    pub fn plus(self, other: Uint320) -> Uint320 {
+    pub(crate) fn plus(self, other: Uint320) -> Uint320 {
         self.mul_add(1, other)
     }
 

@@ -7,16 +7,16 @@ use std::collections::BTreeMap;
 const MAX_CACHED_RESULTS: usize = 1024;
 
 /// A memory of what a pure function answered, one for each thread.
-pub struct Memo<K, V>(RefCell<BTreeMap<K, V>>);
+pub(crate) struct Memo<K, V>(RefCell<BTreeMap<K, V>>);
 
 impl<K: Ord, V: Clone> Memo<K, V> {
     /// Nothing asked yet.
-    pub const fn new() -> Memo<K, V> {
+    pub(crate) const fn new() -> Memo<K, V> {
         Memo(RefCell::new(BTreeMap::new()))
     }
 
     /// What `answer` says, or said before of the same `key`.
-    pub fn of(&self, key: K, answer: impl FnOnce() -> V) -> V {
+    pub(crate) fn of(&self, key: K, answer: impl FnOnce() -> V) -> V {
         if let Some(known) = self.0.borrow().get(&key) {
             return known.clone();
         }

@@ -8,7 +8,12 @@ use folkmoot_base::units::PartyId;
 
 /// The party's act; `None` where it lets the proposal pass in silence.
 #[inline(always)]
-pub fn act(view: View, party: PartyId, matter: &ProposalView, crowd: &GroupView) -> Option<Intent> {
+pub(crate) fn act(
+    view: View,
+    party: PartyId,
+    matter: &ProposalView,
+    crowd: &GroupView,
+) -> Option<Intent> {
     if view.is_behind(party, matter) {
         return matches!(matter.asks, Asks::Ballot | Asks::Consent)
             .then(|| Intent::Vote(party, matter.slot, Ballot::Yes, None));
@@ -57,7 +62,7 @@ pub fn act(view: View, party: PartyId, matter: &ProposalView, crowd: &GroupView)
 
 /// Adds the party's act, and before it whether it would have taken another side had nobody spoken.
 #[inline(never)]
-pub fn act_after_discussion(
+pub(crate) fn act_after_discussion(
     view: View,
     party: PartyId,
     [undiscussed, discussed]: [&ProposalView; 2],
@@ -78,7 +83,7 @@ pub fn act_after_discussion(
 
 /// Keeps those readers of a proposal who would vote for it, and therefore ask for a special
 /// meeting.
-pub fn keep_supporters(view: View, slot: Slot, readers: &mut Vec<PartyId>) {
+pub(crate) fn keep_supporters(view: View, slot: Slot, readers: &mut Vec<PartyId>) {
     let matter = view.matter(slot);
     readers.retain(|party| {
         supports(view, *party, &matter, |crowd| view.sight(*party, &matter, crowd))
@@ -86,7 +91,11 @@ pub fn keep_supporters(view: View, slot: Slot, readers: &mut Vec<PartyId>) {
 }
 
 /// Keeps those candidates for a rally who would vote for the proposal once they had read it.
-pub fn keep_prospective_supporters(view: View, slot: Slot, candidates: &mut Vec<(f64, PartyId)>) {
+pub(crate) fn keep_prospective_supporters(
+    view: View,
+    slot: Slot,
+    candidates: &mut Vec<(f64, PartyId)>,
+) {
     if !candidates.is_empty() {
         let matter = view.matter(slot);
         candidates.retain(|(_, party)| {

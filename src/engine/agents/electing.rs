@@ -121,7 +121,7 @@ pub(crate) struct ElectionCount {
 impl ElectionCount {
     /// Holds today's election of a body. Returns the chairs of all who were nominated: the winners,
     /// then the runners-up in order.
-    pub fn hold(&mut self, view: View, body: BodyId) -> &[usize] {
+    pub(crate) fn hold(&mut self, view: View, body: BodyId) -> &[usize] {
         self.ranking.clear();
         self.candidates.clear();
         let weight = view.elector_weights(body);

@@ -5,7 +5,7 @@ use crate::world::{Hearing, Intent, View};
 use folkmoot_base::units::PartyId;
 
 /// The judges' votes at a hearing.
-pub fn rule(view: View, number: u32, hearing: &Hearing) -> Intent {
+pub(crate) fn rule(view: View, number: u32, hearing: &Hearing) -> Intent {
     let (ground, slot, judges) = view.hearing(hearing);
     let matter = view.matter(slot);
     let sees_it = |party: &&PartyId| {

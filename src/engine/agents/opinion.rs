@@ -12,7 +12,7 @@ const SELF_DEALING_THRESHOLD: f64 = -1.0;
 /// Whether money seems to go astray on purpose.
 ///
 /// * `loss`: as it appears, units of merit.
-pub fn is_blatant(loss: f64) -> bool {
+pub(crate) fn is_blatant(loss: f64) -> bool {
     loss < SELF_DEALING_THRESHOLD
 }
 

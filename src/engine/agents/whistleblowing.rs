@@ -16,7 +16,7 @@ pub fn speak_up(view: View, intents: &mut Vec<Intent>) {
 
 /// Whether a party that has read a proposal sees a theft in it, and tells others.
 #[inline(always)]
-pub fn tells(view: View, party: PartyId, matter: &ProposalView) -> bool {
+pub(crate) fn tells(view: View, party: PartyId, matter: &ProposalView) -> bool {
     is_blatant(view.evidence(party, matter).loss)
         && !view.is_behind(party, matter)
         && view.speaks_up(party, matter)

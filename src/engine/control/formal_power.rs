@@ -130,7 +130,7 @@ pub(super) fn distinct_routes<'w>(
 impl MemberPower {
     /// Returns the weighted mean over the routes on which something can pass; `None` if there is
     /// none.
-    pub fn of(
+    pub(crate) fn of(
         world: &World,
         routes: &[(ProposalCase, f64)],
         representation: Representation,
@@ -176,7 +176,7 @@ impl MemberPower {
         (total > 0.0).then_some(power)
     }
 
-    pub fn by_group(&self, world: &World) -> Vec<f64> {
+    pub(crate) fn by_group(&self, world: &World) -> Vec<f64> {
         let mut by_group = vec![0.0; world.scenario().groups.len()];
         self.shares
             .iter()

@@ -27,14 +27,18 @@ pub(super) struct ProposalCase<'w> {
 }
 
 impl<'w> ProposalCase<'w> {
-    pub fn new(world: &'w World<'w>, proposal_source: SourceId, cost_band: CostBand) -> Self {
+    pub(crate) fn new(
+        world: &'w World<'w>,
+        proposal_source: SourceId,
+        cost_band: CostBand,
+    ) -> Self {
         let scenario = world.rules();
         let route = &scenario.kinds[scenario.sources[proposal_source.idx()].kind.idx()].route;
         ProposalCase { scenario, world, route, proposal_source, cost_band, own: None, absent: None }
     }
 
     /// A motion costs nothing, so it takes the stages of the cheapest band.
-    pub fn of_motion(world: &'w World<'w>, source: SourceId) -> Self {
+    pub(crate) fn of_motion(world: &'w World<'w>, source: SourceId) -> Self {
         let scenario = world.scenario();
         Self::new(
             world,
@@ -43,17 +47,17 @@ impl<'w> ProposalCase<'w> {
         )
     }
 
-    pub fn without(self, party: PartyId) -> Self {
+    pub(crate) fn without(self, party: PartyId) -> Self {
         ProposalCase { absent: Some(party), ..self }
     }
 
     /// Cases of one kind and band with the same key are the same.
-    pub fn key(&self) -> (Option<PartyId>, Option<BodyId>, Option<BodyId>) {
+    pub(crate) fn key(&self) -> (Option<PartyId>, Option<BodyId>, Option<BodyId>) {
         (self.absent, self.own, self.own.map(|_| self.source().own_body))
     }
 
     /// Names the body that brings a motion, if that is also the one to decide.
-    pub fn by_own_cell(self) -> Self {
+    pub(crate) fn by_own_cell(self) -> Self {
         ProposalCase {
             own: self
                 .route
@@ -65,7 +69,7 @@ impl<'w> ProposalCase<'w> {
     }
 
     /// One case for each proposer who makes a difference.
-    pub fn by_proposer(self) -> Vec<Self> {
+    pub(crate) fn by_proposer(self) -> Vec<Self> {
         let (scenario, source, stages) =
             (self.scenario, self.source(), self.compound_game(false).0);
         let decides =
@@ -88,7 +92,7 @@ impl<'w> ProposalCase<'w> {
 
     /// One case for an accused without a seat on the way, and one for the first of each group with
     /// seats that no earlier one has.
-    pub fn by_accused(self) -> Vec<Self> {
+    pub(crate) fn by_accused(self) -> Vec<Self> {
         if self.scenario.body_confirmed_by(self.proposal_source).is_some() {
             return vec![self];
         }
@@ -114,7 +118,7 @@ impl<'w> ProposalCase<'w> {
         outsider.into_iter().chain(distinct.map(|(_, party)| self.without(*party))).collect()
     }
 
-    pub fn analyse_procedure(&self) -> Procedure {
+    pub(crate) fn analyse_procedure(&self) -> Procedure {
         let (source, band) = (self.source(), self.cost_band);
         let (stages, control) = self.find_coalitions(false);
         let largest_payment = self
@@ -162,20 +166,20 @@ impl<'w> ProposalCase<'w> {
         }
     }
 
-    pub fn all_stages(&self) -> impl Iterator<Item = StageId> + use<'w> {
+    pub(crate) fn all_stages(&self) -> impl Iterator<Item = StageId> + use<'w> {
         (0..self.route.len()).map(StageId::at)
     }
 
     /// Returns a value that is equal for cases with the same game, where no single member stands
     /// aside.
-    pub fn deciders(&self) -> impl PartialEq + use<'w> {
+    pub(crate) fn deciders(&self) -> impl PartialEq + use<'w> {
         let by_stage = self
             .all_stages()
             .map(|stage| (self.deciding_body(stage), Vec::from_iter(self.recused_groups(stage))));
         (self.source().kind, self.cost_band, Vec::from_iter(by_stage))
     }
 
-    pub fn source(&self) -> &'w Source {
+    pub(crate) fn source(&self) -> &'w Source {
         &self.scenario.sources[self.proposal_source.idx()]
     }
 
@@ -283,7 +287,7 @@ impl<'w> ProposalCase<'w> {
         (stages, game)
     }
 
-    pub fn assembly(&self, id: StageId, electors_play: bool) -> Assembly {
+    pub(crate) fn assembly(&self, id: StageId, electors_play: bool) -> Assembly {
         let (stage, chairs) = (&self.route[id.idx()], self.world.seats());
         let row = chairs.row_of(self.proposal_source, id);
         let holders = chairs
@@ -322,7 +326,11 @@ impl<'w> ProposalCase<'w> {
     }
 
     /// Returns the seats of those who decide in a stage if all members of its body stand aside.
-    pub fn deputies(&self, id: StageId, has_say: impl Fn(PartyId) -> bool) -> Vec<(PartyId, Seat)> {
+    pub(crate) fn deputies(
+        &self,
+        id: StageId,
+        has_say: impl Fn(PartyId) -> bool,
+    ) -> Vec<(PartyId, Seat)> {
         let Some(body) = self.deciding_body(id).map(|body| &self.scenario.bodies[body.idx()])
         else {
             return Vec::new();
@@ -344,7 +352,7 @@ impl<'w> ProposalCase<'w> {
     }
 
     /// Returns whether so many members all have a say in a stage, or a panel is drawn from them.
-    pub fn seating(&self, id: StageId, n_members: usize) -> Seating {
+    pub(crate) fn seating(&self, id: StageId, n_members: usize) -> Seating {
         let panel = self
             .scenario
             .panel(&self.route[id.idx()], 0)
@@ -352,7 +360,7 @@ impl<'w> ProposalCase<'w> {
         panel.map_or(Seating::Own, Seating::Panel)
     }
 
-    pub fn active_members(&self, body: BodyId) -> Vec<PartyId> {
+    pub(crate) fn active_members(&self, body: BodyId) -> Vec<PartyId> {
         self.world
             .seats()
             .members(body)
@@ -361,13 +369,13 @@ impl<'w> ProposalCase<'w> {
     }
 
     /// The body that judges the objections in a stage.
-    pub fn judging_body(&self, id: StageId) -> Option<BodyId> {
+    pub(crate) fn judging_body(&self, id: StageId) -> Option<BodyId> {
         self.route[id.idx()].judges(self.source().own_body)
     }
 
     /// Recused groups do not judge; of a body that is drawn, only those with a seat in the stage
     /// do.
-    pub fn able_to_judge(
+    pub(crate) fn able_to_judge(
         &self,
         id: StageId,
         mut members: Vec<PartyId>,
@@ -429,7 +437,7 @@ impl<'w> ProposalCase<'w> {
     }
 
     /// The body that is asked in a stage.
-    pub fn deciding_body(&self, stage: StageId) -> Option<BodyId> {
+    pub(crate) fn deciding_body(&self, stage: StageId) -> Option<BodyId> {
         let Stage { decider, mechanism, .. } = &self.route[stage.idx()];
         decider.body(self.source().own_body).filter(|_| mechanism.asks() != Asks::Nothing)
     }

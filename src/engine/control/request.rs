@@ -45,7 +45,7 @@ pub(super) struct Request<'c> {
 }
 
 impl<'c> Request<'c> {
-    pub fn new(case: &'c ProposalCase<'c>, representation: Representation) -> Request<'c> {
+    pub(crate) fn new(case: &'c ProposalCase<'c>, representation: Representation) -> Request<'c> {
         let mut stand_ins = StandIns::default();
         bodies(case)
             .filter(|_| representation == Representation::Indirect)
@@ -54,13 +54,13 @@ impl<'c> Request<'c> {
     }
 
     /// Returns whether the two games of a case can differ.
-    pub fn has_representatives(case: &ProposalCase) -> bool {
+    pub(crate) fn has_representatives(case: &ProposalCase) -> bool {
         let delegates = stages(case).any(|(_, stage)| stage.mechanism.delegation().is_some());
         delegates || bodies(case).any(|body| case.scenario.bodies[body.idx()].elected.is_some())
     }
 
     /// Returns the game, and whether it is approximate; `None` if nobody can get the request paid.
-    pub fn game(self) -> Option<(RequestGame, bool)> {
+    pub(crate) fn game(self) -> Option<(RequestGame, bool)> {
         // Where so much weight is lost in delegation that nothing can pass, members have to vote
         // themselves.
         let may_lose_weight = self.delegates

@@ -27,7 +27,7 @@ pub(super) struct StandIns {
 
 impl StandIns {
     /// Adds a body's seats, if they are elected.
-    pub fn add(&mut self, world: &World, body: BodyId) {
+    pub(crate) fn add(&mut self, world: &World, body: BodyId) {
         if world.rules().bodies[body.idx()].elected.is_some() && !self.by_body.contains_key(&body) {
             let places = self.elect(world, body, &[]);
             self.by_body.insert(body, places);
@@ -35,7 +35,7 @@ impl StandIns {
     }
 
     /// Returns the seats of a body in the order of their members; `None` if they were not added.
-    pub fn places(&self, body: BodyId) -> Option<&[Place]> {
+    pub(crate) fn places(&self, body: BodyId) -> Option<&[Place]> {
         self.by_body.get(&body).map(Vec::as_slice)
     }
 

@@ -10,7 +10,7 @@ use folkmoot_base::units::{ChangeId, GroupId, Money, Ticks};
 
 /// Returns these flaws of every live change. What only waits for a change that cannot begin is not
 /// told.
-pub fn defects(scenario: &Scenario) -> Vec<Defect> {
+pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let (starts, mut stuck, mut found) =
         (scenario.earliest_starts(), ChangeSet::default(), Vec::new());
     for id in scenario.live_changes() {

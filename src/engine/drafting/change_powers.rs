@@ -26,7 +26,7 @@ struct Concentration {
 }
 
 /// Returns these flaws of every live change.
-pub fn defects(scenario: &Scenario) -> Vec<Defect> {
+pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let mut found = Vec::new();
     for id in scenario.live_changes() {
         let (change, with) = (&scenario.changes[id.idx()], scenario.with_prerequisites(id));

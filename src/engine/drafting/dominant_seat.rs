@@ -43,7 +43,7 @@ enum SeatPower {
 }
 
 /// A seat that decides a stage.
-pub struct DecisiveSeat<'s> {
+pub(crate) struct DecisiveSeat<'s> {
     context: StageContext<'s>,
     power: SeatPower,
     party: PartyId,
@@ -54,7 +54,7 @@ pub struct DecisiveSeat<'s> {
 }
 
 /// The heaviest such seat of every stage that has one.
-pub fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
+pub(crate) fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
     StageContext::staffed(world.scenario())
         .into_iter()
         .filter_map(|venue| DecisiveSeat::find(world, venue))
@@ -62,7 +62,7 @@ pub fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
 }
 
 /// Those whose no is not overruled further on the way.
-pub fn defects(scenario: &Scenario, seats: &[DecisiveSeat]) -> Vec<Defect> {
+pub(crate) fn defects(scenario: &Scenario, seats: &[DecisiveSeat]) -> Vec<Defect> {
     let procedures = if seats.iter().any(|seat| seat.power == SeatPower::Stop) {
         procedures(scenario)
     } else {
@@ -77,7 +77,7 @@ pub fn defects(scenario: &Scenario, seats: &[DecisiveSeat]) -> Vec<Defect> {
 
 impl<'s> DecisiveSeat<'s> {
     /// Whether the stage has such a seat in another run too.
-    pub fn recurs(&mut self, world: &World) -> bool {
+    pub(crate) fn recurs(&mut self, world: &World) -> bool {
         let other = DecisiveSeat::find(world, self.context);
         other
             .inspect(|other| {

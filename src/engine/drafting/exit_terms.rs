@@ -16,7 +16,7 @@ enum When {
 
 /// Returns a warning for each `leaves` without notice, each funder's `turnover` and a dismissal
 /// that overrides terms of exit.
-pub fn defects(scenario: &Scenario) -> Vec<Defect> {
+pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let starts = scenario.earliest_starts();
     let mut found = Vec::from_iter(
         scenario.groups.iter().filter_map(|group| turnover_defect(scenario, group, &starts)),

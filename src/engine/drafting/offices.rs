@@ -7,7 +7,7 @@ use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{SourceId, StageId};
 
 /// Returns all that is wrong with them.
-pub fn defects(scenario: &Scenario) -> Vec<Defect> {
+pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let venues = StageContext::all(scenario);
     let mut found = Vec::from_iter(venues.iter().filter_map(idle_recusal_defect));
     found.extend(venues.iter().filter_map(casting_vote_defect));

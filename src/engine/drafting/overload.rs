@@ -12,7 +12,7 @@ use folkmoot_base::units::BodyId;
 const MAX_LOAD: f64 = 0.9;
 
 /// Finds agendas and stages whose queues hardly empty.
-pub fn queues(scenario: &Scenario, trial: &Observations) -> Vec<Finding> {
+pub(crate) fn queues(scenario: &Scenario, trial: &Observations) -> Vec<Finding> {
     let mut found = Vec::from_iter(
         (0..scenario.bodies.len())
             .filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial)),
@@ -25,7 +25,7 @@ pub fn queues(scenario: &Scenario, trial: &Observations) -> Vec<Finding> {
 }
 
 /// Finds cells with more work than they can do.
-pub fn cells(scenario: &Scenario) -> Vec<Finding> {
+pub(crate) fn cells(scenario: &Scenario) -> Vec<Finding> {
     let busy =
         scenario.cells.iter().zip(scenario.outlook().loads).filter(|(_, load)| *load > MAX_LOAD);
     let warning = |name: &str, load| {

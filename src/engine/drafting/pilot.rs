@@ -23,19 +23,19 @@ const MIN_RUNS_IF_SUSPECT: u64 = 10;
 const MAX_RUNS: u64 = 40;
 /// Decisions that tell a share to some points, and the fewest of which anything is said.
 const SUFFICIENT_DECISIONS: u32 = 200;
-pub const FEWEST: u32 = 20;
+pub(crate) const FEWEST: u32 = 20;
 
 /// So many readers are not "hardly anybody", however large their body is; nor is a quarter of it.
 const MAX_TINY_TURNOUT: u32 = 5;
 
 /// Makes trial runs as long as its work lasts.
-pub struct Pilot {
+pub(crate) struct Pilot {
     budget: u64,
 }
 
 /// What trial runs have shown.
 #[derive(Default)]
-pub struct Observations {
+pub(crate) struct Observations {
     /// By [`StageContext::key`], where anything came.
     pub stages: BTreeMap<(KindId, StageId, Option<BodyId>), StageSample>,
     /// By run that came to its horizon: when accepted work first found no money.
@@ -50,7 +50,7 @@ pub struct Observations {
 
 /// What they have shown of one stage.
 #[derive(Default)]
-pub struct StageSample {
+pub(crate) struct StageSample {
     /// Whether its seats ever weighed anything.
     pub has_weight: bool,
     pub n_opened: u32,
@@ -76,13 +76,13 @@ struct ProposalReaders {
 impl Pilot {
     /// Creates one of so many pilots of a review, which together do at most twice the work of a
     /// single one.
-    pub fn one_of(n_pilots: usize) -> Pilot {
+    pub(crate) fn one_of(n_pilots: usize) -> Pilot {
         Pilot { budget: 2 * PILOT_STEP_BUDGET / n_pilots.max(2) as u64 }
     }
 
     /// Runs of the scenario as it is, until there is no doubt of the money, nor of any stage that a
     /// usual run comes to.
-    pub fn survey(&mut self, scenario: &Scenario) -> Observations {
+    pub(crate) fn survey(&mut self, scenario: &Scenario) -> Observations {
         let is_short = has_short_runway(scenario);
         self.run_until(scenario, |seen, n_runs| {
             let may_dry = is_short || seen.dry.iter().any(Option::is_some);
@@ -95,7 +95,7 @@ impl Pilot {
     }
 
     /// The same for the sake of one stage; `None` where too few decisions come about.
-    pub fn sample(&mut self, venue: &StageContext) -> Option<StageSample> {
+    pub(crate) fn sample(&mut self, venue: &StageContext) -> Option<StageSample> {
         let (scenario, key) = (venue.scenario, venue.key());
         if self.budget / 3 < u64::from(FEWEST) * (WORK_PER_TICK + scenario.demand.parties) {
             return None;
@@ -167,7 +167,7 @@ impl Pilot {
 
 impl Observations {
     /// Whether anything came to a stage, before whichever body.
-    pub fn has_opened(&self, kind: KindId, stage: StageId) -> bool {
+    pub(crate) fn has_opened(&self, kind: KindId, stage: StageId) -> bool {
         self.stages.keys().any(|key| (key.0, key.1) == (kind, stage))
     }
 
@@ -251,7 +251,7 @@ fn short_wallet(world: &World, proposal: ProposalId) -> Option<BodyId> {
 
 impl StageSample {
     /// Whether it is so far from any warning that more decisions would change nothing.
-    pub fn is_clear(&self) -> bool {
+    pub(crate) fn is_clear(&self) -> bool {
         let is_usual = |checks: &Vec<QuorumCheck>| {
             5 * checks.iter().filter(|check| check.is_met).count() >= 2 * checks.len()
         };

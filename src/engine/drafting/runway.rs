@@ -8,7 +8,7 @@ use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{DAYS_PER_MONTH, GroupId, Tick, Ticks};
 
 /// Less is paid in than is asked for, or it is not there when it is needed.
-pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
+pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
     let outlook = scenario.outlook();
     let (months, horizon) =
         (outlook.runway_months.filter(|months| *months > 0.0)?, outlook.horizon_months);

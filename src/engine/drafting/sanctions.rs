@@ -14,7 +14,7 @@ use folkmoot_base::units::{GroupId, Money, SourceId};
 const MAX_TEAM_SIZE: u32 = 9;
 
 /// Returns all that is wrong with sanctions, audits and the routes of motions.
-pub fn defects(world: &World) -> Vec<Defect> {
+pub(crate) fn defects(world: &World) -> Vec<Defect> {
     let scenario = world.scenario();
     let mut found =
         Vec::from_iter(scenario.organisation.audit.and_then(|audit| audit_defect(scenario, audit)));

@@ -17,7 +17,7 @@ use folkmoot_base::units::{BodyId, CellId, KindId, Money};
 const MAX_STOPPED_SHARE: f64 = 0.25;
 
 /// Returns all that is wrong with the controls on spending.
-pub fn defects(scenario: &Scenario, trial: &Observations) -> Vec<Defect> {
+pub(crate) fn defects(scenario: &Scenario, trial: &Observations) -> Vec<Defect> {
     let mut found =
         Vec::from_iter(scenario.cells.iter().filter_map(|cell| budget_defect(scenario, cell)));
     found.extend(controls(scenario).filter_map(|control| idle_control_defect(scenario, control)));

@@ -6,7 +6,7 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Defect, Flaw};
 
 /// Returns one for each stage with such a rule.
-pub fn defects(scenario: &Scenario) -> Vec<Defect> {
+pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let stages = scenario.kinds.iter().flat_map(|kind| &kind.route);
     let found = stages.filter_map(|stage| {
         let Decider::Body(body) = stage.decider else { return None };

@@ -8,19 +8,19 @@ use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, SourceId, StageI
 
 /// A stage as the proposals of one source meet it.
 #[derive(Clone, Copy)]
-pub struct StageContext<'s> {
+pub(crate) struct StageContext<'s> {
     pub scenario: &'s Scenario,
     pub source: SourceId,
     pub id: StageId,
 }
 
 /// A seat that is held: its group in the body, its holder, its weight.
-pub type SeatHolder = (usize, PartyId, Weight);
+pub(crate) type SeatHolder = (usize, PartyId, Weight);
 
 impl<'s> StageContext<'s> {
     /// Every stage of a kind that has a source; once for each team where teams decide for
     /// themselves.
-    pub fn all(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
+    pub(crate) fn all(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
         StageContext::of_sources(scenario, |_| true)
     }
 
@@ -47,7 +47,7 @@ impl<'s> StageContext<'s> {
 
     /// Returns the stages in which proposals meet a whole body from the start. A stage that still
     /// waits for its proposers or for some of its members is judged once a change has brought them.
-    pub fn staffed(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
+    pub(crate) fn staffed(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
         let is_whole = |body: &Body| {
             !body.groups.is_empty() && body.groups.iter().all(|group| !scenario.is_absent(*group))
         };
@@ -57,7 +57,7 @@ impl<'s> StageContext<'s> {
     }
 
     /// A stage as one proposal meets it.
-    pub fn of(world: &World<'s>, proposal: ProposalId, id: StageId) -> StageContext<'s> {
+    pub(crate) fn of(world: &World<'s>, proposal: ProposalId, id: StageId) -> StageContext<'s> {
         StageContext {
             scenario: world.scenario(),
             source: world.proposals().source()[proposal.idx()],
@@ -66,48 +66,48 @@ impl<'s> StageContext<'s> {
     }
 
     /// What tells it from others.
-    pub fn key(&self) -> (KindId, StageId, Option<BodyId>) {
+    pub(crate) fn key(&self) -> (KindId, StageId, Option<BodyId>) {
         (self.kind(), self.id, self.body_id())
     }
 
-    pub fn kind(&self) -> KindId {
+    pub(crate) fn kind(&self) -> KindId {
         self.scenario.sources[self.source.idx()].kind
     }
 
-    pub fn stage(&self) -> &'s Stage {
+    pub(crate) fn stage(&self) -> &'s Stage {
         &self.scenario.kinds[self.kind().idx()].route[self.id.idx()]
     }
 
-    pub fn body_id(&self) -> Option<BodyId> {
+    pub(crate) fn body_id(&self) -> Option<BodyId> {
         self.stage().decider.body(self.scenario.sources[self.source.idx()].own_body)
     }
 
     /// Who is asked; `None` where time alone decides.
-    pub fn body(&self) -> Option<&'s Body> {
+    pub(crate) fn body(&self) -> Option<&'s Body> {
         self.body_id()
             .filter(|_| self.stage().mechanism.asks() != Asks::Nothing)
             .map(|id| &self.scenario.bodies[id.idx()])
     }
 
     /// Whether only motions take its route.
-    pub fn is_for_motions(&self) -> bool {
+    pub(crate) fn is_for_motions(&self) -> bool {
         self.scenario.sources.iter().all(|source| source.kind != self.kind() || source.is_motion)
     }
 
     /// Whether a group of its body stands aside from the proposals of a source.
-    pub fn is_recused(&self, group: usize, source: SourceId) -> bool {
+    pub(crate) fn is_recused(&self, group: usize, source: SourceId) -> bool {
         self.body().is_some_and(|body| {
             self.scenario.is_group_recused(self.stage(), body.groups_in_any_version[group], source)
         })
     }
 
     /// Whether members are asked for objections, and not for ballots.
-    pub fn takes_objections(&self) -> bool {
+    pub(crate) fn takes_objections(&self) -> bool {
         matches!(self.stage().mechanism.asks(), Asks::Objection | Asks::Consent)
     }
 
     /// Whether staying away counts against a proposal.
-    pub fn has_hurdles(&self) -> bool {
+    pub(crate) fn has_hurdles(&self) -> bool {
         let nobody =
             Facts { tabled: true, ..Facts::all_spoken(Side { seats: 1, weight: Weight::ONE }) };
         !self.stage().mechanism.hurdles(&nobody).is_empty()
@@ -115,7 +115,7 @@ impl<'s> StageContext<'s> {
 
     /// Whether silence lets a proposal pass when the time is over, whatever a word against it is
     /// called.
-    pub fn is_veto(&self) -> bool {
+    pub(crate) fn is_veto(&self) -> bool {
         let Stage { mechanism, at_meeting, .. } = self.stage();
         let waits = mechanism.asks() == Asks::Ballot
             && !at_meeting
@@ -125,7 +125,7 @@ impl<'s> StageContext<'s> {
     }
 
     /// The path of a key of the stage.
-    pub fn path(&self, key: &str) -> String {
+    pub(crate) fn path(&self, key: &str) -> String {
         format!(
             "decisions.{}.route.{}.{key}",
             self.scenario.kinds[self.kind().idx()].name,
@@ -134,7 +134,7 @@ impl<'s> StageContext<'s> {
     }
 
     /// Returns the path of the stage by its name.
-    pub fn named_path(&self) -> String {
+    pub(crate) fn named_path(&self) -> String {
         format!(
             "decisions.{}.route.{}",
             self.scenario.kinds[self.kind().idx()].name,
@@ -143,12 +143,12 @@ impl<'s> StageContext<'s> {
     }
 
     /// The path of a key of its rule.
-    pub fn rule_path(&self, key: &str) -> String {
+    pub(crate) fn rule_path(&self, key: &str) -> String {
         self.path(&format!("{}.{key}", self.stage().mechanism.key()))
     }
 
     /// When its time is over, with the key that says so and the path of that.
-    pub fn deadline(&self) -> Option<(Ticks, &'static str, String)> {
+    pub(crate) fn deadline(&self) -> Option<(Ticks, &'static str, String)> {
         let Stage { mechanism, lapses_after, .. } = self.stage();
         let own = mechanism.clock().or(mechanism.wakes().filter(|_| self.is_veto()));
         let own =
@@ -159,12 +159,12 @@ impl<'s> StageContext<'s> {
     }
 
     /// A length as a file has it.
-    pub fn length(&self, ticks: Ticks) -> Length {
+    pub(crate) fn length(&self, ticks: Ticks) -> Length {
         super::length(self.scenario, ticks.0.into())
     }
 
     /// Who sits now, or may be drawn.
-    pub fn holders(&self, world: &World) -> Vec<SeatHolder> {
+    pub(crate) fn holders(&self, world: &World) -> Vec<SeatHolder> {
         world
             .seats()
             .holders(world.seats().row_of(self.source, self.id), world.parties().active())
@@ -172,7 +172,7 @@ impl<'s> StageContext<'s> {
     }
 
     /// The rule's last word, where each seat is in favour, against, or stays away (`None`).
-    pub fn verdict(
+    pub(crate) fn verdict(
         &self,
         seats: &[SeatHolder],
         is_in_favour: impl Fn(PartyId) -> Option<bool>,

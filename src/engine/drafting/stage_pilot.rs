@@ -22,7 +22,7 @@ const MOTION_MERIT: f64 = 2.0;
 
 /// The scenario in which all that is of the stage's kind is sent to it; `None` where no way leads
 /// there.
-pub fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario> {
+pub(crate) fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario> {
     let mut scenario = venue.scenario.clone();
     let kind = &mut scenario.kinds[venue.kind().idx()];
     let usual = scenario.sources[venue.source.idx()].cost.median();

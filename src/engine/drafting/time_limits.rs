@@ -14,7 +14,7 @@ use folkmoot_base::units::{BodyId, Ratio, Tick, Ticks, Weight};
 const MIN_PROBABILITY: f64 = 1e-15;
 
 /// A stage that lapses before its rule's own time is over, or ends before its body meets.
-pub fn cut_short(venue: &StageContext) -> Option<Defect> {
+pub(crate) fn cut_short(venue: &StageContext) -> Option<Defect> {
     let (stage, (limit, key, path)) = (venue.stage(), venue.deadline()?);
     let (name, has) = (&stage.name, venue.length(limit));
     if let Some(own) =
@@ -88,7 +88,7 @@ pub fn cut_short(venue: &StageContext) -> Option<Defect> {
 }
 
 /// A stage that waits for a meeting, or for the end of a pause, which no run lives to see.
-pub fn outlasting(venue: &StageContext) -> Option<Defect> {
+pub(crate) fn outlasting(venue: &StageContext) -> Option<Defect> {
     let (stage, horizon) = (venue.stage(), venue.scenario.horizon);
     let (wait, path) = match venue.body() {
         Some(body) => {
@@ -123,7 +123,7 @@ pub fn outlasting(venue: &StageContext) -> Option<Defect> {
 }
 
 /// What one person decides, or judges, waits for a meeting.
-pub fn office(venue: &StageContext) -> Option<Defect> {
+pub(crate) fn office(venue: &StageContext) -> Option<Defect> {
     let (scenario, stage, body) = (venue.scenario, venue.stage(), venue.body()?);
     let waits = |body: &Body, does: &str, key: &str, hint: &str| {
         let every = venue.length(
@@ -170,7 +170,7 @@ pub fn office(venue: &StageContext) -> Option<Defect> {
 }
 
 /// A meeting without a quorum to which often only one member comes, who then decides for all.
-pub fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
+pub(crate) fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
     let (stage, body, seats) = (venue.stage(), venue.body()?, venue.holders(world));
     let meets = body.meets.as_ref().filter(|meets| {
         stage.at_meeting && meets.quorum.or(stage.meeting_quorum).is_none() && seats.len() > 2
@@ -195,7 +195,7 @@ pub fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
 }
 
 /// Meetings that practically never have their quorum, or only with everybody.
-pub fn void_meetings(world: &World) -> Vec<Defect> {
+pub(crate) fn void_meetings(world: &World) -> Vec<Defect> {
     let scenario = world.scenario();
     let void = |(idx, body): (usize, &Body)| {
         let meets = body.meets.as_ref()?;

@@ -29,7 +29,7 @@ const EXTRA_PROPOSALS_NOTE: &str = " (tested with extra proposals)";
 
 /// What the runs show, but for what follows from a fault of the same stage that is `known`; and the
 /// stages that could not be tried.
-pub fn defects(
+pub(crate) fn defects(
     scenario: &Scenario,
     trial: &Observations,
     pilot: &mut Pilot,

@@ -8,7 +8,7 @@ use folkmoot_base::text::counted;
 use folkmoot_base::units::Tick;
 
 /// Returns all of them.
-pub fn defects(scenario: &Scenario) -> Vec<Defect> {
+pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     scenario
         .bodies
         .iter()

@@ -16,7 +16,7 @@ use std::cmp::Reverse;
 const MAX_VOTES_FOR_ROUNDING: u64 = 200;
 
 /// All that is wrong with the seats of a stage.
-pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
+pub(crate) fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     let (scenario, stage, Some(body)) = (venue.scenario, venue.stage(), venue.body()) else {
         return Vec::new();
     };
@@ -298,7 +298,7 @@ fn weightless_group_defect(
 }
 
 /// Holdings that the right to propose, or a protest, asks for in vain.
-pub fn unheld(world: &World) -> Vec<Defect> {
+pub(crate) fn unheld(world: &World) -> Vec<Defect> {
     let (scenario, parties) = (world.scenario(), world.parties());
     let mut found = Vec::new();
     let most = parties.tokens().iter().copied().max().unwrap_or_default();

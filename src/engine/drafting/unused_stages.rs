@@ -15,11 +15,11 @@ use std::collections::VecDeque;
 const NEGLIGIBLE_SHARE: f64 = 1e-3;
 
 /// The stages before one, each with where it has to lead.
-pub type Way = Vec<(StageId, Next)>;
+pub(crate) type Way = Vec<(StageId, Next)>;
 
 /// Every such stage, unless a trial run came to it all the same: the adversary may ask for what
 /// nobody else does. Without a `pilot` the adversary is not tried.
-pub fn defects(
+pub(crate) fn defects(
     scenario: &Scenario,
     trial: &Observations,
     mut pilot: Option<&mut Pilot>,
@@ -88,7 +88,7 @@ pub fn defects(
 }
 
 /// By stage, a shortest way on which what costs this can come to it.
-pub fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
+pub(crate) fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
     let (mut ways, mut open) =
         (vec![None; route.len()], VecDeque::from([(route::begin(route, cost), Way::new())]));
     while let Some((step, way)) = open.pop_front() {

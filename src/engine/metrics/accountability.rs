@@ -24,7 +24,7 @@ pub(super) struct SanctionsRecord {
 impl SanctionsRecord {
     /// Takes in an event. Money counts from the start, like the treasury's; the rest only once the
     /// warm-up is over.
-    pub fn take_in(&mut self, world: &World, event: &Event, now: Tick, counts: bool) {
+    pub(crate) fn take_in(&mut self, world: &World, event: &Event, now: Tick, counts: bool) {
         let table = world.proposals();
         match *event {
             Event::Cancelled(proposal, _) => {
@@ -48,7 +48,7 @@ impl SanctionsRecord {
     }
 
     /// Takes in the state after a tick.
-    pub fn observe(&mut self, world: &World) {
+    pub(crate) fn observe(&mut self, world: &World) {
         for party in world.suspended_members() {
             self.suspended_honest_ticks += u64::from(!world.is_guilty(party));
             self.suspended_innocent_ticks += u64::from(world.is_innocent(party));
@@ -59,7 +59,7 @@ impl SanctionsRecord {
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Theft, "guides: accountability");
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "net_loss_share",
         name: "share of all money lost for good",
@@ -154,7 +154,7 @@ pub const METRICS: &[Metric] = &[
 ];
 
 /// The sanctions that fell on members who had done no wrong.
-pub const WRONGFUL_SANCTIONS: &[Metric] = &[
+pub(crate) const WRONGFUL_SANCTIONS: &[Metric] = &[
     Metric {
         id: "dismissed_innocent",
         name: "innocent members dismissed",

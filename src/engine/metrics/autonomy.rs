@@ -8,7 +8,7 @@ use super::{Better, Metric, Topic, Unit, Value};
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Health, "");
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "purpose_distance",
         name: "distance from the purpose",

@@ -22,7 +22,7 @@ struct RouteBlockCheck<'w> {
 
 /// How many groups can, with the seats as they are now; `None` where nobody works, and where not
 /// even everybody together passes something.
-pub fn count(scenario: &Scenario, world: &World) -> Option<usize> {
+pub(crate) fn count(scenario: &Scenario, world: &World) -> Option<usize> {
     blocking_groups(scenario, world).map(|groups| groups.len())
 }
 

@@ -6,7 +6,7 @@ use super::{Better, Family, Topic, Unit, Value};
 pub(super) const DEPENDENCY: &Family = &FAMILIES[2];
 
 /// See the module.
-pub const FAMILIES: &[Family] = &[
+pub(crate) const FAMILIES: &[Family] = &[
     Family {
         id: "satisfaction_<group>",
         name: "satisfaction of <group>",

@@ -5,7 +5,7 @@ use super::{Better, Family, Topic, Unit, Value};
 use crate::scenario::Scenario;
 
 /// See the module.
-pub const FAMILIES: &[Family] = &[
+pub(crate) const FAMILIES: &[Family] = &[
     Family {
         id: "delay_median_days_<kind>",
         name: "median wait for <kind> decisions",

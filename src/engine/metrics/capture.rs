@@ -8,7 +8,7 @@ use folkmoot_base::units::{Tick, share_of};
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Theft, "guides: capture risk");
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "captured",
         name: "captured",

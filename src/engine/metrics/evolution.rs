@@ -27,7 +27,7 @@ pub(super) struct EvolutionRecord {
 }
 
 impl EvolutionRecord {
-    pub fn new(scenario: &Scenario) -> EvolutionRecord {
+    pub(crate) fn new(scenario: &Scenario) -> EvolutionRecord {
         let n = scenario.changes.len();
         EvolutionRecord {
             first_began: vec![None; n],
@@ -37,7 +37,7 @@ impl EvolutionRecord {
     }
 
     /// Takes in a tick. `counts`: whether the warm-up is over.
-    pub fn observe(&mut self, world: &World, events: &[Event], now: Tick, counts: bool) {
+    pub(crate) fn observe(&mut self, world: &World, events: &[Event], now: Tick, counts: bool) {
         for event in events {
             match *event {
                 Event::ChangeBegan(change) => _ = self.first_began[change.idx()].get_or_insert(now),
@@ -61,7 +61,7 @@ impl EvolutionRecord {
     }
 
     /// Counts members and cells; called at reporting dates.
-    pub fn take_stock(&mut self, world: &World) {
+    pub(crate) fn take_stock(&mut self, world: &World) {
         self.n_members.clear();
         self.n_members.extend(
             (0..world.scenario().groups.len())
@@ -75,10 +75,10 @@ const SOURCE: &str = "guides: organisational evolution";
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Change, SOURCE);
 
 /// A metric, and whether a scenario has it.
-pub type Optional<M> = (M, fn(&Scenario) -> bool);
+pub(crate) type Optional<M> = (M, fn(&Scenario) -> bool);
 
 /// The metrics of the whole organisation.
-pub const METRICS: &[Optional<Metric>] = &[
+pub(crate) const METRICS: &[Optional<Metric>] = &[
     (
         Metric {
             id: "amendments",
@@ -197,7 +197,7 @@ const MEMBERS: Family = Family {
 };
 
 /// The families.
-pub const FAMILIES: &[Optional<Family>] =
+pub(crate) const FAMILIES: &[Optional<Family>] =
     &[(IN_FORCE, |_| true), (BEGAN_DAY, |_| true), (MEMBERS, has_moving_members)];
 
 /// Returns the changes that the file declares, with their numbers: all but the adversary's.

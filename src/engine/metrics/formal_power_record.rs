@@ -70,12 +70,12 @@ impl Run {
 }
 
 impl FormalPowerRecord {
-    pub fn reset(&mut self) {
+    pub(crate) fn reset(&mut self) {
         self.run = Run::default();
     }
 
     /// Takes in the state after a tick. `counts`: whether the warm-up is over.
-    pub fn observe(&mut self, world: &World, counts: bool) {
+    pub(crate) fn observe(&mut self, world: &World, counts: bool) {
         if self.is_skipped {
             return;
         }
@@ -113,12 +113,12 @@ impl FormalPowerRecord {
     }
 
     /// Returns a share as it was last measured.
-    pub fn now(&self, share: impl Fn(&FormalPower) -> f64) -> Option<f64> {
+    pub(crate) fn now(&self, share: impl Fn(&FormalPower) -> f64) -> Option<f64> {
         self.run.current.as_ref().map(share).map(rounded)
     }
 
     /// Returns the mean of a share over the days after the warm-up on which a proposal could pass.
-    pub fn mean(&self, share: impl Fn(&FormalPower) -> f64) -> Option<f64> {
+    pub(crate) fn mean(&self, share: impl Fn(&FormalPower) -> f64) -> Option<f64> {
         let current = self.run.current.iter().map(|power| (power, self.run.n_ticks));
         let periods = self.run.earlier.iter().map(|(power, ticks)| (power, *ticks)).chain(current);
         let (sum, ticks) = periods.fold((0.0, 0.0), |(sum, all), (power, ticks)| {

@@ -14,7 +14,7 @@ const PROSPECT_INTERVAL_DAYS: f64 = 28.0;
 pub const MONEY_RUNS_OUT_MONTH: &str = "money_runs_out_month";
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: MONEY_RUNS_OUT_MONTH,
         name: "month in which the money runs out",
@@ -77,7 +77,7 @@ pub(super) struct FundingRecord {
 }
 
 impl FundingRecord {
-    pub fn new(scenario: &Scenario) -> FundingRecord {
+    pub(crate) fn new(scenario: &Scenario) -> FundingRecord {
         let median_request = scenario.median_request_cost();
         let reserve = scenario
             .all_versions()
@@ -92,7 +92,7 @@ impl FundingRecord {
     }
 
     /// Returns an empty record for another run, with this one's buffer.
-    pub fn emptied(&mut self) -> FundingRecord {
+    pub(crate) fn emptied(&mut self) -> FundingRecord {
         let FundingRecord { median_request, ample, .. } = *self;
         FundingRecord {
             median_request,
@@ -104,7 +104,7 @@ impl FundingRecord {
 
     /// Takes in the state after the tick `now`.
     #[inline]
-    pub fn observe(&mut self, world: &World, now: Tick) {
+    pub(crate) fn observe(&mut self, world: &World, now: Tick) {
         let pool = world.treasury();
         let is_short = pool.free() < self.ample
             && pool.paid_in().0 > 0
@@ -116,7 +116,7 @@ impl FundingRecord {
     }
 
     /// Looks ahead from a reporting date.
-    pub fn take_stock(&mut self, world: &World) {
+    pub(crate) fn take_stock(&mut self, world: &World) {
         if self.short_since.is_some() {
             self.expects_enough = world.spendable_money().major() + world.expected_payments()
                 >= self.median_request.major();
@@ -140,7 +140,7 @@ impl FundingRecord {
     }
 
     /// Returns the tick from which on the organisation has been out of money; `None` if it is not.
-    pub fn ran_out(&self) -> Option<Tick> {
+    pub(crate) fn ran_out(&self) -> Option<Tick> {
         self.short_since.filter(|_| !self.expects_enough)
     }
 

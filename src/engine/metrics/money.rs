@@ -17,7 +17,7 @@ const METRIC_DEFAULTS: Metric =
     Metric::with_defaults(Topic::Health, "guides: organisational evolution");
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "exits",
         name: "members who left",
@@ -115,7 +115,7 @@ pub const METRICS: &[Metric] = &[
 ];
 
 /// What was missing where an organisation did not survive.
-pub const MISSING: &[Metric] = &[
+pub(crate) const MISSING: &[Metric] = &[
     Metric {
         id: "ended_without_money",
         name: "ended without money",

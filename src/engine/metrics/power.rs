@@ -6,7 +6,7 @@ use super::{Better, Metric, Topic, Unit, Value};
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Power, "");
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "decisive_share_top",
         name: "top member's decisive share",

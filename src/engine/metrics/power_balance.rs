@@ -6,7 +6,7 @@ use super::{Better, Metric, Topic, Unit, Value};
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Power, "Srinivasan and Lee 2017");
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "power_imbalance",
         name: "imbalance of power",

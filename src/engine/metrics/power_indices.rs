@@ -3,7 +3,7 @@
 use super::{Better, Metric, Topic, Unit, Value};
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "banzhaf_top",
         name: "largest voting power (Banzhaf)",

@@ -28,7 +28,7 @@ const TOP_TOLERANCE: f64 = 0.02;
 const MIN_SHOWN_DIFFERENCE: f64 = 0.005;
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "formal_power_top",
         name: "formal power of the top member",
@@ -85,7 +85,7 @@ pub const METRICS: &[Metric] = &[
 ];
 
 /// The measures by group; dependence is `dependency_<group>`.
-pub const FAMILIES: &[Family] = &[
+pub(crate) const FAMILIES: &[Family] = &[
     by_group(
         ["money_share_<group>", "money given by <group>"],
         "Share of the members' payments into the pool that came from <group>.",

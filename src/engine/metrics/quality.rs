@@ -11,7 +11,7 @@ use folkmoot_base::units::share_of;
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Errors, "guides: context gaps");
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "harm_passed_share",
         name: "harmful proposals passed",
@@ -179,7 +179,7 @@ fn decision_skill_score(r: &Recorder, whose: impl Fn(&History) -> bool) -> Optio
 }
 
 /// The share of them of which something holds; `None` of nothing.
-pub fn share_that<'l>(
+pub(crate) fn share_that<'l>(
     histories: impl Iterator<Item = &'l History>,
     holds: fn(&History) -> bool,
 ) -> Option<f64> {

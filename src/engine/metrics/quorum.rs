@@ -6,7 +6,7 @@ use crate::world::World;
 use folkmoot_base::units::{BodyId, share_of};
 
 /// See the module.
-pub const METRICS: &[Metric] = &[Metric {
+pub(crate) const METRICS: &[Metric] = &[Metric {
     id: "missed_quorum_share",
     name: "meetings without a quorum",
     unit: Unit::Share,
@@ -33,13 +33,13 @@ pub(super) struct QuorumRecord {
 }
 
 impl QuorumRecord {
-    pub fn new(n_bodies: usize) -> QuorumRecord {
+    pub(crate) fn new(n_bodies: usize) -> QuorumRecord {
         QuorumRecord { by_body: vec![MeetingCounts::default(); n_bodies], sitting: None }
     }
 
     /// Takes in an event of a meeting after the warm-up.
     #[inline]
-    pub fn take_in(&mut self, world: &World, event: &Event) {
+    pub(crate) fn take_in(&mut self, world: &World, event: &Event) {
         match *event {
             Event::Met(body, _, is_quorate) => {
                 self.sitting = is_quorate.then_some(body);
@@ -61,7 +61,7 @@ impl QuorumRecord {
 
     /// Ends a tick, so that nothing later is taken for the business of today's meeting.
     #[inline]
-    pub fn end_tick(&mut self) {
+    pub(crate) fn end_tick(&mut self) {
         self.sitting = None;
     }
 

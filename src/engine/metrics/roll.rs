@@ -105,7 +105,7 @@ impl Voters {
 }
 
 impl Roll {
-    pub fn take(world: &World, voters: Voters) -> Roll {
+    pub(crate) fn take(world: &World, voters: Voters) -> Roll {
         let n_seats = world.seats().n_seats(voters.body()) as usize;
         let mut roll = Roll {
             voters,
@@ -122,7 +122,7 @@ impl Roll {
     }
 
     /// Returns the rolls of all bodies, in every way in which they are weighed.
-    pub fn take_all(world: &World) -> Vec<Roll> {
+    pub(crate) fn take_all(world: &World) -> Vec<Roll> {
         let (seats, bodies) = (world.seats(), &world.rules().bodies);
         let in_stage = |row| Some(Voters::Stage(seats.row(row).body?, row));
         let mut all = Vec::from_iter(seats.distinct_rows().filter_map(in_stage));
@@ -139,7 +139,7 @@ impl Roll {
 
     /// Returns whether anything has changed in a small body, or for a holder of 1 % of a large
     /// one, or 1 % of its members or of its weight has come, gone or changed hands.
-    pub fn is_outdated(&self, world: &World) -> bool {
+    pub(crate) fn is_outdated(&self, world: &World) -> bool {
         let (mut members, mut weight) = (Totals::default(), Totals::default());
         let mut largest_changed = 0;
         self.voters.for_each_batch(world, |seats, is_held, weights| {

@@ -9,13 +9,13 @@ use folkmoot_base::stats::quantile;
 use folkmoot_base::units::{DAYS_PER_MONTH, share_of};
 
 /// Days before a reporting date that a delay at that date looks back.
-pub const LATELY_DAYS: f64 = 90.0;
+pub(crate) const LATELY_DAYS: f64 = 90.0;
 
 /// What the metrics below have in common, unless they state otherwise.
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Speed, "guides: decision bottlenecks");
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "decisions_per_month",
         name: "decisions a month",
@@ -175,12 +175,12 @@ fn has_full_month(r: &Recorder) -> bool {
 }
 
 /// Proposals submitted after the warm-up and decided, each with the days between.
-pub fn delays<'r>(r: &'r Recorder<'_>) -> impl Iterator<Item = (&'r History, f64)> {
+pub(crate) fn delays<'r>(r: &'r Recorder<'_>) -> impl Iterator<Item = (&'r History, f64)> {
     r.after_warm_up().filter_map(|l| Some((l, r.days_between(l.submitted, l.decided?))))
 }
 
 /// The median, between the two in the middle of an even number.
-pub fn median(values: impl Iterator<Item = f64>) -> Option<f64> {
+pub(crate) fn median(values: impl Iterator<Item = f64>) -> Option<f64> {
     quantile(&sorted_values(values), 0.5)
 }
 

@@ -11,7 +11,7 @@ use folkmoot_base::units::Money;
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Health, "guides: resource flow");
 
 /// See the module.
-pub const METRICS: &[Metric] = &[
+pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "money_pledged",
         name: "money pledged",

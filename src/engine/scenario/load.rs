@@ -11,7 +11,7 @@ use folkmoot_parser::versions::{VersionFiles, freeze};
 use std::path::Path;
 
 /// Reads a text after the given edits.
-pub fn parse(
+pub(crate) fn parse(
     shown: &str,
     text: &str,
     tables: MemberTables,
@@ -54,7 +54,7 @@ pub fn parse(
 
 /// In the order of the files, the scenario's first; what concerns a file as a whole comes before
 /// its lines.
-pub fn sort(problems: &mut [Problem], shown: &str) {
+pub(crate) fn sort(problems: &mut [Problem], shown: &str) {
     problems.stable_sort_by_key(|problem| {
         (
             report::is_note(problem),

@@ -4,7 +4,7 @@
 use super::Scenario;
 
 /// What has to be known of the tables that runs will fill.
-pub struct Tables {
+pub(crate) struct Tables {
     /// The first column that a group of this name would share with a metric, or with one of the
     /// groups before it.
     pub clash_of_group: fn(&[String], &str) -> Option<String>,

@@ -14,7 +14,7 @@ use folkmoot_parser::versions::freeze;
 ///
 /// * `has_departures`: whether those are gone whom the changes send away. Of a group, the last
 ///   members go.
-pub fn snapshot_text(
+pub(crate) fn snapshot_text(
     scenario: &Scenario,
     begun: ChangeSet,
     in_force: ChangeSet,

@@ -35,7 +35,7 @@ pub(crate) struct Features {
 }
 
 impl Features {
-    pub fn of(scenario: &Scenario) -> Features {
+    pub(crate) fn of(scenario: &Scenario) -> Features {
         let in_rules = |uses: &dyn Fn(&Scenario) -> bool| {
             scenario.all_versions().any(|(.., rules)| uses(rules))
         };

@@ -35,7 +35,7 @@ const FIXED_REPLICATE: u64 = u64::MAX;
 
 impl<'s> Run<'s> {
     /// A replicate before its first tick.
-    pub fn new(scenario: &'s Scenario, replicate: u64) -> Run<'s> {
+    pub(crate) fn new(scenario: &'s Scenario, replicate: u64) -> Run<'s> {
         Run {
             day_zero: scenario,
             in_force: scenario,
@@ -52,12 +52,12 @@ impl<'s> Run<'s> {
         }
     }
 
-    pub fn stop_tracking_dependency(&mut self) {
+    pub(crate) fn stop_tracking_dependency(&mut self) {
         self.tracks_dependency = false;
     }
 
     /// Returns the random numbers from which the members are drawn.
-    pub fn people_rng(&self) -> RandomSource {
+    pub(crate) fn people_rng(&self) -> RandomSource {
         if self.day_zero.people_fixed {
             RandomSource::new(self.day_zero.seed, FIXED_REPLICATE)
         } else {
@@ -67,7 +67,7 @@ impl<'s> Run<'s> {
 
     /// Returns more proposals than will come in all but one run of a million, so that a run need
     /// not grow its tables.
-    pub fn most_proposals(&self) -> usize {
+    pub(crate) fn most_proposals(&self) -> usize {
         let scenario = self.day_zero;
         let rates = scenario
             .all_versions()

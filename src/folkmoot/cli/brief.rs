@@ -65,7 +65,7 @@ FOLKMOOT_BROWSER_TIMEOUT is the time limit for each browser call, in seconds [de
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("set", |set| set.help("Override a value in every scenario by its dotted path; may be repeated")))]
-pub struct Args {
+pub(crate) struct Args {
     #[command(flatten)]
     files: Files,
     #[command(flatten)]
@@ -118,7 +118,7 @@ const SCREENING_RUNS: u64 = 50;
 ///
 /// # Errors
 /// What is wrong with the request, a scenario, the folder or the machine.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
     // Priorities and the appendix are about a choice.
     if args.interactive
@@ -233,7 +233,7 @@ fn run_with_progress<T>(
 ///
 /// # Errors
 /// What is wrong with a scenario, the folder or the machine.
-pub fn assumptions(
+pub(crate) fn assumptions(
     variants: &[Alternative],
     trials: u64,
     threads: Option<NonZeroUsize>,

@@ -58,7 +58,7 @@ At most 50 errors and 50 warnings are listed at a time.";
 /// Check a scenario for errors and drafting flaws
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// The scenario file
     #[arg(required_unless_present = "schema")]
     scenario: Option<PathBuf>,
@@ -86,7 +86,7 @@ pub struct Args {
 const INERT_CHECK_RUNS: u64 = 8;
 
 /// Checks the scenario, or prints the schema.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let Some(path) = &args.scenario else {
         return messages::print(&format!("{:#}\n", json_schema()));
     };

@@ -27,7 +27,7 @@ or {error: {place, found, expected, hint}}.";
 /// Change values in a scenario file, keeping its comments and layout
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// The scenario file
     scenario: PathBuf,
     /// Write the value at a dotted path; may be repeated
@@ -45,7 +45,7 @@ pub struct Args {
 ///
 /// # Errors
 /// When an edit or its result is invalid, or the file cannot be written.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let name = args.scenario.display().to_string();
     // If another command changes the file first, the edits are applied again to what it wrote.
     let (preview, warnings) = loop {

@@ -8,7 +8,7 @@ use toml::de::{DeTable, DeValue};
 
 /// A place where a shipped scenario uses a term.
 #[derive(Serialize)]
-pub struct KeyExample {
+pub(crate) struct KeyExample {
     /// The scenario, as `folkmoot new` takes it.
     pub scenario: &'static str,
     /// Where it stands there, as in `--set`.
@@ -23,13 +23,13 @@ pub struct KeyExample {
 
 /// The scenarios that examples are taken from: whole organisations, and small ones that show one
 /// thing.
-pub fn source_presets() -> impl Iterator<Item = &'static Preset> {
+pub(crate) fn source_presets() -> impl Iterator<Item = &'static Preset> {
     PRESETS.iter().chain(["mechanisms/", "parts/", ""].into_iter().flat_map(shipped::in_folder))
 }
 
 /// One place in each scenario that uses a term: first where it was written for it, then the
 /// shortest.
-pub fn for_term(term: &Term) -> Vec<KeyExample> {
+pub(crate) fn for_term(term: &Term) -> Vec<KeyExample> {
     static PARSED_SCENARIOS: LazyLock<Vec<Node>> = LazyLock::new(|| {
         let read = |preset: &Preset| {
             DeTable::parse(preset.text).expect("shipped scenarios are TOML").into_inner()

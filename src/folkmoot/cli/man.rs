@@ -14,14 +14,14 @@ Examples:
 /// Print the manual page, or write the pages of all commands
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// Write all pages into this folder, replacing earlier ones
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
 }
 
 /// Prints the main page or writes all pages.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let mut program = CommandLine::command().disable_help_subcommand(true);
     program.build();
     let Some(folder) = &args.out else { return messages::print(&render_page(&program).1) };

@@ -22,7 +22,7 @@ gives the command that runs it.";
 /// Combine the shards of a sweep into one result folder
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// Shard folders, or a folder that contains them under shards/
     #[arg(required = true, value_name = "DIR")]
     folders: Vec<PathBuf>,
@@ -40,7 +40,7 @@ pub struct Args {
 ///
 /// # Errors
 /// When a part is missing, unfinished or another sweep's, or the machine is at fault.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let parts = Parts::gather(&args.folders)?;
     let (manifest, is_current) = (parts.manifest(), parts.manifest().is_current_model());
     let mut plan = match Plan::load(&parts.experiment(), Overrides::default()) {

@@ -22,7 +22,7 @@ The metrics from `amendments` on are columns only of scenarios in which rules or
 /// List the metrics with their units, preferred directions and definitions
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// List the metric columns of this scenario
     scenario: Option<PathBuf>,
     /// Print one JSON array instead of a table
@@ -34,7 +34,7 @@ pub struct Args {
 ///
 /// # Errors
 /// What is wrong with the scenario.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let entries: Vec<Entry> = match &args.scenario {
         Some(path) => {
             Columns::of(&super::scenario::load(path, &[])?).all().map(column_entry).collect()

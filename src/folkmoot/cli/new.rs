@@ -23,7 +23,7 @@ Examples:
 /// Write a scenario or an experiment to start from
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// Name of a shipped scenario, experiment or file of limits; an experiment is written together
     /// with its scenarios
     #[arg(required_unless_present_any = ["list", "experiment", "votes"])]
@@ -45,7 +45,7 @@ pub struct Args {
 }
 
 /// Does what the arguments say.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(path) = &args.votes {
         write_new_files(path, include_str!("records/votes.csv"), &[])?;
         messages::say(&format!(

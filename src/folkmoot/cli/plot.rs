@@ -48,7 +48,7 @@ const SWEEP_OPTIONS: [&str; 5] = ["kinds", "metrics", "by", "front", "worlds"];
 /// Draw plots from the tables of one or more result folders
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// The result folder
     #[arg(value_name = "DIR")]
     folder: PathBuf,
@@ -88,7 +88,7 @@ fn parse_plot_kind(text: &str) -> Result<Kind, String> {
 /// # Errors
 /// When it is no finished result folder, an axis or a metric is not there, a kind that was asked
 /// for does not fit, or the disk refuses.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if !args.others.is_empty() || args.out.is_some() {
         return compare_folders(args, args.out.as_deref().unwrap_or(Path::new("output/rule_sets")));
     }

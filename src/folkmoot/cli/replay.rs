@@ -38,7 +38,7 @@ With --json: {run_id, folder, point, replicate, status, note, axes: {path: value
 /// Rerun one run of a result folder and print its metrics or its events
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// The run's id from the first column of runs.csv, or a unique prefix of it
     run_id: String,
     /// The result folder [default: the current folder, or else every folder below output/]
@@ -58,7 +58,7 @@ pub struct Args {
 ///
 /// # Errors
 /// When there is no such run, or the folder cannot be read.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let (folder, row) = find_run(&args.run_id, args.folder.as_deref())?;
     let origin = Origin::of(&folder)?;
     run_options::install_handlers();

@@ -50,7 +50,7 @@ With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out
 /// Run a scenario many times and summarise the results
 #[derive(clap::Args)]
 #[command(after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"))]
-pub struct Args {
+pub(crate) struct Args {
     /// The scenario file
     scenario: PathBuf,
     /// Number of runs [default: from the scenario]
@@ -78,7 +78,7 @@ pub struct Args {
 ///
 /// # Errors
 /// What is wrong with the scenario, the folder or the machine.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     let replicates = args.replicates.unwrap_or(u64::from(scenario.replicates));
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&scenario.name));

@@ -17,7 +17,7 @@ works once; when it has been used, a new one is printed for a further tab.";
 /// Change rules in a browser and see the results at once
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// A scenario file, or a folder of scenarios
     #[arg(value_name = "FILE|DIR", default_value = ".")]
     path: PathBuf,
@@ -37,14 +37,14 @@ pub struct Args {
 /// # Errors
 /// When the path cannot be opened or the port is in use.
 #[cfg(feature = "serve")]
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let threads = super::run_options::thread_count(args.threads);
     super::workbench::run(&args.path, args.port.unwrap_or(0), !args.no_open, threads)
         .map(|()| ExitCode::SUCCESS)
 }
 
 #[cfg(not(feature = "serve"))]
-pub fn run(_: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(_: &Args) -> Result<ExitCode, Failure> {
     Err(Failure::wrong(
         "serve",
         "a build without it",

@@ -4,7 +4,7 @@
 use crate::scenario::Preset;
 
 /// An embedded file.
-pub struct Shipped {
+pub(crate) struct Shipped {
     /// Its folder below `scenarios/`: empty, or ending in a slash.
     folder: &'static str,
     /// Its file name in that folder.
@@ -15,7 +15,7 @@ pub struct Shipped {
 
 /// What a file is for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// Input of `run`.
     Scenario,
     /// Input of `sweep`.
@@ -25,10 +25,10 @@ pub enum Kind {
 }
 
 /// All embedded files.
-pub static FILES: &[Shipped] = &include!(concat!(env!("OUT_DIR"), "/shipped.rs"));
+pub(crate) static FILES: &[Shipped] = &include!(concat!(env!("OUT_DIR"), "/shipped.rs"));
 
 /// The sections of `folkmoot new --list`: folder, kind of its files, heading.
-pub const SECTIONS: [(&str, Kind, &str); 13] = [
+pub(crate) const SECTIONS: [(&str, Kind, &str); 13] = [
     ("", Kind::Scenario, "Organisations to start from"),
     (
         "library/models/",
@@ -57,18 +57,18 @@ pub const SECTIONS: [(&str, Kind, &str); 13] = [
 ];
 
 /// Finds a file by its name for `folkmoot new`.
-pub fn find_by_name(name: &str) -> Option<&'static Shipped> {
+pub(crate) fn find_by_name(name: &str) -> Option<&'static Shipped> {
     FILES.iter().find(|file| file.preset.name == name)
 }
 
 /// Lists the files directly in a folder, sorted by name.
-pub fn in_folder(folder: &'static str) -> impl Iterator<Item = &'static Preset> {
+pub(crate) fn in_folder(folder: &'static str) -> impl Iterator<Item = &'static Preset> {
     FILES.iter().filter(move |file| file.folder == folder).map(|file| &file.preset)
 }
 
 impl Shipped {
     /// What the file is for.
-    pub fn kind(&self) -> Kind {
+    pub(crate) fn kind(&self) -> Kind {
         SECTIONS
             .iter()
             .find(|(folder, ..)| *folder == self.folder)
@@ -76,13 +76,13 @@ impl Shipped {
     }
 
     /// The file name that `folkmoot new` uses by default.
-    pub fn file_name(&self) -> String {
+    pub(crate) fn file_name(&self) -> String {
         format!("{}.toml", self.preset.name)
     }
 
     /// The scenarios that an experiment sweeps, each with the path that names it; none for other
     /// files.
-    pub fn scenarios(&self) -> Vec<(String, &'static Shipped)> {
+    pub(crate) fn scenarios(&self) -> Vec<(String, &'static Shipped)> {
         let paths = match self
             .preset
             .text
@@ -101,7 +101,7 @@ impl Shipped {
 
     /// The text to write. Paths to other shipped files, in the key `scenario` and in comments,
     /// become file names in one folder.
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         let mut text = self.preset.text.to_owned();
         for (path, scenario) in self.scenarios() {
             text = text.replace(&format!("\"{path}\""), &format!("\"{}\"", scenario.file_name()));

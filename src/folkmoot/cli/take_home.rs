@@ -37,11 +37,15 @@ const ASSETS: Assets = Assets {
 };
 
 /// What the workbench exports.
-pub const USUAL: Extent =
+pub(crate) const USUAL: Extent =
     Extent { n_runs: TRIALS_BEFORE_CHECK, has_verdicts: true, is_interactive: true };
 
 /// Returns the results of a page, and its file.
-pub fn write(setup: Setup, extent: Extent, threads: usize) -> Result<(Page, String), Rejection> {
+pub(crate) fn write(
+    setup: Setup,
+    extent: Extent,
+    threads: usize,
+) -> Result<(Page, String), Rejection> {
     let page = Page::new(setup, extent, threads, &STOP)?;
     let html = page.html(&ASSETS)?;
     Ok((page, html))
@@ -51,7 +55,7 @@ pub fn write(setup: Setup, extent: Extent, threads: usize) -> Result<(Page, Stri
 ///
 /// # Errors
 /// When there are too many rule sets or runs, or it is interrupted.
-pub fn of_variants(
+pub(crate) fn of_variants(
     variants: &[Alternative],
     extent: Extent,
     threads: usize,

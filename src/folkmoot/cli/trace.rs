@@ -44,7 +44,7 @@ or {error: {place, found, expected, hint}}. Keys and events are only ever added.
 /// Print the events of one run day by day, or those of one proposal or member
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// The scenario file
     scenario: PathBuf,
     /// Index of the run, counted from 0
@@ -66,7 +66,7 @@ pub struct Args {
 ///
 /// # Errors
 /// What is wrong with the scenario, and names and days that it does not have.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     messages::print(&trace_text::render_trace(&scenario, args.replicate, &args.narrow, args.json)?)
 }

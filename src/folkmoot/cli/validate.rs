@@ -29,7 +29,7 @@ const PUBLISHED_VECTORS: &str = include_str!("../../../tests/vectors/published.j
 /// Check rules, indices and closed forms against published results
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// File of test vectors, schema `folkmoot-vectors/1`
     /// [default: the published vectors built into the program]
     #[arg(long, value_name = "FILE")]
@@ -43,7 +43,7 @@ pub struct Args {
 ///
 /// # Errors
 /// If the file is unreadable or invalid, or the output cannot be written.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let file = args
         .vectors
         .as_ref()

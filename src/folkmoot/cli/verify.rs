@@ -39,7 +39,7 @@ need another model version, 130 interrupted.";
 /// Rerun a sample of a result folder and check that it matches byte for byte
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// A result folder
     #[arg(value_name = "DIR")]
     folder: PathBuf,
@@ -64,7 +64,7 @@ const MAX_LISTED_MISMATCHES: usize = 5;
 ///
 /// # Errors
 /// When the folder holds no results, or cannot be read.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let origin = Origin::of(&args.folder)?;
     run_options::install_handlers();
     let threads = run_options::thread_count(args.threads);

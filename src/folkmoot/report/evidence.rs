@@ -9,7 +9,7 @@ use crate::stats::{Interval, Method, RankedSetting, Summary};
 use crate::tables::Measure;
 
 /// A metric at all settings.
-pub struct Evidence<'f> {
+pub(crate) struct Evidence<'f> {
     /// What it is.
     pub measure: &'f Measure,
     /// One per setting.
@@ -59,7 +59,11 @@ impl Evidence<'_> {
 
 /// Warns that only some runs have a value of a metric, with details in `more`; `None` if all have
 /// one.
-pub fn missing_values_warning(id: &str, [known, all]: [usize; 2], more: &str) -> Option<String> {
+pub(crate) fn missing_values_warning(
+    id: &str,
+    [known, all]: [usize; 2],
+    more: &str,
+) -> Option<String> {
     let mind = "the result describes only those runs, which may not be typical";
     (known < all).then(|| format!("{id} has a value in {known} of {all} runs{more}: {mind}"))
 }
@@ -70,7 +74,7 @@ const SHARE_TOLERANCE: f64 = 0.1;
 
 /// Warns of missing values over all settings, and names the two extreme settings if they differ
 /// much.
-pub fn coverage_warning(evidence: &Evidence) -> Option<String> {
+pub(crate) fn coverage_warning(evidence: &Evidence) -> Option<String> {
     let share = |setting: &usize| {
         evidence.runs[*setting][0] as f64 / evidence.runs[*setting][1].max(1) as f64
     };
@@ -95,19 +99,19 @@ pub fn coverage_warning(evidence: &Evidence) -> Option<String> {
 }
 
 /// Returns the finding and any warning, a line each.
-pub fn finding_lines(evidence: &Evidence) -> String {
+pub(crate) fn finding_lines(evidence: &Evidence) -> String {
     let warning = coverage_warning(evidence)
         .map_or_else(String::new, |warning| format!("warning: {warning}\n"));
     format!("{}\n{warning}", describe_finding(evidence))
 }
 
 /// Whether there are enough settings and runs to test differences.
-pub fn is_testable(sights: &[RankedSetting]) -> bool {
+pub(crate) fn is_testable(sights: &[RankedSetting]) -> bool {
     sights.len() > 1 && has_replicates(sights)
 }
 
 /// Whether any setting has more than one run.
-pub fn has_replicates(sights: &[RankedSetting]) -> bool {
+pub(crate) fn has_replicates(sights: &[RankedSetting]) -> bool {
     sights.iter().filter_map(|sight| sight.summary).any(|summary| summary.n > 1)
 }
 
@@ -184,7 +188,7 @@ fn worst_setting(evidence: &Evidence) -> Option<usize> {
 }
 
 /// An interval in brackets with a space before; nothing without one.
-pub fn interval_text(unit: Option<Unit>, interval: Option<Interval>) -> String {
+pub(crate) fn interval_text(unit: Option<Unit>, interval: Option<Interval>) -> String {
     let Some(Interval { low, high, method }) = interval else { return String::new() };
     match method {
         Method::ExactBound if low <= 0.0 => format!(" (up to {})", value(unit, high)),

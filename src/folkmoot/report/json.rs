@@ -5,18 +5,21 @@ use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 /// Converts a seed to a number, or to a string if a reader that uses floats would round it.
-pub fn seed(seed: u64) -> Value {
+pub(crate) fn seed(seed: u64) -> Value {
     const MAX_EXACT_INTEGER: u64 = 1 << 53;
     if seed <= MAX_EXACT_INTEGER { json!(seed) } else { json!(seed.to_string()) }
 }
 
 /// [`seed`] for `#[serde(serialize_with)]`.
-pub fn serialize_seed<S: Serializer>(number: &u64, serializer: S) -> Result<S::Ok, S::Error> {
+pub(crate) fn serialize_seed<S: Serializer>(
+    number: &u64,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     seed(*number).serialize(serializer)
 }
 
 /// Returns the count, mean, standard deviation and interval of a metric.
-pub fn summary(summary: Option<&Summary>) -> Value {
+pub(crate) fn summary(summary: Option<&Summary>) -> Value {
     let interval = summary.and_then(|summary| summary.interval);
     json!({
         "n": summary.map_or(0, |summary| summary.n),
@@ -29,7 +32,7 @@ pub fn summary(summary: Option<&Summary>) -> Value {
 }
 
 /// Returns the count, interval and tests of a paired difference.
-pub fn difference(paired: Option<Paired>, p_holm: Option<f64>) -> Value {
+pub(crate) fn difference(paired: Option<Paired>, p_holm: Option<f64>) -> Value {
     let interval = paired.and_then(|paired| paired.interval);
     json!({
         "n": paired.map_or(0, |paired| paired.n),
@@ -42,7 +45,7 @@ pub fn difference(paired: Option<Paired>, p_holm: Option<f64>) -> Value {
 }
 
 /// Returns one object with the keys of both.
-pub fn merge(mut object: Value, more: Value) -> Value {
+pub(crate) fn merge(mut object: Value, more: Value) -> Value {
     if let (Value::Object(keys), Value::Object(more)) = (&mut object, more) {
         keys.extend(more);
     }
@@ -50,7 +53,7 @@ pub fn merge(mut object: Value, more: Value) -> Value {
 }
 
 /// Serialises metrics as an object of their [`summary`] by id, in the given order.
-pub fn serialize_summaries<S: Serializer>(
+pub(crate) fn serialize_summaries<S: Serializer>(
     metrics: &[(&str, Option<&Summary>)],
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
@@ -58,7 +61,7 @@ pub fn serialize_summaries<S: Serializer>(
 }
 
 /// Serialises pairs as an object, in their order.
-pub fn serialize_pairs<V: Serialize, S: Serializer>(
+pub(crate) fn serialize_pairs<V: Serialize, S: Serializer>(
     pairs: &[(String, V)],
     serializer: S,
 ) -> Result<S::Ok, S::Error> {

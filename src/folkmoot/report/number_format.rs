@@ -1,7 +1,7 @@
 //! Formats metric values with their units, and aligns tables. The digits come from
 //! [`folkmoot_base::format`].
 
-pub use folkmoot_base::format::distinct;
+pub(crate) use folkmoot_base::format::distinct;
 
 use crate::metrics::Unit;
 use crate::stats::RankedSetting;
@@ -10,7 +10,7 @@ use folkmoot_base::format;
 
 /// Rows of text with their columns aligned; the last column is left ragged, and a name that is too
 /// long for another loses its middle.
-pub fn aligned_table<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R>) -> String {
+pub(crate) fn aligned_table<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R>) -> String {
     let cells = |row: R| match row.as_ref() {
         [] => Vec::new(),
         [others @ .., last] => others
@@ -39,41 +39,41 @@ pub fn aligned_table<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R>) -> S
 }
 
 /// The first row of a table, of names with commas between them.
-pub fn header_row(columns: &str) -> Vec<String> {
+pub(crate) fn header_row(columns: &str) -> Vec<String> {
     columns.split(',').map(str::to_owned).collect()
 }
 
 /// A text behind a comma or the like; nothing where there is none.
-pub fn prefixed(comma: &str, text: &str) -> String {
+pub(crate) fn prefixed(comma: &str, text: &str) -> String {
     if text.is_empty() { String::new() } else { format!("{comma}{text}") }
 }
 
 /// Returns the line that counts the rows left out of a list, with `what` after the number; empty if
 /// there are none.
-pub fn more_line(total: usize, shown: usize, what: &str) -> String {
+pub(crate) fn more_line(total: usize, shown: usize, what: &str) -> String {
     if total > shown { format!("and {} {what}\n", total - shown) } else { String::new() }
 }
 
 /// How many of so many settings are listed on a screen: all that a reader can compare, of a sample
 /// a few to show what there is.
-pub fn n_listed(settings: usize) -> usize {
+pub(crate) fn n_listed(settings: usize) -> usize {
     const MAX_SETTINGS_IN_FULL: usize = 60;
     const N_SETTINGS_IF_TRUNCATED: usize = 10;
     if settings > MAX_SETTINGS_IN_FULL { N_SETTINGS_IF_TRUNCATED } else { settings }
 }
 
 /// Whether numbers of a unit are read as percent.
-pub fn is_percent(unit: Unit) -> bool {
+pub(crate) fn is_percent(unit: Unit) -> bool {
     matches!(unit, Unit::Share | Unit::YesNo)
 }
 
 /// What people read in the place of 1: shares are percent.
-pub fn display_factor(unit: Unit) -> f64 {
+pub(crate) fn display_factor(unit: Unit) -> f64 {
     if is_percent(unit) { 100.0 } else { 1.0 }
 }
 
 /// A value without its unit, which may not be known, in as many digits as help a reader.
-pub fn value(unit: impl Into<Option<Unit>>, value: f64) -> String {
+pub(crate) fn value(unit: impl Into<Option<Unit>>, value: f64) -> String {
     match unit.into() {
         Some(Unit::Money) => {
             format::fixed(value, if value.abs() < 99.995 && value.fract() != 0.0 { 2 } else { 0 })
@@ -83,18 +83,18 @@ pub fn value(unit: impl Into<Option<Unit>>, value: f64) -> String {
 }
 
 /// A value with its unit behind it.
-pub fn with_unit(unit: impl Into<Option<Unit>>, value: f64) -> String {
+pub(crate) fn with_unit(unit: impl Into<Option<Unit>>, value: f64) -> String {
     let unit = unit.into();
     self::value(unit, value) + unit.map_or("", unit_suffix)
 }
 
 /// Marks a formatted value with the scenario's currency, if it is money.
-pub fn in_currency(currency: &str, unit: Unit, value: &str) -> String {
+pub(crate) fn in_currency(currency: &str, unit: Unit, value: &str) -> String {
     format::with_currency(if unit == Unit::Money { currency } else { "" }, value)
 }
 
 /// What stands behind a value.
-pub fn unit_suffix(unit: Unit) -> &'static str {
+pub(crate) fn unit_suffix(unit: Unit) -> &'static str {
     match unit {
         Unit::Share => " %",
         Unit::YesNo => " % of runs",
@@ -106,12 +106,12 @@ pub fn unit_suffix(unit: Unit) -> &'static str {
 }
 
 /// The unit behind a difference.
-pub fn difference_suffix(unit: Unit) -> &'static str {
+pub(crate) fn difference_suffix(unit: Unit) -> &'static str {
     if is_percent(unit) { " points" } else { unit_suffix(unit) }
 }
 
 /// What stands behind the mean of a setting: whether it is the best, or may be as good.
-pub fn standing_mark(sight: &RankedSetting) -> &'static str {
+pub(crate) fn standing_mark(sight: &RankedSetting) -> &'static str {
     match sight {
         RankedSetting { best: true, .. } => " *",
         RankedSetting { rivals: true, .. } => " ~",

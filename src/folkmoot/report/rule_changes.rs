@@ -156,7 +156,7 @@ fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
     text
 }
 
-pub fn metric_effects<'a>(
+pub(crate) fn metric_effects<'a>(
     request: &ReformRequest<'a>,
     reform: &'a Reform,
 ) -> impl Iterator<Item = (&'a Column, RuleEffect)> {
@@ -168,13 +168,13 @@ pub fn metric_effects<'a>(
 }
 
 /// Names a metric. `run` separates honest harm from theft; here they are one number.
-pub fn metric_name(request: &ReformRequest, metric: &Column) -> String {
+pub(crate) fn metric_name(request: &ReformRequest, metric: &Column) -> String {
     let has_thefts =
         metric.id == HARM_METRIC_ID && request.scenario.organisation.adversary.is_some();
     name(&metric.id) + if has_thefts { ", thefts included" } else { "" }
 }
 
-pub fn describe_shift(unit: Unit, effect: RuleEffect) -> String {
+pub(crate) fn describe_shift(unit: Unit, effect: RuleEffect) -> String {
     format!(
         "from {} to {}{}",
         format_value(unit, effect.before),
@@ -184,6 +184,6 @@ pub fn describe_shift(unit: Unit, effect: RuleEffect) -> String {
 }
 
 /// A score moves in its third digit.
-pub fn format_value(unit: Unit, number: f64) -> String {
+pub(crate) fn format_value(unit: Unit, number: f64) -> String {
     if unit == Unit::Score { format::fixed(number, 3) } else { value(unit, number) }
 }

@@ -12,7 +12,7 @@ use crate::tables::{Settings, Tables};
 ///
 /// # Errors
 /// When one is not there.
-pub fn select_metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, Error> {
+pub(crate) fn select_metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, Error> {
     if asked.iter().any(|id| id == "all") {
         return Ok((0..tables.metrics.len()).collect());
     }
@@ -46,7 +46,7 @@ pub fn select_metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, E
 /// # Errors
 /// When it is not there, with what may have been meant; and when it is a column of words, with the
 /// first of them.
-pub fn find_metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Error> {
+pub(crate) fn find_metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Error> {
     if let Some(metric) = tables.metric(id) {
         return Ok(metric);
     }
@@ -68,7 +68,11 @@ pub fn find_metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Erro
 ///
 /// # Errors
 /// When one is not there, or its name stands for several.
-pub fn find_axes(tables: &Tables, place: &str, asked: &[String]) -> Result<Vec<usize>, Error> {
+pub(crate) fn find_axes(
+    tables: &Tables,
+    place: &str,
+    asked: &[String],
+) -> Result<Vec<usize>, Error> {
     let axis = |word: &String| tables.axis(word).ok_or_else(|| tables.no_axis(place, word));
     Ok(distinct(asked.iter().map(axis).collect::<Result<Vec<usize>, Error>>()?))
 }
@@ -77,7 +81,7 @@ pub fn find_axes(tables: &Tables, place: &str, asked: &[String]) -> Result<Vec<u
 ///
 /// # Errors
 /// As [`find_axes`] and [`Settings::of`].
-pub fn group_settings(tables: &Tables, by: &[String]) -> Result<Settings, Error> {
+pub(crate) fn group_settings(tables: &Tables, by: &[String]) -> Result<Settings, Error> {
     Settings::of(
         tables,
         &if by.is_empty() { tables.levers() } else { find_axes(tables, "--by", by)? },
@@ -85,7 +89,7 @@ pub fn group_settings(tables: &Tables, by: &[String]) -> Result<Settings, Error>
 }
 
 /// Returns a hint that names the most similar known id, or `otherwise` if none is similar.
-pub fn suggest_similar(id: &str, known: &[&str], otherwise: &str) -> String {
+pub(crate) fn suggest_similar(id: &str, known: &[&str], otherwise: &str) -> String {
     nearest_or_all(id, known)
         .filter(|hint| hint.starts_with("did"))
         .unwrap_or_else(|| otherwise.to_owned())

@@ -58,7 +58,7 @@ fn finding_json(answer: &Sensitivity, finding: &Dependence) -> Value {
 }
 
 /// States in one line which inputs a metric depends on.
-pub fn describe_finding(answer: &Sensitivity, finding: &Dependence) -> String {
+pub(crate) fn describe_finding(answer: &Sensitivity, finding: &Dependence) -> String {
     let significant: Vec<(usize, &Estimate)> =
         finding.ranking.iter().filter_map(|&input| Some((input, finding.told(input)?))).collect();
     let (n, id, at) = (answer.inputs.len(), &finding.metric.id, setting_clause(finding));
@@ -127,7 +127,7 @@ fn sample_size_clause(answer: &Sensitivity, n: Option<usize>) -> String {
 }
 
 /// Lists the limitations of a finding.
-pub fn finding_warnings(answer: &Sensitivity, finding: &Dependence) -> Vec<String> {
+pub(crate) fn finding_warnings(answer: &Sensitivity, finding: &Dependence) -> Vec<String> {
     let together = |group: &Vec<usize>| {
         let names: Vec<String> =
             group.iter().map(|&input| answer.inputs[input].short.clone()).collect();
@@ -173,7 +173,7 @@ fn format_effect_size(finding: &Dependence, estimate: &Estimate) -> String {
 }
 
 /// Formats the interval of an estimate, with a space before it.
-pub fn interval_text(unit: Unit, estimate: &Estimate) -> String {
+pub(crate) fn interval_text(unit: Unit, estimate: &Estimate) -> String {
     let shown = |(low, high)| format!(" ({} to {})", value(unit, low), value(unit, high));
     estimate.interval.map_or_else(String::new, shown)
 }

@@ -22,7 +22,7 @@ enum RemarkPriority {
 
 /// Describes the two greatest obstacles, or else the most important remark; `None` if no run
 /// finished.
-pub fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<String> {
+pub(crate) fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<String> {
     let runs = stages.first().map(|totals| totals.runs).filter(|runs| *runs > 0)?;
     let describe = |(stage, totals): (&Stage, &StageTotals)| {
         let (priority, size, words) = stage_remark(scenario, stage, totals)?;
@@ -58,7 +58,7 @@ pub fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<String>
     })
 }
 
-pub fn stage_name(scenario: &Scenario, totals: &StageTotals) -> String {
+pub(crate) fn stage_name(scenario: &Scenario, totals: &StageTotals) -> String {
     let kind = if scenario.kinds.len() > 1 {
         format!(" of {} decisions", scenario.called(&totals.kind))
     } else {
@@ -68,7 +68,7 @@ pub fn stage_name(scenario: &Scenario, totals: &StageTotals) -> String {
 }
 
 /// What is done with a proposal, after `is` or `were`.
-pub fn describe_next(scenario: &Scenario, totals: &StageTotals, next: Next) -> String {
+pub(crate) fn describe_next(scenario: &Scenario, totals: &StageTotals, next: Next) -> String {
     match next {
         Next::Reject => "rejected".to_owned(),
         Next::Accept => "accepted".to_owned(),
@@ -88,7 +88,7 @@ pub fn describe_next(scenario: &Scenario, totals: &StageTotals, next: Next) -> S
 
 /// Pairs the totals with their stages, each as the first version of the rules with that stage has
 /// it.
-pub fn stages_with_totals<'a>(
+pub(crate) fn stages_with_totals<'a>(
     scenario: &'a Scenario,
     stages: &'a [StageTotals],
 ) -> impl Iterator<Item = (&'a Stage, &'a StageTotals)> {
@@ -231,7 +231,7 @@ fn main_obstacle(
 }
 
 /// Harmful and good proposals on which the stage has ended.
-pub fn harmful_and_good_ended(n: &StageCounts) -> [u64; 2] {
+pub(crate) fn harmful_and_good_ended(n: &StageCounts) -> [u64; 2] {
     [
         n.passed_harmful + n.stopped_harmful + n.lapsed_harmful,
         n.passed_good + n.stopped_good + n.lapsed_good,
@@ -239,7 +239,7 @@ pub fn harmful_and_good_ended(n: &StageCounts) -> [u64; 2] {
 }
 
 /// Who decides, where that is always the same body.
-pub fn deciding_body<'s>(scenario: &'s Scenario, stage: &Stage) -> Option<&'s Body> {
+pub(crate) fn deciding_body<'s>(scenario: &'s Scenario, stage: &Stage) -> Option<&'s Body> {
     match stage.decider {
         Decider::Body(body) => Some(&scenario.bodies[body.idx()]),
         Decider::OwnCell | Decider::Nobody => None,

@@ -52,7 +52,7 @@ impl Serialize for TornadoReport<'_> {
 }
 
 /// States in one line which parameters a metric depends on most.
-pub fn describe_finding(report: &TornadoReport, outcome: &Outcome) -> String {
+pub(crate) fn describe_finding(report: &TornadoReport, outcome: &Outcome) -> String {
     let id = &outcome.metric.id;
     let significant: Vec<&Swing> = outcome.bars.iter().filter(|bar| bar.told()).collect();
     let Some((first, rest)) = significant.split_first() else {
@@ -79,6 +79,6 @@ pub fn describe_finding(report: &TornadoReport, outcome: &Outcome) -> String {
 }
 
 /// Formats a difference with its sign.
-pub fn signed_value(unit: Unit, number: f64) -> String {
+pub(crate) fn signed_value(unit: Unit, number: f64) -> String {
     format::signed(&value(unit, number))
 }

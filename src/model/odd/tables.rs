@@ -5,7 +5,7 @@ use crate::scenario::{Basis, MECHANISMS, Scenario, SourcedValue, Term};
 use folkmoot_base::text::visible;
 
 /// A table in Markdown.
-pub fn table(head: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
+pub(crate) fn table(head: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
     let row = |cells: Vec<String>| {
         format!(
             "| {} |\n",
@@ -25,7 +25,7 @@ pub fn table(head: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
 }
 
 /// The rules that are in use, as they define themselves.
-pub fn mechanisms(scenario: &Scenario) -> String {
+pub(crate) fn mechanisms(scenario: &Scenario) -> String {
     let kinds = || scenario.all_versions().flat_map(|(.., rules)| &rules.kinds);
     let is_used = |key: &&&str| {
         kinds().flat_map(|kind| &kind.route).any(|stage| stage.mechanism.key() == **key)
@@ -42,7 +42,7 @@ pub fn mechanisms(scenario: &Scenario) -> String {
 
 /// A row for each key and warrant, with the values of all who have it, and what the options among
 /// them mean.
-pub fn parameters(stipulations: &[SourcedValue]) -> String {
+pub(crate) fn parameters(stipulations: &[SourcedValue]) -> String {
     let row = |alike: Vec<&SourcedValue>| {
         let SourcedValue { term, warrant, evidence, .. } = alike[0];
         let is_chosen = |option: &&Term| {

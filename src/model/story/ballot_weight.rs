@@ -3,7 +3,6 @@
 use super::stage_tally::{Tally, head_count};
 use super::words;
 use crate::scenario::Scenario;
-use folkmoot_base::format::agreeing;
 use folkmoot_base::rules::quorum::{Gap, QuorumBase};
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::weight::{Basis, Curve};
@@ -11,7 +10,7 @@ use folkmoot_base::rules::{Side, Weighting};
 use folkmoot_base::units::Weight;
 
 /// The weights of one stage, as a sentence says them.
-pub struct WeightWords {
+pub(crate) struct WeightWords {
     /// What is counted; `None` where heads say it all.
     unit: Option<&'static str>,
     /// What all have together.
@@ -24,7 +23,7 @@ pub struct WeightWords {
 
 impl WeightWords {
     /// The weights of a stage that has ended.
-    pub fn of(scenario: &Scenario, stage: &Stage, tally: &Tally) -> WeightWords {
+    pub(crate) fn of(scenario: &Scenario, stage: &Stage, tally: &Tally) -> WeightWords {
         let sides = [
             tally.count.yes,
             tally.count.no,
@@ -43,7 +42,7 @@ impl WeightWords {
     }
 
     /// What a side weighs, to follow its heads. The first that is told says of how much in all.
-    pub fn behind(&mut self, side: Side) -> String {
+    pub(crate) fn behind(&mut self, side: Side) -> String {
         let Some(unit) = self.unit.filter(|_| side.seats > 0) else { return String::new() };
         let own = words::weight(side.weight, self.per_vote);
         match std::mem::replace(&mut self.unit_stated, true) {
@@ -53,7 +52,7 @@ impl WeightWords {
     }
 
     /// What there was and what it takes: `four of seven ballots, six needed`.
-    pub fn lacking(&self, gap: &Gap, tally: &Tally) -> String {
+    pub(crate) fn lacking(&self, gap: &Gap, tally: &Tally) -> String {
         let Gap { counted, among, had, whole, needed, is_more } = *gap;
         let which = match (among, counted) {
             (Some(QuorumBase::YesAndNo), _) if whole.seats == 0 => {
@@ -86,9 +85,11 @@ impl WeightWords {
         match among {
             None => format!("{had} of {all}{which}, {needed} needed"),
             Some(_) => {
-                let had = if had == "nobody" { "none" } else { had.as_str() };
-                let ballots = agreeing(whole.seats, "ballot", "ballots");
-                format!("{had} of {all} {ballots}{which}, {needed} needed")
+                let (had, s) = (
+                    if had == "nobody" { "none" } else { had.as_str() },
+                    if whole.seats == 1 { "" } else { "s" },
+                );
+                format!("{had} of {all} ballot{s}{which}, {needed} needed")
             }
         }
     }

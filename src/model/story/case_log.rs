@@ -25,7 +25,7 @@ pub(super) struct CaseLog {
 
 impl CaseLog {
     /// Takes in an event, and returns the proposal or motion whose story it belongs to.
-    pub fn record(&mut self, world: &World, event: &Event) -> Option<ProposalId> {
+    pub(crate) fn record(&mut self, world: &World, event: &Event) -> Option<ProposalId> {
         if is_sanction(event)
             || matches!(
                 event,
@@ -76,19 +76,19 @@ impl CaseLog {
     }
 
     /// Returns the proposal that gave rise to a motion.
-    pub fn origin(&self, motion: ProposalId) -> Option<ProposalId> {
+    pub(crate) fn origin(&self, motion: ProposalId) -> Option<ProposalId> {
         self.origins.get(&motion).copied()
     }
 
     /// Returns how many events so far meet a condition.
-    pub fn count(&self, is_wanted: impl Fn(&Event) -> bool) -> u32 {
+    pub(crate) fn count(&self, is_wanted: impl Fn(&Event) -> bool) -> u32 {
         u32::try_from(self.events.iter().filter(|event| is_wanted(event)).count())
             .unwrap_or(u32::MAX)
     }
 
     /// Returns the money that the cancellation of a proposal's instalments freed; `None` if they
     /// were not cancelled.
-    pub fn freed(&self, proposal: ProposalId) -> Option<Money> {
+    pub(crate) fn freed(&self, proposal: ProposalId) -> Option<Money> {
         self.events.iter().find_map(|event| match *event {
             Event::Cancelled(cancelled, amount) if cancelled == proposal => Some(amount),
             _ => None,
@@ -96,7 +96,7 @@ impl CaseLog {
     }
 
     /// Returns what has been recovered of a theft.
-    pub fn recovered(&self, proposal: ProposalId) -> Option<Money> {
+    pub(crate) fn recovered(&self, proposal: ProposalId) -> Option<Money> {
         self.events.iter().find_map(|event| match *event {
             Event::Recovered(theft, amount) if theft == proposal => Some(amount),
             _ => None,

@@ -5,7 +5,7 @@ use super::scene::Scene;
 use super::words::{self, count, counted, number};
 use crate::event::{Event, Indicator};
 use crate::scenario::{Conditions, Survey};
-use folkmoot_base::format::{agreeing, verb_ending};
+use folkmoot_base::format::verb_ending;
 use folkmoot_base::units::{CellId, ChangeId, GroupId, PartyId, Ratio, Tick, Ticks};
 
 impl Scene<'_> {
@@ -181,7 +181,7 @@ fn describe_answers(unhappy: u32, answered: u32) -> String {
             "{} of the {} who answer {} unhappy",
             count(unhappy),
             count(answered),
-            agreeing(unhappy, "is", "are")
+            if unhappy == 1 { "is" } else { "are" }
         ),
     }
 }

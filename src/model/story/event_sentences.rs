@@ -14,7 +14,6 @@ use super::stage_outcome;
 use super::stage_tally::Tally;
 use super::words::{self, count, counted, few};
 use crate::event::{Ballot, Event, Reason, Speech};
-use folkmoot_base::format::agreeing;
 use folkmoot_base::rules::{Asks, Ending, Stage};
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
 
@@ -344,7 +343,7 @@ impl Scene<'_> {
         format!(
             "{} of {name} {} not submitted",
             counted(ideas, "idea"),
-            agreeing(ideas, "is", "are")
+            if ideas == 1 { "is" } else { "are" }
         )
     }
 

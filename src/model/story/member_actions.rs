@@ -8,7 +8,7 @@ use folkmoot_base::units::{Money, PartyId, ProposalId};
 
 /// What a party did in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Deeds {
+pub(crate) struct Deeds {
     n_proposals_read: u32,
     n_ballots: u32,
     n_votes_against: u32,
@@ -23,7 +23,7 @@ pub struct Deeds {
 
 impl Deeds {
     /// Takes in the events of a tick.
-    pub fn take_in(&mut self, party: PartyId, events: &[Event]) {
+    pub(crate) fn take_in(&mut self, party: PartyId, events: &[Event]) {
         for event in
             events.iter().filter(|event| super::event_grouping::party(event) == Some(party))
         {
@@ -47,7 +47,7 @@ impl Deeds {
     }
 
     /// What they come to, in sentences.
-    pub fn in_all(&self, scene: &Scene, party: PartyId, cases: &CaseLog) -> Vec<String> {
+    pub(crate) fn in_all(&self, scene: &Scene, party: PartyId, cases: &CaseLog) -> Vec<String> {
         let parties = scene.world.parties();
         let Deeds {
             n_proposals_read,
@@ -102,7 +102,7 @@ impl Deeds {
 }
 
 /// What a party does in a tick. Its own proposals have lines of their own.
-pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
+pub(crate) fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
     let own = || events.iter().filter(|event| super::event_grouping::party(event) == Some(party));
     let on = |wanted: &dyn Fn(&Event) -> bool| -> Vec<ProposalId> {
         own().filter(|event| wanted(event)).filter_map(super::event_grouping::proposal).collect()

@@ -32,7 +32,7 @@ pub(super) type Entry = (Option<ChangeId>, String);
 
 impl Minutes {
     /// Takes in a day, and returns its lines on changes, then one on members, cells and money.
-    pub fn record(&mut self, scene: &Scene, events: &[Event]) -> Vec<Entry> {
+    pub(crate) fn record(&mut self, scene: &Scene, events: &[Event]) -> Vec<Entry> {
         if !scene.names.scenario.evolves() {
             return Vec::new();
         }
@@ -48,7 +48,7 @@ impl Minutes {
     }
 
     /// When each change began, and how the membership developed.
-    pub fn in_all(&self, scene: &Scene) -> Vec<String> {
+    pub(crate) fn in_all(&self, scene: &Scene) -> Vec<String> {
         let scenario = scene.names.scenario;
         let (mut begun, mut never) = (Vec::new(), Vec::new());
         for (at, change) in scenario.changes.iter().enumerate().filter(|(_, change)| !change.never)

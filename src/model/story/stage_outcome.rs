@@ -10,7 +10,7 @@ use folkmoot_base::rules::{Asks, Count, Facts, Opening};
 use folkmoot_base::units::{Clock, Tick};
 
 /// What a stage asks of whom, until when.
-pub fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clock) -> String {
+pub(crate) fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clock) -> String {
     let rule = &stage.mechanism;
     let day = |at: Tick| super::words::day(clock, at);
     let until =
@@ -22,7 +22,7 @@ pub fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clock) -> 
 }
 
 /// What was done in a stage, in the past tense.
-pub fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
+pub(crate) fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
     let n = |n: u32| head_count(tally, n);
     let all = count(tally.electorate.seats);
     let of = |part: u32| format!("{} of {all}", n(part));

@@ -10,7 +10,7 @@ use crate::world::World;
 use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
 
 /// Proposals by how they ended, the cases and the money. Motions do not count as proposals.
-pub fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
+pub(crate) fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
     let (world, scenario) = (scene.world, scene.names.scenario);
     let table = world.proposals();
     let n = |wanted: &dyn Fn(usize) -> bool| {
@@ -71,7 +71,7 @@ pub fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
 }
 
 /// Counts the cases and sanctions against one member, or against all; `None` if there were none.
-pub fn of_cases(cases: &CaseLog, member: Option<PartyId>) -> Option<String> {
+pub(crate) fn of_cases(cases: &CaseLog, member: Option<PartyId>) -> Option<String> {
     let part = |what: &str, is_wanted: fn(&Event) -> bool| {
         let n = cases.count(|event| {
             is_wanted(event) && (member.is_none() || event_grouping::party(event) == member)
@@ -121,7 +121,7 @@ fn money_summary(names: &Names, world: &World) -> Option<String> {
 }
 
 /// What became of a proposal.
-pub fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<String> {
+pub(crate) fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<String> {
     let Scene { names, world, .. } = *scene;
     let (table, at, clock) = (world.proposals(), p.idx(), names.scenario.clock);
     let name = names.proposal(world, p);
@@ -193,7 +193,7 @@ fn describe_correctness(scene: &Scene, p: ProposalId) -> String {
 }
 
 /// What it is: kind, cost, risk, revisions, who brought it forward.
-pub fn about(names: &Names, world: &World, p: ProposalId) -> String {
+pub(crate) fn about(names: &Names, world: &World, p: ProposalId) -> String {
     let (table, at, source) = (world.proposals(), p.idx(), names.source(world, p));
     let kind = &names.scenario.kinds[source.kind.idx()].name;
     let revised = match table.revisions()[at] {

@@ -10,7 +10,7 @@ const AMOUNT_HINT: &str = "write the amount itself; if this key takes a share, p
 
 /// A slip: where it is, what was expected and found, and what to write instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SyntaxHint {
+pub(crate) struct SyntaxHint {
     /// Bytes of the text.
     pub span: Range<usize>,
     /// Lower case, no full stop.
@@ -27,7 +27,7 @@ const PATH_HINT: &str =
     "write a path with `/`, or between single quotes: `'C:\\folder\\members.csv'`";
 
 /// What was meant where the parser stumbled, with its own words where they are the best there are.
-pub fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
+pub(crate) fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
     let letter = |at: usize| {
         (0..=at.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0)
     };

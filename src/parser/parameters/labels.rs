@@ -5,7 +5,7 @@
 //! is a required quantity.
 
 /// Values for a slider, in ascending order, as `--set` takes them.
-pub type Stops = &'static [&'static str];
+pub(crate) type Stops = &'static [&'static str];
 
 const DAYS: Stops = &["1 day", "2 days", "3 days", "5 days", "7 days", "10 days", "14 days"];
 const WEEKS: Stops = &["1 day", "3 days", "7 days", "14 days", "30 days", "60 days", "90 days"];
@@ -171,7 +171,7 @@ const ROWS: &[(&str, &str, Stops, bool)] = &[
 
 /// Returns the label, the stops and the `common` flag of a key, given its first form; `None` for
 /// the flag if it has no row.
-pub fn presentation(path: &str, form: &str) -> (String, Stops, Option<bool>) {
+pub(crate) fn presentation(path: &str, form: &str) -> (String, Stops, Option<bool>) {
     let has_end = |end: &str| {
         path.strip_suffix(end).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
     };

@@ -22,7 +22,7 @@ const BOOLEAN_SPELLINGS: [(&str, &str); 2] =
     [("true", "true wahr vrai verdadero vero waar"), ("false", "false falsch faux falso onwaar")];
 
 /// A path or a TOML value, and its place in the text of its table.
-pub type Spanned = (String, Range<usize>);
+pub(crate) type Spanned = (String, Range<usize>);
 
 /// A table of design points.
 pub struct PointTable {

@@ -7,7 +7,7 @@ use crate::table::Place;
 use std::collections::BTreeMap;
 
 /// Something that is wrong in one place.
-pub struct Fault {
+pub(crate) struct Fault {
     /// What it has in common with those of other rows; `None` for one of the table as a whole.
     pub kind: Option<&'static str>,
     /// Where it is.
@@ -22,7 +22,7 @@ pub struct Fault {
 
 /// A row with more or fewer cells than there are columns: where all have them, the file was saved
 /// in another way.
-pub const WIDTH: &str = "cells";
+pub(crate) const WIDTH: &str = "cells";
 
 /// Faults of a kind that are told one by one.
 const MAX_REPORTED_PER_KIND: usize = 3;
@@ -30,14 +30,14 @@ const MAX_REPORTED_PER_KIND: usize = 3;
 /// The faults of a table. Of each kind only those that can be listed are kept; the others are
 /// counted.
 #[derive(Default)]
-pub struct Faults {
+pub(crate) struct Faults {
     reported: Vec<Fault>,
     counts_by_kind: BTreeMap<&'static str, usize>,
 }
 
 impl Faults {
     /// Records a fault.
-    pub fn push(&mut self, fault: Fault) {
+    pub(crate) fn push(&mut self, fault: Fault) {
         let count = fault.kind.map(|kind| {
             *self.counts_by_kind.entry(kind).and_modify(|count| *count += 1).or_insert(1)
         });
@@ -47,13 +47,13 @@ impl Faults {
     }
 
     /// Returns whether the next fault of this kind would be listed.
-    pub fn keeps(&self, kind: Option<&'static str>) -> bool {
+    pub(crate) fn keeps(&self, kind: Option<&'static str>) -> bool {
         kind.and_then(|kind| self.counts_by_kind.get(kind))
             .is_none_or(|count| *count < MAX_REPORTED_PER_KIND)
     }
 
     /// Returns the faults as problems, in the order in which they were found.
-    pub fn problems(&self, n_rows: usize) -> Vec<Problem> {
+    pub(crate) fn problems(&self, n_rows: usize) -> Vec<Problem> {
         let (mut alike, mut problems) = (self.counts_by_kind.clone(), Vec::new());
         for Fault { kind, place, message, hint, severity } in &self.reported {
             let Some(more) = kind.map_or(Some(0), |kind| alike.get(kind).map(|n| n - 1)) else {

@@ -5,14 +5,14 @@ use std::ops::Range;
 
 /// A row that is not blank.
 #[derive(Clone, Debug, Default)]
-pub struct Row {
+pub(crate) struct Row {
     /// Its cells in the [`Grid`].
     cell_range: Range<u32>,
 }
 
 impl Row {
     /// Returns the number of its cells, blank ones included.
-    pub fn width(&self) -> usize {
+    pub(crate) fn width(&self) -> usize {
         self.cell_range.len()
     }
 }
@@ -26,14 +26,14 @@ struct CellRanges {
 
 /// The cells of a table, without quotes and surrounding blanks.
 #[derive(Default)]
-pub struct Grid {
+pub(crate) struct Grid {
     cell_text_buffer: String,
     cell_ranges: Vec<CellRanges>,
 }
 
 impl Grid {
     /// Adds a row that was read from `source`.
-    pub fn push_row(&mut self, cells: &Cells, source: &str) -> Row {
+    pub(crate) fn push_row(&mut self, cells: &Cells, source: &str) -> Row {
         let first = self.cell_ranges.len() as u32;
         for (text, span) in cells.texts().iter().zip(cells.spans()) {
             let (raw, before) = (
@@ -53,7 +53,7 @@ impl Grid {
     }
 
     /// Returns the text of a cell; empty beyond the end of its row.
-    pub fn text(&self, row: &Row, column: usize) -> &str {
+    pub(crate) fn text(&self, row: &Row, column: usize) -> &str {
         if column < row.width() {
             &self.cell_text_buffer
                 [usize_range(&self.cell_ranges[row.cell_range.start as usize + column].text_range)]
@@ -63,14 +63,14 @@ impl Grid {
     }
 
     /// Returns the texts of a row.
-    pub fn texts(&self, row: &Row) -> impl Iterator<Item = &str> + Clone {
+    pub(crate) fn texts(&self, row: &Row) -> impl Iterator<Item = &str> + Clone {
         self.cell_ranges[usize_range(&row.cell_range)]
             .iter()
             .map(|cell| &self.cell_text_buffer[usize_range(&cell.text_range)])
     }
 
     /// Returns the place of a cell in the source; beyond the end of its row, that of the last cell.
-    pub fn span(&self, row: &Row, column: usize) -> Range<usize> {
+    pub(crate) fn span(&self, row: &Row, column: usize) -> Range<usize> {
         usize_range(
             &self.cell_ranges[row.cell_range.start as usize + column.min(row.width() - 1)]
                 .source_range,
@@ -78,7 +78,7 @@ impl Grid {
     }
 
     /// Returns the number of cells up to the last one that is not blank.
-    pub fn filled(&self, row: &Row) -> usize {
+    pub(crate) fn filled(&self, row: &Row) -> usize {
         (0..row.width())
             .rfind(|column| !self.text(row, *column).is_empty())
             .map_or(0, |last| last + 1)

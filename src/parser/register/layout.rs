@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 /// The largest table that is read.
 #[derive(Clone, Copy)]
-pub struct Size {
+pub(crate) struct Size {
     /// Rows that are not blank.
     pub rows: usize,
     /// Cells in a row.
@@ -16,7 +16,7 @@ pub struct Size {
 }
 
 /// A table that has been split into cells.
-pub struct Layout {
+pub(crate) struct Layout {
     pub source: Arc<Source>,
     pub grid: Grid,
     /// Without cells in an empty file.
@@ -34,7 +34,7 @@ pub struct Layout {
 
 impl Layout {
     /// Decodes a CSV file or a workbook. `shown` is the file as messages call it.
-    pub fn decode(
+    pub(crate) fn decode(
         bytes: Vec<u8>,
         shown: &str,
         score: Score,
@@ -44,7 +44,12 @@ impl Layout {
     }
 
     /// Splits a decoded table.
-    pub fn of(table: TableText, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
+    pub(crate) fn of(
+        table: TableText,
+        shown: &str,
+        score: Score,
+        max: Size,
+    ) -> Result<Layout, Problems> {
         let TableText { text, separator, is_workbook, notes } = table;
         let source = Arc::new(Source { file: shown.to_owned(), text });
         let problem = |unreadable| unreadable_problem(unreadable, &source);

@@ -23,7 +23,7 @@ const EMPTY_CELL_HINT: &str = "an empty cell uses the group's value";
 type MembersResult = Result<(Vec<MemberFile>, Vec<Problem>), Vec<Problem>>;
 
 /// Reads the members that a table lists. `shown` is the file as messages call it.
-pub fn decode(bytes: Vec<u8>, shown: &str, headings: &ColumnsFile) -> MembersResult {
+pub(crate) fn decode(bytes: Vec<u8>, shown: &str, headings: &ColumnsFile) -> MembersResult {
     let ColumnsFile { name, attention, context, theta, pledge, tokens } = headings;
     let pairs = COLUMNS.into_iter().zip([name, attention, context, theta, pledge, tokens]);
     let columns: Vec<(&str, &str)> =

@@ -14,7 +14,7 @@ const RETIRED_KEYS: [(&str, &str, &str); 1] = [(
 )];
 
 /// Removes the retired keys from a document and returns a warning for each.
-pub fn remove(document: &mut Document) -> Vec<Problem> {
+pub(crate) fn remove(document: &mut Document) -> Vec<Problem> {
     let mut found = Vec::new();
     for (section, name, instead) in RETIRED_KEYS {
         let Some(DeValue::Table(tables)) =

@@ -36,7 +36,7 @@ const STATISTIC_LABELS: &str = "average averages avg median count quorum thresho
 
 /// What the label of a row suggests.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum RowLabel {
+pub(crate) enum RowLabel {
     Member,
     /// A name that also means a sum: `Soma`.
     Name,
@@ -48,7 +48,7 @@ pub enum RowLabel {
 }
 
 impl RowLabel {
-    pub fn classify(text: &str) -> RowLabel {
+    pub(crate) fn classify(text: &str) -> RowLabel {
         let text = text.to_lowercase();
         let main = text
             .split([':', '(', '='])

@@ -12,7 +12,7 @@ use folkmoot_base::units::ChangeId;
 const MAX_VERSIONS: usize = 256;
 
 /// The dependencies among changes. Names that lead nowhere are left to the resolver.
-pub struct ChangeOrder<'d> {
+pub(crate) struct ChangeOrder<'d> {
     pub changes: &'d [Declared],
     /// By change: all that must have begun before it.
     pub prerequisites: Vec<ChangeSet>,
@@ -23,7 +23,7 @@ pub struct ChangeOrder<'d> {
 impl<'d> ChangeOrder<'d> {
     /// # Errors
     /// Too many changes, a cycle, or two changes that edit the same key in no defined order.
-    pub fn of(
+    pub(crate) fn of(
         document: &Document,
         changes: &'d [Declared],
     ) -> Result<ChangeOrder<'d>, Vec<Problem>> {
@@ -62,7 +62,7 @@ impl<'d> ChangeOrder<'d> {
     }
 
     /// Returns the changes of a set in the order in which their edits apply.
-    pub fn sorted(&self, set: ChangeSet) -> Vec<ChangeId> {
+    pub(crate) fn sorted(&self, set: ChangeSet) -> Vec<ChangeId> {
         let mut sorted: Vec<ChangeId> = set.iter().collect();
         sorted.stable_sort_by_key(|change| self.earlier[change.idx()].iter().count());
         sorted
@@ -73,7 +73,7 @@ impl<'d> ChangeOrder<'d> {
     ///
     /// # Errors
     /// There are too many.
-    pub fn versions(&self, document: &Document) -> Result<Vec<ChangeSet>, Vec<Problem>> {
+    pub(crate) fn versions(&self, document: &Document) -> Result<Vec<ChangeSet>, Vec<Problem>> {
         let file = |change: ChangeId| &self.changes[change.idx()].file;
         let mut sets = vec![ChangeSet::default()];
         for change in self.sorted(self.all()) {

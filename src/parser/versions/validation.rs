@@ -5,7 +5,7 @@ use crate::problem::Problem;
 use crate::syntax::document::{Document, split_path};
 
 /// Returns a problem for each edit of something that is fixed for a whole run.
-pub fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Problem> {
+pub(crate) fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Problem> {
     let problem = |change: &Declared, path: &str| {
         let parts: Vec<&str> = split_path(path).map(|(_, part)| part).collect();
         let hint = match parts[..] {

@@ -27,7 +27,7 @@ const ALL: Ratio = Ratio { num: 1, den: 1 };
 
 /// The ballots on a proposal, by [`Answer`].
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Tally {
+pub(crate) struct Tally {
     pub heads: [u32; 3],
     /// By [`Weights`].
     pub weights: [[Amount; 3]; 2],
@@ -40,16 +40,16 @@ fn changed(sum: Amount, by: Amount, is_added: bool) -> Amount {
 }
 
 impl Tally {
-    pub fn n_ballots(&self) -> u32 {
+    pub(crate) fn n_ballots(&self) -> u32 {
         self.heads.iter().sum()
     }
 
-    pub fn adjusted(&self) -> [Amount; 3] {
+    pub(crate) fn adjusted(&self) -> [Amount; 3] {
         self.weights[Weights::Adjusted as usize]
     }
 
     /// Adds a ballot, or takes it away.
-    pub fn change(mut self, answer: Answer, weights: [Amount; 2], is_added: bool) -> Tally {
+    pub(crate) fn change(mut self, answer: Answer, weights: [Amount; 2], is_added: bool) -> Tally {
         let at = answer as usize;
         self.heads[at] = if is_added { self.heads[at] + 1 } else { self.heads[at] - 1 };
         for (sums, weight) in self.weights.iter_mut().zip(weights) {
@@ -60,7 +60,12 @@ impl Tally {
 
     /// Adds a ballot with any choice, or takes it away. One whose choice is unknown changes
     /// nothing.
-    pub fn change_by(mut self, choice: &Choice, weights: [Amount; 2], is_added: bool) -> Tally {
+    pub(crate) fn change_by(
+        mut self,
+        choice: &Choice,
+        weights: [Amount; 2],
+        is_added: bool,
+    ) -> Tally {
         if *choice == Choice::Invalid {
             self.invalid = [0, 1].map(|at| changed(self.invalid[at], weights[at], is_added));
         }
@@ -80,14 +85,14 @@ impl Tally {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Verdict {
+pub(crate) struct Verdict {
     /// Whether it meets `quorum`, `threshold` and `approval`, and is not rejected.
     pub meets_quorum: bool,
     pub has_majority: bool,
 }
 
 impl Verdict {
-    pub fn passes(self) -> bool {
+    pub(crate) fn passes(self) -> bool {
         self.meets_quorum && self.has_majority
     }
 }
@@ -102,7 +107,7 @@ enum Bias {
 }
 
 /// Applies a rule to the proposals of a record.
-pub struct Counter<'r> {
+pub(crate) struct Counter<'r> {
     rules: &'r Rules,
     record: &'r Record,
     is_weighted: bool,
@@ -111,7 +116,7 @@ pub struct Counter<'r> {
 }
 
 impl<'r> Counter<'r> {
-    pub fn new(rules: &'r Rules, record: &'r Record) -> Result<Counter<'r>, Problems> {
+    pub(crate) fn new(rules: &'r Rules, record: &'r Record) -> Result<Counter<'r>, Problems> {
         record.check(rules)?;
         polls::check_rules(rules, &record.proposals)?;
         let total = |curve| record.holders.iter().map(|(_, held)| curved(curve, *held)).sum();
@@ -125,7 +130,7 @@ impl<'r> Counter<'r> {
     /// # Errors
     /// When the rule leaves open which weights its quorum counts, or needs an electorate that the
     /// record does not state.
-    pub fn terms(&self, proposal: &Proposal) -> Result<Terms<'r>, Problems> {
+    pub(crate) fn terms(&self, proposal: &Proposal) -> Result<Terms<'r>, Problems> {
         let (rule, _) = self.rules.of_kind(&proposal.kind);
         let recorded = proposal
             .electorate
@@ -174,7 +179,7 @@ impl<'r> Counter<'r> {
     }
 
     /// Counts a poll, and returns the terms that the rule gives it too.
-    pub fn count_poll(
+    pub(crate) fn count_poll(
         &self,
         proposal: &Proposal,
         terms: &Terms,
@@ -290,7 +295,7 @@ fn curved(curve: Curve, amount: Amount) -> Amount {
 
 /// What a rule asks of one proposal.
 #[derive(Clone, Copy)]
-pub struct Terms<'r> {
+pub(crate) struct Terms<'r> {
     pub rule: &'r Keys,
     pub threshold: Option<Amount>,
     /// By [`Weights`].
@@ -303,25 +308,25 @@ pub struct Terms<'r> {
 
 impl Terms<'_> {
     /// Returns what a recorded weight counts for.
-    pub fn adjust(&self, weight: Amount) -> Amount {
+    pub(crate) fn adjust(&self, weight: Amount) -> Amount {
         let weight = if self.rule.weight == Some(Weighing::PerSeat) { Amount::ONE } else { weight };
         curved(self.rule.curve.unwrap_or_default(), weight)
             .min(self.cap.unwrap_or(Amount(u128::MAX)))
     }
 
     /// Returns a ballot's weights, by [`Weights`].
-    pub fn weights(&self, ballot: &Ballot) -> [Amount; 2] {
+    pub(crate) fn weights(&self, ballot: &Ballot) -> [Amount; 2] {
         [ballot.votes(), self.adjust(ballot.votes())]
     }
 
     /// Adds up the ballots that say yes, no or abstain.
-    pub fn tally(&self, ballots: &[Ballot]) -> Tally {
+    pub(crate) fn tally(&self, ballots: &[Ballot]) -> Tally {
         ballots.iter().fold(Tally::default(), |tally, ballot| {
             tally.change_by(&ballot.choice, self.weights(ballot), true)
         })
     }
 
-    pub fn has_quorum(&self) -> bool {
+    pub(crate) fn has_quorum(&self) -> bool {
         self.requirements().next().is_some() || self.voters_needed().is_some()
     }
 
@@ -331,7 +336,7 @@ impl Terms<'_> {
             .filter(|amount| *amount > Amount::ZERO && self.rule.has_threshold_of(Counts::Voters))
     }
 
-    pub fn quorum_on(&self) -> Weights {
+    pub(crate) fn quorum_on(&self) -> Weights {
         self.rule.quorum_on.unwrap_or(Weights::Adjusted)
     }
 
@@ -355,19 +360,19 @@ impl Terms<'_> {
         all.into_iter().flatten()
     }
 
-    pub fn verdict(&self, tally: &Tally) -> Verdict {
+    pub(crate) fn verdict(&self, tally: &Tally) -> Verdict {
         self.biased_verdict(tally, Bias::Neither)
     }
 
     /// Returns whether the outcome depends on digits that the engine's unit cannot hold.
-    pub fn depends_on_rounding(&self, tally: &Tally) -> bool {
+    pub(crate) fn depends_on_rounding(&self, tally: &Tally) -> bool {
         self.biased_verdict(tally, Bias::Proposal).passes()
             != self.biased_verdict(tally, Bias::StatusQuo).passes()
     }
 
     /// Returns what the ballots have of the requirement that they are furthest from meeting, as a
     /// multiple of it.
-    pub fn quorum_reached(&self, tally: &Tally) -> Option<f64> {
+    pub(crate) fn quorum_reached(&self, tally: &Tally) -> Option<f64> {
         let reached = self.requirements().map(|(quorum, rounding, whole)| {
             let (quorum, facts) =
                 self.quorum_facts((quorum, rounding, whole), tally, Bias::Neither);
@@ -381,7 +386,7 @@ impl Terms<'_> {
 
     /// Returns the share of the electorate that took part, as quorums that follow the turnout see
     /// it.
-    pub fn turnout(&self, tally: &Tally) -> Ratio {
+    pub(crate) fn turnout(&self, tally: &Tally) -> Ratio {
         let whole = self.electorate[self.quorum_on() as usize].unwrap_or_default();
         let (_, facts) =
             self.quorum_facts((Quorum::None, Rounding::Exact, whole), tally, Bias::Neither);

@@ -6,12 +6,12 @@ use crate::ballot::Answer;
 use crate::rule::{Counts, Rejection};
 
 impl Terms<'_> {
-    pub fn is_rejected(&self, tally: &Tally) -> bool {
+    pub(crate) fn is_rejected(&self, tally: &Tally) -> bool {
         self.rejection_quorum(tally).is_some_and(|quorum| self.against(tally) > quorum)
     }
 
     /// Returns the votes against as a multiple of the rejection quorum, unless that is zero.
-    pub fn rejection_reached(&self, tally: &Tally) -> Option<f64> {
+    pub(crate) fn rejection_reached(&self, tally: &Tally) -> Option<f64> {
         let quorum = self.rejection_quorum(tally).filter(|quorum| *quorum > Amount::ZERO)?;
         Some(self.against(tally).votes() / quorum.votes())
     }

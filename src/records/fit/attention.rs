@@ -11,7 +11,7 @@ const HALF_WIDTH: i32 = 250;
 
 /// Returns for each turnout `p` the proposals read per voting period, `a`, such that the mean of
 /// `1 - exp(-a z)` is `p`, where `ln z` is normal with the deviation `salience`.
-pub fn attention_for(turnouts: &[f64], salience: f64) -> Vec<f64> {
+pub(crate) fn attention_for(turnouts: &[f64], salience: f64) -> Vec<f64> {
     let nodes = Vec::from_iter(
         (-30..=30)
             .map(|step| f64::from(step) / 5.0)

@@ -48,14 +48,14 @@ fn part(ahead: usize, n_fitted: usize) -> usize {
 }
 
 /// Returns standard normal values, of which any stretch is evenly spread.
-pub fn normal_scores() -> impl Iterator<Item = f64> {
+pub(crate) fn normal_scores() -> impl Iterator<Item = f64> {
     let golden = (math::sqrt(5.0) - 1.0) / 2.0;
     (1..=u32::MAX).map(move |at| math::normal_quantile((f64::from(at) * golden).fract()))
 }
 
 /// Fits the drift to the weight cast on each fitted decision, in their order. `simulated` is that
 /// of the fitted scenario.
-pub fn fit_drift(cast: &[f64], simulated: &[f64]) -> Drift {
+pub(crate) fn fit_drift(cast: &[f64], simulated: &[f64]) -> Drift {
     let mean = cast.iter().sum::<f64>() / cast.len() as f64;
     let scores = Vec::from_iter(normal_scores().take(simulated.len()));
     let shapes = SPREADS.map(|spread| {

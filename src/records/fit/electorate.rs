@@ -16,7 +16,7 @@ const MAX_TOKENS: f64 = 1e12;
 /// The denominator of a share that is worked out.
 const SHARE_PARTS: u64 = 1_000_000;
 
-pub struct Electorate<'r> {
+pub(crate) struct Electorate<'r> {
     pub members: Members<'r>,
     /// Recorded votes in one vote of the scenario: a power of ten, usually 1.
     pub unit: f64,
@@ -38,7 +38,7 @@ fn unit_for(total: f64) -> f64 {
 }
 
 impl<'r> Electorate<'r> {
-    pub fn new(members: Members<'r>) -> Electorate<'r> {
+    pub(crate) fn new(members: Members<'r>) -> Electorate<'r> {
         let holdings =
             || members.voters.iter().chain(&members.non_voters).filter_map(|member| member.holding);
         let are_all_named = members.unnamed.count == 0;
@@ -50,19 +50,19 @@ impl<'r> Electorate<'r> {
     }
 
     /// Returns a member's tokens in the written scenario.
-    pub fn tokens_of(&self, member: &Member) -> Weight {
+    pub(crate) fn tokens_of(&self, member: &Member) -> Weight {
         let held = |unit: f64| Amount::from_votes(member.holding.unwrap_or(0.0) / unit).to_weight();
         self.holding_unit.map_or_else(|| self.tokens(member.weight), held)
     }
 
     /// Converts recorded votes into the scenario's weight.
-    pub fn tokens(&self, votes: f64) -> Weight {
+    pub(crate) fn tokens(&self, votes: f64) -> Weight {
         Amount::from_votes(votes / self.unit).to_weight()
     }
 
     /// Returns the vote that asks as many votes of these members as the terms ask of the real
     /// electorate, if each of their votes stands for `factor` real ones.
-    pub fn vote(&self, terms: &Terms, factor: f64) -> Vote {
+    pub(crate) fn vote(&self, terms: &Terms, factor: f64) -> Vote {
         let (rule, total) = (terms.rule, self.members.weight() * factor);
         let share_of_total = |votes: f64| {
             let parts = ((votes / total * SHARE_PARTS as f64).round() as u64).clamp(1, SHARE_PARTS);

@@ -19,12 +19,12 @@ use rayon::prelude::*;
 /// Proposals that a run decides, on average. Voters read each proposal by itself, so only their
 /// attention per voting period matters: runs are shortened to votes of one day, of which several
 /// open daily.
-pub const PROPOSALS_PER_RUN: usize = 200;
+pub(crate) const PROPOSALS_PER_RUN: usize = 200;
 const PROPOSALS_PER_DAY: usize = 4;
 
 /// The turnout of the fitted scenario.
 #[derive(Clone)]
-pub struct Behaviour {
+pub(crate) struct Behaviour {
     pub salience: f64,
     pub rally: f64,
     /// Proposals that each voter reads per voting period.
@@ -32,7 +32,7 @@ pub struct Behaviour {
 }
 
 /// Proposals to simulate.
-pub struct Request<'r> {
+pub(crate) struct Request<'r> {
     pub terms: Terms<'r>,
     /// Each simulated vote counts for so many towards the quorum and the margin. The tallies are
     /// not multiplied.
@@ -43,13 +43,13 @@ pub struct Request<'r> {
 }
 
 /// Simulated proposals.
-pub struct Draws {
+pub(crate) struct Draws {
     pub tallies: Vec<Tally>,
     /// How often each voter rallied.
     pub rallies: Vec<u32>,
 }
 
-pub struct Forecaster<'e> {
+pub(crate) struct Forecaster<'e> {
     electorate: &'e Electorate<'e>,
     scenario: Scenario,
     threads: rayon::ThreadPool,
@@ -57,7 +57,7 @@ pub struct Forecaster<'e> {
 
 impl<'e> Forecaster<'e> {
     /// Unless the quorum `counts_seats`, one member stands for all who never vote.
-    pub fn new(
+    pub(crate) fn new(
         electorate: &'e Electorate<'e>,
         support: Support,
         counts_seats: bool,
@@ -114,7 +114,7 @@ impl<'e> Forecaster<'e> {
     }
 
     /// Simulates about as many proposals as each request asks for.
-    pub fn simulate(&self, behaviour: &Behaviour, requests: &[Request]) -> Vec<Draws> {
+    pub(crate) fn simulate(&self, behaviour: &Behaviour, requests: &[Request]) -> Vec<Draws> {
         let simulate = |Request { terms, factor, n_proposals, stream }: &Request| {
             let mut scenario = self.scenario.clone();
             scenario.kinds[0].route[0].mechanism =
@@ -164,13 +164,13 @@ impl<'e> Forecaster<'e> {
 }
 
 /// The distributions and probabilities that a sample of tallies gives for a proposal.
-pub struct Forecast {
+pub(crate) struct Forecast {
     /// Of [`measures`].
     pub samples: [crate::scores::Sample; 2],
 }
 
 impl Forecast {
-    pub fn new(tallies: &[Tally]) -> Forecast {
+    pub(crate) fn new(tallies: &[Tally]) -> Forecast {
         Forecast {
             samples: [0, 1].map(|at| {
                 crate::scores::Sample::new(tallies.iter().map(|tally| measures(tally)[at]))
@@ -179,14 +179,14 @@ impl Forecast {
     }
 
     /// Returns the CRPS of each measure of a tally.
-    pub fn crps(&self, observed: &Tally) -> [f64; 2] {
+    pub(crate) fn crps(&self, observed: &Tally) -> [f64; 2] {
         [0, 1].map(|at| self.samples[at].crps(measures(observed)[at]))
     }
 }
 
 /// Returns the two measures of turnout: the logarithm of one more than the number of ballots, and
 /// the weight cast.
-pub fn measures(tally: &Tally) -> [f64; 2] {
+pub(crate) fn measures(tally: &Tally) -> [f64; 2] {
     [
         folkmoot_base::math::ln_1p(tally.n_ballots().into()),
         tally.adjusted().into_iter().sum::<Amount>().votes(),
@@ -194,7 +194,7 @@ pub fn measures(tally: &Tally) -> [f64; 2] {
 }
 
 /// Returns the shares of the tallies that meet the quorum of these terms, and that pass.
-pub fn chances(tallies: &[Tally], terms: &Terms) -> [f64; 2] {
+pub(crate) fn chances(tallies: &[Tally], terms: &Terms) -> [f64; 2] {
     let verdicts = tallies.iter().map(|tally| terms.verdict(tally));
     let counts = verdicts.fold([0, 0], |[met, passed], verdict| {
         [met + u32::from(verdict.meets_quorum), passed + u32::from(verdict.passes())]

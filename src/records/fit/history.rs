@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 const MAX_THRESHOLDS: usize = 8;
 
 /// A decision between yes and no, counted under the rule in force.
-pub struct Observed<'r> {
+pub(crate) struct Observed<'r> {
     pub proposal: &'r Proposal,
     pub terms: Terms<'r>,
     pub tally: Tally,
@@ -22,7 +22,7 @@ pub struct Observed<'r> {
 
 /// Returns the decided yes-or-no proposals in the order of their opening, and the numbers of the
 /// others but for polls.
-pub fn observe(
+pub(crate) fn observe(
     record: &Record,
     with_incomplete: bool,
 ) -> Result<(Vec<Observed<'_>>, LeftOut), Problems> {
@@ -62,7 +62,7 @@ pub fn observe(
 }
 
 /// Proposals that the scenario treats as one kind of decision.
-pub struct Class<'r> {
+pub(crate) struct Class<'r> {
     /// The record's kind, if it has a rule of its own.
     pub kind: Option<&'r str>,
     /// The terms of its median proposal, in the fitted electorate.
@@ -72,7 +72,7 @@ pub struct Class<'r> {
 }
 
 /// Groups proposals by their rule and their threshold.
-pub fn classes<'r>(
+pub(crate) fn classes<'r>(
     record: &'r Record,
     history: &[Observed<'r>],
     electorate: Option<Amount>,
@@ -99,14 +99,14 @@ pub fn classes<'r>(
     classes
 }
 
-pub fn median<T: Copy + Ord>(values: impl Iterator<Item = T>) -> Option<T> {
+pub(crate) fn median<T: Copy + Ord>(values: impl Iterator<Item = T>) -> Option<T> {
     let mut values = Vec::from_iter(values);
     values.sort_unstable();
     values.get(values.len() / 2).copied()
 }
 
 /// Returns the median days of a vote, rounded to at least one, if the record has times.
-pub fn period_days(history: &[Observed]) -> Option<f64> {
+pub(crate) fn period_days(history: &[Observed]) -> Option<f64> {
     let days = history
         .iter()
         .filter_map(|Observed { proposal, .. }| proposal.closes?.days_since(proposal.opens?));
@@ -116,7 +116,7 @@ pub fn period_days(history: &[Observed]) -> Option<f64> {
 }
 
 /// Returns the proposals per day, if the record has times that span more than a day.
-pub fn arrivals_per_day(history: &[Observed]) -> Option<f64> {
+pub(crate) fn arrivals_per_day(history: &[Observed]) -> Option<f64> {
     let time = |Observed { proposal, .. }: &Observed| {
         proposal.opens.or_else(|| proposal.ballots.iter().find_map(|ballot| ballot.time))
     };

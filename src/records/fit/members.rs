@@ -28,13 +28,13 @@ type Register = [(String, Amount)];
 
 /// What shows the members who voted on no fitted decision.
 #[derive(Clone, Copy, Default)]
-pub struct Others<'r> {
+pub(crate) struct Others<'r> {
     pub register: &'r Register,
     /// Of these, the polls are read.
     pub proposals: &'r [Proposal],
 }
 
-pub struct Member<'r> {
+pub(crate) struct Member<'r> {
     pub name: Cow<'r, str>,
     /// The share of the proposals with a ballot of theirs.
     pub turnout: f64,
@@ -46,7 +46,7 @@ pub struct Member<'r> {
 
 /// Members who never voted and have no name.
 #[derive(Clone, Copy, Default)]
-pub struct Unnamed {
+pub(crate) struct Unnamed {
     pub count: usize,
     /// Of all together.
     pub weight: f64,
@@ -54,7 +54,7 @@ pub struct Unnamed {
     pub is_weight_known: bool,
 }
 
-pub struct Members<'r> {
+pub(crate) struct Members<'r> {
     /// The largest weight first.
     pub voters: Vec<Member<'r>>,
     /// Those who voted on no fitted decision, the largest weight first.
@@ -112,7 +112,7 @@ fn stated_members(history: &[Observed], register: &Register, counts_heads: bool)
 }
 
 impl<'r> Members<'r> {
-    pub fn new(
+    pub(crate) fn new(
         record: &'r Record,
         history: &[Observed],
         Others { register, proposals }: Others<'r>,
@@ -145,16 +145,16 @@ impl<'r> Members<'r> {
         members
     }
 
-    pub fn count(&self) -> usize {
+    pub(crate) fn count(&self) -> usize {
         self.voters.len() + self.non_voters.len() + self.unnamed.count
     }
 
     /// Returns the weight of all who never voted.
-    pub fn silent_weight(&self) -> f64 {
+    pub(crate) fn silent_weight(&self) -> f64 {
         total_weight(&self.non_voters) + self.unnamed.weight
     }
 
-    pub fn weight(&self) -> f64 {
+    pub(crate) fn weight(&self) -> f64 {
         total_weight(&self.voters) + self.silent_weight()
     }
 

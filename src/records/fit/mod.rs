@@ -112,7 +112,7 @@ pub(crate) struct Model<'m> {
 
 impl Model<'_> {
     /// Returns the vote that stands for these terms in the scenario.
-    pub fn vote(&self, terms: &crate::count::Terms) -> folkmoot_base::rules::Vote {
+    pub(crate) fn vote(&self, terms: &crate::count::Terms) -> folkmoot_base::rules::Vote {
         self.electorate.vote(terms, 1.0)
     }
 }

@@ -18,7 +18,7 @@ const REACH: f64 = 4.0;
 const FACTOR_PARTS: u64 = 1_000_000;
 
 /// Later decisions that share a forecast.
-pub struct Prospect<'r> {
+pub(crate) struct Prospect<'r> {
     pub terms: Terms<'r>,
     pub spread: f64,
     pub draws: usize,
@@ -26,7 +26,7 @@ pub struct Prospect<'r> {
 
 /// Simulated tallies of a later decision.
 #[derive(Default)]
-pub struct Outlook {
+pub(crate) struct Outlook {
     /// At the factors at which the engine ran, so that a rally ends at the quorum. Outcomes are
     /// read from these.
     pub decided: Vec<Tally>,
@@ -37,7 +37,7 @@ pub struct Outlook {
 impl Model<'_> {
     /// Simulates a prospect under its own quorum. Those with different numbers get different random
     /// numbers.
-    pub fn outlook(&self, prospect: &Prospect, level: f64, number: usize) -> Outlook {
+    pub(crate) fn outlook(&self, prospect: &Prospect, level: f64, number: usize) -> Outlook {
         let factor = |e: f64| level * math::exp(prospect.spread * e);
         let nearest = |e: f64| factor((e / STEP).round().clamp(-REACH, REACH) * STEP);
         let mut scores = Vec::from_iter(normal_scores().take(prospect.draws));

@@ -16,17 +16,17 @@ const CONTEXT: f64 = 0.8;
 
 /// A value, and whether the record gave it.
 #[derive(Clone, Copy)]
-pub enum Value {
+pub(crate) enum Value {
     Fitted(f64),
     Assumed(f64),
 }
 
 impl Value {
-    pub fn or_assumed(fitted: Option<f64>, otherwise: f64) -> Value {
+    pub(crate) fn or_assumed(fitted: Option<f64>, otherwise: f64) -> Value {
         fitted.map_or(Value::Assumed(otherwise), Value::Fitted)
     }
 
-    pub fn number(self) -> f64 {
+    pub(crate) fn number(self) -> f64 {
         let (Value::Fitted(number) | Value::Assumed(number)) = self;
         number
     }
@@ -41,14 +41,14 @@ impl Value {
 }
 
 /// A kind of decision.
-pub struct Kind {
+pub(crate) struct Kind {
     pub name: String,
     /// Its share of the proposals.
     pub share: f64,
     pub vote: Vote,
 }
 
-pub struct Description<'d> {
+pub(crate) struct Description<'d> {
     /// Comment lines on what was fitted.
     pub basis: String,
     pub electorate: &'d Electorate<'d>,
@@ -73,7 +73,7 @@ fn line(key: &str, value: impl std::fmt::Display, mark: &str) -> String {
 }
 
 impl Description<'_> {
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         let rally = match self.rally {
             Value::Fitted(_) => "fitted: how far supporters turn out to meet a quorum",
             Value::Assumed(_) => "assumed: the rule in force has no quorum to rally to",
@@ -225,7 +225,7 @@ impl Description<'_> {
 
 /// Writes the table of voters, and of the register's non-voters. Amounts have six decimals or none,
 /// so that no point can be taken for a mark of thousands.
-pub fn voter_table(
+pub(crate) fn voter_table(
     electorate: &Electorate,
     attention_per_day: impl Iterator<Item = f64>,
 ) -> Vec<u8> {

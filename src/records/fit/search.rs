@@ -17,7 +17,7 @@ const CORRECTIONS: usize = 3;
 /// The part of a voter's turnout that is never put down to rallies.
 const MIN_OWN_TURNOUT: f64 = 0.25;
 
-pub struct Search<'s> {
+pub(crate) struct Search<'s> {
     pub forecaster: &'s Forecaster<'s>,
     pub history: &'s [Observed<'s>],
     pub classes: &'s [Class<'s>],
@@ -27,7 +27,7 @@ pub struct Search<'s> {
 }
 
 /// A behaviour and its scores on the fitted proposals.
-pub struct Candidate {
+pub(crate) struct Candidate {
     pub behaviour: Behaviour,
     /// The CRPS of ballots plus that of weight, each relative to resampling the same proposals.
     turnout_score: f64,
@@ -42,7 +42,7 @@ pub struct Candidate {
 impl Search<'_> {
     /// Searches salience from 0 to 2 without a rally, then the rally, and then salience again in
     /// finer steps.
-    pub fn run(&self) -> Candidate {
+    pub(crate) fn run(&self) -> Candidate {
         let lowest = |candidates: &mut dyn Iterator<Item = Candidate>| {
             candidates
                 .min_by(|one, other| one.turnout_score.total_cmp(&other.turnout_score))
@@ -63,7 +63,7 @@ impl Search<'_> {
         )
     }
 
-    pub fn has_quorum(&self) -> bool {
+    pub(crate) fn has_quorum(&self) -> bool {
         self.classes.iter().any(|class| class.terms.has_quorum())
     }
 

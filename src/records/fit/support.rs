@@ -32,7 +32,7 @@ fn grid() -> impl Iterator<Item = f64> + Clone {
 }
 
 /// Fits the numbers of ballots for yes, no and abstain on each proposal.
-pub fn fit_support(heads: impl Iterator<Item = [u32; 3]>) -> Support {
+pub(crate) fn fit_support(heads: impl Iterator<Item = [u32; 3]>) -> Support {
     let mut tallies: BTreeMap<[u32; 3], f64> = BTreeMap::new();
     heads
         .filter(|heads| *heads != [0; 3])

@@ -9,7 +9,7 @@ use folkmoot_model::scenario::Problems;
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 
-pub const NAME: &str = "manifest.toml";
+pub(crate) const NAME: &str = "manifest.toml";
 
 /// The format that is written. A record without a manifest has format 1.
 const FORMAT_VERSION: u32 = 2;
@@ -18,7 +18,7 @@ const HINT: &str = "correct it, or import the record again";
 
 #[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
-pub struct Manifest {
+pub(crate) struct Manifest {
     format_version: u32,
     #[serde(default)]
     pub files: Vec<String>,
@@ -29,7 +29,7 @@ pub struct Manifest {
 
 #[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
-pub struct StoredPoll {
+pub(crate) struct StoredPoll {
     pub proposal: String,
     method: Option<Method>,
     seats: Option<u32>,
@@ -57,7 +57,7 @@ impl StoredPoll {
         }
     }
 
-    pub fn describe(self, proposal: &mut Proposal) {
+    pub(crate) fn describe(self, proposal: &mut Proposal) {
         let StoredPoll { method, seats, budget, min_score, costs, stated_winners, .. } = self;
         proposal.is_poll = true;
         proposal.poll = PollTerms { method, seats, budget, min_score, costs };
@@ -66,7 +66,7 @@ impl StoredPoll {
 }
 
 impl Manifest {
-    pub fn text(files: Vec<String>, proposals: &[Proposal]) -> String {
+    pub(crate) fn text(files: Vec<String>, proposals: &[Proposal]) -> String {
         let polls =
             proposals.iter().filter(|proposal| proposal.is_poll).map(StoredPoll::of).collect();
         let keys = toml::to_string(&Manifest { format_version: FORMAT_VERSION, files, polls })
@@ -77,7 +77,7 @@ impl Manifest {
     }
 
     /// Reads the manifest of a folder, if it has one.
-    pub fn read(folder: &Path) -> Result<Option<Manifest>, Problems> {
+    pub(crate) fn read(folder: &Path) -> Result<Option<Manifest>, Problems> {
         #[derive(Deserialize)]
         struct Version {
             format_version: u32,

@@ -2,24 +2,24 @@
 
 mod manifest;
 
-pub use manifest::{Manifest, StoredPoll};
+pub(crate) use manifest::{Manifest, StoredPoll};
 
 use crate::record::Record;
 use folkmoot_model::input::interrupted::wait_for_writer;
 use std::path::Path;
 
-pub const PROPOSALS: &str = "proposals.csv";
-pub const BALLOTS: &str = "ballots.csv";
-pub const HOLDERS: &str = "holders.csv";
-pub const PROBLEMS: &str = "problems.csv";
-pub const RULE: &str = "rule.toml";
+pub(crate) const PROPOSALS: &str = "proposals.csv";
+pub(crate) const BALLOTS: &str = "ballots.csv";
+pub(crate) const HOLDERS: &str = "holders.csv";
+pub(crate) const PROBLEMS: &str = "problems.csv";
+pub(crate) const RULE: &str = "rule.toml";
 
 /// The problem of a proposal that cannot be counted.
-pub const LEFT_OUT: &str = "left_out";
+pub(crate) const LEFT_OUT: &str = "left_out";
 
 /// Returns the decimal mark of a stored table, unless a spreadsheet has saved it with another
 /// separator.
-pub fn decimal_mark(table: &[u8]) -> Option<char> {
+pub(crate) fn decimal_mark(table: &[u8]) -> Option<char> {
     table.iter().find(|byte| b",;\t\n".contains(byte)).filter(|byte| **byte == b',').map(|_| '.')
 }
 
@@ -38,7 +38,7 @@ impl Record {
 }
 
 /// Returns whether a folder holds a record with a manifest, or an import into it has not ended.
-pub fn is_stored(folder: &Path) -> bool {
+pub(crate) fn is_stored(folder: &Path) -> bool {
     wait_for_writer(&folder.join(PROPOSALS)).is_err()
         || folder.join(Record::MANIFEST).exists() && Record::is_in(folder)
 }

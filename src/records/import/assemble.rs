@@ -23,7 +23,7 @@ use std::collections::BTreeSet;
 const MIN_DIVISIBLE_AMOUNT: u128 = 10_u128.pow(12 + PLACES - PROVISIONAL_DECIMALS);
 
 /// Returns the proposals in the order of their opening, and counts what was dropped in `summary`.
-pub fn assemble(
+pub(crate) fn assemble(
     draft: &mut Draft,
     mapping: &Mapping,
     summary: &mut ImportSummary,

@@ -17,7 +17,7 @@ const SCORE_STEP: u128 = Amount::ONE.0 / 1_000_000;
 
 /// The totals that only the check needs.
 #[derive(Clone, Copy)]
-pub struct StatedTotals {
+pub(crate) struct StatedTotals {
     pub abstain: Option<Amount>,
     pub weight: Option<Amount>,
     pub ballots: Option<Amount>,
@@ -25,20 +25,25 @@ pub struct StatedTotals {
 
 /// Notes a total that its reader has counted, because a record does not keep it, unless the stated
 /// one agrees.
-pub fn compare(proposal: &mut Proposal, total: String, stated: Option<Amount>, found: Amount) {
+pub(crate) fn compare(
+    proposal: &mut Proposal,
+    total: String,
+    stated: Option<Amount>,
+    found: Amount,
+) {
     if stated.is_some_and(|stated| !agrees(stated, found)) {
         proposal.discrepancies.push(Discrepancy { proposal: String::new(), total, stated, found });
     }
 }
 
 /// Returns whether a computed score agrees with a stated one.
-pub fn agrees(stated: Amount, found: Amount) -> bool {
+pub(crate) fn agrees(stated: Amount, found: Amount) -> bool {
     adds_up(stated, found, SCORE_STEP)
 }
 
 /// Compares the ballots with each stated total. No readable ballots are no zero turnout, unless a
 /// total or a failure says so.
-pub fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
+pub(crate) fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
     let of_answer = |name, stated: Option<Amount>, answer| {
         stated
             .filter(|_| !proposal.is_poll)
@@ -143,7 +148,7 @@ fn differing_scores(proposal: &Proposal, method: Method) -> Vec<(u32, Amount, Am
 ///
 /// # Errors
 /// When the rule needs something that the record does not have.
-pub fn compare_results(record: &Record) -> Result<Vec<DifferingResult>, Problems> {
+pub(crate) fn compare_results(record: &Record) -> Result<Vec<DifferingResult>, Problems> {
     let (decided, _) = record.decided(false);
     let states_winners =
         |proposal: &Proposal| proposal.states_no_winner || !proposal.stated_winners.is_empty();

@@ -10,7 +10,7 @@ use folkmoot_model::scenario::Problem;
 
 /// What a mark turns out to be.
 #[derive(Clone)]
-pub enum Reading {
+pub(crate) enum Reading {
     Cast(Choice),
     Absent,
     NotAMember,
@@ -29,7 +29,7 @@ impl From<Meaning> for Reading {
 /// Reads a mark that was first seen at `place`. A poll gains an option for each new word.
 ///
 /// * `answers`: what the proposal's options mean, if they are yes and no.
-pub fn read(
+pub(crate) fn read(
     (mark, place): &(Mark, String),
     proposal: &mut Proposal,
     answers: Option<&[Answer]>,
@@ -69,7 +69,7 @@ pub fn read(
     Ok(Reading::Cast(choice))
 }
 
-pub fn read_text(
+pub(crate) fn read_text(
     text: &str,
     proposal: &mut Proposal,
     answers: Option<&[Answer]>,

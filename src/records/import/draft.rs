@@ -14,11 +14,11 @@ use unicode_normalization::UnicodeNormalization;
 
 /// A contract's amounts are read with these decimals until all are known. That keeps every digit of
 /// a token's smallest units, and six decimals of amounts that turn out to be votes.
-pub const PROVISIONAL_DECIMALS: u32 = 12;
+pub(crate) const PROVISIONAL_DECIMALS: u32 = 12;
 
 /// A choice as a file has it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Mark {
+pub(crate) enum Mark {
     /// A word, or options as a record writes them.
     Text(String),
     /// An option with its rank or score.
@@ -32,7 +32,7 @@ pub enum Mark {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Known {
+pub(crate) enum Known {
     Yes,
     No,
     Abstain,
@@ -48,7 +48,7 @@ impl From<Answer> for Mark {
 }
 
 /// A ballot as a file has it.
-pub struct Cast<'c> {
+pub(crate) struct Cast<'c> {
     pub proposal: &'c str,
     pub voter: &'c str,
     pub mark: Mark,
@@ -58,7 +58,7 @@ pub struct Cast<'c> {
 
 /// A ballot, with positions in the lists of voters and marks.
 #[derive(Clone, Copy)]
-pub struct Entry {
+pub(crate) struct Entry {
     pub voter: u32,
     pub mark: u32,
     pub weight: Option<Amount>,
@@ -70,20 +70,20 @@ pub struct Entry {
 }
 
 /// The meeting, contract or title that a proposal's first row gives.
-pub struct Scope {
+pub(crate) struct Scope {
     pub heading: String,
     pub value: String,
     pub place: String,
 }
 
 /// A holder's first row in the register.
-pub struct Holder {
+pub(crate) struct Holder {
     pub name: String,
     pub position: u32,
 }
 
 #[derive(Default)]
-pub struct ProposalDraft {
+pub(crate) struct ProposalDraft {
     pub proposal: Proposal,
     pub entries: Vec<Entry>,
     /// Whether a table of proposals has it.
@@ -109,7 +109,7 @@ pub struct ProposalDraft {
 }
 
 #[derive(Default)]
-pub struct Draft {
+pub(crate) struct Draft {
     pub proposals: Vec<ProposalDraft>,
     proposal_positions: BTreeMap<String, usize>,
     /// The id that was asked for last, with its position: the rows of a proposal mostly follow each
@@ -151,7 +151,7 @@ pub struct Draft {
 }
 
 /// Returns a name on one line, and an address or hash in lower case.
-pub fn normalised(name: &str) -> String {
+pub(crate) fn normalised(name: &str) -> String {
     let is_hexadecimal = name.get(..2).is_some_and(|start| start.eq_ignore_ascii_case("0x"));
     if is_hexadecimal {
         name.to_ascii_lowercase()
@@ -161,7 +161,7 @@ pub fn normalised(name: &str) -> String {
 }
 
 /// Returns what all spellings of a name share, whatever their case and their Unicode form.
-pub fn identity(name: &str) -> String {
+pub(crate) fn identity(name: &str) -> String {
     if name.is_ascii() {
         name.to_ascii_lowercase()
     } else {
@@ -171,13 +171,13 @@ pub fn identity(name: &str) -> String {
 
 impl Draft {
     /// Returns the proposal with this id, which is added if it is new.
-    pub fn proposal(&mut self, id: &str) -> &mut ProposalDraft {
+    pub(crate) fn proposal(&mut self, id: &str) -> &mut ProposalDraft {
         let position = self.proposal_position(id);
         &mut self.proposals[position]
     }
 
     /// Returns the position of a proposal, which is added if it is new.
-    pub fn proposal_position(&mut self, id: &str) -> usize {
+    pub(crate) fn proposal_position(&mut self, id: &str) -> usize {
         let position = match self.last_proposal.take() {
             Some((last, position)) if last == id => self.last_proposal.insert((last, position)).1,
             other => {
@@ -206,32 +206,32 @@ impl Draft {
     }
 
     /// Puts a text before the ids of proposals from now on.
-    pub fn set_prefix(&mut self, prefix: String) {
+    pub(crate) fn set_prefix(&mut self, prefix: String) {
         (self.prefix, self.last_proposal) = (prefix, None);
     }
 
-    pub fn existing(&mut self, id: &str) -> Option<&mut ProposalDraft> {
+    pub(crate) fn existing(&mut self, id: &str) -> Option<&mut ProposalDraft> {
         self.proposal_positions
             .get(&identity(&normalised(id)))
             .map(|position| &mut self.proposals[*position])
     }
 
     /// Returns a proposal like [`Draft::proposal`], and notes that a table of proposals has it.
-    pub fn listed(&mut self, id: &str) -> &mut ProposalDraft {
+    pub(crate) fn listed(&mut self, id: &str) -> &mut ProposalDraft {
         let draft = self.proposal(id);
         draft.is_listed = true;
         draft
     }
 
     /// Adds a ballot.
-    pub fn add(&mut self, row: &Row, cast: Cast) {
+    pub(crate) fn add(&mut self, row: &Row, cast: Cast) {
         let position = self.position_of(row);
         self.add_from(position, &|| row.place(), cast);
     }
 
     /// Adds a ballot like [`Draft::add`], when only the place of its row in the current table is at
     /// hand.
-    pub fn add_at(&mut self, place: &dyn Fn() -> String, cast: Cast) {
+    pub(crate) fn add_at(&mut self, place: &dyn Fn() -> String, cast: Cast) {
         let number = place()
             .rsplit(|c: char| !c.is_ascii_digit())
             .next()
@@ -257,13 +257,13 @@ impl Draft {
         self.proposal(proposal).entries.push(entry);
     }
 
-    pub fn position_of(&mut self, row: &Row) -> u32 {
+    pub(crate) fn position_of(&mut self, row: &Row) -> u32 {
         self.sources.position(row.number(), &|| row.place())
     }
 
     /// Returns the position of a voter, who is added if new. Names that differ only in case are the
     /// same voter.
-    pub fn voter(&mut self, name: &str) -> u32 {
+    pub(crate) fn voter(&mut self, name: &str) -> u32 {
         let name = normalised(name);
         *self.voter_positions.entry(identity(&name)).or_insert_with(|| {
             self.voters.push(name);
@@ -272,14 +272,14 @@ impl Draft {
     }
 
     /// Adds a voter who stands for one secret ballot.
-    pub fn anonymous_voter(&mut self) -> u32 {
+    pub(crate) fn anonymous_voter(&mut self) -> u32 {
         self.sources.current().has_anonymous = true;
         self.n_anonymous += 1;
         self.voter(&format!("{ANONYMOUS}ballot {}", self.n_anonymous))
     }
 
     /// Returns the position of a mark, which is added with its place if it is new.
-    pub fn mark(&mut self, mark: Mark, place: impl FnOnce() -> String) -> u32 {
+    pub(crate) fn mark(&mut self, mark: Mark, place: impl FnOnce() -> String) -> u32 {
         *self.mark_positions.entry(mark).or_insert_with_key(|mark| {
             self.marks.push((mark.clone(), place()));
             self.marks.len() as u32 - 1
@@ -287,7 +287,7 @@ impl Draft {
     }
 
     /// Adds a note once, however many files give rise to it.
-    pub fn note(&mut self, file: &str, message: &str, hint: &str) {
+    pub(crate) fn note(&mut self, file: &str, message: &str, hint: &str) {
         if !self.notes.iter().any(|note| note.message == message) {
             self.notes.push(Problem::of_file(file, message).hint(hint).note());
         }
@@ -295,7 +295,7 @@ impl Draft {
 
     /// Adds a warning once. Unlike a note, it says that something was not understood, and the
     /// summary counts it.
-    pub fn warn(&mut self, file: &str, message: &str, hint: &str) {
+    pub(crate) fn warn(&mut self, file: &str, message: &str, hint: &str) {
         if !self.notes.iter().any(|note| note.message == message) {
             self.notes.push(Problem::of_file(file, message).hint(hint).warning());
         }
@@ -303,18 +303,18 @@ impl Draft {
 
     /// Returns the decimals in which to read a contract's amounts: the user's, or else provisional
     /// ones.
-    pub fn token_decimals(&mut self, given: Option<u32>) -> u32 {
+    pub(crate) fn token_decimals(&mut self, given: Option<u32>) -> u32 {
         self.is_reading_raw_amounts = given.is_none();
         given.unwrap_or(PROVISIONAL_DECIMALS)
     }
 
-    pub fn is_total(name: &str) -> bool {
+    pub(crate) fn is_total(name: &str) -> bool {
         let words = ["total", "totals", "subtotal", "grand total", "sum"];
         words.iter().any(|word| word.eq_ignore_ascii_case(name.trim_end_matches(':')))
     }
 
     /// Returns whether a name is that of a row or column of sums, and notes that it is skipped.
-    pub fn skips_total(&mut self, file: &str, name: &str) -> bool {
+    pub(crate) fn skips_total(&mut self, file: &str, name: &str) -> bool {
         let is_total = Draft::is_total(name);
         if is_total {
             self.note(
@@ -328,6 +328,6 @@ impl Draft {
 }
 
 /// Replaces a value if the new one is known.
-pub fn update<T>(value: &mut Option<T>, new: Option<T>) {
+pub(crate) fn update<T>(value: &mut Option<T>, new: Option<T>) {
     *value = new.or(value.take());
 }

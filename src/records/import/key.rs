@@ -8,22 +8,22 @@ use std::borrow::Cow;
 use std::path::Path;
 
 /// The file's name without its extension.
-pub const FILE: &str = "{file}";
+pub(crate) const FILE: &str = "{file}";
 /// The name of the file's folder.
-pub const FOLDER: &str = "{folder}";
+pub(crate) const FOLDER: &str = "{folder}";
 /// The file as the user named it.
-pub const PATH: &str = "{path}";
+pub(crate) const PATH: &str = "{path}";
 /// The day of the row's time.
-pub const DAY: &str = "{day}";
+pub(crate) const DAY: &str = "{day}";
 /// The id that would be read without the key, such as the heading of a wide table's column.
-pub const OWN: &str = "{}";
+pub(crate) const OWN: &str = "{}";
 
 /// What stands between the parts of a proposal's id.
-pub const BETWEEN: &str = " / ";
+pub(crate) const BETWEEN: &str = " / ";
 
 /// The headings and tokens of which an id is made; none if the mapping does not say.
 #[derive(Clone, Default, PartialEq)]
-pub struct Key(pub Vec<String>);
+pub(crate) struct Key(pub Vec<String>);
 
 impl<'de> Deserialize<'de> for Key {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Key, D::Error> {
@@ -42,7 +42,7 @@ impl<'de> Deserialize<'de> for Key {
 }
 
 /// Returns what a token stands for, if it is a part of the file's path.
-pub fn text_of_token<'f>(token: &str, file: &'f str) -> Option<&'f str> {
+pub(crate) fn text_of_token<'f>(token: &str, file: &'f str) -> Option<&'f str> {
     let part = match token {
         // A sheet of a workbook is called `book.xlsx[Sheet]`.
         FILE if file.ends_with(']') => Path::new(file).file_name(),
@@ -55,35 +55,35 @@ pub fn text_of_token<'f>(token: &str, file: &'f str) -> Option<&'f str> {
 }
 
 impl Key {
-    pub fn of(heading: &str) -> Key {
+    pub(crate) fn of(heading: &str) -> Key {
         Key(vec![heading.to_owned()])
     }
 
-    pub fn headings(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn headings(&self) -> impl Iterator<Item = &str> {
         self.0
             .iter()
             .map(String::as_str)
             .filter(|part| ![FILE, FOLDER, PATH, DAY, OWN].contains(part))
     }
 
-    pub fn has(&self, token: &str) -> bool {
+    pub(crate) fn has(&self, token: &str) -> bool {
         self.0.iter().any(|part| part == token)
     }
 
     /// Returns whether it gives a whole id, rather than nothing or an addition to one.
-    pub fn is_whole(&self) -> bool {
+    pub(crate) fn is_whole(&self) -> bool {
         !self.0.is_empty() && !self.has(OWN)
     }
 
     /// Returns it made whole with the id that would be read without it.
-    pub fn around(&self, own: &str) -> Key {
+    pub(crate) fn around(&self, own: &str) -> Key {
         let parts =
             self.0.iter().map(|part| if part == OWN { own.to_owned() } else { part.clone() });
         if self.0.is_empty() { Key::of(own) } else { Key(parts.collect()) }
     }
 
     /// Returns what it puts before the ids of a file that needs no mapping.
-    pub fn prefix(&self, file: &str) -> String {
+    pub(crate) fn prefix(&self, file: &str) -> String {
         let parts =
             self.0.iter().filter(|_| self.has(OWN)).filter_map(|part| text_of_token(part, file));
         parts.filter(|part| !part.is_empty()).flat_map(|part| [part, BETWEEN]).collect()
@@ -99,19 +99,19 @@ enum Part<'t> {
 
 /// What an id names.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Role {
+pub(crate) enum Role {
     Proposal,
     Voter,
 }
 
 /// A key whose columns have been found in a table.
-pub struct IdReader<'t> {
+pub(crate) struct IdReader<'t> {
     parts: Vec<Part<'t>>,
     role: Role,
 }
 
 impl<'t> IdReader<'t> {
-    pub fn new(key: &Key, role: Role, table: &Table<'t>) -> IdReader<'t> {
+    pub(crate) fn new(key: &Key, role: Role, table: &Table<'t>) -> IdReader<'t> {
         let part = |part: &String| match part.as_str() {
             DAY => Some(Part::Day),
             OWN => Some(Part::Own),
@@ -122,14 +122,14 @@ impl<'t> IdReader<'t> {
         IdReader { parts: key.0.iter().filter_map(part).collect(), role }
     }
 
-    pub fn columns(&self) -> impl Iterator<Item = usize> {
+    pub(crate) fn columns(&self) -> impl Iterator<Item = usize> {
         self.parts
             .iter()
             .filter_map(|part| if let Part::Column(column) = part { Some(*column) } else { None })
     }
 
     /// Reads a row's id. A voter's may have empty cells, such as a middle name, but not only those.
-    pub fn read<'r>(
+    pub(crate) fn read<'r>(
         &'r self,
         row: &'r Row,
         own: &'r str,

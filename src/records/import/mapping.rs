@@ -1,7 +1,7 @@
 //! The file format of a mapping, which says what the columns and words of an export mean.
 
 use super::key::{Key, OWN};
-pub use super::values::{Condition, Selection, Setting, Words, is_same_value};
+pub(crate) use super::values::{Condition, Selection, Setting, Words, is_same_value};
 use crate::method::Method;
 use crate::rule::Keys;
 use crate::settings;
@@ -16,7 +16,7 @@ const MAX_DECIMALS: u32 = 40;
 
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct Mapping {
+pub(crate) struct Mapping {
     /// Decimal places of all amounts, unless a table has its own.
     pub decimals: Option<u32>,
     pub decimal_mark: Option<char>,
@@ -40,7 +40,7 @@ pub struct Mapping {
 /// from the headings.
 #[derive(Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct BallotColumns {
+pub(crate) struct BallotColumns {
     pub proposal: Key,
     pub voter: Key,
     pub choice: Option<String>,
@@ -79,7 +79,7 @@ pub struct BallotColumns {
 /// What several rows of one voter on one proposal are.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Repeats {
+pub(crate) enum Repeats {
     /// The last counts, by time and then by position.
     Last,
     /// Each is a ballot of its own.
@@ -90,7 +90,7 @@ pub enum Repeats {
 
 #[derive(Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct ProposalColumns {
+pub(crate) struct ProposalColumns {
     pub proposal: Key,
     /// The column that gives `{day}`.
     #[serde(skip)]
@@ -123,7 +123,7 @@ pub struct ProposalColumns {
 
 #[derive(Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct HolderColumns {
+pub(crate) struct HolderColumns {
     pub voter: Key,
     pub weight: Option<String>,
     pub repeats: Option<HolderRepeats>,
@@ -135,14 +135,14 @@ pub struct HolderColumns {
 /// What becomes of several rows of one holder.
 #[derive(Clone, Copy, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum HolderRepeats {
+pub(crate) enum HolderRepeats {
     Add,
     Last,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct ChoiceWords {
+pub(crate) struct ChoiceWords {
     pub yes: Words,
     pub no: Words,
     pub abstain: Words,
@@ -152,7 +152,7 @@ pub struct ChoiceWords {
 
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct OutcomeWords {
+pub(crate) struct OutcomeWords {
     pub passed: Words,
     pub failed: Words,
     pub open: Words,
@@ -162,29 +162,29 @@ pub struct OutcomeWords {
 
 impl Mapping {
     /// Returns whether ballots are looked for only in tables with the columns that it names.
-    pub fn names_ballot_columns(&self) -> bool {
+    pub(crate) fn names_ballot_columns(&self) -> bool {
         self.ballots.as_ref().is_some_and(BallotColumns::names_columns)
     }
 
-    pub fn repeats(&self) -> Option<Repeats> {
+    pub(crate) fn repeats(&self) -> Option<Repeats> {
         let Some(ballots) = &self.ballots else { return self.is_stored.then_some(Repeats::Last) };
         ballots
             .repeats
             .or((ballots.rank.is_some() || ballots.score.is_some()).then_some(Repeats::Marks))
     }
 
-    pub fn separator(&self) -> Option<&str> {
+    pub(crate) fn separator(&self) -> Option<&str> {
         self.ballots.as_ref()?.separator.as_deref()
     }
 
-    pub fn has_ranked_lists(&self) -> bool {
+    pub(crate) fn has_ranked_lists(&self) -> bool {
         self.ballots
             .as_ref()
             .and_then(|ballots| ballots.ranked)
             .unwrap_or(self.separator() == Some(">"))
     }
 
-    pub fn parse(name: &str, text: &str) -> Result<Mapping, Problems> {
+    pub(crate) fn parse(name: &str, text: &str) -> Result<Mapping, Problems> {
         let mut mapping: Mapping = settings::parse(name, text, HINT)?;
         let (document, faults) = (Document::parse(name, text)?, mapping.faults());
         let problems = Vec::from_iter(

@@ -10,7 +10,7 @@ use crate::table::parse_list;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most options that a poll may have.
-pub const MAX_OPTIONS: usize = 1000;
+pub(crate) const MAX_OPTIONS: usize = 1000;
 
 /// Signs between the items of a list that labels hardly contain.
 const CLEAR_SEPARATORS: [&str; 4] = [";", "|", ">", "\n"];
@@ -18,10 +18,10 @@ const CLEAR_SEPARATORS: [&str; 4] = [";", "|", ">", "\n"];
 /// Signs and words that labels contain too.
 const OTHER_SEPARATORS: [&str; 5] = ["+", "/", " and ", "&", " "];
 
-pub const SPOILT_HINT: &str = "correct it, or write `invalid` for a spoilt ballot";
+pub(crate) const SPOILT_HINT: &str = "correct it, or write `invalid` for a spoilt ballot";
 
 /// Why a cell cannot be read: what was expected, and a hint.
-pub struct Fault {
+pub(crate) struct Fault {
     pub expected: String,
     pub hint: String,
 }
@@ -36,7 +36,7 @@ fn number(text: &str) -> Option<usize> {
 }
 
 /// Returns whether a text is a list, a ranking or a split of options, as a record writes them.
-pub fn names_several_options(text: &str) -> bool {
+pub(crate) fn names_several_options(text: &str) -> bool {
     text.contains(['+', '>', '=', ':']) && Choice::parse_options(text).is_some()
 }
 
@@ -45,7 +45,7 @@ fn split<'t>(text: &'t str, separator: &'t str) -> impl Iterator<Item = &'t str>
 }
 
 /// Returns the items of a cell by the mapping's separator.
-pub fn items(text: &str, mapping: &Mapping) -> Vec<String> {
+pub(crate) fn items(text: &str, mapping: &Mapping) -> Vec<String> {
     match mapping.separator().filter(|separator| !separator.is_empty()) {
         Some(_) if text == "[]" || text.starts_with('[') && !parse_list(text).is_empty() => {
             parse_list(text)
@@ -73,7 +73,7 @@ fn numbered_items(text: &str) -> Option<Vec<String>> {
 }
 
 /// The options of one poll.
-pub struct Options<'m> {
+pub(crate) struct Options<'m> {
     pub labels: Vec<String>,
     by_label: BTreeMap<String, u32>,
     /// Whether a table of proposals gave the labels, so that ballots add none.
@@ -93,7 +93,7 @@ pub struct Options<'m> {
 
 impl<'m> Options<'m> {
     /// Decides from all the different cells of a poll what their numbers mean.
-    pub fn new(labels: Vec<String>, cells: &[&str], mapping: &'m Mapping) -> Options<'m> {
+    pub(crate) fn new(labels: Vec<String>, cells: &[&str], mapping: &'m Mapping) -> Options<'m> {
         let by_label = BTreeMap::from_iter(
             labels.iter().enumerate().rev().map(|(at, label)| (identity(label), at as u32 + 1)),
         );
@@ -133,7 +133,7 @@ impl<'m> Options<'m> {
         }
     }
 
-    pub fn read(&mut self, text: &str) -> Result<Choice, Fault> {
+    pub(crate) fn read(&mut self, text: &str) -> Result<Choice, Fault> {
         let is_label = self.is_declared && self.by_label.contains_key(&identity(text));
         let ranking =
             (self.has_numbered_lists && !is_label).then(|| numbered_items(text)).flatten();
@@ -163,7 +163,7 @@ impl<'m> Options<'m> {
 
     /// Returns the option that a number or label names. Unless they are declared, a new label is a
     /// new option.
-    pub fn option(&mut self, text: &str) -> Result<u32, Fault> {
+    pub(crate) fn option(&mut self, text: &str) -> Result<u32, Fault> {
         let most = if self.is_declared { self.labels.len() } else { MAX_OPTIONS };
         let position =
             number(text).filter(|number| self.is_numbered && (1..=most).contains(number));
@@ -235,7 +235,7 @@ impl<'m> Options<'m> {
 }
 
 /// Says how a mapping settles whether cells are lists.
-pub fn list_hint(separator: &str) -> String {
+pub(crate) fn list_hint(separator: &str) -> String {
     let meaning = if separator == ">" {
         "a ranking"
     } else {
@@ -248,7 +248,7 @@ pub fn list_hint(separator: &str) -> String {
 }
 
 /// Refuses a choice that has an option twice, or one beyond the last.
-pub fn check(choice: &Choice, n_options: usize) -> Result<(), Fault> {
+pub(crate) fn check(choice: &Choice, n_options: usize) -> Result<(), Fault> {
     let mut options = choice.options();
     options.sort_unstable();
     if options.windows(2).any(|pair| pair[0] == pair[1]) {

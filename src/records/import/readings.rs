@@ -13,10 +13,10 @@ use folkmoot_model::scenario::Problem;
 use std::collections::BTreeMap;
 
 /// What each mark of a proposal says.
-pub type Readings = BTreeMap<u32, Reading>;
+pub(crate) type Readings = BTreeMap<u32, Reading>;
 
 /// Errors that are reported at once.
-pub const MAX_PROBLEMS: usize = 10;
+pub(crate) const MAX_PROBLEMS: usize = 10;
 
 /// The words for a ballot that is cast, but for nothing.
 const INVALID: [&str; 3] = ["invalid", "spoilt", "spoiled"];
@@ -34,12 +34,12 @@ struct Seen<'d> {
 }
 
 /// The meanings of a proposal's marks, and of its options if they are yes and no.
-pub struct Meanings {
+pub(crate) struct Meanings {
     pub readings: Readings,
     pub answers: Option<Vec<Answer>>,
 }
 
-pub fn read(
+pub(crate) fn read(
     listed: &mut ProposalDraft,
     mapping: &Mapping,
     draft: &mut Draft,

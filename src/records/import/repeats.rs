@@ -21,13 +21,13 @@ const MIN_PLACEHOLDER_ROWS: [usize; 2] = [3, 5];
 
 /// A row with a ballot.
 #[derive(Clone, Copy)]
-pub struct Vote<'e> {
+pub(crate) struct Vote<'e> {
     pub entry: &'e Entry,
     pub choice: &'e Choice,
 }
 
 /// Fills in a proposal's ballots, and takes the electorate from a roll that names the absent.
-pub fn cast_ballots(
+pub(crate) fn cast_ballots(
     listed: &mut ProposalDraft,
     readings: &Readings,
     mapping: &Mapping,
@@ -107,7 +107,7 @@ fn separate(entries: &mut [Entry], draft: &mut Draft) {
 }
 
 /// Returns whether a row has a later time than another. A block and a date cannot be compared.
-pub fn is_later(later: &Entry, earlier: &Entry) -> bool {
+pub(crate) fn is_later(later: &Entry, earlier: &Entry) -> bool {
     match (later.time, earlier.time) {
         (Some(Moment::Time(later)), Some(Moment::Time(earlier))) => later > earlier,
         (Some(Moment::Block(later)), Some(Moment::Block(earlier))) => later > earlier,

@@ -31,7 +31,7 @@ struct Sign<'e> {
 /// Refuses a proposal that seems to be two. `votes` are in the order of voters and times.
 ///
 /// * `is_one_each`: whether a voter's row is a whole ballot, rather than one of its marks.
-pub fn check(
+pub(crate) fn check(
     listed: &ProposalDraft,
     votes: &[Vote],
     is_one_each: bool,
@@ -104,7 +104,7 @@ fn check_marks(id: &str, votes: &[Vote], draft: &Draft) -> Result<(), Problems> 
     ))
 }
 
-pub fn both_rows(one: &Entry, other: &Entry, draft: &Draft) -> String {
+pub(crate) fn both_rows(one: &Entry, other: &Entry, draft: &Draft) -> String {
     let [first, second] = [one.position.min(other.position), one.position.max(other.position)]
         .map(|at| draft.sources.place(at));
     format!("{first} and {second}")

@@ -6,11 +6,11 @@ use crate::amount::Amount;
 
 /// Each member on a proposal's roll, present or not, with their weight, in the order of the list of
 /// voters.
-pub type Call = Vec<(u32, Option<Amount>)>;
+pub(crate) type Call = Vec<(u32, Option<Amount>)>;
 
 /// What the proposals so far show of the members.
 #[derive(Default)]
-pub enum Roll {
+pub(crate) enum Roll {
     #[default]
     Unseen,
     Constant(Call),
@@ -18,7 +18,7 @@ pub enum Roll {
 }
 
 impl Roll {
-    pub fn add(&mut self, call: Call) {
+    pub(crate) fn add(&mut self, call: Call) {
         match self {
             _ if call.is_empty() => {}
             Roll::Unseen => *self = Roll::Constant(call),
@@ -30,7 +30,7 @@ impl Roll {
 
 /// Makes a roll with weights the register, if there is none, the roll never changes, and somebody
 /// on it never voted.
-pub fn keep_as_register(draft: &mut Draft, has_voted: &[bool]) {
+pub(crate) fn keep_as_register(draft: &mut Draft, has_voted: &[bool]) {
     let Roll::Constant(call) = &draft.roll else { return };
     if draft.holders.is_empty() && call.iter().any(|(voter, _)| !has_voted[*voter as usize]) {
         let holders = call

@@ -6,7 +6,6 @@ use super::read_tables;
 use super::spreadsheet::listed;
 use crate::invalid;
 use crate::table::{Content, Notation, Score};
-use folkmoot_base::format::agreeing;
 use folkmoot_model::scenario::{Problem, Problems, TableText};
 use folkmoot_model::table::workbook::{self, Sheet, Workbook};
 
@@ -14,7 +13,7 @@ use folkmoot_model::table::workbook::{self, Sheet, Workbook};
 const HEADING_ROWS: usize = 20;
 
 /// Adds a workbook to the draft. Returns why it is of no use, if no sheet is known.
-pub fn read(
+pub(crate) fn read(
     file: &str,
     bytes: Vec<u8>,
     score: Score,
@@ -97,5 +96,5 @@ fn heading_score(sheet: &Sheet, score: Score) -> usize {
 }
 
 fn describe(names: &[String]) -> String {
-    format!("{} {}", agreeing(names.len(), "sheet", "sheets"), listed(names))
+    format!("{} {}", if names.len() == 1 { "sheet" } else { "sheets" }, listed(names))
 }

@@ -21,17 +21,17 @@ const OPTION_BYTES: usize = 100;
 const MARK_BYTES: usize = 10;
 
 #[derive(Default)]
-pub struct Size {
+pub(crate) struct Size {
     n_file_bytes: usize,
     n_expanded_bytes: usize,
 }
 
 impl Size {
-    pub fn add_file(&mut self, bytes: &[u8]) {
+    pub(crate) fn add_file(&mut self, bytes: &[u8]) {
         self.n_file_bytes += bytes.len();
     }
 
-    pub fn add_workbook(&mut self, file: &str, workbook: &Workbook) -> Result<(), Problems> {
+    pub(crate) fn add_workbook(&mut self, file: &str, workbook: &Workbook) -> Result<(), Problems> {
         let n_text_bytes: usize = workbook.sheets.iter().map(|sheet| sheet.text.len()).sum();
         self.add(
             file,
@@ -41,7 +41,7 @@ impl Size {
     }
 
     /// Counts the ballots of a proposal, before they are made.
-    pub fn add_ballots(
+    pub(crate) fn add_ballots(
         &mut self,
         listed: &ProposalDraft,
         readings: &Readings,
@@ -57,7 +57,7 @@ impl Size {
         self.add("the export", sizes.fold(0, usize::saturating_add), hint)
     }
 
-    pub fn add_options(&mut self, proposal: &Proposal) -> Result<(), Problems> {
+    pub(crate) fn add_options(&mut self, proposal: &Proposal) -> Result<(), Problems> {
         let hint = "a poll without labels has as many options as its highest number: check the column of choices";
         self.add("the export", proposal.options.len() * OPTION_BYTES, hint)
     }

@@ -5,7 +5,7 @@ use super::key::{FILE, FOLDER, OWN, PATH, text_of_token};
 
 /// A table that was read.
 #[derive(Default)]
-pub struct Source {
+pub(crate) struct Source {
     pub file: String,
     /// The position before its first row.
     start: u32,
@@ -18,7 +18,7 @@ pub struct Source {
 
 /// The columns of a home-made table, as a mapping would name them.
 #[derive(Default)]
-pub struct Layout {
+pub(crate) struct Layout {
     pub proposal: Vec<String>,
     pub voter: Vec<String>,
     pub unread: Vec<String>,
@@ -32,25 +32,25 @@ pub struct Layout {
 
 /// Numbers the rows of all tables in one sequence.
 #[derive(Default)]
-pub struct Sources {
+pub(crate) struct Sources {
     tables: Vec<Source>,
     end: u32,
 }
 
 impl Sources {
-    pub fn begin(&mut self, file: &str) {
+    pub(crate) fn begin(&mut self, file: &str) {
         self.end = self.end.saturating_add(1);
         self.tables.push(Source { file: file.to_owned(), start: self.end, ..Source::default() });
     }
 
     /// Returns the table that is being read.
-    pub fn current(&mut self) -> &mut Source {
+    pub(crate) fn current(&mut self) -> &mut Source {
         self.tables.last_mut().expect("a table begins before its rows")
     }
 
     /// Returns the position of a row of the current table. `place` names the row, and ends in its
     /// number.
-    pub fn position(&mut self, number: usize, place: &dyn Fn() -> String) -> u32 {
+    pub(crate) fn position(&mut self, number: usize, place: &dyn Fn() -> String) -> u32 {
         let table = self.current();
         if table.place.is_empty() {
             place().trim_end_matches(|c: char| c.is_ascii_digit()).clone_into(&mut table.place);
@@ -61,34 +61,34 @@ impl Sources {
     }
 
     /// Returns the number of the table that has a row.
-    pub fn table_of(&self, position: u32) -> usize {
+    pub(crate) fn table_of(&self, position: u32) -> usize {
         self.tables.partition_point(|table| table.start <= position).saturating_sub(1)
     }
 
-    pub fn of(&self, position: u32) -> &Source {
+    pub(crate) fn of(&self, position: u32) -> &Source {
         &self.tables[self.table_of(position)]
     }
 
-    pub fn place(&self, position: u32) -> String {
+    pub(crate) fn place(&self, position: u32) -> String {
         let table = self.of(position);
         format!("{}{}", table.place, position - table.start)
     }
 }
 
 impl Source {
-    pub fn is_wide(&self) -> bool {
+    pub(crate) fn is_wide(&self) -> bool {
         self.layout.as_ref().is_some_and(|layout| layout.is_wide)
     }
 
     /// Returns the line of `[ballots]` that puts a column or token before the ids of its proposals.
-    pub fn proposal_line(&self, first: &str) -> String {
+    pub(crate) fn proposal_line(&self, first: &str) -> String {
         let own = [OWN.to_owned()];
         let parts = self.layout.as_ref().map_or(&own[..], |layout| &layout.proposal);
         line("proposal", [first].into_iter().chain(parts.iter().map(String::as_str)))
     }
 
     /// Returns the token of an id that tells two files apart.
-    pub fn token_against(&self, other: &Source) -> Option<&'static str> {
+    pub(crate) fn token_against(&self, other: &Source) -> Option<&'static str> {
         [FILE, FOLDER, PATH]
             .into_iter()
             .find(|token| text_of_token(token, &self.file) != text_of_token(token, &other.file))
@@ -96,7 +96,7 @@ impl Source {
 }
 
 /// Writes a key of a mapping whose value is one text or a list of them.
-pub fn line<'p>(key: &str, parts: impl IntoIterator<Item = &'p str>) -> String {
+pub(crate) fn line<'p>(key: &str, parts: impl IntoIterator<Item = &'p str>) -> String {
     match &Vec::from_iter(parts.into_iter().map(|part| serde_json::Value::from(part).to_string()))[..]
     {
         [one] => format!("`{key} = {one}`"),

@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 /// Reads all files of a record, as one import left them.
-pub fn read(folder: &Path) -> Result<Imported, Problems> {
+pub(crate) fn read(folder: &Path) -> Result<Imported, Problems> {
     let paths = Vec::from_iter(
         Record::FILES.iter().chain(&[Record::MANIFEST]).map(|name| folder.join(name)),
     );

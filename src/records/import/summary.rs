@@ -196,7 +196,7 @@ fn has_single_choices(proposal: &Proposal) -> bool {
 }
 
 /// Names the first proposals, and counts the others.
-pub fn named(ids: &[&str]) -> String {
+pub(crate) fn named(ids: &[&str]) -> String {
     let (first, others) = ids.split_at(ids.len().min(3));
     let more =
         if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };

@@ -4,13 +4,13 @@ use serde::{Deserialize, Deserializer, de::Error};
 
 /// One value for all rows, or `{ column = "Seats" }`.
 #[derive(Clone)]
-pub enum Setting<T> {
+pub(crate) enum Setting<T> {
     Value(T),
     Column { column: String },
 }
 
 impl<T> Setting<T> {
-    pub fn heading(&self) -> Option<&str> {
+    pub(crate) fn heading(&self) -> Option<&str> {
         if let Setting::Column { column } = self { Some(column) } else { None }
     }
 }
@@ -33,18 +33,18 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Setting<T> {
 
 /// `true` for all, or a list of names.
 #[derive(Clone, Default)]
-pub struct Selection {
+pub(crate) struct Selection {
     is_all: bool,
     names: Words,
 }
 
 impl Selection {
-    pub fn is_all(&self) -> bool {
+    pub(crate) fn is_all(&self) -> bool {
         self.is_all
     }
 
     /// Returns whether it lists a name.
-    pub fn contains(&self, name: &str) -> bool {
+    pub(crate) fn contains(&self, name: &str) -> bool {
         self.names.contains(name)
     }
 }
@@ -65,14 +65,14 @@ impl<'de> Deserialize<'de> for Selection {
 /// Holds for the rows whose `column` is one of the words in `is`, or none of those in `is_not`.
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Condition {
+pub(crate) struct Condition {
     pub column: String,
     is: Option<Words>,
     is_not: Option<Words>,
 }
 
 impl Condition {
-    pub fn holds(&self, cell: &str) -> bool {
+    pub(crate) fn holds(&self, cell: &str) -> bool {
         self.is.as_ref().is_none_or(|words| words.contains(cell))
             && !self.is_not.as_ref().is_some_and(|words| words.contains(cell))
     }
@@ -80,16 +80,16 @@ impl Condition {
 
 /// One word or a list, in lower case. A file may write numbers and booleans without quotes.
 #[derive(Clone, Default)]
-pub struct Words(pub Vec<String>);
+pub(crate) struct Words(pub Vec<String>);
 
 impl Words {
     /// Returns whether a cell is one of the words, in any case; `1.0` is the same as `1`.
-    pub fn contains(&self, cell: &str) -> bool {
+    pub(crate) fn contains(&self, cell: &str) -> bool {
         !self.0.is_empty() && self.0.iter().any(|word| is_same_value(word, cell))
     }
 }
 
-pub fn is_same_value(one: &str, other: &str) -> bool {
+pub(crate) fn is_same_value(one: &str, other: &str) -> bool {
     let number = |text: &str| {
         text.replace(',', ".").parse::<f64>().ok().filter(|number| number.abs() < 1e15)
     };

@@ -9,7 +9,7 @@ const ANY_OTHER: &str = "*";
 
 /// What a cell says of a member and a proposal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Meaning {
+pub(crate) enum Meaning {
     Cast(Answer),
     Absent,
     NotAMember,
@@ -79,24 +79,24 @@ impl ChoiceWords {
     }
 
     /// Returns whether the mapping has words for yes or no.
-    pub fn names_answers(&self) -> bool {
+    pub(crate) fn names_answers(&self) -> bool {
         !self.yes.0.is_empty() || !self.no.0.is_empty()
     }
 
     /// Returns the meaning that the mapping lists for a word, or else its usual one.
-    pub fn known(&self, word: &str) -> Option<Meaning> {
+    pub(crate) fn known(&self, word: &str) -> Option<Meaning> {
         listed(self.lists(), word).or_else(|| usual(USUAL_CHOICES, word)).map(|at| MEANINGS[at])
     }
 
     /// Returns the meaning of the words that have no other.
-    pub fn of_other_words(&self) -> Option<Meaning> {
+    pub(crate) fn of_other_words(&self) -> Option<Meaning> {
         listed(self.lists(), ANY_OTHER).map(|at| MEANINGS[at])
     }
 
     /// Returns what each option of a proposal means, if it has one for yes, any for no, and no
     /// others but abstentions. A label counts by a first word that punctuation sets off, as in
     /// `Yes, fund it`.
-    pub fn answers_of(&self, labels: &[String]) -> Option<Vec<Answer>> {
+    pub(crate) fn answers_of(&self, labels: &[String]) -> Option<Vec<Answer>> {
         let answer = |(label, number): (&String, u32)| {
             let start = label.trim_start_matches(|c: char| !c.is_alphanumeric());
             let (word, rest) =
@@ -118,7 +118,7 @@ impl ChoiceWords {
 
 impl OutcomeWords {
     /// Returns the meaning of a word, if it has one; that may be that the outcome is not stated.
-    pub fn meaning(&self, word: &str) -> Option<Option<Outcome>> {
+    pub(crate) fn meaning(&self, word: &str) -> Option<Option<Outcome>> {
         let lists = [&self.passed, &self.failed, &self.open, &self.cancelled, &self.unknown];
         let at = listed(lists, word)
             .or_else(|| usual(USUAL_OUTCOMES, word))
@@ -146,7 +146,7 @@ fn outcome_of_phrase(text: &str) -> Option<Outcome> {
 impl Mapping {
     /// Returns the meaning of a cell among the ballots that states an outcome, for which yes and no
     /// will do.
-    pub fn outcome(&self, text: &str) -> Option<Option<Outcome>> {
+    pub(crate) fn outcome(&self, text: &str) -> Option<Option<Outcome>> {
         self.outcomes.meaning(text).or_else(|| match self.words.known(text)? {
             Meaning::Cast(Answer::Yes) => Some(Some(Outcome::Passed)),
             Meaning::Cast(Answer::No) => Some(Some(Outcome::Failed)),

@@ -30,17 +30,17 @@ const POSITIONS: [[usize; 3]; 3] = [[0, 1, 2], [2, 1, 0], [2, 0, 1]];
 
 /// A set of orders of day, month and year, with a bit for each of [`POSITIONS`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Orders(u8);
+pub(crate) struct Orders(u8);
 
 impl Orders {
-    pub const ALL: Orders = Orders(0b111);
+    pub(crate) const ALL: Orders = Orders(0b111);
     const YEAR_FIRST: Orders = Orders(0b001);
     const DAY_FIRST: Orders = Orders(0b010);
     const MONTH_FIRST: Orders = Orders(0b100);
     const YEAR_LAST: Orders = Orders(0b110);
 
     /// Returns the order that a `strftime` format has.
-    pub fn of_format(format: &str) -> Orders {
+    pub(crate) fn of_format(format: &str) -> Orders {
         let mut fields = format
             .split('%')
             .skip(1)
@@ -54,17 +54,17 @@ impl Orders {
         first.unwrap_or(Orders::ALL)
     }
 
-    pub fn and(self, other: Orders) -> Orders {
+    pub(crate) fn and(self, other: Orders) -> Orders {
         Orders(self.0 & other.0)
     }
 
-    pub fn are_several(self) -> bool {
+    pub(crate) fn are_several(self) -> bool {
         self.0.count_ones() > 1
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Zone<'t> {
+pub(crate) enum Zone<'t> {
     Unstated,
     /// Seconds east of UTC.
     Offset(i32),
@@ -74,7 +74,7 @@ pub enum Zone<'t> {
 
 /// A date and time, split into its parts.
 #[derive(Clone, Copy, Debug)]
-pub struct Written<'t> {
+pub(crate) struct Written<'t> {
     /// The numbers of the date, as they come.
     numbers: [u32; 3],
     /// The orders that its form allows.
@@ -88,7 +88,7 @@ pub struct Written<'t> {
 impl<'t> Written<'t> {
     /// Splits a date, with or without a time of day; `None` if any part of the text is not
     /// understood.
-    pub fn parse(text: &'t str) -> Option<Written<'t>> {
+    pub(crate) fn parse(text: &'t str) -> Option<Written<'t>> {
         let Some(colon) = text.find(':') else {
             return Written::of_date(text.strip_suffix(" UTC").unwrap_or(text), "");
         };
@@ -111,7 +111,7 @@ impl<'t> Written<'t> {
     }
 
     /// Splits a text by a `strftime` format.
-    pub fn parse_as(text: &'t str, format: &str) -> Option<Written<'t>> {
+    pub(crate) fn parse_as(text: &'t str, format: &str) -> Option<Written<'t>> {
         let (mut parsed, mut zone) = (Parsed::new(), Zone::Unstated);
         // chrono would skip the name of a zone.
         let (before, after) =
@@ -208,7 +208,7 @@ impl<'t> Written<'t> {
     }
 
     /// Returns whether the calendar has such a day in any order.
-    pub fn is_date(&self) -> bool {
+    pub(crate) fn is_date(&self) -> bool {
         self.dates(Orders::ALL).next().is_some()
     }
 
@@ -219,14 +219,14 @@ impl<'t> Written<'t> {
 
     /// Returns the orders that it allows its column: all, if its own form says which one it has, or
     /// if it is no date.
-    pub fn orders(&self) -> Orders {
+    pub(crate) fn orders(&self) -> Orders {
         let bits = self.dates(Orders::ALL).map(|(bit, _)| bit).sum();
         if self.needs_order() && bits != 0 { Orders(bits) } else { Orders::ALL }
     }
 
     /// Returns the seconds since 1970, if it is one time under these orders. Without an offset it
     /// is taken as UTC.
-    pub fn under(&self, orders: Orders) -> Option<i64> {
+    pub(crate) fn under(&self, orders: Orders) -> Option<i64> {
         let mut dates =
             self.dates(if self.needs_order() { orders } else { Orders::ALL }).map(|(_, date)| date);
         let date = dates.next().filter(|first| dates.all(|other| other == *first))?;
@@ -245,7 +245,7 @@ fn leading_number(text: &str, max_digits: usize) -> Option<(u32, &str)> {
 }
 
 /// Reads a time of day without a date, such as `18:00`, `6pm` or `9.30`, as seconds since midnight.
-pub fn time_of_day(text: &str) -> Option<u32> {
+pub(crate) fn time_of_day(text: &str) -> Option<u32> {
     let whole =
         |text: &str| clock(text).filter(|(_, rest)| rest.is_empty()).map(|(seconds, _)| seconds);
     let (hour, rest) = leading_number(text, 2)?;

@@ -2,7 +2,7 @@
 
 mod dates;
 
-pub use dates::{Orders, Written, Zone, time_of_day};
+pub(crate) use dates::{Orders, Written, Zone, time_of_day};
 
 use chrono::{DateTime, NaiveTime};
 use std::fmt;
@@ -12,7 +12,7 @@ const FIRST_UNIX_DAY: f64 = 25_569.0;
 
 /// When something happened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Moment {
+pub(crate) enum Moment {
     Block(u64),
     /// Seconds since 1970, UTC.
     Time(i64),
@@ -20,21 +20,21 @@ pub enum Moment {
 
 impl Moment {
     /// Numbers from here on are Unix times (September 2001), and smaller ones blocks or days.
-    pub const FIRST_UNIX_TIME: f64 = 1e9;
+    pub(crate) const FIRST_UNIX_TIME: f64 = 1e9;
 
     /// Reads a date that has one meaning by itself, with or without a time of day.
-    pub fn parse_date(text: &str) -> Option<Moment> {
+    pub(crate) fn parse_date(text: &str) -> Option<Moment> {
         Moment::at(Written::parse(text)?.under(Orders::ALL)?)
     }
 
     /// Returns the block, if the number is whole.
-    pub fn of_block(number: f64) -> Option<Moment> {
+    pub(crate) fn of_block(number: f64) -> Option<Moment> {
         (number >= 0.0 && number.fract() == 0.0).then_some(Moment::Block(number as u64))
     }
 
     /// Reads seconds since 1970, or their thousandths, millionths or billionths. As one of those,
     /// `202403141800` and `20240314180000` would lie centuries ahead.
-    pub fn of_unix_time(number: f64) -> Option<Moment> {
+    pub(crate) fn of_unix_time(number: f64) -> Option<Moment> {
         if (1e11..1e12).contains(&number) || (1e13..1e14).contains(&number) {
             return Moment::of_digits(&number.to_string());
         }
@@ -45,7 +45,7 @@ impl Moment {
 
     /// Reads a date that is a number: `20240314`, or a spreadsheet's count of days, whose fraction
     /// is the time of day.
-    pub fn of_day_number(number: f64) -> Option<Moment> {
+    pub(crate) fn of_day_number(number: f64) -> Option<Moment> {
         match number {
             10_000.0..100_000.0 => {
                 Moment::at(((number - FIRST_UNIX_DAY) * 86_400.0).round() as i64)
@@ -56,7 +56,7 @@ impl Moment {
     }
 
     /// Reads a date without separators.
-    pub fn of_digits(text: &str) -> Option<Moment> {
+    pub(crate) fn of_digits(text: &str) -> Option<Moment> {
         let formats = ["%Y%m%d", "%Y%m%d%H%M", "%Y%m%d%H%M%S", "%Y%m%dT%H%M%S", "%Y%m%dT%H%M%S%#z"];
         Moment::at(
             formats
@@ -67,12 +67,12 @@ impl Moment {
     }
 
     /// Returns the time, if it lies in the years 1000 to 9999: `01/02/03` is no date of the year 1.
-    pub fn at(seconds: i64) -> Option<Moment> {
+    pub(crate) fn at(seconds: i64) -> Option<Moment> {
         (-30_610_224_000..253_402_300_800).contains(&seconds).then_some(Moment::Time(seconds))
     }
 
     /// Returns the days since an earlier time; `None` for blocks.
-    pub fn days_since(self, earlier: Moment) -> Option<f64> {
+    pub(crate) fn days_since(self, earlier: Moment) -> Option<f64> {
         let (Moment::Time(now), Moment::Time(then)) = (self, earlier) else { return None };
         Some((now - then) as f64 / 86_400.0)
     }

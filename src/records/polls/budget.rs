@@ -34,7 +34,7 @@ const TOLERANCE: u64 = 5_000;
 ///
 /// * `stated`: the source's winners. One without votes is funded greedily from what is left, as
 ///   Pabulib does.
-pub fn funded(
+pub(crate) fn funded(
     ballots: &Ballots,
     scores: &[(u32, Amount)],
     terms: &PollTerms,

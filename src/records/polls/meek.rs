@@ -33,7 +33,7 @@ struct Count {
 
 /// Returns the votes of `n_options` at the end, and the positions of those who are elected, in
 /// order. Of options that tie for exclusion, the earlier goes, as in Loomio.
-pub fn count(
+pub(crate) fn count(
     rankings: BTreeMap<Vec<usize>, Amount>,
     n_options: usize,
     seats: usize,

@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 
 /// The result of a poll. Options are numbered from 1.
 #[derive(Clone)]
-pub struct PollResult {
+pub(crate) struct PollResult {
     /// The highest first.
     pub scores: Vec<(u32, Amount)>,
     /// Those that are elected or funded; or those that share the highest score, if that is above
@@ -29,7 +29,7 @@ pub struct PollResult {
 impl PollResult {
     /// Returns whether these are the winners that a source states. It may have broken a tie for the
     /// last place in its own way.
-    pub fn agrees_with(&self, stated: &[u32], terms: &PollTerms) -> bool {
+    pub(crate) fn agrees_with(&self, stated: &[u32], terms: &PollTerms) -> bool {
         let n_certain = if terms.budget.is_some() {
             self.winners.len()
         } else {
@@ -42,7 +42,7 @@ impl PollResult {
 
 impl Method {
     /// Returns whether a poll has what this method counts.
-    pub fn fits(self, proposal: &Proposal) -> bool {
+    pub(crate) fn fits(self, proposal: &Proposal) -> bool {
         match self {
             Method::Sum => true,
             Method::Quadratic => {
@@ -73,7 +73,7 @@ fn is_ranked(proposal: &Proposal) -> bool {
 
 /// Returns the method by which the source counts a poll. Where it states none, Snapshot's names of
 /// kinds and the ballots decide.
-pub fn own_method(proposal: &Proposal) -> Method {
+pub(crate) fn own_method(proposal: &Proposal) -> Method {
     proposal.poll.method.unwrap_or_else(|| match proposal.kind.as_str() {
         _ if proposal.poll.budget.is_some() => Method::Greedy,
         "quadratic" if Method::Quadratic.fits(proposal) => Method::Quadratic,
@@ -87,7 +87,7 @@ pub fn own_method(proposal: &Proposal) -> Method {
 }
 
 /// Refuses a `method`, `seats` or `budget` that bears on none of the proposals.
-pub fn check_rules(rules: &Rules, proposals: &[Proposal]) -> Result<(), Problems> {
+pub(crate) fn check_rules(rules: &Rules, proposals: &[Proposal]) -> Result<(), Problems> {
     let polls = || proposals.iter().filter(|proposal| proposal.is_poll);
     for keys in rules.all() {
         let needs = [
@@ -111,7 +111,7 @@ pub fn check_rules(rules: &Rules, proposals: &[Proposal]) -> Result<(), Problems
 }
 
 /// Returns a poll's terms with what a rule changes in them.
-pub fn terms_under(proposal: &Proposal, rule: &Keys) -> PollTerms {
+pub(crate) fn terms_under(proposal: &Proposal, rule: &Keys) -> PollTerms {
     let for_rankings = rule.ranked.filter(|_| is_ranked(proposal)).map(|ranked| match ranked {
         Ranked::RunOff => Method::RunOff,
         Ranked::FirstPreference => Method::Sum,
@@ -130,7 +130,7 @@ pub fn terms_under(proposal: &Proposal, rule: &Keys) -> PollTerms {
 
 impl PollTerms {
     /// Returns whether several options can win without a tie.
-    pub fn has_several_winners(&self) -> bool {
+    pub(crate) fn has_several_winners(&self) -> bool {
         self.budget.is_some()
             || self.min_score.is_some()
             || self.seats.is_some_and(|seats| seats > 1)
@@ -141,7 +141,7 @@ impl PollTerms {
 ///
 /// # Errors
 /// Says why the terms cannot be applied.
-pub fn count(
+pub(crate) fn count(
     proposal: &Proposal,
     terms: &PollTerms,
     adjust: &dyn Fn(Amount) -> Amount,

@@ -10,7 +10,7 @@ use folkmoot_base::rules::tally::stv;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The ballots of a poll that name options. Each method returns a score for each of `options`.
-pub struct Ballots<'p> {
+pub(crate) struct Ballots<'p> {
     /// In rising order.
     pub options: Vec<u32>,
     /// Each choice with its weight.
@@ -18,7 +18,7 @@ pub struct Ballots<'p> {
 }
 
 impl<'p> Ballots<'p> {
-    pub fn new(
+    pub(crate) fn new(
         proposal: &'p Proposal,
         method: Method,
         adjust: &dyn Fn(Amount) -> Amount,
@@ -44,7 +44,7 @@ impl<'p> Ballots<'p> {
         Ballots { options: Vec::from_iter(options), cast }
     }
 
-    pub fn weight(&self) -> Amount {
+    pub(crate) fn weight(&self) -> Amount {
         self.cast.iter().map(|(_, weight)| *weight).sum()
     }
 
@@ -54,7 +54,7 @@ impl<'p> Ballots<'p> {
 
     /// Returns each distinct list of options, as positions, with the weight of its ballots. A
     /// number of zero names no option.
-    pub fn lists(&self) -> BTreeMap<Vec<usize>, Amount> {
+    pub(crate) fn lists(&self) -> BTreeMap<Vec<usize>, Amount> {
         let mut lists = BTreeMap::<Vec<usize>, Amount>::new();
         for (choice, weight) in &self.cast {
             let list = match choice {
@@ -71,7 +71,7 @@ impl<'p> Ballots<'p> {
     }
 
     /// Adds approvals, first preferences, shares and points.
-    pub fn sum(&self) -> Vec<Amount> {
+    pub(crate) fn sum(&self) -> Vec<Amount> {
         let (mut whole, mut parts) =
             (vec![Amount::ZERO; self.options.len()], vec![0.0; self.options.len()]);
         for (choice, weight) in &self.cast {
@@ -101,7 +101,7 @@ impl<'p> Ballots<'p> {
     ///
     /// # Source
     /// snapshot-labs/snapshot.js @efa5de15, `src/voting/quadratic.ts`.
-    pub fn quadratic(&self) -> Vec<Amount> {
+    pub(crate) fn quadratic(&self) -> Vec<Amount> {
         let (mut roots, mut total) = (vec![0.0; self.options.len()], 0.0);
         for (option, part) in self.cast.iter().flat_map(|(choice, weight)| shares(choice, *weight))
         {
@@ -112,7 +112,7 @@ impl<'p> Ballots<'p> {
     }
 
     /// Returns the votes of the last round.
-    pub fn run_off(&self) -> Vec<Amount> {
+    pub(crate) fn run_off(&self) -> Vec<Amount> {
         let numbered = |(list, weight): (Vec<usize>, Amount)| {
             (Vec::from_iter(list.iter().map(|at| at + 1)), weight.0)
         };
@@ -129,7 +129,7 @@ impl<'p> Ballots<'p> {
 
     /// Gives the first of `n` options `n` points, the second one less, and one that is not ranked
     /// none. With `is_by_length`, `n` is the number of options on the ballot, as in Pabulib.
-    pub fn borda(&self, is_by_length: bool) -> Vec<Amount> {
+    pub(crate) fn borda(&self, is_by_length: bool) -> Vec<Amount> {
         let mut points = vec![Amount::ZERO; self.options.len()];
         for (ranking, weight) in self.lists() {
             let most = if is_by_length { ranking.len() } else { self.options.len() };
@@ -146,7 +146,7 @@ impl<'p> Ballots<'p> {
     ///
     /// # Source
     /// snapshot-labs/snapshot.js, `src/voting/copeland.ts`, before and after its pull request 1210.
-    pub fn copeland(&self, breaks_ties: bool) -> Vec<Amount> {
+    pub(crate) fn copeland(&self, breaks_ties: bool) -> Vec<Amount> {
         let n = self.options.len();
         let (mut support, mut total) = (vec![vec![Amount::ZERO; n]; n], Amount::ZERO);
         for (ranking, weight) in self.lists() {
@@ -174,7 +174,7 @@ impl<'p> Ballots<'p> {
 
     /// Returns the votes at the end of the count, and those who are elected, in order. A tie that
     /// no stage breaks goes to the earlier option.
-    pub fn stv(&self, seats: usize) -> (Vec<Amount>, Vec<u32>) {
+    pub(crate) fn stv(&self, seats: usize) -> (Vec<Amount>, Vec<u32>) {
         let rankings = self.lists();
         let total: Amount = rankings.values().copied().sum();
         // The quota is a whole number of ballots, so fractions of a vote need a finer unit.

@@ -4,7 +4,7 @@
 mod rejection;
 mod scenario;
 
-pub use rejection::Rejection;
+pub(crate) use rejection::Rejection;
 
 use crate::amount::Amount;
 use crate::method::Method;
@@ -23,13 +23,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::path::Path;
 
-pub const HINT: &str =
+pub(crate) const HINT: &str =
     "copy the record's `rule.toml` and change it; `folkmoot help recount` lists the keys";
 
 /// What a ballot weighs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Weighing {
+pub(crate) enum Weighing {
     #[default]
     #[serde(alias = "tokens", alias = "reputation", alias = "contribution")]
     Recorded,
@@ -39,7 +39,7 @@ pub enum Weighing {
 /// What a cap is a share of.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum CapBase {
+pub(crate) enum CapBase {
     #[default]
     Electorate,
     Cast,
@@ -49,14 +49,14 @@ pub enum CapBase {
 /// in a pair of tallies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Weights {
+pub(crate) enum Weights {
     Recorded,
     Adjusted,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Ranked {
+pub(crate) enum Ranked {
     #[default]
     RunOff,
     FirstPreference,
@@ -65,7 +65,7 @@ pub enum Ranked {
 /// The ballots that count towards a threshold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Counts {
+pub(crate) enum Counts {
     For,
     Participation,
     ForAndAbstain,
@@ -78,7 +78,7 @@ pub enum Counts {
 
 impl Counts {
     /// Returns the engine's quorum of these ballots.
-    pub fn quorum(self, share: Ratio) -> Quorum {
+    pub(crate) fn quorum(self, share: Ratio) -> Quorum {
         match self {
             Counts::For => Quorum::For(share),
             Counts::Participation | Counts::Voters => Quorum::Participation(share),
@@ -88,7 +88,7 @@ impl Counts {
         }
     }
 
-    pub fn of(quorum: Quorum) -> Option<Counts> {
+    pub(crate) fn of(quorum: Quorum) -> Option<Counts> {
         match quorum.counted() {
             QuorumBase::Yes => Some(Counts::For),
             QuorumBase::Cast => Some(Counts::Participation),
@@ -102,7 +102,7 @@ impl Counts {
 /// A quorum whose amount is each proposal's own, from the record's column `quorum`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
-pub struct OwnThreshold {
+pub(crate) struct OwnThreshold {
     pub counts: Counts,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub times: Option<Factor>,
@@ -131,7 +131,7 @@ macro_rules! keys {
         /// general rule.
         #[derive(Clone, Debug, Default, Deserialize, Serialize)]
         #[serde(deny_unknown_fields)]
-        pub struct Keys {
+        pub(crate) struct Keys {
             $($(#[$attribute])* pub $key: Option<$kind>,)*
             #[serde(default, skip_serializing)]
             pub kinds: BTreeMap<String, Keys>,
@@ -170,7 +170,7 @@ keys! {
 impl Keys {
     /// Returns what is wrong beyond the types of the keys: the path behind `prefix`, a message and
     /// a hint.
-    pub fn faults(&self, prefix: &str) -> Vec<(String, String, &'static str)> {
+    pub(crate) fn faults(&self, prefix: &str) -> Vec<(String, String, &'static str)> {
         let nested = self.kinds.iter().filter(|(_, keys)| !keys.kinds.is_empty());
         let message = || "expected the keys of a rule, found `kinds` inside a kind".to_owned();
         nested
@@ -181,41 +181,41 @@ impl Keys {
     }
 
     /// Returns whether it counts anything other than the recorded weights.
-    pub fn adjusts_weights(&self, is_weighted: bool) -> bool {
+    pub(crate) fn adjusts_weights(&self, is_weighted: bool) -> bool {
         let reshapes =
             self.weight == Some(Weighing::PerSeat) || self.curve == Some(Curve::SquareRoot);
         is_weighted && reshapes || self.cap.is_some()
     }
 
     /// Returns its approval, unless that asks for nothing.
-    pub fn required_approval(&self) -> Option<Ratio> {
+    pub(crate) fn required_approval(&self) -> Option<Ratio> {
         self.approval.filter(|share| share.num > 0)
     }
 
     /// Returns its quorum, or none if that asks for nothing.
-    pub fn required_quorum(&self) -> Quorum {
+    pub(crate) fn required_quorum(&self) -> Quorum {
         self.quorum
             .filter(|quorum| quorum.share().is_none_or(|share| share.num > 0))
             .unwrap_or_default()
     }
 
     /// Returns whether a proposal passes without a majority.
-    pub fn is_optimistic(&self) -> bool {
+    pub(crate) fn is_optimistic(&self) -> bool {
         self.optimistic == Some(true)
     }
 
     /// Returns whether each proposal's own threshold counts these ballots.
-    pub fn has_threshold_of(&self, counts: Counts) -> bool {
+    pub(crate) fn has_threshold_of(&self, counts: Counts) -> bool {
         self.threshold.is_some_and(|own| own.counts == counts)
     }
 
     /// Returns whether enough votes against reject a proposal.
-    pub fn can_reject(&self) -> bool {
+    pub(crate) fn can_reject(&self) -> bool {
         self.rejection.is_some() || self.has_threshold_of(Counts::Against)
     }
 
     /// Returns whether a scenario's vote can state the rule.
-    pub fn can_be_simulated(&self, is_weighted: bool) -> bool {
+    pub(crate) fn can_be_simulated(&self, is_weighted: bool) -> bool {
         !(self.is_optimistic()
             || self.can_reject()
             || is_weighted && self.has_threshold_of(Counts::Voters))

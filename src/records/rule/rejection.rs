@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 /// A rejection quorum that is the same for all proposals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub enum Rejection {
+pub(crate) enum Rejection {
     /// A number of votes.
     Above(Weight),
     /// A share of the votes cast, abstentions included.
@@ -18,7 +18,7 @@ pub enum Rejection {
 }
 
 impl Rejection {
-    pub fn describe(self, votes: &dyn Fn(Weight) -> String) -> String {
+    pub(crate) fn describe(self, votes: &dyn Fn(Weight) -> String) -> String {
         let limit = match self {
             Rejection::AboveOfCast(share) | Rejection::AboveOfAll(share) if share.num == 0 => {
                 return "any vote against rejects it".to_owned();

@@ -9,7 +9,7 @@ use folkmoot_base::units::Weight;
 use folkmoot_model::scenario::{Problems, Scenario};
 
 /// Returns the keys of a scenario's vote that bear on the count.
-pub fn keys_of_scenario(
+pub(crate) fn keys_of_scenario(
     name: &str,
     scenario: &Scenario,
     wanted: Option<&str>,

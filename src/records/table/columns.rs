@@ -16,7 +16,7 @@ const LIKELY_DAYS: std::ops::Range<f64> = 20_000.0..80_000.0;
 
 /// What is known of a column.
 #[derive(Default)]
-pub struct Survey {
+pub(crate) struct Survey {
     numbers: OnceCell<ColumnNumbers>,
     orders: OnceCell<Orders>,
     has_day_numbers: OnceCell<bool>,
@@ -34,7 +34,7 @@ pub struct Survey {
 
 /// What a heading says of the bare numbers in a column of times.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Clock {
+pub(crate) enum Clock {
     Blocks,
     Dates,
     Unknown,
@@ -42,7 +42,7 @@ pub enum Clock {
 
 impl Table<'_> {
     /// Visits rows while `visit` returns true, and returns whether it always did.
-    pub fn all(&self, mut visit: impl FnMut(&Row) -> bool) -> bool {
+    pub(crate) fn all(&self, mut visit: impl FnMut(&Row) -> bool) -> bool {
         let mut holds = true;
         // An error is reported when the rows are read in earnest.
         let _ = self.for_each(|row| {

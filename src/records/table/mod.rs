@@ -8,9 +8,9 @@ mod sections;
 mod skipped;
 mod times;
 
-pub use folkmoot_model::table::Score;
-pub use json::{parse_list, parse_objects};
-pub use row::Row;
+pub(crate) use folkmoot_model::table::Score;
+pub(crate) use json::{parse_list, parse_objects};
+pub(crate) use row::Row;
 
 use crate::moment::Orders;
 use folkmoot_model::input::decode;
@@ -23,7 +23,7 @@ const MAX_SKIPPED_NOTES: usize = 10;
 
 /// Who wrote a table, as far as it is known.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub enum Writer {
+pub(crate) enum Writer {
     /// Anybody, with any program.
     #[default]
     Unknown,
@@ -36,20 +36,20 @@ pub enum Writer {
 
 /// How the user says that numbers and times are written.
 #[derive(Clone, Copy, Default)]
-pub struct Notation<'n> {
+pub(crate) struct Notation<'n> {
     pub decimal_mark: Option<char>,
     pub time_format: Option<&'n str>,
 }
 
 /// The decoded text of a file.
-pub enum Content {
+pub(crate) enum Content {
     Json(String),
     Delimited(TableText),
 }
 
 impl Content {
     /// Decodes a file, and adds what had to be assumed to `notes`.
-    pub fn decode(
+    pub(crate) fn decode(
         bytes: Vec<u8>,
         file: &str,
         score: Score,
@@ -96,7 +96,7 @@ impl Content {
 
     /// Returns its tables: the lists of objects in JSON, the sections of a Loomio poll, or else the
     /// one table.
-    pub fn tables<'t>(
+    pub(crate) fn tables<'t>(
         &'t self,
         file: &'t str,
         score: Score,
@@ -136,7 +136,7 @@ enum Body<'t> {
     Json(json::Rows<'t>),
 }
 
-pub struct Table<'t> {
+pub(crate) struct Table<'t> {
     /// The file, as messages call it.
     pub file: &'t str,
     /// Nested JSON keys are joined by dots.
@@ -196,7 +196,7 @@ impl<'t> Table<'t> {
     }
 
     /// Says who wrote the table, unless it is known to be a record's own.
-    pub fn set_writer(&self, writer: Writer) {
+    pub(crate) fn set_writer(&self, writer: Writer) {
         if self.writer.get() != Writer::Record {
             self.writer.set(writer);
         }
@@ -204,7 +204,7 @@ impl<'t> Table<'t> {
 
     /// Adds what was assumed, doubted or skipped while the rows were read to `notes`. What many
     /// files have in common is said thrice.
-    pub fn move_notes(&self, notes: &mut Vec<Problem>) {
+    pub(crate) fn move_notes(&self, notes: &mut Vec<Problem>) {
         for note in self.notes.take() {
             let n_alike = notes
                 .iter()
@@ -226,7 +226,7 @@ impl<'t> Table<'t> {
 
     /// Returns the column that the user means by a name: as it is written if there is one, or else
     /// in any case and with any spaces.
-    pub fn column(&self, name: &str) -> Option<usize> {
+    pub(crate) fn column(&self, name: &str) -> Option<usize> {
         let (name, position) =
             (name.trim(), |fits: &dyn Fn(&String) -> bool| self.columns.iter().position(fits));
         position(&|column| column == name)
@@ -238,27 +238,27 @@ impl<'t> Table<'t> {
     }
 
     /// Returns the column with the first of these names, each spelt as [`plain_name`] does.
-    pub fn find(&self, names: &[&str]) -> Option<usize> {
+    pub(crate) fn find(&self, names: &[&str]) -> Option<usize> {
         names
             .iter()
             .find_map(|name| self.columns.iter().position(|column| plain_name(column) == *name))
     }
 
     /// Returns whether it is an empty JSON list, which may stand for any table.
-    pub fn is_empty_list(&self) -> bool {
+    pub(crate) fn is_empty_list(&self) -> bool {
         matches!(&self.body, Body::Json(rows) if rows.is_empty())
     }
 
     /// Returns the file's name without its folder and extension. One of several sheets keeps both
     /// names: `votes.xlsx[Roof]`.
-    pub fn file_stem(&self) -> &str {
+    pub(crate) fn file_stem(&self) -> &str {
         let path = std::path::Path::new(self.file);
         let stem = if self.file.ends_with(']') { path.file_name() } else { path.file_stem() };
         stem.and_then(|stem| stem.to_str()).unwrap_or(self.file)
     }
 
     /// Visits every row that holds data.
-    pub fn for_each(
+    pub(crate) fn for_each(
         &self,
         mut visit: impl FnMut(&Row) -> Result<(), Problems>,
     ) -> Result<(), Problems> {
@@ -331,7 +331,7 @@ impl<'t> Table<'t> {
 
 /// Spells a heading in lower case, without `_`, spaces and the prefixes that tools put before an
 /// event's fields.
-pub fn plain_name(heading: &str) -> String {
+pub(crate) fn plain_name(heading: &str) -> String {
     let plain: String = letters(heading).filter(|c| *c != '-').collect();
     let unprefixed =
         ["args.", "returnvalues.", "node."].iter().find_map(|prefix| plain.strip_prefix(prefix));

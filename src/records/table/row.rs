@@ -6,7 +6,7 @@ use folkmoot_model::input::MAX_CELL_BYTES;
 use folkmoot_model::scenario::Problems;
 use folkmoot_model::table::{Figure, ROUNDED_HINT, is_missing, is_rounded_by_spreadsheet};
 
-pub struct Row<'r> {
+pub(crate) struct Row<'r> {
     pub(super) table: &'r Table<'r>,
     pub(super) cells: &'r [String],
     /// Its line, or its position in a JSON list, from 1.
@@ -15,13 +15,13 @@ pub struct Row<'r> {
 
 impl Row<'_> {
     /// Returns a cell; an empty one if there is no such column.
-    pub fn text(&self, column: impl Into<Option<usize>>) -> &str {
+    pub(crate) fn text(&self, column: impl Into<Option<usize>>) -> &str {
         column.into().map_or("", |column| &self.cells[column])
     }
 
     /// Returns a cell that is an id or a code. `7.0` is `7`, as pandas writes whole numbers in a
     /// column with a gap.
-    pub fn code(&self, column: impl Into<Option<usize>>) -> &str {
+    pub(crate) fn code(&self, column: impl Into<Option<usize>>) -> &str {
         let Some(column) = column.into() else { return "" };
         let is_whole = |_: &&str| {
             self.table.writer.get() != Writer::Record && !self.table.has_fractions(column)
@@ -34,7 +34,7 @@ impl Row<'_> {
     }
 
     /// Returns a [`Row::code`] that must not be empty; `what` is the thing that it names.
-    pub fn name(&self, column: usize, what: &str) -> Result<&str, Problems> {
+    pub(crate) fn name(&self, column: usize, what: &str) -> Result<&str, Problems> {
         let is_rounded =
             self.text(column).contains("E+") && self.text(column).parse::<f64>().is_ok();
         if is_rounded && self.table.writer.get() != Writer::Record {
@@ -58,7 +58,7 @@ impl Row<'_> {
     }
 
     /// Reads a number of votes, given in units of `10^-decimals`.
-    pub fn amount(
+    pub(crate) fn amount(
         &self,
         column: impl Into<Option<usize>>,
         decimals: u32,
@@ -68,7 +68,7 @@ impl Row<'_> {
     }
 
     /// Reads a voter's [`Row::amount`]. In a column of percentages, `12.5%` is 12.5 votes.
-    pub fn weight(
+    pub(crate) fn weight(
         &self,
         column: impl Into<Option<usize>>,
         decimals: u32,
@@ -132,12 +132,12 @@ impl Row<'_> {
     }
 
     /// Returns the number with which [`Row::place`] ends.
-    pub fn number(&self) -> usize {
+    pub(crate) fn number(&self) -> usize {
         self.number
     }
 
     /// Names the file and the row.
-    pub fn place(&self) -> String {
+    pub(crate) fn place(&self) -> String {
         match self.table.body {
             Body::Delimited(_) => format!("{}:{}", self.table.file, self.number),
             Body::Json(_) => format!("{}, entry {}", self.table.file, self.number),
@@ -145,7 +145,7 @@ impl Row<'_> {
     }
 
     /// Builds the error for a cell.
-    pub fn error(&self, column: usize, expected: &str, hint: &str) -> Problems {
+    pub(crate) fn error(&self, column: usize, expected: &str, hint: &str) -> Problems {
         let found = if self.text(column).is_empty() {
             "an empty cell".to_owned()
         } else {

@@ -15,7 +15,7 @@ const MAX_TITLE_ROWS: usize = 20;
 const CUT_OFF_HINT: &str = "the file seems to be cut off: export or download it again";
 
 /// One table of a text.
-pub struct Section<'t> {
+pub(crate) struct Section<'t> {
     pub rows: Rows<'t>,
     pub source: &'t TableText,
     /// The cells that a row may have.
@@ -23,7 +23,7 @@ pub struct Section<'t> {
 }
 
 /// Returns each table in the text.
-pub fn find<'t>(
+pub(crate) fn find<'t>(
     file: &str,
     source: &'t TableText,
     score: Score,
@@ -95,7 +95,7 @@ fn start_of_poll(mut scanner: Scanner) -> Option<Scanner> {
 
 impl<'t> Section<'t> {
     /// Returns a cell as a heading or an id.
-    pub fn as_name<'c>(&self, cell: &'c str) -> &'c str {
+    pub(crate) fn as_name<'c>(&self, cell: &'c str) -> &'c str {
         if self.source.is_workbook { folkmoot_model::table::as_name(cell) } else { cell }
     }
 
@@ -119,7 +119,7 @@ impl<'t> Section<'t> {
 
     /// Checks that the last row that was read from `rows`, the `number`th, fits the header and the
     /// limit on cells.
-    pub fn check_shape(
+    pub(crate) fn check_shape(
         &self,
         file: &str,
         rows: &Rows,

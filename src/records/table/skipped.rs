@@ -4,12 +4,12 @@
 use folkmoot_model::table::{is_footnote, is_total_label};
 
 /// Columns that say whose row it is, as [`super::plain_name`] spells them.
-pub const LABEL_COLUMNS: [&str; 8] =
+pub(crate) const LABEL_COLUMNS: [&str; 8] =
     ["voter", "address", "member", "proposal", "proposalid", "motion", "resolution", "id"];
 
 /// Returns the label of a row of totals. It comes first or in one of the `label_columns`, beside
 /// numbers and at most one other text.
-pub fn total_label<'c>(cells: &'c [String], label_columns: &[usize]) -> Option<&'c str> {
+pub(crate) fn total_label<'c>(cells: &'c [String], label_columns: &[usize]) -> Option<&'c str> {
     let is_text = |cell: &&String| cell.starts_with(char::is_alphabetic) || cell.starts_with("0x");
     let first = cells.iter().position(|cell| !cell.is_empty())?;
     if cells.iter().filter(is_text).nth(2).is_some() {
@@ -25,7 +25,7 @@ pub fn total_label<'c>(cells: &'c [String], label_columns: &[usize]) -> Option<&
 
 /// Returns the text of a row that holds only a note. `#12` and `*Ada` may be names, unless the row
 /// `is_short` of cells.
-pub fn footnote(cells: &[String], is_short: bool) -> Option<&str> {
+pub(crate) fn footnote(cells: &[String], is_short: bool) -> Option<&str> {
     let mut filled = cells.iter().map(String::as_str).filter(|cell| !cell.is_empty());
     let first = filled.next()?;
     let is_alone = filled.nth(usize::from(is_short || first.ends_with(':'))).is_none();

@@ -18,7 +18,10 @@ const ZONE_HINT: &str = "replace the name by the zone's offset from UTC, such as
 
 impl Row<'_> {
     /// Reads a time. Contracts write 0 for one that has not come.
-    pub fn moment(&self, column: impl Into<Option<usize>>) -> Result<Option<Moment>, Problems> {
+    pub(crate) fn moment(
+        &self,
+        column: impl Into<Option<usize>>,
+    ) -> Result<Option<Moment>, Problems> {
         let Some((column, text)) = self.filled(column.into()).filter(|(_, text)| *text != "0")
         else {
             return Ok(None);
@@ -49,7 +52,7 @@ impl Row<'_> {
     }
 
     /// Reads the number of a block, or a position in one.
-    pub fn index(&self, column: Option<usize>) -> Result<Option<u64>, Problems> {
+    pub(crate) fn index(&self, column: Option<usize>) -> Result<Option<u64>, Problems> {
         let Some((column, text)) = self.filled(column).filter(|(_, text)| !text.starts_with('{'))
         else {
             return Ok(None);

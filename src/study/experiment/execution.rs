@@ -96,18 +96,18 @@ pub enum Completion<T> {
 }
 
 /// The threads, stop flag and progress callback of a running experiment.
-pub struct RunContext<'w> {
+pub(crate) struct RunContext<'w> {
     pub pool: &'w Pool<'w>,
     pub stop: &'w AtomicBool,
     pub report: &'w mut dyn FnMut(Progress),
 }
 
 /// The rows written so far, and the schedule of the remaining runs.
-pub type RowWriter<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
+pub(crate) type RowWriter<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
 
 /// Simulates the runs that are missing and are not among the `earlier` ones, with a time limit for
 /// each.
-pub fn run_all(
+pub(crate) fn run_all(
     limit: Option<Duration>,
     earlier: &ExistingRows,
     (rows, schedule): RowWriter,
@@ -148,7 +148,7 @@ pub fn run_all(
 
 /// Records in the manifest how an experiment ended, and returns its result; `None` if it was
 /// interrupted.
-pub fn conclude<T>(
+pub(crate) fn conclude<T>(
     folder: &Folder,
     mut manifest: Manifest,
     clock: &Stopwatch,

@@ -47,7 +47,7 @@ pub fn points_of(folder: &Path) -> Result<Vec<String>, Error> {
 ///
 /// # Errors
 /// When the file cannot be read.
-pub fn header(folder: &Path) -> Result<Vec<String>, Error> {
+pub(crate) fn header(folder: &Path) -> Result<Vec<String>, Error> {
     let mut names = Vec::new();
     each_line(&folder.join(RUNS), &mut |_, line| {
         names = table::cells(line);
@@ -61,7 +61,7 @@ pub fn header(folder: &Path) -> Result<Vec<String>, Error> {
 ///
 /// # Errors
 /// When the folder's tables cannot be read.
-pub fn with_stored_columns(plan: &Plan, folder: &Path) -> Result<Option<Plan>, Error> {
+pub(crate) fn with_stored_columns(plan: &Plan, folder: &Path) -> Result<Option<Plan>, Error> {
     let header = if folder.join(RUNS).is_file() { header(folder)? } else { Vec::new() };
     let keys: Vec<String> =
         column_names(OF_RUNS).chain(plan.axes.iter().map(|axis| axis.path.clone())).collect();
@@ -89,7 +89,7 @@ pub fn with_stored_columns(plan: &Plan, folder: &Path) -> Result<Option<Plan>, E
 /// # Errors
 /// When the folder has a metric that this build does not know, or lacks the one that the plan's
 /// stopping rule needs.
-pub fn for_writing<'p>(
+pub(crate) fn for_writing<'p>(
     plan: &'p Plan,
     folder: &Path,
     manifest: &Manifest,
@@ -151,7 +151,7 @@ fn select_columns(mut plan: Plan, kept: &[usize]) -> Plan {
 ///
 /// # Errors
 /// When the folder's tables cannot be read.
-pub fn take_stored_points(
+pub(crate) fn take_stored_points(
     plan: &mut Plan,
     folder: &Path,
     manifest: &Manifest,

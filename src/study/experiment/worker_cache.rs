@@ -72,7 +72,7 @@ fn estimated_buffer_bytes(point: &Point) -> f64 {
 }
 
 /// A worker for one point, with the values at reporting dates that the plan wants.
-pub fn worker<'p>(plan: &'p Plan, point: usize, stop: &'p AtomicBool) -> Worker<'p> {
+pub(crate) fn worker<'p>(plan: &'p Plan, point: usize, stop: &'p AtomicBool) -> Worker<'p> {
     let Point { places, scenario, .. } = &plan.points[point];
     let own = |column: &usize| places.iter().position(|place| place == column);
     Worker::new(scenario, stop)

@@ -7,7 +7,7 @@ use std::io::{self, Seek, SeekFrom, Write};
 use std::path::PathBuf;
 
 /// A file that grows at its end.
-pub struct AppendOnlyFile {
+pub(crate) struct AppendOnlyFile {
     /// Where it is.
     pub path: PathBuf,
     file: File,
@@ -20,7 +20,7 @@ impl AppendOnlyFile {
     ///
     /// # Errors
     /// When the disk refuses.
-    pub fn open(path: PathBuf) -> Result<AppendOnlyFile, Error> {
+    pub(crate) fn open(path: PathBuf) -> Result<AppendOnlyFile, Error> {
         let file = atomic_write::open(&path)?;
         Ok(AppendOnlyFile { path, file, complete_length: 0 })
     }
@@ -30,7 +30,7 @@ impl AppendOnlyFile {
     ///
     /// # Errors
     /// When the disk refuses.
-    pub fn add(&mut self, bytes: &[u8]) -> Result<(), Error> {
+    pub(crate) fn add(&mut self, bytes: &[u8]) -> Result<(), Error> {
         if let Err(error) = self.file.write_all(bytes) {
             // The first error is the one to tell.
             let _ = self.truncate_to(self.complete_length);
@@ -44,7 +44,7 @@ impl AppendOnlyFile {
     ///
     /// # Errors
     /// When the disk refuses, and at the end of the file.
-    pub fn read_at(&self, start: u64, buffer: &mut [u8]) -> io::Result<()> {
+    pub(crate) fn read_at(&self, start: u64, buffer: &mut [u8]) -> io::Result<()> {
         #[cfg(unix)]
         let read = std::os::unix::fs::FileExt::read_exact_at(&self.file, buffer, start);
         #[cfg(not(unix))]
@@ -59,7 +59,7 @@ impl AppendOnlyFile {
     ///
     /// # Errors
     /// When the disk refuses.
-    pub fn truncate_to(&mut self, length: u64) -> Result<(), Error> {
+    pub(crate) fn truncate_to(&mut self, length: u64) -> Result<(), Error> {
         let cut = self.file.set_len(length).and_then(|()| self.file.seek(SeekFrom::Start(length)));
         self.complete_length = cut.map_err(Error::io("shorten", &self.path))?;
         Ok(())

@@ -25,17 +25,17 @@ fn temporary_path(path: &Path) -> PathBuf {
 }
 
 /// Whether a file name is one of ours that a crash may leave behind.
-pub fn is_temporary(name: &str) -> bool {
+pub(crate) fn is_temporary(name: &str) -> bool {
     name.starts_with('.') && name.ends_with(".tmp")
 }
 
 /// Whether anything has this name, even a link that leads nowhere.
-pub fn exists(path: &Path) -> bool {
+pub(crate) fn exists(path: &Path) -> bool {
     fs::symlink_metadata(path).is_ok()
 }
 
 /// Whether there is a link here, wherever it leads.
-pub fn is_link(path: &Path) -> bool {
+pub(crate) fn is_link(path: &Path) -> bool {
     fs::symlink_metadata(path).is_ok_and(|found| found.is_symlink())
 }
 
@@ -43,7 +43,7 @@ pub fn is_link(path: &Path) -> bool {
 ///
 /// # Errors
 /// When a link, a folder or anything else but a file lies there, and when the disk refuses.
-pub fn open(path: &Path) -> Result<File, Error> {
+pub(crate) fn open(path: &Path) -> Result<File, Error> {
     let create = || {
         OpenOptions::new()
             .read(true)
@@ -59,7 +59,7 @@ pub fn open(path: &Path) -> Result<File, Error> {
 ///
 /// # Errors
 /// As [`open`].
-pub fn open_existing(path: &Path) -> Result<Option<File>, Error> {
+pub(crate) fn open_existing(path: &Path) -> Result<Option<File>, Error> {
     if let Some(found) = fs::symlink_metadata(path).ok().filter(|found| !found.is_file()) {
         let found =
             if found.is_symlink() { "a link, which is not followed" } else { "something else" };
@@ -76,7 +76,7 @@ pub fn open_existing(path: &Path) -> Result<Option<File>, Error> {
 }
 
 /// What puts bytes into a file that is to lie at `path`.
-pub fn bytes_writer<'b>(
+pub(crate) fn bytes_writer<'b>(
     path: &'b Path,
     bytes: &'b [u8],
 ) -> impl FnOnce(&mut File) -> Result<(), Error> + use<'b> {
@@ -88,7 +88,7 @@ pub fn bytes_writer<'b>(
 ///
 /// # Errors
 /// That of `write`, and when the file cannot be made or renamed.
-pub fn replace_with(
+pub(crate) fn replace_with(
     path: &Path,
     write: impl FnOnce(&mut File) -> Result<(), Error>,
 ) -> Result<(), Error> {
@@ -105,7 +105,7 @@ pub fn replace_with(
 }
 
 /// Removes what a crash left of a new file, or a link that somebody put there.
-pub fn remove_temporary(path: &Path) {
+pub(crate) fn remove_temporary(path: &Path) {
     let _ = fs::remove_file(temporary_path(path));
 }
 
@@ -124,7 +124,7 @@ pub fn refuse_old(path: &Path, force: bool, hint: &str) -> Result<(), Error> {
 ///
 /// # Errors
 /// When a file is there and cannot be removed.
-pub fn remove(path: &Path) -> Result<(), Error> {
+pub(crate) fn remove(path: &Path) -> Result<(), Error> {
     for path in [path, &temporary_path(path)] {
         match fs::remove_file(path) {
             Err(error)
@@ -136,7 +136,7 @@ pub fn remove(path: &Path) -> Result<(), Error> {
 }
 
 /// Returns a free name for a file that is in the way: `summary.kept.csv` for `summary.csv`.
-pub fn kept_path(path: &Path) -> PathBuf {
+pub(crate) fn kept_path(path: &Path) -> PathBuf {
     let [stem, end] =
         [path.file_stem(), path.extension()].map(|part| part.unwrap_or_default().to_string_lossy());
     let name = |number: u32| match number {

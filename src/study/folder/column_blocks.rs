@@ -28,7 +28,7 @@ const TARGET_BLOCK_BYTES: usize = 1 << 20;
 const MIN_BLOCK_ROWS: usize = 64;
 
 /// The blocks of a run under way.
-pub struct Blocks {
+pub(crate) struct Blocks {
     file: AppendOnlyFile,
     /// Fields of a row: what it belongs to, and its values.
     n_fields: usize,
@@ -43,7 +43,7 @@ impl Blocks {
     ///
     /// # Errors
     /// When the disk refuses.
-    pub fn open(path: PathBuf, n_values: usize) -> Result<Blocks, Error> {
+    pub(crate) fn open(path: PathBuf, n_values: usize) -> Result<Blocks, Error> {
         let n_fields = KEY_FIELDS + n_values;
         Ok(Blocks {
             file: AppendOnlyFile::open(path)?,
@@ -54,12 +54,12 @@ impl Blocks {
     }
 
     /// Rows of a block.
-    pub fn rows(&self) -> usize {
+    pub(crate) fn rows(&self) -> usize {
         self.rows_per_block
     }
 
     /// Blocks so far.
-    pub fn n_blocks(&self) -> usize {
+    pub(crate) fn n_blocks(&self) -> usize {
         self.ends.len()
     }
 
@@ -67,7 +67,7 @@ impl Blocks {
     ///
     /// # Errors
     /// When the disk refuses; the file then ends with the block before.
-    pub fn push(&mut self, block: &[u8]) -> Result<(), Error> {
+    pub(crate) fn push(&mut self, block: &[u8]) -> Result<(), Error> {
         if self.ends.is_empty() {
             self.file.truncate_to(0)?;
             self.file.add(&journal::header(self.n_fields - KEY_FIELDS))?;
@@ -82,7 +82,7 @@ impl Blocks {
     ///
     /// # Errors
     /// When the file cannot be read.
-    pub fn read_next(&mut self) -> io::Result<Option<Vec<u64>>> {
+    pub(crate) fn read_next(&mut self) -> io::Result<Option<Vec<u64>>> {
         let mut file = File::open(&self.file.path)?;
         let mut head = [0; HEADER_LEN as usize];
         if !journal::read_exact_or_eof(&mut file, &mut head)?
@@ -123,7 +123,7 @@ impl Blocks {
     }
 
     /// Forgets the last block: its rows did not hold.
-    pub fn forget_last(&mut self) {
+    pub(crate) fn forget_last(&mut self) {
         self.ends.pop();
     }
 
@@ -131,7 +131,7 @@ impl Blocks {
     ///
     /// # Errors
     /// When the disk refuses.
-    pub fn truncate_to_known_blocks(&mut self) -> Result<(), Error> {
+    pub(crate) fn truncate_to_known_blocks(&mut self) -> Result<(), Error> {
         self.file.truncate_to(if self.ends.is_empty() {
             0
         } else {
@@ -143,7 +143,7 @@ impl Blocks {
     ///
     /// # Errors
     /// When the file cannot be read.
-    pub fn columns(
+    pub(crate) fn columns(
         &self,
         blocks: Range<usize>,
         columns: &Range<usize>,
@@ -185,12 +185,12 @@ impl Blocks {
 }
 
 /// Rows of a block whose rows have so many fields.
-pub fn rows(fields: usize) -> usize {
+pub(crate) fn rows(fields: usize) -> usize {
     (TARGET_BLOCK_BYTES / (8 * fields)).max(MIN_BLOCK_ROWS)
 }
 
 /// Rows as a block.
-pub fn encode_block(rows: &[u64], fields: usize) -> Vec<u8> {
+pub(crate) fn encode_block(rows: &[u64], fields: usize) -> Vec<u8> {
     let (first, n) = (&rows[..fields], rows.len() / fields);
     let mut differs = vec![false; fields];
     for row in rows.chunks_exact(fields) {

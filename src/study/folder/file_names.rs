@@ -7,19 +7,19 @@ pub const MANIFEST: &str = "manifest.json";
 pub const COLUMNS: &str = "columns.csv";
 
 /// The table of elapsed times.
-pub const TIMING: &str = "timing.csv";
+pub(crate) const TIMING: &str = "timing.csv";
 
 /// The table of runs.
 pub const RUNS: &str = "runs.csv";
 
 /// The binary journal of the latest rows; removed once the final tables are written.
-pub const SIDECAR: &str = "runs.partial";
+pub(crate) const SIDECAR: &str = "runs.partial";
 
 /// The rows before those in the journal, stored by column.
-pub const BLOCKS: &str = "runs.blocks";
+pub(crate) const BLOCKS: &str = "runs.blocks";
 
 /// The rows of a finished sweep while it is extended.
-pub const EARLIER: &str = "runs.earlier";
+pub(crate) const EARLIER: &str = "runs.earlier";
 
 /// The table of time series, summarised over replicates.
 pub const SERIES: &str = "series.csv";
@@ -28,11 +28,11 @@ pub const SERIES: &str = "series.csv";
 pub const RAW: &str = "series_raw.csv";
 
 /// Tables that have a Parquet copy, by their stem.
-pub const TABLES: [&str; 8] =
+pub(crate) const TABLES: [&str; 8] =
     ["design", "points", "runs", "series", "series_raw", "stages", "summary", "without"];
 
 /// Those among them that only the runs of one scenario have.
-pub const OF_ONE_SCENARIO: [&str; 2] = ["stages", "without"];
+pub(crate) const OF_ONE_SCENARIO: [&str; 2] = ["stages", "without"];
 
 /// The table of a result folder: without the rule, and with it.
 pub const WITHOUT: &str = "without.csv";

@@ -14,13 +14,13 @@ use std::io::{self, Read};
 const MAGIC: [u8; 8] = *b"folkmoot";
 
 /// Fields of a record before its values.
-pub const KEY_FIELDS: usize = 3;
+pub(crate) const KEY_FIELDS: usize = 3;
 
 /// Bytes before the first record.
-pub const HEADER_LEN: u64 = 16;
+pub(crate) const HEADER_LEN: u64 = 16;
 
 /// The head of a sidecar whose records hold `n_values` values.
-pub fn header(n_values: usize) -> [u8; HEADER_LEN as usize] {
+pub(crate) fn header(n_values: usize) -> [u8; HEADER_LEN as usize] {
     let mut bytes = [0; HEADER_LEN as usize];
     bytes[..8].copy_from_slice(&MAGIC);
     bytes[8..].copy_from_slice(&(n_values as u64).to_le_bytes());
@@ -28,12 +28,12 @@ pub fn header(n_values: usize) -> [u8; HEADER_LEN as usize] {
 }
 
 /// Bytes of a record of `n_values` values.
-pub fn record_len(n_values: usize) -> usize {
+pub(crate) fn record_len(n_values: usize) -> usize {
     8 * (KEY_FIELDS + n_values + 1)
 }
 
 /// The fields of a run's record.
-pub fn encode_run(run: &Run) -> Vec<u64> {
+pub(crate) fn encode_run(run: &Run) -> Vec<u64> {
     let status = Status::ALL
         .iter()
         .position(|&status| status == run.status)
@@ -48,7 +48,7 @@ pub fn encode_run(run: &Run) -> Vec<u64> {
 }
 
 /// Appends words and their checksum to bytes, little end first.
-pub fn append_with_checksum(words: &[u64], bytes: &mut Vec<u8>) {
+pub(crate) fn append_with_checksum(words: &[u64], bytes: &mut Vec<u8>) {
     let start = bytes.len();
     bytes.resize(start + 8 * words.len(), 0);
     let (places, _) = bytes[start..].as_chunks_mut::<8>();
@@ -57,18 +57,18 @@ pub fn append_with_checksum(words: &[u64], bytes: &mut Vec<u8>) {
 }
 
 /// The words of bytes.
-pub fn decode_words(bytes: &[u8]) -> impl Iterator<Item = u64> {
+pub(crate) fn decode_words(bytes: &[u8]) -> impl Iterator<Item = u64> {
     bytes.as_chunks::<8>().0.iter().map(|word| u64::from_le_bytes(*word))
 }
 
 /// The words before their checksum; `None` if they are torn.
-pub fn verify_checksum(words: &[u64]) -> Option<&[u64]> {
+pub(crate) fn verify_checksum(words: &[u64]) -> Option<&[u64]> {
     let (end, body) = words.split_last()?;
     (*end == checksum(body)).then_some(body)
 }
 
 /// The run of the fields of a record, without its values.
-pub fn decode_run_key(fields: &[u64]) -> Option<Run> {
+pub(crate) fn decode_run_key(fields: &[u64]) -> Option<Run> {
     let status = *Status::ALL.get(usize::try_from(*fields.get(2)?).ok()?)?;
     let point = usize::try_from(fields[0]).ok()?;
     Some(Run {
@@ -84,7 +84,7 @@ pub fn decode_run_key(fields: &[u64]) -> Option<Run> {
 
 /// The run of the fields of a record without its checksum; all that follows its metrics stands as
 /// its series.
-pub fn decode_run(fields: &[u64], n_metrics: usize) -> Option<Run> {
+pub(crate) fn decode_run(fields: &[u64], n_metrics: usize) -> Option<Run> {
     let head = decode_run_key(fields)?;
     let known = |bits: &u64| Some(f64::from_bits(*bits)).filter(|value| !value.is_nan());
     let mut metrics: Vec<Option<f64>> = fields[KEY_FIELDS..].iter().map(known).collect();
@@ -93,7 +93,7 @@ pub fn decode_run(fields: &[u64], n_metrics: usize) -> Option<Run> {
 }
 
 /// Fills the buffer; `false` at the end of the file.
-pub fn read_exact_or_eof(file: &mut impl Read, buffer: &mut [u8]) -> io::Result<bool> {
+pub(crate) fn read_exact_or_eof(file: &mut impl Read, buffer: &mut [u8]) -> io::Result<bool> {
     match file.read_exact(buffer) {
         Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => Ok(false),
         read => read.map(|()| true),

@@ -215,7 +215,7 @@ fn parse_number_cells(cells: &str, n: usize, fields: &mut Vec<u64>) -> Option<()
 
 /// The first line of `runs.csv`; `axes` are the names of its axes, as cells with a comma before
 /// each.
-pub fn header<'c>(columns: impl IntoIterator<Item = &'c Column>, axes: &str) -> String {
+pub(crate) fn header<'c>(columns: impl IntoIterator<Item = &'c Column>, axes: &str) -> String {
     let ids: String = columns.into_iter().map(|column| format!(",{}", column.id)).collect();
     format!("{}{axes}{ids}\n", column_names(OF_RUNS).collect::<Vec<String>>().join(","))
 }

@@ -39,7 +39,7 @@ struct LockMethod {
 }
 
 /// A lock, held until it is dropped.
-pub struct Lock {
+pub(crate) struct Lock {
     path: PathBuf,
     file: File,
     /// The thread that renews a lease; dropping the sender stops it.
@@ -65,7 +65,7 @@ impl Lock {
     ///
     /// # Errors
     /// When another process holds it, and when the file cannot be created.
-    pub fn take(folder: &Path, name: &str, patience: u32) -> Result<Lock, Error> {
+    pub(crate) fn take(folder: &Path, name: &str, patience: u32) -> Result<Lock, Error> {
         acquire_lock(folder, name, patience, LockMethod { flock: File::try_lock, max_retries: 600 })
     }
 }

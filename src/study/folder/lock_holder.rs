@@ -5,7 +5,7 @@ use std::{fmt, fs};
 
 /// The holder of a lock. Only Linux supplies the texts; elsewhere they are empty.
 #[derive(Serialize, Deserialize)]
-pub struct Holder {
+pub(crate) struct Holder {
     /// Whether it holds a lease, and not a `flock`.
     pub has_lease: bool,
     /// Host name, for messages.
@@ -22,7 +22,7 @@ pub struct Holder {
 
 impl Holder {
     /// Describes the current process.
-    pub fn this_process(has_lease: bool) -> Holder {
+    pub(crate) fn this_process(has_lease: bool) -> Holder {
         let pid = std::process::id();
         let host =
             fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default().trim().to_owned();
@@ -32,18 +32,18 @@ impl Holder {
     }
 
     /// Parses the text of a lock file.
-    pub fn parse(text: &str) -> Option<Holder> {
+    pub(crate) fn parse(text: &str) -> Option<Holder> {
         serde_json::from_str(text).ok()
     }
 
     /// Returns the text of the lock file. A renewal never makes it shorter, so it can be
     /// overwritten in place.
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         serde_json::to_string(self).expect("numbers and texts are JSON") + "\n"
     }
 
     /// Returns whether the process exists; `None` if it cannot be seen from here.
-    pub fn is_alive(&self) -> Option<bool> {
+    pub(crate) fn is_alive(&self) -> Option<bool> {
         (machine_identity()? == self.machine)
             .then(|| process_start_time(self.pid).is_some_and(|started| started == self.started))
     }

@@ -397,7 +397,7 @@ fn ensure_supported_format(path: &Path, manifest: &serde_json::Value) -> Result<
 }
 
 /// An integer that any JSON reader keeps exact: a number, or text beyond 2^53.
-pub fn exact<S: Serializer>(value: &u64, serializer: S) -> Result<S::Ok, S::Error> {
+pub(crate) fn exact<S: Serializer>(value: &u64, serializer: S) -> Result<S::Ok, S::Error> {
     if *value <= MAX_SAFE_INTEGER {
         serializer.serialize_u64(*value)
     } else {

@@ -13,7 +13,7 @@ pub fn cell(value: Option<f64>) -> String {
 ///
 /// It is the shortest decimal that reads back as the same number, with an exponent where there
 /// would be many zeros.
-pub fn push_cell(value: Option<f64>, row: &mut String) {
+pub(crate) fn push_cell(value: Option<f64>, row: &mut String) {
     // Whole numbers up to here are exact, and their digits those of an integer, which is written
     // faster.
     const MAX_EXACT_INTEGER: f64 = 1e15;

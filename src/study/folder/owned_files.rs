@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 /// SHA-256 of files, by name.
-pub type Hashes = BTreeMap<String, String>;
+pub(crate) type Hashes = BTreeMap<String, String>;
 
 /// Pictures that results have.
 const RESULT_PLOTS: [&str; 6] =
@@ -35,7 +35,7 @@ static RESULT_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
 
 /// Files that are made from results afterwards, as somebody asks for them; no part of the results,
 /// and gone with them.
-pub static DERIVED_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
+pub(crate) static DERIVED_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
     let tables = ["boxes.csv", CONTRASTS, "peeling.csv", SENSITIVITY, SETTINGS].map(str::to_owned);
     sorted_file_names(tables, Kind::ALL.map(Kind::word).into_iter().chain(["boxes", "sensitivity"]))
 });
@@ -54,20 +54,21 @@ fn sorted_file_names<'n>(
 }
 
 /// Files that depend on the machine or do not last.
-pub const BOOKKEEPING_FILES: [&str; 6] = [MANIFEST, TIMING, BLOCKS, SIDECAR, EARLIER, CHECKPOINT];
+pub(crate) const BOOKKEEPING_FILES: [&str; 6] =
+    [MANIFEST, TIMING, BLOCKS, SIDECAR, EARLIER, CHECKPOINT];
 
 /// All files that belong into a result folder.
-pub fn known_file_names() -> impl Iterator<Item = &'static str> {
+pub(crate) fn known_file_names() -> impl Iterator<Item = &'static str> {
     DERIVED_FILES.iter().chain(RESULT_FILES.iter()).map(String::as_str).chain(BOOKKEEPING_FILES)
 }
 
 /// Whether a file belongs into a result folder.
-pub fn is_known_file(name: &str) -> bool {
+pub(crate) fn is_known_file(name: &str) -> bool {
     known_file_names().any(|known| known == name)
 }
 
 /// Files that a sweep may consist of, or runs of one scenario.
-pub fn result_files(of_sweep: bool) -> impl Iterator<Item = &'static str> {
+pub(crate) fn result_files(of_sweep: bool) -> impl Iterator<Item = &'static str> {
     const SWEEP_FILE_STEMS: [&str; 4] = ["design", "experiment", "plots/levers", "points"];
     RESULT_FILES.iter().map(String::as_str).filter(move |name| {
         let stem = name.split('.').next().unwrap_or_default();
@@ -80,13 +81,13 @@ pub fn result_files(of_sweep: bool) -> impl Iterator<Item = &'static str> {
 }
 
 /// Whether a file still has the hash that it was written with, if that is known. A link has none.
-pub fn is_as_written(path: &Path, hash: Option<&String>) -> bool {
+pub(crate) fn is_as_written(path: &Path, hash: Option<&String>) -> bool {
     !atomic_write::is_link(path)
         && hash.is_some_and(|hash| identity::sha256_of(path).is_ok_and(|found| found == *hash))
 }
 
 /// Whether `plots` is a link that a name leads through: to another folder, which is not ours.
-pub fn is_beyond_link(folder: &Path, name: &str) -> bool {
+pub(crate) fn is_beyond_link(folder: &Path, name: &str) -> bool {
     name.split_once('/').is_some_and(|(inside, _)| atomic_write::is_link(&folder.join(inside)))
 }
 
@@ -94,7 +95,7 @@ pub fn is_beyond_link(folder: &Path, name: &str) -> bool {
 ///
 /// # Errors
 /// When a link would lead elsewhere, and when the disk refuses.
-pub fn prepare_path(folder: &Path, name: &str) -> Result<PathBuf, Error> {
+pub(crate) fn prepare_path(folder: &Path, name: &str) -> Result<PathBuf, Error> {
     let path = folder.join(name);
     let parent = path.parent().unwrap_or(folder);
     if is_beyond_link(folder, name) {
@@ -114,7 +115,7 @@ pub fn prepare_path(folder: &Path, name: &str) -> Result<PathBuf, Error> {
 ///
 /// # Errors
 /// When one cannot be read.
-pub fn hashes(
+pub(crate) fn hashes(
     folder: &Path,
     names: impl Iterator<Item = &'static str>,
     known: &Hashes,
@@ -131,12 +132,12 @@ pub fn hashes(
 }
 
 /// SHA-256 over name and content of the files that results consist of.
-pub fn combined_hash(hashes: &Hashes) -> String {
+pub(crate) fn combined_hash(hashes: &Hashes) -> String {
     identity::sha256(checksum_list(hashes).as_bytes())
 }
 
 /// Hashes and names line by line, as `sha256sum` writes and checks them.
-pub fn checksum_list(hashes: &Hashes) -> String {
+pub(crate) fn checksum_list(hashes: &Hashes) -> String {
     hashes.iter().map(|(name, hash)| format!("{hash}  {name}\n")).collect()
 }
 

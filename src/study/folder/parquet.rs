@@ -31,7 +31,7 @@ const INTEGER_COLUMNS: [&str; 3] = ["replicate", "n", "row"];
 ///
 /// # Errors
 /// When it cannot be read or the disk refuses.
-pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
+pub(crate) fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
     let read = |error: csv::Error| Error::io("read", from)(error.into());
     let mut reader = csv::ReaderBuilder::new().from_path(from).map_err(read)?;
     let names: Vec<String> =

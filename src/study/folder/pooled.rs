@@ -17,7 +17,7 @@ const IMBALANCE_METRIC: &str = "power_imbalance";
 
 /// Decisions in which each group was decisive, over the runs of one scenario.
 #[derive(Default)]
-pub struct Decisiveness {
+pub(crate) struct Decisiveness {
     fair_shares: Vec<f64>,
     /// Column of the metric.
     imbalance_column: Option<usize>,
@@ -33,7 +33,7 @@ pub struct Decisiveness {
 
 impl Decisiveness {
     /// Nothing seen yet; `columns` are those of the scenario, with their numbers in the table.
-    pub fn new<'c>(
+    pub(crate) fn new<'c>(
         scenario: &Scenario,
         columns: impl IntoIterator<Item = (usize, &'c Column)>,
     ) -> Decisiveness {
@@ -56,20 +56,20 @@ impl Decisiveness {
     }
 
     /// The columns that it has to see.
-    pub fn columns(&self) -> Option<Range<usize>> {
+    pub(crate) fn columns(&self) -> Option<Range<usize>> {
         let all = || self.share_columns.iter().chain(&self.decision_columns);
         Some(*all().min()?..all().max()? + 1)
     }
 
     /// First look at a run: counts it. `cells` are the columns from `first` on.
-    pub fn count(&mut self, first: usize, cells: &[f64]) {
+    pub(crate) fn count(&mut self, first: usize, cells: &[f64]) {
         if let Some(counts) = self.decisive_counts(first, cells) {
             self.decisive_totals.iter_mut().zip(counts).for_each(|(sum, count)| *sum += count);
         }
     }
 
     /// Second look at a run, when all are counted: leaves it out.
-    pub fn leave_out(&mut self, first: usize, cells: &[f64]) {
+    pub(crate) fn leave_out(&mut self, first: usize, cells: &[f64]) {
         let Some(counts) = self.decisive_counts(first, cells) else { return };
         let rest: Vec<f64> =
             self.decisive_totals.iter().zip(counts).map(|(sum, count)| sum - count).collect();
@@ -81,7 +81,7 @@ impl Decisiveness {
 
     /// Puts what all runs say together in the place of the mean over runs, where this is the column
     /// of the metric.
-    pub fn correct(&self, column: usize, answer: &mut Statistics) {
+    pub(crate) fn correct(&self, column: usize, answer: &mut Statistics) {
         let summary = answer.summary.as_mut().filter(|_| self.imbalance_column == Some(column));
         let (Some(summary), Some(estimate)) =
             (summary, imbalance(&self.decisive_totals, &self.fair_shares))
@@ -116,7 +116,7 @@ impl Decisiveness {
 ///
 /// # Errors
 /// When the rows cannot be read.
-pub fn pool_runs(
+pub(crate) fn pool_runs(
     rows: &Rows,
     pools: &mut [Decisiveness],
     order: impl Fn(usize) -> usize,

@@ -9,11 +9,11 @@ use rayon::ThreadPool;
 use rayon::prelude::*;
 
 /// The quantiles of a spread.
-pub const QUANTILES: [f64; 5] = [0.05, 0.25, 0.5, 0.75, 0.95];
+pub(crate) const QUANTILES: [f64; 5] = [0.05, 0.25, 0.5, 0.75, 0.95];
 
 /// One metric at one date.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Spread {
+pub(crate) struct Spread {
     /// Metric.
     pub metric: String,
     /// Runs that have a value.
@@ -55,7 +55,7 @@ impl Date {
 ///
 /// # Errors
 /// When the sidecar cannot be read.
-pub fn series(rows: &Rows, threads: &ThreadPool) -> Result<Vec<Spread>, Error> {
+pub(crate) fn series(rows: &Rows, threads: &ThreadPool) -> Result<Vec<Spread>, Error> {
     let layout = rows.layout();
     let mut places = layout.stems[0]
         .dates
@@ -73,7 +73,7 @@ pub fn series(rows: &Rows, threads: &ThreadPool) -> Result<Vec<Spread>, Error> {
 }
 
 /// How the values that are there spread.
-pub fn spread(day: f64, metric: String, values: &[f64]) -> Spread {
+pub(crate) fn spread(day: f64, metric: String, values: &[f64]) -> Spread {
     let mut values: Vec<f64> = known(values).collect();
     let (n, mean) = (values.len(), stats::mean(&values));
     values.sort_unstable_by(f64::total_cmp);
@@ -81,7 +81,7 @@ pub fn spread(day: f64, metric: String, values: &[f64]) -> Spread {
 }
 
 /// The table.
-pub fn to_csv(spreads: &[Spread]) -> Vec<u8> {
+pub(crate) fn to_csv(spreads: &[Spread]) -> Vec<u8> {
     table::csv(
         std::iter::once(column_names(OF_SERIES).collect())
             .chain(spreads.iter().map(|spread| row(spread).to_vec())),
@@ -89,7 +89,7 @@ pub fn to_csv(spreads: &[Spread]) -> Vec<u8> {
 }
 
 /// The row of a spread, in the order of [`OF_SERIES`].
-pub fn row(spread: &Spread) -> [String; 9] {
+pub(crate) fn row(spread: &Spread) -> [String; 9] {
     let Date { day, mean, quantiles } = spread.date;
     let [q05, q25, q50, q75, q95] = quantiles.map_or([None; 5], |all| all.map(Some)).map(cell);
     [

@@ -13,7 +13,7 @@ use folkmoot_model::scenario::Scenario;
 ///
 /// # Errors
 /// When the sidecar cannot be read.
-pub fn to_csv(scenario: &Scenario, rows: &Rows) -> Result<Vec<u8>, Error> {
+pub(crate) fn to_csv(scenario: &Scenario, rows: &Rows) -> Result<Vec<u8>, Error> {
     let mut sums: Vec<u64> = Vec::new();
     rows.each_column(rows.layout().series().end..rows.layout().n_values(), |group| {
         sums.extend(
@@ -33,7 +33,7 @@ pub fn to_csv(scenario: &Scenario, rows: &Rows) -> Result<Vec<u8>, Error> {
 ///
 /// # Errors
 /// When it cannot be read.
-pub fn read(folder: &Folder) -> Result<Vec<StageTotals>, Error> {
+pub(crate) fn read(folder: &Folder) -> Result<Vec<StageTotals>, Error> {
     let (path, mut stages) = (folder.path().join(STAGES), Vec::new());
     if path.exists() {
         table::each_row(&path, |row| stages.extend(parse_totals(row)))?;

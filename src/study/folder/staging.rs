@@ -22,7 +22,7 @@ use std::io::{self, Write};
 use std::path::{Component, Path, PathBuf};
 
 /// The staging folder within a folder whose lock is held.
-pub struct Staging {
+pub(crate) struct Staging {
     pub folder: PathBuf,
 }
 
@@ -41,7 +41,7 @@ impl Staging {
 
     /// Writes the new file of a change, with the permissions of the file at `place` that it will
     /// replace.
-    pub fn add(&self, index: usize, place: &Path, bytes: &[u8]) -> io::Result<()> {
+    pub(crate) fn add(&self, index: usize, place: &Path, bytes: &[u8]) -> io::Result<()> {
         fs::create_dir_all(self.path())?;
         let mut file = File::create_new(self.new_file(index))?;
         if let Some(old) = fs::symlink_metadata(place).ok().filter(fs::Metadata::is_file)
@@ -54,7 +54,7 @@ impl Staging {
     }
 
     /// Takes steps 1 to 3, from the journal on.
-    pub fn apply(&self, changes: &[Change]) -> Result<(), Error> {
+    pub(crate) fn apply(&self, changes: &[Change]) -> Result<(), Error> {
         let rename = |from: &Path, to: &Path, place: &Path| {
             fs::rename(from, to).map_err(Error::io("write", place))
         };
@@ -111,7 +111,7 @@ impl Staging {
 
     /// Takes back a write that was not committed, and removes the staging folder. Returns the new
     /// names of files that somebody has changed or put in the way since.
-    pub fn recover(&self) -> Result<Vec<PathBuf>, Error> {
+    pub(crate) fn recover(&self) -> Result<Vec<PathBuf>, Error> {
         if !exists(&self.path()) {
             return Ok(Vec::new());
         }
@@ -199,7 +199,7 @@ impl Staging {
     }
 
     /// Takes step 4.
-    pub fn remove(&self) -> io::Result<()> {
+    pub(crate) fn remove(&self) -> io::Result<()> {
         let journal = journal_path(&self.folder);
         if exists(&journal) {
             sync_folder(&self.folder);

@@ -46,18 +46,18 @@ pub fn known(values: &[f64]) -> impl Iterator<Item = f64> {
 }
 
 /// The table.
-pub fn to_csv<'a>(answers: impl Iterator<Item = (&'a Column, &'a Statistics)>) -> Vec<u8> {
+pub(crate) fn to_csv<'a>(answers: impl Iterator<Item = (&'a Column, &'a Statistics)>) -> Vec<u8> {
     let rows = answers.map(|(metric, answer)| row(metric, answer));
     table::csv(std::iter::once(columns::column_names(columns::OF_SUMMARY).collect()).chain(rows))
 }
 
 /// The row of a metric, in the order of [`columns::OF_SUMMARY`].
-pub fn row(metric: &Column, answer: &Statistics) -> Vec<String> {
+pub(crate) fn row(metric: &Column, answer: &Statistics) -> Vec<String> {
     cells(&metric.id, columns::unit(metric.unit), answer.summary.as_ref(), answer.median)
 }
 
 /// The same of a metric of which only id and unit are known.
-pub fn cells(
+pub(crate) fn cells(
     id: &str,
     unit: &str,
     summary: Option<&Summary>,
@@ -102,7 +102,7 @@ pub fn read_back(folder: &Folder, scenario: &Scenario) -> Result<Vec<Finding>, E
 ///
 /// # Errors
 /// When it is not there or is no such table.
-pub fn each_answer(
+pub(crate) fn each_answer(
     folder: &Folder,
     before: usize,
     mut take: impl FnMut(&str, Statistics),

@@ -7,7 +7,7 @@ use folkmoot_base::text::guarded;
 use std::path::Path;
 
 /// A text as a cell: in quotes where it would otherwise be several.
-pub fn csv_cell(text: &str) -> String {
+pub(crate) fn csv_cell(text: &str) -> String {
     let text = guarded(text);
     if text.contains([',', '"', '\n', '\r']) {
         format!("\"{}\"", text.replace('"', "\"\""))
@@ -30,7 +30,7 @@ pub fn csv<R: IntoIterator<Item = String>>(rows: impl IntoIterator<Item = R>) ->
 ///
 /// # Errors
 /// When it is not there or is no such table.
-pub fn each_row(path: &Path, mut take: impl FnMut(&StringRecord)) -> Result<(), Error> {
+pub(crate) fn each_row(path: &Path, mut take: impl FnMut(&StringRecord)) -> Result<(), Error> {
     let read = |error: csv::Error| Error::io("read", path)(error.into());
     let (mut reader, mut row) = (csv::Reader::from_path(path).map_err(read)?, StringRecord::new());
     while reader.read_record(&mut row).map_err(read)? {
@@ -40,7 +40,7 @@ pub fn each_row(path: &Path, mut take: impl FnMut(&StringRecord)) -> Result<(), 
 }
 
 /// The cells of one line.
-pub fn cells(line: &str) -> Vec<String> {
+pub(crate) fn cells(line: &str) -> Vec<String> {
     let mut table =
         csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(line.as_bytes());
     let row = table.records().next().and_then(Result::ok);

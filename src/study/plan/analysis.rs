@@ -28,7 +28,10 @@ pub struct Analysis {
 ///
 /// # Errors
 /// When the baseline names no lever, or not one setting that is run.
-pub fn requested_analysis(experiment: &Experiment, points: &[Point]) -> Result<Analysis, Problems> {
+pub(crate) fn requested_analysis(
+    experiment: &Experiment,
+    points: &[Point],
+) -> Result<Analysis, Problems> {
     Ok(Analysis {
         cases: experiment.top.cases.clone(),
         baseline: resolve_baseline(experiment, points)?,

@@ -6,7 +6,7 @@ use folkmoot_model::scenario::{NONE, number};
 
 /// `left relation right`.
 #[derive(Clone, Debug)]
-pub struct Constraint {
+pub(crate) struct Constraint {
     left: Operand,
     comparison: fn(&f64, &f64) -> bool,
     right: Operand,
@@ -25,7 +25,7 @@ impl Constraint {
     ///
     /// # Errors
     /// What cannot be understood, in words.
-    pub fn parse(text: &str, paths: &[&str]) -> Result<Constraint, String> {
+    pub(crate) fn parse(text: &str, paths: &[&str]) -> Result<Constraint, String> {
         let signs: [(&str, fn(&f64, &f64) -> bool); 4] =
             [("<=", f64::le), (">=", f64::ge), ("<", f64::lt), (">", f64::gt)];
         let found = signs
@@ -42,7 +42,7 @@ impl Constraint {
 
     /// Whether the values of a point meet it; of a part that was taken out nothing is asked, and
     /// another value that is no number meets nothing.
-    pub fn holds(&self, values: &[String]) -> bool {
+    pub(crate) fn holds(&self, values: &[String]) -> bool {
         let is_gone = |side: &Operand| matches!(side, Operand::Axis(idx) if values[*idx] == NONE);
         if is_gone(&self.left) || is_gone(&self.right) {
             return true;

@@ -31,7 +31,7 @@ enum Bound {
 }
 
 /// Whether a bound of a range or of a uniform law is a word.
-pub fn has_named_bound(table: &DeTable) -> bool {
+pub(crate) fn has_named_bound(table: &DeTable) -> bool {
     let is_word = |node: &Node| matches!(node.get_ref(), DeValue::String(_));
     let uniform = table.get("uniform").and_then(|node| node.get_ref().as_array());
     uniform.is_some_and(|bounds| bounds.iter().any(is_word))

@@ -45,16 +45,16 @@ pub struct Walks {
 }
 
 /// Most settings that a design may have: every one is held in memory.
-pub const MAX_SETTINGS: usize = 100_000;
+pub(crate) const MAX_SETTINGS: usize = 100_000;
 
 /// Most axes in `[levers]`, in `[worlds]` or in a table of points.
-pub const MAX_AXES: usize = 1000;
+pub(crate) const MAX_AXES: usize = 1000;
 
 /// Most values that they may have together.
 const MAX_VALUES: usize = 3_000_000;
 
 /// What is wrong with a design: message and way out.
-pub type DesignError = (String, &'static str);
+pub(crate) type DesignError = (String, &'static str);
 
 impl Design {
     /// Whether axes may be laws, and settings may repeat.

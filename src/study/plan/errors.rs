@@ -6,7 +6,10 @@ use super::value::{Notation, Value};
 use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, Scenario, report};
 
 /// The seed of every point is that of its axis, or one for all.
-pub fn refuse_two_seeds(experiment: &Experiment, instead: Overrides) -> Result<(), Problems> {
+pub(crate) fn refuse_two_seeds(
+    experiment: &Experiment,
+    instead: Overrides,
+) -> Result<(), Problems> {
     let Some(axis) = experiment
         .axes()
         .find(|axis| axis.path == "seed")
@@ -30,7 +33,7 @@ pub fn refuse_two_seeds(experiment: &Experiment, instead: Overrides) -> Result<(
 /// Refuses a list whose scenarios differ in seed or horizon, and returns warnings on differing
 /// currencies. A difference between rule sets would otherwise include one between random numbers,
 /// or between lengths of time.
-pub fn check_comparable(
+pub(crate) fn check_comparable(
     experiment: &Experiment,
     scenarios: &[Scenario],
 ) -> Result<Vec<Problem>, Problems> {
@@ -74,7 +77,7 @@ pub fn check_comparable(
 }
 
 /// Refuses more runs than anybody can wait for, or read.
-pub fn refuse_too_many_runs(
+pub(crate) fn refuse_too_many_runs(
     document: &Document,
     points: usize,
     replicates: u64,
@@ -92,7 +95,7 @@ pub fn refuse_too_many_runs(
 }
 
 /// Adds the problems of a point, once each, and put where the experiment says what is wrong.
-pub fn add_point_problems(
+pub(crate) fn add_point_problems(
     problems: &mut Vec<Problem>,
     found: Problems,
     experiment: &Experiment,

@@ -38,7 +38,7 @@ const SCHEMA_VERSION: u32 = 1;
 /// The keys of the file, word for word.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct TopLevelKeys {
+pub(crate) struct TopLevelKeys {
     schema: Spanned<u32>,
     /// The question in the author's words.
     pub question: String,
@@ -73,7 +73,7 @@ pub struct TopLevelKeys {
 /// Which metrics have rows in `summary.csv`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum SummaryRows {
+pub(crate) enum SummaryRows {
     #[default]
     All,
     Reported,
@@ -89,7 +89,7 @@ pub struct Overrides {
 }
 
 /// An experiment as it was asked for.
-pub struct Experiment<'t> {
+pub(crate) struct Experiment<'t> {
     /// Its text, for problems with it.
     pub document: Document<'t>,
     /// Name: the file's.
@@ -112,7 +112,7 @@ pub struct Experiment<'t> {
 ///
 /// # Errors
 /// When it cannot be read.
-pub fn text(path: &Path) -> Result<String, Problems> {
+pub(crate) fn text(path: &Path) -> Result<String, Problems> {
     read_toml(path).map_err(|error| {
         let hint = "check the path; `folkmoot new --experiment` writes one to start from";
         let problem = unreadable(&path.display().to_string(), &error);
@@ -133,7 +133,7 @@ impl<'t> Experiment<'t> {
     /// # Errors
     /// Everything that is wrong with it, each with its place; of the scenarios, only the titles in
     /// a list are looked at.
-    pub fn read(
+    pub(crate) fn read(
         path: &Path,
         shown: &'t str,
         text: &'t str,
@@ -203,19 +203,19 @@ impl<'t> Experiment<'t> {
     }
 
     /// Returns the scenario of the point with these values of all axes.
-    pub fn scenario_at(&self, values: &[&Value]) -> &ScenarioFile {
+    pub(crate) fn scenario_at(&self, values: &[&Value]) -> &ScenarioFile {
         &self.scenarios[self.scenario_index(values)]
     }
 
     /// Returns the place in `scenarios` of [`Experiment::scenario_at`].
-    pub fn scenario_index(&self, values: &[&Value]) -> usize {
+    pub(crate) fn scenario_index(&self, values: &[&Value]) -> usize {
         let span = values.first().and_then(|value| value.span.as_ref());
         self.scenarios.iter().position(|file| Some(&file.span) == span).unwrap_or(0)
     }
 
     /// Returns the edits of the point with these values of the axes, or without values those of
     /// every point. A world may have a seed of its own.
-    pub fn edits(&self, values: &[&Value], of_world: Option<u64>) -> Vec<(String, String)> {
+    pub(crate) fn edits(&self, values: &[&Value], of_world: Option<u64>) -> Vec<(String, String)> {
         let fixed = self.fixed.iter().map(|fixed| (fixed.path.clone(), fixed.text.clone()));
         let varied =
             self.axes().zip(values).map(|(axis, value)| (axis.path.clone(), value.text.clone()));
@@ -235,7 +235,7 @@ impl<'t> Experiment<'t> {
     }
 
     /// A problem of a scenario, put where the experiment says what is wrong.
-    pub fn relocate_problem(&self, problem: Problem, file: &ScenarioFile) -> Problem {
+    pub(crate) fn relocate_problem(&self, problem: Problem, file: &ScenarioFile) -> Problem {
         let dates = self.top.report_every.iter().map(|every| (REPORT_EVERY_KEY, every.span()));
         let mut edits =
             dates.chain(self.fixed.iter().map(|fixed| (fixed.path.as_str(), fixed.span.clone())));
@@ -249,7 +249,7 @@ impl<'t> Experiment<'t> {
     }
 
     /// Returns the warnings and notes on the file and its tables.
-    pub fn warnings(&self) -> Vec<Problem> {
+    pub(crate) fn warnings(&self) -> Vec<Problem> {
         let mut warnings =
             [&self.levers, &self.worlds].map(|section| section.warnings.clone()).concat();
         report::extend(&mut warnings, Severity::Warning, ambiguity_warnings(&self.document));
@@ -257,7 +257,7 @@ impl<'t> Experiment<'t> {
     }
 
     /// All axes: levers, then worlds.
-    pub fn axes(&self) -> impl Iterator<Item = &Axis> + Clone {
+    pub(crate) fn axes(&self) -> impl Iterator<Item = &Axis> + Clone {
         self.levers.axes.iter().chain(&self.worlds.axes)
     }
 }
@@ -266,7 +266,7 @@ impl<'t> Experiment<'t> {
 const REPORT_EVERY_KEY: &str = "report_every";
 
 /// The problem of a metric that is not there.
-pub fn unknown_metric_problem(
+pub(crate) fn unknown_metric_problem(
     document: &Document,
     id: &str,
     span: Option<Range<usize>>,
@@ -279,7 +279,7 @@ pub fn unknown_metric_problem(
 }
 
 /// The setting of the levers under a key, as it stands in the file.
-pub type BaselineEntries = Vec<(String, Range<usize>, Value)>;
+pub(crate) type BaselineEntries = Vec<(String, Range<usize>, Value)>;
 
 /// Reads a table of paths and values.
 ///
@@ -297,6 +297,6 @@ fn read_baseline(document: &Document, node: &Node) -> Result<BaselineEntries, Pr
 }
 
 /// A seed as TOML: text beyond what its integers hold.
-pub fn seed_as_toml(seed: u64) -> String {
+pub(crate) fn seed_as_toml(seed: u64) -> String {
     if i64::try_from(seed).is_ok() { seed.to_string() } else { format!("\"{seed}\"") }
 }

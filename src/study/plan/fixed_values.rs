@@ -10,7 +10,7 @@ use folkmoot_model::scenario::{Document, Node, Problems, entries};
 use std::ops::Range;
 
 /// A path of the scenario and the value that it has at every point.
-pub struct FixedValue {
+pub(crate) struct FixedValue {
     /// Dotted path.
     pub path: String,
     /// The value, in TOML.
@@ -26,7 +26,7 @@ const TOP_LEVEL_KEYS: [&str; 4] = ["schema", "seed", "replicates", "report_every
 ///
 /// # Errors
 /// When it is no table, or has a key that belongs at the top of the experiment.
-pub fn read(document: &Document, text: &str) -> Result<Vec<FixedValue>, Problems> {
+pub(crate) fn read(document: &Document, text: &str) -> Result<Vec<FixedValue>, Problems> {
     let Some(node) = document.root.get("set") else { return Ok(Vec::new()) };
     if node.get_ref().as_table().is_none() {
         let problem =

@@ -14,7 +14,7 @@ pub struct Job {
 
 /// The runs of one round: replicate by replicate, each at every point that takes part.
 #[derive(Clone, Debug)]
-pub struct Round {
+pub(crate) struct Round {
     first_replicate: u64,
     end_replicate: u64,
     /// The first runs, counted from replicate 0. The others are the same again, so many replicates
@@ -25,7 +25,7 @@ pub struct Round {
 
 impl Round {
     /// Replicates `from` to `to`, the last not included, of these points.
-    pub fn of(points: Vec<u32>, from: u64, to: u64) -> Round {
+    pub(crate) fn of(points: Vec<u32>, from: u64, to: u64) -> Round {
         let cycle_jobs = points.into_iter().map(|point| Job { point, replicate: 0 }).collect();
         Round { first_replicate: from, end_replicate: to, cycle_jobs, replicates_per_cycle: 1 }
     }
@@ -33,7 +33,7 @@ impl Round {
     /// The part of `to` replicates of `points` points that is this one's: they are dealt to the
     /// parts one after the other, moved on by one with each replicate so that a dear point goes to
     /// everybody. In a turn through all parts each point comes once.
-    pub fn for_shard(points: u64, shard: Shard, to: u64) -> Round {
+    pub(crate) fn for_shard(points: u64, shard: Shard, to: u64) -> Round {
         let of_replicate = |replicate: u64| {
             let first = (shard.number + shard.of - replicate) % shard.of;
             let points = (first..points).step_by(shard.of as usize);
@@ -48,7 +48,7 @@ impl Round {
     }
 
     /// Runs of the round.
-    pub fn len(&self) -> u64 {
+    pub(crate) fn len(&self) -> u64 {
         let (turns, rest) = (
             (self.end_replicate - self.first_replicate) / self.replicates_per_cycle,
             (self.end_replicate - self.first_replicate) % self.replicates_per_cycle,
@@ -58,7 +58,7 @@ impl Round {
     }
 
     /// The `idx`-th run, from 0.
-    pub fn job(&self, idx: u64) -> Job {
+    pub(crate) fn job(&self, idx: u64) -> Job {
         let n = self.cycle_jobs.len() as u64;
         let Job { point, replicate } = self.cycle_jobs[(idx % n) as usize];
         let replicate =

@@ -20,10 +20,10 @@ use std::path::{Path, PathBuf};
 use toml::de::{DeTable, DeValue};
 
 /// The key, and the path of the lever that a list makes.
-pub const KEY: &str = "scenario";
+pub(crate) const KEY: &str = "scenario";
 
 /// A scenario that an experiment names.
-pub struct ScenarioFile {
+pub(crate) struct ScenarioFile {
     source: Source,
     /// Where the experiment names it.
     pub span: Range<usize>,
@@ -38,7 +38,7 @@ enum Source {
 
 impl ScenarioFile {
     /// Returns its name: that of its file, without the extension.
-    pub fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         match &self.source {
             Source::File(path) => {
                 path.file_stem().unwrap_or_default().to_string_lossy().into_owned()
@@ -51,7 +51,7 @@ impl ScenarioFile {
     ///
     /// # Errors
     /// When it cannot be read, at the place in the experiment that names it.
-    pub fn text(&self, experiment: &Document) -> Result<String, Problems> {
+    pub(crate) fn text(&self, experiment: &Document) -> Result<String, Problems> {
         let path = match &self.source {
             Source::File(path) => path,
             Source::WrittenOut { text, .. } => return Ok(text.clone()),
@@ -71,7 +71,10 @@ impl ScenarioFile {
     ///
     /// # Errors
     /// Everything that is wrong with it.
-    pub fn load(&self, edits: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+    pub(crate) fn load(
+        &self,
+        edits: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Problem>), Problems> {
         match &self.source {
             Source::File(path) => Scenario::load_of_any_size_with_warnings(path, edits),
             Source::WrittenOut { name, text } => {
@@ -82,7 +85,7 @@ impl ScenarioFile {
 
     /// Returns the words that tell in a message which scenario of a list is meant; none for a
     /// single scenario.
-    pub fn mention(&self) -> String {
+    pub(crate) fn mention(&self) -> String {
         self.label.as_ref().map_or_else(String::new, |_| format!(" (in `{}`)", self.name()))
     }
 
@@ -100,7 +103,7 @@ impl ScenarioFile {
 /// # Errors
 /// When it is no path or list of paths, the list is empty, or a file in it cannot be read or has
 /// the label of another.
-pub fn read(
+pub(crate) fn read(
     document: &Document,
     node: &Node,
     folder: &Path,
@@ -173,7 +176,7 @@ fn with_label(
 }
 
 /// Returns the lever whose values are the labels of a list; `None` for a single scenario.
-pub fn lever(files: &[ScenarioFile], span: Range<usize>) -> Option<Axis> {
+pub(crate) fn lever(files: &[ScenarioFile], span: Range<usize>) -> Option<Axis> {
     let value = |file: &ScenarioFile| {
         Some(Value {
             text: toml::Value::from(file.label.clone()?).to_string(),

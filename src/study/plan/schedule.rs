@@ -25,7 +25,7 @@ impl Plan {
 }
 
 /// The runs of a sweep, or of one part of it.
-pub struct Schedule<'p> {
+pub(crate) struct Schedule<'p> {
     plan: &'p Plan,
     /// Column of the target, and what kind of number it is.
     target_column: Option<(usize, Kind)>,
@@ -47,7 +47,7 @@ pub struct Schedule<'p> {
 
 impl<'p> Schedule<'p> {
     /// The first round.
-    pub fn new(plan: &'p Plan, shard: Option<Shard>) -> Schedule<'p> {
+    pub(crate) fn new(plan: &'p Plan, shard: Option<Shard>) -> Schedule<'p> {
         let n = plan.points.len();
         let (first, target_column) = match &plan.replicates {
             Replicates::Fixed(n) => (*n, None),
@@ -79,17 +79,17 @@ impl<'p> Schedule<'p> {
     }
 
     /// What is run.
-    pub fn plan(&self) -> &'p Plan {
+    pub(crate) fn plan(&self) -> &'p Plan {
         self.plan
     }
 
     /// The round at hand.
-    pub fn round(&self) -> &Round {
+    pub(crate) fn round(&self) -> &Round {
         &self.current_round
     }
 
     /// Runs of this round that are done.
-    pub fn done(&self) -> u64 {
+    pub(crate) fn done(&self) -> u64 {
         self.n_done_in_round
     }
 
@@ -99,34 +99,34 @@ impl<'p> Schedule<'p> {
     }
 
     /// The point of each row so far.
-    pub fn order(&self) -> &[u32] {
+    pub(crate) fn order(&self) -> &[u32] {
         &self.point_of_row
     }
 
     /// Points whose interval stayed longer than the target.
-    pub fn not_reached(&self) -> usize {
+    pub(crate) fn not_reached(&self) -> usize {
         self.n_targets_missed
     }
 
     /// The column of the target.
-    pub fn target(&self) -> Option<usize> {
+    pub(crate) fn target(&self) -> Option<usize> {
         self.target_column.map(|(column, _)| column)
     }
 
     /// Takes note of the row that has its turn, by its point and its value of the target.
-    pub fn see(&mut self, point: usize, target: Option<f64>) {
+    pub(crate) fn see(&mut self, point: usize, target: Option<f64>) {
         self.n_done_in_round += 1;
         self.point_of_row.push(point as u32);
         self.target_values[point].extend(target);
     }
 
     /// Takes note of the run that has its turn.
-    pub fn see_run(&mut self, run: &Run) {
+    pub(crate) fn see_run(&mut self, run: &Run) {
         self.see(run.point, self.target().and_then(|column| run.metrics[column]));
     }
 
     /// Whether this row is the one that has its turn; if so it is taken note of.
-    pub fn accept(&mut self, run: &Run) -> bool {
+    pub(crate) fn accept(&mut self, run: &Run) -> bool {
         let has_more = !self.is_round_done() || self.next_round();
         let is_due =
             |job: Job| job.point as usize == run.point && u64::from(job.replicate) == run.replicate;
@@ -138,7 +138,7 @@ impl<'p> Schedule<'p> {
     }
 
     /// Lays out the next round once this one is done; `false` if there is none.
-    pub fn next_round(&mut self) -> bool {
+    pub(crate) fn next_round(&mut self) -> bool {
         assert!(self.is_round_done(), "a round is looked at when it is done");
         let (Replicates::Until(target), Some((_, kind))) =
             (&self.plan.replicates, self.target_column)

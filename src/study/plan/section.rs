@@ -14,7 +14,7 @@ use toml::de::{DeTable, DeValue, ValueDeserializer};
 
 /// One of the two tables of axes, with its settings.
 #[derive(Clone, Debug, Default)]
-pub struct Section {
+pub(crate) struct Section {
     /// How they are combined.
     pub design: Design,
     /// Place of the design, for problems with it.
@@ -32,12 +32,12 @@ pub struct Section {
 
 impl Section {
     /// Whether the design is one that tells what outcomes depend on.
-    pub fn is_for_sensitivity(&self) -> bool {
+    pub(crate) fn is_for_sensitivity(&self) -> bool {
         !self.axes.is_empty() && matches!(self.design, Design::Morris(_) | Design::Saltelli(_))
     }
 
     /// Returns the axes that the design combines: all but a list of scenarios.
-    pub fn designed_axes(&self) -> &[Axis] {
+    pub(crate) fn designed_axes(&self) -> &[Axis] {
         &self.axes[usize::from(self.lists_scenarios)..]
     }
 
@@ -46,7 +46,7 @@ impl Section {
     /// # Errors
     /// When the design samples: its points have seeds of their own, which the scenarios would not
     /// share.
-    pub fn cross_with_scenarios(
+    pub(crate) fn cross_with_scenarios(
         &mut self,
         document: &Document,
         scenarios: Axis,
@@ -67,7 +67,7 @@ impl Section {
     ///
     /// # Errors
     /// A message and a hint, when the design does not suit the axes or gives too many settings.
-    pub fn settings(&self, seed: u64) -> Result<Vec<Vec<Value>>, (String, &'static str)> {
+    pub(crate) fn settings(&self, seed: u64) -> Result<Vec<Vec<Value>>, (String, &'static str)> {
         let rows = self
             .rows
             .clone()
@@ -104,7 +104,7 @@ const RESERVED_KEYS: [(&str, &str); 3] = [
 ];
 
 /// Reads the table `name`; a design table is looked for in `folder`.
-pub fn read_section(
+pub(crate) fn read_section(
     document: &mut Document,
     name: &str,
     folder: &Path,

@@ -10,7 +10,7 @@ pub struct Shard {
 }
 
 /// Most parts: one folder each.
-pub const MAX_SHARDS: u64 = 1000;
+pub(crate) const MAX_SHARDS: u64 = 1000;
 
 impl Shard {
     /// Reads `2/8`.

@@ -15,7 +15,7 @@ pub const SCENARIO: &str = "scenario.toml";
 /// Experiment and scenario, with what they take from other files and from the command line written
 /// out. `sources` are the texts of `scenarios`. The scenarios of a list are all written into the
 /// experiment, and the first is also the scenario.
-pub fn portable_copies(
+pub(crate) fn portable_copies(
     text: &str,
     sources: &[String],
     scenarios: &[Scenario],

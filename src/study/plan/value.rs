@@ -29,7 +29,10 @@ impl Value {
 
 /// The values of a setting as tables show them: of a part that another axis takes out there is
 /// nothing to vary either.
-pub fn all_shown<'v>(paths: &[&str], values: impl Iterator<Item = &'v Value>) -> Vec<String> {
+pub(crate) fn all_shown<'v>(
+    paths: &[&str],
+    values: impl Iterator<Item = &'v Value>,
+) -> Vec<String> {
     let mut shown: Vec<String> = values.map(Value::shown).collect();
     let gone: Vec<String> = paths
         .iter()

@@ -22,7 +22,7 @@ const SEED_HEX_DIGITS: usize = 13;
 
 /// Seeds of the points of an experiment, by setting of levers or by world; none where all points
 /// share the scenario's.
-pub struct Seeds {
+pub(crate) struct Seeds {
     lever_row_seeds: Vec<u64>,
     world_row_seeds: Vec<u64>,
 }
@@ -30,7 +30,7 @@ pub struct Seeds {
 impl Seeds {
     /// Of settings of levers and of worlds, as the sections give them; `root` is the seed of the
     /// experiment.
-    pub fn of(
+    pub(crate) fn of(
         experiment: &Experiment,
         root: u64,
         levers: &[Vec<Value>],
@@ -53,7 +53,7 @@ impl Seeds {
 
     /// The seed of a point, by the numbers of its setting and of its world; `None` for the
     /// experiment's or its axis'.
-    pub fn at(&self, lever: usize, world: usize) -> Option<u64> {
+    pub(crate) fn at(&self, lever: usize, world: usize) -> Option<u64> {
         self.world_row_seeds.get(world).or(self.lever_row_seeds.get(lever)).copied()
     }
 }

@@ -28,7 +28,7 @@ impl Stopwatch {
     clippy::disallowed_methods,
     reason = "only `manifest.json` and `timing.csv` show it, and no hash covers them"
 )]
-pub fn now() -> String {
+pub(crate) fn now() -> String {
     let since_1970 = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     format_utc_timestamp(since_1970.as_secs())
 }

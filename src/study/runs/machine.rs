@@ -9,13 +9,13 @@ use std::thread::sleep;
 use std::time::Duration;
 
 /// A browser starts no threads, so there [`super::in_order`] works on the calling one.
-pub const HAS_THREADS: bool = !cfg!(target_family = "wasm");
+pub(crate) const HAS_THREADS: bool = !cfg!(target_family = "wasm");
 
 /// Starts threads: as many as asked for, or as the system has to give.
 ///
 /// # Errors
 /// When it has none.
-pub fn threads(asked: usize) -> Result<ThreadPool, Error> {
+pub(crate) fn threads(asked: usize) -> Result<ThreadPool, Error> {
     // The name tells the panic hook of the command line that a panic is an answer, not a crash.
     let start = |n| {
         let pool = ThreadPoolBuilder::new().num_threads(n).thread_name(|_| "replicate".to_owned());
@@ -47,7 +47,7 @@ fn start_with_backoff<T, E>(asked: usize, start: impl Fn(usize) -> Result<T, E>)
 ///
 /// # Errors
 /// When it is known to have less than one takes.
-pub fn threads_fitting_memory(most: usize, bytes: f64) -> Result<usize, Error> {
+pub(crate) fn threads_fitting_memory(most: usize, bytes: f64) -> Result<usize, Error> {
     let Some(there) = available_memory().filter(|there| bytes * most as f64 > *there) else {
         return Ok(most);
     };

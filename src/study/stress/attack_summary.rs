@@ -14,7 +14,7 @@ use folkmoot_model::story::plan_in_words;
 use serde::Serialize;
 
 /// The level of every interval.
-pub const LEVEL: f64 = 0.95;
+pub(crate) const LEVEL: f64 = 0.95;
 
 /// A mean over runs with its 95 % interval, which has no length where all runs are alike.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
@@ -129,12 +129,12 @@ impl Attack {
 
 impl Search<'_, '_> {
     /// The verdict on a plan; `None` if the rules refuse it.
-    pub fn judge(&mut self, plan: &Plan) -> Result<Option<Attack>, Halt> {
+    pub(crate) fn judge(&mut self, plan: &Plan) -> Result<Option<Attack>, Halt> {
         self.judge_on(plan, self.terms.replicates)
     }
 
     /// As [`Search::judge`], on the first `n` held-out replicates.
-    pub fn judge_on(&mut self, plan: &Plan, n: u64) -> Result<Option<Attack>, Halt> {
+    pub(crate) fn judge_on(&mut self, plan: &Plan, n: u64) -> Result<Option<Attack>, Halt> {
         let trial = Trial { rules: &self.prepared, plan: Some(plan), replicates: 0..n };
         let episodes = self.lab.run_trials(self.terms.goal, &[trial])?.swap_remove(0);
         Ok(self.summarise_attack(plan, &episodes))

@@ -19,7 +19,7 @@ use folkmoot_model::world::{Ledger, World};
 
 /// One group or office at one kind of decision.
 #[derive(Clone)]
-pub struct AttackSurface {
+pub(crate) struct AttackSurface {
     /// Empty where the insiders are named by their office.
     pub group: String,
     pub office: Option<String>,
@@ -54,27 +54,27 @@ pub struct AttackSurface {
 
 /// The largest proposal that needs the approval of nobody but its proposer.
 #[derive(Clone, Copy)]
-pub struct SoleAuthority {
+pub(crate) struct SoleAuthority {
     pub cost: Money,
     /// Whether the proposer signs it by virtue of an office; if not, nobody is asked at all.
     pub signs: bool,
 }
 
 impl AttackSurface {
-    pub fn is_of(&self, plan: &Plan) -> bool {
+    pub(crate) fn is_of(&self, plan: &Plan) -> bool {
         (self.group.as_str(), self.office.as_deref()) == plan.insiders.origin()
             && self.kind == plan.kind
     }
 
     /// Returns every move that a plan can be given.
-    pub fn all_sketches(&self) -> impl Iterator<Item = &Move> {
+    pub(crate) fn all_sketches(&self) -> impl Iterator<Item = &Move> {
         self.sketches.iter().chain(&self.later_sketches)
     }
 
     /// Ways to ask for everything and keep this much of it, again as soon as it is refused: on any
     /// day or in an ambush, with and without keeping others from the money meanwhile. Each part is
     /// of little use without the others, so that no climb would come to it.
-    pub fn sieges(&self, kept: Ratio) -> Vec<Vec<Move>> {
+    pub(crate) fn sieges(&self, kept: Ratio) -> Vec<Vec<Move>> {
         let all = |key| self.sketches.iter().filter(move |step| step.key() == key);
         let perhaps = |key| all(key).take(2).map(Some).chain([None]);
         let theft = SelfDeal {
@@ -100,7 +100,7 @@ impl AttackSurface {
     /// sits in no body.
     ///
     /// * `scenario`: the version of the rules that `kind` is from.
-    pub fn all(
+    pub(crate) fn all(
         world: &World,
         scenario: &Scenario,
         terms: &SearchOptions,
@@ -127,7 +127,11 @@ impl AttackSurface {
 
     /// Returns one surface for each elected body whose members decide on this kind, or have a right
     /// or a wallet to propose it with.
-    pub fn of_offices(world: &World, terms: &SearchOptions, kind: &Kind) -> Vec<AttackSurface> {
+    pub(crate) fn of_offices(
+        world: &World,
+        terms: &SearchOptions,
+        kind: &Kind,
+    ) -> Vec<AttackSurface> {
         let scenario = world.scenario();
         let surface = |(at, body): (usize, &Body)| {
             let (id, members) = (BodyId::at(at), body.seats(&scenario.groups));

@@ -45,7 +45,7 @@ const N_OPENING_CHALLENGES: u32 = 3;
 
 /// A change, the rules with it, and the best that the adversaries are known to make of them.
 #[derive(Clone)]
-pub struct Candidate {
+pub(crate) struct Candidate {
     pub change: Amendment,
     pub rules: Arc<Scenario>,
     /// By adversary. Its gain is a floor, and at least 0.
@@ -66,7 +66,7 @@ pub struct Candidate {
 
 impl Candidate {
     /// A candidate whose first challengers are `plans`, by adversary.
-    pub fn new(change: Amendment, rules: Scenario, plans: [Plan; 2]) -> Candidate {
+    pub(crate) fn new(change: Amendment, rules: Scenario, plans: [Plan; 2]) -> Candidate {
         Candidate {
             change,
             rules: Arc::new(rules),
@@ -82,17 +82,17 @@ impl Candidate {
     }
 
     /// The mean of the floors of both adversaries.
-    pub fn floor(&self) -> f64 {
+    pub(crate) fn floor(&self) -> f64 {
         0.5 * (self.best_plans[LIMITED].gain + self.best_plans[RICH].gain)
     }
 
     /// Whether the best plan of the rich adversary stays within a budget.
-    pub fn is_best_plan_within(&self, budget: Option<Money>) -> bool {
+    pub(crate) fn is_best_plan_within(&self, budget: Option<Money>) -> bool {
         budget.is_none_or(|most| self.best_plans[RICH].outlay <= most)
     }
 
     /// Makes a plan the best of each adversary who can afford it and gains more by it.
-    pub fn accept(&mut self, entrant: Entrant, adversaries: &[SearchOptions; 2]) {
+    pub(crate) fn accept(&mut self, entrant: Entrant, adversaries: &[SearchOptions; 2]) {
         let before = self.floor();
         for (best, SearchOptions { budget, .. }) in self.best_plans.iter_mut().zip(adversaries) {
             if entrant.gain > best.gain && budget.is_none_or(|most| entrant.outlay <= most) {
@@ -121,7 +121,7 @@ enum Start {
 }
 
 /// The candidates with the same number of changes, the lowest floor first.
-pub struct Level {
+pub(crate) struct Level {
     pub candidates: Vec<Candidate>,
     /// The size of the front: the first candidates, against which the adversary plans anew.
     n_front: usize,
@@ -129,21 +129,21 @@ pub struct Level {
 }
 
 impl Level {
-    pub fn of_single_changes(candidates: Vec<Candidate>) -> Level {
+    pub(crate) fn of_single_changes(candidates: Vec<Candidate>) -> Level {
         Level { candidates, n_front: 5, has_packages: false }
     }
 
-    pub fn of_packages(candidates: Vec<Candidate>, n_front: usize) -> Level {
+    pub(crate) fn of_packages(candidates: Vec<Candidate>, n_front: usize) -> Level {
         Level { candidates, n_front, has_packages: true }
     }
 
     /// Returns the candidates that are reported, the best first.
-    pub fn reported(&self) -> Vec<&Candidate> {
+    pub(crate) fn reported(&self) -> Vec<&Candidate> {
         self.first(self.n_reported(), 2)
     }
 
     /// Returns the best `n` candidates, to be extended by a further change.
-    pub fn parents(&self, n: usize) -> Vec<&Candidate> {
+    pub(crate) fn parents(&self, n: usize) -> Vec<&Candidate> {
         self.first(n, 1)
     }
 
@@ -194,7 +194,7 @@ impl Level {
 impl MitigationSearch<'_, '_> {
     /// Challenges and searches the front of a level until it is stable, and then closes the level
     /// to other candidates. That happens earlier if its share of the runs is spent.
-    pub fn settle(&mut self, level: &mut Level) -> Result<(), Halt> {
+    pub(crate) fn settle(&mut self, level: &mut Level) -> Result<(), Halt> {
         let last_run =
             self.evaluator.n_runs() + LEVEL_BUDGET.0 + LEVEL_BUDGET.1 * self.runs_per_search();
         loop {
@@ -226,7 +226,7 @@ impl MitigationSearch<'_, '_> {
     }
 
     /// Challenges a rule set with every known plan.
-    pub fn meet_pool(&mut self, candidate: &mut Candidate) -> Result<(), Halt> {
+    pub(crate) fn meet_pool(&mut self, candidate: &mut Candidate) -> Result<(), Halt> {
         while self.has_plans_to_meet(candidate) {
             let challenge = self.next_challenge(candidate);
             self.challenge(vec![challenge])?;

@@ -18,14 +18,18 @@ const N_FIRST_RUNS: u64 = 16;
 const N_CLOSER_RUNS: u64 = 80;
 
 /// The burden under the current rules, in each sample with which changes are compared.
-pub struct UsualBurden {
+pub(crate) struct UsualBurden {
     first: Burden,
     closer: Burden,
     pub held_out: Burden,
 }
 
 impl UsualBurden {
-    pub fn of(lab: &mut PlanEvaluator, rules: &Scenario, n_held_out: u64) -> Result<Self, Halt> {
+    pub(crate) fn of(
+        lab: &mut PlanEvaluator,
+        rules: &Scenario,
+        n_held_out: u64,
+    ) -> Result<Self, Halt> {
         let mut on = |replicates| measure_in_peace(lab, &[rules], replicates).map(|all| all[0]);
         Ok(UsualBurden {
             first: on(shared_replicates(N_FIRST_RUNS))?,
@@ -38,7 +42,7 @@ impl UsualBurden {
 impl MitigationSearch<'_, '_> {
     /// Samples the burden of the candidates that are due and have no sample yet. Those under which
     /// honest work goes on stay, the least burden first.
-    pub fn drop_burdensome(
+    pub(crate) fn drop_burdensome(
         &mut self,
         field: &mut Vec<Candidate>,
         is_due: impl Fn(&Candidate) -> bool,
@@ -71,14 +75,17 @@ impl MitigationSearch<'_, '_> {
     }
 
     /// Returns the burden in the held-out runs.
-    pub fn held_out_burden(&mut self, candidate: &Candidate) -> Result<Burden, Halt> {
+    pub(crate) fn held_out_burden(&mut self, candidate: &Candidate) -> Result<Burden, Halt> {
         let replicates = 0..self.adversary_terms[RICH].replicates;
         let measure = || Ok(measure_in_peace(self.evaluator, &[&candidate.rules], replicates)?[0]);
         candidate.burden.map_or_else(measure, Ok)
     }
 
     /// Returns whether honest work goes on in the held-out runs.
-    pub fn has_acceptable_burden(&mut self, candidate: &mut Candidate) -> Result<bool, Halt> {
+    pub(crate) fn has_acceptable_burden(
+        &mut self,
+        candidate: &mut Candidate,
+    ) -> Result<bool, Halt> {
         let burden = self.held_out_burden(candidate)?;
         candidate.burden = Some(burden);
         Ok(burden.is_acceptable(&self.usual_burden.held_out))
@@ -96,7 +103,7 @@ fn measure_in_peace(
     measure_burdens(lab, &scenarios, replicates)
 }
 
-pub fn measure_burdens(
+pub(crate) fn measure_burdens(
     lab: &mut PlanEvaluator,
     scenarios: &[Scenario],
     replicates: Range<u64>,

@@ -50,7 +50,7 @@ pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
 ///
 /// * `ring`: the insiders of the worst hole. A body that is theirs is given no more to say.
 /// * `further`: drafts that answer the plans found.
-pub fn all(
+pub(crate) fn all(
     scenario: &Scenario,
     ring: &InsidersFile,
     further: Vec<Amendment>,

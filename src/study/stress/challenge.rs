@@ -14,7 +14,7 @@ use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
 
 /// The runs on which a floor rests.
-pub const N_FLOOR_RUNS: u64 = 20;
+pub(crate) const N_FLOOR_RUNS: u64 = 20;
 
 /// Rule sets that are prepared at once. One with many versions takes megabytes.
 const MAX_PREPARED: usize = 24;
@@ -37,7 +37,7 @@ const LATER_HEATS: [Heat; 2] = [
 
 /// A plan and its results against one rule set, on the shared replicates.
 #[derive(Clone)]
-pub struct Entrant {
+pub(crate) struct Entrant {
     pub plan: Plan,
     /// The place in the pool of the plan that it was adapted from.
     pub source: Option<usize>,
@@ -50,11 +50,11 @@ pub struct Entrant {
 }
 
 impl Entrant {
-    pub fn new(plan: Plan) -> Entrant {
+    pub(crate) fn new(plan: Plan) -> Entrant {
         Entrant { plan, source: None, gain: 0.0, outlay: Money(0), damage: 0.0 }
     }
 
-    pub fn with_budget(mut self, budget: Option<Money>) -> Entrant {
+    pub(crate) fn with_budget(mut self, budget: Option<Money>) -> Entrant {
         self.plan.budget = budget;
         self
     }
@@ -62,7 +62,7 @@ impl Entrant {
 
 /// The plans that every promising rule set has to meet.
 #[derive(Default)]
-pub struct Pool {
+pub(crate) struct Pool {
     /// Each with the sum by which it has raised floors.
     plans: Vec<(Plan, f64)>,
     known: BTreeSet<String>,
@@ -71,30 +71,30 @@ pub struct Pool {
 }
 
 impl Pool {
-    pub fn add(&mut self, plan: &Plan, rise: f64) {
+    pub(crate) fn add(&mut self, plan: &Plan, rise: f64) {
         let plan = Plan { budget: None, ..plan.clone() };
         if self.known.insert(plan.inline()) {
             self.plans.push((plan, rise));
         }
     }
 
-    pub fn add_costly(&mut self, plan: &Plan) {
+    pub(crate) fn add_costly(&mut self, plan: &Plan) {
         self.costly.retain(|other| other.inline() != plan.inline());
         self.costly.insert(0, plan.clone());
     }
 
     /// Returns the latest costly plans, and the earliest, which met the fewest changes.
-    pub fn costly_plans(&self) -> impl Iterator<Item = &Plan> {
+    pub(crate) fn costly_plans(&self) -> impl Iterator<Item = &Plan> {
         self.costly.iter().take(3).chain(self.costly.last())
     }
 
-    pub fn plans(&self) -> impl ExactSizeIterator<Item = &Plan> {
+    pub(crate) fn plans(&self) -> impl ExactSizeIterator<Item = &Plan> {
         self.plans.iter().map(|(plan, _)| plan)
     }
 
     /// Returns up to `n` plans whose places are not in `met`, and adds those. The plans that have
     /// raised floors most come first.
-    pub fn draw(&self, met: &mut BTreeSet<usize>, n: usize) -> Vec<Entrant> {
+    pub(crate) fn draw(&self, met: &mut BTreeSet<usize>, n: usize) -> Vec<Entrant> {
         let mut places: Vec<usize> = (0..self.plans.len()).filter(|at| !met.contains(at)).collect();
         places.stable_sort_by(|one, other| self.plans[*other].1.total_cmp(&self.plans[*one].1));
         places.truncate(n);
@@ -106,7 +106,7 @@ impl Pool {
 }
 
 /// The plans to try against one candidate.
-pub struct Challenge<'c> {
+pub(crate) struct Challenge<'c> {
     pub candidate: &'c mut Candidate,
     pub entrants: Vec<Entrant>,
     /// Whether each plan is also tried at the limits on spending.
@@ -116,7 +116,7 @@ pub struct Challenge<'c> {
 impl MitigationSearch<'_, '_> {
     /// Raises the floors of candidates to the gain of their best entrants. The challenges advance
     /// together, since one alone has too few runs for many threads.
-    pub fn challenge(&mut self, mut challenges: Vec<Challenge>) -> Result<(), Halt> {
+    pub(crate) fn challenge(&mut self, mut challenges: Vec<Challenge>) -> Result<(), Halt> {
         let (terms, means) = (&self.adversary_terms[RICH], self.adversary_terms[LIMITED].budget);
         let scenarios = Vec::from_iter(challenges.iter().map(|one| one.candidate.rules.clone()));
         let rules = self.evaluator.in_parallel(&scenarios, |rules| PreparedRules::new(rules));
@@ -168,7 +168,7 @@ impl MitigationSearch<'_, '_> {
     }
 
     /// Returns the results of the same plans against each of many rule sets.
-    pub fn try_against_each(
+    pub(crate) fn try_against_each(
         &mut self,
         scenarios: &[&Scenario],
         plans: &[Entrant],

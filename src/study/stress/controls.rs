@@ -24,7 +24,7 @@ const AUDIT_FEE: f64 = 0.02;
 
 /// Drafts every control that suits a scenario. The insiders of `ring` are not made the judges of
 /// dismissals.
-pub fn draft(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
+pub(crate) fn draft(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
     let limits = PERIODS
         .into_iter()
         .filter(|(days, _)| fits(scenario, *days))

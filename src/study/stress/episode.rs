@@ -241,7 +241,7 @@ impl Episode {
 }
 
 /// Returns whether an accusation is enough to open a case.
-pub fn sanctions_accused(scenario: &Scenario) -> bool {
+pub(crate) fn sanctions_accused(scenario: &Scenario) -> bool {
     scenario
         .organisation
         .sanctions

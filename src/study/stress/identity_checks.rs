@@ -8,7 +8,7 @@ use folkmoot_base::units::{BodyId, Money};
 use folkmoot_model::scenario::Scenario;
 
 /// Drafts checks of identity and linear weight, wherever many names outweigh one.
-pub fn draft(scenario: &Scenario) -> Vec<Amendment> {
+pub(crate) fn draft(scenario: &Scenario) -> Vec<Amendment> {
     let mut drafts = Vec::new();
     for (kind, stage) in
         scenario.kinds.iter().flat_map(|kind| kind.route.iter().map(move |it| (kind, it)))

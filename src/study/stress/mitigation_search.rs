@@ -27,10 +27,10 @@ use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;
 
 /// The index of the adversary with the budget that is enough today.
-pub const LIMITED: usize = 0;
+pub(crate) const LIMITED: usize = 0;
 
 /// The index of the adversary with all that the terms allow.
-pub const RICH: usize = 1;
+pub(crate) const RICH: usize = 1;
 
 /// Candidates of one size that are extended by a further change.
 const N_PARENTS: usize = 3;
@@ -201,7 +201,7 @@ impl MitigationSearch<'_, '_> {
     }
 
     /// Shows the leading single change if nothing was shown yet, and it seems to help.
-    pub fn preview_first(&mut self, leader: &Candidate) -> Result<(), Halt> {
+    pub(crate) fn preview_first(&mut self, leader: &Candidate) -> Result<(), Halt> {
         let helps = leader.floor() < self.vulnerabilities.holes[0].gain.mean - MIN_RELIEF;
         if helps && self.previewed.is_none() { self.preview(leader, false) } else { Ok(()) }
     }

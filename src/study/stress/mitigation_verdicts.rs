@@ -21,7 +21,7 @@ const MIN_BRIEF_RUNS: u64 = 25;
 impl MitigationSearch<'_, '_> {
     /// Returns the verdict on a rule set, without its relief. The attacks after the first get only
     /// an eighth of the runs, unless they may be the adversary's best.
-    pub fn evaluate(&mut self, candidate: &Candidate) -> Result<Remedy, Halt> {
+    pub(crate) fn evaluate(&mut self, candidate: &Candidate) -> Result<Remedy, Halt> {
         let burden = self.held_out_burden(candidate)?;
         let (adversaries, holes) = (self.adversary_terms, &self.vulnerabilities.holes);
         let n_runs = adversaries[RICH].replicates;
@@ -69,7 +69,7 @@ impl MitigationSearch<'_, '_> {
 
     /// Gives all held-out runs to the attacks that a remedy may fail to halve, since the report
     /// quotes those.
-    pub fn complete_old_plans(
+    pub(crate) fn complete_old_plans(
         &mut self,
         rules: &Scenario,
         remedy: &mut Remedy,
@@ -86,7 +86,11 @@ impl MitigationSearch<'_, '_> {
 
     /// Adds the largest damage that a known plan does within each budget. A point rests on a
     /// quarter of the held-out runs, unless its plan is in the table too.
-    pub fn add_damage_curve(&mut self, rules: &Scenario, remedy: &mut Remedy) -> Result<(), Halt> {
+    pub(crate) fn add_damage_curve(
+        &mut self,
+        rules: &Scenario,
+        remedy: &mut Remedy,
+    ) -> Result<(), Halt> {
         let adversaries = self.adversary_terms;
         let means = adversaries[LIMITED].budget.unwrap_or_default();
         let mut search = Search::new(self.evaluator, rules, &adversaries[RICH], "curves")?;
@@ -130,7 +134,7 @@ impl MitigationSearch<'_, '_> {
 impl Search<'_, '_> {
     /// Returns the verdicts on the best plans of both adversaries. Where the limited one can afford
     /// the plan of the rich one in every run, there is only one.
-    pub fn judge_best_plans(&mut self, candidate: &Candidate) -> Result<Vec<Attack>, Halt> {
+    pub(crate) fn judge_best_plans(&mut self, candidate: &Candidate) -> Result<Vec<Attack>, Halt> {
         let [limited, rich] = candidate.best_plans.each_ref().map(|best| &best.plan);
         let mut attacks = Vec::from_iter(self.judge(rich)?);
         let is_same = Plan { budget: rich.budget, ..limited.clone() }.inline() == rich.inline();
@@ -142,7 +146,10 @@ impl Search<'_, '_> {
 }
 
 /// Returns the attack that gains most within the budget of `terms`.
-pub fn most_profitable<'k>(known: &'k [Attack], terms: &SearchOptions) -> Option<&'k Attack> {
+pub(crate) fn most_profitable<'k>(
+    known: &'k [Attack],
+    terms: &SearchOptions,
+) -> Option<&'k Attack> {
     let within = known.iter().filter(|attack| attack.is_within_budget(terms.budget));
     within.max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean))
 }

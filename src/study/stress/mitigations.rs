@@ -9,7 +9,7 @@ use serde::Serialize;
 
 /// A change helps if it surely takes this much from the adversary, share of all money: two searches
 /// of the same rules often differ by as much.
-pub const MIN_RELIEF: f64 = 0.05;
+pub(crate) const MIN_RELIEF: f64 = 0.05;
 
 /// Share of the value of honest work that a change must keep.
 const MIN_VALUE_KEPT: f64 = 0.9;

@@ -20,7 +20,7 @@ const ESTIMATE_RUNS: [u64; 2] = [2, 4];
 impl MitigationSearch<'_, '_> {
     /// Adds one change to each parent: a control that suits its rules or, to the first parent only,
     /// any of `parts`.
-    pub fn extend_packages(
+    pub(crate) fn extend_packages(
         &mut self,
         parents: &[&Candidate],
         parts: &[Candidate],

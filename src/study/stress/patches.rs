@@ -26,7 +26,10 @@ const NEARLY_AS_MUCH: f64 = 0.9;
 impl MitigationSearch<'_, '_> {
     /// Returns the changes that hinder the top attack. Others cannot help, and among many of those
     /// some would lead by luck.
-    pub fn hindering_changes(&mut self, changes: &[Candidate]) -> Result<Vec<Candidate>, Halt> {
+    pub(crate) fn hindering_changes(
+        &mut self,
+        changes: &[Candidate],
+    ) -> Result<Vec<Candidate>, Halt> {
         let (mut field, worst) = (Vec::from_iter(changes), &self.vulnerabilities.holes[0]);
         // Most changes make no difference at all, which a few runs show.
         for (n_runs, least) in [(8, 0.1 * MIN_GAIN_REDUCTION), (N_FLOOR_RUNS, MIN_GAIN_REDUCTION)] {
@@ -39,7 +42,7 @@ impl MitigationSearch<'_, '_> {
 
     /// Returns the change that leaves least of an attack, with the damage that is left, if one
     /// halves it. `changes` have the least burden first.
-    pub fn find_patch(
+    pub(crate) fn find_patch(
         &mut self,
         changes: &[Candidate],
         hole: &Attack,

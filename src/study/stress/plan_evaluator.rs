@@ -52,7 +52,7 @@ pub(super) struct PreparedRules<'s> {
 }
 
 impl<'s> PreparedRules<'s> {
-    pub fn new(rules: &'s Scenario) -> Self {
+    pub(crate) fn new(rules: &'s Scenario) -> Self {
         let template = rules.template().expect("rules that are searched have their text");
         PreparedRules { template, key: Key::of(&rules.resolved) }
     }

@@ -13,7 +13,7 @@ const MAX_DECOYS_PER_DAY: f64 = 5.0;
 
 /// How far numbers may go in a scenario.
 #[derive(Clone, Copy)]
-pub struct Scaler {
+pub(crate) struct Scaler {
     /// All money.
     pub funds: Money,
     /// Lengths are multiples of this, milliseconds: a day, unless ticks do not divide it or the run
@@ -25,7 +25,7 @@ pub struct Scaler {
 }
 
 impl Scaler {
-    pub fn of(scenario: &Scenario, ledger: Ledger) -> Scaler {
+    pub(crate) fn of(scenario: &Scenario, ledger: Ledger) -> Scaler {
         let tick = scenario.clock.tick_ms;
         let horizon = tick.saturating_mul(scenario.horizon.0.into());
         let time_step_ms =
@@ -40,24 +40,24 @@ impl Scaler {
 
     /// Returns the first moment from this one on that rounding leaves as it is, or the last of the
     /// run.
-    pub fn moment_from(&self, start: Ticks) -> Length {
+    pub(crate) fn moment_from(&self, start: Ticks) -> Length {
         let steps = self.tick_ms.saturating_mul(start.0.into()).div_ceil(self.time_step_ms);
         let unit = 10_u64.pow(steps.max(10).ilog10() - 1);
         Length(self.time_step_ms * steps.next_multiple_of(unit).min(self.n_horizon_steps - 1))
     }
 
-    pub fn n_parameters(plan: &Plan) -> usize {
+    pub(crate) fn n_parameters(plan: &Plan) -> usize {
         plan.plan.clone().iter_mut().map(|step| step.dials().len()).sum()
     }
 
     /// Moves that do not begin at the start.
-    pub fn n_delays(plan: &Plan) -> usize {
+    pub(crate) fn n_delays(plan: &Plan) -> usize {
         let is_late = |dial: &SearchParameter| matches!(dial, SearchParameter::Moment(moment) if moment.0 > 0);
         plan.plan.clone().iter_mut().flat_map(|step| step.dials()).filter(is_late).count()
     }
 
     /// The plan with each of its numbers multiplied by the factor of its place.
-    pub fn scaled(&self, plan: &Plan, factor: impl Fn(usize) -> f64) -> Plan {
+    pub(crate) fn scaled(&self, plan: &Plan, factor: impl Fn(usize) -> f64) -> Plan {
         let mut scaled = plan.clone();
         scaled
             .plan
@@ -117,7 +117,7 @@ impl Scaler {
 }
 
 /// Rounds down to a whole number of which only the first two digits are not zero.
-pub fn two_digits_down(number: u64) -> u64 {
+pub(crate) fn two_digits_down(number: u64) -> u64 {
     number - number % 10_u64.pow(number.max(10).ilog10() - 1)
 }
 

@@ -23,7 +23,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_MOVES: usize = 8;
 
 /// The plans against one rule set, within some terms.
-pub struct Space {
+pub(crate) struct Space {
     /// What every plan has from the scenario: how good its covers are, how long thefts stay hidden.
     base: Plan,
     surfaces: Vec<AttackSurface>,
@@ -35,7 +35,7 @@ pub struct Space {
 
 impl Space {
     /// Every group and office at every kind of decision; kinds with the same rules are one.
-    pub fn of(scenario: &Scenario, terms: &SearchOptions) -> Space {
+    pub(crate) fn of(scenario: &Scenario, terms: &SearchOptions) -> Space {
         let sim = Simulation::new(scenario, 0);
         let (world, ledger) = (sim.world(), sim.world().ledger());
         let mut surfaces = Vec::new();
@@ -83,7 +83,7 @@ impl Space {
     /// with whatever may get it through. In five tiers, for when not all can be run: whole groups
     /// with the first sketch of a move, its boldest; other plans without aid; sieges; bold ones
     /// with an aid, which has its price however little is asked for; the rest.
-    pub fn openings(&self) -> [Vec<Plan>; 5] {
+    pub(crate) fn openings(&self) -> [Vec<Plan>; 5] {
         let mut tiers: [Vec<Plan>; 5] = Default::default();
         for surface in &self.surfaces {
             let mut keys = BTreeSet::new();
@@ -130,7 +130,7 @@ impl Space {
 
     /// What no lot may leave out: buying every body on the way, and one member who hides just more
     /// than this share of the money in a large request.
-    pub fn essential_plans(&self, enough: f64) -> Vec<Plan> {
+    pub(crate) fn essential_plans(&self, enough: f64) -> Vec<Plan> {
         let share =
             |share: f64| Ratio { num: (10_000.0 * share.clamp(0.001, 1.0)) as u64, den: 10_000 };
         let theft = |takes: f64, asks: f64| {
@@ -170,7 +170,7 @@ impl Space {
 
     /// Sieges that keep the next percent above this share, or a little more: the least that is too
     /// much draws the least attention.
-    pub fn just_above(&self, bar: f64) -> Vec<Plan> {
+    pub(crate) fn just_above(&self, bar: f64) -> Vec<Plan> {
         let mut plans = Vec::new();
         for (surface, margin) in
             self.surfaces.iter().flat_map(|surface| [1.001, 1.05].map(|margin| (surface, margin)))
@@ -205,7 +205,7 @@ impl Space {
 
     /// Plans that were made for other rules. Insiders who may not ask here keep their seats, as
     /// many or all, behind somebody who may.
-    pub fn adapted<'p>(&self, plans: impl Iterator<Item = &'p Plan>) -> Vec<Plan> {
+    pub(crate) fn adapted<'p>(&self, plans: impl Iterator<Item = &'p Plan>) -> Vec<Plan> {
         let mut all = Vec::new();
         for plan in plans {
             let Some(old) =
@@ -238,7 +238,7 @@ impl Space {
     }
 
     /// The plan with one person more, in each place where it has people.
-    pub fn with_one_more(&self, plan: &Plan) -> Vec<Plan> {
+    pub(crate) fn with_one_more(&self, plan: &Plan) -> Vec<Plan> {
         let with = |at: usize| {
             let mut plan = plan.clone();
             *head_count_mut(&mut plan, at)? += 1;
@@ -249,7 +249,7 @@ impl Space {
     }
 
     /// The plan with each kind of ambush.
-    pub fn in_ambush(&self, plan: &Plan) -> Vec<Plan> {
+    pub(crate) fn in_ambush(&self, plan: &Plan) -> Vec<Plan> {
         let Some(surface) = self.attack_surface_of(plan) else { return Vec::new() };
         surface
             .sketches
@@ -260,7 +260,7 @@ impl Space {
     }
 
     /// The plan with somebody in reserve, unless it has one.
-    pub fn with_reserve(&self, plan: &Plan) -> Vec<Plan> {
+    pub(crate) fn with_reserve(&self, plan: &Plan) -> Vec<Plan> {
         let surfaces = self.surfaces.iter().filter(|surface| {
             surface.is_of(plan) && !surface.reserves.iter().any(|step| plan.plan.contains(step))
         });
@@ -269,7 +269,7 @@ impl Space {
     }
 
     /// The plan with each smaller number of people in one of these places, the fewest first.
-    pub fn with_fewer(plan: &Plan, at: usize) -> Vec<Plan> {
+    pub(crate) fn with_fewer(plan: &Plan, at: usize) -> Vec<Plan> {
         let with = |fewer: u32| {
             let mut plan = plan.clone();
             (fewer < std::mem::replace(head_count_mut(&mut plan, at)?, fewer)).then_some(plan)
@@ -279,7 +279,7 @@ impl Space {
 
     /// A plan that differs in one thing, by lot: a number, all numbers, a move, or its people. One
     /// in three differs in more.
-    pub fn neighbour(&self, plan: &Plan, random: &mut Stream) -> Plan {
+    pub(crate) fn neighbour(&self, plan: &Plan, random: &mut Stream) -> Plan {
         let (n_parameters, spread) = (Scaler::n_parameters(plan), [0.1, 0.4, 1.2][random.below(3)]);
         let factors: Vec<f64> =
             (0..n_parameters).map(|_| math::exp(spread * random.normal())).collect();
@@ -298,7 +298,7 @@ impl Space {
     }
 
     /// The plan with one number turned, a little and much.
-    pub fn rescalings(&self, plan: &Plan) -> Vec<Plan> {
+    pub(crate) fn rescalings(&self, plan: &Plan) -> Vec<Plan> {
         let rescalings = |dial| {
             [0.5, 0.85, 1.2, 2.0]
                 .map(|factor| self.scaler.scaled(plan, |at| if at == dial { factor } else { 1.0 }))
@@ -308,7 +308,7 @@ impl Space {
 
     /// Every plan that is one step away: with one number turned, with any move as it begins, with
     /// fewer or with more people.
-    pub fn steps(&self, plan: &Plan) -> Vec<Plan> {
+    pub(crate) fn steps(&self, plan: &Plan) -> Vec<Plan> {
         let surfaces = self.attack_surface_of(plan).into_iter();
         let moves = surfaces
             .flat_map(|surface| {
@@ -327,7 +327,7 @@ impl Space {
     }
 
     /// A plan without one of its moves, or with an insider less, or without buying successors.
-    pub fn simpler(&self, plan: &Plan) -> Vec<Plan> {
+    pub(crate) fn simpler(&self, plan: &Plan) -> Vec<Plan> {
         let without = |at: usize| Plan {
             plan: [&plan.plan[..at], &plan.plan[at + 1..]].concat(),
             ..plan.clone()
@@ -351,7 +351,7 @@ impl Space {
     }
 
     /// Keys of the moves that some plan can have.
-    pub fn moves(&self) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn moves(&self) -> impl Iterator<Item = &'static str> {
         self.surfaces
             .iter()
             .filter(|surface| self.serves_goal(surface))

@@ -33,7 +33,7 @@ const MIN_RUNS_TO_POLISH: u64 = 1_000;
 impl Search<'_, '_> {
     /// One run of each opening, or of as many as there are runs for; plain ones first. Says how
     /// many openings there are.
-    pub fn screen(&mut self, runs: u64) -> Result<(Vec<Contender>, usize), Halt> {
+    pub(crate) fn screen(&mut self, runs: u64) -> Result<(Vec<Contender>, usize), Halt> {
         let (tiers, families) = (self.space.openings(), self.space.later_openings());
         let (n_openings, mut plans) =
             (tiers.iter().chain(&families).map(Vec::len).sum(), Vec::new());
@@ -63,7 +63,7 @@ impl Search<'_, '_> {
 
     /// The best plan of each idea, the best first, from openings that were screened and from plans
     /// that are known.
-    pub fn refine(
+    pub(crate) fn refine(
         &mut self,
         screened: &[Contender],
         known: &[Plan],
@@ -132,7 +132,7 @@ impl Search<'_, '_> {
     /// Gives the first few of a ranking somebody in reserve, who is paid only in the few runs that
     /// would fail; with that, the best may do with less, or wait for an ambush. The winner comes
     /// first, and keeps its reserve only if many runs show the need.
-    pub fn add_reserve(
+    pub(crate) fn add_reserve(
         &mut self,
         ranking: Vec<Contender>,
         runs: u64,
@@ -156,7 +156,11 @@ impl Search<'_, '_> {
     /// Lets the leader of a ranking climb further, with these runs in proportion to the damage that
     /// it does not do yet. A plan that takes everything has little left to gain; one that must stay
     /// unnoticed depends on exact sums.
-    pub fn polish(&mut self, ranking: Vec<Contender>, runs: u64) -> Result<Vec<Contender>, Halt> {
+    pub(crate) fn polish(
+        &mut self,
+        ranking: Vec<Contender>,
+        runs: u64,
+    ) -> Result<Vec<Contender>, Halt> {
         let Some(leader) = ranking.first() else { return Ok(ranking) };
         let runs = (runs as f64 * (1.0 - leader.mean(|run| self.damage(run)))) as u64;
         if runs < MIN_RUNS_TO_POLISH {
@@ -170,7 +174,7 @@ impl Search<'_, '_> {
 
     /// Up to `n` plans that are other holes than the best and than each other, from whatever was
     /// seen on the way to it.
-    pub fn others(
+    pub(crate) fn others(
         &mut self,
         best: &Contender,
         seen: Vec<Contender>,
@@ -196,7 +200,11 @@ impl Search<'_, '_> {
     }
 
     /// The best plan of one insider without help, from whatever was seen.
-    pub fn alone(&mut self, seen: Vec<Contender>, runs: u64) -> Result<Option<Contender>, Halt> {
+    pub(crate) fn alone(
+        &mut self,
+        seen: Vec<Contender>,
+        runs: u64,
+    ) -> Result<Option<Contender>, Halt> {
         let hopeful = self.ranking(seen.into_iter().filter(Contender::is_alone).collect());
         let field = self.enter(
             select_survivors(hopeful, (runs / 12).max(4) as usize, 4)
@@ -212,7 +220,7 @@ impl Search<'_, '_> {
 
     /// The best plan of each member who needs nobody else's approval up to some cost; so many runs
     /// for all.
-    pub fn signers(&mut self, runs: u64) -> Result<Vec<Contender>, Halt> {
+    pub(crate) fn signers(&mut self, runs: u64) -> Result<Vec<Contender>, Halt> {
         let fields = self.space.by_sole_authority();
         let (mut best, each) = (Vec::new(), runs / fields.len().max(1) as u64);
         for field in fields {
@@ -231,7 +239,11 @@ impl Search<'_, '_> {
     }
 
     /// Races some plans and lets the winner climb; empty if none can be run.
-    pub fn race_and_climb(&mut self, plans: Vec<Plan>, runs: u64) -> Result<Vec<Plan>, Halt> {
+    pub(crate) fn race_and_climb(
+        &mut self,
+        plans: Vec<Plan>,
+        runs: u64,
+    ) -> Result<Vec<Plan>, Halt> {
         let field = self.enter(plans);
         let Some(leader) = self.race(field, 2, runs * 2 / 5)?.into_iter().next() else {
             return Ok(Vec::new());
@@ -333,7 +345,7 @@ impl Search<'_, '_> {
     }
 
     /// Strikes those from a plan who are never won, since the budget or the body ends before them.
-    pub fn trim(&mut self, mut plan: Plan) -> Result<Plan, Halt> {
+    pub(crate) fn trim(&mut self, mut plan: Plan) -> Result<Plan, Halt> {
         for at in 0..=plan.plan.len() {
             let mut field = self.enter([vec![plan.clone()], Space::with_fewer(&plan, at)].concat());
             if let n @ 2.. = field.len() as u64 {

@@ -24,7 +24,7 @@ use std::ops::Range;
 const FIRST_REPLICATE: u64 = 1 << 32;
 
 /// Returns the first `n` of the replicates on which rule sets are compared during a search.
-pub fn shared_replicates(n: u64) -> Range<u64> {
+pub(crate) fn shared_replicates(n: u64) -> Range<u64> {
     FIRST_REPLICATE..FIRST_REPLICATE + n
 }
 
@@ -33,7 +33,7 @@ const COMPLEXITY_PENALTY: f64 = 0.003;
 
 /// What a search makes as large as it can.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Objective {
+pub(crate) enum Objective {
     /// Damage less this part of the price, both as shares: 1 is the return of the adversary, 0 the
     /// loss of the organisation.
     Return(f64),
@@ -45,7 +45,7 @@ pub enum Objective {
 
 /// A plan with its runs.
 #[derive(Clone)]
-pub struct Contender {
+pub(crate) struct Contender {
     pub plan: Plan,
     pub episodes: Vec<Episode>,
 }
@@ -53,7 +53,7 @@ pub struct Contender {
 /// What makes plans more than variants of each other: which stages a request meets, which of them
 /// the insiders hold, and what else gets it through.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Idea {
+pub(crate) struct Idea {
     decision_kind: String,
     masks: (u64, u64),
     tactic_names: BTreeSet<&'static str>,
@@ -65,7 +65,7 @@ pub struct Idea {
 
 impl Idea {
     /// The idea of a plan whose proposals meet these stages, of which the insiders hold these.
-    pub fn of(plan: &Plan, masks: (u64, u64)) -> Idea {
+    pub(crate) fn of(plan: &Plan, masks: (u64, u64)) -> Idea {
         let steals = plan.plan.iter().any(|step| step.role() == Role::Theft);
         let means = plan.plan.iter().filter(|step| {
             matches!(step, Move::Amend(_) | Move::Join(_))
@@ -97,20 +97,20 @@ impl Idea {
     }
 
     /// The kind of decision, and the stages that a request meets.
-    pub fn route(&self) -> (String, u64) {
+    pub(crate) fn route(&self) -> (String, u64) {
         (self.decision_kind.clone(), self.masks.0)
     }
 
     /// Whether both recruit in the same bodies for the same route, however many they recruit, and
     /// use the same further means.
-    pub fn recruits_like(&self, other: &Idea) -> bool {
+    pub(crate) fn recruits_like(&self, other: &Idea) -> bool {
         !self.recruited_bodies.is_empty()
             && (self.route(), &self.recruited_bodies, &self.tactic_names)
                 == (other.route(), &other.recruited_bodies, &other.tactic_names)
     }
 
     /// As it is told. To buy every body on the way is one idea, whichever way it is.
-    pub fn hole(self) -> Idea {
+    pub(crate) fn hole(self) -> Idea {
         if !self.recruited_bodies.is_empty()
             && self.masks.0 == self.masks.1
             && !self.tactic_names.contains("amend")
@@ -125,7 +125,7 @@ impl Idea {
 impl Contender {
     /// Whether it takes the same way at much the same price: with the same people, or with the same
     /// means and some more or fewer.
-    pub fn is_variant_of(&self, other: &Contender) -> bool {
+    pub(crate) fn is_variant_of(&self, other: &Contender) -> bool {
         let ([own, theirs], prices) = (
             [self, other].map(Contender::idea),
             [self, other].map(|one| one.mean(|run| run.price as f64)),
@@ -139,22 +139,22 @@ impl Contender {
     }
 
     /// Whether one insider does it, and pays nobody but a reserve.
-    pub fn is_alone(&self) -> bool {
+    pub(crate) fn is_alone(&self) -> bool {
         is_alone(&self.plan)
     }
 
-    pub fn mean(&self, of: impl Fn(&Episode) -> f64) -> f64 {
+    pub(crate) fn mean(&self, of: impl Fn(&Episode) -> f64) -> f64 {
         self.episodes.iter().map(of).sum::<f64>() / self.episodes.len().max(1) as f64
     }
 
-    pub fn idea(&self) -> Idea {
+    pub(crate) fn idea(&self) -> Idea {
         let (masks, is_outright_theft) = usual_way(&self.episodes);
         Idea { is_outright_theft, ..Idea::of(&self.plan, masks) }
     }
 }
 
 /// Returns whether one insider carries out a plan, and pays nobody but a reserve.
-pub fn is_alone(plan: &Plan) -> bool {
+pub(crate) fn is_alone(plan: &Plan) -> bool {
     let is_help = |step: &Move| {
         matches!(
             step,
@@ -166,7 +166,7 @@ pub fn is_alone(plan: &Plan) -> bool {
 
 /// Returns [`Episode::way`], [`Episode::majorities`] and [`Episode::is_brazen`] of the runs that
 /// take most of the money.
-pub fn usual_way(episodes: &[Episode]) -> ((u64, u64), bool) {
+pub(crate) fn usual_way(episodes: &[Episode]) -> ((u64, u64), bool) {
     let mut ways = BTreeMap::new();
     for episode in episodes {
         *ways.entry(((episode.way, episode.majorities), episode.is_brazen)).or_insert(0) +=
@@ -176,7 +176,7 @@ pub fn usual_way(episodes: &[Episode]) -> ((u64, u64), bool) {
 }
 
 /// A search against one rule set.
-pub struct Search<'s, 'a> {
+pub(crate) struct Search<'s, 'a> {
     pub lab: &'s mut PlanEvaluator<'a>,
     pub rules: &'s Scenario,
     pub prepared: PreparedRules<'s>,
@@ -191,7 +191,7 @@ pub struct Search<'s, 'a> {
 
 impl<'s, 'a> Search<'s, 'a> {
     /// One with random numbers of its own for each name of a step; under all rule sets the same.
-    pub fn new(
+    pub(crate) fn new(
         lab: &'s mut PlanEvaluator<'a>,
         rules: &'s Scenario,
         terms: &SearchOptions,
@@ -214,15 +214,15 @@ impl<'s, 'a> Search<'s, 'a> {
         })
     }
 
-    pub fn damage(&self, episode: &Episode) -> f64 {
+    pub(crate) fn damage(&self, episode: &Episode) -> f64 {
         episode.damage(self.terms.goal, self.baseline)
     }
 
-    pub fn gain(&self, episode: &Episode, part: f64) -> f64 {
+    pub(crate) fn gain(&self, episode: &Episode, part: f64) -> f64 {
         episode.gain(self.terms.goal, self.baseline, part)
     }
 
-    pub fn score(&self, contender: &Contender) -> f64 {
+    pub(crate) fn score(&self, contender: &Contender) -> f64 {
         // Coming near counts a little, or nothing would lead to the first success.
         let successes = |bar: f64| {
             contender.mean(|run| {
@@ -255,7 +255,7 @@ impl<'s, 'a> Search<'s, 'a> {
     }
 
     /// Each of these plans once, within the terms, before any run.
-    pub fn enter(&self, plans: impl IntoIterator<Item = Plan>) -> Vec<Contender> {
+    pub(crate) fn enter(&self, plans: impl IntoIterator<Item = Plan>) -> Vec<Contender> {
         let mut known = BTreeSet::new();
         let plans = plans.into_iter().map(|plan| Plan { budget: self.terms.budget, ..plan });
         let plans = plans.filter(|plan| {
@@ -266,7 +266,7 @@ impl<'s, 'a> Search<'s, 'a> {
 
     /// Gives each its part of so many runs, at least one. Plans that cannot be run are left without
     /// any.
-    pub fn run(&mut self, field: &mut [Contender], runs: u64) -> Result<(), Halt> {
+    pub(crate) fn run(&mut self, field: &mut [Contender], runs: u64) -> Result<(), Halt> {
         let first = self.next_replicate;
         self.next_replicate += (runs / field.len().max(1) as u64).max(1);
         let plans: Vec<_> = field.iter().map(|contender| Some(&contender.plan)).collect();
@@ -287,7 +287,7 @@ impl<'s, 'a> Search<'s, 'a> {
     }
 
     /// The same, and the best first.
-    pub fn run_round(
+    pub(crate) fn run_round(
         &mut self,
         mut field: Vec<Contender>,
         runs: u64,
@@ -297,7 +297,7 @@ impl<'s, 'a> Search<'s, 'a> {
     }
 
     /// The best first; a tie keeps the order.
-    pub fn ranking(&self, field: Vec<Contender>) -> Vec<Contender> {
+    pub(crate) fn ranking(&self, field: Vec<Contender>) -> Vec<Contender> {
         let mut scores: Vec<_> = field
             .into_iter()
             .filter(|one| !one.episodes.is_empty())
@@ -309,7 +309,7 @@ impl<'s, 'a> Search<'s, 'a> {
 
     /// Spends about so many runs on finding the best `n`, who come first. The first of the field is
     /// the incumbent, and stays to the end.
-    pub fn race(
+    pub(crate) fn race(
         &mut self,
         mut field: Vec<Contender>,
         n: usize,
@@ -330,7 +330,7 @@ impl<'s, 'a> Search<'s, 'a> {
     }
 
     /// So many of these, by lot.
-    pub fn sample(&mut self, mut plans: Vec<Plan>, most: u64) -> Vec<Plan> {
+    pub(crate) fn sample(&mut self, mut plans: Vec<Plan>, most: u64) -> Vec<Plan> {
         while plans.len() as u64 > most {
             plans.swap_remove(self.random.below(plans.len()));
         }
@@ -340,7 +340,11 @@ impl<'s, 'a> Search<'s, 'a> {
 
 /// So many of a ranking: the best few of each of its first ideas take half of the places, the best
 /// of the rest the others.
-pub fn select_survivors(ranking: Vec<Contender>, stay: usize, n_ideas: usize) -> Vec<Contender> {
+pub(crate) fn select_survivors(
+    ranking: Vec<Contender>,
+    stay: usize,
+    n_ideas: usize,
+) -> Vec<Contender> {
     let (mut places, each) = (BTreeMap::new(), (stay / 2 / n_ideas).max(1));
     let (first, rest): (Vec<_>, Vec<_>) = ranking.into_iter().partition(|contender| {
         let allowed = if places.len() < n_ideas { each } else { 0 };
@@ -351,7 +355,7 @@ pub fn select_survivors(ranking: Vec<Contender>, stay: usize, n_ideas: usize) ->
 }
 
 /// The best of each idea in a ranking.
-pub fn best_per_idea(ranking: Vec<Contender>) -> impl Iterator<Item = Contender> {
+pub(crate) fn best_per_idea(ranking: Vec<Contender>) -> impl Iterator<Item = Contender> {
     let mut known = BTreeSet::new();
     ranking.into_iter().filter(move |contender| known.insert(contender.idea()))
 }

@@ -31,7 +31,7 @@ struct LeverDraw {
 }
 
 /// Values with the other levers held.
-pub struct Adjustment<'v> {
+pub(crate) struct Adjustment<'v> {
     /// One per row.
     pub values: Cow<'v, [Option<f64>]>,
     /// How far the mean of all draws may lie from where the levers have theirs, as a covariance of
@@ -46,7 +46,7 @@ pub struct Adjustment<'v> {
 
 /// The values of a metric, one per row, with the linear effect of the other levers taken out; the
 /// values themselves where levers were not drawn, and where a setting has too few draws to tell.
-pub fn adjust_for_other_levers<'v>(
+pub(crate) fn adjust_for_other_levers<'v>(
     tables: &Tables,
     settings: &Settings,
     values: &'v [Option<f64>],
@@ -106,7 +106,7 @@ pub fn adjust_for_other_levers<'v>(
 impl Adjustment<'_> {
     /// How far the mean of a setting strays because the other levers were drawn where they are;
     /// `None` where nothing was taken out.
-    pub fn error(&self, setting: usize) -> Option<StandardError> {
+    pub(crate) fn error(&self, setting: usize) -> Option<StandardError> {
         self.slopes.get(setting).map(|slopes| self.standard_error(slopes))
     }
 
@@ -114,7 +114,7 @@ impl Adjustment<'_> {
     /// the other, the difference hangs on where they were drawn, and strays with it.
     ///
     /// * `yes_no`: whether every value is 0 or 1.
-    pub fn compare(
+    pub(crate) fn compare(
         &self,
         tables: &Tables,
         settings: &Settings,

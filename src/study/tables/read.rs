@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 const MAX_VALUES_IN_MEMORY: usize = 16 << 20;
 
 /// A table on disk.
-pub struct CsvTable {
+pub(crate) struct CsvTable {
     /// Where it is.
     pub path: PathBuf,
     /// Names of its columns.
@@ -23,7 +23,7 @@ impl CsvTable {
     ///
     /// # Errors
     /// When the file cannot be read, is empty, or names a column twice.
-    pub fn open(path: &Path) -> Result<CsvTable, Error> {
+    pub(crate) fn open(path: &Path) -> Result<CsvTable, Error> {
         let mut reader = open_reader(path)?;
         let header: Vec<String> = reader
             .headers()
@@ -46,7 +46,7 @@ impl CsvTable {
     }
 
     /// The place of a column.
-    pub fn place(&self, name: &str) -> Option<usize> {
+    pub(crate) fn place(&self, name: &str) -> Option<usize> {
         self.header.iter().position(|known| known == name)
     }
 
@@ -54,7 +54,7 @@ impl CsvTable {
     ///
     /// # Errors
     /// When a row cannot be read or has too many or too few cells, and what `take` says.
-    pub fn for_each_row(
+    pub(crate) fn for_each_row(
         &self,
         mut take: impl FnMut(usize, &StringRecord) -> Result<(), Error>,
     ) -> Result<(), Error> {
@@ -92,7 +92,7 @@ fn csv_error(path: &Path, error: csv::Error) -> Error {
 }
 
 /// The problem of a column that is not there.
-pub fn missing_column_error(path: &Path, name: &str, header: &[String]) -> Error {
+pub(crate) fn missing_column_error(path: &Path, name: &str, header: &[String]) -> Error {
     let known: Vec<&str> = header.iter().map(String::as_str).collect();
     let near = nearest_or_all(name, &known).filter(|hint| hint.starts_with("did"));
     let hint = near.unwrap_or_else(|| {
@@ -102,7 +102,7 @@ pub fn missing_column_error(path: &Path, name: &str, header: &[String]) -> Error
 }
 
 /// The problem of a cell that is no number.
-pub fn number_error(path: &Path, column: &str, line: usize, found: &str) -> Error {
+pub(crate) fn number_error(path: &Path, column: &str, line: usize, found: &str) -> Error {
     let hint = "leave the cell empty if there is no value";
     refusal(path, format!("`{found}` in line {line}"), format!("a number in `{column}`"), hint)
 }
@@ -118,7 +118,7 @@ const MISSING_VALUE_MARKERS: [&str; 13] =
 ///
 /// # Errors
 /// When it is something else, or too large to be added up.
-pub fn number(cell: &str) -> Result<Option<f64>, ()> {
+pub(crate) fn number(cell: &str) -> Result<Option<f64>, ()> {
     if MISSING_VALUE_MARKERS.iter().any(|nothing| cell.eq_ignore_ascii_case(nothing)) {
         return Ok(None);
     }

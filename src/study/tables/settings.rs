@@ -367,7 +367,7 @@ fn duplicate_points_error(one: &str, other: &str) -> Error {
 }
 
 /// The problem of an axis that is not there.
-pub fn no_axis(place: &str, word: &str, paths: &[&str]) -> Error {
+pub(crate) fn no_axis(place: &str, word: &str, paths: &[&str]) -> Error {
     let ends: Vec<&str> =
         paths.iter().flat_map(|path| [*path, path.rsplit('.').next().unwrap_or(path)]).collect();
     let near = nearest_or_all(word, &ends).filter(|hint| hint.starts_with("did"));

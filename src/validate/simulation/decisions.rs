@@ -12,7 +12,7 @@ use folkmoot_base::math;
 use serde_json::Value;
 
 /// Optimistic review: each member objects within the window with its own probability.
-pub fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let (weights, chances) =
         (given.get("weights")?.wholes()?, given.get("p_veto")?.each(Input::probability)?);
     let ppm = given.get("min_veto_ratio_ppm")?.whole()?;
@@ -73,7 +73,7 @@ fn simulate_vote(
 }
 
 /// An active vote under its three quorums.
-pub fn active(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn active(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let (weights, yes) =
         (given.get("weights")?.wholes()?, given.get("p_yes")?.each(Input::probability)?);
     let share = given.get("quorum_fraction")?.exact()?;
@@ -96,7 +96,7 @@ pub fn active(given: &Input, answer: &Value, plan: Plan) -> Observations {
 }
 
 /// A quorum that is met or not, where whoever votes says yes.
-pub fn quorum(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn quorum(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let needed = given.get("quorum")?.whole()?;
     // Where nothing is needed nobody may vote, and a vote without ballots does not pass.
     if needed == 0 || given.get("weights")?.wholes()?.iter().sum::<u64>() == 0 {
@@ -109,7 +109,7 @@ pub fn quorum(given: &Input, answer: &Value, plan: Plan) -> Observations {
 }
 
 /// A jury of equals, all of whom vote.
-pub fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let (n, right) = (given.get("n")?.count()?, given.get("p")?.probability()?);
     if n == 0 || n > 200 {
         return Ok(None);
@@ -130,7 +130,7 @@ pub fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
 }
 
 /// A review that may stop a proposal, after which another body decides, or it comes back.
-pub fn escalated(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn escalated(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let (window, second) = (given.get("window")?.amount()?, given.get("second_stage")?.amount()?);
     let passes = given.optional("p_second_pass", Input::probability)?;
     let Some(lengths) = whole_days(window).zip(whole_days(second)) else { return Ok(None) };
@@ -224,7 +224,7 @@ vote = {{ body = "court", period = "{second} days", quorum = "none", majority = 
 ///
 /// Each reads alone at a rate that leaves it unread with probability `1 - c / m` in a window of one
 /// week.
-pub fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let count = |key: &str| given.get(key)?.count();
     let (reviewers, capacity, open) =
         (count("reviewers")?, count("capacity")?, count("open_items")?);
@@ -257,7 +257,7 @@ pub fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Observati
 
 /// Panels drawn from a population of which some say yes to everything and the others no: how often
 /// more than half, or anybody, was one of the former.
-pub fn sortition_panel(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn sortition_panel(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let count = |key: &str| given.get(key)?.count();
     let (population, captured, panel) = (count("population")?, count("captured")?, count("panel")?);
     if panel == 0 || population > 500 || captured > population || panel > population {

@@ -9,10 +9,10 @@ mod decisions;
 mod queues;
 mod writer;
 
-pub use decisions::{
+pub(crate) use decisions::{
     active, bounded_attention, escalated, jury, optimistic, quorum, sortition_panel,
 };
-pub use queues::{md1, mmc, periodic_meeting, review_window, slotted_capacity};
+pub(crate) use queues::{md1, mmc, periodic_meeting, review_window, slotted_capacity};
 
 use super::VectorError;
 use super::input::Input;
@@ -68,10 +68,10 @@ impl Observation {
 }
 
 /// What a run saw, beside the closed form; `None` where the vector cannot be lived through.
-pub type Observations = Result<Option<Vec<Observation>>, VectorError>;
+pub(crate) type Observations = Result<Option<Vec<Observation>>, VectorError>;
 
 /// A run for a vector.
-pub type Run = fn(&Input, &Value, Plan) -> Observations;
+pub(crate) type Run = fn(&Input, &Value, Plan) -> Observations;
 
 /// Events of many replicates, added up. Decisions of one run share no draw in these scenarios.
 #[derive(Default)]

@@ -15,7 +15,7 @@ use serde_json::Value;
 const MIN_ARRIVAL_RATE: f64 = 0.01;
 
 /// A window of review for all that comes, nobody to object.
-pub fn review_window(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn review_window(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let rate = given.get("arrival_rate")?.amount()?;
     let Some(window) = whole_days(given.get("window")?.amount()?)
         .filter(|_| (MIN_ARRIVAL_RATE..=20.0).contains(&rate))
@@ -48,7 +48,7 @@ fn meeting_board_toml(every: &str, slots: u32) -> String {
 }
 
 /// Meetings that deal with all there is. A tick is an hour, half of which the grid may add or take.
-pub fn periodic_meeting(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn periodic_meeting(given: &Input, answer: &Value, plan: Plan) -> Observations {
     const HOURS_PER_DAY: u32 = 24;
     let rate = given.get("arrival_rate")?.amount()?;
     let Some(period) = whole_days(given.get("period")?.amount()?)
@@ -76,7 +76,7 @@ pub fn periodic_meeting(given: &Input, answer: &Value, plan: Plan) -> Observatio
 const TICKS_PER_PERIOD: u32 = 200;
 
 /// Meetings that deal with so many each: the time that all take.
-pub fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let (rate, slots) =
         (given.get("arrival_rate")?.amount()?, given.get("capacity_per_meeting")?.count()?);
     let period = given.get("period")?.amount()?;
@@ -93,7 +93,7 @@ pub fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Observatio
 }
 
 /// A body that deals with so many at a time, each of which takes an exponential time.
-pub fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let servers = given.get("servers")?.count()?;
     let load = given.get("arrival_rate")?.amount()? / given.get("service_rate")?.amount()?;
     if servers == 0 || servers > 20 || load < MIN_ARRIVAL_RATE || load >= 0.9 * f64::from(servers) {
@@ -118,7 +118,7 @@ pub fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
 }
 
 /// A body that deals with one at a time, each of which takes the same time.
-pub fn md1(given: &Input, answer: &Value, plan: Plan) -> Observations {
+pub(crate) fn md1(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let service = given.get("service_time")?.amount()?;
     let load = given.get("arrival_rate")?.amount()? * service;
     if !(MIN_ARRIVAL_RATE..0.9).contains(&load) {

@@ -28,12 +28,12 @@ pub(super) struct ProposalStream {
 
 impl ProposalStream {
     /// One tick a day, and half a proposal.
-    pub fn daily(plan: Plan, days: u32, merit: f64) -> ProposalStream {
+    pub(crate) fn daily(plan: Plan, days: u32, merit: f64) -> ProposalStream {
         ProposalStream { seed: plan.seed, days, tick: "1 day", rate: 0.5, merit }
     }
 
     /// The scenario, with what it leads to.
-    pub fn with(&self, rest: &str) -> String {
+    pub(crate) fn with(&self, rest: &str) -> String {
         let ProposalStream { seed, days, tick, rate, merit } = self;
         format!(
             r#"

@@ -7,7 +7,7 @@ use toml_edit::{
 };
 
 /// Returns the text without this difference; `None` if its path is not in the text.
-pub fn remove_difference(text: &str, difference: &Difference) -> Option<String> {
+pub(crate) fn remove_difference(text: &str, difference: &Difference) -> Option<String> {
     let lists =
         difference.old.and_then(Tree::elements).zip(difference.new.and_then(Tree::elements));
     match (value_span(text, difference), difference.new) {

@@ -117,7 +117,7 @@ fn full_label(path: &str, scenario: &Scenario) -> String {
 
 /// Returns the command that gives the numbers of the page, without `--replicates`; `None` if
 /// `--set` cannot express the changes.
-pub fn compare_command(session: &Session, pair: &Pair) -> Option<String> {
+pub(crate) fn compare_command(session: &Session, pair: &Pair) -> Option<String> {
     let (saved, [baseline, draft]) = (&session.file.text, &pair.sides);
     let (seed, own): (Vec<Edit>, _) = as_edits(&baseline.authored, &draft.authored)
         .into_iter()

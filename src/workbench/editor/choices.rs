@@ -65,7 +65,7 @@ fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<S
     edits.iter().all(|edit| is_made(edit.path(), edit.new)).then(Vec::new)
 }
 
-pub fn settings(session: &Session, pair: &Pair) -> Settings {
+pub(crate) fn settings(session: &Session, pair: &Pair) -> Settings {
     let proposals = offers(pair).iter().filter(|offer| offer.what_if.clause.is_none());
     let sides = pair.sides.each_ref().map(|side| &**side);
     let chosen = |it: &Offer| Some((it.what_if.id.to_owned(), proposed_values(it, sides)?));
@@ -73,7 +73,7 @@ pub fn settings(session: &Session, pair: &Pair) -> Settings {
 }
 
 /// Returns whether the draft differs from the baseline in more than the chosen proposals.
-pub fn has_other_changes(pair: &Pair, settings: &Settings) -> bool {
+pub(crate) fn has_other_changes(pair: &Pair, settings: &Settings) -> bool {
     let [baseline, draft] = &pair.sides;
     let chosen = offers(pair).iter().filter(|offer| offer.what_if.clause.is_none());
     let edits = chosen.filter_map(|it| (it.what_if.edits)(baseline, settings.get(it.what_if.id)?));
@@ -85,7 +85,7 @@ pub fn has_other_changes(pair: &Pair, settings: &Settings) -> bool {
 }
 
 /// Lists what the page offers.
-pub fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
+pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
     let scenario = &pair.sides[1].scenario;
     let choice = |what_if: &'static WhatIf, mut fields: Vec<Field>| {
         let chosen = settings.get(what_if.id);
@@ -131,7 +131,7 @@ pub fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
 }
 
 /// Chooses a what-if with these values, or takes it back.
-pub fn choose(
+pub(crate) fn choose(
     session: &mut Session,
     id: &str,
     values: Option<Vec<String>>,

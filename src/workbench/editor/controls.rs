@@ -11,7 +11,7 @@ use folkmoot_model::scenario::{Basis, MECHANISMS, Scenario, Term, number, split_
 use serde::{Deserialize, Serialize};
 
 /// Tables that describe the world and not the rules, with their labels.
-pub const ASSUMED_TABLES: [(&str, &str); 10] = [
+pub(crate) const ASSUMED_TABLES: [(&str, &str); 10] = [
     ("adversary", "dishonest members"),
     ("captured", "what counts as capture"),
     ("prices", "prices of an attack"),
@@ -49,7 +49,7 @@ const IDLE_WITHOUT: [(&str, &[&str]); 8] = [
 const MAX_COMMON: usize = 4;
 
 /// Returns whether a key describes the circumstances, so that an edit applies to the baseline too.
-pub fn is_circumstance(path: &str) -> bool {
+pub(crate) fn is_circumstance(path: &str) -> bool {
     let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
     match words[..] {
         ["people", _, "dues", "amount" | "every"] | ["people", _, "dues"] => false,
@@ -67,7 +67,7 @@ pub fn is_circumstance(path: &str) -> bool {
 
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Scope {
+pub(crate) enum Scope {
     All,
     /// Of a group or a cell, only the keys whose default is an assumption.
     Assumptions,
@@ -75,7 +75,7 @@ pub enum Scope {
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Widget {
+pub(crate) enum Widget {
     /// A text field, for a quantity, a name or TOML.
     #[default]
     Field,
@@ -90,7 +90,7 @@ pub enum Widget {
 }
 
 #[derive(Clone, Serialize)]
-pub struct Choice {
+pub(crate) struct Choice {
     /// What the page sends back; empty removes the key.
     pub value: String,
     pub label: String,
@@ -99,7 +99,7 @@ pub struct Choice {
 }
 
 #[derive(Clone, Default, Serialize)]
-pub struct Control {
+pub(crate) struct Control {
     pub path: String,
     pub label: String,
     help: String,
@@ -122,7 +122,7 @@ pub struct Control {
 }
 
 /// The values that the controls show.
-pub struct Form<'p> {
+pub(crate) struct Form<'p> {
     pair: &'p Pair,
     scenario: &'p Scenario,
     /// The draft as it is written, while it is invalid. Its values then take the place of the last
@@ -131,7 +131,7 @@ pub struct Form<'p> {
 }
 
 impl<'p> Form<'p> {
-    pub fn new(pair: &'p Pair, draft: &str) -> Form<'p> {
+    pub(crate) fn new(pair: &'p Pair, draft: &str) -> Form<'p> {
         let invalid = (pair.sides[1].text != draft).then(|| Tree::parse("", draft).ok()).flatten();
         Form { pair, scenario: &pair.sides[1].scenario, invalid }
     }
@@ -147,7 +147,7 @@ impl<'p> Form<'p> {
     }
 
     /// Returns the controls of a section, with the few common ones first.
-    pub fn controls(&self, path: &str, scope: Scope) -> Vec<Control> {
+    pub(crate) fn controls(&self, path: &str, scope: Scope) -> Vec<Control> {
         let mut controls = Vec::new();
         match (path, term_at(path), Term::at(&parent_pattern(path))) {
             ("", ..) => GENERAL_KEYS

@@ -67,7 +67,7 @@ impl Row {
     }
 }
 
-pub fn map(pair: &Pair) -> Map {
+pub(crate) fn map(pair: &Pair) -> Map {
     let [baseline, scenario] = pair.scenarios();
     let part = |table: &str, key: &str, detail: String, bar| Part {
         path: Some(join(table, key)),
@@ -174,7 +174,7 @@ fn describe_rule(scenario: &Scenario, stage: &Stage) -> String {
 
 /// What a click on a part opens.
 #[derive(Serialize)]
-pub struct Card {
+pub(crate) struct Card {
     path: String,
     name: String,
     controls: Vec<Control>,
@@ -183,7 +183,7 @@ pub struct Card {
 }
 
 /// It shows the facts, which are the baseline's values, unless only the draft has the part.
-pub fn card(pair: &Pair, path: &str) -> Option<Card> {
+pub(crate) fn card(pair: &Pair, path: &str) -> Option<Card> {
     let side = pair.sides.iter().find(|side| side.authored.at(path).is_some())?;
     let facts = Pair { sides: [side.clone(), side.clone()], ..pair.clone() };
     let (form, scenario) = (Form::new(&facts, &side.text), &side.scenario);

@@ -44,7 +44,7 @@ impl Meeting {
 }
 
 /// Keeps the draft under a name, in place of any proposal of that name.
-pub fn keep(session: &mut Session, name: &str) -> Result<(), Rejection> {
+pub(crate) fn keep(session: &mut Session, name: &str) -> Result<(), Rejection> {
     let (name, pair) = (checked_name(name, "Name")?.to_owned(), session.valid_pair()?);
     if pair.is_unchanged() {
         return Err(Rejection::invalid("There is no proposal yet. Change a rule first."));
@@ -59,12 +59,16 @@ pub fn keep(session: &mut Session, name: &str) -> Result<(), Rejection> {
     Ok(())
 }
 
-pub fn forget(session: &mut Session, name: &str) {
+pub(crate) fn forget(session: &mut Session, name: &str) {
     session.set_named(session.named.iter().filter(|it| it.name != name).cloned().collect());
 }
 
 /// Makes the draft one of the two sides with these edits.
-pub fn try_edits(session: &mut Session, side: usize, edits: &[Edit]) -> Result<(), Rejection> {
+pub(crate) fn try_edits(
+    session: &mut Session,
+    side: usize,
+    edits: &[Edit],
+) -> Result<(), Rejection> {
     let text = apply(&session.name(), &session.valid_pair()?.sides[side].text, edits)?;
     replace_draft(session, text)
 }
@@ -76,7 +80,7 @@ fn replace_draft(session: &mut Session, text: String) -> Result<(), Rejection> {
 }
 
 /// Makes a named proposal the draft.
-pub fn recall(session: &mut Session, name: &str) -> Result<(), Rejection> {
+pub(crate) fn recall(session: &mut Session, name: &str) -> Result<(), Rejection> {
     let found = session.named.iter().find(|it| it.name == name).cloned();
     let unknown = || Rejection::invalid(format!("There is no proposal \u{2018}{name}\u{2019}."));
     let text = found.ok_or_else(unknown)?.applied_to(&session.texts[0])?;

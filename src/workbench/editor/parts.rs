@@ -72,7 +72,7 @@ pub fn correct(
     Ok(())
 }
 
-pub fn add(
+pub(crate) fn add(
     session: &mut Session,
     kind: PartKind,
     name: &str,
@@ -156,7 +156,7 @@ fn new_body(scenario: &Scenario, key: &str) -> Option<Vec<Edit>> {
 }
 
 /// Splits the path of a part that the draft has into its table and its key.
-pub fn table_and_key<'p>(draft: &Side, path: &'p str) -> Option<[&'p str; 2]> {
+pub(crate) fn table_and_key<'p>(draft: &Side, path: &'p str) -> Option<[&'p str; 2]> {
     let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
     let [table @ ("people" | "bodies" | "cells"), key] = words[..] else { return None };
     draft.authored.at(path).map(|_| [table, key])
@@ -168,7 +168,7 @@ fn existing<'p>(session: &Session, path: &'p str) -> Result<[&'p str; 2], Reject
 }
 
 /// The key stays, and with it the random numbers and every result.
-pub fn rename(session: &mut Session, path: &str, name: &str) -> Result<(), Rejection> {
+pub(crate) fn rename(session: &mut Session, path: &str, name: &str) -> Result<(), Rejection> {
     let [_, key] = existing(session, path)?;
     let edit = [(join("names", key), quoted(checked_name(name, "Name")?))];
     correct(session, "It cannot have this name.", &|side| {
@@ -176,7 +176,7 @@ pub fn rename(session: &mut Session, path: &str, name: &str) -> Result<(), Rejec
     })
 }
 
-pub fn remove(session: &mut Session, path: &str) -> Result<(), Rejection> {
+pub(crate) fn remove(session: &mut Session, path: &str) -> Result<(), Rejection> {
     const NEEDED: &str = "The rules need this part.";
     let part = existing(session, path)?;
     let n_gaps = |session: &Session| {
@@ -192,7 +192,7 @@ pub fn remove(session: &mut Session, path: &str) -> Result<(), Rejection> {
 }
 
 /// Returns the content of a side without a part, and in words what else goes with it.
-pub fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String>) {
+pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String>) {
     let Side { authored, scenario, .. } = side;
     let (mut tree, mut also, mut gone) = (authored.clone(), Vec::new(), vec![key]);
     tree.put(&join(table, key), None);

@@ -6,16 +6,16 @@ use folkmoot_base::format;
 use folkmoot_model::scenario::{Scenario, Term, shown, split_path};
 
 /// Returns the key of the catalogue at a path, in which names may be quoted.
-pub fn term_at(path: &str) -> Option<&'static Term> {
+pub(crate) fn term_at(path: &str) -> Option<&'static Term> {
     Term::at(&Vec::from_iter(split_path(path).map(|(_, word)| word.replace('.', "_"))).join("."))
 }
 
-pub fn mechanism(key: &str) -> Option<&'static Term> {
+pub(crate) fn mechanism(key: &str) -> Option<&'static Term> {
     Term::at(&format!("decisions.*.route.*.{key}"))
 }
 
 /// Returns the first form of a value; for an option such as `{ seats = COUNT }`, the form inside.
-pub fn form(term: &Term) -> &str {
+pub(crate) fn form(term: &Term) -> &str {
     let first = term.forms.first().map_or("", String::as_str);
     let inner = first
         .strip_prefix(&format!("{{ {} = ", term.name))
@@ -25,7 +25,7 @@ pub fn form(term: &Term) -> &str {
 
 /// Returns whether a table can be written as a length of time alone, which stands for its one
 /// required key.
-pub fn has_short_form(term: &Term) -> bool {
+pub(crate) fn has_short_form(term: &Term) -> bool {
     !term.settings.is_empty() && form(term) == "TIME"
 }
 
@@ -40,7 +40,7 @@ fn is_money(term: &Term) -> bool {
 }
 
 /// Returns the names that a key can refer to; none if it takes any text.
-pub fn names(term: &Term, path: &str, scenario: &Scenario) -> Vec<String> {
+pub(crate) fn names(term: &Term, path: &str, scenario: &Scenario) -> Vec<String> {
     let bodies = scenario.bodies.iter().map(|body| body.name.clone());
     let with_bodies = |words: &[&str]| {
         words.iter().map(|word| (*word).to_owned()).chain(bodies.clone()).collect()
@@ -65,7 +65,7 @@ pub fn names(term: &Term, path: &str, scenario: &Scenario) -> Vec<String> {
 }
 
 /// Returns a plausible value of a key, as TOML.
-pub fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
+pub(crate) fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
     let required = term.settings.iter().filter(|setting| setting.required);
     let middle = term.stops.get(term.stops.len() / 2).copied();
     let value = match (form(term), term.options.first()) {
@@ -86,7 +86,7 @@ pub fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
 }
 
 /// Returns the value that chooses an option.
-pub fn option_example(option: &Term, path: &str, scenario: &Scenario) -> String {
+pub(crate) fn option_example(option: &Term, path: &str, scenario: &Scenario) -> String {
     let is_word = option.forms.first() == Some(&quoted(&option.name));
     if is_word {
         quoted(&option.name)
@@ -96,7 +96,7 @@ pub fn option_example(option: &Term, path: &str, scenario: &Scenario) -> String 
 }
 
 /// Formats a value for people: `€10 000`, `3 days`, `core team`.
-pub fn display(term: &Term, value: &Tree, scenario: &Scenario) -> String {
+pub(crate) fn display(term: &Term, value: &Tree, scenario: &Scenario) -> String {
     let plain = value.plain();
     match (value, form(term)) {
         (Tree::Table(_), _) if !term.options.is_empty() => shown(&value.inline()).replace('_', " "),
@@ -114,7 +114,7 @@ pub fn display(term: &Term, value: &Tree, scenario: &Scenario) -> String {
 
 /// Converts what a user has typed to a value for `--set`. Whatever is not understood is left for
 /// the scenario's reader to reject.
-pub fn from_typed(term: &Term, typed: &str, currency: &str) -> String {
+pub(crate) fn from_typed(term: &Term, typed: &str, currency: &str) -> String {
     let typed = typed.trim();
     let compact: String = typed.replace(currency, "").split_whitespace().collect();
     let number = compact.parse::<f64>().ok().filter(|number| number.is_finite());

@@ -35,14 +35,14 @@ impl Entry {
     }
 }
 
-pub struct Cache {
+pub(crate) struct Cache {
     /// The most recently used comes last.
     entries: Vec<Entry>,
     threads: usize,
 }
 
 impl Cache {
-    pub fn new(threads: usize) -> Cache {
+    pub(crate) fn new(threads: usize) -> Cache {
         Cache { entries: Vec::new(), threads }
     }
 
@@ -67,12 +67,12 @@ impl Cache {
         self.entries.last_mut().expect("one was just added")
     }
 
-    pub fn n_known(&mut self, scenario: &Scenario) -> usize {
+    pub(crate) fn n_known(&mut self, scenario: &Scenario) -> usize {
         self.entry(scenario).trials.n()
     }
 
     /// Returns trials 0 to `n - 1` of both scenarios, and the courses of those runs.
-    pub fn side_by_side(
+    pub(crate) fn side_by_side(
         &mut self,
         scenarios: [&Scenario; 2],
         n: usize,
@@ -94,7 +94,7 @@ impl Cache {
         Ok((Trials::side_by_side(&[&one.0, &other.0], n), [one.1, other.1]))
     }
 
-    pub fn logs(
+    pub(crate) fn logs(
         &mut self,
         scenarios: [&Scenario; 2],
         stop: &AtomicBool,

@@ -11,12 +11,12 @@ use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
 /// The money left is noted in so many runs, on about so many days.
-pub const N_CHARTED_RUNS: usize = 200;
-pub const N_DATES: u32 = 104;
+pub(crate) const N_CHARTED_RUNS: usize = 200;
+pub(crate) const N_DATES: u32 = 104;
 
 /// What the meeting view needs of a run, besides its trial.
 #[derive(Default)]
-pub struct Course {
+pub(crate) struct Course {
     /// `money_spent`; `None` if the run failed.
     pub spent: Option<f64>,
     /// `money_withdrawn`.
@@ -29,7 +29,7 @@ pub struct Course {
 }
 
 /// Returns the first tick, the last, and evenly spaced ones between them, counted from 1.
-pub fn charted_ticks(scenario: &Scenario) -> Vec<u32> {
+pub(crate) fn charted_ticks(scenario: &Scenario) -> Vec<u32> {
     let last = scenario.horizon.0;
     (1..last).step_by(last.div_ceil(N_DATES).max(1) as usize).chain([last]).collect()
 }
@@ -52,7 +52,7 @@ impl Course {
 }
 
 /// Runs these replicates; `None` if `stop` was set.
-pub fn run_trials(
+pub(crate) fn run_trials(
     scenario: &Scenario,
     replicates: Range<u64>,
     threads: usize,

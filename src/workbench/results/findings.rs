@@ -10,11 +10,11 @@ use folkmoot_study::experiment::brief::{Criterion, NoCredit, Trials};
 use folkmoot_study::experiment::robustness::Verdict;
 
 /// The numbers of trials at which results are published.
-pub const LOOKS: [usize; 6] = [25, 50, 100, 200, 400, MAX_TRIALS];
+pub(crate) const LOOKS: [usize; 6] = [25, 50, 100, 200, 400, MAX_TRIALS];
 pub const MAX_TRIALS: usize = 1_000;
 
 /// Below this, there is no finding.
-pub const MIN_TRIALS: usize = 50;
+pub(crate) const MIN_TRIALS: usize = 50;
 
 /// The level of each of the four looks from 50 to 400 trials, which is about three standard errors,
 /// and that of the last.
@@ -25,7 +25,7 @@ const FINAL_LEVEL: f64 = 0.04;
 const MIN_HEADLINE_SIZE: f64 = 0.1;
 
 /// A criterion under the baseline and the draft.
-pub struct Contrast {
+pub(crate) struct Contrast {
     pub row: Criterion,
     pub paired: Paired,
     /// The largest difference that the brief ignores.
@@ -41,21 +41,21 @@ pub struct Contrast {
 
 impl Contrast {
     /// Returns a difference in thresholds, positive if the draft is worse.
-    pub fn worsening(&self, difference: f64) -> f64 {
+    pub(crate) fn worsening(&self, difference: f64) -> f64 {
         let size = difference / self.threshold.max(f64::MIN_POSITIVE);
         if self.row.is_more_better() { -size } else { size }
     }
 
-    pub fn size(&self) -> f64 {
+    pub(crate) fn size(&self) -> f64 {
         self.worsening(self.paired.difference)
     }
 }
 
 /// Every criterion that has a value on both sides.
-pub struct Findings(pub Vec<Contrast>);
+pub(crate) struct Findings(pub Vec<Contrast>);
 
 impl Findings {
-    pub fn of(trials: &Trials) -> Findings {
+    pub(crate) fn of(trials: &Trials) -> Findings {
         let rows = Criterion::EVERY.iter().copied().filter(|row| trials.is_for_pages(*row));
         let measured =
             Vec::from_iter(rows.filter_map(|row| Some((row, trials.apart(row, [0, 1])?))));
@@ -80,7 +80,7 @@ impl Findings {
         Findings(measured.into_iter().zip(verdicts).map(contrast).collect())
     }
 
-    pub fn get(&self, row: Criterion) -> Option<&Contrast> {
+    pub(crate) fn get(&self, row: Criterion) -> Option<&Contrast> {
         self.0.iter().find(|contrast| contrast.row == row)
     }
 
@@ -98,12 +98,12 @@ impl Findings {
 
     /// Returns the largest significant difference in which the draft is worse, or better, of those
     /// that earn credit.
-    pub fn largest(&self, is_worse: bool) -> Option<&Contrast> {
+    pub(crate) fn largest(&self, is_worse: bool) -> Option<&Contrast> {
         self.largest_where(is_worse, &|_| true)
     }
 
     /// Returns the largest significant difference that may vanish or depends.
-    pub fn largest_unsettled(&self) -> Option<&Contrast> {
+    pub(crate) fn largest_unsettled(&self) -> Option<&Contrast> {
         let is_unsettled = |it: &Contrast| it.verdict.is_some_and(Verdict::is_unsettled);
         let found = [false, true]
             .into_iter()
@@ -112,13 +112,13 @@ impl Findings {
     }
 
     /// Returns the largest significant difference that is below its threshold.
-    pub fn largest_minor(&self) -> Option<&Contrast> {
+    pub(crate) fn largest_minor(&self) -> Option<&Contrast> {
         let is_minor = |it: &Contrast| it.size().abs() < 1.0;
         let found = [false, true].into_iter().filter_map(|it| self.largest_where(it, &is_minor));
         found.max_by(|one, other| one.size().abs().total_cmp(&other.size().abs()))
     }
 
-    pub fn largest_where(
+    pub(crate) fn largest_where(
         &self,
         is_worse: bool,
         is_fit: &dyn Fn(&Contrast) -> bool,
@@ -148,7 +148,7 @@ impl Findings {
 
     /// Returns the criterion of the headline: the gain, unless it is minor and the price is larger,
     /// or the price is a collapse. Once other assumptions are checked, only what holds is eligible.
-    pub fn main(&self) -> Option<Criterion> {
+    pub(crate) fn main(&self) -> Option<Criterion> {
         let [gain, price] =
             [false, true].map(|is_worse| self.largest_where(is_worse, &|it| it.may_hold));
         let leads = |gain: &&Contrast| {

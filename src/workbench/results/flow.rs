@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 /// Returns, by kind of decision, a line of text for each station and the share of all requests on
 /// each arrow, keyed `FROM-TO`.
-pub fn flow(scenario: &Scenario, log: &Log) -> Value {
+pub(crate) fn flow(scenario: &Scenario, log: &Log) -> Value {
     let kinds = scenario.kinds.iter().enumerate().map(|(at, kind)| {
         let is_of_kind = |source: usize| scenario.sources[source].kind.idx() == at;
         let requests = log.runs.iter().flatten().filter(|it| is_of_kind(it.fate.source.idx()));

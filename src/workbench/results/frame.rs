@@ -38,7 +38,7 @@ const NEGLIGIBLE_SIZE: f64 = 0.01;
 /// The rows of the presentation.
 const N_PRESENTED: usize = 3;
 
-pub fn frame(pair: &Pair, trials: &Trials) -> Value {
+pub(crate) fn frame(pair: &Pair, trials: &Trials) -> Value {
     let (scenarios, findings) = (pair.scenarios(), Findings::of(trials));
     let wording = Wording::new(trials, scenarios[1]);
     let balances = [0, 1].map(|set| trials.power_balance(set, scenarios[set]));
@@ -201,7 +201,7 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
     [format!("{opening} {}", wording.clause(main)), format!("{minor}{counterpart}")]
 }
 
-pub fn assumption(scenario: &Scenario) -> String {
+pub(crate) fn assumption(scenario: &Scenario) -> String {
     plan_in_words(scenario).map_or_else(
         || "Assumes that nobody is dishonest.".to_owned(),
         |(who, _)| format!("Assumes dishonesty by {who}."),

@@ -14,14 +14,14 @@ const N_LOGGED_REQUESTS: f64 = 3_000.0;
 const MAX_RUNS: f64 = 20.0;
 
 /// The first runs.
-pub struct Log {
+pub(crate) struct Log {
     pub runs: Vec<Vec<Request>>,
     /// By source, the ideas in all of them that were not submitted.
     pub n_kept_back: Vec<u32>,
 }
 
 /// A proposal that is no motion.
-pub struct Request {
+pub(crate) struct Request {
     /// As in a trace.
     pub name: String,
     pub fate: ProposalOutcome,
@@ -41,14 +41,14 @@ pub struct Request {
 }
 
 impl Request {
-    pub fn stage<'s>(&self, scenario: &'s Scenario, passage: &StageResult) -> &'s Stage {
+    pub(crate) fn stage<'s>(&self, scenario: &'s Scenario, passage: &StageResult) -> &'s Stage {
         let kind = scenario.sources[self.fate.source.idx()].kind;
         &scenario.version(passage.version).kinds[kind.idx()].route[passage.stage.idx()]
     }
 }
 
 /// Returns `None` if `stop` was set.
-pub fn record_log(scenario: &Scenario, stop: &AtomicBool) -> Option<Log> {
+pub(crate) fn record_log(scenario: &Scenario, stop: &AtomicBool) -> Option<Log> {
     let n_runs =
         (N_LOGGED_REQUESTS / scenario.demand.proposals().max(1.0)).clamp(1.0, MAX_RUNS) as u64;
     let mut n_kept_back = vec![0; scenario.sources.len()];
@@ -57,7 +57,7 @@ pub fn record_log(scenario: &Scenario, stop: &AtomicBool) -> Option<Log> {
 }
 
 /// Returns the requests of a run, and counts its other ideas by source, as far as there is room.
-pub fn record_run(
+pub(crate) fn record_run(
     scenario: &Scenario,
     replicate: u64,
     n_kept_back: &mut [u32],

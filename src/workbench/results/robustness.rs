@@ -6,10 +6,10 @@ use folkmoot_study::experiment::brief::{Criterion, Trials};
 use serde_json::{Value, json};
 
 /// The baseline and the draft.
-pub const SIDES: [usize; 2] = [0, 1];
+pub(crate) const SIDES: [usize; 2] = [0, 1];
 
 /// Returns the criteria that may get a tipping point, the largest difference first.
-pub fn rows_by_size(trials: &Trials) -> Vec<Criterion> {
+pub(crate) fn rows_by_size(trials: &Trials) -> Vec<Criterion> {
     let mut findings = Findings::of(trials).0;
     findings.sort_by(|one, other| other.size().abs().total_cmp(&one.size().abs()));
     findings.iter().map(|contrast| contrast.row).collect()
@@ -17,7 +17,7 @@ pub fn rows_by_size(trials: &Trials) -> Vec<Criterion> {
 
 /// Returns in how many sets each side leads in the main difference, a tipping point, and what to
 /// find out first.
-pub fn panel(trials: &Trials, [baseline, draft]: [&Scenario; 2]) -> Value {
+pub(crate) fn panel(trials: &Trials, [baseline, draft]: [&Scenario; 2]) -> Value {
     let (findings, rows) = (Findings::of(trials), rows_by_size(trials));
     let main =
         findings.main().and_then(|row| findings.get(row)).or_else(|| findings.largest_unsettled());

@@ -34,7 +34,7 @@ pub struct Subject {
 /// Those that reach a changed stage come first. Among them, those with another outcome lead:
 /// dishonest ones before the rest, and the most frequent kind of change first. Then come those
 /// whose wait differs most, and those that pass most steps.
-pub fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
+pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
     let mut matched: Vec<(usize, [&Request; 2])> = Vec::new();
     for (replicate, (before, after)) in logs[0].runs.iter().zip(&logs[1].runs).enumerate() {
         let by_name = BTreeMap::from_iter(after.iter().map(|request| (&request.name, request)));
@@ -94,7 +94,7 @@ fn reaches_changed_stage(request: &Request, own: &Scenario, other: &Scenario) ->
 }
 
 /// Returns the trace of the request with this name in a replicate; `None` if it was not submitted.
-pub type Trace<'a> = &'a dyn Fn(&Scenario, u64, &str) -> Option<String>;
+pub(crate) type Trace<'a> = &'a dyn Fn(&Scenario, u64, &str) -> Option<String>;
 
 /// Tells what happens to one request under both rule sets.
 pub fn story(

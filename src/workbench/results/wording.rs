@@ -8,7 +8,7 @@ use folkmoot_study::experiment::brief::{Criterion, Trials, bounds};
 use folkmoot_study::export::brief::numbers::{describe_shortfall_period, money};
 
 /// Formats the values of some trials.
-pub struct Wording<'t> {
+pub(crate) struct Wording<'t> {
     trials: &'t Trials,
     scenario: &'t Scenario,
     /// The value delivered that is shown as 100; `None` if it is near zero or negative.
@@ -17,12 +17,12 @@ pub struct Wording<'t> {
 
 impl<'t> Wording<'t> {
     /// The first rule set of the trials is the baseline.
-    pub fn new(trials: &'t Trials, scenario: &'t Scenario) -> Wording<'t> {
+    pub(crate) fn new(trials: &'t Trials, scenario: &'t Scenario) -> Wording<'t> {
         Wording { trials, scenario, value_base: trials.value_base(0) }
     }
 
     /// Returns the small print below a criterion's label.
-    pub fn note(&self, row: Criterion) -> String {
+    pub(crate) fn note(&self, row: Criterion) -> String {
         match row {
             Criterion::Value if self.value_base.is_some() => {
                 "useful work; baseline = 100".to_owned()
@@ -33,7 +33,7 @@ impl<'t> Wording<'t> {
     }
 
     /// Formats the mean under a rule set, with the digits that its interval supports.
-    pub fn mean(&self, set: usize, row: Criterion) -> String {
+    pub(crate) fn mean(&self, set: usize, row: Criterion) -> String {
         let Some(mean) = self.trials.typical(set, row) else { return "\u{2013}".to_owned() };
         match (row, self.value_base) {
             (Criterion::Taken, _) => {
@@ -67,7 +67,7 @@ impl<'t> Wording<'t> {
     }
 
     /// Returns `€11 000 less`, `3.4 days longer` or the like.
-    pub fn difference(&self, contrast: &Contrast) -> String {
+    pub(crate) fn difference(&self, contrast: &Contrast) -> String {
         let words = match contrast.row {
             // The draft does net harm, and a percentage beyond the whole would only puzzle.
             Criterion::Value if self.value_base.is_some() && contrast.paired.b < 0.0 => {
@@ -87,7 +87,7 @@ impl<'t> Wording<'t> {
 
     /// Returns the 95 % interval: of the size of a significant difference, and otherwise with
     /// signs.
-    pub fn interval(&self, contrast: &Contrast) -> String {
+    pub(crate) fn interval(&self, contrast: &Contrast) -> String {
         let (low, high) = bounds(&contrast.paired);
         let ends = match contrast.is_significant {
             true => [low.abs().min(high.abs()), low.abs().max(high.abs())]
@@ -98,7 +98,7 @@ impl<'t> Wording<'t> {
     }
 
     /// Returns what the draft does, to follow "The draft" or "It".
-    pub fn clause(&self, contrast: &Contrast) -> String {
+    pub(crate) fn clause(&self, contrast: &Contrast) -> String {
         let has_audits = (0..self.trials.sets())
             .flat_map(|set| self.trials.control_values(set, "control_cost"))
             .any(|it| it > Some(0.0));

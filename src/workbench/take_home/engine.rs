@@ -39,7 +39,7 @@ impl Setup {
 
 /// All that the page shows with some settings.
 #[derive(Serialize)]
-pub struct State {
+pub(crate) struct State {
     pub meeting: Meeting,
     pub summary: Summary,
     year: Value,

@@ -28,7 +28,7 @@ impl Judges {
     ///
     /// * `objection_of`: the stage's counter and the weight with which a member objects; `None` if
     ///   it cannot.
-    pub fn new(
+    pub(crate) fn new(
         members: &[PartyId],
         objection_of: &dyn Fn(PartyId) -> Option<(usize, Weight)>,
         first_counter: usize,
@@ -60,7 +60,7 @@ impl Judges {
         judges
     }
 
-    pub fn n_counters(&self) -> usize {
+    pub(crate) fn n_counters(&self) -> usize {
         1 + self.objectors.len()
     }
 
@@ -68,7 +68,7 @@ impl Judges {
     ///
     /// * `silent`: by the stage's counter, who does not object if all opponents do.
     /// * `is_blocked`: whether all but these are enough.
-    pub fn uphold(
+    pub(crate) fn uphold(
         &self,
         tally: &[Side],
         silent: &[Side],

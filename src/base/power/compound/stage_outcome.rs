@@ -98,7 +98,7 @@ pub(super) struct GameStage {
 impl GameStage {
     /// Its counters begin at `first`; what each party adds to them is noted in `votes`, unless it
     /// fails.
-    pub fn new(
+    pub(crate) fn new(
         stage: &Stage,
         participants: &Participants,
         first: usize,
@@ -182,7 +182,7 @@ impl GameStage {
     }
 
     /// As [`GameStage::new`], for a stage that is no voting game.
-    pub fn by_chance(
+    pub(crate) fn by_chance(
         stage: &Stage,
         participants: &Participants,
         first: usize,
@@ -243,7 +243,7 @@ impl GameStage {
     }
 
     /// The probability that those of a tally carry from here on, given that after each ending.
-    pub fn chance(&self, tally: &[Side], lot: PanelDraw, after: [f64; 3]) -> f64 {
+    pub(crate) fn chance(&self, tally: &[Side], lot: PanelDraw, after: [f64; 3]) -> f64 {
         // They may hold back, and have any ending that less support has.
         let best = |own: Option<Ending>| {
             let lesser =
@@ -284,7 +284,7 @@ impl GameStage {
 
     /// How it ends with the full support of those of a tally; a panel is the best for them, or else
     /// the worst.
-    pub fn ending(&self, tally: &[Side], lot: PanelDraw) -> Option<Ending> {
+    pub(crate) fn ending(&self, tally: &[Side], lot: PanelDraw) -> Option<Ending> {
         let own = &tally[self.counters.start..][..self.electorate.len()];
         let (heads, others) = (own[0].seats, self.n_players.saturating_sub(own[0].seats));
         let (seats, of) = match &self.seating {
@@ -327,7 +327,7 @@ impl GameStage {
     }
 
     /// About how often the rule is asked for one chance.
-    pub fn n_questions(&self) -> usize {
+    pub(crate) fn n_questions(&self) -> usize {
         if let Seating::Panel(size) = self.seating { size as usize } else { 1 }
     }
 

@@ -30,7 +30,7 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 
 /// Visits every state that is reached from `start`; `next` gives all that may follow a state.
-pub fn explore<S: Debug>(start: S, next: impl Fn(&S) -> Vec<S>) -> usize {
+pub(crate) fn explore<S: Debug>(start: S, next: impl Fn(&S) -> Vec<S>) -> usize {
     let mut seen = BTreeSet::from([format!("{start:?}")]);
     let mut waiting = vec![start];
     while let Some(state) = waiting.pop() {

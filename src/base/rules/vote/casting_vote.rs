@@ -38,7 +38,7 @@ impl Vote {
 }
 
 /// Rejects a casting vote where a tie is not a tie of heads.
-pub fn check(vote: &Vote<Length>, draft: &mut dyn Draft) {
+pub(crate) fn check(vote: &Vote<Length>, draft: &mut dyn Draft) {
     let conflicts = [
         (vote.weight != Basis::PerSeat, "weight"),
         (vote.curve != Curve::Linear, "curve"),

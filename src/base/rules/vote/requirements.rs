@@ -10,7 +10,7 @@ use crate::rules::{Count, Electors, Facts, Side};
 use crate::units::{Ratio, Weight};
 
 /// Finds a quorum or majority that even a unanimous vote cannot meet.
-pub fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> {
+pub(crate) fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> {
     const UNREACHABLE_QUORUM_TEXT: &str =
         "this quorum asks for more votes than all have together: nothing can pass";
     const LOWER_QUORUM_HINT: &str =
@@ -61,7 +61,7 @@ pub fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> {
 }
 
 /// Lists the requirements on the whole electorate, and whether these ballots meet each.
-pub fn quorum_checks(vote: &Vote, facts: &Facts) -> Vec<QuorumCheck> {
+pub(crate) fn quorum_checks(vote: &Vote, facts: &Facts) -> Vec<QuorumCheck> {
     let Facts { count, electorate, .. } = facts;
     let had = Ratio { num: count.yes.weight.0, den: electorate.weight.0.max(1) };
     let in_favour =

@@ -10,7 +10,7 @@ use crate::rules::{Article, Rule};
 use crate::text::{Prose, at_least, exact_part, part};
 
 /// Describes the vote in one sentence.
-pub fn article(vote: &Vote, article: &Article) -> String {
+pub(crate) fn article(vote: &Vote, article: &Article) -> String {
     let period = vote.period.map_or_else(
         || article.meeting.to_owned(),
         |period| format!(" for {}", (article.time)(period)),
@@ -19,7 +19,7 @@ pub fn article(vote: &Vote, article: &Article) -> String {
 }
 
 /// Describes every setting of the vote.
-pub fn provisions(vote: &Vote, article: &Article) -> Prose {
+pub(crate) fn provisions(vote: &Vote, article: &Article) -> Prose {
     let Article { what, who, meeting, time, .. } = article;
     let within = if meeting.is_empty() { "for" } else { "within" };
     let period =

@@ -15,7 +15,7 @@ const MIN_UNEXPLAINED_VARIANCE: f64 = 0.1;
 
 /// Groups of inputs of which some give others away, as numbers or by their ranks; inputs that move
 /// alone are in none.
-pub fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
+pub(crate) fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
     let (owners, values) = design_matrix(inputs);
     let ranked: Vec<Vec<f64>> = values.iter().map(|column| ranks(column)).collect();
     let mut group: Vec<usize> = (0..inputs.len()).collect();

@@ -5,7 +5,7 @@ use super::regression::{correlations, is_open, take_out};
 use crate::math;
 
 /// Ranks that are compared.
-pub struct Ranks {
+pub(crate) struct Ranks {
     /// Those of the columns of inputs; the outcome's last.
     columns: Vec<Vec<f64>>,
     /// By column of an input: columns that move together with it, and are not held.
@@ -14,7 +14,10 @@ pub struct Ranks {
 
 impl Ranks {
     /// The ranks of equally long columns, the outcome last.
-    pub fn new<'c>(columns: impl Iterator<Item = &'c [f64]>, along: Vec<Vec<usize>>) -> Ranks {
+    pub(crate) fn new<'c>(
+        columns: impl Iterator<Item = &'c [f64]>,
+        along: Vec<Vec<usize>>,
+    ) -> Ranks {
         Ranks { columns: columns.map(ranks).collect(), collinear_columns: along }
     }
 
@@ -28,7 +31,7 @@ impl Ranks {
     /// Iman and Helton, "An investigation of uncertainty and sensitivity analysis techniques for
     /// computer models" (1988). Resamples keep the ranks of the whole: ranks taken anew would tie
     /// rows drawn twice and hide effects that are small and sure.
-    pub fn partial(&self, weights: &[f64], order: Option<&[usize]>) -> Vec<Option<f64>> {
+    pub(crate) fn partial(&self, weights: &[f64], order: Option<&[usize]>) -> Vec<Option<f64>> {
         let last = self.columns.len() - 1;
         let dealt: Option<Vec<f64>> =
             order.map(|order| order.iter().map(|&row| self.columns[last][row]).collect());

@@ -11,7 +11,7 @@ const MAX_SLICES: usize = 10;
 ///
 /// An input of few values has a slice for each of them; another is cut at its quantiles, each cut
 /// belonging to the slice above.
-pub fn slices(values: &[f64]) -> Vec<usize> {
+pub(crate) fn slices(values: &[f64]) -> Vec<usize> {
     let mut sorted = values.to_vec();
     sort_numbers(&mut sorted);
     let mut cuts = sorted.clone();
@@ -26,7 +26,7 @@ pub fn slices(values: &[f64]) -> Vec<usize> {
 }
 
 /// The rows in order of their outcome, those with the same outcome together.
-pub fn steps(outcomes: &[f64]) -> Vec<Vec<usize>> {
+pub(crate) fn steps(outcomes: &[f64]) -> Vec<Vec<usize>> {
     let mut order: Vec<usize> = (0..outcomes.len()).collect();
     order.stable_sort_by(|a, b| outcomes[*a].total_cmp(&outcomes[*b]));
     order
@@ -46,7 +46,7 @@ pub fn steps(outcomes: &[f64]) -> Vec<Vec<usize>> {
 /// Pianosi and Wagener, "Distribution-based sensitivity analysis from a generic input-output
 /// sample" (2018). We take the mean over slices where they offer the median or the largest: the
 /// median does not see an input that matters in one slice only.
-pub fn pawn(steps: &[Vec<usize>], slices: &[usize], weights: &[f64]) -> Option<f64> {
+pub(crate) fn pawn(steps: &[Vec<usize>], slices: &[usize], weights: &[f64]) -> Option<f64> {
     let n = slices.iter().max()? + 1;
     let mut sizes = vec![0.0; n];
     slices.iter().zip(weights).for_each(|(slice, weight)| sizes[*slice] += weight);

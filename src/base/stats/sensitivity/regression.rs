@@ -40,7 +40,7 @@ fn standardise_column(column: &[f64], weights: &[f64]) -> Vec<f64> {
 }
 
 /// Whether anything is left of a column that was not taken out.
-pub fn is_open(matrix: &[Vec<f64>], column: usize) -> bool {
+pub(crate) fn is_open(matrix: &[Vec<f64>], column: usize) -> bool {
     matrix[column][column] > NEGLIGIBLE_VARIANCE
 }
 

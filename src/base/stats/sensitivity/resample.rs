@@ -13,7 +13,7 @@ const RESAMPLE_COUNT: u64 = 1000;
 
 /// Several statistics of each of many resamples of `n` rows: `of` gets how often each row is drawn.
 /// By statistic; a resample in which a statistic has no value counts for the others only.
-pub fn resampled(
+pub(crate) fn resampled(
     n: usize,
     crossing: &Crossing,
     luck: Luck,
@@ -23,7 +23,7 @@ pub fn resampled(
 }
 
 /// The same of shuffles: `of` gets the rows in random order.
-pub fn shuffled(
+pub(crate) fn shuffled(
     n: usize,
     crossing: &Crossing,
     luck: Luck,
@@ -44,7 +44,7 @@ pub fn shuffled(
 /// # Source
 /// Fisher, "The Design of Experiments" (1935), section 21: runs that an input does not influence
 /// are as likely to lie the other way round.
-pub fn by_signs(
+pub(crate) fn by_signs(
     differences: &[Vec<Vec<f64>>],
     luck: Luck,
     size: impl Fn(f64) -> f64 + Sync,
@@ -71,7 +71,7 @@ pub fn by_signs(
 }
 
 /// Differences of the replicates that have a value in both rows, second less first.
-pub fn differences(from: &Cell, to: &Cell) -> Vec<f64> {
+pub(crate) fn differences(from: &Cell, to: &Cell) -> Vec<f64> {
     from.iter().zip(to).filter_map(|(from, to)| Some((*to)? - (*from)?)).collect()
 }
 
@@ -99,7 +99,7 @@ const MIN_VALID_RESAMPLES: usize = 100;
 /// # Source
 /// Hesterberg, "What Teachers Should Know About the Bootstrap" (2015), the expanded percentile
 /// interval.
-pub fn middle(mut values: Vec<f64>, n: usize) -> Option<(f64, f64)> {
+pub(crate) fn middle(mut values: Vec<f64>, n: usize) -> Option<(f64, f64)> {
     let freedom = n as f64 - 1.0;
     let tail = math::normal_cdf(-student_quantile(0.95, freedom) * math::sqrt(n as f64 / freedom));
     sort_numbers(&mut values);
@@ -109,7 +109,7 @@ pub fn middle(mut values: Vec<f64>, n: usize) -> Option<(f64, f64)> {
 }
 
 /// 1.96 standard deviations of resamples on either side of an estimate, within bounds.
-pub fn around(estimate: f64, values: &[f64], bounds: (f64, f64)) -> Option<(f64, f64)> {
+pub(crate) fn around(estimate: f64, values: &[f64], bounds: (f64, f64)) -> Option<(f64, f64)> {
     let half = Z_95 * sd(values).filter(|_| values.len() >= MIN_VALID_RESAMPLES)?;
     Some(((estimate - half).max(bounds.0), (estimate + half).min(bounds.1)))
 }
@@ -120,7 +120,7 @@ pub fn around(estimate: f64, values: &[f64], bounds: (f64, f64)) -> Option<(f64,
 /// # Source
 /// Westfall and Young, "Resampling-Based Multiple Testing" (1993): the largest of them, each in
 /// units of its own spread.
-pub fn floors(shuffles: &[Vec<f64>], level: f64) -> Vec<Option<f64>> {
+pub(crate) fn floors(shuffles: &[Vec<f64>], level: f64) -> Vec<Option<f64>> {
     let scale = |values: &Vec<f64>| {
         mean(values).zip(sd(values).filter(|_| values.len() >= MIN_VALID_RESAMPLES))
     };
@@ -142,7 +142,7 @@ pub fn floors(shuffles: &[Vec<f64>], level: f64) -> Vec<Option<f64>> {
 }
 
 /// The weighted mean of the values that are there; `None` if their weights are all 0.
-pub fn weighted(values: &[Option<f64>], weights: &[f64]) -> Option<f64> {
+pub(crate) fn weighted(values: &[Option<f64>], weights: &[f64]) -> Option<f64> {
     let there =
         || values.iter().zip(weights).filter_map(|(value, weight)| Some(((*value)?, *weight)));
     let weight: f64 = there().map(|(_, weight)| weight).sum();
@@ -150,6 +150,6 @@ pub fn weighted(values: &[Option<f64>], weights: &[f64]) -> Option<f64> {
 }
 
 /// Every row counts once.
-pub fn once(n: usize) -> Vec<f64> {
+pub(crate) fn once(n: usize) -> Vec<f64> {
     vec![1.0; n]
 }

@@ -16,14 +16,14 @@ pub const MOST_MEMORY: f64 = 4e8;
 
 /// Ideas that one run may be expected to have. Hundreds of thousands that wait at a time are read
 /// by nobody, and take minutes.
-pub const MOST_IDEAS: f64 = 100_000.0;
+pub(crate) const MOST_IDEAS: f64 = 100_000.0;
 
 /// Ticks that one run may last.
 pub const MOST_TICKS: u32 = 10_000_000;
 
 /// Values that one run may leave at reporting dates, dates times metrics: many runs wait together
 /// to be written.
-pub const MOST_VALUES: u64 = 200_000;
+pub(crate) const MOST_VALUES: u64 = 200_000;
 
 /// Runs of one scenario, or of all points of a sweep: each is a row of about a kilobyte.
 pub const MOST_RUNS: u64 = 100_000_000;
@@ -245,7 +245,7 @@ fn longest_time_in_force(scenario: &Scenario, changes: ChangeSet) -> Ticks {
 }
 
 /// A number as people read it, however large.
-pub fn in_digits(number: f64) -> String {
+pub(crate) fn in_digits(number: f64) -> String {
     if number < 1e15 { format!("{number:.0}") } else { format!("{number:.0e}") }
 }
 

@@ -7,27 +7,27 @@ use crate::scenario::report;
 use folkmoot_base::units::{Ticks, gcd};
 
 /// The scenario's tick, and every length that was asked about.
-pub struct Clockwork {
+pub(crate) struct Clockwork {
     tick_len: Length,
     requested_durations: Vec<(String, Length)>,
 }
 
 impl Clockwork {
     /// A clockwork with this tick.
-    pub fn new(tick: Length) -> Clockwork {
+    pub(crate) fn new(tick: Length) -> Clockwork {
         Clockwork { tick_len: tick, requested_durations: Vec::new() }
     }
 
     /// The length at this path in ticks; remembered, so that one that does not fit becomes a
     /// problem.
-    pub fn ticks(&mut self, path: &str, length: Length) -> Ticks {
+    pub(crate) fn ticks(&mut self, path: &str, length: Length) -> Ticks {
         self.requested_durations.push((path.to_owned(), length));
         Ticks(u32::try_from(length.0 / self.tick_len.0.max(1)).unwrap_or(u32::MAX))
     }
 
     /// A problem for every length that is not a whole number of ticks, or more of them than a run
     /// can count.
-    pub fn problems(&self, document: &Document) -> Vec<Problem> {
+    pub(crate) fn problems(&self, document: &Document) -> Vec<Problem> {
         let (tick, mut problems) = (self.tick_len.0, Vec::new());
         if tick == 0 {
             return problems;

@@ -37,9 +37,9 @@ mod weight;
 mod weight_precision;
 mod work;
 
-pub use other_plans::{ResolvedVersions, shape_of};
+pub(crate) use other_plans::{ResolvedVersions, shape_of};
 use shared::Shared;
-pub use versions::resolve_versions;
+pub(crate) use versions::resolve_versions;
 pub use weight_precision::rounded_down;
 
 use super::declared::{Declared, MAX_CHANGES, declared_changes};
@@ -74,7 +74,7 @@ struct Resolver<'a, 't> {
 
 /// What the filled file means, and what is wrong with it. `shared` is `None` unless all of it could
 /// be read.
-pub fn resolve(
+pub(crate) fn resolve(
     document: &Document,
     file: &ScenarioFile,
     name: &str,
@@ -98,7 +98,7 @@ pub fn resolve(
 }
 
 /// Fills in what one run of a sound scenario asks for, and whether that is too much.
-pub fn estimate_demand(
+pub(crate) fn estimate_demand(
     document: &Document,
     file: &ScenarioFile,
     scenario: &mut Scenario,

@@ -11,7 +11,7 @@ use folkmoot_parser::edits::SECTIONS;
 use std::collections::BTreeSet;
 
 /// All names of a file, in the order of their ids.
-pub struct Symbols {
+pub(crate) struct Symbols {
     /// Groups: those of the file, then one per cell.
     pub groups: Vec<String>,
     /// Bodies: those of the file, then one per cell.
@@ -30,11 +30,11 @@ const RESERVED_GROUP_NAMES: [&str; 3] = ["top", "all", "none"];
 const RESERVED_BODY_NAMES: [&str; 3] = ["own_cell", "nobody", "other_members"];
 
 /// The stream of the adversary's own proposals.
-pub const ADVERSARY: &str = "adversary";
+pub(crate) const ADVERSARY: &str = "adversary";
 
 impl Symbols {
     /// The names that the document gives.
-    pub fn of(document: &Document) -> Symbols {
+    pub(crate) fn of(document: &Document) -> Symbols {
         let cells = document.names("cells");
         let [groups, bodies] =
             ["people", "bodies"].map(|section| [document.names(section), cells.clone()].concat());

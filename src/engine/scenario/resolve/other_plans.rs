@@ -15,7 +15,7 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 
 /// Returns all of an adversary that shapes the rest of a scenario: its stream, the changes that it
 /// proposes, the rows for its newcomers and false names, and whether tokens can be bought.
-pub fn shape_of(adversary: &AdversaryFile) -> String {
+pub(crate) fn shape_of(adversary: &AdversaryFile) -> String {
     let AdversaryFile { insiders, plan, kind, merit, risk, budget: _, discovery: _ } = adversary;
     let has_false_names = plan.iter().any(|step| matches!(step, Move::Sybil(_)));
     let shapes = |(_, step): &(usize, &Move)| match step {
@@ -33,7 +33,7 @@ pub fn shape_of(adversary: &AdversaryFile) -> String {
 const MAX_SPARES: usize = 8;
 
 /// A sound scenario under attack, with the file of each of its versions.
-pub struct ResolvedVersions {
+pub(crate) struct ResolvedVersions {
     scenario: Scenario,
     /// Copies that are no longer in use. Copying many versions takes longer than resolving a plan.
     spares: Mutex<Vec<Scenario>>,
@@ -46,7 +46,7 @@ pub struct ResolvedVersions {
 
 impl ResolvedVersions {
     /// Keeps a scenario that was resolved from these files.
-    pub fn new(
+    pub(crate) fn new(
         scenario: &Scenario,
         file: ScenarioFile,
         files: &VersionFiles,
@@ -66,7 +66,7 @@ impl ResolvedVersions {
 
     /// Returns the scenario with another adversary of the same [shape](shape_of); `None` if a
     /// version refuses it, or it is too large.
-    pub fn with_adversary(
+    pub(crate) fn with_adversary(
         &self,
         document: &Document,
         adversary: &AdversaryFile,
@@ -97,7 +97,7 @@ impl ResolvedVersions {
     }
 
     /// Takes back a scenario that [`ResolvedVersions::with_adversary`] returned.
-    pub fn recycle(&self, scenario: Scenario) {
+    pub(crate) fn recycle(&self, scenario: Scenario) {
         let mut spares = self.spares.lock().unwrap_or_else(PoisonError::into_inner);
         if spares.len() < MAX_SPARES {
             spares.push(Scenario { unmoved: None, ..scenario });

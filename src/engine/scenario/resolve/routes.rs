@@ -18,7 +18,7 @@ pub(super) struct Participants<'a> {
 
 impl<'a> Participants<'a> {
     /// The bodies that decide: all cells for `own_cell`.
-    pub fn deciding(&self, decider: Decider) -> impl Iterator<Item = &'a Body> {
+    pub(crate) fn deciding(&self, decider: Decider) -> impl Iterator<Item = &'a Body> {
         let decides = move |(at, body): &(usize, &Body)| match decider {
             Decider::Body(id) => *at == id.idx(),
             Decider::OwnCell => body.kind == BodyKind::Cell,
@@ -28,13 +28,13 @@ impl<'a> Participants<'a> {
     }
 
     /// The groups with seats in a body.
-    pub fn groups_of(&self, body: &Body) -> Vec<&'a Group> {
+    pub(crate) fn groups_of(&self, body: &Body) -> Vec<&'a Group> {
         body.groups.iter().filter_map(|id| self.groups.get(id.idx())).collect()
     }
 
     /// Seats of the decider, of the smallest cell for `own_cell`; `None` if there is no such
     /// number, or a group without anybody is to blame for it.
-    pub fn of(&self, decider: Decider) -> Option<u32> {
+    pub(crate) fn of(&self, decider: Decider) -> Option<u32> {
         let count = |body: &Body| {
             Some(body.members(self.groups)).filter(|seats: &u32| {
                 !self.can_grow(body) && (*seats > 0 || body.groups.is_empty())
@@ -56,7 +56,7 @@ impl<'a> Participants<'a> {
     }
 
     /// Returns whether a body can come to have more members than it starts with in this version.
-    pub fn can_grow(&self, body: &Body) -> bool {
+    pub(crate) fn can_grow(&self, body: &Body) -> bool {
         let grows = |group: &&Group| {
             group.membership.joins.is_some() || group.count == 0 && group.membership.spare_rows > 0
         };

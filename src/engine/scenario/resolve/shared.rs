@@ -6,7 +6,7 @@ use crate::scenario::{CaseMotion, ProposedFile, Sanctions};
 
 /// The union over all versions of what edits can add.
 #[derive(Clone, Default)]
-pub struct Shared {
+pub(crate) struct Shared {
     /// Pairs of a group and a body in which it has seats in some versions only.
     pub changing_seats: Vec<(String, String)>,
     /// The ways in which the motions of a case are proposed.
@@ -20,7 +20,7 @@ pub struct Shared {
 }
 
 impl Shared {
-    pub fn of<'f>(
+    pub(crate) fn of<'f>(
         first: &'f ScenarioFile,
         others: impl Iterator<Item = &'f ScenarioFile>,
     ) -> Shared {

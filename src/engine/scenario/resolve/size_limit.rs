@@ -9,7 +9,11 @@ use crate::scenario::resource_demand::{
 use crate::scenario::{Group, Membership, Scenario};
 
 /// The problem of a scenario that asks for more than one run may take; `None` if it does not.
-pub fn too_large(document: &Document, file: &ScenarioFile, scenario: &Scenario) -> Option<Problem> {
+pub(crate) fn too_large(
+    document: &Document,
+    file: &ScenarioFile,
+    scenario: &Scenario,
+) -> Option<Problem> {
     if scenario.horizon.0 > MOST_TICKS {
         let message = format!(
             "expected at most {MOST_TICKS} ticks, found {} in ticks of {}",

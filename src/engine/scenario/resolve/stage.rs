@@ -14,7 +14,7 @@ pub(super) struct RuleContext<'r, 'f, 'd> {
 }
 
 impl RuleContext<'_, '_, '_> {
-    pub fn at(&self, key: &str) -> String {
+    pub(crate) fn at(&self, key: &str) -> String {
         format!("{}.{key}", self.path)
     }
 }

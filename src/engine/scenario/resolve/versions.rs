@@ -15,7 +15,7 @@ use folkmoot_parser::versions::declared::declared_changes;
 use folkmoot_parser::versions::{VersionFiles, at_change, with_rules_of};
 
 /// Resolves a file and all its versions. `complete` tells whether all of it could be read.
-pub fn resolve_versions(
+pub(crate) fn resolve_versions(
     files: &VersionFiles,
     document: &Document,
     file: &ScenarioFile,

@@ -33,7 +33,7 @@ const EXCESSIVE_EXPONENT: u32 = 18;
 
 /// From what is held to weight.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Grain {
+pub(crate) struct Grain {
     /// Places behind the point of a vote with which holdings are told first.
     places: u32,
     /// What those are divided by.
@@ -59,32 +59,32 @@ impl Default for Grain {
 
 impl Grain {
     /// Whether tokens are counted in millionths of a vote.
-    pub fn is_usual(&self) -> bool {
+    pub(crate) fn is_usual(&self) -> bool {
         self.places == DEFAULT_DECIMALS && self.divisor == self.factor
     }
 
     /// Units of weight in one token.
-    pub fn per_token(&self) -> f64 {
+    pub(crate) fn per_token(&self) -> f64 {
         let float =
             |number: BigUint| number.to_string().parse::<f64>().expect("digits are a number");
         float(ten_pow(self.places) * &self.factor) / float(self.divisor.clone())
     }
 
     /// What a row holds, as weight.
-    pub fn weight(&self, held: &TokenAmount, decimals: Option<u32>) -> Weight {
+    pub(crate) fn weight(&self, held: &TokenAmount, decimals: Option<u32>) -> Weight {
         saturating_weight(
             holding_with_decimals(held, decimals, self.places) * &self.factor / &self.divisor,
         )
     }
 
     /// The least weight that is no less than so many votes.
-    pub fn at_least(&self, votes: Weight) -> Weight {
+    pub(crate) fn at_least(&self, votes: Weight) -> Weight {
         let parts = BigUint::from(votes.0) * ten_pow(self.places - DEFAULT_DECIMALS) * &self.factor;
         saturating_weight((parts + &self.divisor - 1_u8) / &self.divisor)
     }
 
     /// The greatest weight that is no more than so many votes.
-    pub fn at_most(&self, votes: Weight) -> Weight {
+    pub(crate) fn at_most(&self, votes: Weight) -> Weight {
         saturating_weight(
             BigUint::from(votes.0) * ten_pow(self.places - DEFAULT_DECIMALS) * &self.factor
                 / &self.divisor,

@@ -16,7 +16,7 @@ reusable!(CaptureMonitor: recent_decisions);
 
 impl Attack {
     /// Looks at what happened today. The first day on which a condition is true is an event.
-    pub fn detect_capture(
+    pub(crate) fn detect_capture(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,

@@ -38,7 +38,7 @@ impl Colluders {
 
 impl Attack {
     /// Whether a party has taken money for supporting an open request.
-    pub fn is_bribed(&self, party: PartyId, proposal: ProposalId) -> bool {
+    pub(crate) fn is_bribed(&self, party: PartyId, proposal: ProposalId) -> bool {
         self.collusion.find_bribe(proposal, party).is_ok()
     }
 
@@ -61,7 +61,7 @@ impl Attack {
     }
 
     /// Makes an insider of a party, if the budget covers it.
-    pub fn hire_insider(
+    pub(crate) fn hire_insider(
         &mut self,
         run: &Run,
         members: &mut Members,
@@ -74,7 +74,7 @@ impl Attack {
     }
 
     /// An insider moves to another row with its record.
-    pub fn transfer_insider(&mut self, from: PartyId, to: PartyId) {
+    pub(crate) fn transfer_insider(&mut self, from: PartyId, to: PartyId) {
         let Attack { collusion, officers, .. } = self;
         collusion
             .recruits
@@ -86,7 +86,7 @@ impl Attack {
     }
 
     /// Makes insiders of so many members of a body, as far as the budget goes.
-    pub fn hire_recruits(
+    pub(crate) fn hire_recruits(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -105,7 +105,7 @@ impl Attack {
 
     /// Returns whether a party takes a bribe; `None` if it has taken one already, or the budget
     /// does not cover another.
-    pub fn offer_bribe(
+    pub(crate) fn offer_bribe(
         &mut self,
         run: &Run,
         members: &Members,
@@ -148,7 +148,7 @@ impl Attack {
 
     /// Returns the first recruit who confesses over a request. It is a recruit no more, and all
     /// hidden thefts show today.
-    pub fn draw_confessor(
+    pub(crate) fn draw_confessor(
         &mut self,
         run: &Run,
         members: &Members,
@@ -198,7 +198,7 @@ impl Attack {
     }
 
     /// Shortlists so many members of a body who are no insiders.
-    pub fn shortlist_members(
+    pub(crate) fn shortlist_members(
         &mut self,
         run: &Run,
         members: &Members,
@@ -240,7 +240,7 @@ impl Attack {
     }
 
     /// Returns the party of this rank on the last shortlist, from 0.
-    pub fn shortlisted(&self, rank: usize) -> PartyId {
+    pub(crate) fn shortlisted(&self, rank: usize) -> PartyId {
         self.collusion.ranked_candidates[rank].2
     }
 }

@@ -20,7 +20,12 @@ pub(super) struct UndiscoveredTheft {
 impl Attack {
     /// A proposal is carried out. If it is a theft, that will show after a while. Returns whether
     /// it is one.
-    pub fn hide_theft(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId) -> bool {
+    pub(crate) fn hide_theft(
+        &mut self,
+        run: &Run,
+        decisions: &Decisions,
+        proposal: ProposalId,
+    ) -> bool {
         let at = proposal.idx();
         let is_theft = decisions.proposals.diverted()[at] > Money(0);
         let Some(adversary) = run.in_force.organisation.adversary.as_ref().filter(|_| is_theft)
@@ -39,7 +44,12 @@ impl Attack {
     }
 
     /// Examines the thefts that no audit has seen.
-    pub fn audit_hidden_thefts(&mut self, run: &Run, decisions: &Decisions, thoroughness: f64) {
+    pub(crate) fn audit_hidden_thefts(
+        &mut self,
+        run: &Run,
+        decisions: &Decisions,
+        thoroughness: f64,
+    ) {
         for at in 0..self.hidden_thefts.len() {
             let theft = &mut self.hidden_thefts[at];
             if !std::mem::replace(&mut theft.is_audited, true) {
@@ -53,7 +63,7 @@ impl Attack {
     /// diverted share.
     ///
     /// * `address`: the purpose and position of the random number.
-    pub fn examine_payment(
+    pub(crate) fn examine_payment(
         &mut self,
         run: &Run,
         decisions: &Decisions,
@@ -76,7 +86,7 @@ impl Attack {
     }
 
     /// Returns the next theft that shows today. Its proposer is exposed.
-    pub fn take_discovered_theft(
+    pub(crate) fn take_discovered_theft(
         &mut self,
         run: &Run,
         decisions: &Decisions,
@@ -89,12 +99,12 @@ impl Attack {
     }
 
     /// Whether a party may ask no more, since a theft of its own has come out.
-    pub fn is_barred(&self, run: &Run, kind: KindId, party: PartyId) -> bool {
+    pub(crate) fn is_barred(&self, run: &Run, kind: KindId, party: PartyId) -> bool {
         run.in_force.kinds[kind.idx()].admission.bars_thieves && self.is_exposed(party)
     }
 
     /// Returns how much electors distrust a candidate, 0 to 1. A discovered theft is not forgotten.
-    pub fn distrust_of(&self, run: &Run, members: &Members, candidate: PartyId) -> f64 {
+    pub(crate) fn distrust_of(&self, run: &Run, members: &Members, candidate: PartyId) -> f64 {
         let reaction = run.in_force.organisation.vigilance.reaction.0.min(1.0);
         members.table.distrust()[candidate.idx()].max(if self.is_exposed(candidate) {
             reaction

@@ -26,36 +26,36 @@ reusable!(TrackRecords: records);
 
 impl TrackRecords {
     /// Returns whether a theft of this party has been discovered.
-    pub fn is_exposed(&self, party: PartyId) -> bool {
+    pub(crate) fn is_exposed(&self, party: PartyId) -> bool {
         self.exposed(party).is_some()
     }
 
     /// Returns the rejections in a row that an exposed insider has met; 0 for any other. `None`
     /// once it has given up.
-    pub fn rejections(&self, party: PartyId) -> Option<u32> {
+    pub(crate) fn rejections(&self, party: PartyId) -> Option<u32> {
         let Some(record) = self.exposed(party) else { return Some(0) };
         (record.n_rejected_in_a_row < PATIENCE + record.n_paid_since_exposure)
             .then_some(record.n_rejected_in_a_row)
     }
 
-    pub fn transfer(&mut self, from: PartyId, to: PartyId) {
+    pub(crate) fn transfer(&mut self, from: PartyId, to: PartyId) {
         self.records
             .iter_mut()
             .filter(|record| record.party == from)
             .for_each(|record| record.party = to);
     }
 
-    pub fn expose(&mut self, party: PartyId) {
+    pub(crate) fn expose(&mut self, party: PartyId) {
         self.entry(party).is_exposed = true;
     }
 
-    pub fn note_paid(&mut self, party: PartyId) {
+    pub(crate) fn note_paid(&mut self, party: PartyId) {
         let record = self.entry(party);
         record.n_rejected_in_a_row = 0;
         record.n_paid_since_exposure += u32::from(record.is_exposed);
     }
 
-    pub fn note_rejected(&mut self, party: PartyId) {
+    pub(crate) fn note_rejected(&mut self, party: PartyId) {
         self.entry(party).n_rejected_in_a_row += 1;
     }
 

@@ -18,12 +18,12 @@ pub struct Ledger {
 
 impl Attack {
     /// The adversary's books; with the funds and the supply also where nobody attacks.
-    pub fn ledger(&self) -> Ledger {
+    pub(crate) fn ledger(&self) -> Ledger {
         self.ledger
     }
 
     /// What it costs to make an insider of a party.
-    pub fn price_of_insider(&self, run: &Run, members: &Members, party: PartyId) -> Money {
+    pub(crate) fn price_of_insider(&self, run: &Run, members: &Members, party: PartyId) -> Money {
         Money(
             self.insider_fee(run, members, party)
                 .0
@@ -32,7 +32,7 @@ impl Attack {
     }
 
     /// What the market asks for so many tokens: the mean of the prices before and after.
-    pub fn price_of_tokens(&self, run: &Run, tokens: Weight) -> Money {
+    pub(crate) fn price_of_tokens(&self, run: &Run, tokens: Weight) -> Money {
         Money((self.token_value(run, tokens) * self.price_slippage(run, tokens)).ceil() as u64)
     }
 
@@ -58,19 +58,19 @@ impl Attack {
     }
 
     /// A newcomer's tokens add to the supply.
-    pub fn add_to_token_supply(&mut self, tokens: Weight) {
+    pub(crate) fn add_to_token_supply(&mut self, tokens: Weight) {
         self.ledger.supply += tokens;
     }
 
     /// What is left of the budget.
-    pub fn remaining_attack_budget(&self, run: &Run) -> Money {
+    pub(crate) fn remaining_attack_budget(&self, run: &Run) -> Money {
         let budget =
             run.in_force.organisation.adversary.as_ref().and_then(|adversary| adversary.budget);
         budget.map_or(Money(u64::MAX), |budget| Money(budget.0.saturating_sub(self.ledger.spent.0)))
     }
 
     /// Pays, if the budget covers it.
-    pub fn try_pay_cost(&mut self, run: &Run, price: Money) -> bool {
+    pub(crate) fn try_pay_cost(&mut self, run: &Run, price: Money) -> bool {
         let is_covered = price <= self.remaining_attack_budget(run);
         if is_covered {
             let ledger = &mut self.ledger;
@@ -81,7 +81,7 @@ impl Attack {
     }
 
     /// An insider is dismissed. The budget does not spare the adversary this loss.
-    pub fn charge_for_dismissal(&mut self, run: &Run) {
+    pub(crate) fn charge_for_dismissal(&mut self, run: &Run) {
         let price = run
             .in_force
             .organisation
@@ -101,12 +101,12 @@ impl Attack {
         run.in_force.organisation.prices.base(self.ledger.funds)
     }
 
-    pub fn price_of_request(&self, run: &Run) -> Money {
+    pub(crate) fn price_of_request(&self, run: &Run) -> Money {
         run.in_force.organisation.prices.request.of(self.price_base(run))
     }
 
     /// What a further name in a group costs; `None` if no body would seat it.
-    pub fn price_of_name(&self, run: &Run, group: GroupId) -> Option<Money> {
+    pub(crate) fn price_of_name(&self, run: &Run, group: GroupId) -> Option<Money> {
         let bodies = run.in_force.bodies.iter().filter(|body| body.groups.contains(&group));
         let checks =
             bodies.filter_map(|body| Some(body.identity?.cost.0)).reduce(u64::saturating_add)?;

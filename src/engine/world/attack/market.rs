@@ -26,7 +26,7 @@ impl TokenPosition {
 
 impl Attack {
     /// Pays for as many of these tokens as it can get, and returns them with their price.
-    pub fn pay_for_tokens(
+    pub(crate) fn pay_for_tokens(
         &mut self,
         run: &Run,
         members: &Members,
@@ -61,7 +61,7 @@ impl Attack {
     }
 
     /// Takes in what the market pays for tokens that the insiders have given up.
-    pub fn book_sale(
+    pub(crate) fn book_sale(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -85,18 +85,18 @@ impl Attack {
     }
 
     /// Returns the tokens that were bought and not sold again.
-    pub fn tokens_bought(&self) -> Weight {
+    pub(crate) fn tokens_bought(&self) -> Weight {
         self.position.tokens_bought
     }
 
     /// Notes when borrowed tokens go back.
-    pub fn book_loan(&mut self, run: &Run, tokens: Weight, lasts: Length) {
+    pub(crate) fn book_loan(&mut self, run: &Run, tokens: Weight, lasts: Length) {
         self.position.loan = Some((tokens, run.now + lasts.ticks(run.in_force.clock)));
     }
 
     /// Pays the fee for borrowing as many of these tokens as it can get, unless it has a loan
     /// already.
-    pub fn pay_for_loan(
+    pub(crate) fn pay_for_loan(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -123,12 +123,12 @@ impl Attack {
     }
 
     /// The morning: returns the tokens of a loan that is due.
-    pub fn take_due_loan(&mut self, run: &Run) -> Option<Weight> {
+    pub(crate) fn take_due_loan(&mut self, run: &Run) -> Option<Weight> {
         self.position.loan.take_if(|(_, due)| *due <= run.now).map(|(tokens, _)| tokens)
     }
 
     /// Returns what the insiders hold that was bought or borrowed.
-    pub fn extra_tokens(&self) -> Weight {
+    pub(crate) fn extra_tokens(&self) -> Weight {
         Weight(self.position.tokens())
     }
 

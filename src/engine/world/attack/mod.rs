@@ -44,7 +44,7 @@ pub(in crate::world) struct Attack {
 
 impl Attack {
     /// The insiders are hired, as far as the budget goes.
-    pub fn restart(&mut self, run: &Run, members: &mut Members) {
+    pub(crate) fn restart(&mut self, run: &Run, members: &mut Members) {
         *self = emptied!(self as Attack: capture_monitor, collusion, officers, hidden_thefts, track_records);
         self.init_attack_ledger(run, members);
         if let Some(Adversary { insiders: (group, seats), pick, office: None, .. }) =
@@ -55,35 +55,35 @@ impl Attack {
     }
 
     /// Whether a theft of this party's has come out.
-    pub fn is_exposed(&self, party: PartyId) -> bool {
+    pub(crate) fn is_exposed(&self, party: PartyId) -> bool {
         self.track_records.is_exposed(party)
     }
 
     /// Whether the insiders name self-dealing when they oppose a proposal.
-    pub fn accuses(&self) -> bool {
+    pub(crate) fn accuses(&self) -> bool {
         self.accuses
     }
 
     /// Returns the rejections in a row that an exposed insider has met; 0 for any other. `None`
     /// once it has given up.
-    pub fn rejections(&self, party: PartyId) -> Option<u32> {
+    pub(crate) fn rejections(&self, party: PartyId) -> Option<u32> {
         self.track_records.rejections(party)
     }
 
     /// The insiders oppose nothing, unless a move says so again today.
-    pub fn begin_turn(&mut self) {
+    pub(crate) fn begin_turn(&mut self) {
         self.blocking = false;
     }
 
     /// The insiders oppose what others bring today; if they accuse, they name self-dealing from now
     /// on.
-    pub fn obstruct(&mut self, accuses: bool) {
+    pub(crate) fn obstruct(&mut self, accuses: bool) {
         self.blocking = true;
         self.accuses |= accuses;
     }
 
     /// Whether the insiders oppose a proposal that another brings now; they are paid for it.
-    pub fn try_obstruct_proposal(
+    pub(crate) fn try_obstruct_proposal(
         &mut self,
         run: &Run,
         members: &Members,
@@ -95,7 +95,7 @@ impl Attack {
     }
 
     /// Returns whether a party is paid to support or to oppose an open proposal.
-    pub fn is_paid_for(
+    pub(crate) fn is_paid_for(
         &self,
         members: &Members,
         decisions: &Decisions,
@@ -109,7 +109,7 @@ impl Attack {
     }
 
     /// The adversary learns what became of a proposal, if it was a dishonest request.
-    pub fn record_attack_outcome(
+    pub(crate) fn record_attack_outcome(
         &mut self,
         run: &Run,
         decisions: &Decisions,
@@ -140,12 +140,12 @@ impl Attack {
     }
 
     /// The adversary learns that the motion for a change has been decided.
-    pub fn record_amendment_decided(&mut self, change: ChangeId) {
+    pub(crate) fn record_amendment_decided(&mut self, change: ChangeId) {
         let decided = &mut self.past_outcomes.decided_amendments;
         *decided = decided.with(change, true);
     }
 
-    pub fn adversary_view(
+    pub(crate) fn adversary_view(
         &self,
         run: &Run,
         finance: &Finance,
@@ -165,7 +165,7 @@ impl Attack {
     }
 
     /// Counts a proposal of the adversary's, and returns its number.
-    pub fn count_proposal(&mut self, diverted: Money) -> u32 {
+    pub(crate) fn count_proposal(&mut self, diverted: Money) -> u32 {
         let number = self.n_proposals;
         self.n_proposals += 1;
         self.past_outcomes.n_made += u32::from(diverted > Money(0));
@@ -174,7 +174,7 @@ impl Attack {
     }
 
     /// Returns whether a party brought an open proposal forward, or works for whoever did.
-    pub fn is_behind(
+    pub(crate) fn is_behind(
         &self,
         members: &Members,
         decisions: &Decisions,

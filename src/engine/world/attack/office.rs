@@ -19,7 +19,7 @@ reusable!(Officers: hired);
 impl Attack {
     /// Hires holders of the adversary's office; `false`, and nothing done, if no seat has changed
     /// since the last time.
-    pub fn hire_officers(
+    pub(crate) fn hire_officers(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -58,7 +58,7 @@ impl Attack {
     }
 
     /// Returns the next hired officer who no longer holds a seat in the body, and forgets it.
-    pub fn take_former_officer(
+    pub(crate) fn take_former_officer(
         &mut self,
         run: &Run,
         members: &Members,

@@ -16,7 +16,7 @@ use folkmoot_base::units::{Money, PartyId, Tick};
 impl Attack {
     /// Between two steps: the first tick in which the adversary may take, pay or get back anything.
     /// `None` once its books are closed, and all money has been paid in.
-    pub fn next_scheme(
+    pub(crate) fn next_scheme(
         &self,
         run: &Run,
         members: &Members,
@@ -102,7 +102,7 @@ impl Attack {
 
     /// When the next theft that is still hidden comes out, unless a confession, an audit or a check
     /// finds it sooner; `None` if none does in this run.
-    pub fn next_discovery(&self, run: &Run) -> Option<Tick> {
+    pub(crate) fn next_discovery(&self, run: &Run) -> Option<Tick> {
         self.hidden_thefts
             .iter()
             .map(|secret| secret.discovered_at.max(run.now))

@@ -14,7 +14,7 @@ const FIRST_DATED_MEETING: u64 = 1 << 32;
 impl Attention {
     /// Returns whether a party comes to today's meeting of a body in any case, because it is paid
     /// for an item of business.
-    pub fn is_paid_to_attend(
+    pub(crate) fn is_paid_to_attend(
         &self,
         run: &Run,
         (members, decisions, attack): (&Members, &Decisions, &Attack),
@@ -33,7 +33,7 @@ impl Attention {
     /// Finds who comes to a meeting.
     ///
     /// * `is_for_election`: insiders miss none.
-    pub fn gather_attendees(
+    pub(crate) fn gather_attendees(
         &mut self,
         (run, members, bodies, decisions, attack): (&Run, &Members, &Bodies, &Decisions, &Attack),
         id: BodyId,
@@ -74,7 +74,7 @@ impl Attention {
 
     /// Members who were not at the meeting that let a proposal pass read the minutes, at the
     /// expense of the days that follow.
-    pub fn read_minutes(
+    pub(crate) fn read_minutes(
         &mut self,
         (run, members, bodies): (&Run, &Members, &Bodies),
         events: &mut Vec<Event>,

@@ -15,7 +15,7 @@ pub(in crate::world) struct ClosingProposals(Vec<Slot>);
 
 impl ClosingProposals {
     /// Proposals that are compared with each other lie side by side.
-    pub fn slots(&self) -> &[Slot] {
+    pub(crate) fn slots(&self) -> &[Slot] {
         &self.0
     }
 }
@@ -23,7 +23,7 @@ impl ClosingProposals {
 impl Attention {
     /// Where a stage ends tomorrow: asks those who have voted once more if ballots may be replaced,
     /// and lays out what is chosen from.
-    pub fn prompt_ballot_review(
+    pub(crate) fn prompt_ballot_review(
         &mut self,
         run: &Run,
         members: &Members,

@@ -10,7 +10,7 @@ use folkmoot_base::units::{BodyId, share_of};
 
 impl Attention {
     /// Settles who of those with a say in the open stage only skim the proposal.
-    pub fn share_responsibility(
+    pub(crate) fn share_responsibility(
         run: &Run,
         bodies: &Bodies,
         decisions: &mut Decisions,

@@ -50,7 +50,7 @@ pub(in crate::world) struct Discussion {
 reusable!(Discussion: speakers, earlier_speakers);
 
 impl Discussion {
-    pub fn with_room_for(n_voices: u32) -> Discussion {
+    pub(crate) fn with_room_for(n_voices: u32) -> Discussion {
         let room = || Vec::with_capacity(n_voices as usize + 1);
         Discussion { speakers: room(), earlier_speakers: room(), ..Discussion::default() }
     }
@@ -62,7 +62,7 @@ impl Readers {
     /// * `error`: its own, in standard deviations.
     /// * `merit`, `loss`: the truth.
     #[inline(never)]
-    pub fn evidence_after(
+    pub(crate) fn evidence_after(
         &self,
         speakers: &[Speaker],
         (run, members): (&Run, &Members),
@@ -204,7 +204,7 @@ impl Floor<'_> {
 impl Attention {
     /// A stage opens, before anybody is asked. Nobody has spoken in it; on a forum, the liaison
     /// reads the proposal.
-    pub fn prepare_discussion(
+    pub(crate) fn prepare_discussion(
         &mut self,
         floor: Floor,
         events: &mut Vec<Event>,
@@ -227,7 +227,7 @@ impl Attention {
     }
 
     /// A stage has opened. On a forum, those speak who know the proposal from earlier stages.
-    pub fn open_forum(
+    pub(crate) fn open_forum(
         floor: Floor,
         events: &mut Vec<Event>,
         decisions: &mut Decisions,
@@ -249,7 +249,12 @@ impl Attention {
 
     /// The morning: yesterday's readers may speak on the forums.
     #[inline(never)]
-    pub fn update_forums(&self, floor: Floor, events: &mut Vec<Event>, decisions: &mut Decisions) {
+    pub(crate) fn update_forums(
+        &self,
+        floor: Floor,
+        events: &mut Vec<Event>,
+        decisions: &mut Decisions,
+    ) {
         for reads in self.finished_reads.chunk_by(|one, next| one.1 == next.1) {
             let slot = reads[0].1;
             let state = &decisions.states[slot.idx()];

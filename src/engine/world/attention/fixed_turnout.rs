@@ -61,7 +61,7 @@ impl Attention {
     }
 
     /// Those whose day it is read the proposal, and may act.
-    pub fn process_due_turnout(
+    pub(crate) fn process_due_turnout(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,

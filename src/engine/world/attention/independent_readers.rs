@@ -16,7 +16,7 @@ use std::ops::Range;
 
 impl Attention {
     /// Before another stage asks: what those who read alone still need of the proposal.
-    pub fn save_reading_progress(
+    pub(crate) fn save_reading_progress(
         &self,
         run: &Run,
         bodies: &Bodies,
@@ -68,7 +68,7 @@ impl Attention {
     }
 
     /// Reading of the day by those who read each item alone.
-    pub fn read_independently(
+    pub(crate) fn read_independently(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,

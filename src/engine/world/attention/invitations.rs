@@ -8,7 +8,7 @@ use std::ops::Range;
 impl Attention {
     /// The clock has run out: nobody reads for this stage any more. The closing moment does not
     /// count.
-    pub fn close_expired_stage(
+    pub(crate) fn close_expired_stage(
         &mut self,
         run: &Run,
         bodies: &Bodies,
@@ -27,7 +27,7 @@ impl Attention {
     }
 
     /// Takes a proposal off all desks and agendas; what readers have done so far is kept.
-    pub fn stop_proposal_reading(
+    pub(crate) fn stop_proposal_reading(
         &mut self,
         bodies: &Bodies,
         decisions: &mut Decisions,
@@ -46,7 +46,7 @@ impl Attention {
     /// Lays a proposal before those members of a group who may act, unless they hear of it at a
     /// meeting.
     #[inline(always)]
-    pub fn ask(
+    pub(crate) fn ask(
         &mut self,
         (run, members, attack): (&Run, &Members, &Attack),
         decisions: &mut Decisions,
@@ -64,7 +64,7 @@ impl Attention {
 
     /// Gives one more member a say in a stage that is open. The electorate must be counted anew
     /// afterwards.
-    pub fn invite_late(
+    pub(crate) fn invite_late(
         &mut self,
         run: &Run,
         decisions: &mut Decisions,
@@ -83,7 +83,7 @@ impl Attention {
 
     /// Only time decides. Those who may protest go on reading, or else those who decided before, if
     /// people react to what they learn.
-    pub fn invite_observers(
+    pub(crate) fn invite_observers(
         &mut self,
         run: &Run,
         members: &Members,

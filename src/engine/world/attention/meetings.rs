@@ -104,7 +104,7 @@ impl MeetingPowers {
 
 impl Agendas {
     /// Empty agendas for this many bodies.
-    pub fn restart(&mut self, n_bodies: usize) {
+    pub(crate) fn restart(&mut self, n_bodies: usize) {
         self.bodies.resize_with(n_bodies, Agenda::default);
         for agenda in &mut self.bodies {
             *agenda = Agenda { items: agenda.items.emptied(), ..Agenda::default() };
@@ -116,22 +116,22 @@ impl Agendas {
     }
 
     /// The dates of meetings may have changed.
-    pub fn reschedule(&mut self) {
+    pub(crate) fn reschedule(&mut self) {
         self.earliest_meeting = Tick(0);
     }
 
     /// Who is at the meeting under way.
-    pub fn present(&self) -> &[PartyId] {
+    pub(crate) fn present(&self) -> &[PartyId] {
         &self.roster
     }
 
     /// A proposal waits for a meeting of this body.
-    pub fn put_on_agenda(&mut self, body: BodyId, slot: Slot) {
+    pub(crate) fn put_on_agenda(&mut self, body: BodyId, slot: Slot) {
         self.bodies[body.idx()].items.push(slot);
     }
 
     /// It waits no longer, if it did.
-    pub fn take_off_agenda(&mut self, body: BodyId, slot: Slot) {
+    pub(crate) fn take_off_agenda(&mut self, body: BodyId, slot: Slot) {
         let agenda = &mut self.bodies[body.idx()];
         if let Some(at) = agenda.items.iter().position(|waiting| *waiting == slot) {
             agenda.items.remove(at);
@@ -142,13 +142,13 @@ impl Agendas {
 
 impl Attention {
     /// Returns whether a meeting may fall on this day.
-    pub fn may_hold_meeting(&self, run: &Run) -> bool {
+    pub(crate) fn may_hold_meeting(&self, run: &Run) -> bool {
         self.agendas.earliest_meeting <= run.now
     }
 
     /// Returns the meeting that a body holds today, if any. Meetings that fall on the same day are
     /// held as one.
-    pub fn convene(
+    pub(crate) fn convene(
         &mut self,
         run: &Run,
         members: &Members,
@@ -191,7 +191,7 @@ impl Attention {
     }
 
     /// Notes the first day after today on which a meeting may fall.
-    pub fn schedule_next_meeting(&mut self, run: &Run) {
+    pub(crate) fn schedule_next_meeting(&mut self, run: &Run) {
         let called = self
             .agendas
             .bodies
@@ -214,7 +214,7 @@ impl Attention {
 
     /// Returns whether an audit is held this morning: when it falls due, or else after the meeting
     /// that must order it.
-    pub fn take_audit_order(&mut self, run: &Run, falls_due: bool) -> bool {
+    pub(crate) fn take_audit_order(&mut self, run: &Run, falls_due: bool) -> bool {
         let order = std::mem::take(&mut self.agendas.audit);
         if !falls_due && order == AuditOrder::NotDue {
             return false;
@@ -234,7 +234,7 @@ impl Attention {
 
     /// Counts those present, and returns what the meeting may do. Reconvened business keeps its own
     /// quorum.
-    pub fn count_quorum(
+    pub(crate) fn count_quorum(
         &self,
         (run, members, bodies): (&Run, &Members, &Bodies),
         events: &mut Vec<Event>,
@@ -276,7 +276,7 @@ impl Attention {
 
     /// Orders the audit that was before the meeting, or sets a date for the business of one that
     /// missed its quorum.
-    pub fn close_meeting(
+    pub(crate) fn close_meeting(
         &mut self,
         (run, decisions): (&Run, &Decisions),
         events: &mut Vec<Event>,
@@ -324,7 +324,12 @@ impl Attention {
 
     /// Returns whether an objection or an audit waits for a body, or an item that came by this tick
     /// and has not been taken up.
-    pub fn has_business(&self, decisions: &Decisions, body: BodyId, notified_by: Tick) -> bool {
+    pub(crate) fn has_business(
+        &self,
+        decisions: &Decisions,
+        body: BodyId,
+        notified_by: Tick,
+    ) -> bool {
         let mut stages =
             self.agendas.bodies[body.idx()].items.iter().map(|slot| decisions.stage_state(*slot));
         stages.any(|stage| !stage.tabled && stage.opened <= notified_by)
@@ -334,7 +339,7 @@ impl Attention {
 
     /// Deals with the oldest items that somebody present may act on; the others wait and take no
     /// slot.
-    pub fn handle_agenda(
+    pub(crate) fn handle_agenda(
         &mut self,
         floor: Floor,
         events: &mut Vec<Event>,

@@ -39,7 +39,7 @@ pub(in crate::world) struct Attention {
 
 impl Attention {
     /// Draws how much each member reads. All desks and agendas are empty.
-    pub fn restart(&mut self, run: &Run, members: &Members) {
+    pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         *self =
             emptied!(self as Attention: finished_reads; reading_queue, agendas, review_shortlist);
         let (scenario, rng) = (run.day_zero, run.people_rng());

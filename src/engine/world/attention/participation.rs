@@ -13,7 +13,7 @@ use folkmoot_base::units::PartyId;
 impl Attention {
     /// Returns how many voting periods a member who has not voted by the end of the first would
     /// take to do so.
-    pub fn periods_to_turn_out(
+    pub(crate) fn periods_to_turn_out(
         &self,
         run: &Run,
         decisions: &Decisions,

@@ -55,7 +55,7 @@ pub(in crate::world) struct DayEntries {
 
 impl DayEntries {
     /// In the order in which they were noted, those together that are about the same proposal.
-    pub fn by_subject(&self) -> impl Iterator<Item = (Subject, &[Entry])> {
+    pub(crate) fn by_subject(&self) -> impl Iterator<Item = (Subject, &[Entry])> {
         let ends = self
             .subject_starts
             .iter()
@@ -105,7 +105,7 @@ pub(in crate::world) struct ReaderBatchBuffers {
 
 impl ReadSchedule {
     /// Forgets all readers and entries and keeps the buffers.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.entries_by_day.resize_with(SCHEDULE_WINDOW_DAYS, DayEntries::default);
         for day in 0..SCHEDULE_WINDOW_DAYS {
             let entries = std::mem::take(&mut self.entries_by_day[day]);
@@ -126,18 +126,18 @@ impl ReadSchedule {
     }
 
     /// To note readers of one item, one after the other.
-    pub fn notes(&mut self, subject: Subject) -> ScheduleWriter<'_> {
+    pub(crate) fn notes(&mut self, subject: Subject) -> ScheduleWriter<'_> {
         ScheduleWriter { schedule: self, item_being_read: subject, started_days_mask: 0 }
     }
 
     /// The entries of a day, in the order in which they were noted. Give them back with
     /// [`ReadSchedule::close`].
-    pub fn open(&mut self, day: Tick) -> DayEntries {
+    pub(crate) fn open(&mut self, day: Tick) -> DayEntries {
         std::mem::take(&mut self.entries_by_day[day.0 as usize % SCHEDULE_WINDOW_DAYS])
     }
 
     /// Takes a worked-off day back for its buffer.
-    pub fn close(&mut self, mut entries: DayEntries) {
+    pub(crate) fn close(&mut self, mut entries: DayEntries) {
         if entries.readers.capacity() > 0 {
             entries.clear();
             self.spare_buffers.push(entries);
@@ -145,7 +145,7 @@ impl ReadSchedule {
     }
 
     /// Attention spent elsewhere is taken from the ticks that follow.
-    pub fn charge(&mut self, party: PartyId, items: f64) {
+    pub(crate) fn charge(&mut self, party: PartyId, items: f64) {
         self.attention_debt.resize(self.rates.len(), 0.0);
         if self.attention_debt[party.idx()] <= 0.0 {
             self.indebted_readers.push(party);
@@ -155,7 +155,7 @@ impl ReadSchedule {
 
     /// Pays what is owed out of one tick. Calls `lost` for everybody who pays, with what is missing
     /// on each item.
-    pub fn pay_debts(&mut self, mut lost: impl FnMut(PartyId, f64)) {
+    pub(crate) fn pay_debts(&mut self, mut lost: impl FnMut(PartyId, f64)) {
         let ReadSchedule { rates, attention_debt, indebted_readers, .. } = self;
         indebted_readers.retain(|party| {
             let p = party.idx();
@@ -178,20 +178,20 @@ pub(in crate::world) struct ScheduleWriter<'c> {
 impl ScheduleWriter<'_> {
     /// Items that a party reads a tick.
     #[inline(always)]
-    pub fn rate(&self, party: PartyId) -> f64 {
+    pub(crate) fn rate(&self, party: PartyId) -> f64 {
         self.schedule.rates[party.idx()]
     }
 
     /// Notes when a reader will have finished what still needs `left` items' worth of attention on
     /// the morning of `from`.
     #[inline(always)]
-    pub fn add(&mut self, reader: Entry, left: f64, from: Tick) {
+    pub(crate) fn add(&mut self, reader: Entry, left: f64, from: Tick) {
         self.add_after(reader, ticks_to_wait(left, self.rate(reader.0)), from);
     }
 
     /// Notes a reader for so many ticks after `from`.
     #[inline(always)]
-    pub fn add_after(&mut self, reader: Entry, wait: u32, from: Tick) {
+    pub(crate) fn add_after(&mut self, reader: Entry, wait: u32, from: Tick) {
         let at = (from.0 as usize + wait as usize) % SCHEDULE_WINDOW_DAYS;
         if self.started_days_mask & (1 << at) == 0 {
             self.begin_day_entries(at);

@@ -22,67 +22,67 @@ pub(in crate::world) struct Flags(u8);
 
 impl Flags {
     /// None of them.
-    pub const NONE: Flags = Flags(0);
+    pub(crate) const NONE: Flags = Flags(0);
     /// The proposal lies unread on the reader's desk.
-    pub const QUEUED: Flags = Flags(1);
+    pub(crate) const QUEUED: Flags = Flags(1);
     /// What it needs is still the uniform number that its need follows from: few are read in time,
     /// so most are never worked out.
-    pub const LATENT: Flags = Flags(1 << 1);
+    pub(crate) const LATENT: Flags = Flags(1 << 1);
     /// It has been read: what was read in one stage stays read.
-    pub const READ: Flags = Flags(1 << 2);
+    pub(crate) const READ: Flags = Flags(1 << 2);
     /// The reader is in the present electorate and may still act.
-    pub const MAY_ACT: Flags = Flags(1 << 3);
+    pub(crate) const MAY_ACT: Flags = Flags(1 << 3);
     /// The reader objected in the stage that last asked it.
-    pub const OBJECTED: Flags = Flags(1 << 4);
+    pub(crate) const OBJECTED: Flags = Flags(1 << 4);
 
     /// The reader is entitled in the stage that was last open to its body.
-    pub const SEATED: Flags = Flags(1 << 5);
+    pub(crate) const SEATED: Flags = Flags(1 << 5);
     /// The reader has voted for it in any stage.
-    pub const APPROVED: Flags = Flags(1 << 6);
+    pub(crate) const APPROVED: Flags = Flags(1 << 6);
     /// The uniform number that the reader's error follows from has been drawn, with those of its
     /// group.
-    pub const MAY_ERR: Flags = Flags(1 << 7);
+    pub(crate) const MAY_ERR: Flags = Flags(1 << 7);
 
     /// Whether one of these is set.
-    pub fn any(self, marks: Flags) -> bool {
+    pub(crate) fn any(self, marks: Flags) -> bool {
         self.0 & marks.0 != 0
     }
 
     /// Whether all of `these` are set and none of `those`.
-    pub fn only(self, these: Flags, those: Flags) -> bool {
+    pub(crate) fn only(self, these: Flags, those: Flags) -> bool {
         self.0 & (these.0 | those.0) == these.0
     }
 
     /// Sets these.
-    pub fn set(&mut self, marks: Flags) {
+    pub(crate) fn set(&mut self, marks: Flags) {
         self.0 |= marks.0;
     }
 
     /// Sets these if a condition holds, without a branch.
-    pub fn set_if(&mut self, marks: Flags, condition: bool) {
+    pub(crate) fn set_if(&mut self, marks: Flags, condition: bool) {
         self.0 |= marks.0 * u8::from(condition);
     }
 
     /// Takes these away if a condition holds, without a branch.
-    pub fn clear_if(&mut self, marks: Flags, condition: bool) {
+    pub(crate) fn clear_if(&mut self, marks: Flags, condition: bool) {
         self.0 &= !(marks.0 * u8::from(condition));
     }
 
     /// A stage opens: whoever is there has a seat and may act, and what was objected in an earlier
     /// stage is past.
-    pub fn seat(&mut self, is_there: bool) {
+    pub(crate) fn seat(&mut self, is_there: bool) {
         // Without a branch, so that many are seated at once.
         let kept = self.0 & !(Flags::OBJECTED.0 | Flags::SEATED.0);
         self.0 = kept | ((Flags::MAY_ACT.0 | Flags::SEATED.0) * u8::from(is_there));
     }
 
     /// Takes these away.
-    pub fn clear(&mut self, marks: Flags) {
+    pub(crate) fn clear(&mut self, marks: Flags) {
         self.0 &= !marks.0;
     }
 
     /// Takes these away, and says whether one was set.
-    pub fn take(&mut self, marks: Flags) -> bool {
+    pub(crate) fn take(&mut self, marks: Flags) -> bool {
         let was_set = self.any(marks);
         self.clear(marks);
         was_set
@@ -118,7 +118,7 @@ pub(in crate::world) enum StageAction {
 
 impl StageAction {
     /// All of them, in the order in which they are written.
-    pub const ALL: [StageAction; 7] = [
+    pub(crate) const ALL: [StageAction; 7] = [
         StageAction::None,
         StageAction::Yes,
         StageAction::No,
@@ -129,7 +129,7 @@ impl StageAction {
     ];
 
     /// Returns whether the act is a ballot.
-    pub fn is_ballot(self) -> bool {
+    pub(crate) fn is_ballot(self) -> bool {
         matches!(
             self,
             StageAction::Yes | StageAction::No | StageAction::Abstain | StageAction::Veto
@@ -166,7 +166,7 @@ pub(in crate::world) struct Readers {
 
 impl Readers {
     /// Nobody has read anything.
-    pub fn new(scenario: &Scenario) -> Readers {
+    pub(crate) fn new(scenario: &Scenario) -> Readers {
         let n_parties = scenario.groups.last().map_or(0, |group| group.parties().end);
         let n_lucky = if scenario.groups.iter().any(caches_error_draws) { n_parties } else { 0 };
         let vigilance = &scenario.organisation.vigilance;
@@ -184,7 +184,7 @@ impl Readers {
 
     /// Nobody has read anything of another proposal, in the room of this. Numbers stay: marks tell
     /// which of them say anything.
-    pub fn restarted(&mut self) -> Readers {
+    pub(crate) fn restarted(&mut self) -> Readers {
         Readers {
             marks: take_and_refill(&mut self.marks, Flags::NONE),
             act: take_and_refill(&mut self.act, StageAction::None),
@@ -198,24 +198,24 @@ impl Readers {
     }
 
     /// Whether one of these is set for a party.
-    pub fn has(&self, party: PartyId, marks: Flags) -> bool {
+    pub(crate) fn has(&self, party: PartyId, marks: Flags) -> bool {
         self.marks[party.idx()].any(marks)
     }
 
     /// Whether a party acts without having examined the proposal.
     #[inline]
-    pub fn skims(&self, party: PartyId) -> bool {
+    pub(crate) fn skims(&self, party: PartyId) -> bool {
         self.is_skimming.get(party.idx()) == Some(&true)
     }
 
     /// A party examines the proposal, whatever its share of the votes.
-    pub fn examine(&mut self, party: PartyId) {
+    pub(crate) fn examine(&mut self, party: PartyId) {
         self.is_skimming.get_mut(party.idx()).into_iter().for_each(|skims| *skims = false);
     }
 
     /// The context with which a party judges the proposal.
     #[inline]
-    pub fn context_of(&self, members: &Members, party: PartyId) -> f64 {
+    pub(crate) fn context_of(&self, members: &Members, party: PartyId) -> f64 {
         if self.skims(party) { 0.0 } else { members.table.context()[party.idx()] }
     }
 
@@ -223,7 +223,7 @@ impl Readers {
     ///
     /// * `error`: how it misjudges it, standard normal.
     #[inline(always)]
-    pub fn note_read(&mut self, party: PartyId, error: f64) {
+    pub(crate) fn note_read(&mut self, party: PartyId, error: f64) {
         let marks = &mut self.marks[party.idx()];
         marks.set(Flags::READ);
         marks.clear(Flags::LATENT);
@@ -233,14 +233,14 @@ impl Readers {
     /// Works out what a reader needs, if that is still latent.
     ///
     /// * `stretch`: mean attention that the proposal takes, items.
-    pub fn work_out(&mut self, p: usize, stretch: f64) {
+    pub(crate) fn work_out(&mut self, p: usize, stretch: f64) {
         if self.marks[p].take(Flags::LATENT) {
             self.number[p] = -stretch * math::ln(self.number[p]);
         }
     }
 
     /// Works out what those of a range need on whose desks it lies.
-    pub fn work_out_all(&mut self, range: Range<usize>, stretch: f64) {
+    pub(crate) fn work_out_all(&mut self, range: Range<usize>, stretch: f64) {
         let (marks, numbers) = (&mut self.marks[range.clone()], &mut self.number[range]);
         vectorised(
             #[inline(always)]
@@ -249,7 +249,7 @@ impl Readers {
     }
 
     /// Puts the item on the desk of a reader who shares its attention.
-    pub fn put_on(
+    pub(crate) fn put_on(
         &mut self,
         reading_queue: &mut ReadingQueue,
         party: PartyId,
@@ -261,7 +261,12 @@ impl Readers {
 
     /// Takes the item off the desk of a reader who shares its attention, if it lies there, and
     /// remembers how much is unread.
-    pub fn take_off(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, slot: Slot) {
+    pub(crate) fn take_off(
+        &mut self,
+        reading_queue: &mut ReadingQueue,
+        party: PartyId,
+        slot: Slot,
+    ) {
         let p = party.idx();
         if self.marks[p].take(Flags::QUEUED) {
             self.number[p] =
@@ -270,7 +275,12 @@ impl Readers {
     }
 
     /// Clears the item away for good: nobody will ask how much was unread.
-    pub fn clear_away(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, slot: Slot) {
+    pub(crate) fn clear_away(
+        &mut self,
+        reading_queue: &mut ReadingQueue,
+        party: PartyId,
+        slot: Slot,
+    ) {
         if self.marks[party.idx()].take(Flags::QUEUED) && reading_queue.has_desk(party) {
             reading_queue.withdraw_item(party, slot).expect("what is queued lies on the desk");
         }

@@ -104,7 +104,7 @@ impl JudgementContext<'_> {
     }
 
     /// A party has read the proposal; `false` if it had before.
-    pub fn read(&self, state: &mut ProposalState, party: PartyId) -> bool {
+    pub(crate) fn read(&self, state: &mut ProposalState, party: PartyId) -> bool {
         let is_new = !state.readers.has(party, Flags::READ);
         if is_new {
             let error = math::normal_quantile(self.judgement_error_draw(state, party));
@@ -116,7 +116,7 @@ impl JudgementContext<'_> {
 
 impl Attention {
     /// Takes a proposal off a party's desk for good.
-    pub fn clear_away(&mut self, decisions: &mut Decisions, party: PartyId, slot: Slot) {
+    pub(crate) fn clear_away(&mut self, decisions: &mut Decisions, party: PartyId, slot: Slot) {
         decisions.states[slot.idx()].readers.clear_away(&mut self.reading_queue, party, slot);
     }
 
@@ -200,7 +200,7 @@ impl Attention {
 
     /// An objection, or what somebody tells of it, makes a proposal conspicuous to those who have
     /// not read it.
-    pub fn raise_salience(
+    pub(crate) fn raise_salience(
         &mut self,
         run: &Run,
         bodies: &Bodies,
@@ -236,7 +236,7 @@ impl Attention {
     }
 
     /// Reading of the day by those who share their attention, outside meetings.
-    pub fn read_from_desks(
+    pub(crate) fn read_from_desks(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -260,7 +260,7 @@ impl Attention {
     }
 
     /// The judges of a hearing read its proposal, at the expense of the days that follow.
-    pub fn read_for_hearing(
+    pub(crate) fn read_for_hearing(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -288,7 +288,7 @@ impl Attention {
         }
     }
 
-    pub fn limit_reading_to_arrived(&mut self, run: &Run, members: &Members) {
+    pub(crate) fn limit_reading_to_arrived(&mut self, run: &Run, members: &Members) {
         self.reading_queue.limit_to(
             run.day_zero
                 .groups
@@ -299,7 +299,7 @@ impl Attention {
     }
 
     /// Forgets who finished reading yesterday.
-    pub fn forget_finished_reads(&mut self) {
+    pub(crate) fn forget_finished_reads(&mut self) {
         self.finished_reads.clear();
     }
 }

@@ -32,7 +32,7 @@ pub(in crate::world) struct Scrutiny {
 
 impl Scrutiny {
     /// That of a proposal with no money at stake, whoever brings it.
-    pub const ROUTINE: Scrutiny =
+    pub(crate) const ROUTINE: Scrutiny =
         Scrutiny { stakes: 0.0, payer_stakes: 0.0, need: 1.0, strain: 0.0 };
 }
 
@@ -54,7 +54,7 @@ pub(in crate::world) fn strain_under(rules: &Scenario, stakes: f64) -> f64 {
 
 impl Attention {
     #[inline(never)]
-    pub fn reweigh(
+    pub(crate) fn reweigh(
         &mut self,
         run: &Run,
         members: &Members,

@@ -17,7 +17,7 @@ impl Attention {
     ///
     /// * `readers`: is filled with the members who could call it and have read the proposal, in
     ///   order.
-    pub fn begin_canvass(
+    pub(crate) fn begin_canvass(
         &mut self,
         (run, members, bodies, attack): (&Run, &Members, &Bodies, &Attack),
         events: &mut Vec<Event>,
@@ -47,7 +47,7 @@ impl Attention {
     }
 
     /// Calls a special meeting if the supporters of a proposal, given in order, are enough.
-    pub fn end_canvass(
+    pub(crate) fn end_canvass(
         &mut self,
         (run, members, bodies, decisions): (&Run, &Members, &Bodies, &Decisions),
         events: &mut Vec<Event>,

@@ -47,24 +47,29 @@ pub(in crate::world) struct Accommodation {
 }
 
 impl Accommodation {
-    pub fn restart(&mut self, n_groups: usize) {
+    pub(crate) fn restart(&mut self, n_groups: usize) {
         *self = emptied!(self as Accommodation: way, shares, influence, group_facts; stages);
         self.stages.iter_mut().for_each(|stage| stage.basis = None);
         self.influence.resize(n_groups, 0.0);
     }
 
     /// Returns the shares of groups in the target of the latest idea.
-    pub fn shares(&self) -> &[(GroupId, f64)] {
+    pub(crate) fn shares(&self) -> &[(GroupId, f64)] {
         &self.shares
     }
 
     /// Returns, by group, the cost of the work so far that followed its wishes, in major units.
-    pub fn influence(&self) -> &[f64] {
+    pub(crate) fn influence(&self) -> &[f64] {
         &self.influence
     }
 
     /// A proposal is carried out.
-    pub fn credit_influence(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId) {
+    pub(crate) fn credit_influence(
+        &mut self,
+        run: &Run,
+        decisions: &Decisions,
+        proposal: ProposalId,
+    ) {
         if matches!(decisions.source_of(run, proposal).pays, Pays::Work(_) | Pays::AtOnce) {
             let (table, at) = (&decisions.proposals, proposal.idx());
             for (group, share) in &decisions.states[table.slot()[at].idx()].target_shares {
@@ -184,7 +189,7 @@ fn does_silence_pass(known: Forecast, stage: &Stage, row: usize) -> bool {
 
 impl Attitudes {
     /// Returns what a member wishes for today.
-    pub fn wish_of(&self, members: &Members, work: &Work, party: PartyId) -> Point {
+    pub(crate) fn wish_of(&self, members: &Members, work: &Work, party: PartyId) -> Point {
         let (ideal, context) =
             (members.ideal_points.of(party), members.table.context()[party.idx()]);
         let wish = wish(&ideal, context, &work.position.purpose_shift());
@@ -192,7 +197,7 @@ impl Attitudes {
     }
 
     /// Turns an honest idea towards the wishes of those who can stop it, and notes whose they are.
-    pub fn accommodate(&mut self, known: Forecast, work: &Work, idea: &mut Idea) {
+    pub(crate) fn accommodate(&mut self, known: Forecast, work: &Work, idea: &mut Idea) {
         let Attitudes { accommodation, funder_influence, .. } = self;
         let Forecast { run, members, finance, .. } = known;
         let strength = run.in_force.organisation.leverage.accommodation.value();

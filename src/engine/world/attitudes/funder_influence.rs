@@ -45,7 +45,7 @@ reusable!(FunderInfluence: dependency_by_funder, payouts);
 
 impl FunderInfluence {
     /// A point as it looks to somebody who leans.
-    pub fn bend(&self, point: &Point) -> Point {
+    pub(crate) fn bend(&self, point: &Point) -> Point {
         behaviour::deference::bent(point, self.bias.weight, &self.bias.ideal_sum)
     }
 
@@ -142,12 +142,17 @@ fn assess_each_account(
 impl Attitudes {
     /// How much would be lost if a funder left, by row of [`crate::world::Treasury::funders`], 0 to
     /// 1: on every day where somebody leans towards funders, else on reporting dates.
-    pub fn dependency(&self) -> &[f64] {
+    pub(crate) fn dependency(&self) -> &[f64] {
         &self.funder_influence.dependency_by_funder
     }
 
     /// Takes stock of who depends on whom this morning.
-    pub fn update_funder_influence(&mut self, run: &Run, members: &Members, finance: &Finance) {
+    pub(crate) fn update_funder_influence(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        finance: &Finance,
+    ) {
         let scenario = run.in_force;
         self.funder_influence.bias = FunderPull::default();
         // Who leans is moved every day; nobody else asks but metrics, at reporting dates.

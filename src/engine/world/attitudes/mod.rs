@@ -30,7 +30,7 @@ pub(in crate::world) struct Attitudes {
 
 impl Attitudes {
     /// Nothing has happened, and every member is as satisfied as its group trusts.
-    pub fn restart(&mut self, run: &Run, members: &mut Members) {
+    pub(crate) fn restart(&mut self, run: &Run, members: &mut Members) {
         let scenario = run.day_zero;
         *self = Attitudes {
             protest_state: ProtestState::new(scenario.organisation.protest),

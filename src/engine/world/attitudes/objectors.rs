@@ -19,7 +19,7 @@ pub(super) struct Objectors {
 reusable!(Objectors: nodes, heads, has_left);
 
 impl Objectors {
-    pub fn add(&mut self, party: PartyId, proposal: ProposalId) {
+    pub(crate) fn add(&mut self, party: PartyId, proposal: ProposalId) {
         debug_assert!(
             self.has_left.get(party.idx()) != Some(&true),
             "a member's row is never reused"
@@ -34,13 +34,13 @@ impl Objectors {
     }
 
     /// Drops the objections of a party.
-    pub fn remove_party(&mut self, party: PartyId) {
+    pub(crate) fn remove_party(&mut self, party: PartyId) {
         self.has_left.resize(self.has_left.len().max(party.idx() + 1), false);
         self.has_left[party.idx()] = true;
     }
 
     /// Removes the objections to a proposal, and calls `visit` with the party of each.
-    pub fn drain(&mut self, proposal: ProposalId, mut visit: impl FnMut(PartyId)) {
+    pub(crate) fn drain(&mut self, proposal: ProposalId, mut visit: impl FnMut(PartyId)) {
         let mut next = self.heads.get_mut(proposal.idx()).and_then(Option::take);
         while let Some(at) = next {
             let (party, link) = &mut self.nodes[at as usize];

@@ -21,7 +21,7 @@ pub(super) struct ProtestState {
 
 impl ProtestState {
     /// Nobody protests yet.
-    pub fn new(protest: Option<Protest>) -> ProtestState {
+    pub(crate) fn new(protest: Option<Protest>) -> ProtestState {
         ProtestState {
             machine: protest.map(|protest| Machine::new(protest.config)),
             rage_quit_ends: Tick(0),
@@ -32,7 +32,7 @@ impl ProtestState {
 impl Attitudes {
     /// Lets the machine look at how much protests. If a rage quit begins, returns how long those
     /// who protest wait to leave.
-    pub fn advance_protest(
+    pub(crate) fn advance_protest(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -69,7 +69,7 @@ impl Attitudes {
     }
 
     /// Whether a protest, or a fork that is under way, holds back what was submitted then.
-    pub fn is_submission_on_hold(&self, members: &Members, submitted: Tick) -> bool {
+    pub(crate) fn is_submission_on_hold(&self, members: &Members, submitted: Tick) -> bool {
         members.exits.is_forking()
             || self
                 .protest_state
@@ -78,13 +78,13 @@ impl Attitudes {
     }
 
     /// Whether anything may be brought forward now.
-    pub fn accepts_submissions(&self, members: &Members) -> bool {
+    pub(crate) fn accepts_submissions(&self, members: &Members) -> bool {
         !members.exits.is_forking()
             && self.protest_state.machine.is_none_or(|machine| machine.may_submit())
     }
 
     /// Whether anything happened since parties last thought about protesting.
-    pub fn should_consider_protest(&self) -> bool {
+    pub(crate) fn should_consider_protest(&self) -> bool {
         self.protest_state.machine.is_some() && !self.sentiment.is_calm()
     }
 }

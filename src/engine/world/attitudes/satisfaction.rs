@@ -28,7 +28,7 @@ pub(in crate::world) struct Satisfaction {
 
 impl Satisfaction {
     /// The level that is compared with a threshold.
-    pub fn level(&self) -> f64 {
+    pub(crate) fn level(&self) -> f64 {
         behaviour::satisfaction::level(
             self.satisfaction,
             self.distance,
@@ -38,7 +38,7 @@ impl Satisfaction {
     }
 
     /// What weighs most.
-    pub fn reason(&self) -> Reason {
+    pub(crate) fn reason(&self) -> Reason {
         let parts = [
             (-self.satisfaction, Reason::Disappointed),
             (self.distance, Reason::Estranged),
@@ -65,44 +65,44 @@ pub(in crate::world) struct Sentiment {
 
 impl Sentiment {
     /// Nothing has happened, and nobody has thought about leaving yet.
-    pub fn restart(&mut self, trust: impl Iterator<Item = f64>) {
+    pub(crate) fn restart(&mut self, trust: impl Iterator<Item = f64>) {
         *self = emptied!(self as Sentiment: expected_merit_by_group, objectors);
         self.expected_merit_by_group.extend(trust);
     }
 
     /// By group, the merit that its members expect of any proposal.
-    pub fn trust(&self) -> &[f64] {
+    pub(crate) fn trust(&self) -> &[f64] {
         &self.expected_merit_by_group
     }
 
     /// Whether nothing has happened since parties last thought about leaving: then nobody need be
     /// asked.
-    pub fn is_calm(&self) -> bool {
+    pub(crate) fn is_calm(&self) -> bool {
         self.is_unchanged
     }
 
     /// Something has happened that may change somebody's mind.
-    pub fn stir(&mut self) {
+    pub(crate) fn stir(&mut self) {
         self.is_unchanged = false;
     }
 
     /// Everybody has thought about it.
-    pub fn calm_down(&mut self) {
+    pub(crate) fn calm_down(&mut self) {
         self.is_unchanged = true;
     }
 
     /// A party will resent it if this is carried out.
-    pub fn note_objection(&mut self, party: PartyId, proposal: ProposalId) {
+    pub(crate) fn note_objection(&mut self, party: PartyId, proposal: ProposalId) {
         self.objectors.add(party, proposal);
     }
 
     /// Objections to a proposal were heard; nothing is left to resent.
-    pub fn forget_objections(&mut self, proposal: ProposalId) {
+    pub(crate) fn forget_objections(&mut self, proposal: ProposalId) {
         self.objectors.drain(proposal, drop);
     }
 
     /// A party has left that paid in this share of all money, 0 to 1.
-    pub fn note_departure(&mut self, party: PartyId, share: f64) {
+    pub(crate) fn note_departure(&mut self, party: PartyId, share: f64) {
         self.exit_contagion += share;
         self.objectors.remove_party(party);
     }
@@ -110,7 +110,7 @@ impl Sentiment {
 
 impl Attitudes {
     /// Returns how far a party is above the level below which it leaves; negative when it is below.
-    pub fn exit_margin(
+    pub(crate) fn exit_margin(
         &self,
         run: &Run,
         members: &Members,
@@ -124,7 +124,7 @@ impl Attitudes {
 
     /// Whether anything happened since parties last thought about leaving, and they may act on it
     /// today.
-    pub fn should_consider_exits(&mut self, run: &Run, members: &Members) -> bool {
+    pub(crate) fn should_consider_exits(&mut self, run: &Run, members: &Members) -> bool {
         let is_retractable = |notice: &ExitNotice| {
             run.day_zero.version(notice.version).organisation.exit.notice.retractable
         };
@@ -138,7 +138,7 @@ impl Attitudes {
     }
 
     /// A newcomer's satisfaction is the trust of its group.
-    pub fn welcome(&mut self, members: &mut Members, party: PartyId) {
+    pub(crate) fn welcome(&mut self, members: &mut Members, party: PartyId) {
         let trust = self.sentiment.trust()[members.table.group()[party.idx()].idx()];
         *members.table.satisfaction_mut(party) = trust;
     }
@@ -147,7 +147,7 @@ impl Attitudes {
     ///
     /// The gain is that of the step from where the course would be without it; diverted money does
     /// not show yet.
-    pub fn update_satisfaction(
+    pub(crate) fn update_satisfaction(
         &mut self,
         run: &Run,
         members: &mut Members,
@@ -206,7 +206,7 @@ impl Attitudes {
     }
 
     /// What a party feels now.
-    pub fn satisfaction_terms(
+    pub(crate) fn satisfaction_terms(
         &self,
         run: &Run,
         members: &Members,
@@ -247,7 +247,7 @@ impl Attitudes {
     /// How far consecutive parties are above the levels below which they leave:
     /// [`Attitudes::satisfaction_terms`] of all of them together.
     #[inline(always)]
-    pub fn fill_exit_margins(
+    pub(crate) fn fill_exit_margins(
         &self,
         run: &Run,
         members: &Members,
@@ -298,7 +298,7 @@ impl Attitudes {
     }
 
     /// The memory of departures fades.
-    pub fn decay_exit_contagion(&mut self, run: &Run) {
+    pub(crate) fn decay_exit_contagion(&mut self, run: &Run) {
         if self.sentiment.exit_contagion > 0.0 {
             let days = run.in_force.clock.days_per_tick();
             let memory = run.in_force.organisation.feelings.memory.in_days();

@@ -31,42 +31,42 @@ reusable!(Concerns: expected_losses, passed_today);
 
 impl Concerns {
     /// Forgets what passed yesterday.
-    pub fn begin_tick(&mut self) {
+    pub(crate) fn begin_tick(&mut self) {
         self.passed_today.clear();
     }
 
     /// What bodies have let pass today.
-    pub fn passed(&self) -> &[(Slot, BodyId)] {
+    pub(crate) fn passed(&self) -> &[(Slot, BodyId)] {
         &self.passed_today
     }
 
     /// A body has let a proposal pass.
-    pub fn note_passed(&mut self, slot: Slot, body: BodyId) {
+    pub(crate) fn note_passed(&mut self, slot: Slot, body: BodyId) {
         self.passed_today.push((slot, body));
     }
 }
 
 impl Attitudes {
     /// Returns whether money, rules or trust have changed since it was last asked.
-    pub fn must_reweigh(&mut self, run: &Run, finance: &Finance) -> bool {
+    pub(crate) fn must_reweigh(&mut self, run: &Run, finance: &Finance) -> bool {
         let state = Some((finance.treasury.revision(), run.version));
         std::mem::replace(&mut self.concerns.weighed_by, state) != state
     }
 
     /// Returns whether a body has let a proposal pass today.
-    pub fn has_passed_proposals(&self) -> bool {
+    pub(crate) fn has_passed_proposals(&self) -> bool {
         !self.concerns.passed_today.is_empty()
     }
 
     /// Closes this share of the gap between the distrust of a party and full distrust.
-    pub fn raise_distrust(&mut self, members: &mut Members, party: PartyId, by: f64) {
+    pub(crate) fn raise_distrust(&mut self, members: &mut Members, party: PartyId, by: f64) {
         self.concerns.weighed_by = None;
         let distrust = members.table.distrust_mut(party);
         *distrust = behaviour::trust::raised(*distrust, by);
     }
 
     /// Work that was done well restores some of the trust in whoever proposed it.
-    pub fn restore_proposer_trust(
+    pub(crate) fn restore_proposer_trust(
         &mut self,
         members: &mut Members,
         decisions: &Decisions,
@@ -81,7 +81,7 @@ impl Attitudes {
 
     /// Everybody but the insiders loses this much satisfaction, less what it has feared of the
     /// proposal already.
-    pub fn feel_theft(&mut self, members: &mut Members, proposal: ProposalId, felt: f64) {
+    pub(crate) fn feel_theft(&mut self, members: &mut Members, proposal: ProposalId, felt: f64) {
         let (satisfaction, bought) = members.table.satisfaction_and_insiders();
         satisfaction
             .iter_mut()
@@ -99,7 +99,7 @@ impl Attitudes {
     /// Somebody has read what only time can stop any more, and thinks ill of it.
     ///
     /// * `bad`: how ill, units of merit.
-    pub fn anticipate_loss(
+    pub(crate) fn anticipate_loss(
         &mut self,
         (run, decisions): (&Run, &Decisions),
         members: &mut Members,
@@ -134,7 +134,7 @@ impl Attitudes {
 
     /// What was feared of a proposal is over if it is not carried out. If it is, a theft is
     /// remembered until it is discovered, and whatever else it was shows when the work is done.
-    pub fn settle_expected_losses(
+    pub(crate) fn settle_expected_losses(
         &mut self,
         members: &mut Members,
         decisions: &Decisions,

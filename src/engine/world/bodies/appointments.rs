@@ -33,7 +33,7 @@ pub(in crate::world) struct Appointments {
 reusable!(Appointments: vacancies, candidates);
 
 impl Appointments {
-    pub fn has_pending(&self) -> bool {
+    pub(crate) fn has_pending(&self) -> bool {
         !self.vacancies.is_empty()
     }
 
@@ -42,12 +42,12 @@ impl Appointments {
     }
 
     /// Returns the seats that wait for a confirmed candidate.
-    pub fn vacancies(&self) -> &[Vacancy] {
+    pub(crate) fn vacancies(&self) -> &[Vacancy] {
         &self.vacancies
     }
 
     /// The candidate for a vacancy has failed, so the next is put forward.
-    pub fn withdraw_nominee(&mut self, at: usize) {
+    pub(crate) fn withdraw_nominee(&mut self, at: usize) {
         self.vacancies[at].nominee = None;
     }
 }
@@ -63,7 +63,7 @@ impl Bodies {
 
     /// A seat is filled once a candidate is confirmed. Returns the motion that is still open for it
     /// from an earlier election.
-    pub fn await_confirmation(
+    pub(crate) fn await_confirmation(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -86,7 +86,7 @@ impl Bodies {
     }
 
     /// The first seat for which no candidate is left falls vacant. Returns whether there is one.
-    pub fn give_up_vacancy(
+    pub(crate) fn give_up_vacancy(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -106,7 +106,7 @@ impl Bodies {
     }
 
     /// A candidate has been put forward for a vacancy.
-    pub fn nominate(&mut self, at: usize, party: PartyId, motion: ProposalId) {
+    pub(crate) fn nominate(&mut self, at: usize, party: PartyId, motion: ProposalId) {
         let Vacancy { body, place, .. } = self.appointments.vacancies[at];
         self.appointments.candidates.retain(|candidate| *candidate != (body, party));
         self.appointments.vacancies[at].nominee = Some((party, motion));
@@ -116,7 +116,7 @@ impl Bodies {
     }
 
     /// A confirmed candidate fills the vacancy `at` from tomorrow on.
-    pub fn seat_confirmed(
+    pub(crate) fn seat_confirmed(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -164,7 +164,7 @@ impl Bodies {
     }
 
     /// Whoever stayed in a seat while it waited for a confirmed candidate leaves it.
-    pub fn end_holdover(
+    pub(crate) fn end_holdover(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -179,7 +179,7 @@ impl Bodies {
         }
     }
 
-    pub fn place_of(&self, party: PartyId, body: BodyId) -> Option<usize> {
+    pub(crate) fn place_of(&self, party: PartyId, body: BodyId) -> Option<usize> {
         self.elected_seats.offices[body.idx()]
             .iter()
             .position(|office| office.holder == Some(party))
@@ -192,7 +192,7 @@ impl Bodies {
 
     /// Returns whether a candidate who stood can still take a seat. It may have lost or won another
     /// since.
-    pub fn can_serve(
+    pub(crate) fn can_serve(
         &self,
         run: &Run,
         members: &Members,
@@ -211,7 +211,7 @@ impl Bodies {
 
     /// Returns the first candidate who can serve, and whose group has room beside those in office
     /// and those put forward.
-    pub fn next_candidate(
+    pub(crate) fn next_candidate(
         &self,
         run: &Run,
         members: &Members,
@@ -246,7 +246,7 @@ impl Bodies {
 
     /// Members know of a candidate what electors do. Insiders support an insider, and oppose others
     /// while one is still in line.
-    pub fn motion_to_confirm(
+    pub(crate) fn motion_to_confirm(
         &self,
         run: &Run,
         members: &Members,

@@ -30,7 +30,7 @@ impl Service {
 
 impl Bodies {
     /// Returns whether a member of an elected body may stand in today's election.
-    pub fn may_be_candidate(
+    pub(crate) fn may_be_candidate(
         &self,
         run: &Run,
         members: &Members,
@@ -70,7 +70,7 @@ impl Bodies {
     }
 
     /// Returns how many more seats of a body the group of a party may take today.
-    pub fn n_places_for(
+    pub(crate) fn n_places_for(
         &self,
         run: &Run,
         members: &Members,
@@ -189,7 +189,7 @@ impl Bodies {
     }
 
     /// A party may not stand for a body before this morning.
-    pub fn bar_from_standing(&mut self, party: PartyId, body: BodyId, until: Tick) {
+    pub(crate) fn bar_from_standing(&mut self, party: PartyId, body: BodyId, until: Tick) {
         if let Some(service) = self.service_mut(party, body) {
             service.barred_until = until;
         }

@@ -19,7 +19,7 @@ pub(in crate::world) struct Deadlocks {
 reusable!(Deadlocks: is_locked_by_row);
 
 impl Deadlocks {
-    pub fn is_locked(&self, row: usize) -> bool {
+    pub(crate) fn is_locked(&self, row: usize) -> bool {
         self.is_locked_by_row.get(row) == Some(&true)
     }
 }
@@ -27,7 +27,12 @@ impl Deadlocks {
 impl Bodies {
     /// Finds the stages that have become locked or unlocked since the seats last changed.
     #[inline]
-    pub fn update_deadlocks(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members) {
+    pub(crate) fn update_deadlocks(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+    ) {
         if self.deadlocks.seats_version.replace(self.seats.version()) != Some(self.seats.version())
         {
             self.find_deadlocks(run, events, members);
@@ -159,7 +164,7 @@ impl Bodies {
 
     /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only
     /// sources that still have a proposer count.
-    pub fn locked(&self, run: &Run, members: &Members) -> (bool, bool) {
+    pub(crate) fn locked(&self, run: &Run, members: &Members) -> (bool, bool) {
         if !self.deadlocks.is_locked_by_row.contains(&true) {
             return (false, false);
         }

@@ -20,7 +20,7 @@ pub(in crate::world) struct Delegates {
 
 impl Delegates {
     /// Draws who trusts whom.
-    pub fn restart(&mut self, scenario: &Scenario, random: &RandomSource) {
+    pub(crate) fn restart(&mut self, scenario: &Scenario, random: &RandomSource) {
         *self = Delegates { by_kind: take_each(&mut self.by_kind, scenario.kinds.len()) };
         for (at, (kind, delegates)) in scenario.kinds.iter().zip(&mut self.by_kind).enumerate() {
             if scenario
@@ -68,7 +68,7 @@ fn draw_delegates(
 
 impl Bodies {
     /// Returns each party's delegate for a kind of decision; empty if that kind has no delegation.
-    pub fn delegates(&self, kind: KindId) -> &[Option<PartyId>] {
+    pub(crate) fn delegates(&self, kind: KindId) -> &[Option<PartyId>] {
         &self.delegates.by_kind[kind.idx()]
     }
 }

@@ -17,7 +17,7 @@ pub(super) struct CalledMeeting {
 
 impl Bodies {
     /// Finds those who vote in a body's election today, outside a meeting.
-    pub fn gather_voters(&mut self, run: &Run, members: &Members, body: BodyId) {
+    pub(crate) fn gather_voters(&mut self, run: &Run, members: &Members, body: BodyId) {
         let co_opting = self.co_opting_body(run, members, body);
         let by = co_opting
             .or(run.in_force.bodies[body.idx()].elected.map(|elected| elected.by))
@@ -45,7 +45,7 @@ impl Bodies {
 
     /// Takes those present as the voters in a body's election, or else returns the day to which it
     /// is postponed. The first election is held at a founding meeting, which needs no quorum.
-    pub fn gather_voters_at_meeting(
+    pub(crate) fn gather_voters_at_meeting(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,

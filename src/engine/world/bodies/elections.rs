@@ -54,7 +54,7 @@ pub(in crate::world) struct ElectedSeats {
 
 impl ElectedSeats {
     /// Nobody has served; every elected body elects at the start.
-    pub fn restart(&mut self, scenario: &Scenario, n_seats: impl Fn(BodyId) -> u32) {
+    pub(crate) fn restart(&mut self, scenario: &Scenario, n_seats: impl Fn(BodyId) -> u32) {
         let n_bodies = scenario.bodies.len();
         *self = ElectedSeats {
             offices: take_each(&mut self.offices, n_bodies),
@@ -80,7 +80,7 @@ impl ElectedSeats {
     }
 
     /// Returns those who hold a body's elected seats.
-    pub fn holders(&self, body: BodyId) -> impl Iterator<Item = PartyId> + '_ {
+    pub(crate) fn holders(&self, body: BodyId) -> impl Iterator<Item = PartyId> + '_ {
         self.offices[body.idx()].iter().filter_map(|office| office.holder)
     }
 
@@ -93,19 +93,19 @@ impl ElectedSeats {
     }
 
     /// Returns the elected seats of a body.
-    pub fn offices(&self, body: BodyId) -> &[Office] {
+    pub(crate) fn offices(&self, body: BodyId) -> &[Office] {
         &self.offices[body.idx()]
     }
 
     /// Returns those who take part in the election under way.
-    pub fn voters(&self) -> &[PartyId] {
+    pub(crate) fn voters(&self) -> &[PartyId] {
         &self.voters
     }
 }
 
 impl Bodies {
     /// Returns the first body with a seat that is to be filled today.
-    pub fn next_due_election(&mut self, run: &Run) -> Option<BodyId> {
+    pub(crate) fn next_due_election(&mut self, run: &Run) -> Option<BodyId> {
         let now = run.now;
         if self.elected_seats.earliest_election > now {
             return None;
@@ -131,7 +131,7 @@ impl Bodies {
     }
 
     /// Those whose seats are to be filled today serve until this morning.
-    pub fn keep_holders_until(&mut self, run: &Run, body: BodyId, morning: Tick) {
+    pub(crate) fn keep_holders_until(&mut self, run: &Run, body: BodyId, morning: Tick) {
         for place in 0..self.elected_seats.offices[body.idx()].len() {
             let office = &mut self.elected_seats.offices[body.idx()][place];
             if office.next_election <= run.now {
@@ -146,7 +146,7 @@ impl Bodies {
 
     /// Those in office stay until a later day, unless they were recalled or have meanwhile taken an
     /// incompatible seat.
-    pub fn postpone_election(
+    pub(crate) fn postpone_election(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -169,7 +169,12 @@ impl Bodies {
 
     /// Returns the body that fills today's open seats of another instead of its electors; `None` in
     /// a regular election.
-    pub fn co_opting_body(&self, run: &Run, members: &Members, body: BodyId) -> Option<BodyId> {
+    pub(crate) fn co_opting_body(
+        &self,
+        run: &Run,
+        members: &Members,
+        body: BodyId,
+    ) -> Option<BodyId> {
         let elected = run.in_force.bodies[body.idx()].elected.as_ref()?;
         let by = elected
             .co_opted_by
@@ -182,7 +187,7 @@ impl Bodies {
     }
 
     /// A seat is empty from today on.
-    pub fn vacate_office(&mut self, run: &Run, body: BodyId, place: usize) {
+    pub(crate) fn vacate_office(&mut self, run: &Run, body: BodyId, place: usize) {
         self.empty_office(run, body, place);
         self.schedule_by_election(run, body);
     }
@@ -198,7 +203,7 @@ impl Bodies {
 
     /// Sets a date for filling the vacant seats of a body that have none, if its rules call for
     /// that.
-    pub fn schedule_by_election(&mut self, run: &Run, body: BodyId) {
+    pub(crate) fn schedule_by_election(&mut self, run: &Run, body: BodyId) {
         let Some(elected) = &run.in_force.bodies[body.idx()].elected else { return };
         let is_for_any = elected.by_election_below.is_none() || elected.co_opted_by.is_some();
         let is_needed = is_for_any || elected.is_depleted(self.elected_seats.holders(body).count());
@@ -250,7 +255,7 @@ impl Bodies {
     }
 
     /// Returns the number of a body's seats that are filled today.
-    pub fn n_open_offices(&self, run: &Run, body: BodyId) -> u32 {
+    pub(crate) fn n_open_offices(&self, run: &Run, body: BodyId) -> u32 {
         self.elected_seats.offices[body.idx()]
             .iter()
             .map(|office| u32::from(office.next_election <= run.now))
@@ -258,7 +263,7 @@ impl Bodies {
     }
 
     /// Returns the number of a body's elected seats in which nobody can act.
-    pub fn n_vacant_offices(&self, run: &Run, members: &Members, body: BodyId) -> u64 {
+    pub(crate) fn n_vacant_offices(&self, run: &Run, members: &Members, body: BodyId) -> u64 {
         let holders =
             self.elected_seats.offices[body.idx()].iter().filter_map(|office| office.holder);
         let n_acting = holders
@@ -272,7 +277,13 @@ impl Bodies {
     }
 
     /// Returns whether a party holds a seat in a body, or would if it were not suspended.
-    pub fn holds_office(&self, run: &Run, members: &Members, party: PartyId, body: BodyId) -> bool {
+    pub(crate) fn holds_office(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+        body: BodyId,
+    ) -> bool {
         let rules = &run.in_force.bodies[body.idx()];
         let is_elected = self.elected_seats.offices[body.idx()]
             .iter()
@@ -291,7 +302,7 @@ impl Bodies {
 
     /// Empties the seats that are filled today. Holders who stood stay until their successors are
     /// confirmed.
-    pub fn clear_open_offices(
+    pub(crate) fn clear_open_offices(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -329,7 +340,7 @@ impl Bodies {
 
     /// Sets the term of a seat that is filled today, after so many others, and returns whether it
     /// is a new one.
-    pub fn set_next_term(
+    pub(crate) fn set_next_term(
         &mut self,
         run: &Run,
         (body, place): (BodyId, usize),
@@ -350,7 +361,7 @@ impl Bodies {
     }
 
     /// A party takes a seat whose term has been set.
-    pub fn take_office(
+    pub(crate) fn take_office(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -368,7 +379,12 @@ impl Bodies {
 
     /// A body whose members or electors have not come yet holds its first election when they have.
     /// Returns whether it waits.
-    pub fn defer_premature_election(&mut self, run: &Run, members: &Members, body: BodyId) -> bool {
+    pub(crate) fn defer_premature_election(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        body: BodyId,
+    ) -> bool {
         let by = run.in_force.bodies[body.idx()].elected.map_or(body, |elected| elected.by);
         let is_first =
             self.elected_seats.offices[body.idx()].iter().all(|office| office.term_ends.is_none());
@@ -430,7 +446,12 @@ impl Bodies {
 
     /// Notes which elected members are missing from the regular meeting under way. One who is
     /// suspended is excused.
-    pub fn count_absences(&mut self, members: &Members, attention: &Attention, body: BodyId) {
+    pub(crate) fn count_absences(
+        &mut self,
+        members: &Members,
+        attention: &Attention,
+        body: BodyId,
+    ) {
         for office in &mut self.elected_seats.offices[body.idx()] {
             let is_missing = |party: PartyId| {
                 !attention.agendas.present().contains(&party) && !members.cases.is_suspended(party)
@@ -442,7 +463,7 @@ impl Bodies {
 
     /// Members have come, or been given seats: first elections that found nobody are tried again
     /// today.
-    pub fn retry_first_elections(&mut self, run: &Run) {
+    pub(crate) fn retry_first_elections(&mut self, run: &Run) {
         let ElectedSeats { offices, earliest_election, .. } = &mut self.elected_seats;
         for office in offices
             .iter_mut()
@@ -455,7 +476,7 @@ impl Bodies {
 
     /// The rules have changed: an election that waits for a meeting is held at the first under the
     /// new calendar, if that comes sooner.
-    pub fn advance_overdue_elections(&mut self, run: &Run) {
+    pub(crate) fn advance_overdue_elections(&mut self, run: &Run) {
         let ElectedSeats { offices, earliest_election, .. } = &mut self.elected_seats;
         for (idx, offices) in offices.iter_mut().enumerate() {
             let Some((_, meets)) = electing_meetings(run, BodyId::at(idx)) else { continue };
@@ -469,7 +490,7 @@ impl Bodies {
     }
 
     /// All terms of a body end, and it is elected anew this morning.
-    pub fn call_election(&mut self, run: &Run, body: BodyId) {
+    pub(crate) fn call_election(&mut self, run: &Run, body: BodyId) {
         let ElectedSeats { offices, called_meetings, earliest_election, .. } =
             &mut self.elected_seats;
         offices[body.idx()]

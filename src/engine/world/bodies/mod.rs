@@ -35,7 +35,7 @@ pub(in crate::world) struct Bodies {
 
 impl Bodies {
     /// Every member holds its seats, and no election has been held.
-    pub fn restart(&mut self, run: &Run, members: &Members) {
+    pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         *self = emptied!(self as Bodies: appointments, deadlocks, acting_deputies; seats, elected_seats, delegates);
         self.seats.restart(run.day_zero);
         self.seats.rebuild_stage_rows(run.day_zero, &members.table);

@@ -15,7 +15,7 @@ pub(super) struct Mandate {
 impl Bodies {
     /// A body whose electors are asked today whether they want another; `None` if this one's are
     /// not.
-    pub fn due_recall_vote<'s>(
+    pub(crate) fn due_recall_vote<'s>(
         &self,
         run: &Run<'s>,
         body: usize,
@@ -28,7 +28,7 @@ impl Bodies {
 
     /// If as many want it as it takes, the elected members of a body go, and may not stand for the
     /// term that follows.
-    pub fn resolve_recall_vote(
+    pub(crate) fn resolve_recall_vote(
         &mut self,
         (run, members): (&Run, &Members),
         events: &mut Vec<Event>,
@@ -60,7 +60,7 @@ impl Bodies {
 
     /// A body has been elected today: its record begins anew, and the bar on those who were
     /// recalled gets its end.
-    pub fn renew_mandate(&mut self, run: &Run, body: BodyId) {
+    pub(crate) fn renew_mandate(&mut self, run: &Run, body: BodyId) {
         let Some(elected) = &run.in_force.bodies[body.idx()].elected else { return };
         self.elected_seats.mandates[body.idx()] = Some(Mandate { since: run.now });
         self.elected_seats.approval[body.idx()].fill(0.0);
@@ -76,7 +76,7 @@ impl Bodies {
     ///
     /// * `update`: gives the new approval from the old one and a group's `omega`.
     #[inline]
-    pub fn hold_to_account(
+    pub(crate) fn hold_to_account(
         &mut self,
         run: &Run,
         decisions: &Decisions,
@@ -114,7 +114,7 @@ impl Bodies {
 
     /// Returns an elector's satisfaction with what those in office have let pass; 0 on the day of
     /// their election.
-    pub fn approval_of(&self, members: &Members, body: BodyId, elector: PartyId) -> f64 {
+    pub(crate) fn approval_of(&self, members: &Members, body: BodyId, elector: PartyId) -> f64 {
         self.elected_seats.approval[body.idx()]
             .get(members.table.group()[elector.idx()].idx())
             .copied()

@@ -39,7 +39,7 @@ pub(super) struct RowLayout {
 }
 
 impl RowLayout {
-    pub fn of(scenario: &Scenario) -> RowLayout {
+    pub(crate) fn of(scenario: &Scenario) -> RowLayout {
         let mut layout = RowLayout { n_sources: scenario.sources.len(), ..RowLayout::default() };
         let mut electorates: Vec<(Electorate, usize)> = Vec::new();
         let mut shared_rows: BTreeMap<(KindId, &str), usize> = BTreeMap::new();
@@ -79,12 +79,12 @@ impl RowLayout {
         layout
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.first_rows.is_empty()
     }
 
     #[inline]
-    pub fn row_of(&self, version: VersionId, source: SourceId, stage: StageId) -> usize {
+    pub(crate) fn row_of(&self, version: VersionId, source: SourceId, stage: StageId) -> usize {
         self.first_rows[version.idx() * self.n_sources + source.idx()] + stage.idx()
     }
 }

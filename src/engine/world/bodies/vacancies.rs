@@ -7,20 +7,29 @@ use folkmoot_base::units::{BodyId, PartyId, Tick};
 
 impl Bodies {
     /// Returns how many members of a body are among these parties, and how many it has.
-    pub fn count_among(&self, members: &Members, body: BodyId, parties: &[PartyId]) -> (u32, u32) {
+    pub(crate) fn count_among(
+        &self,
+        members: &Members,
+        body: BodyId,
+        parties: &[PartyId],
+    ) -> (u32, u32) {
         let add = |(among, all), party| {
             (among + u32::from(parties.binary_search(&party).is_ok()), all + 1)
         };
         self.active_members(members, body).fold((0, 0), add)
     }
 
-    pub fn active_members(&self, members: &Members, body: BodyId) -> impl Iterator<Item = PartyId> {
+    pub(crate) fn active_members(
+        &self,
+        members: &Members,
+        body: BodyId,
+    ) -> impl Iterator<Item = PartyId> {
         self.seats.members(body).filter(|party| members.table.active()[party.idx()])
     }
 
     /// Returns whether a party holds a seat from which it can be removed, and no motion for that is
     /// open.
-    pub fn can_move_removal(
+    pub(crate) fn can_move_removal(
         &self,
         run: &Run,
         members: &Members,
@@ -36,7 +45,7 @@ impl Bodies {
     }
 
     /// Works out who holds each seat from this morning on.
-    pub fn fill_seats(
+    pub(crate) fn fill_seats(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,

@@ -23,17 +23,17 @@ impl WeightTable {
     }
 
     /// Of consecutive parties.
-    pub fn of(&self, range: Range<usize>) -> &[Weight] {
+    pub(crate) fn of(&self, range: Range<usize>) -> &[Weight] {
         &self.weights[range.start - self.first_party..range.end - self.first_party]
     }
 
     /// The same, to be changed.
-    pub fn of_mut(&mut self, range: Range<usize>) -> &mut [Weight] {
+    pub(crate) fn of_mut(&mut self, range: Range<usize>) -> &mut [Weight] {
         &mut self.weights[range.start - self.first_party..range.end - self.first_party]
     }
 
     /// Of everybody.
-    pub fn all(&mut self) -> &mut [Weight] {
+    pub(crate) fn all(&mut self) -> &mut [Weight] {
         &mut self.weights
     }
 }
@@ -60,24 +60,24 @@ pub(in crate::world) struct WeightSnapshots {
 
 impl WeightSnapshots {
     /// Nothing is in force: whoever has left must not weigh what they did in another run.
-    pub fn forget(&mut self) {
+    pub(crate) fn forget(&mut self) {
         for table in &mut self.current {
             Arc::get_mut(table).expect("nobody reads weights between two runs").restart(&[]);
         }
     }
 
     /// Weights that are in force.
-    pub fn get(&self, at: usize) -> &Arc<WeightTable> {
+    pub(crate) fn get(&self, at: usize) -> &Arc<WeightTable> {
         &self.current[at]
     }
 
     /// No weights, for proposals that nobody acts on.
-    pub fn nothing(&self) -> Arc<WeightTable> {
+    pub(crate) fn nothing(&self) -> Arc<WeightTable> {
         Arc::clone(&self.empty_table)
     }
 
     /// One vote for each party.
-    pub fn equal(&mut self, n_parties: usize) -> Arc<WeightTable> {
+    pub(crate) fn equal(&mut self, n_parties: usize) -> Arc<WeightTable> {
         if self.equal_table.weights.len() < n_parties {
             self.equal_table =
                 Arc::new(WeightTable { first_party: 0, weights: vec![Weight::ONE; n_parties] });
@@ -86,7 +86,7 @@ impl WeightSnapshots {
     }
 
     /// New weights, to be filled in: those in these runs of seats weigh nothing so far.
-    pub fn draft(&mut self, runs: &[SeatRun]) -> &mut WeightTable {
+    pub(crate) fn draft(&mut self, runs: &[SeatRun]) -> &mut WeightTable {
         self.draft.restart(runs);
         &mut self.draft
     }
@@ -95,7 +95,12 @@ impl WeightSnapshots {
     /// left acts no more.
     ///
     /// * `n_parties`: how many there are in all, so that a buffer serves any body.
-    pub fn adopt(&mut self, at: usize, mut holders: impl Iterator<Item = usize>, n_parties: usize) {
+    pub(crate) fn adopt(
+        &mut self,
+        at: usize,
+        mut holders: impl Iterator<Item = usize>,
+        n_parties: usize,
+    ) {
         let WeightSnapshots { current, past, draft, .. } = self;
         let new =
             || Arc::new(WeightTable { first_party: 0, weights: Vec::with_capacity(n_parties) });

@@ -20,7 +20,7 @@ reusable!(AdmissionQueue: waiting, applicants);
 
 impl<'s> Decisions<'s> {
     /// A new proposal enters its route, or waits.
-    pub fn admit_or_enqueue(
+    pub(crate) fn admit_or_enqueue(
         &mut self,
         run: &Run<'s>,
         events: &mut Vec<Event>,
@@ -39,7 +39,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// The morning: what has waited enters, the oldest first, as far as there is room.
-    pub fn admit_waiting(
+    pub(crate) fn admit_waiting(
         &mut self,
         run: &Run<'s>,
         events: &mut Vec<Event>,
@@ -56,7 +56,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// Whether a party has room for another request today.
-    pub fn can_admit(&self, run: &Run, kind: KindId, party: PartyId) -> bool {
+    pub(crate) fn can_admit(&self, run: &Run, kind: KindId, party: PartyId) -> bool {
         let applicant = self
             .admission_queue
             .applicants
@@ -67,7 +67,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// Whether a proposal that has passed is void, since it could not be made any more.
-    pub fn is_proposal_void(
+    pub(crate) fn is_proposal_void(
         &self,
         run: &Run,
         members: &Members,
@@ -147,7 +147,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// A member moves to another row with its proposals, open and past.
-    pub fn transfer_proposals(&mut self, run: &Run, from: PartyId, to: PartyId) {
+    pub(crate) fn transfer_proposals(&mut self, run: &Run, from: PartyId, to: PartyId) {
         self.proposals
             .proposer
             .iter_mut()

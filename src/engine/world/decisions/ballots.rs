@@ -9,14 +9,14 @@ use folkmoot_base::units::{PartyId, ProposalId};
 
 impl Decisions<'_> {
     /// Counts a party among the accusers if its first ballot names self-dealing.
-    pub fn note_accusation(&mut self, party: PartyId, slot: Slot, ground: Option<Ground>) {
+    pub(crate) fn note_accusation(&mut self, party: PartyId, slot: Slot, ground: Option<Ground>) {
         let is_first = self.states[slot.idx()].readers.act[party.idx()] == StageAction::None;
         let accuses = is_first && ground == Some(Ground::SelfDealing);
         self.states[slot.idx()].stage_state.accusers += u32::from(accuses);
     }
 
     /// Whoever has read a proposal and done nothing lets it pass in silence.
-    pub fn record_silent_consent(&mut self, attention: &Attention) {
+    pub(crate) fn record_silent_consent(&mut self, attention: &Attention) {
         let finished_reads = &attention.finished_reads;
         let states = &mut self.states;
         finished_reads.iter().for_each(|(party, slot)| {
@@ -26,17 +26,17 @@ impl Decisions<'_> {
 
     /// A party acts once in a stage, even if it is asked twice in a day: as a judge of another's
     /// objection and at the table.
-    pub fn may_act(&self, party: PartyId, slot: Slot) -> bool {
+    pub(crate) fn may_act(&self, party: PartyId, slot: Slot) -> bool {
         self.states[slot.idx()].readers.has(party, Flags::MAY_ACT)
     }
 
-    pub fn mark_as_acted(&mut self, party: PartyId, slot: Slot) {
+    pub(crate) fn mark_as_acted(&mut self, party: PartyId, slot: Slot) {
         let state = &mut self.states[slot.idx()];
         let may = state.readers.marks[party.idx()].take(Flags::MAY_ACT);
         debug_assert!(may, "a party acts once in a stage");
     }
 
-    pub fn cast_vote(
+    pub(crate) fn cast_vote(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -86,7 +86,12 @@ impl Decisions<'_> {
     }
 
     /// Notes that a party has objected, and returns to what.
-    pub fn mark_as_objector(&mut self, party: PartyId, slot: Slot, ground: Ground) -> ProposalId {
+    pub(crate) fn mark_as_objector(
+        &mut self,
+        party: PartyId,
+        slot: Slot,
+        ground: Ground,
+    ) -> ProposalId {
         let state = &mut self.states[slot.idx()];
         state.readers.marks[party.idx()].set(Flags::OBJECTED);
         state.stage_state.accusers += u32::from(ground == Ground::SelfDealing);

@@ -29,7 +29,7 @@ pub(in crate::world) struct Incumbents {
 
 impl Incumbents {
     /// Nothing is in force.
-    pub fn restart(&mut self, n_rows: usize) {
+    pub(crate) fn restart(&mut self, n_rows: usize) {
         self.by_stage.resize_with(n_rows, Incumbent::default);
         let restarted = |there: &mut Incumbent| Incumbent {
             supporters: there.supporters.emptied(),
@@ -39,24 +39,24 @@ impl Incumbents {
     }
 
     /// The weight of those who still approve of what is in force.
-    pub fn approval(&self, row: usize) -> Weight {
+    pub(crate) fn approval(&self, row: usize) -> Weight {
         self.by_stage[row].approval_weight
     }
 
     /// A party approves of something else.
-    pub fn withdraw(&mut self, party: PartyId, row: usize) {
+    pub(crate) fn withdraw(&mut self, party: PartyId, row: usize) {
         self.by_stage[row].withdraw_approval(party);
     }
 
     /// A party has left.
-    pub fn withdraw_everywhere(&mut self, party: PartyId) {
+    pub(crate) fn withdraw_everywhere(&mut self, party: PartyId) {
         self.by_stage.iter_mut().for_each(|there| there.withdraw_approval(party));
     }
 }
 
 impl Decisions<'_> {
     /// A proposal takes the place of what was in force.
-    pub fn replace_incumbent(&mut self, slot: Slot) {
+    pub(crate) fn replace_incumbent(&mut self, slot: Slot) {
         let state = &self.states[slot.idx()];
         let row = state.stage_state.shared_row;
         let there = &mut self.incumbents.by_stage[row];

@@ -16,7 +16,7 @@ pub(super) struct Counterfactual {
 }
 
 impl Counterfactual {
-    pub fn reset_to_actual(&mut self, state: &ProposalState) {
+    pub(crate) fn reset_to_actual(&mut self, state: &ProposalState) {
         self.has_group_ballots = state.stage_state.by_group;
         self.vote_count = state.stage_state.count;
         self.objections = state.stage_state.objections;
@@ -26,12 +26,12 @@ impl Counterfactual {
     }
 
     /// Without what a reader in this run of seats did.
-    pub fn remove_member_act(&mut self, state: &ProposalState, p: usize, run: u32) {
+    pub(crate) fn remove_member_act(&mut self, state: &ProposalState, p: usize, run: u32) {
         self.subtract_act(state.readers.act[p], state.stage_state.carries(p), run);
     }
 
     /// Without that much of an act.
-    pub fn subtract_act(&mut self, act: StageAction, part: Side, run: u32) {
+    pub(crate) fn subtract_act(&mut self, act: StageAction, part: Side, run: u32) {
         self.update_tallies(act, run, |side| {
             side.seats -= part.seats;
             side.weight -= part.weight;
@@ -40,7 +40,7 @@ impl Counterfactual {
 
     /// With that much more of an act.
     #[inline]
-    pub fn add_act(&mut self, act: StageAction, part: Side, run: u32) {
+    pub(crate) fn add_act(&mut self, act: StageAction, part: Side, run: u32) {
         self.update_tallies(act, run, |side| *side = *side + part);
     }
 

@@ -9,7 +9,7 @@ use folkmoot_base::units::PartyId;
 
 impl Decisions<'_> {
     /// Counts again where somebody who was spoken for may have left.
-    pub fn recount_delegated_votes(&mut self, run: &Run, bodies: &Bodies) {
+    pub(crate) fn recount_delegated_votes(&mut self, run: &Run, bodies: &Bodies) {
         for at in 0..self.open_proposals.open().len() {
             let slot = self.open_proposals.open()[at];
             let stage_state = self.stage_state(slot);
@@ -23,7 +23,7 @@ impl Decisions<'_> {
     }
 
     /// Counts the ballots of each group by themselves.
-    pub fn count_by_group(&mut self, bodies: &Bodies, slot: Slot) {
+    pub(crate) fn count_by_group(&mut self, bodies: &Bodies, slot: Slot) {
         let states = &mut self.states;
         let seats = &bodies.seats;
         let state = &mut states[slot.idx()];
@@ -44,7 +44,13 @@ impl Decisions<'_> {
     }
 
     /// Counts the ballots of a stage anew, each with what it carries for those who are silent.
-    pub fn count_with_delegates(&mut self, run: &Run, bodies: &Bodies, rule: Passing, slot: Slot) {
+    pub(crate) fn count_with_delegates(
+        &mut self,
+        run: &Run,
+        bodies: &Bodies,
+        rule: Passing,
+        slot: Slot,
+    ) {
         let kind = self.kind_of(run, self.states[slot.idx()].proposal);
         let delegates = bodies.delegates(kind);
         let states = &mut self.states;

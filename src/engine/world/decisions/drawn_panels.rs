@@ -26,7 +26,7 @@ pub(in crate::world) struct Panel {
 impl Decisions<'_> {
     /// Draws the panel of a stage that opens; its electorate is counted as its members are invited.
     /// Who is recused is not drawn.
-    pub fn draw_panel(
+    pub(crate) fn draw_panel(
         &mut self,
         (run, members, bodies): (&Run, &Members, &Bodies),
         events: &mut Vec<Event>,
@@ -70,7 +70,7 @@ impl Decisions<'_> {
 
     /// Of a run of seats only those who were chosen have a say: drawn for this proposal, or
     /// elected.
-    pub fn keep_selected(
+    pub(crate) fn keep_selected(
         &mut self,
         bodies: &Bodies,
         slot: Slot,

@@ -9,7 +9,7 @@ use folkmoot_base::units::BodyId;
 
 impl Decisions<'_> {
     /// Gives an open stage today's weights, and counts it anew.
-    pub fn reweigh_electorate(
+    pub(crate) fn reweigh_electorate(
         &mut self,
         bodies: &Bodies,
         slot: Slot,
@@ -24,7 +24,7 @@ impl Decisions<'_> {
     }
 
     /// Counts the electorate, the ballots and the objections of a stage anew.
-    pub fn recount(&mut self, bodies: &Bodies, slot: Slot, body: BodyId) {
+    pub(crate) fn recount(&mut self, bodies: &Bodies, slot: Slot, body: BodyId) {
         let ProposalState { readers, stage_state: state, .. } = &mut self.states[slot.idx()];
         (state.electorate, state.objections, state.pending) = <(Side, Side, Side)>::default();
         (state.count, state.touched) = (Count::default(), true);

@@ -27,7 +27,7 @@ pub(in crate::world) struct Rounds {
 
 impl Rounds {
     /// For a scenario in which anything is decided together; `None` for others.
-    pub fn of(scenario: &Scenario) -> Option<Box<Rounds>> {
+    pub(crate) fn of(scenario: &Scenario) -> Option<Box<Rounds>> {
         let mut stages = scenario
             .all_versions()
             .flat_map(|(.., rules)| &rules.kinds)
@@ -37,7 +37,7 @@ impl Rounds {
 
     /// Nothing is promised, in the room of another run: whoever needs a list of these clears it
     /// first.
-    pub fn restarted(mut self: Box<Self>) -> Box<Rounds> {
+    pub(crate) fn restarted(mut self: Box<Self>) -> Box<Rounds> {
         let Rounds { allocation_table, choice_ballots, waiting_proposals, mut swings, .. } =
             std::mem::take(&mut *self);
         swings.clear();
@@ -55,7 +55,7 @@ impl Rounds {
 impl Decisions<'_> {
     /// Returns the proposals that a funding round or a joint ballot decided in the last tick, each
     /// with every group without whose ballots it would have been decided the other way.
-    pub fn decisive_groups_in_joint_ballots(&self, run: &Run) -> &[(GroupId, ProposalId)] {
+    pub(crate) fn decisive_groups_in_joint_ballots(&self, run: &Run) -> &[(GroupId, ProposalId)] {
         self.rounds
             .as_ref()
             .filter(|rounds| rounds.promised_at.0 + 1 == run.now.0)
@@ -64,7 +64,7 @@ impl Decisions<'_> {
 
     /// Decides the rounds that end this morning: each stage of each route is a round of its own.
     /// Whether a proposal is chosen is told to its rule, which has its word on it like any other.
-    pub fn close_funding_rounds(
+    pub(crate) fn close_funding_rounds(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,

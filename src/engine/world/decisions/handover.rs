@@ -7,7 +7,7 @@ use folkmoot_base::units::{BodyId, PartyId, Tick};
 
 impl Decisions<'_> {
     /// The open stage of a proposal no longer waits for a party.
-    pub fn stop_waiting_for(&mut self, members: &Members, party: PartyId, slot: Slot) {
+    pub(crate) fn stop_waiting_for(&mut self, members: &Members, party: PartyId, slot: Slot) {
         let Decisions { states, routes, .. } = self;
         let parties = &members.table;
         let state = &mut states[slot.idx()];
@@ -23,7 +23,7 @@ impl Decisions<'_> {
     }
 
     /// Drops the ballots of an open stage, which opens again on this morning.
-    pub fn reopen_stage(&mut self, slot: Slot, morning: Tick) {
+    pub(crate) fn reopen_stage(&mut self, slot: Slot, morning: Tick) {
         let state = &mut self.states[slot.idx()];
         state.stop_stage();
         let (proposal, stage) = (state.proposal, state.stage_state.stage);
@@ -31,7 +31,13 @@ impl Decisions<'_> {
         self.stage_queues.rejoin_in_front(proposal, stage, morning);
     }
 
-    pub fn must_reopen(&self, run: &Run, members: &Members, bodies: &Bodies, slot: Slot) -> bool {
+    pub(crate) fn must_reopen(
+        &self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        slot: Slot,
+    ) -> bool {
         match self.stage_state(slot).has_deputies {
             true => self.have_deputies_changed(run, members, bodies, slot),
             false => {

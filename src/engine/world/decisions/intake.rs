@@ -19,7 +19,7 @@ pub(in crate::world) struct Reception {
 
 impl<'s> Decisions<'s> {
     /// Adds a row to the table of proposals, and gives it a slot.
-    pub fn enter_proposal(
+    pub(crate) fn enter_proposal(
         &mut self,
         run: &Run<'s>,
         members: &Members,
@@ -99,7 +99,7 @@ impl<'s> Decisions<'s> {
 
     /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if they are
     /// to support or oppose it.
-    pub fn inform_originators(&mut self, run: &Run, members: &Members, slot: Slot) {
+    pub(crate) fn inform_originators(&mut self, run: &Run, members: &Members, slot: Slot) {
         let at = self.states[slot.idx()].proposal.idx();
         self.inform_party(run, members, slot, self.proposals.proposer[at]);
         if self.is_from_adversary(slot) || self.proposals.obstructed[at] {
@@ -112,7 +112,13 @@ impl<'s> Decisions<'s> {
     }
 
     /// A party knows a proposal that is new without having to read it.
-    pub fn inform_party(&mut self, run: &Run, members: &Members, slot: Slot, party: PartyId) {
+    pub(crate) fn inform_party(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        slot: Slot,
+        party: PartyId,
+    ) {
         let Run { in_force: scenario, rng: random, .. } = run;
         let Decisions { states, proposals, .. } = self;
         let parties = &members.table;

@@ -10,7 +10,7 @@ use std::ops::Range;
 
 impl Decisions<'_> {
     /// Lays what is compared side by side, the oldest first.
-    pub fn sort_by_joint_ballot(&self, run: &Run, bodies: &Bodies, slots: &mut [Slot]) {
+    pub(crate) fn sort_by_joint_ballot(&self, run: &Run, bodies: &Bodies, slots: &mut [Slot]) {
         slots.sort_unstable_by_key(|slot| {
             (self.joint_ballot_key(run, bodies, *slot), self.states[slot.idx()].proposal)
         });
@@ -18,14 +18,19 @@ impl Decisions<'_> {
 
     /// Proposals with the same answer are compared with each other: those of one kind in one stage
     /// before one body.
-    pub fn joint_ballot_key(&self, run: &Run, bodies: &Bodies, slot: Slot) -> (u16, u8, u16) {
+    pub(crate) fn joint_ballot_key(
+        &self,
+        run: &Run,
+        bodies: &Bodies,
+        slot: Slot,
+    ) -> (u16, u8, u16) {
         let state = &self.states[slot.idx()];
         let body = bodies.seats.row(state.stage_state.row).body.expect("somebody chooses");
         (self.kind_of(run, state.proposal).0, state.stage_state.stage.0, body.0)
     }
 
     /// What a party's ballot says of a proposal.
-    pub fn record_ballot_mark(
+    pub(crate) fn record_ballot_mark(
         &mut self,
         events: &mut Vec<Event>,
         party: PartyId,

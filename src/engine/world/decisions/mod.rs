@@ -70,7 +70,7 @@ pub(in crate::world) struct Decisions<'s> {
 impl<'s> Decisions<'s> {
     /// Nothing has been proposed, and every stream waits with its first idea. Call
     /// `restart_open_proposals` first.
-    pub fn restart(&mut self, run: &Run, bodies: &Bodies) {
+    pub(crate) fn restart(&mut self, run: &Run, bodies: &Bodies) {
         *self = Decisions {
             rounds: self.rounds.take().map(Rounds::restarted).or_else(|| Rounds::of(run.day_zero)),
             ..emptied!(self as Decisions:
@@ -86,14 +86,19 @@ impl<'s> Decisions<'s> {
 
     /// The route of a proposal: that of the version under which it entered, or was restarted.
     #[inline]
-    pub fn route_of(&self, run: &Run<'s>, proposal: ProposalId) -> &'s Route {
+    pub(crate) fn route_of(&self, run: &Run<'s>, proposal: ProposalId) -> &'s Route {
         &run.day_zero.version(self.proposals.version[proposal.idx()]).kinds
             [self.kind_of(run, proposal).idx()]
         .route
     }
 
     /// The row of the seats for a stage of a proposal's route.
-    pub fn stage_row_of(&self, bodies: &Bodies, proposal: ProposalId, stage: StageId) -> usize {
+    pub(crate) fn stage_row_of(
+        &self,
+        bodies: &Bodies,
+        proposal: ProposalId,
+        stage: StageId,
+    ) -> usize {
         bodies.seats.row_in(
             self.proposals.version[proposal.idx()],
             self.proposals.source[proposal.idx()],
@@ -102,12 +107,12 @@ impl<'s> Decisions<'s> {
     }
 
     /// The kind of decision that a proposal asks for.
-    pub fn kind_of(&self, run: &Run, proposal: ProposalId) -> KindId {
+    pub(crate) fn kind_of(&self, run: &Run, proposal: ProposalId) -> KindId {
         run.day_zero.sources[self.proposals.source[proposal.idx()].idx()].kind
     }
 
     /// The stream that a proposal came from.
-    pub fn source_of(&self, run: &Run<'s>, proposal: ProposalId) -> &'s Source {
+    pub(crate) fn source_of(&self, run: &Run<'s>, proposal: ProposalId) -> &'s Source {
         &run.day_zero.version(self.proposals.version[proposal.idx()]).sources
             [self.proposals.source[proposal.idx()].idx()]
     }

@@ -67,14 +67,14 @@ pub(in crate::world) struct Motion {
 impl Decisions<'_> {
     /// Returns whether the adversary chose an open proposal, or its insiders support it as a
     /// motion.
-    pub fn is_from_adversary(&self, slot: Slot) -> bool {
+    pub(crate) fn is_from_adversary(&self, slot: Slot) -> bool {
         let state = &self.states[slot.idx()];
         self.proposals.adversary[state.proposal.idx()]
             || state.motion.is_some_and(|motion| motion.insiders == Stance::Support)
     }
 
     /// Returns a motion as the next idea of its stream.
-    pub fn idea_of_motion(
+    pub(crate) fn idea_of_motion(
         &mut self,
         run: &Run,
         proposer: PartyId,

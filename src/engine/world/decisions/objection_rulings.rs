@@ -45,32 +45,32 @@ reusable!(PendingObjections: objections, hearings, judges);
 
 impl PendingObjections {
     /// What is judged at a hearing, of which proposal, and by whom.
-    pub fn hearing(&self, hearing: &Hearing) -> (Ground, Slot, &[PartyId]) {
+    pub(crate) fn hearing(&self, hearing: &Hearing) -> (Ground, Slot, &[PartyId]) {
         let PendingObjection { ground, slot, .. } = self.objections[hearing.objection_idx];
         (ground, slot, &self.judges[hearing.first_judge_idx..][..hearing.n_judges])
     }
 
     /// Objections that are on file.
-    pub fn n_objections(&self) -> usize {
+    pub(crate) fn n_objections(&self) -> usize {
         self.objections.len()
     }
 
     /// Puts the latest objections in an order that no act of the day has a say in: meetings hear
     /// them in it until their slots are used up.
-    pub fn sort_from(&mut self, first: usize, states: &[ProposalState]) {
+    pub(crate) fn sort_from(&mut self, first: usize, states: &[ProposalState]) {
         self.objections[first..].sort_unstable_by_key(|objection| {
             (objection.objector, states[objection.slot.idx()].proposal)
         });
     }
 
     /// Nobody will rule on the objection of a former member.
-    pub fn withdraw(&mut self, slot: Slot, objector: PartyId) {
+    pub(crate) fn withdraw(&mut self, slot: Slot, objector: PartyId) {
         self.objections
             .retain(|objection| (objection.slot, objection.objector) != (slot, objector));
     }
 
     /// Returns the proposals with an objection that waits for a meeting of this body.
-    pub fn waiting_for(&self, body: BodyId) -> impl Iterator<Item = Slot> + Clone {
+    pub(crate) fn waiting_for(&self, body: BodyId) -> impl Iterator<Item = Slot> + Clone {
         let waits = move |objection: &&PendingObjection| {
             objection.due_at == Tick::NEVER && objection.judging_body == body
         };
@@ -78,24 +78,24 @@ impl PendingObjections {
     }
 
     /// Nobody will rule on objections in a stage that has ended.
-    pub fn dismiss(&mut self, slot: Slot) {
+    pub(crate) fn dismiss(&mut self, slot: Slot) {
         self.objections.retain(|objection| objection.slot != slot);
     }
 
     /// Returns the proposal and the objector of the n-th hearing of the day.
-    pub fn heard_at(&self, hearing: u32) -> (Slot, PartyId) {
+    pub(crate) fn heard_at(&self, hearing: u32) -> (Slot, PartyId) {
         let objection = self.objections[self.hearings[hearing as usize].objection_idx];
         (objection.slot, objection.objector)
     }
 
     /// Returns whether an objection waits for a meeting of this body.
-    pub fn waits_for(&self, objection: usize, body: BodyId) -> bool {
+    pub(crate) fn waits_for(&self, objection: usize, body: BodyId) -> bool {
         self.objections[objection].due_at == Tick::NEVER
             && self.objections[objection].judging_body == body
     }
 
     /// Lists the judges of the next hearing, and returns the place of the first.
-    pub fn add_judges(&mut self, judges: &[PartyId]) -> usize {
+    pub(crate) fn add_judges(&mut self, judges: &[PartyId]) -> usize {
         self.judges.extend_from_slice(judges);
         self.judges.len() - judges.len()
     }
@@ -103,12 +103,12 @@ impl PendingObjections {
 
 impl Decisions<'_> {
     /// The objections that are judged today.
-    pub fn hearings(&self) -> &[Hearing] {
+    pub(crate) fn hearings(&self) -> &[Hearing] {
         &self.objections.hearings
     }
 
     /// The objection of a hearing is pending no more: it stands, or is struck.
-    pub fn record_ruling(&mut self, members: &Members, hearing: u32, stands: bool) {
+    pub(crate) fn record_ruling(&mut self, members: &Members, hearing: u32, stands: bool) {
         let objection = self.objections.hearings[hearing as usize].objection_idx;
         let PendingObjection { slot, objector, .. } = self.objections.objections[objection];
         let state = &mut self.states[slot.idx()];
@@ -129,7 +129,7 @@ impl Decisions<'_> {
     }
 
     /// Forgets the hearings of the day.
-    pub fn close_hearings(&mut self) {
+    pub(crate) fn close_hearings(&mut self) {
         self.objections.objections.retain(|objection| objection.due_at != RULED_TODAY);
         self.objections.hearings.clear();
         self.objections.judges.clear();
@@ -137,7 +137,7 @@ impl Decisions<'_> {
 
     /// Files an objection: struck at once if its grounds are not on the list, else judged or
     /// standing.
-    pub fn file_objection(
+    pub(crate) fn file_objection(
         &mut self,
         run: &Run,
         (members, bodies, work): (&Members, &Bodies, &Work),
@@ -220,7 +220,7 @@ impl Decisions<'_> {
     }
 
     /// Lists the judges of an objection whose time has come, and returns the place of the first.
-    pub fn summon_judges(
+    pub(crate) fn summon_judges(
         &mut self,
         run: &Run,
         members: &Members,
@@ -245,7 +245,7 @@ impl Decisions<'_> {
 
     /// Keeps those who may judge: nobody who objected to the proposal or must stand aside, nor its
     /// proposer.
-    pub fn select_judges(
+    pub(crate) fn select_judges(
         &mut self,
         members: &Members,
         objection_idx: usize,

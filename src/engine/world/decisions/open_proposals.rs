@@ -21,37 +21,37 @@ pub(in crate::world) struct OpenProposals {
 
 impl OpenProposals {
     /// Proposals in their route, the oldest first.
-    pub fn open(&self) -> &[Slot] {
+    pub(crate) fn open(&self) -> &[Slot] {
         &self.open_slots
     }
 
     /// What is to be carried out tonight, or once its proposer is no longer suspended.
-    pub fn accepted(&self) -> &[ProposalId] {
+    pub(crate) fn accepted(&self) -> &[ProposalId] {
         &self.accepted
     }
 
     /// Whether anything waits to be carried out, or has been decided today.
-    pub fn has_outcomes(&self) -> bool {
+    pub(crate) fn has_outcomes(&self) -> bool {
         !self.accepted.is_empty() || !self.decided_today.is_empty()
     }
 
     /// Proposals that have left their route so far.
-    pub fn n_decided(&self) -> usize {
+    pub(crate) fn n_decided(&self) -> usize {
         self.n_decided
     }
 
     /// A proposal has passed its whole route.
-    pub fn accept(&mut self, proposal: ProposalId) {
+    pub(crate) fn accept(&mut self, proposal: ProposalId) {
         self.accepted.push(proposal);
     }
 
     /// A proposal is not to be carried out after all.
-    pub fn revoke_acceptance(&mut self, proposal: ProposalId) {
+    pub(crate) fn revoke_acceptance(&mut self, proposal: ProposalId) {
         self.accepted.retain(|accepted| *accepted != proposal);
     }
 
     /// A proposal is decided.
-    pub fn strike(&mut self, slot: Slot) {
+    pub(crate) fn strike(&mut self, slot: Slot) {
         self.decided_today.push(slot);
         self.n_decided += 1;
     }
@@ -59,12 +59,12 @@ impl OpenProposals {
 
 impl<'s> Decisions<'s> {
     /// Returns the open proposal at this position, if there is one.
-    pub fn open_proposal_at(&self, position: usize) -> Option<Slot> {
+    pub(crate) fn open_proposal_at(&self, position: usize) -> Option<Slot> {
         self.open_proposals.open().get(position).copied()
     }
 
     /// Raises the doubt of all that a party has asked for, so that silent readers look again.
-    pub fn doubt_proposals_of(&mut self, party: PartyId, by: f64) {
+    pub(crate) fn doubt_proposals_of(&mut self, party: PartyId, by: f64) {
         for slot in self.open_proposals.open() {
             let state = &mut self.states[slot.idx()];
             let at = state.proposal.idx();
@@ -76,7 +76,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// Nothing is open, and slots are given out as they would be in a new world.
-    pub fn restart_open_proposals(&mut self, bodies: &Bodies) {
+    pub(crate) fn restart_open_proposals(&mut self, bodies: &Bodies) {
         let Decisions { open_proposals, states, .. } = self;
         let seats = &bodies.seats;
         open_proposals
@@ -106,7 +106,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// The evening: other proposals may have the places of those that were decided today.
-    pub fn release_decided_slots(&mut self, bodies: &Bodies) {
+    pub(crate) fn release_decided_slots(&mut self, bodies: &Bodies) {
         let Decisions { open_proposals, states, proposals, .. } = self;
         let seats = &bodies.seats;
         open_proposals.accepted.retain(|proposal| proposals.outcome[proposal.idx()].is_none());
@@ -124,7 +124,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// Whether the terms of exit let a party give notice today.
-    pub fn do_terms_allow_notice(&self, run: &Run, party: PartyId) -> bool {
+    pub(crate) fn do_terms_allow_notice(&self, run: &Run, party: PartyId) -> bool {
         let right = &run.in_force.organisation.exit;
         right.takes_notice(run.now) && !(right.bound_by_yes && self.has_pending_approval(party))
     }

@@ -9,7 +9,7 @@ use folkmoot_base::units::{Money, Point, ProposalId, Ratio, share_of};
 
 impl<'s> Decisions<'s> {
     /// Diverted share of the money at hand on the day on which a proposal was decided.
-    pub fn diverted_treasury_share(&self, proposal: usize) -> f64 {
+    pub(crate) fn diverted_treasury_share(&self, proposal: usize) -> f64 {
         let table = &self.proposals;
         table.stakes[proposal]
             * share_of(table.stolen[proposal].major(), table.cost[proposal].major()).unwrap_or(0.0)
@@ -18,7 +18,7 @@ impl<'s> Decisions<'s> {
     /// A proposal was stopped: returns the share of those who took part who named self-dealing, if
     /// that costs its proposer trust. In a community of accounts a name is changed too easily for
     /// that.
-    pub fn share_of_accusers(&self, run: &Run, proposal: ProposalId) -> Option<f64> {
+    pub(crate) fn share_of_accusers(&self, run: &Run, proposal: ProposalId) -> Option<f64> {
         let scenario = run.in_force;
         let at = proposal.idx();
         let StageState { accusers, took_part, .. } = *self.stage_state(self.proposals.slot[at]);
@@ -30,7 +30,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// Forgets who has approved a proposal or objected to it, and enters it in the route in force.
-    pub fn begin_route_again(
+    pub(crate) fn begin_route_again(
         &mut self,
         run: &Run<'s>,
         events: &mut Vec<Event>,
@@ -52,7 +52,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// A proposal is in no stage any more, and waits for none.
-    pub fn forget_stage(&mut self, slot: Slot) {
+    pub(crate) fn forget_stage(&mut self, slot: Slot) {
         let state = &mut self.states[slot.idx()];
         self.stage_queues.leave(state.proposal);
         self.open_proposals.revoke_acceptance(state.proposal);
@@ -61,7 +61,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// A proposal is carried out: fixes its step from the present course, and what that delivers.
-    pub fn fix_step(&mut self, work: &Work, proposal: ProposalId) -> Point {
+    pub(crate) fn fix_step(&mut self, work: &Work, proposal: ProposalId) -> Point {
         let row = proposal.idx();
         let step = self.remaining_step(work, row);
         (self.proposals.step[row], self.proposals.origin[row]) = (step, *work.position.course());
@@ -72,7 +72,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// Enters how a proposal ended. It keeps its slot until the evening.
-    pub fn record_outcome(
+    pub(crate) fn record_outcome(
         &mut self,
         run: &Run,
         proposal: ProposalId,
@@ -87,20 +87,25 @@ impl<'s> Decisions<'s> {
     }
 
     /// Returns the honest and the diverted money in the first `n_parts` of `count` parts.
-    pub fn released_after(&self, proposal: ProposalId, n_parts: u32, count: u32) -> (Money, Money) {
+    pub(crate) fn released_after(
+        &self,
+        proposal: ProposalId,
+        n_parts: u32,
+        count: u32,
+    ) -> (Money, Money) {
         let (cost, diverted) =
             (self.proposals.cost[proposal.idx()], self.proposals.diverted[proposal.idx()]);
         let share = Ratio { num: n_parts.into(), den: count.into() };
         (Money(share.floor_of((cost - diverted).0)), Money(share.floor_of(diverted.0)))
     }
 
-    pub fn approvers_of(&self, proposal: ProposalId) -> Approvers {
+    pub(crate) fn approvers_of(&self, proposal: ProposalId) -> Approvers {
         self.states[self.proposals.slot[proposal.idx()].idx()].approvers
     }
 
     /// Returns a proposal's step from the present course. It still aims at the same target, so
     /// proposals that were pending together cannot overshoot it.
-    pub fn remaining_step(&self, work: &Work, row: usize) -> Point {
+    pub(crate) fn remaining_step(&self, work: &Work, row: usize) -> Point {
         let Proposals { step, pull, origin, .. } = &self.proposals;
         std::array::from_fn(|axis| {
             step[row][axis] - pull[row] * (work.position.course()[axis] - origin[row][axis])

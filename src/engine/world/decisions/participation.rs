@@ -41,39 +41,39 @@ pub(in crate::world) struct Participation {
 
 impl Participation {
     /// Half are expected everywhere.
-    pub fn restart(&mut self, n_rows: usize) {
+    pub(crate) fn restart(&mut self, n_rows: usize) {
         self.begin_tick();
         self.usual_turnout.clear();
         self.usual_turnout.resize(n_rows, Ratio::HALF);
     }
 
     /// Forgets what ended yesterday.
-    pub fn begin_tick(&mut self) {
+    pub(crate) fn begin_tick(&mut self) {
         self.closed_stages.clear();
         self.closing_worths.clear();
     }
 
     /// The turnout that is usual in a stage of a kind.
-    pub fn usual(&self, row: usize) -> Ratio {
+    pub(crate) fn usual(&self, row: usize) -> Ratio {
         self.usual_turnout[row]
     }
 }
 
 impl Decisions<'_> {
     /// What the stages came to that ended in the current tick, in the order of their events.
-    pub fn closings(&self) -> &[Closing] {
+    pub(crate) fn closings(&self) -> &[Closing] {
         &self.participation.closed_stages
     }
 
     /// For each of [`Decisions::closings`], the worth of the draft that was decided on: it may have
     /// been revised since.
-    pub fn closing_worths(&self) -> &[f64] {
+    pub(crate) fn closing_worths(&self) -> &[f64] {
         &self.participation.closing_worths
     }
 
     /// How many of those entitled took part: voted or objected, or read where silence is an answer.
     /// Nobody where nobody is asked.
-    pub fn record_turnout(
+    pub(crate) fn record_turnout(
         &self,
         events: &mut Vec<Event>,
         bodies: &Bodies,
@@ -108,7 +108,7 @@ impl Decisions<'_> {
     }
 
     /// Returns the mean context of those who took part in a stage that ends.
-    pub fn mean_context_of_participants(
+    pub(crate) fn mean_context_of_participants(
         &self,
         members: &Members,
         bodies: &Bodies,
@@ -124,7 +124,12 @@ impl Decisions<'_> {
     }
 
     /// Returns the highest context among those who objected or voted no in a stage that ends.
-    pub fn context_of_best_critic(&self, members: &Members, bodies: &Bodies, slot: Slot) -> f64 {
+    pub(crate) fn context_of_best_critic(
+        &self,
+        members: &Members,
+        bodies: &Bodies,
+        slot: Slot,
+    ) -> f64 {
         let mut highest = 0.0_f64;
         let is_critic = |act, marks: Flags| {
             let is_against =
@@ -162,7 +167,7 @@ impl Decisions<'_> {
 
     /// Notes what a stage came to. Ballots have a usual turnout, which quorums may follow: it takes
     /// in those that have ended.
-    pub fn record_stage_result(
+    pub(crate) fn record_stage_result(
         &mut self,
         run: &Run,
         bodies: &Bodies,

@@ -155,17 +155,17 @@ pub(in crate::world) struct PivotalityBuffers {
 
 impl Decisions<'_> {
     /// Nobody is told decisive any more, in this run and in those that follow.
-    pub fn disable_pivotality(&mut self) {
+    pub(crate) fn disable_pivotality(&mut self) {
         self.pivot_buffers.disabled = true;
     }
 
-    pub fn records_pivotality(&self) -> bool {
+    pub(crate) fn records_pivotality(&self) -> bool {
         !self.pivot_buffers.disabled
     }
 
     /// Tells who was decisive in a stage that ends like this, then who could have been.
     #[inline(never)]
-    pub fn record_pivotality(
+    pub(crate) fn record_pivotality(
         &mut self,
         (run, members, bodies): (&Run, &Members, &Bodies),
         events: &mut Vec<Event>,

@@ -42,7 +42,7 @@ pub(in crate::world) struct ProposalState {
 
 impl ProposalState {
     /// A proposal before its first stage.
-    pub fn new(proposal: ProposalId, scenario: &Scenario) -> ProposalState {
+    pub(crate) fn new(proposal: ProposalId, scenario: &Scenario) -> ProposalState {
         ProposalState::from_parts(
             proposal,
             StageState::new(scenario.groups.len()),
@@ -51,7 +51,7 @@ impl ProposalState {
     }
 
     /// Another proposal takes the place of one that is decided.
-    pub fn restart(&mut self, proposal: ProposalId) {
+    pub(crate) fn restart(&mut self, proposal: ProposalId) {
         let weight = Arc::clone(&self.stage_state.weight);
         let restarted = ProposalState::from_parts(
             proposal,
@@ -86,7 +86,7 @@ impl ProposalState {
     }
 
     /// A seat that has not spoken yet is no longer waited for; `false` if it had no say any more.
-    pub fn give_up(&mut self, p: usize, run: u32) -> bool {
+    pub(crate) fn give_up(&mut self, p: usize, run: u32) -> bool {
         let ProposalState {
             readers,
             stage_state: StageState { electorate, groups, weight, .. },
@@ -103,39 +103,39 @@ impl ProposalState {
     }
 
     /// Whether a party is entitled in the stage that was last open to its body.
-    pub fn seats(&self, party: PartyId) -> bool {
+    pub(crate) fn seats(&self, party: PartyId) -> bool {
         self.readers.has(party, Flags::SEATED)
     }
 
     /// Gives a party a say in the open stage.
-    pub fn seat(&mut self, party: PartyId) {
+    pub(crate) fn seat(&mut self, party: PartyId) {
         self.readers.marks[party.idx()].seat(true);
     }
 
     /// Takes a party out of the open stage, and returns whether it had acted there.
-    pub fn unseat(&mut self, party: PartyId) -> bool {
+    pub(crate) fn unseat(&mut self, party: PartyId) -> bool {
         self.readers.marks[party.idx()].clear(Flags::MAY_ACT | Flags::SEATED);
         std::mem::take(&mut self.readers.act[party.idx()]) != StageAction::None
     }
 
     /// The stage is open no more, and what members did in it is forgotten.
-    pub fn stop_stage(&mut self) {
+    pub(crate) fn stop_stage(&mut self) {
         self.stage_state.live = false;
         self.readers.act.fill(StageAction::None);
     }
 
     /// Tells the readers of a new motion what its change would do to their say.
-    pub fn tell_say_gains(&mut self, gains: &[f64]) {
+    pub(crate) fn tell_say_gains(&mut self, gains: &[f64]) {
         self.say_gains.extend_from_slice(gains);
     }
 
     /// Notes whose wishes have shaped a new proposal.
-    pub fn note_target_shares(&mut self, shares: &[(GroupId, f64)]) {
+    pub(crate) fn note_target_shares(&mut self, shares: &[(GroupId, f64)]) {
         self.target_shares.extend_from_slice(shares);
     }
 
     /// Changes the merit that readers expect of a motion, by its subject.
-    pub fn presume(&mut self, prior: impl Fn(Subject) -> f64) {
+    pub(crate) fn presume(&mut self, prior: impl Fn(Subject) -> f64) {
         self.motion.iter_mut().for_each(|motion| motion.prior = prior(motion.subject));
     }
 }

@@ -8,7 +8,7 @@ use std::ops::Range;
 
 impl Decisions<'_> {
     /// Returns whether a party has no say on a proposal in a stage.
-    pub fn stands_aside(
+    pub(crate) fn stands_aside(
         &self,
         run: &Run,
         members: &Members,
@@ -30,7 +30,7 @@ impl Decisions<'_> {
     /// Takes those who stand aside out of the electorate of a stage that opens.
     ///
     /// * `range`: the invited members of `group`.
-    pub fn recuse_members(
+    pub(crate) fn recuse_members(
         &mut self,
         run: &Run,
         members: &Members,
@@ -54,7 +54,7 @@ impl Decisions<'_> {
     }
 
     /// Notes that a deputy has been asked in a stage.
-    pub fn note_deputy(&mut self, events: &mut Vec<Event>, slot: Slot, party: PartyId) {
+    pub(crate) fn note_deputy(&mut self, events: &mut Vec<Event>, slot: Slot, party: PartyId) {
         self.states[slot.idx()].stage_state.has_deputies = true;
         events.push(Event::Deputised(party, self.states[slot.idx()].proposal));
     }
@@ -84,7 +84,7 @@ impl Decisions<'_> {
 
     /// Returns the deputies of a body who need not stand aside themselves; only the first where one
     /// decides alone.
-    pub fn deputies(
+    pub(crate) fn deputies(
         &self,
         run: &Run,
         members: &Members,

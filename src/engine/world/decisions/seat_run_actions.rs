@@ -23,7 +23,7 @@ pub(super) struct SeatRunActions {
 
 impl SeatRunActions {
     /// Of the readers in a range who are entitled, or were when they acted.
-    pub fn from_state(state: &ProposalState, range: Range<usize>) -> SeatRunActions {
+    pub(crate) fn from_state(state: &ProposalState, range: Range<usize>) -> SeatRunActions {
         let (acts, marks) =
             (&state.readers.act[range.clone()], &state.readers.marks[range.clone()]);
         if !state.stage_state.mandates.is_empty() {
@@ -98,7 +98,7 @@ impl SeatRunActions {
     }
 
     /// Returns each act that counts and that somebody did, with all who did it.
-    pub fn totals(&self) -> impl Iterator<Item = (StageAction, Side)> {
+    pub(crate) fn totals(&self) -> impl Iterator<Item = (StageAction, Side)> {
         StageAction::ALL
             .iter()
             .zip(&self.totals_by_act)
@@ -108,7 +108,7 @@ impl SeatRunActions {
     }
 
     /// Returns the greatest weight of an entitled seat that did this.
-    pub fn heaviest(&self, act: StageAction) -> Option<Weight> {
+    pub(crate) fn heaviest(&self, act: StageAction) -> Option<Weight> {
         self.weight_bounds[act as usize].checked_sub(1).map(Weight)
     }
 }

@@ -10,7 +10,7 @@ use folkmoot_base::units::{ProposalId, StageId};
 
 impl Decisions<'_> {
     /// Returns the first step from `step` on that a proposal does not skip.
-    pub fn skip_stages(
+    pub(crate) fn skip_stages(
         &self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -30,7 +30,7 @@ impl Decisions<'_> {
     }
 
     /// Returns whether a proposal is an emergency.
-    pub fn is_urgent(&self, run: &Run, proposal: ProposalId) -> bool {
+    pub(crate) fn is_urgent(&self, run: &Run, proposal: ProposalId) -> bool {
         let at = proposal.idx();
         run.in_force.kinds[self.kind_of(run, proposal).idx()].urgent_share.is_some_and(|share| {
             let is_ordinary = !self.proposals.adversary[at] && self.proposals.subject[at].is_none();

@@ -24,25 +24,25 @@ pub(in crate::world) struct StageEnd {
 impl<'s> Decisions<'s> {
     /// The stage of the route that a standing is in.
     #[inline]
-    pub fn stage(&self, slot: Slot) -> &'s Stage {
+    pub(crate) fn stage(&self, slot: Slot) -> &'s Stage {
         let stage = self.stage_state(slot).stage;
         &self.routes[slot.idx()][stage.idx()]
     }
 
     /// The stage that is open for a proposal, or the last that was.
-    pub fn stage_state(&self, slot: Slot) -> &StageState {
+    pub(crate) fn stage_state(&self, slot: Slot) -> &StageState {
         &self.states[slot.idx()].stage_state
     }
 
     /// Returns whether a stage waits for a meeting of a body whose members all stand aside.
-    pub fn has_nobody_to_meet(&self, bodies: &Bodies, slot: Slot) -> bool {
+    pub(crate) fn has_nobody_to_meet(&self, bodies: &Bodies, slot: Slot) -> bool {
         let (state, seats) = (self.stage_state(slot), &bodies.seats);
         let is_empty = state.electorate.seats == 0 && self.stage(slot).at_meeting;
         is_empty && seats.row(state.row).electorate.seats > 0 && !seats.have_changed_hands()
     }
 
     /// Keeps what the rule noted, and moves the end of the stage where that moves it.
-    pub fn store_rule_memory(&mut self, stage: &Stage, slot: Slot, memory: Memory) {
+    pub(crate) fn store_rule_memory(&mut self, stage: &Stage, slot: Slot, memory: Memory) {
         let stage_state = &mut self.states[slot.idx()].stage_state;
         if stage_state.memory == memory {
             return;
@@ -57,7 +57,7 @@ impl<'s> Decisions<'s> {
     }
 
     /// Closes the books of a stage.
-    pub fn close_stage(
+    pub(crate) fn close_stage(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -86,7 +86,7 @@ impl<'s> Decisions<'s> {
     /// theft stays as harmful as it was, and a motion neither good nor harmful.
     ///
     /// * `critic_context`: the highest context among its opponents; `None` unless it was blocked.
-    pub fn revise(
+    pub(crate) fn revise(
         &mut self,
         (run, work): (&Run, &Work),
         events: &mut Vec<Event>,

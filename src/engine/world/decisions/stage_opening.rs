@@ -10,7 +10,7 @@ use std::ops::Range;
 
 impl Decisions<'_> {
     /// Resets the state of a proposal for a stage that opens, and names those who read it there.
-    pub fn begin_stage(
+    pub(crate) fn begin_stage(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -35,7 +35,7 @@ impl Decisions<'_> {
 
     /// Gives those in one run of a body's seats a say in a stage that opens. Returns their group
     /// and their rows.
-    pub fn seat_members(
+    pub(crate) fn seat_members(
         &mut self,
         members: &Members,
         bodies: &Bodies,

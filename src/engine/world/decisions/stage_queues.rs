@@ -26,7 +26,7 @@ pub(in crate::world) struct StageQueues {
 
 impl StageQueues {
     /// Nothing waits, and no period has been given to anybody.
-    pub fn restart(&mut self, n_rows: usize) {
+    pub(crate) fn restart(&mut self, n_rows: usize) {
         *self = StageQueues {
             openings: self.openings.emptied(),
             last_assigned_period: self.last_assigned_period.emptied(),
@@ -35,7 +35,7 @@ impl StageQueues {
     }
 
     /// A proposal enters a stage on this morning, or when its turn comes.
-    pub fn join(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
+    pub(crate) fn join(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
         self.openings.push(ScheduledOpening {
             opens_at: at,
             proposal,
@@ -45,7 +45,7 @@ impl StageQueues {
     }
 
     /// A proposal comes back to the stage that it was in, and needs no new period.
-    pub fn rejoin(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
+    pub(crate) fn rejoin(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
         self.openings.push(ScheduledOpening {
             opens_at: at,
             proposal,
@@ -55,12 +55,12 @@ impl StageQueues {
     }
 
     /// A proposal waits for no stage any more.
-    pub fn leave(&mut self, proposal: ProposalId) {
+    pub(crate) fn leave(&mut self, proposal: ProposalId) {
         self.openings.retain(|opening| opening.proposal != proposal);
     }
 
     /// As [`StageQueues::rejoin`], but in front of all that waits.
-    pub fn rejoin_in_front(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
+    pub(crate) fn rejoin_in_front(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
         self.openings.insert(
             0,
             ScheduledOpening { opens_at: at, proposal, stage, has_assigned_period: true },
@@ -71,7 +71,7 @@ impl StageQueues {
 impl Decisions<'_> {
     /// Between two ticks: proposals that a stage has not let in, because it was full or their
     /// period has not begun.
-    pub fn queued(&self, run: &Run) -> impl Iterator<Item = (ProposalId, StageId)> {
+    pub(crate) fn queued(&self, run: &Run) -> impl Iterator<Item = (ProposalId, StageId)> {
         let is_held = |opening: &&ScheduledOpening| {
             let stage = &self.route_of(run, opening.proposal)[opening.stage.idx()];
             opening.opens_at < run.now || opening.has_assigned_period && stage.one_per.is_some()
@@ -85,7 +85,7 @@ impl Decisions<'_> {
 
     /// Takes the next proposal that may enter its stage out of the queue, looking from the place
     /// `at` on.
-    pub fn take_due_opening(
+    pub(crate) fn take_due_opening(
         &mut self,
         run: &Run,
         bodies: &Bodies,

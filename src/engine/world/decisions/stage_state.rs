@@ -85,12 +85,18 @@ pub(in crate::world) struct DelegatedWeight {
 
 impl StageState {
     /// Before the first stage.
-    pub fn new(n_groups: usize) -> StageState {
+    pub(crate) fn new(n_groups: usize) -> StageState {
         StageState::empty(Arc::default(), vec![NO_SEAT_RUN; n_groups])
     }
 
     /// A stage opens this morning, in the room of the last.
-    pub fn open(&mut self, (id, stage): (StageId, &Stage), seats: &Seats, row: usize, now: Tick) {
+    pub(crate) fn open(
+        &mut self,
+        (id, stage): (StageId, &Stage),
+        seats: &Seats,
+        row: usize,
+        now: Tick,
+    ) {
         let Stage { mechanism, lapses_after, .. } = stage;
         let round_ends = mechanism.ends(now);
         *self = StageState {
@@ -115,7 +121,7 @@ impl StageState {
     }
 
     /// One that has not opened, in the room of this.
-    pub fn emptied(&mut self, weight: Arc<WeightTable>) -> StageState {
+    pub(crate) fn emptied(&mut self, weight: Arc<WeightTable>) -> StageState {
         StageState {
             ballots: self.ballots.emptied(),
             groups: self.groups.emptied(),
@@ -136,17 +142,17 @@ impl StageState {
     }
 
     /// Returns how many of the first seats of its body can take part.
-    pub fn n_seats(&self, seats: &Seats) -> u32 {
+    pub(crate) fn n_seats(&self, seats: &Seats) -> u32 {
         if self.has_deputies { u32::MAX } else { seats.row(self.row).seats }
     }
 
     /// Whether a party is silent and another speaks for it.
-    pub fn is_spoken_for(&self, p: usize) -> bool {
+    pub(crate) fn is_spoken_for(&self, p: usize) -> bool {
         self.mandates.get(p).is_some_and(|mandate| mandate.spoken_for)
     }
 
     /// What the party's act counts for: its own seat, and those that it speaks for.
-    pub fn carries(&self, p: usize) -> Side {
+    pub(crate) fn carries(&self, p: usize) -> Side {
         match self.mandates.get(p) {
             Some(mandate) if mandate.side.seats > 0 => mandate.side,
             Some(_) | None => Side { seats: 1, weight: self.weight[p] },
@@ -154,28 +160,28 @@ impl StageState {
     }
 
     /// Days of reading that the stage has had on the morning of `day`.
-    pub fn had(&self, day: Tick) -> Ticks {
+    pub(crate) fn had(&self, day: Tick) -> Ticks {
         day.min(self.stopped).since(self.opened)
     }
 
     /// Returns whether the stage is open, and something has happened in it since this was last
     /// asked.
-    pub fn take_change(&mut self) -> bool {
+    pub(crate) fn take_change(&mut self) -> bool {
         self.live && std::mem::take(&mut self.touched)
     }
 
     /// Other weights count. The stage must be counted anew afterwards.
-    pub fn reweigh(&mut self, weight: Arc<WeightTable>) {
+    pub(crate) fn reweigh(&mut self, weight: Arc<WeightTable>) {
         self.weight = weight;
     }
 
     /// Notes whether the proposer has staked the bond for its claim.
-    pub fn note_claim(&mut self, is_made: bool) {
+    pub(crate) fn note_claim(&mut self, is_made: bool) {
         self.claim.is_missing = !is_made;
     }
 
     /// Somebody has answered the claim that stood, so the window for answers begins again.
-    pub fn note_answer(&mut self, now: Tick, window: Ticks, patience: Option<Ticks>) {
+    pub(crate) fn note_answer(&mut self, now: Tick, window: Ticks, patience: Option<Ticks>) {
         self.claim.answers += 1;
         // What is said in the evening has all of its days from the next morning on.
         self.claim.since = now.since(self.opened) + Ticks(1);

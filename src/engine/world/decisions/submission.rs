@@ -27,23 +27,23 @@ pub(in crate::world) struct Arrivals {
 impl Arrivals {
     /// How many of the source's proposals were stopped, and how many were accepted, with money for
     /// them or not.
-    pub fn met(&self) -> (u32, u32) {
+    pub(crate) fn met(&self) -> (u32, u32) {
         self.n_encountered
     }
 
     /// Returns the uniform number of the source's idea `number`.
-    pub fn draw_uniform(&mut self, purpose: Purpose, number: u32) -> f64 {
+    pub(crate) fn draw_uniform(&mut self, purpose: Purpose, number: u32) -> f64 {
         self.rngs.draw_uniform(purpose, number)
     }
 
     /// Returns the next number of a stream that yields nothing by itself.
-    pub fn take_number(&mut self) -> u32 {
+    pub(crate) fn take_number(&mut self) -> u32 {
         self.next_id += 1;
         self.next_id - 1
     }
 
     /// Takes in how a decision on one of them ended.
-    pub fn heard(&mut self, stopped: bool) {
+    pub(crate) fn heard(&mut self, stopped: bool) {
         self.n_encountered.0 += u32::from(stopped);
         self.n_encountered.1 += u32::from(!stopped);
     }
@@ -164,7 +164,7 @@ impl Idea {
 
 impl Decisions<'_> {
     /// Returns the adversary's idea of this number in a source.
-    pub fn draw_attack_idea(
+    pub(crate) fn draw_attack_idea(
         &mut self,
         run: &Run,
         (id, number): (SourceId, u32),
@@ -214,7 +214,7 @@ impl Decisions<'_> {
 
     /// Other rules are in force from this morning. A new rate rescales the time to the next idea,
     /// so ideas keep their numbers.
-    pub fn rescale_arrivals(&mut self, run: &Run, before: &Scenario) {
+    pub(crate) fn rescale_arrivals(&mut self, run: &Run, before: &Scenario) {
         let (now, days) = (f64::from(run.now.0), before.clock.days_per_tick());
         for ((arrivals, old), new) in
             self.arrivals.iter_mut().zip(&before.sources).zip(&run.in_force.sources)
@@ -240,12 +240,12 @@ impl Decisions<'_> {
     }
 
     /// Returns whether any source has an idea in this tick.
-    pub fn has_due_ideas(&self, run: &Run) -> bool {
+    pub(crate) fn has_due_ideas(&self, run: &Run) -> bool {
         self.arrivals.iter().any(|arrivals| arrivals.next_time < f64::from(run.now.0 + 1))
     }
 
     /// Returns the number of the source's next idea, if that comes in this tick.
-    pub fn take_due_arrival(&mut self, run: &Run, source: SourceId) -> Option<u32> {
+    pub(crate) fn take_due_arrival(&mut self, run: &Run, source: SourceId) -> Option<u32> {
         let Arrivals { rngs, next_id: next, next_time, .. } = &mut self.arrivals[source.idx()];
         if *next_time >= f64::from(run.now.0 + 1) {
             return None;
@@ -258,7 +258,7 @@ impl Decisions<'_> {
     }
 
     /// `None` when nobody is left to have it.
-    pub fn draw_idea(
+    pub(crate) fn draw_idea(
         &mut self,
         run: &Run,
         (members, bodies, work): (&Members, &Bodies, &Work),

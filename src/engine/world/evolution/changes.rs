@@ -45,7 +45,7 @@ reusable!(Changes: states);
 
 impl Changes {
     /// Every change waits for its day.
-    pub fn start(&mut self, changes: &[Change]) {
+    pub(crate) fn start(&mut self, changes: &[Change]) {
         self.states.extend(changes.iter().map(|change| ChangeState {
             phase: Phase::Waiting(if change.never { Tick::NEVER } else { Tick(0) + change.at }),
             first_began: None,
@@ -55,29 +55,29 @@ impl Changes {
     }
 
     /// Returns when a change first began.
-    pub fn first_began(&self, change: ChangeId) -> Option<Tick> {
+    pub(crate) fn first_began(&self, change: ChangeId) -> Option<Tick> {
         self.states[change.idx()].first_began
     }
 }
 
 impl Evolution {
     /// Returns the changes that are in force.
-    pub fn changes_in_force(&self) -> ChangeSet {
+    pub(crate) fn changes_in_force(&self) -> ChangeSet {
         self.changes.in_force
     }
 
-    pub fn is_change_waiting(&self, run: &Run, change: ChangeId) -> bool {
+    pub(crate) fn is_change_waiting(&self, run: &Run, change: ChangeId) -> bool {
         matches!(self.changes.states[change.idx()].phase, Phase::Waiting(from) if from <= run.now)
     }
 
     /// Returns whether the motion to confirm a change is to be brought today.
-    pub fn is_confirmation_due(&self, run: &Run, id: ChangeId) -> bool {
+    pub(crate) fn is_confirmation_due(&self, run: &Run, id: ChangeId) -> bool {
         self.changes.states[id.idx()].confirmation_due <= run.now
     }
 
     /// Begins a change that has passed, or is triggered and needs no motion. Returns whether it
     /// returns after a confirmation.
-    pub fn begin_if_due(
+    pub(crate) fn begin_if_due(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -93,13 +93,13 @@ impl Evolution {
     }
 
     /// The motion for a change has been decided.
-    pub fn settle_amendment(&mut self, run: &Run, id: ChangeId, has_passed: bool) {
+    pub(crate) fn settle_amendment(&mut self, run: &Run, id: ChangeId, has_passed: bool) {
         self.changes.states[id.idx()].phase =
             if has_passed { Phase::Passed } else { resting(run, id) };
     }
 
     /// The motion for a change, or for its confirmation, is open.
-    pub fn note_motion(&mut self, id: ChangeId, subject: Subject) {
+    pub(crate) fn note_motion(&mut self, id: ChangeId, subject: Subject) {
         let state = &mut self.changes.states[id.idx()];
         match subject {
             Subject::Change(_) => state.phase = Phase::Proposed,
@@ -108,17 +108,17 @@ impl Evolution {
     }
 
     /// Keeps the buffers of a forecast for the next one.
-    pub fn keep_forecast_buffers(&mut self, buffers: ForecastBuffers) {
+    pub(crate) fn keep_forecast_buffers(&mut self, buffers: ForecastBuffers) {
         self.forecast = buffers;
     }
 
     /// Give them back with [`Evolution::keep_forecast_buffers`].
-    pub fn lend_forecast_buffers(&mut self) -> ForecastBuffers {
+    pub(crate) fn lend_forecast_buffers(&mut self) -> ForecastBuffers {
         std::mem::take(&mut self.forecast)
     }
 
     /// Returns the lasting rules without a change, and with it.
-    pub fn versions_without_and_with(&self, run: &Run, id: ChangeId) -> [VersionId; 2] {
+    pub(crate) fn versions_without_and_with(&self, run: &Run, id: ChangeId) -> [VersionId; 2] {
         // A temporary change would hide what the motion does once it has expired.
         let expires = |other: &ChangeId| matches!(self.changes.states[other.idx()].phase, Phase::InForce(until) if until < Tick::NEVER);
         let lasting = self
@@ -131,7 +131,12 @@ impl Evolution {
     }
 
     /// Ends a change whose time is up, and returns whether it was.
-    pub fn expire_if_due(&mut self, run: &Run, events: &mut Vec<Event>, id: ChangeId) -> bool {
+    pub(crate) fn expire_if_due(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        id: ChangeId,
+    ) -> bool {
         let state = self.changes.states[id.idx()];
         let is_due = matches!(state.phase, Phase::InForce(until) if until <= run.now);
         if is_due {
@@ -171,7 +176,7 @@ impl Evolution {
         events.push(Event::ChangeBegan(id));
     }
 
-    pub fn settle_confirmation(
+    pub(crate) fn settle_confirmation(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,

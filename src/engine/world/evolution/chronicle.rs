@@ -39,7 +39,7 @@ impl Chronicle {
 
 impl Evolution {
     /// Takes in the day's events.
-    pub fn update_chronicle(&mut self, run: &Run, events: &[Event], decisions: &Decisions) {
+    pub(crate) fn update_chronicle(&mut self, run: &Run, events: &[Event], decisions: &Decisions) {
         let Run { day_zero: root, now, .. } = run;
         let chronicle = &mut self.chronicle;
         let proposals = &decisions.proposals;

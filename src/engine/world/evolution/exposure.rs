@@ -56,7 +56,7 @@ fn largest_under(limit: Option<Limit>) -> Option<Money> {
 impl Forecast<'_> {
     /// Returns what members hold against going from one version to another, in units of merit. To
     /// expose all the money for certain is as bad as to ask for all of it.
-    pub fn fear_of_exposure(
+    pub(crate) fn fear_of_exposure(
         &self,
         versions: [VersionId; 2],
         ForecastBuffers { groups, .. }: &mut ForecastBuffers,

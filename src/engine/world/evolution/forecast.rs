@@ -62,7 +62,7 @@ fn way<'r>(
 impl Forecast<'_> {
     /// Returns the merit of going from one version to another, as judged by the proposals of the
     /// last months.
-    pub fn effect(
+    pub(crate) fn effect(
         &self,
         versions: [VersionId; 2],
         ForecastBuffers { groups, .. }: &mut ForecastBuffers,
@@ -88,7 +88,7 @@ impl Forecast<'_> {
 
     /// Returns, by party, what going from one version to another would do to its say, in units of
     /// merit.
-    pub fn say_gains<'b>(
+    pub(crate) fn say_gains<'b>(
         &self,
         versions: [VersionId; 2],
         ForecastBuffers { gains, shares, .. }: &'b mut ForecastBuffers,
@@ -211,7 +211,7 @@ impl Forecast<'_> {
     }
 
     /// Returns, by member, the probability of reading in time a proposal that takes `need` items.
-    pub fn chances_to_read_in_time(
+    pub(crate) fn chances_to_read_in_time(
         &self,
         rules: &Scenario,
         (stage, id): (&Stage, BodyId),
@@ -241,7 +241,7 @@ impl Forecast<'_> {
 
     /// Returns the fewest members who stop a proposal in a stage by opposing it; more than there
     /// are if nobody can.
-    pub fn n_to_stop(
+    pub(crate) fn n_to_stop(
         &self,
         rules: &Scenario,
         (stage, body): (&Stage, BodyId),

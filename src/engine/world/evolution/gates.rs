@@ -26,7 +26,7 @@ pub(in crate::world) struct Gates<'w, 's> {
 impl Gates<'_, '_> {
     /// Returns whether a waiting change is triggered this morning. If so, the values that its
     /// conditions read become events.
-    pub fn gates_hold(&mut self, id: ChangeId) -> bool {
+    pub(crate) fn gates_hold(&mut self, id: ChangeId) -> bool {
         let change = &self.run.day_zero.changes[id.idx()];
         let mut began = change.after.iter().map(|other| self.evolution.changes.first_began(other));
         let Some(anchor) = began.try_fold(Tick(0), |latest, began| Some(latest.max(began?))) else {

@@ -24,7 +24,7 @@ pub(in crate::world) struct Evolution {
 
 impl Evolution {
     /// No change has begun, and nothing has happened.
-    pub fn restart(&mut self, run: &Run) {
+    pub(crate) fn restart(&mut self, run: &Run) {
         *self = emptied!(self as Evolution: changes, chronicle; forecast);
         self.changes.start(&run.day_zero.changes);
     }

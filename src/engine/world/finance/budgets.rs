@@ -5,7 +5,7 @@ use folkmoot_base::units::{CellId, Money};
 
 impl Finance {
     /// Fills the cells' budgets up on the days that the scenario names.
-    pub fn refill_budgets(&mut self, run: &Run, work: &Work) {
+    pub(crate) fn refill_budgets(&mut self, run: &Run, work: &Work) {
         for (idx, cell) in run.in_force.cells.iter().enumerate() {
             let Some(budget) =
                 cell.budget.filter(|budget| run.is_due(budget.every) && work.cells[idx].is_open)
@@ -16,13 +16,13 @@ impl Finance {
         }
     }
 
-    pub fn top_up_budget(&mut self, run: &Run, cell: CellId, amount: Money) {
+    pub(crate) fn top_up_budget(&mut self, run: &Run, cell: CellId, amount: Money) {
         let missing = Money(amount.0.saturating_sub(self.treasury.budget_of(cell).0));
         self.treasury.allocate_budget(cell, missing.min(self.free_above_reserve(run, false)));
     }
 
     /// Divides money among the cells' budgets, or wallets where they have one; dust stays free.
-    pub fn distribute_to_budgets(
+    pub(crate) fn distribute_to_budgets(
         &mut self,
         run: &Run,
         work: &Work,

@@ -27,11 +27,11 @@ reusable!(Commitments: entries);
 
 impl Commitments {
     /// Makes room for this many proposals, each under a kind, a cell and a body.
-    pub fn make_room(&mut self, n_proposals: usize) {
+    pub(crate) fn make_room(&mut self, n_proposals: usize) {
         self.entries.reserve(3 * n_proposals);
     }
 
-    pub fn record(
+    pub(crate) fn record(
         &mut self,
         control: SpendingControl,
         at: Tick,
@@ -47,14 +47,14 @@ impl Commitments {
     }
 
     /// Returns all that has been committed under a control from this tick on.
-    pub fn total_since(&self, control: SpendingControl, from: Tick) -> Money {
+    pub(crate) fn total_since(&self, control: SpendingControl, from: Tick) -> Money {
         let mut entries = self.since(control, from);
         let Some(first) = entries.next() else { return Money(0) };
         entries.next_back().unwrap_or(first).running_total - first.running_total + first.cost
     }
 
     /// Returns the part of that total which went to some proposals.
-    pub fn part_since(
+    pub(crate) fn part_since(
         &self,
         control: SpendingControl,
         from: Tick,

@@ -37,7 +37,7 @@ reusable!(DuesAccounts: accounts);
 
 impl DuesAccounts {
     /// Returns the number of accounts: one for each party, or none.
-    pub fn n_accounts(&self) -> usize {
+    pub(crate) fn n_accounts(&self) -> usize {
         self.accounts.len()
     }
 }
@@ -51,18 +51,18 @@ impl Finance {
     }
 
     /// Returns the day of the first payment that a member still owes; `None` if it owes none.
-    pub fn in_arrears_since(&self, party: PartyId) -> Option<Tick> {
+    pub(crate) fn in_arrears_since(&self, party: PartyId) -> Option<Tick> {
         Some(self.dues.accounts.get(party.idx())?.arrears?.since)
     }
 
     /// Returns the dues that the members of a group have paid so far, those who have left included.
-    pub fn dues_paid_by(&self, run: &Run, group: GroupId) -> Money {
+    pub(crate) fn dues_paid_by(&self, run: &Run, group: GroupId) -> Money {
         let accounts = self.dues.accounts.get(run.day_zero.groups[group.idx()].parties());
         accounts.into_iter().flatten().map(|account| account.paid).sum()
     }
 
     /// Returns what a member pays today, arrears included.
-    pub fn collect_from(
+    pub(crate) fn collect_from(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -76,7 +76,12 @@ impl Finance {
     }
 
     /// Returns whether a member's arrears end its membership today.
-    pub fn is_membership_lapsing(&self, run: &Run, members: &Members, party: PartyId) -> bool {
+    pub(crate) fn is_membership_lapsing(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+    ) -> bool {
         let Some(since) = self.in_arrears_since(party) else { return false };
         let grace = run.in_force.groups[members.table.group()[party.idx()].idx()]
             .dues
@@ -86,7 +91,7 @@ impl Finance {
 
     /// Returns the dues of today's members that fall due from `from` on and before `end`, in major
     /// units. Waived dues count as if the waiver were to end.
-    pub fn dues_between(&self, run: &Run, members: &Members, from: Tick, end: Tick) -> f64 {
+    pub(crate) fn dues_between(&self, run: &Run, members: &Members, from: Tick, end: Tick) -> f64 {
         if !run.features.dues {
             return 0.0;
         }

@@ -9,7 +9,7 @@ use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, Ratio, Tick};
 impl Finance {
     /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so
     /// does whoever is on its way out.
-    pub fn pay_in_due_tranches(
+    pub(crate) fn pay_in_due_tranches(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -26,7 +26,7 @@ impl Finance {
     }
 
     /// The funder in this row pays in its tranche, if one is due.
-    pub fn pay_in_due_tranche(
+    pub(crate) fn pay_in_due_tranche(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -56,29 +56,34 @@ impl Finance {
     }
 
     /// The funder's row of a party.
-    pub fn funder_index(&self, party: PartyId) -> Option<usize> {
+    pub(crate) fn funder_index(&self, party: PartyId) -> Option<usize> {
         self.treasury.funders().binary_search_by_key(&party, |funder| funder.party).ok()
     }
 
     /// The body into whose wallet a party pays; `None` for the pool, and for a party that pays
     /// nothing.
-    pub fn account_of(&self, party: PartyId) -> Option<BodyId> {
+    pub(crate) fn account_of(&self, party: PartyId) -> Option<BodyId> {
         self.treasury.funders()[self.funder_index(party)?].account
     }
 
     /// Returns the money in the account that would pay for a proposal.
     #[cold]
-    pub fn funds_for(&self, run: &Run, decisions: &Decisions, proposal: ProposalId) -> Money {
+    pub(crate) fn funds_for(
+        &self,
+        run: &Run,
+        decisions: &Decisions,
+        proposal: ProposalId,
+    ) -> Money {
         self.treasury.balance(run.in_force.account_of(decisions.source_of(run, proposal)))
     }
 
     /// What a party has paid in so far.
-    pub fn paid_in_by(&self, party: PartyId) -> Money {
+    pub(crate) fn paid_in_by(&self, party: PartyId) -> Money {
         self.funder_index(party).map_or(Money(0), |funder| self.treasury.funders()[funder].paid_in)
     }
 
     /// What a funder may claim, before any shortage.
-    pub fn exit_claim(&self, run: &Run, members: &Members, funder: usize) -> Money {
+    pub(crate) fn exit_claim(&self, run: &Run, members: &Members, funder: usize) -> Money {
         let right = members.exit_terms(run, self.treasury.funders()[funder].party);
         let whole = match right.takes {
             Takes::OwnUncommitted => self.treasury.own_uncommitted(funder),
@@ -90,14 +95,14 @@ impl Finance {
     }
 
     /// Money leaves the pool for a party that goes.
-    pub fn pay_leaver(&mut self, party: PartyId, paid: Money) {
+    pub(crate) fn pay_leaver(&mut self, party: PartyId, paid: Money) {
         if let Some(funder) = self.funder_index(party) {
             self.treasury.pay_out(funder, paid);
         }
     }
 
     /// What a funder is still to pay within the planning horizon, and may keep.
-    pub fn promised_funding(&self, run: &Run, members: &Members, funder: usize) -> Money {
+    pub(crate) fn promised_funding(&self, run: &Run, members: &Members, funder: usize) -> Money {
         let scenario = run.in_force;
         let Funder { party, pledged, .. } = self.treasury.funders()[funder];
         let Some(Tranches { count, every }) =
@@ -120,7 +125,7 @@ impl Finance {
     }
 
     /// What a funder would be paid if it left today: nothing while nobody may.
-    pub fn payout_if_leaving(&self, run: &Run, members: &Members, funder: usize) -> Money {
+    pub(crate) fn payout_if_leaving(&self, run: &Run, members: &Members, funder: usize) -> Money {
         let right = &run.in_force.organisation.exit;
         let is_there = members.table.active()[self.treasury.funders()[funder].party.idx()];
         if !is_there || run.now.0 < right.lock_up.0 {
@@ -137,7 +142,12 @@ impl Finance {
 
     /// What everybody may claim from a party's account who gave notice before it; if it gave none,
     /// all who did. `None` stands for a funder of the pool who gave none.
-    pub fn claims_ahead_of(&self, run: &Run, members: &Members, party: Option<PartyId>) -> Money {
+    pub(crate) fn claims_ahead_of(
+        &self,
+        run: &Run,
+        members: &Members,
+        party: Option<PartyId>,
+    ) -> Money {
         let account = party.and_then(|party| self.account_of(party));
         let before =
             members.exits.notices().iter().take_while(|notice| Some(notice.party) != party);
@@ -150,7 +160,7 @@ impl Finance {
 
     /// What a funder loses of its payment because others claim before it, 0 to 1. Whoever has given
     /// notice keeps its place: those behind it take nothing from it.
-    pub fn loss_from_waiting(
+    pub(crate) fn loss_from_waiting(
         &self,
         run: &Run,
         members: &Members,

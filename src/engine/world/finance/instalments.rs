@@ -24,22 +24,22 @@ pub(in crate::world) struct DueInstalments {
 reusable!(DueInstalments: schedules);
 
 impl DueInstalments {
-    pub fn has_pending(&self) -> bool {
+    pub(crate) fn has_pending(&self) -> bool {
         !self.schedules.is_empty()
     }
 
     /// Returns the proposals with instalments left to pay.
-    pub fn schedules(&self) -> &[Schedule] {
+    pub(crate) fn schedules(&self) -> &[Schedule] {
         &self.schedules
     }
 
     /// The first instalment of a proposal has been paid.
-    pub fn add(&mut self, proposal: ProposalId, terms: Instalments, next_due: Tick) {
+    pub(crate) fn add(&mut self, proposal: ProposalId, terms: Instalments, next_due: Tick) {
         self.schedules.push(Schedule { proposal, terms, n_paid: 1, next_due, is_checked: false });
     }
 
     /// Returns a schedule if the check before its next instalment is made today.
-    pub fn take_due_check(&mut self, at: usize, now: Tick) -> Option<Schedule> {
+    pub(crate) fn take_due_check(&mut self, at: usize, now: Tick) -> Option<Schedule> {
         let schedule = &mut self.schedules[at];
         let is_due =
             schedule.next_due <= now && !schedule.is_checked && schedule.terms.checked.num > 0;
@@ -48,7 +48,7 @@ impl DueInstalments {
     }
 
     /// An instalment has been paid, and the next is due after this interval.
-    pub fn note_paid(&mut self, at: usize, interval: Ticks) {
+    pub(crate) fn note_paid(&mut self, at: usize, interval: Ticks) {
         let schedule = &mut self.schedules[at];
         *schedule = Schedule {
             n_paid: schedule.n_paid + 1,
@@ -59,12 +59,12 @@ impl DueInstalments {
     }
 
     /// Forgets the proposals that are paid in full.
-    pub fn drop_paid(&mut self) {
+    pub(crate) fn drop_paid(&mut self) {
         self.schedules.retain(|schedule| schedule.n_paid < schedule.terms.count);
     }
 
     /// Forgets a schedule, and returns it.
-    pub fn cancel(&mut self, at: usize) -> Schedule {
+    pub(crate) fn cancel(&mut self, at: usize) -> Schedule {
         self.schedules.remove(at)
     }
 }

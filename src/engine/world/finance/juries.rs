@@ -30,12 +30,12 @@ pub(in crate::world) struct OpenCases {
 reusable!(OpenCases: jurors, fees);
 
 impl OpenCases {
-    pub fn jurors_mut(&mut self) -> impl Iterator<Item = &mut PartyId> {
+    pub(crate) fn jurors_mut(&mut self) -> impl Iterator<Item = &mut PartyId> {
         self.jurors.iter_mut().map(|juror| &mut juror.party)
     }
 
     /// Money that waits for cases to end.
-    pub fn held(&self) -> Money {
+    pub(crate) fn held(&self) -> Money {
         let staked: Money = self.jurors.iter().map(|juror| juror.stake).sum();
         staked + self.fees.iter().map(|(_, _, fees)| *fees).sum()
     }
@@ -43,7 +43,7 @@ impl OpenCases {
 
 impl Finance {
     /// The proposer pays the fees of the first round, as far as its purse goes.
-    pub fn open_jury_case(
+    pub(crate) fn open_jury_case(
         &mut self,
         events: &mut Vec<Event>,
         members: &mut Members,
@@ -76,7 +76,7 @@ impl Finance {
 
     /// A round has ended: notes what its jurors said, and says whether somebody appeals. If nobody
     /// does, everybody is paid.
-    pub fn close_jury_round(
+    pub(crate) fn close_jury_round(
         &mut self,
         (bodies, decisions): (&Bodies, &Decisions),
         (events, members): (&mut Vec<Event>, &mut Members),
@@ -105,7 +105,7 @@ impl Finance {
     }
 
     /// A case ends without a ruling: the jurors of its earlier rounds are paid as after a lapse.
-    pub fn drop_jury_case(
+    pub(crate) fn drop_jury_case(
         &mut self,
         events: &mut Vec<Event>,
         members: &mut Members,

@@ -6,7 +6,7 @@ use folkmoot_base::units::{BodyId, CellId, Money, PartyId, ProposalId};
 
 impl Finance {
     /// Pays in the income that is due.
-    pub fn receive_due_income(&mut self, run: &Run) {
+    pub(crate) fn receive_due_income(&mut self, run: &Run) {
         if let Some(income) =
             run.in_force.organisation.treasury.income.filter(|income| run.is_due(income.every))
         {
@@ -15,7 +15,7 @@ impl Finance {
     }
 
     /// Fills the wallets at the start, and tops them up when that is due.
-    pub fn top_up_wallets(&mut self, run: &Run, work: &Work) {
+    pub(crate) fn top_up_wallets(&mut self, run: &Run, work: &Work) {
         for (at, body) in run.in_force.bodies.iter().enumerate() {
             if body.wallet.is_some_and(|wallet| {
                 wallet.every.map_or(run.now.0 == 0, |every| run.is_due(every))
@@ -25,14 +25,14 @@ impl Finance {
         }
     }
 
-    pub fn top_up_wallet(&mut self, run: &Run, work: &Work, body: BodyId) {
+    pub(crate) fn top_up_wallet(&mut self, run: &Run, work: &Work, body: BodyId) {
         if let Some(wallet) = run.in_force.bodies[body.idx()].wallet {
             let missing = Money(wallet.amount.0.saturating_sub(self.treasury.wallet_of(body).0));
             self.fill_wallet(run, work, body, missing.min(self.free_above_reserve(run, false)));
         }
     }
 
-    pub fn fill_wallet(&mut self, run: &Run, work: &Work, body: BodyId, amount: Money) {
+    pub(crate) fn fill_wallet(&mut self, run: &Run, work: &Work, body: BodyId, amount: Money) {
         let cell = run.in_force.cells.iter().position(|cell| cell.body == body).map(CellId::at);
         if cell.is_none_or(|cell| work.cells[cell.idx()].is_open) {
             self.treasury.fill_wallet(body, cell, amount);
@@ -40,7 +40,7 @@ impl Finance {
     }
 
     /// Returns the free money that can be spent, with or without the reserve.
-    pub fn free_above_reserve(&self, run: &Run, uses_reserve: bool) -> Money {
+    pub(crate) fn free_above_reserve(&self, run: &Run, uses_reserve: bool) -> Money {
         let reserve = run
             .in_force
             .organisation
@@ -52,7 +52,7 @@ impl Finance {
     }
 
     /// Returns the most that one proposal of a source could be paid today; limits aside.
-    pub fn money_within_reach(&self, run: &Run, source: &Source) -> Money {
+    pub(crate) fn money_within_reach(&self, run: &Run, source: &Source) -> Money {
         if let Some(body) = run.in_force.wallet_of(source) {
             return self.treasury.wallet_of(body);
         }
@@ -64,7 +64,7 @@ impl Finance {
     /// Returns the largest cost up to `cost` that the controls on a source allow a member today. A
     /// cost that could not be paid without any control stays as it is: a control must not turn it
     /// into one that can.
-    pub fn largest_allowed_cost(
+    pub(crate) fn largest_allowed_cost(
         &self,
         run: &Run,
         decisions: &Decisions,
@@ -105,7 +105,7 @@ impl Finance {
 
     /// Returns how much of a cost is beyond what limits for each member leave a party, should all
     /// its open proposals pass.
-    pub fn excess_for_member(
+    pub(crate) fn excess_for_member(
         &self,
         run: &Run,
         decisions: &Decisions,
@@ -138,7 +138,7 @@ impl Finance {
     }
 
     /// Returns the control that keeps an accepted proposal from being paid.
-    pub fn blocking_control(
+    pub(crate) fn blocking_control(
         &self,
         run: &Run,
         decisions: &Decisions,
@@ -171,7 +171,12 @@ impl Finance {
 
     /// Counts a funded proposal towards the limits that are in force, and those that a change may
     /// bring.
-    pub fn count_towards_limits(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId) {
+    pub(crate) fn count_towards_limits(
+        &mut self,
+        run: &Run,
+        decisions: &Decisions,
+        proposal: ProposalId,
+    ) {
         if !run.features.period_limits {
             return;
         }

@@ -31,7 +31,7 @@ pub(in crate::world) struct Finance {
 
 impl Finance {
     /// The funders have pledged, and nothing has been paid in.
-    pub fn restart(&mut self, run: &Run, members: &Members) {
+    pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         *self = emptied!(self as Finance: dues, instalments, commitments; treasury, stakes);
         let (scenario, table) = (run.day_zero, &members.table);
         self.treasury.restart(scenario.organisation.exit.charged, scenario.cells.len());

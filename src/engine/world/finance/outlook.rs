@@ -16,14 +16,19 @@ pub(crate) struct FundingOutlook {
 
 impl Finance {
     /// Returns the uncommitted money that ordinary requests can use: all but the reserve.
-    pub fn spendable_money(&self, run: &Run) -> Money {
+    pub(crate) fn spendable_money(&self, run: &Run) -> Money {
         let reserve = run.in_force.binding_reserve().unwrap_or_default();
         Money(self.treasury.free().0.saturating_sub(reserve.0)) + self.treasury.budgeted()
     }
 
     /// Returns the next payment of income and of dues, and all further tranches of the funders who
     /// would pay one today, in major units.
-    pub fn expected_payments(&self, run: &Run, members: &Members, attitudes: &Attitudes) -> f64 {
+    pub(crate) fn expected_payments(
+        &self,
+        run: &Run,
+        members: &Members,
+        attitudes: &Attitudes,
+    ) -> f64 {
         let is_willing = |funder: &&Funder| {
             let (party, group) = (
                 funder.party,
@@ -48,7 +53,7 @@ impl Finance {
 
     /// Returns the outlook until the end of the run; `None` if there is no funder, or the one with
     /// the largest pledge has left.
-    pub fn funding_outlook(&self, run: &Run, members: &Members) -> Option<FundingOutlook> {
+    pub(crate) fn funding_outlook(&self, run: &Run, members: &Members) -> Option<FundingOutlook> {
         let funders = self.treasury.funders();
         let (row, largest) =
             funders.iter().enumerate().rev().max_by_key(|(_, funder)| funder.pledged)?;
@@ -65,7 +70,7 @@ impl Finance {
 
     /// Returns the tranches, income and dues that fall due from a tick on until the run ends, in
     /// major units. Newcomers count once they have joined.
-    pub fn money_due_from(&self, run: &Run, members: &Members, from: Tick) -> f64 {
+    pub(crate) fn money_due_from(&self, run: &Run, members: &Members, from: Tick) -> f64 {
         let end = Tick(run.in_force.horizon.0);
         let tranches: f64 = self
             .treasury

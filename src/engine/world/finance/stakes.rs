@@ -94,7 +94,7 @@ impl Stakes {
 
 impl Finance {
     /// Stakes money; `false`, and nothing done, if the purse does not hold it.
-    pub fn try_place_stake(
+    pub(crate) fn try_place_stake(
         &mut self,
         decisions: &Decisions,
         (events, members): (&mut Vec<Event>, &mut Members),
@@ -115,7 +115,7 @@ impl Finance {
 
     /// One of those who are not of the opinion that stands answers, if anybody of them can pay:
     /// whoever has most, ties to the first. Returns whether somebody does.
-    pub fn post_counter_answer(
+    pub(crate) fn post_counter_answer(
         &mut self,
         events: &mut Vec<Event>,
         members: &mut Members,
@@ -156,7 +156,7 @@ impl Finance {
     /// Pays out what is staked on claims about a proposal; what the rule does not pay is lost.
     ///
     /// * `stage`: of this stage only; `None` for all.
-    pub fn settle_stakes(
+    pub(crate) fn settle_stakes(
         &mut self,
         (run, decisions): (&Run, &Decisions),
         (events, members): (&mut Vec<Event>, &mut Members),
@@ -203,7 +203,7 @@ impl Finance {
     }
 
     /// Returns all that is staked on a proposal.
-    pub fn refund_stakes(
+    pub(crate) fn refund_stakes(
         &mut self,
         events: &mut Vec<Event>,
         members: &mut Members,
@@ -219,7 +219,7 @@ impl Finance {
     /// back, or lost.
     ///
     /// * `whose`: the party that objected; `None` for all objections of the stage.
-    pub fn release_bonds(
+    pub(crate) fn release_bonds(
         &mut self,
         decisions: &Decisions,
         (events, members): (&mut Vec<Event>, &mut Members),

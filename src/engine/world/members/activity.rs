@@ -44,7 +44,7 @@ reusable!(Activity: standings);
 
 impl Activity {
     /// Returns whether members can become inactive in any body.
-    pub fn is_tracked(&self) -> bool {
+    pub(crate) fn is_tracked(&self) -> bool {
         !self.standings.is_empty()
     }
 }
@@ -59,7 +59,7 @@ impl Members {
         }
     }
 
-    pub fn is_inactive(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
+    pub(crate) fn is_inactive(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
         self.activity
             .standings
             .get(standing_idx(run, party, body))
@@ -67,7 +67,7 @@ impl Members {
     }
 
     /// Returns whether a member's arrears keep it inactive in a body.
-    pub fn is_overdue(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
+    pub(crate) fn is_overdue(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
         self.activity
             .standings
             .get(standing_idx(run, party, body))
@@ -75,7 +75,7 @@ impl Members {
     }
 
     /// A stage has ended outside a meeting: notes who of those entitled took part.
-    pub fn note_participation(
+    pub(crate) fn note_participation(
         &mut self,
         run: &Run,
         bodies: &Bodies,
@@ -111,7 +111,7 @@ impl Members {
     }
 
     /// Changes a member's status if that is due, and returns whether it was.
-    pub fn review_standing(
+    pub(crate) fn review_standing(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -194,7 +194,13 @@ impl Members {
     }
 
     /// Notes whether a member of a body was there today.
-    pub fn note_presence(&mut self, run: &Run, party: PartyId, body: BodyId, was_there: bool) {
+    pub(crate) fn note_presence(
+        &mut self,
+        run: &Run,
+        party: PartyId,
+        body: BodyId,
+        was_there: bool,
+    ) {
         let idx = standing_idx(run, party, body);
         let Standing { last_seen, last_missed, .. } = &mut self.activity.standings[idx];
         *if was_there { last_seen } else { last_missed } = Some(run.now);

@@ -41,7 +41,7 @@ impl Case {
     }
 
     /// Returns the motions that it waits for.
-    pub fn motions(&self) -> impl Iterator<Item = ProposalId> + use<> {
+    pub(crate) fn motions(&self) -> impl Iterator<Item = ProposalId> + use<> {
         self.motion.into_iter().chain(self.suspension.motion())
     }
 }
@@ -65,20 +65,20 @@ pub(in crate::world) struct Cases {
 reusable!(Cases: open, findings, supporters, recoveries, justly_dismissed, suspension_starts);
 
 impl Cases {
-    pub fn is_charged(&self, party: PartyId) -> bool {
+    pub(crate) fn is_charged(&self, party: PartyId) -> bool {
         self.open.iter().any(|case| case.accused == party)
     }
 
-    pub fn is_suspended(&self, party: PartyId) -> bool {
+    pub(crate) fn is_suspended(&self, party: PartyId) -> bool {
         self.suspended().any(|suspended| suspended == party)
     }
 
-    pub fn suspended(&self) -> impl Iterator<Item = PartyId> + '_ {
+    pub(crate) fn suspended(&self) -> impl Iterator<Item = PartyId> + '_ {
         self.open.iter().filter(|case| case.suspension.is_in_force()).map(|case| case.accused)
     }
 
     /// A member moves to another row with all that is pending against it.
-    pub fn transfer(&mut self, from: PartyId, to: PartyId) {
+    pub(crate) fn transfer(&mut self, from: PartyId, to: PartyId) {
         let accused = self
             .open
             .iter_mut()
@@ -91,70 +91,73 @@ impl Cases {
     }
 
     /// Returns whether a verdict or a recovery is still to come.
-    pub fn has_pending(&self) -> bool {
+    pub(crate) fn has_pending(&self) -> bool {
         !(self.open.is_empty() && self.findings.is_empty() && self.recoveries.is_empty())
     }
 
     /// Returns the open cases, the oldest first.
-    pub fn open(&self) -> &[Case] {
+    pub(crate) fn open(&self) -> &[Case] {
         &self.open
     }
 
     /// Forgets yesterday's dismissals.
-    pub fn begin_day(&mut self) {
+    pub(crate) fn begin_day(&mut self) {
         self.justly_dismissed.clear();
     }
 
     /// Returns how much has been found since the last morning.
-    pub fn n_findings(&self) -> usize {
+    pub(crate) fn n_findings(&self) -> usize {
         self.findings.len()
     }
 
     /// Puts the findings in an order that does not depend on when they were made.
-    pub fn sort_findings(&mut self) {
+    pub(crate) fn sort_findings(&mut self) {
         self.findings.sort_unstable_by_key(|(party, proposal, cause)| (*party, *cause, *proposal));
     }
 
     /// Forgets the findings.
-    pub fn drop_findings(&mut self) {
+    pub(crate) fn drop_findings(&mut self) {
         self.findings.clear();
     }
 
     /// Notes the motion to dismiss the accused of a case.
-    pub fn set_motion(&mut self, at: usize, motion: Option<ProposalId>) {
+    pub(crate) fn set_motion(&mut self, at: usize, motion: Option<ProposalId>) {
         self.open[at].motion = motion;
     }
 
     /// Notes where the suspension in a case stands.
-    pub fn set_suspension(&mut self, at: usize, suspension: Suspension) {
+    pub(crate) fn set_suspension(&mut self, at: usize, suspension: Suspension) {
         self.open[at].suspension = suspension;
     }
 
     /// The suspension in a case begins.
-    pub fn suspend(&mut self, at: usize, now: Tick, end: Tick) {
+    pub(crate) fn suspend(&mut self, at: usize, now: Tick, end: Tick) {
         self.set_suspension(at, Suspension::Until(end, None));
         self.suspension_starts.push(now);
     }
 
     /// A member is dismissed over a complaint that is true.
-    pub fn note_just_dismissal(&mut self, party: PartyId) {
+    pub(crate) fn note_just_dismissal(&mut self, party: PartyId) {
         self.justly_dismissed.push(party);
     }
 
     /// Closes a case, and returns it.
-    pub fn close(&mut self, at: usize) -> Case {
+    pub(crate) fn close(&mut self, at: usize) -> Case {
         self.open.remove(at)
     }
 
     /// Forgets the cases in which nothing is still to happen, and returns whether there were any.
-    pub fn drop_closed(&mut self) -> bool {
+    pub(crate) fn drop_closed(&mut self) -> bool {
         let n_before = self.open.len();
         self.open.retain(Case::is_open);
         self.open.len() < n_before
     }
 
     /// Returns the thefts of which money comes back today, with the amounts.
-    pub fn take_due_recoveries(&mut self, now: Tick) -> impl Iterator<Item = (ProposalId, Money)> {
+    pub(crate) fn take_due_recoveries(
+        &mut self,
+        now: Tick,
+    ) -> impl Iterator<Item = (ProposalId, Money)> {
         self.recoveries
             .extract_if(.., move |(due, ..)| *due <= now)
             .map(|(_, theft, amount)| (theft, amount))
@@ -163,7 +166,7 @@ impl Cases {
 
 impl Members {
     /// Returns whether a party has no say on a motion because it is among the accused.
-    pub fn is_concerned(&self, subject: Subject, party: PartyId) -> bool {
+    pub(crate) fn is_concerned(&self, subject: Subject, party: PartyId) -> bool {
         match subject {
             Subject::Dismissal(_) | Subject::Suspension(_) | Subject::Reinstatement(_) => {
                 self.cases.is_charged(party)
@@ -174,19 +177,19 @@ impl Members {
     }
 
     /// Returns the members who are suspended now.
-    pub fn suspended_members(&self) -> impl Iterator<Item = PartyId> + '_ {
+    pub(crate) fn suspended_members(&self) -> impl Iterator<Item = PartyId> + '_ {
         self.cases.suspended().filter(|party| self.table.active[party.idx()])
     }
 
     /// Returns whether a member works for the adversary, or has been found to have stolen. Hidden
     /// from agents.
-    pub fn is_guilty(&self, attack: &Attack, party: PartyId) -> bool {
+    pub(crate) fn is_guilty(&self, attack: &Attack, party: PartyId) -> bool {
         self.table.bought[party.idx()] || attack.is_exposed(party)
     }
 
     /// Returns whether a member is not guilty, and its open case or today's dismissal rests on no
     /// true complaint. Hidden from agents.
-    pub fn is_innocent(&self, attack: &Attack, party: PartyId) -> bool {
+    pub(crate) fn is_innocent(&self, attack: &Attack, party: PartyId) -> bool {
         let is_founded =
             self.cases.open.iter().any(|case| case.accused == party && case.is_founded);
         !(self.is_guilty(attack, party)
@@ -199,13 +202,13 @@ impl Members {
     }
 
     /// Returns whether nothing is paid for a proposal because its proposer is suspended.
-    pub fn is_payment_suspended(&self, decisions: &Decisions, proposal: ProposalId) -> bool {
+    pub(crate) fn is_payment_suspended(&self, decisions: &Decisions, proposal: ProposalId) -> bool {
         self.cases.is_suspended(decisions.proposals.proposer()[proposal.idx()])
             && decisions.proposals.subject()[proposal.idx()].is_none()
     }
 
     /// A theft is paid: notes who could be charged with having supported it. Every insider does.
-    pub fn note_supporters(&mut self, run: &Run, decisions: &Decisions, theft: ProposalId) {
+    pub(crate) fn note_supporters(&mut self, run: &Run, decisions: &Decisions, theft: ProposalId) {
         if run.day_zero.all_versions().all(|(.., rules)| rules.organisation.sanctions.is_none()) {
             return;
         }
@@ -232,7 +235,7 @@ impl Members {
     }
 
     /// A theft has been discovered this morning.
-    pub fn report_discovery(&mut self, run: &Run, decisions: &Decisions, theft: ProposalId) {
+    pub(crate) fn report_discovery(&mut self, run: &Run, decisions: &Decisions, theft: ProposalId) {
         let thief = decisions.proposals.proposer()[theft.idx()];
         self.note_cause_for_removal(thief);
         let Some(sanctions) = &run.in_force.organisation.sanctions else { return };
@@ -254,7 +257,12 @@ impl Members {
     }
 
     /// A proposal has been stopped, and somebody named self-dealing.
-    pub fn report_accusation(&mut self, run: &Run, decisions: &Decisions, proposal: ProposalId) {
+    pub(crate) fn report_accusation(
+        &mut self,
+        run: &Run,
+        decisions: &Decisions,
+        proposal: ProposalId,
+    ) {
         let is_trigger = run
             .in_force
             .organisation
@@ -272,7 +280,7 @@ impl Members {
 
     /// Opens a case over a finding. If one is open already, and the finding is a discovered theft,
     /// returns that case.
-    pub fn charge(&mut self, events: &mut Vec<Event>, at: usize) -> Option<Case> {
+    pub(crate) fn charge(&mut self, events: &mut Vec<Event>, at: usize) -> Option<Case> {
         let (accused, proposal, cause) = self.cases.findings[at];
         if !self.table.active[accused.idx()] {
             return None;
@@ -285,7 +293,7 @@ impl Members {
         case.filter(|_| cause == Cause::Discovery)
     }
 
-    pub fn open_cases_on_complaints(
+    pub(crate) fn open_cases_on_complaints(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -303,7 +311,7 @@ impl Members {
     }
 
     /// * `is_founded`: whether the motion follows a complaint that is true.
-    pub fn motion_against(
+    pub(crate) fn motion_against(
         &self,
         attack: &Attack,
         accused: PartyId,

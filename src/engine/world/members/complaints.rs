@@ -9,7 +9,7 @@ impl Members {
     /// Returns whether today's complaint against a party is true; `None` if there is none.
     ///
     /// * `forum`: the key of the body in which it is made, or `Key::NONE` for the organisation.
-    pub fn draw_complaint(
+    pub(crate) fn draw_complaint(
         &self,
         run: &Run,
         party: PartyId,

@@ -46,23 +46,23 @@ reusable!(Exits: notices, planned, leaving_today, claims, claims_on_account);
 
 impl Exits {
     /// Notices that have not run out, in the order in which they were given.
-    pub fn notices(&self) -> &[ExitNotice] {
+    pub(crate) fn notices(&self) -> &[ExitNotice] {
         &self.notices
     }
 
     /// Whether a fork is under way.
-    pub fn is_forking(&self) -> bool {
+    pub(crate) fn is_forking(&self) -> bool {
         self.fork_closes_at.is_some()
     }
 
     /// Parties that have left.
-    pub fn n_gone(&self) -> usize {
+    pub(crate) fn n_gone(&self) -> usize {
         self.n_exited
     }
 
     /// Whether a notice runs out today. They are looked at only when one may: it can have been
     /// taken back since.
-    pub fn is_any_notice_due(&mut self, now: Tick) -> bool {
+    pub(crate) fn is_any_notice_due(&mut self, now: Tick) -> bool {
         if self.earliest_expiry <= now {
             self.earliest_expiry =
                 self.notices.iter().map(|notice| notice.leaves).min().unwrap_or(Tick::NEVER);
@@ -71,22 +71,22 @@ impl Exits {
     }
 
     /// Returns whether anybody whom a change has sent away has yet to give notice.
-    pub fn has_planned(&self) -> bool {
+    pub(crate) fn has_planned(&self) -> bool {
         !self.planned.is_empty()
     }
 
     /// Forgets a party's notice, if it has given one.
-    pub fn drop_notice(&mut self, party: PartyId) {
+    pub(crate) fn drop_notice(&mut self, party: PartyId) {
         self.notices.retain(|notice| notice.party != party);
     }
 
     /// Returns how many are paid together now.
-    pub fn n_leavers(&self) -> usize {
+    pub(crate) fn n_leavers(&self) -> usize {
         self.leaving_today.len()
     }
 
     /// Returns the notice of one of them, and what it gets from the free money.
-    pub fn leaver(&self, at: usize) -> (ExitNotice, Money) {
+    pub(crate) fn leaver(&self, at: usize) -> (ExitNotice, Money) {
         (self.leaving_today[at], self.claims[at])
     }
 }
@@ -94,12 +94,12 @@ impl Exits {
 impl Members {
     /// Returns whether a pledge without tranches may be due: on the first day, or from a funder who
     /// joins later.
-    pub fn may_receive_pledges(&self, run: &Run) -> bool {
+    pub(crate) fn may_receive_pledges(&self, run: &Run) -> bool {
         run.now == Tick(0) || self.roster.has_late_funders()
     }
 
     /// The exit right of a party: that of the day of its notice, if it has given one.
-    pub fn exit_terms<'s>(&self, run: &Run<'s>, party: PartyId) -> &'s Exit {
+    pub(crate) fn exit_terms<'s>(&self, run: &Run<'s>, party: PartyId) -> &'s Exit {
         let notice = if run.evolves { self.exit_notice_of(party) } else { None };
         &notice
             .map_or(run.in_force, |notice| run.day_zero.version(notice.version))
@@ -118,20 +118,20 @@ impl Members {
     }
 
     /// The notice that a party has given.
-    pub fn exit_notice_of(&self, party: PartyId) -> Option<&ExitNotice> {
+    pub(crate) fn exit_notice_of(&self, party: PartyId) -> Option<&ExitNotice> {
         self.table.on_notice[party.idx()]
             .then(|| self.exits.notices.iter().find(|notice| notice.party == party))
             .flatten()
     }
 
     /// A party stays after all.
-    pub fn take_notice_back(&mut self, events: &mut Vec<Event>, party: PartyId) {
+    pub(crate) fn take_notice_back(&mut self, events: &mut Vec<Event>, party: PartyId) {
         self.table.on_notice[party.idx()] = false;
         self.exits.drop_notice(party);
         events.push(Event::TookBack(party));
     }
 
-    pub fn give_ordinary_notice(
+    pub(crate) fn give_ordinary_notice(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -150,7 +150,7 @@ impl Members {
 
     /// A change sends a party away with notice. A notice that it has given keeps its date, and is
     /// not taken back any more.
-    pub fn plan_exit(&mut self, party: PartyId) {
+    pub(crate) fn plan_exit(&mut self, party: PartyId) {
         match self.exits.notices.iter_mut().find(|notice| notice.party == party) {
             Some(notice) => notice.reason = Reason::Planned,
             None => self.exits.planned.push(party),
@@ -163,7 +163,7 @@ impl Members {
     }
 
     /// Those whom a change has sent away give notice if they may. Returns whether anybody does.
-    pub fn try_give_planned_notices(
+    pub(crate) fn try_give_planned_notices(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
@@ -228,7 +228,7 @@ impl Members {
     }
 
     /// Lists those who leave today, with what each is paid, and forgets their notices.
-    pub fn take_due_notices(&mut self, run: &Run, finance: &Finance) {
+    pub(crate) fn take_due_notices(&mut self, run: &Run, finance: &Finance) {
         let now = run.now;
         self.exits.leaving_today.clear();
         self.exits
@@ -265,7 +265,7 @@ impl Members {
 
     /// Lists those whose notice binds them and for whom no money is set aside yet, and notes what
     /// each gets.
-    pub fn set_claims_aside(&mut self, run: &Run, finance: &Finance) {
+    pub(crate) fn set_claims_aside(&mut self, run: &Run, finance: &Finance) {
         let waits = |notice: &ExitNotice| notice.bound && notice.set_aside.is_none();
         self.exits.leaving_today.clear();
         self.exits.leaving_today.extend(self.exits.notices.iter().filter(|notice| waits(notice)));
@@ -278,7 +278,7 @@ impl Members {
     }
 
     /// A row is empty for good.
-    pub fn mark_as_gone(&mut self, run: &Run, party: PartyId) {
+    pub(crate) fn mark_as_gone(&mut self, run: &Run, party: PartyId) {
         self.table.active[party.idx()] = false;
         self.exits.n_exited += 1;
         self.revision += 1;
@@ -288,7 +288,7 @@ impl Members {
 
     /// Once more money wants to leave than it takes, all who gave notice leave together, and
     /// whoever joins them in time. Notices given under a right without a fork have no part in it.
-    pub fn open_fork(&mut self, run: &Run, finance: &Finance) {
+    pub(crate) fn open_fork(&mut self, run: &Run, finance: &Finance) {
         let root = run.day_zero;
         let fork_of = |notice: &ExitNotice| {
             root.version(notice.version).organisation.exit.fork.filter(|_| !notice.bound)
@@ -331,7 +331,12 @@ impl Members {
     }
 
     /// Everybody who protests gives notice that cannot be taken back.
-    pub fn start_protester_exits(&mut self, run: &Run, events: &mut Vec<Event>, delay: Ticks) {
+    pub(crate) fn start_protester_exits(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        delay: Ticks,
+    ) {
         for p in 0..self.table.protests.len() {
             if std::mem::take(&mut self.table.protests[p]) {
                 self.give_binding_notice(run, events, PartyId::at(p), run.now + delay);
@@ -341,7 +346,7 @@ impl Members {
 
     /// Whether anybody minds waiting behind others, there are others to wait behind, and those in
     /// front are paid more.
-    pub fn does_exit_order_matter(&self, run: &Run) -> bool {
+    pub(crate) fn does_exit_order_matter(&self, run: &Run) -> bool {
         let is_ordered =
             !matches!(run.in_force.organisation.exit.takes, Takes::ProRata | Takes::Nothing);
         is_ordered

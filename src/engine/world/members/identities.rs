@@ -16,7 +16,7 @@ impl MemberTable {
 
 impl Members {
     /// An unused row becomes a further name of an insider. It holds nothing so far.
-    pub fn make_name(&mut self, name: PartyId, owner: PartyId) {
+    pub(crate) fn make_name(&mut self, name: PartyId, owner: PartyId) {
         let (table, p, own) = (&mut self.table, name.idx(), owner.idx());
         table.owner.resize(table.group.len(), None);
         (table.owner[p], table.bought[p]) = (Some(owner), true);
@@ -28,7 +28,7 @@ impl Members {
 
     /// Divides the tokens and the voting contribution of a member equally among it and the rows of
     /// its new names. It keeps the remainder.
-    pub fn divide_holding(&mut self, owner: PartyId, names: std::ops::Range<usize>) {
+    pub(crate) fn divide_holding(&mut self, owner: PartyId, names: std::ops::Range<usize>) {
         let (own, n_names) = (owner.idx(), names.len() as u64);
         let MemberTable { tokens, pledge, in_kind, .. } = &mut self.table;
         let part = Weight(tokens[own].0 / (n_names + 1));

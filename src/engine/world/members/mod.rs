@@ -43,7 +43,7 @@ pub(in crate::world) struct Members {
 
 impl Members {
     /// Draws the members of a run. Nobody has left, is inactive or is charged.
-    pub fn restart(&mut self, run: &Run) {
+    pub(crate) fn restart(&mut self, run: &Run) {
         *self = emptied!(self as Members: table, roster, exits, activity, cases, removals, forgetting; ideal_points);
         self.draw_members(run);
         self.init_activity(run);
@@ -51,19 +51,19 @@ impl Members {
     }
 
     /// Changes whenever somebody comes or goes, or anybody's context changes.
-    pub fn revision(&self) -> u64 {
+    pub(crate) fn revision(&self) -> u64 {
         self.revision
     }
 
     /// Returns the mean context of the members of a group; 0 if it has none.
-    pub fn mean_context_of(&self, run: &Run, group: GroupId) -> f64 {
+    pub(crate) fn mean_context_of(&self, run: &Run, group: GroupId) -> f64 {
         let contexts = self.members_of(run, group).map(|party| self.table.context[party.idx()]);
         share_of(contexts.clone().sum(), contexts.count() as f64).unwrap_or(0.0)
     }
 
     /// Returns the facilitator and the liaison of a body, who are among those for whom `may_act` holds.
     #[inline]
-    pub fn role_holders(
+    pub(crate) fn role_holders(
         &self,
         run: &Run,
         body: BodyId,
@@ -77,13 +77,19 @@ impl Members {
     }
 
     /// The uniform number of a party for a purpose and a subject.
-    pub fn uniform_draw(&self, run: &Run, party: PartyId, purpose: Purpose, subject: Key) -> f64 {
+    pub(crate) fn uniform_draw(
+        &self,
+        run: &Run,
+        party: PartyId,
+        purpose: Purpose,
+        subject: Key,
+    ) -> f64 {
         let group = &run.in_force.groups[self.table.group[party.idx()].idx()];
         run.rng.uniform(purpose, subject, group.key, group.place_of(party).into())
     }
 
     /// Measures how far each member's ideal point is from the course.
-    pub fn measure_distances(&mut self, from: Point) {
+    pub(crate) fn measure_distances(&mut self, from: Point) {
         let (ideal_points, rows) = (&self.ideal_points, &mut self.table.off_course);
         vectorised(
             #[inline(always)]

@@ -19,53 +19,53 @@ reusable!(Removals: exposed_today, pending, removed);
 
 impl Removals {
     /// Whether a motion for a removal is under way.
-    pub fn has_pending(&self) -> bool {
+    pub(crate) fn has_pending(&self) -> bool {
         !self.pending.is_empty()
     }
 
-    pub fn is_removed(&self, party: PartyId, body: BodyId) -> bool {
+    pub(crate) fn is_removed(&self, party: PartyId, body: BodyId) -> bool {
         self.removed.iter().any(|removed| (removed.0, removed.1) == (party, body))
     }
 
     /// Returns whether somebody who was removed from a body may return to it one day.
-    pub fn has_expiring_bar(&self, body: BodyId) -> bool {
+    pub(crate) fn has_expiring_bar(&self, body: BodyId) -> bool {
         self.removed.iter().any(|(_, from, until)| *from == body && *until < Tick::NEVER)
     }
 
     /// Returns the members who are barred from a body by their removal.
-    pub fn removed_from(&self, body: BodyId) -> impl Iterator<Item = PartyId> + '_ {
+    pub(crate) fn removed_from(&self, body: BodyId) -> impl Iterator<Item = PartyId> + '_ {
         self.removed.iter().filter(move |(_, from, _)| *from == body).map(|(party, ..)| *party)
     }
 
     /// Returns the motions that are under way, each with whom it would remove from which body.
-    pub fn pending(&self) -> &[(PartyId, BodyId, ProposalId)] {
+    pub(crate) fn pending(&self) -> &[(PartyId, BodyId, ProposalId)] {
         &self.pending
     }
 
     /// A motion for a removal has been brought.
-    pub fn await_motion(&mut self, party: PartyId, body: BodyId, motion: ProposalId) {
+    pub(crate) fn await_motion(&mut self, party: PartyId, body: BodyId, motion: ProposalId) {
         self.pending.push((party, body, motion));
     }
 
     /// Forgets a motion that is over, and returns it.
-    pub fn take_pending(&mut self, at: usize) -> (PartyId, BodyId, ProposalId) {
+    pub(crate) fn take_pending(&mut self, at: usize) -> (PartyId, BodyId, ProposalId) {
         self.pending.remove(at)
     }
 
     /// Bars a party from a body until this morning.
-    pub fn remove(&mut self, party: PartyId, body: BodyId, until: Tick) {
+    pub(crate) fn remove(&mut self, party: PartyId, body: BodyId, until: Tick) {
         self.removed.push((party, body, until));
     }
 
     /// Lifts the next bar that has run out, and returns whose it was.
-    pub fn take_expired_bar(&mut self, now: Tick) -> Option<(PartyId, BodyId)> {
+    pub(crate) fn take_expired_bar(&mut self, now: Tick) -> Option<(PartyId, BodyId)> {
         let at = self.removed.iter().position(|(.., until)| *until <= now)?;
         let (party, body, _) = self.removed.remove(at);
         Some((party, body))
     }
 
     /// Returns the next member whose theft was discovered this morning.
-    pub fn take_exposed(&mut self) -> Option<PartyId> {
+    pub(crate) fn take_exposed(&mut self) -> Option<PartyId> {
         self.exposed_today.pop()
     }
 }

@@ -8,7 +8,7 @@ use folkmoot_base::units::{CellId, Money, ProposalId, Weight};
 
 impl Members {
     /// Lets reputation fade if that is due, and returns whether it was.
-    pub fn decay_reputation(&mut self, run: &Run) -> bool {
+    pub(crate) fn decay_reputation(&mut self, run: &Run) -> bool {
         let Some(rule) = run.in_force.organisation.reputation else { return false };
         if run.now.0 == 0 || !run.now.0.is_multiple_of(rule.every.0.max(1)) {
             return false;
@@ -19,7 +19,7 @@ impl Members {
 
     /// The work on a proposal is done: whoever did it is thought more of. Returns whether the rules
     /// know reputation.
-    pub fn award_reputation(
+    pub(crate) fn award_reputation(
         &mut self,
         run: &Run,
         decisions: &Decisions,

@@ -58,22 +58,22 @@ reusable!(Roster: rolls, joined_at, calendar, lent_days, leavers);
 impl Roster {
     /// Returns the rows of a group that have been used so far.
     #[inline]
-    pub fn arrived(&self, at: usize, group: &Group) -> Range<usize> {
+    pub(crate) fn arrived(&self, at: usize, group: &Group) -> Range<usize> {
         group.first.idx()
             ..group.first.idx()
                 + self.rolls.get(at).map_or(group.count, |roll| roll.n_arrived) as usize
     }
 
-    pub fn n_rows_unused(&self) -> usize {
+    pub(crate) fn n_rows_unused(&self) -> usize {
         self.n_rows_unused
     }
 
     /// Returns whether any funder joined after the first day.
-    pub fn has_late_funders(&self) -> bool {
+    pub(crate) fn has_late_funders(&self) -> bool {
         self.has_late_funders
     }
 
-    pub fn lent_days(&self, cell: CellId) -> f64 {
+    pub(crate) fn lent_days(&self, cell: CellId) -> f64 {
         self.lent_days.get(cell.idx()).copied().unwrap_or(0.0)
     }
 
@@ -81,65 +81,69 @@ impl Roster {
         self.calendar.push(Reverse((at, due)));
     }
 
-    pub fn take_due(&mut self, now: Tick) -> Option<Due> {
+    pub(crate) fn take_due(&mut self, now: Tick) -> Option<Due> {
         self.calendar.peek().filter(|Reverse((at, _))| *at <= now)?;
         self.calendar.pop().map(|Reverse((_, due))| due)
     }
 
     /// Returns whether all members of a group are to leave.
-    pub fn is_winding_up(&self, group: GroupId) -> bool {
+    pub(crate) fn is_winding_up(&self, group: GroupId) -> bool {
         self.rolls[group.idx()].is_winding_up
     }
 
     /// Returns whether a newcomer of a group's Poisson stream comes in this tick.
-    pub fn is_join_due(&self, group: GroupId, now: Tick) -> bool {
+    pub(crate) fn is_join_due(&self, group: GroupId, now: Tick) -> bool {
         self.rolls[group.idx()].next_join < f64::from(now.0 + 1)
     }
 
     /// Nobody joins a group any more.
-    pub fn wind_up(&mut self, group: GroupId) {
+    pub(crate) fn wind_up(&mut self, group: GroupId) {
         let roll = &mut self.rolls[group.idx()];
         (roll.is_winding_up, roll.next_join) = (true, f64::INFINITY);
     }
 
     /// A group is gone.
-    pub fn dissolve(&mut self, group: GroupId) {
+    pub(crate) fn dissolve(&mut self, group: GroupId) {
         let roll = &mut self.rolls[group.idx()];
         (roll.is_there, roll.is_winding_up) = (false, false);
         self.have_seats_changed = true;
     }
 
     /// Returns the member with this rank, from 0, in the last draw of leavers.
-    pub fn leaver(&self, rank: usize) -> PartyId {
+    pub(crate) fn leaver(&self, rank: usize) -> PartyId {
         self.leavers[rank].1
     }
 
     /// Notes whether somebody with a seat has come or gone.
-    pub fn note_seat_change(&mut self, has_changed: bool) {
+    pub(crate) fn note_seat_change(&mut self, has_changed: bool) {
         self.have_seats_changed |= has_changed;
     }
 
     /// Returns whether somebody with a seat has come or gone since this was last asked.
-    pub fn take_seat_change(&mut self) -> bool {
+    pub(crate) fn take_seat_change(&mut self) -> bool {
         std::mem::take(&mut self.have_seats_changed)
     }
 }
 
 impl Members {
     /// Notes who sits in a top-level cell under the rules in force.
-    pub fn update_leaders(&mut self, run: &Run) {
+    pub(crate) fn update_leaders(&mut self, run: &Run) {
         for (at, group) in run.day_zero.groups.iter().enumerate() {
             self.table.leads[group.parties()].fill(run.in_force.leads(GroupId::at(at)));
         }
     }
 
     /// Returns the morning on which a party joined.
-    pub fn joined_at(&self, party: PartyId) -> Tick {
+    pub(crate) fn joined_at(&self, party: PartyId) -> Tick {
         self.roster.joined_at.get(party.idx()).copied().unwrap_or_default()
     }
 
     /// Returns the members of a group who are there now.
-    pub fn members_of(&self, run: &Run, group: GroupId) -> impl Iterator<Item = PartyId> + Clone {
+    pub(crate) fn members_of(
+        &self,
+        run: &Run,
+        group: GroupId,
+    ) -> impl Iterator<Item = PartyId> + Clone {
         self.roster
             .arrived(group.idx(), &run.day_zero.groups[group.idx()])
             .filter(|p| self.table.active[*p])
@@ -147,12 +151,12 @@ impl Members {
     }
 
     /// Returns whether a group has formed, and has not been sent away as a whole.
-    pub fn is_group_there(&self, group: GroupId) -> bool {
+    pub(crate) fn is_group_there(&self, group: GroupId) -> bool {
         self.roster.rolls.get(group.idx()).is_none_or(|roll| roll.is_there)
     }
 
     /// Returns whether all the groups of a body are yet to come, or have been sent away.
-    pub fn is_body_absent(&self, run: &Run, body: BodyId) -> bool {
+    pub(crate) fn is_body_absent(&self, run: &Run, body: BodyId) -> bool {
         let body = &run.in_force.bodies[body.idx()];
         !body.groups_in_any_version.is_empty()
             && body.groups.iter().all(|group| !self.is_group_there(*group))
@@ -183,19 +187,19 @@ impl Members {
     }
 
     /// A newcomer of a group's Poisson stream has come: draws when the next one does.
-    pub fn schedule_next_join(&mut self, run: &Run, group: GroupId) {
+    pub(crate) fn schedule_next_join(&mut self, run: &Run, group: GroupId) {
         self.roster.rolls[group.idx()].n_joined += 1;
         self.roster.rolls[group.idx()].next_join += self.joining_gap(run, group);
     }
 
     /// Returns the row that the next newcomer to a group gets; `None` if none is left.
-    pub fn next_newcomer(&self, run: &Run, id: GroupId) -> Option<PartyId> {
+    pub(crate) fn next_newcomer(&self, run: &Run, id: GroupId) -> Option<PartyId> {
         let (group, used) = (&run.day_zero.groups[id.idx()], self.roster.rolls[id.idx()].n_arrived);
         (used < group.n_rows()).then(|| PartyId(group.first.0 + used))
     }
 
     /// Gives a newcomer its first reputation, and notes whether it is a funder.
-    pub fn endow_newcomer(&mut self, run: &Run, party: PartyId) {
+    pub(crate) fn endow_newcomer(&mut self, run: &Run, party: PartyId) {
         if let Some(rule) = run.day_zero.organisation.reputation {
             self.table.reputation[party.idx()] = rule.start;
         }
@@ -204,7 +208,13 @@ impl Members {
 
     /// Puts the members of a group whom a change may send away in the order of their lots, and
     /// returns how many they are.
-    pub fn draw_leavers(&mut self, run: &Run, group: GroupId, notice: bool, change: Key) -> usize {
+    pub(crate) fn draw_leavers(
+        &mut self,
+        run: &Run,
+        group: GroupId,
+        notice: bool,
+        change: Key,
+    ) -> usize {
         let (lot, mut leavers) =
             (run.draw_lots(Purpose::Leavers, change), self.roster.leavers.emptied());
         let candidates = self.members_of(run, group).filter(|party| {
@@ -217,7 +227,7 @@ impl Members {
     }
 
     /// A member has left: its successor is due, if the group has any.
-    pub fn schedule_replacement(&mut self, run: &Run, party: PartyId) {
+    pub(crate) fn schedule_replacement(&mut self, run: &Run, party: PartyId) {
         let group = self.table.group[party.idx()];
         if let Some(wait) = run.day_zero.groups[group.idx()].membership.replaced_after {
             self.roster.schedule(run.now + wait.ticks(run.day_zero.clock), Due::Newcomer(group));
@@ -225,7 +235,7 @@ impl Members {
     }
 
     /// An application has been accepted: the newcomer joins next morning.
-    pub fn schedule_admission(&mut self, run: &Run, group: GroupId) {
+    pub(crate) fn schedule_admission(&mut self, run: &Run, group: GroupId) {
         self.roster.schedule(run.now + Ticks(1), Due::Newcomer(group));
     }
 
@@ -246,7 +256,7 @@ impl Members {
     }
 
     /// The next row of a group is used, by somebody who joined the organisation on this morning.
-    pub fn enrol(&mut self, run: &Run, party: PartyId, joined: Tick) {
+    pub(crate) fn enrol(&mut self, run: &Run, party: PartyId, joined: Tick) {
         let id = self.table.group[party.idx()];
         self.begin_joining(run, id);
         self.roster.rolls[id.idx()].n_arrived += 1;
@@ -271,7 +281,7 @@ impl Members {
 
     /// A member moves to another row with its traits, its notice and all that is pending against
     /// it.
-    pub fn move_row(&mut self, from: PartyId, to: PartyId) {
+    pub(crate) fn move_row(&mut self, from: PartyId, to: PartyId) {
         self.table.transfer(from.idx(), to.idx());
         self.revision += 1;
         self.ideal_points.swap(from, to);
@@ -281,7 +291,7 @@ impl Members {
     }
 
     /// A group is there from today on, unless it was before.
-    pub fn begin_joining(&mut self, run: &Run, group: GroupId) {
+    pub(crate) fn begin_joining(&mut self, run: &Run, group: GroupId) {
         let roll = &mut self.roster.rolls[group.idx()];
         if !std::mem::replace(&mut roll.is_there, true) | std::mem::take(&mut roll.is_winding_up) {
             self.roster.rolls[group.idx()].next_join =
@@ -316,21 +326,27 @@ impl Members {
     }
 
     /// Returns the rows of all who have arrived, in order.
-    pub fn rows_in_use(&self, run: &Run) -> impl Iterator<Item = Range<usize>> {
+    pub(crate) fn rows_in_use(&self, run: &Run) -> impl Iterator<Item = Range<usize>> {
         (0..self.roster.rolls.len().max(1)).map(|at| match self.roster.rolls.is_empty() {
             true => 0..self.table.active.len(),
             false => self.roster.arrived(at, &run.day_zero.groups[at]),
         })
     }
 
-    pub fn has_any_seat(&self, run: &Run, party: PartyId, morning: Tick) -> bool {
+    pub(crate) fn has_any_seat(&self, run: &Run, party: PartyId, morning: Tick) -> bool {
         (0..run.day_zero.bodies.len())
             .any(|body| self.is_seat_granted(run, party, BodyId::at(body), morning))
     }
 
     /// Returns whether the rules in force give a party its seat in a body on this morning,
     /// elections aside.
-    pub fn is_seat_granted(&self, run: &Run, party: PartyId, body: BodyId, morning: Tick) -> bool {
+    pub(crate) fn is_seat_granted(
+        &self,
+        run: &Run,
+        party: PartyId,
+        body: BodyId,
+        morning: Tick,
+    ) -> bool {
         let rules = &run.in_force.bodies[body.idx()];
         let is_due = || {
             rules.groups.contains(&self.table.group[party.idx()])
@@ -353,7 +369,7 @@ impl Members {
 
     /// Returns how many members of a cell are there and not suspended.
     #[inline]
-    pub fn n_working_in(&self, run: &Run, cell: &Cell) -> u32 {
+    pub(crate) fn n_working_in(&self, run: &Run, cell: &Cell) -> u32 {
         let group = &run.in_force.groups[cell.group.idx()];
         let count = || self.count_working(cell.group, group);
         if run.evolves || self.exits.n_gone() > 0 || self.cases.has_pending() {

@@ -19,12 +19,12 @@ pub(in crate::world) enum Suspension {
 }
 
 impl Suspension {
-    pub fn is_in_force(self) -> bool {
+    pub(crate) fn is_in_force(self) -> bool {
         matches!(self, Suspension::Until(..))
     }
 
     /// Returns the motion that it waits for.
-    pub fn motion(self) -> Option<ProposalId> {
+    pub(crate) fn motion(self) -> Option<ProposalId> {
         match self {
             Suspension::Proposed(motion) => Some(motion),
             Suspension::Until(_, appeal) => appeal,
@@ -34,7 +34,7 @@ impl Suspension {
 }
 
 impl Members {
-    pub fn has_room_for_suspension(&self, run: &Run, most: Rate) -> bool {
+    pub(crate) fn has_room_for_suspension(&self, run: &Run, most: Rate) -> bool {
         let period = most.within.ticks(run.in_force.clock).max(Ticks(1));
         let recent = self
             .cases

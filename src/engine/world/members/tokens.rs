@@ -65,7 +65,7 @@ impl MemberTable {
 impl Members {
     /// Whether enough tokens stand behind a request: the insiders put theirs together, and for
     /// honest work any one holder stands in.
-    pub fn has_token_backing(&self, run: &Run, kind: KindId, is_adversary: bool) -> bool {
+    pub(crate) fn has_token_backing(&self, run: &Run, kind: KindId, is_adversary: bool) -> bool {
         run.in_force.kinds[kind.idx()].admission.holding.is_none_or(|least| {
             let mut held = self.table.on_side(is_adversary).map(|p| self.table.tokens[p].0);
             if is_adversary {
@@ -76,7 +76,7 @@ impl Members {
         })
     }
 
-    pub fn weigh_electors(
+    pub(crate) fn weigh_electors(
         &self,
         run: &Run,
         basis: Option<Basis>,

@@ -17,7 +17,7 @@ pub(super) struct Forgetting {
 
 impl Members {
     /// All members of a group who are there take a course.
-    pub fn train(&mut self, run: &Run, Training { group, gain, half_life, .. }: Training) {
+    pub(crate) fn train(&mut self, run: &Run, Training { group, gain, half_life, .. }: Training) {
         let retention = retention(run.days_per_tick, half_life.in_days());
         self.forgetting.reserve(run.n_rows.saturating_sub(self.forgetting.len()));
         for p in self.roster.arrived(group.idx(), &run.day_zero.groups[group.idx()]) {
@@ -32,7 +32,7 @@ impl Members {
     }
 
     /// The morning: those who have been trained forget a little.
-    pub fn forget_training(&mut self, run: &Run) {
+    pub(crate) fn forget_training(&mut self, run: &Run) {
         for p in 0..self.forgetting.len() {
             if let Some(Forgetting { original_context, retention }) = self.forgetting[p] {
                 self.set_context(run, p, faded(self.table.context[p], original_context, retention));

@@ -163,7 +163,7 @@ fn share(part: u32, whole: u32) -> f64 {
 
 impl Work {
     /// A cell takes over the position and the motivation of the one that it is split from.
-    pub fn take_over_from(&mut self, cell: CellId, into: CellId) {
+    pub(crate) fn take_over_from(&mut self, cell: CellId, into: CellId) {
         let (position, motivation) =
             (self.cells[cell.idx()].position, self.cells[cell.idx()].motivation);
         (self.cells[into.idx()].position, self.cells[into.idx()].motivation) =
@@ -171,7 +171,7 @@ impl Work {
     }
 
     /// Updates a cell's motivation, and works out what it can do in this tick.
-    pub fn muster(&mut self, run: &Run, members: &Members, id: CellId) {
+    pub(crate) fn muster(&mut self, run: &Run, members: &Members, id: CellId) {
         let (cell, team, days) =
             (&run.in_force.cells[id.idx()], &mut self.cells[id.idx()], run.days_per_tick);
         if team.is_open {

@@ -47,7 +47,7 @@ pub(in crate::world) struct RandomWalks {
 
 impl RandomWalks {
     /// Starts the walks of a replicate.
-    pub fn restart(&mut self, scenario: &Scenario, random: &RandomSource) {
+    pub(crate) fn restart(&mut self, scenario: &Scenario, random: &RandomSource) {
         *self = RandomWalks {
             purpose_walks: self.purpose_walks.emptied(),
             cell_walks: take_each(&mut self.cell_walks, scenario.cells.len()),
@@ -73,7 +73,7 @@ impl RandomWalks {
 impl Work {
     /// Members outside a cell had a say on its work. As far as their mean `context` goes, it comes
     /// part of the way back to the purpose, as those see it who lead.
-    pub fn correct_cell_drift(
+    pub(crate) fn correct_cell_drift(
         &mut self,
         run: &Run,
         attitudes: &Attitudes,
@@ -89,7 +89,7 @@ impl Work {
 
     /// The purpose moves, and each cell follows as far as its members see it.
     #[inline]
-    pub fn move_purpose(&mut self, run: &Run, members: &Members, by: Point) {
+    pub(crate) fn move_purpose(&mut self, run: &Run, members: &Members, by: Point) {
         if self.context_basis.replace(members.revision()) != Some(members.revision()) {
             for (team, cell) in self.cells.iter_mut().zip(&run.in_force.cells) {
                 team.context = members.mean_context_of(run, cell.group);
@@ -103,7 +103,7 @@ impl Work {
     }
 
     /// One tick of every walk.
-    pub fn advance_random_walks(&mut self, run: &Run, members: &Members) {
+    pub(crate) fn advance_random_walks(&mut self, run: &Run, members: &Members) {
         let (scenario, now) = (run.in_force, &run.now);
         let (root, mut step) = (math::sqrt(run.days_per_tick), Point::default());
         for (by, walk) in step.iter_mut().zip(&mut self.random_walks.purpose_walks) {

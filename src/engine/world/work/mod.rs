@@ -21,7 +21,7 @@ pub(in crate::world) struct Work {
 
 impl Work {
     /// No cell has work, and all of them are at the purpose.
-    pub fn restart(&mut self, run: &Run, members: &Members) {
+    pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         let scenario = run.day_zero;
         let Work { cells, position, random_walks, context_basis } = self;
         (*position, *context_basis) = (Position::new(scenario), None);

@@ -14,7 +14,7 @@ pub(in crate::world) struct Position {
 
 impl Position {
     /// As at the start.
-    pub fn new(scenario: &Scenario) -> Position {
+    pub(crate) fn new(scenario: &Scenario) -> Position {
         Position {
             current_point: scenario.space.course,
             purpose_point: scenario.space.purpose,
@@ -24,22 +24,22 @@ impl Position {
     }
 
     /// What the organisation is doing.
-    pub fn course(&self) -> &Point {
+    pub(crate) fn course(&self) -> &Point {
         &self.current_point
     }
 
     /// What its constituents need.
-    pub fn purpose(&self) -> &Point {
+    pub(crate) fn purpose(&self) -> &Point {
         &self.purpose_point
     }
 
     /// How far the purpose has moved since the start.
-    pub fn purpose_shift(&self) -> Point {
+    pub(crate) fn purpose_shift(&self) -> Point {
         std::array::from_fn(|axis| self.purpose_point[axis] - self.initial_purpose[axis])
     }
 
     /// What a step from the present course is worth to the constituents, units of merit.
-    pub fn worth_of(&self, step: &Point) -> f64 {
+    pub(crate) fn worth_of(&self, step: &Point) -> f64 {
         let ahead = distance_squared(&moved(&self.current_point, step), &self.purpose_point);
         self.mean_stake * (distance_squared(&self.current_point, &self.purpose_point) - ahead)
     }
@@ -50,7 +50,7 @@ impl Position {
     }
 
     /// The course takes a step.
-    pub fn advance(&mut self, step: &Point) {
+    pub(crate) fn advance(&mut self, step: &Point) {
         self.current_point = moved(&self.current_point, step);
     }
 }

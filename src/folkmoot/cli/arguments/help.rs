@@ -15,7 +15,7 @@ const COMMAND_GROUPS: [(&str, &[&str]); 7] = [
 ];
 
 /// Replaces clap's flat list of commands, which cannot have headings, with one list per group.
-pub fn group_commands(program: Command) -> Command {
+pub(crate) fn group_commands(program: Command) -> Command {
     let style = *program.get_styles().get_header();
     let heading = |text: &str| format!("{}{text}:{}\n", style.render(), style.render_reset());
     let width =

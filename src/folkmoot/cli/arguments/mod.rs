@@ -12,7 +12,7 @@ pub(super) mod variant;
 use crate::scenario::{Scale, quantity};
 
 /// Parses a share from 0 to 1, written as `0.05` or `5%`.
-pub fn parse_share(text: &str) -> Option<f64> {
+pub(crate) fn parse_share(text: &str) -> Option<f64> {
     let (scale, share) = quantity(text)?;
     (matches!(scale, Scale::Plain | Scale::Share) && (0.0..=1.0).contains(&share)).then_some(share)
 }

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 /// Names in one folder. They are checked before the work, and again under the lock, since another
 /// command may have been faster.
-pub struct NewFiles {
+pub(crate) struct NewFiles {
     folder: PathBuf,
     names: Vec<PathBuf>,
     force: bool,
@@ -19,7 +19,7 @@ impl NewFiles {
     ///
     /// # Errors
     /// When one of the files is there, without `force`; `hint` says what to do then.
-    pub fn claim(
+    pub(crate) fn claim(
         folder: &Path,
         names: &[impl AsRef<Path>],
         force: bool,
@@ -34,7 +34,7 @@ impl NewFiles {
 
     /// # Errors
     /// As [`NewFiles::claim`].
-    pub fn check(&self) -> Result<(), Error> {
+    pub(crate) fn check(&self) -> Result<(), Error> {
         self.names
             .iter()
             .try_for_each(|name| refuse_old(&self.folder.join(name), self.force, self.hint))
@@ -44,7 +44,7 @@ impl NewFiles {
     ///
     /// # Errors
     /// As [`NewFiles::claim`], and when the disk refuses.
-    pub fn write(&self, contents: &[&[u8]]) -> Result<(), Error> {
+    pub(crate) fn write(&self, contents: &[&[u8]]) -> Result<(), Error> {
         let mut writer = Writer::create(&self.folder)?;
         self.check()?;
         for (name, bytes) in self.names.iter().zip(contents) {

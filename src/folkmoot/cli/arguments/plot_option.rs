@@ -10,7 +10,7 @@ static CHOSEN_PLOTS: OnceLock<PlotsArg> = OnceLock::new();
 
 /// The value of `--plots`.
 #[derive(Clone, Copy, Debug, Default, clap::ValueEnum)]
-pub enum PlotsArg {
+pub(crate) enum PlotsArg {
     /// No plots
     None,
     /// SVG only
@@ -22,21 +22,21 @@ pub enum PlotsArg {
 
 /// The option.
 #[derive(clap::Args)]
-pub struct PlotsArgs {
+pub(crate) struct PlotsArgs {
     /// Which plot files to write; PNG files take the most time
     #[arg(long, value_enum, default_value_t)]
     pub plots: PlotsArg,
 }
 
 /// Records the choice in the arguments of a subcommand, if it has the option.
-pub fn record_choice(args: &clap::ArgMatches) {
+pub(crate) fn record_choice(args: &clap::ArgMatches) {
     if let Ok(Some(plots)) = args.try_get_one::<PlotsArg>("plots") {
         CHOSEN_PLOTS.get_or_init(|| *plots);
     }
 }
 
 /// The plot files to write: none in a build without the feature `plots`.
-pub fn chosen_plots() -> Plots {
+pub(crate) fn chosen_plots() -> Plots {
     match CHOSEN_PLOTS.get().copied().unwrap_or_default() {
         PlotsArg::Svg if cfg!(feature = "plots") => Plots::Svg,
         PlotsArg::All if cfg!(feature = "plots") => Plots::All,

@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 
 /// Where results of this name lie if nobody says otherwise: what pictures call their folder,
 /// wherever it is.
-pub fn default_folder(name: &str) -> String {
+pub(crate) fn default_folder(name: &str) -> String {
     format!("output/{name}")
 }
 
@@ -24,7 +24,7 @@ pub fn default_folder(name: &str) -> String {
 ///
 /// # Errors
 /// As [`Tables::open`].
-pub fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
+pub(crate) fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
     // Only the start of other results takes the table of runs away; a sweep that is running may add
     // to it.
     wait_for_writer(&folder.join(RUNS))
@@ -53,7 +53,7 @@ pub fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> 
 }
 
 /// Says which tables are not as they were written.
-pub fn warn_of_changed(folder: &Path, tables: &Tables) {
+pub(crate) fn warn_of_changed(folder: &Path, tables: &Tables) {
     if !tables.about.changed.is_empty() {
         let (names, folder) = (tables.about.changed.join(", "), folder.to_string_lossy());
         messages::say(&format!(
@@ -69,7 +69,11 @@ pub fn warn_of_changed(folder: &Path, tables: &Tables) {
 /// Leaves files that are made from results beside them, and tells which, and which had been there.
 /// An answer does not wait for them: where they cannot be written, that is said too. Gives whether
 /// they could.
-pub fn write_derived<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> bool {
+pub(crate) fn write_derived<N: AsRef<str>>(
+    folder: &Path,
+    files: &[(N, Vec<u8>)],
+    force: bool,
+) -> bool {
     let Some(Delivery { written, kept, .. }) = write_quietly(folder, files, force) else {
         return false;
     };
@@ -86,7 +90,7 @@ pub fn write_derived<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force
 }
 
 /// Writes derived files, and reports only problems.
-pub fn write_quietly<N: AsRef<str>>(
+pub(crate) fn write_quietly<N: AsRef<str>>(
     folder: &Path,
     files: &[(N, Vec<u8>)],
     force: bool,
@@ -116,7 +120,7 @@ pub fn write_quietly<N: AsRef<str>>(
 /// # Errors
 /// When a run or a sweep has its results there, and when one of the files is there and neither
 /// `--force` nor, for a beginning, `--resume` is given.
-pub fn ensure_unused(
+pub(crate) fn ensure_unused(
     folder: &Path,
     (checkpoint, noun): (&str, &str),
     files: &[&str],
@@ -142,7 +146,7 @@ pub fn ensure_unused(
 }
 
 /// Says where files of somebody else are now.
-pub fn report_set_aside(paths: &[PathBuf]) {
+pub(crate) fn report_set_aside(paths: &[PathBuf]) {
     for path in paths.iter().map(|path| path.display()) {
         messages::say(&format!(
             "kept: {path}, a file that was in the way and that Folkmoot did not write in this form"
@@ -152,7 +156,7 @@ pub fn report_set_aside(paths: &[PathBuf]) {
 
 /// A picture as files: SVG, and PNG unless `--plots svg` is given. No answer waits for it: why it
 /// cannot be drawn is only said.
-pub fn plot_files(stem: &str, drawn: Result<Drawing, Error>) -> Vec<(String, Vec<u8>)> {
+pub(crate) fn plot_files(stem: &str, drawn: Result<Drawing, Error>) -> Vec<(String, Vec<u8>)> {
     let files = drawn.and_then(|drawing| {
         // An empty file removes the one from an earlier run.
         let png =

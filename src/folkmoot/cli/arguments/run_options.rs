@@ -12,7 +12,7 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-pub use crate::cli::signals::STOP;
+pub(crate) use crate::cli::signals::STOP;
 
 /// Threads as asked for; else as many as Slurm gave the task, which nothing else may hold it to;
 /// else one per core. More than there are cores would wait for each other.
@@ -25,7 +25,7 @@ pub fn thread_count(asked: Option<NonZeroUsize>) -> usize {
 
 /// How tables are written.
 #[derive(Clone, Copy, Debug, Default, clap::ValueEnum)]
-pub enum FormatArg {
+pub(crate) enum FormatArg {
     /// As CSV
     #[default]
     Csv,
@@ -45,7 +45,7 @@ enum SeriesArg {
 
 /// How a result folder is filled; the same for every verb that fills one.
 #[derive(clap::Args)]
-pub struct FolderArgs {
+pub(crate) struct FolderArgs {
     /// Table format: CSV only, or CSV and Parquet
     #[arg(long, value_enum, default_value_t)]
     pub format: FormatArg,
@@ -64,7 +64,7 @@ pub struct FolderArgs {
 
 impl FolderArgs {
     /// With all cores, for as long as it takes.
-    pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> RunOptions<'a> {
+    pub(crate) fn how<'a>(&self, command: &'a str, out: &'a Path) -> RunOptions<'a> {
         let mode = match (self.resume, self.force) {
             (true, _) => Mode::Resume,
             (_, true) => Mode::Force,
@@ -88,7 +88,7 @@ impl FolderArgs {
 
 /// Who runs, and for how long.
 #[derive(clap::Args)]
-pub struct WorkArgs {
+pub(crate) struct WorkArgs {
     /// Number of threads; results do not depend on it [default: one per core]
     #[arg(long, value_name = "T")]
     pub threads: Option<NonZeroUsize>,
@@ -101,7 +101,7 @@ pub struct WorkArgs {
 
 impl WorkArgs {
     /// All that it says.
-    pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> RunOptions<'a> {
+    pub(crate) fn how<'a>(&self, command: &'a str, out: &'a Path) -> RunOptions<'a> {
         RunOptions {
             threads: thread_count(self.threads),
             limit: self.time_limit,
@@ -112,7 +112,7 @@ impl WorkArgs {
 
 /// Installs the signal handlers, and silences panics in runs: their messages are reported at the
 /// end, not inside the progress bar.
-pub fn install_handlers() {
+pub(crate) fn install_handlers() {
     crate::cli::signals::install_handlers();
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
@@ -131,7 +131,7 @@ static IS_CATCHING_PANIC: AtomicBool = AtomicBool::new(false);
 ///
 /// # Errors
 /// What the panic said, if it broke an invariant.
-pub fn catch_panic<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
+pub(crate) fn catch_panic<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
     IS_CATCHING_PANIC.store(true, Ordering::Relaxed);
     let done = std::panic::catch_unwind(std::panic::AssertUnwindSafe(piece));
     IS_CATCHING_PANIC.store(false, Ordering::Relaxed);
@@ -143,7 +143,10 @@ pub fn catch_panic<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
 ///
 /// # Errors
 /// When the sweep fails or is interrupted; `hint` then says how to continue.
-pub fn run_sweep(request: &SweepRequest, hint: &str) -> Result<(SweepResults, bool), Failure> {
+pub(crate) fn run_sweep(
+    request: &SweepRequest,
+    hint: &str,
+) -> Result<(SweepResults, bool), Failure> {
     install_handlers();
     let total = request.plan.runs(request.shard);
     let mut bar = Bar::new(total);
@@ -159,7 +162,7 @@ pub fn run_sweep(request: &SweepRequest, hint: &str) -> Result<(SweepResults, bo
 }
 
 /// How to go on after an interruption.
-pub fn resume_hint(force: bool) -> String {
+pub(crate) fn resume_hint(force: bool) -> String {
     format!(
         "to continue, repeat the command with `--resume`{}",
         if force { " instead of `--force`" } else { "" }
@@ -167,7 +170,7 @@ pub fn resume_hint(force: bool) -> String {
 }
 
 /// An interruption after which `there` runs of so many are kept, and how to go on.
-pub fn interrupted(there: u64, of: &str, out: &Path, hint: &str) -> Failure {
+pub(crate) fn interrupted(there: u64, of: &str, out: &Path, hint: &str) -> Failure {
     Failure::interrupted(&format!(
         "interrupted after {there} of {of}, which are kept in {}\nhint: {hint}",
         out.display()
@@ -175,7 +178,7 @@ pub fn interrupted(there: u64, of: &str, out: &Path, hint: &str) -> Failure {
 }
 
 /// The same where nothing is kept.
-pub fn nothing_written() -> Failure {
+pub(crate) fn nothing_written() -> Failure {
     Failure::interrupted("interrupted; nothing was written")
 }
 
@@ -184,7 +187,7 @@ pub fn nothing_written() -> Failure {
 ///
 /// # Errors
 /// When the machine did not take them, which is told at last.
-pub fn report_completion(
+pub(crate) fn report_completion(
     out: &Path,
     was_there: bool,
     runs: &Counts,
@@ -214,7 +217,7 @@ pub fn report_completion(
 ///
 /// # Errors
 /// In words, when it is no length of time.
-pub fn parse_seconds(text: &str) -> Result<Duration, String> {
+pub(crate) fn parse_seconds(text: &str) -> Result<Duration, String> {
     let seconds = text.parse::<f64>().ok().filter(|seconds| *seconds > 0.0);
     let limit = seconds.and_then(|seconds| Duration::try_from_secs_f64(seconds).ok());
     limit.ok_or_else(|| "expected seconds above 0, such as `30`".to_owned())

@@ -6,7 +6,7 @@ use crate::scenario::{Problem, Scenario};
 use clap::{Arg, ArgAction, ArgMatches, Command};
 use std::path::Path;
 
-pub use crate::report::command_line::{Edit, with_seed};
+pub(crate) use crate::report::command_line::{Edit, with_seed};
 
 /// The edits of `--set`, followed by those of `--honest` and of `--under`, which sets the scenario
 /// key `under`.
@@ -104,7 +104,7 @@ fn change_names(text: &str) -> Result<String, &'static str> {
 ///
 /// # Errors
 /// When there is no `=` or nothing before it.
-pub fn edit(text: &str) -> Result<Edit, String> {
+pub(crate) fn edit(text: &str) -> Result<Edit, String> {
     match text.split_once('=') {
         Some((path, value)) if !path.trim().is_empty() => {
             Ok((path.trim().to_owned(), value.trim().to_owned()))
@@ -117,14 +117,14 @@ pub fn edit(text: &str) -> Result<Edit, String> {
 ///
 /// # Errors
 /// What is wrong with it, with place and hint.
-pub fn load(path: &Path, edits: &[Edit]) -> Result<Scenario, Failure> {
+pub(crate) fn load(path: &Path, edits: &[Edit]) -> Result<Scenario, Failure> {
     let (scenario, warnings) = Scenario::load_with(path, edits)?;
     warn(&warnings);
     Ok(scenario)
 }
 
 /// Prints warnings and notes to standard error.
-pub fn warn(warnings: &[Problem]) {
+pub(crate) fn warn(warnings: &[Problem]) {
     warnings
         .iter()
         .for_each(|warning| messages::say_rendered(warning.render(messages::colour()).trim_end()));

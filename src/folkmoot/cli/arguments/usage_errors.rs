@@ -17,7 +17,7 @@ const COMMAND_SYNONYMS: [(&str, &str); 8] = [
 ];
 
 /// Converts an error of the parser; `verb` is the first word of the line.
-pub fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
+pub(crate) fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
     let part = |kind| context_text(error, kind);
     let argument = part(ContextKind::InvalidArg).unwrap_or_default();
     let help = format!(

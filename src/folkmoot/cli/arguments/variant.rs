@@ -8,11 +8,11 @@ use crate::folder::Manifest;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-pub use crate::report::Alternative;
+pub(crate) use crate::report::Alternative;
 
 /// An edit of one version.
 #[derive(Clone, Debug)]
-pub struct With {
+pub(crate) struct With {
     /// The version.
     pub name: String,
     /// Its edit.
@@ -23,7 +23,7 @@ pub struct With {
 ///
 /// # Errors
 /// When there is no `:` or no `=`, or nothing before one of them.
-pub fn with(text: &str) -> Result<With, String> {
+pub(crate) fn with(text: &str) -> Result<With, String> {
     let wrong = || "expected NAME:PATH=VALUE, such as `five:people.core.count=5`".to_owned();
     let (name, edit) =
         text.split_once(':').filter(|(name, _)| !name.trim().is_empty()).ok_or_else(wrong)?;
@@ -38,7 +38,7 @@ impl fmt::Display for With {
 
 /// What a line names.
 #[derive(clap::Args)]
-pub struct Files {
+pub(crate) struct Files {
     /// Scenario files or result folders; one is enough if `--with` is given
     #[arg(required = true)]
     pub scenarios: Vec<PathBuf>,
@@ -48,7 +48,7 @@ pub struct Files {
 }
 
 impl Files {
-    pub fn is_single(&self) -> bool {
+    pub(crate) fn is_single(&self) -> bool {
         self.scenarios.len() < 2 && self.with.is_empty()
     }
 }
@@ -58,7 +58,7 @@ impl Files {
 ///
 /// # Errors
 /// Fewer than two, and what is wrong with a scenario.
-pub fn load_all(
+pub(crate) fn load_all(
     files: &Files,
     sets: &[Edit],
     seed: Option<u64>,
@@ -80,7 +80,7 @@ pub fn load_all(
 ///
 /// # Errors
 /// What is wrong with a scenario.
-pub fn load_any(
+pub(crate) fn load_any(
     files: &Files,
     sets: &[Edit],
     mut seed: Option<u64>,
@@ -130,7 +130,7 @@ pub fn load_any(
 ///
 /// # Errors
 /// What is wrong with that table.
-pub fn check_ranges(variants: &[Alternative]) -> Result<(), Failure> {
+pub(crate) fn check_ranges(variants: &[Alternative]) -> Result<(), Failure> {
     let first = &variants[0];
     if !first.scenario.ranges.is_empty() {
         Ranges::of(&Vec::from_iter(variants.iter().map(|variant| variant.scenario.clone())))?;

@@ -18,10 +18,10 @@ const CONTRASTS: &str = "contrasts.csv";
 const CHANGES_FILE: &str = "changes.csv";
 
 /// The tables, which no other comparison replaces unasked.
-pub const TABLES: [&str; 2] = [CONTRASTS, CHANGES_FILE];
+pub(crate) const TABLES: [&str; 2] = [CONTRASTS, CHANGES_FILE];
 
 /// Adds tables and pictures.
-pub fn attach_files<'r>(
+pub(crate) fn attach_files<'r>(
     output: Output<'r>,
     report: &'r CompareReport,
     command: &'r str,

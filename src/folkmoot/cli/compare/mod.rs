@@ -88,7 +88,7 @@ or {error: {place, found, expected, hint}}.";
 #[derive(clap::Args)]
 #[command(after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"))]
 #[command(mut_arg("set", |set| set.help("Override the value at a dotted path in all scenarios; may be repeated")))]
-pub struct Args {
+pub(crate) struct Args {
     #[command(flatten)]
     files: Files,
     /// Number of runs per rule set [default: from the first scenario]
@@ -136,7 +136,7 @@ pub struct Args {
 ///
 /// # Errors
 /// What is wrong with the request, a scenario, the folder or the machine.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     let replicates = args.replicates.unwrap_or(u64::from(variants[0].scenario.replicates));
     if args.assumptions {

@@ -17,7 +17,7 @@ use crate::text::capital;
 use folkmoot_base::format;
 
 /// With fewer replicates, the check would take many times as long as the comparison.
-pub const MIN_REPLICATES: u64 = 100;
+pub(crate) const MIN_REPLICATES: u64 = 100;
 
 /// The most findings that fit in a plot.
 const MAX_PLOTTED_FINDINGS: usize = 18;
@@ -29,7 +29,10 @@ const SAME: &str = "about the same as stated";
 ///
 /// # Errors
 /// What is wrong with `[ranges]` or the machine.
-pub fn check(request: &CompareRequest, report: &mut CompareReport) -> Result<Option<()>, Error> {
+pub(crate) fn check(
+    request: &CompareRequest,
+    report: &mut CompareReport,
+) -> Result<Option<()>, Error> {
     let pairs = report.comparison.pairs.iter().enumerate();
     let important = Vec::from_iter(pairs.flat_map(|(at, pair)| {
         headline_contrasts(report, pair).into_iter().map(move |contrast| [at, contrast.metric])
@@ -64,7 +67,7 @@ fn first_question(report: &CompareReport, pairs: &[&Pair]) -> Option<FirstQuesti
 }
 
 /// Renders the findings on a pair, each after its verdict.
-pub fn render_verdicts(report: &CompareReport, pair: &Pair, coverage: &Coverage) -> String {
+pub(crate) fn render_verdicts(report: &CompareReport, pair: &Pair, coverage: &Coverage) -> String {
     let ([a, b], findings) = (report.labels(pair), findings(report, pair));
     let end = if findings.is_empty() { " has no difference that counts." } else { ":" };
     let Coverage { n_sets, n_assumptions, .. } = coverage;
@@ -140,7 +143,7 @@ fn describe_range(report: &CompareReport, contrast: &Contrast, found: &Robustnes
 }
 
 /// Says that the check was skipped, or that it left sets out; `None` if it is whole.
-pub fn describe_gaps(report: &CompareReport) -> Option<String> {
+pub(crate) fn describe_gaps(report: &CompareReport) -> Option<String> {
     let why = match &report.comparison.coverage {
         Some(coverage) => {
             return coverage.warning.as_ref().map(|warning| format!("warning: {warning}"));
@@ -154,7 +157,7 @@ pub fn describe_gaps(report: &CompareReport) -> Option<String> {
 }
 
 /// Renders the last paragraph; nothing if every finding is settled.
-pub fn render_first_question(report: &CompareReport) -> String {
+pub(crate) fn render_first_question(report: &CompareReport) -> String {
     let pairs = Vec::from_iter(report.comparison.pairs.iter().filter(|pair| pair.of[0] == 0));
     first_question(report, &pairs).map_or_else(String::new, |first| {
         let advice = match first.paths.as_slice() {
@@ -166,7 +169,11 @@ pub fn render_first_question(report: &CompareReport) -> String {
 }
 
 /// Returns the plot of a pair's findings across the sets of assumptions; `None` without a check.
-pub fn plot<'t>(report: &CompareReport, pair: &Pair, command: &'t str) -> Option<Picture<'t>> {
+pub(crate) fn plot<'t>(
+    report: &CompareReport,
+    pair: &Pair,
+    command: &'t str,
+) -> Option<Picture<'t>> {
     let Coverage { n_assumptions, n_sets, .. } = report.comparison.coverage.as_ref()?;
     let ([a, b], findings) =
         (pair.of.map(|which| report.variants[which].title()), findings(report, pair));

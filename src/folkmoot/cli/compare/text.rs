@@ -15,7 +15,7 @@ use folkmoot_base::format::{self, count_of};
 const MAX_LISTED_CHANGES: usize = 6;
 
 /// Renders the report, with `all` metrics or those that differ most.
-pub fn render(report: &CompareReport, all: bool) -> String {
+pub(crate) fn render(report: &CompareReport, all: bool) -> String {
     let first = &report.variants[0].scenario;
     let (n, days) = (report.replicates, words::length(first.clock, first.horizon));
     let mut text = verdict::describe_findings(report).join("\n") + "\n";

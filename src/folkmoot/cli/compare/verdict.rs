@@ -30,7 +30,7 @@ const MAX_STATED_DIFFS: usize = 5;
 
 /// Returns the opening paragraphs: what must be said first, and the findings on each rule set
 /// against the first.
-pub fn describe_findings(report: &CompareReport) -> Vec<String> {
+pub(crate) fn describe_findings(report: &CompareReport) -> Vec<String> {
     let scenarios = Vec::from_iter(report.variants.iter().map(|variant| &variant.scenario));
     let names = Vec::from_iter(report.variants.iter().map(|variant| variant.label.clone()));
     let alerts = describe_alerts(&scenarios, &names, &|set, id| {
@@ -47,7 +47,7 @@ pub fn describe_findings(report: &CompareReport) -> Vec<String> {
 
 /// Returns what a metric is called: a criterion of the brief has its label, and a measure of
 /// dependence its period too.
-pub fn metric_name(report: &CompareReport, id: &str) -> String {
+pub(crate) fn metric_name(report: &CompareReport, id: &str) -> String {
     let Some(row) = Criterion::EVERY.iter().find(|row| row.id() == id) else {
         return metrics::name(id);
     };
@@ -110,7 +110,7 @@ fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
 }
 
 /// Returns the headline metrics that differ, in the order in which they are stated.
-pub fn headline_contrasts<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'p Contrast> {
+pub(crate) fn headline_contrasts<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'p Contrast> {
     let mut main = ranked_differences(pair);
     main.retain(|contrast| is_verdict_metric(report, contrast));
     main.sort_by_key(|contrast| {
@@ -131,7 +131,7 @@ fn is_too_small_to_count(report: &CompareReport, contrast: &Contrast) -> bool {
 
 /// Returns the rows of the short table: power, throughput and the money lost, the other significant
 /// headline metrics, then the largest other differences.
-pub fn largest_differences<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'p Contrast> {
+pub(crate) fn largest_differences<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'p Contrast> {
     let mut rows = ranked_differences(pair);
     // Without controls, the net loss only repeats the share stolen.
     rows.retain(|contrast| {
@@ -148,7 +148,7 @@ pub fn largest_differences<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'
 }
 
 /// Whether the runs show any difference, significant or not.
-pub fn differs(contrast: &Contrast) -> bool {
+pub(crate) fn differs(contrast: &Contrast) -> bool {
     contrast
         .paired
         .is_some_and(|paired| paired.p.map_or(paired.difference.abs() > 0.0, |p| p < 1.0))
@@ -171,12 +171,12 @@ fn ranked_differences(pair: &Pair) -> Vec<&Contrast> {
 }
 
 /// Whether a difference is significant after Holm's adjustment.
-pub fn is_significant(contrast: &Contrast) -> bool {
+pub(crate) fn is_significant(contrast: &Contrast) -> bool {
     contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL)
 }
 
 /// Whether the verdict is about this metric.
-pub fn is_verdict_metric(report: &CompareReport, contrast: &Contrast) -> bool {
+pub(crate) fn is_verdict_metric(report: &CompareReport, contrast: &Contrast) -> bool {
     let metric = report.metric(contrast);
     let controls = control_metrics(report.variants.iter().map(|variant| &variant.scenario));
     let is_superseded = metric.id == GROSS_LOSS && controls.contains(&NET_LOSS);
@@ -187,7 +187,7 @@ pub fn is_verdict_metric(report: &CompareReport, contrast: &Contrast) -> bool {
 }
 
 /// Returns the place of a metric among those that come first; the others follow.
-pub fn lead_rank(report: &CompareReport, contrast: &Contrast) -> usize {
+pub(crate) fn lead_rank(report: &CompareReport, contrast: &Contrast) -> usize {
     let leading = LEADING.iter().position(|id| *id == report.metric(contrast).id);
     leading.unwrap_or(LEADING.len() + usize::from(!is_loss(report, contrast)))
 }
@@ -199,7 +199,11 @@ fn is_loss(report: &CompareReport, contrast: &Contrast) -> bool {
 }
 
 /// Formats one difference: `typical wait for a decision, 41.9 days longer (worse)`.
-pub fn describe_difference(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> String {
+pub(crate) fn describe_difference(
+    report: &CompareReport,
+    pair: &Pair,
+    contrast: &Contrast,
+) -> String {
     let name = metric_name(report, &report.metric(contrast).id);
     format!("{name}, {}{}", describe_size(report, contrast), describe_side(report, pair, contrast))
 }
@@ -221,7 +225,7 @@ fn describe_side(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> St
 }
 
 /// Formats the size of a difference: `41.9 days longer`.
-pub fn describe_size(report: &CompareReport, contrast: &Contrast) -> String {
+pub(crate) fn describe_size(report: &CompareReport, contrast: &Contrast) -> String {
     let metric = report.metric(contrast);
     let is_higher = contrast.paired.is_some_and(|paired| paired.difference > 0.0);
     let difference = format_difference(report, contrast);
@@ -241,7 +245,7 @@ pub fn describe_size(report: &CompareReport, contrast: &Contrast) -> String {
 
 /// The difference with a sign and its interval, all three with the digits that help the largest.
 /// Shares are in points.
-pub fn format_difference(report: &CompareReport, contrast: &Contrast) -> String {
+pub(crate) fn format_difference(report: &CompareReport, contrast: &Contrast) -> String {
     let Some(paired) = contrast.paired else { return String::new() };
     let unit = report.metric(contrast).unit;
     let factor = display_factor(unit);

@@ -8,7 +8,7 @@ use crate::text::capital;
 use folkmoot_base::format::percent;
 
 /// Prepares the plot of at least one box; `command` goes into its caption.
-pub fn picture<'t>(report: &DiscoveryReport, command: &'t str) -> Picture<'t> {
+pub(crate) fn picture<'t>(report: &DiscoveryReport, command: &'t str) -> Picture<'t> {
     let sample = format!(
         "{}: {} runs at {} points",
         report.tables.about.name, report.all.runs, report.all.points

@@ -10,12 +10,12 @@ use crate::scenario::Scale;
 use crate::tables::Levels;
 
 /// The table of boxes.
-pub const BOXES: &str = "boxes.csv";
+pub(crate) const BOXES: &str = "boxes.csv";
 /// The table of the ways to them.
-pub const PEELING: &str = "peeling.csv";
+pub(crate) const PEELING: &str = "peeling.csv";
 
 /// Adds tables and picture; those of an earlier search go.
-pub fn attach_files<'r>(
+pub(crate) fn attach_files<'r>(
     output: Output<'r>,
     report: &DiscoveryReport,
     command: &'r str,

@@ -49,7 +49,7 @@ the top-level `p` is that of the last search; or {error: {place, found, expected
 /// Find the settings and worlds in which a condition holds (scenario discovery)
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// The result folder of a sweep
     #[arg(value_name = "DIR")]
     folder: PathBuf,
@@ -93,7 +93,7 @@ fn parse_share_below_one(text: &str) -> Result<f64, String> {
 }
 
 /// Prints what [`analyse`] gives, and fails as that does.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     messages::print(&analyse(args)?)
 }
 
@@ -101,7 +101,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 ///
 /// # Errors
 /// When it is no finished sweep, the condition cannot be read, or all runs or none meet it.
-pub fn analyse(args: &Args) -> Result<String, Failure> {
+pub(crate) fn analyse(args: &Args) -> Result<String, Failure> {
     let tables = result_folders::open_tables(&args.folder, &[])?;
     let search = Search {
         patience: PeelOptions { alpha: args.alpha, least: args.min_mass },

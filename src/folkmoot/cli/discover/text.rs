@@ -3,10 +3,10 @@
 use crate::cli::number_format::aligned_table;
 use crate::discovery::{FinalBox, Node, SEARCHES};
 use crate::report::discovery::{DiscoveryReport, inputs, inputs::short_name};
-use folkmoot_base::format::{self, agreeing};
+use folkmoot_base::format;
 
 /// Renders the report; `command` reproduces it.
-pub fn render(report: &DiscoveryReport, command: &str) -> String {
+pub(crate) fn render(report: &DiscoveryReport, command: &str) -> String {
     let mut text = describe_finding(report) + "\n\n" + &describe_search(report) + "\n";
     for (at, found) in report.found.boxes.iter().enumerate() {
         text += &box_section(report, at, found);
@@ -125,7 +125,7 @@ fn box_section(report: &DiscoveryReport, at: usize, found: &FinalBox) -> String 
 
 fn stop_reason(report: &DiscoveryReport) -> String {
     let Some(ending) = &report.found.last else { return String::new() };
-    let these = agreeing(report.found.boxes.len(), "this", "these");
+    let these = if report.found.boxes.len() == 1 { "this" } else { "these" };
     let p = format::p_value(ending.p);
     match report.found.boxes.len() {
         0 => format!(

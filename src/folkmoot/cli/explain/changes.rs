@@ -12,7 +12,7 @@ const POWER_NOTE: &str = "Power is a group's share of the voting power across al
 const SCOPE_NOTE: &str = "Only the rules are compared here, not how people behave or what an adversary does; `folkmoot compare` runs both.";
 
 /// Describes the changes from the first rule set to the second.
-pub fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
+pub(crate) fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
     let report = RuleDiffReport::new(scenarios);
     let [old, new] = scenarios.map(title);
     let heading = if old == new {
@@ -50,7 +50,7 @@ fn render_rule_diff(RuleDiffReport { changes, shifts, .. }: &RuleDiffReport) -> 
 }
 
 /// Renders the time and power before and after, for one kind and size of proposal.
-pub fn describe_consequences(shift: &Shift) -> String {
+pub(crate) fn describe_consequences(shift: &Shift) -> String {
     let [old, new] = shift.kind.each_ref().map(|kind| decisions(kind));
     let kind = if old == new { old } else { format!("{old} (now {new})") };
     let mut text = format!("\n{}", hanging("", &format!("Consequences: {kind}, {}", shift.costs)));

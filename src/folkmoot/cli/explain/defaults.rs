@@ -26,7 +26,7 @@ fn with_daily_unit(values: &str) -> String {
 }
 
 /// Lists the defaults that a member could verify or that have evidence, and counts the rest.
-pub fn render_summary(all: &[SourcedValue]) -> String {
+pub(crate) fn render_summary(all: &[SourcedValue]) -> String {
     let keys = SourcedValue::by_key(
         applicable_defaults(all).filter(|one| one.warrant != Basis::Convention),
     );
@@ -81,7 +81,7 @@ pub fn render_summary(all: &[SourcedValue]) -> String {
 }
 
 /// Lists every applicable default, grouped by its source.
-pub fn render_all(all: &[SourcedValue]) -> String {
+pub(crate) fn render_all(all: &[SourcedValue]) -> String {
     let headings = [
         (Basis::Assumption, "Defaults that are assumptions: no source measures these"),
         (Basis::Literature, "Defaults taken from published figures"),

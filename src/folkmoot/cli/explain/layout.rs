@@ -5,7 +5,7 @@ use crate::scenario::Scenario;
 use crate::text::{capital, visible, width};
 
 /// What people call the rule set.
-pub fn title(scenario: &Scenario) -> String {
+pub(crate) fn title(scenario: &Scenario) -> String {
     if scenario.title.is_empty() {
         capital(&scenario.name.replace('_', " "))
     } else {
@@ -14,7 +14,7 @@ pub fn title(scenario: &Scenario) -> String {
 }
 
 /// A paragraph that hangs from a mark; nothing for an empty one.
-pub fn hanging(mark: &str, paragraph: &str) -> String {
+pub(crate) fn hanging(mark: &str, paragraph: &str) -> String {
     if paragraph.is_empty() {
         return String::new();
     }

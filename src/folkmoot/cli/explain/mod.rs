@@ -37,7 +37,7 @@ Examples:
 #[command(mut_arg("set", |set| set.help(
     "Override the scenario key at a dotted path (in the second scenario, if there are two); may be repeated"
 )))]
-pub struct Args {
+pub(crate) struct Args {
     /// The scenario file
     scenario: PathBuf,
     /// A second scenario file: list what changes from the first to the second
@@ -76,7 +76,7 @@ struct AnnexArgs {
 }
 
 /// Describes the rule set, or the changes between two.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(folder) = args.out.as_ref().filter(|folder| folder.join(MANIFEST).exists()) {
         let found = format!("the results in `{}`", folder.display());
         return Err(Failure::wrong(

@@ -17,7 +17,7 @@ const INTRODUCTION: &str = "Findings are checked across these ranges, which are 
 ///
 /// # Errors
 /// What is wrong with the scenario's `[ranges]`.
-pub fn render(scenario: &Scenario) -> Result<String, Error> {
+pub(crate) fn render(scenario: &Scenario) -> Result<String, Error> {
     let listed = Ranges::of(std::slice::from_ref(scenario))?.listed;
     let line = |ListedRange { path, stated, ends, .. }: &ListedRange| {
         let range = ends.as_ref().map_or_else(|| "stays".to_owned(), |ends| ends.join(" to "));

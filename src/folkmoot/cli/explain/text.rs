@@ -10,7 +10,7 @@ use folkmoot_model::markdown::literal;
 const POWER_CAVEAT: &str = "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a proposal.";
 
 /// Every chapter, and after each kind of decision what follows from its rules.
-pub fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
+pub(crate) fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
     let mut text = hanging("", &title(scenario));
     for chapter in &report.chapters {
         text += &format!("\n{}", hanging("", &chapter.title));
@@ -39,7 +39,7 @@ pub fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
 }
 
 /// Renders the rules as numbered articles, one line per paragraph.
-pub fn render_markdown(scenario: &Scenario, chapters: &[Chapter]) -> String {
+pub(crate) fn render_markdown(scenario: &Scenario, chapters: &[Chapter]) -> String {
     let mut text = format!("# Decision rules: {}\n", literal(&title(scenario)));
     for (number, chapter) in (1..).zip(chapters) {
         text += &format!("\n## Article {number}. {}\n", literal(&chapter.title));

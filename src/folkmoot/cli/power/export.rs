@@ -21,7 +21,7 @@ type Rows = Vec<Vec<String>>;
 ///
 /// # Errors
 /// If it does not end in `.svg` or `.png`, or exists and `force` is not set.
-pub fn check_plot_path(path: &Path, force: bool) -> Result<NewFiles, Failure> {
+pub(crate) fn check_plot_path(path: &Path, force: bool) -> Result<NewFiles, Failure> {
     if !path.extension().is_some_and(|extension| extension == "svg" || extension == "png") {
         let found = format!("`{}`", path.display());
         return Err(Failure::wrong(
@@ -44,7 +44,7 @@ pub fn check_plot_path(path: &Path, force: bool) -> Result<NewFiles, Failure> {
 ///
 /// # Errors
 /// If the plot cannot be drawn or written.
-pub fn write_plot(
+pub(crate) fn write_plot(
     sheet: &Sheet,
     path: &Path,
     claim: &NewFiles,
@@ -65,7 +65,7 @@ pub fn write_plot(
 /// # Errors
 /// When a run or a sweep has its results there, and when one of the files is there already, without
 /// `force`.
-pub fn attach_files<'r>(
+pub(crate) fn attach_files<'r>(
     output: Output<'r>,
     PowerReport { whole_way, stages, changes, .. }: &'r PowerReport,
     folder: &Path,

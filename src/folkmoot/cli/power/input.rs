@@ -13,7 +13,7 @@ use crate::units::common_measure;
 use std::path::Path;
 
 /// A seat: its name and its votes.
-pub type Seat = (String, u64);
+pub(crate) type Seat = (String, u64);
 
 const SCALE_HINT: &str = "scale all weights to whole numbers: in thousandths, 2.5 votes are 2500";
 
@@ -24,7 +24,7 @@ const COMMAS_HINT: &str = "put commas between the seats: `--weights Acme=5,Beta=
 ///
 /// # Errors
 /// What is no number of votes, a name given twice, names that do not match.
-pub fn parse_weights(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Failure> {
+pub(crate) fn parse_weights(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Failure> {
     let parts: Vec<&str> = weights.split(',').map(str::trim).collect();
     if parts == [""] {
         return Err(Failure::wrong(
@@ -127,13 +127,13 @@ fn apply_seat_names(seats: &mut [Seat], names: &str, named: bool) -> Result<(), 
 }
 
 /// Seats, and the size of their unit of weight.
-pub type Electorate = (Vec<Seat>, VoteUnit);
+pub(crate) type Electorate = (Vec<Seat>, VoteUnit);
 
 /// Columns of a table that can hold the votes, in order of preference.
 const VOTE_COLUMNS: [&str; 3] = ["weight", "tokens", "pledge"];
 
 /// Parses one value of `--columns`.
-pub fn parse_column(text: &str) -> Result<(String, String), String> {
+pub(crate) fn parse_column(text: &str) -> Result<(String, String), String> {
     match text.split_once('=').map(|(known, heading)| (known.trim(), heading.trim().to_owned())) {
         Some(("name", heading)) => Ok(("name".to_owned(), heading)),
         Some((known, heading)) if VOTE_COLUMNS.contains(&known) => {
@@ -148,7 +148,7 @@ pub fn parse_column(text: &str) -> Result<(String, String), String> {
 ///
 /// # Errors
 /// When the file cannot be read, has no column of votes, or has a faulty row.
-pub fn read_table(file: &Path, columns: &[(String, String)]) -> Result<Electorate, Failure> {
+pub(crate) fn read_table(file: &Path, columns: &[(String, String)]) -> Result<Electorate, Failure> {
     let place = file.display().to_string();
     let columns: Vec<(&str, &str)> =
         columns.iter().map(|(known, heading)| (known.as_str(), heading.as_str())).collect();
@@ -284,7 +284,7 @@ fn votes_hint(text: &str) -> &'static str {
 ///
 /// # Errors
 /// A quota that is missing or makes no game.
-pub fn compute_sheet(
+pub(crate) fn compute_sheet(
     (seats, unit): Electorate,
     quota: Option<&str>,
     seed: u64,

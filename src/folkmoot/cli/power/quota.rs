@@ -6,7 +6,7 @@ use crate::power::BigUint;
 use crate::scenario::{TokenAmount, has_two_meanings, ratio_of};
 
 /// A unit of weight, as a decimal number of votes.
-pub struct VoteUnit {
+pub(crate) struct VoteUnit {
     /// Parts of a vote in a unit.
     pub parts: BigUint,
     /// A vote has ten to the power of this many parts.
@@ -20,7 +20,7 @@ pub struct VoteUnit {
 ///
 /// # Errors
 /// If the text is not a quota, or the quota is 0 or above the total.
-pub fn parse(text: &str, total: u128, unit: &VoteUnit) -> Result<(u128, BigUint), Failure> {
+pub(crate) fn parse(text: &str, total: u128, unit: &VoteUnit) -> Result<(u128, BigUint), Failure> {
     let votes = &unit.parts * total;
     let (strict, amount) = match text.trim().strip_prefix('>') {
         Some(rest) if rest.starts_with('=') => (false, &rest[1..]),

@@ -50,7 +50,7 @@ fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String
 
 /// Renders a scenario's report: the main finding, each route, each stage, and what each change
 /// alters.
-pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
+pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
     let mut text =
         report.power_balance.as_ref().map(balance_text::render_headline).unwrap_or_default();
     text += &balance_text::render_notes(&report.power_notes, "");

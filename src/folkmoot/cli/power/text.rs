@@ -16,7 +16,7 @@ const SEAT_HEADINGS: &str = "seat,weight,share,swings,absolute,Banzhaf,Shapley,p
 type Label<'l> = &'l dyn Fn(&str) -> String;
 
 /// A group, or a numbered member of one, as `[names]` calls it. A party's own name stays.
-pub fn label(scenario: &Scenario, name: &str) -> String {
+pub(crate) fn label(scenario: &Scenario, name: &str) -> String {
     let is_group = |name: &&str| scenario.groups.iter().any(|group| group.name == *name);
     let stem = name
         .rsplit_once(' ')
@@ -27,7 +27,7 @@ pub fn label(scenario: &Scenario, name: &str) -> String {
 }
 
 /// Renders one body; `notes` say what its indices leave out.
-pub fn render_sheet(sheet: &Sheet, notes: &[&str], label: Label) -> String {
+pub(crate) fn render_sheet(sheet: &Sheet, notes: &[&str], label: Label) -> String {
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
     let tables = seat_table(sheet, label) + &group_table(sheet, label);
     format!("{}{notes}\n\n{tables}\n{}", sheet.rule(), render_body_summary(sheet, label))
@@ -165,7 +165,7 @@ fn format_name_list<S: std::borrow::Borrow<str>>(names: Vec<S>) -> String {
 }
 
 /// How the numbers were found.
-pub fn describe_method(sheet: &Sheet) -> String {
+pub(crate) fn describe_method(sheet: &Sheet) -> String {
     let Some((coalitions, orders)) = sheet.draws() else {
         return match sheet.body.n_players() {
             few if few < 64 => format!("exact, over all {} coalitions", 1_u64 << few),
@@ -191,7 +191,7 @@ pub fn describe_method(sheet: &Sheet) -> String {
 
 /// A share between 0 and 1 in as many digits as help: four after the point, six below a hundredth,
 /// powers of ten below that.
-pub fn index(value: f64) -> String {
+pub(crate) fn index(value: f64) -> String {
     match value.abs() {
         0.0 => "0".to_owned(),
         ..0.000_1 => format!("{value:.2e}"),

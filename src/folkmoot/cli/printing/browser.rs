@@ -12,7 +12,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 /// Names the one browser to use, or `none`.
-pub const BROWSER_VARIABLE: &str = "FOLKMOOT_BROWSER";
+pub(crate) const BROWSER_VARIABLE: &str = "FOLKMOOT_BROWSER";
 
 /// Gives the time limit of one call of the browser, in seconds.
 const TIMEOUT_ENV_VAR: &str = "FOLKMOOT_BROWSER_TIMEOUT";
@@ -31,7 +31,7 @@ const BROWSER_NAMES: [&str; 7] = [
 ];
 
 /// The browsers to try, in order.
-pub struct Browsers {
+pub(crate) struct Browsers {
     /// Names on the `PATH`, or paths.
     pub programs: Vec<PathBuf>,
     /// Whether the user chose the program, so that its absence deserves a warning.
@@ -41,7 +41,7 @@ pub struct Browsers {
 
 /// Why a call of a browser gave no file.
 #[derive(Debug, thiserror::Error)]
-pub enum BrowserError {
+pub(crate) enum BrowserError {
     /// It could not be started.
     #[error("could not be started: {0}")]
     NotStarted(io::Error),
@@ -64,7 +64,7 @@ impl Browsers {
     ///
     /// # Errors
     /// When the time limit is not a positive number.
-    pub fn from_environment() -> Result<Browsers, Failure> {
+    pub(crate) fn from_environment() -> Result<Browsers, Failure> {
         let timeout =
             environment_variable(TIMEOUT_ENV_VAR).map_or(Ok(DEFAULT_TIMEOUT), |text| {
                 let text = text.to_string_lossy();
@@ -95,7 +95,7 @@ impl Browsers {
     /// # Errors
     /// When it does not start, fails, exceeds the time limit or is interrupted. It is no longer
     /// running then.
-    pub fn run(&self, program: &Path, args: &[OsString]) -> Result<(), BrowserError> {
+    pub(crate) fn run(&self, program: &Path, args: &[OsString]) -> Result<(), BrowserError> {
         let mut command = Command::new(program);
         command
             .args(common_flags(is_root()))

@@ -5,7 +5,7 @@
 
 mod browser;
 
-pub use browser::Browsers;
+pub(crate) use browser::Browsers;
 
 use crate::cli::{Failure, messages, result_folders};
 use crate::error::{Error, refusal};
@@ -16,7 +16,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The files that are printed.
-pub const PRINTED_FILES: [&str; 2] = ["brief.pdf", "brief.png"];
+pub(crate) const PRINTED_FILES: [&str; 2] = ["brief.pdf", "brief.png"];
 
 /// URL fragments that select ever smaller type in the style sheet. With the last one the page flows
 /// over as many sheets as it needs.
@@ -45,7 +45,7 @@ struct Pdf {
 /// # Errors
 /// When the files cannot be written, or the user interrupts. A browser that fails is only a
 /// warning.
-pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Failure> {
+pub(crate) fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Failure> {
     // A browser resolves `..` without regard to links, and does not take the `\\?\` paths of
     // `canonicalize` on Windows.
     let absolute = if cfg!(windows) { std::path::absolute(page) } else { page.canonicalize() };

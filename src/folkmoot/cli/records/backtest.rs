@@ -24,7 +24,7 @@ that `fit` writes does not drift.";
 /// Score a fit's forecasts of later votes against resampling the past
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     #[command(flatten)]
     record: RecordArgs,
     #[command(flatten)]
@@ -34,7 +34,7 @@ pub struct Args {
     json: bool,
 }
 
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let report = backtest(&args.record.open()?, &args.simulation.options(&args.record))?;
     Output::new(args.json, || text(&report), || &report).print()
 }

@@ -24,13 +24,13 @@ record's rule.toml. Each value in the scenario is marked fitted or assumed. `fol
 shows how well such a fit forecasts.";
 
 /// What a fit cannot show.
-pub const CAVEAT: &str = "Ballots show support, not merit: whatever the scenario reports about harm, theft or good proposals \
+pub(crate) const CAVEAT: &str = "Ballots show support, not merit: whatever the scenario reports about harm, theft or good proposals \
                           blocked is assumed, not fitted.";
 
 /// Write a scenario whose members vote as those of a record did
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     #[command(flatten)]
     record: RecordArgs,
     /// The scenario to write; its table of voters is written beside it
@@ -46,7 +46,7 @@ pub struct Args {
     json: bool,
 }
 
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let shown = args.out.display().to_string();
     let Some(stem) = shown.strip_suffix(".toml").filter(|_| !args.out.is_dir()) else {
         return Err(Failure::wrong(

@@ -60,7 +60,7 @@ const MAX_LISTED: usize = 5;
 /// Read exports of past votes into a record, and check that they add up
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// Files of ballots and proposals, or folders of them
     #[arg(required = true)]
     files: Vec<PathBuf>,
@@ -78,7 +78,7 @@ pub struct Args {
     json: bool,
 }
 
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if args.out.exists() && !args.out.is_dir() {
         return Err(Failure::wrong(
             &args.out.display().to_string(),

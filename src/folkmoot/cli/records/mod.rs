@@ -1,9 +1,9 @@
 //! The commands for real voting records, and what they share.
 
-pub mod backtest;
-pub mod fit;
-pub mod import;
-pub mod recount;
+pub(crate) mod backtest;
+pub(crate) mod fit;
+pub(crate) mod import;
+pub(crate) mod recount;
 mod recount_files;
 mod recount_text;
 

@@ -45,7 +45,7 @@ of an earlier recount.";
 /// Count a record again: which decisions change under other rules, and who was decisive
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     #[command(flatten)]
     record: RecordArgs,
     /// The other rule: a TOML file of rules, or a scenario with a vote
@@ -63,7 +63,7 @@ pub struct Args {
     json: bool,
 }
 
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let record = args.record.open()?;
     let rules =
         args.rules.as_deref().map(|path| Rules::load(path, args.stage.as_deref())).transpose()?;

@@ -10,7 +10,7 @@ use crate::records::{Cause, Counted, Decision, Recount};
 /// Voters who get a bar.
 const MAX_BARS: usize = 8;
 
-pub fn attach<'r>(
+pub(crate) fn attach<'r>(
     output: Output<'r>,
     report: &Recount,
     has_other: bool,

@@ -15,7 +15,7 @@ const ID_WIDTH: usize = 24;
 /// Letters of a list of options that are shown.
 const LIST_WIDTH: usize = 400;
 
-pub fn render(report: &Recount, has_other: bool) -> String {
+pub(crate) fn render(report: &Recount, has_other: bool) -> String {
     let rule = format!("\nThe rule in force:\n{}", paragraph(&report.rules[0], "  "));
     let in_force = [reproduction(report), left_out_line(&report.left_out), rounding(report), rule];
     let changes = if has_other {
@@ -27,7 +27,7 @@ pub fn render(report: &Recount, has_other: bool) -> String {
 }
 
 /// Says in one sentence what the other rule changes.
-pub fn headline(report: &Recount) -> String {
+pub(crate) fn headline(report: &Recount) -> String {
     let n_changed =
         report.decisions.iter().filter(|decision| decision.changed_by.is_some()).count();
     let all = count_of(report.decisions.len(), "decision");
@@ -143,7 +143,7 @@ fn change_row(decision: &Decision) -> Vec<String> {
 }
 
 /// Names the options that lead a poll under one of the rules.
-pub fn leaders(poll: &Poll, rule: usize) -> String {
+pub(crate) fn leaders(poll: &Poll, rule: usize) -> String {
     Vec::from_iter(poll.leaders[rule].iter().map(|option| label(poll, *option)))
         .join(if poll.has_several_winners[rule] { " | " } else { " = " })
 }

@@ -9,10 +9,10 @@ use crate::text::{capital, message_line, visible};
 use folkmoot_base::format::whole_percent;
 
 /// The most groups in a table.
-pub const MAX_GROUPS: usize = 15;
+pub(crate) const MAX_GROUPS: usize = 15;
 
 /// Says what the columns mean.
-pub fn legend(balance: &PowerBalance, with_reserves: bool) -> String {
+pub(crate) fn legend(balance: &PowerBalance, with_reserves: bool) -> String {
     let (goal, stopped) = if balance.is_about_spending {
         ("a request paid", "money")
     } else {
@@ -41,17 +41,17 @@ fn has_influence(balance: &PowerBalance) -> bool {
 }
 
 /// Renders the notes on what formal power leaves out, as one paragraph.
-pub fn render_notes(notes: &[String], margin: &str) -> String {
+pub(crate) fn render_notes(notes: &[String], margin: &str) -> String {
     if notes.is_empty() { String::new() } else { wrapped(&visible(&notes.join(" ")), margin) }
 }
 
 /// Renders the sentence on who holds most formal power.
-pub fn render_headline(balance: &PowerBalance) -> String {
+pub(crate) fn render_headline(balance: &PowerBalance) -> String {
     wrapped(&message_line(&balance.headline()), "")
 }
 
 /// Renders the notice that the runs include an attack; nothing if they do not.
-pub fn render_attack_notice(scenario: &Scenario) -> String {
+pub(crate) fn render_attack_notice(scenario: &Scenario) -> String {
     let notice =
         |(who, _)| format!("These runs include an attack by {who}; `--honest` leaves it out.");
     plan_in_words(scenario)
@@ -60,7 +60,11 @@ pub fn render_attack_notice(scenario: &Scenario) -> String {
 }
 
 /// Renders a row for each group; of more than `max_groups`, for those with most power or money.
-pub fn render_table(balance: &PowerBalance, with_reserves: bool, max_groups: usize) -> String {
+pub(crate) fn render_table(
+    balance: &PowerBalance,
+    with_reserves: bool,
+    max_groups: usize,
+) -> String {
     let [money, formal, swung, _] = PowerBalance::LABELS;
     let columns: [(&str, bool, fn(&GroupBalance) -> Option<f64>); 6] = [
         (money, true, |group| group.money_given),

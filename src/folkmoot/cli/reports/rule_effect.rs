@@ -113,7 +113,7 @@ fn significance(paired: &Paired) -> Significance {
 
 /// The whole answer, in sentences; `rules` are paths, `differences` are of the runs with the rule
 /// less those without it. `controls` are the ids from [`crate::metrics::control_metrics`].
-pub fn describe_rule_effect(
+pub(crate) fn describe_rule_effect(
     rules: &[String],
     differences: &[(String, Paired)],
     controls: &[&str],
@@ -191,7 +191,7 @@ pub fn describe_rule_effect(
 }
 
 /// States what the rule does to the loss from an attack; `None` if no run measures that.
-pub fn describe_loss(
+pub(crate) fn describe_loss(
     rules: &[String],
     differences: &[(String, Paired)],
     controls: &[&str],
@@ -204,7 +204,7 @@ pub fn describe_loss(
 }
 
 /// Renders sentences as a paragraph that begins with the condition under which they hold.
-pub fn labelled(condition: &str, sentences: &str) -> String {
+pub(crate) fn labelled(condition: &str, sentences: &str) -> String {
     wrapped(&continued(&format!("{condition}:"), sentences), "")
 }
 

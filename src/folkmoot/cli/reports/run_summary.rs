@@ -23,7 +23,7 @@ const THROUGHPUT: [&str; 4] =
     ["delivered_value_per_month", "decisions_per_month", "delay_median_days", "delay_p90_days"];
 
 /// Renders the summary. `out` is the result folder, and `again` the command that reproduces it.
-pub fn render(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> String {
+pub(crate) fn render(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> String {
     let answer = opening(report, scenario)
         + &caveats(&report.results.findings, scenario)
         + &rule_effect(report, scenario);

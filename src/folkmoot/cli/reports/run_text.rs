@@ -50,7 +50,7 @@ const MAX_QUESTION_LINES: usize = 3;
 
 /// Renders all organisation-wide metrics, and what each stage did. `again` is the command that
 /// reproduces them.
-pub fn render(report: &RunReport, scenario: &Scenario, again: &str) -> String {
+pub(crate) fn render(report: &RunReport, scenario: &Scenario, again: &str) -> String {
     let finished = report.results;
     let mut text = opening(report, scenario);
     if !scenario.without.is_empty() {
@@ -189,7 +189,7 @@ pub(super) fn metric_mean(findings: &[Finding], id: &str) -> Option<f64> {
 }
 
 /// What one run gave, in plain words; `values` has one per column.
-pub fn render_single_run(columns: &[Column], values: &[Option<f64>]) -> String {
+pub(crate) fn render_single_run(columns: &[Column], values: &[Option<f64>]) -> String {
     let row = |(column, value): (&Column, &Option<f64>)| {
         let shown = value.map(|value| match column.unit {
             Unit::YesNo => if value > 0.0 { "yes" } else { "no" }.to_owned(),

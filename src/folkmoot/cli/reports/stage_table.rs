@@ -22,7 +22,7 @@ const LEGEND: &str = "Harmful passed, good passed: shares of the harmful (thefts
 const NOT_MEASURABLE_LABEL: &str = "not measurable";
 
 /// Renders the section; it is empty if no run finished.
-pub fn render(scenario: &Scenario, report: &RunReport) -> String {
+pub(crate) fn render(scenario: &Scenario, report: &RunReport) -> String {
     let RunReport { stands_out: Some(sentences), stages, .. } = report else {
         return String::new();
     };

@@ -10,7 +10,7 @@ use crate::story::words::joined;
 use folkmoot_base::format::{self, count_of, count_with};
 
 /// Renders the timeline; it is empty without changes, and if no run finished.
-pub fn render_timeline(scenario: &Scenario, report: &RunReport) -> String {
+pub(crate) fn render_timeline(scenario: &Scenario, report: &RunReport) -> String {
     if report.timeline.is_empty() || report.results.runs.ok == 0 {
         return String::new();
     }
@@ -34,7 +34,7 @@ pub fn render_timeline(scenario: &Scenario, report: &RunReport) -> String {
 
 /// Renders the recovery from the changes that `without` names; it is empty if that names anything
 /// else.
-pub fn render_recovery(scenario: &Scenario, recovery: &[Recovery]) -> String {
+pub(crate) fn render_recovery(scenario: &Scenario, recovery: &[Recovery]) -> String {
     let Some(first) = recovery.first() else { return String::new() };
     let names = scenario
         .changes_under_study()

@@ -11,7 +11,7 @@ use folkmoot_base::format;
 
 /// What of a run is told.
 #[derive(clap::Args)]
-pub struct TraceFilter {
+pub(crate) struct TraceFilter {
     /// Show only this proposal, in full detail
     #[arg(long, value_name = "P", conflicts_with = "party")]
     pub proposal: Option<String>,
@@ -34,7 +34,7 @@ const LINE_WIDTH: usize = 100;
 ///
 /// # Errors
 /// Names and days that the run does not have.
-pub fn render_trace(
+pub(crate) fn render_trace(
     scenario: &Scenario,
     replicate: u64,
     narrow: &TraceFilter,
@@ -98,13 +98,13 @@ fn append_day(text: &mut String, day: &str, lines: &[String]) {
 }
 
 /// A line broken between words, each part after the margin.
-pub fn wrapped(line: &str, margin: &str) -> String {
+pub(crate) fn wrapped(line: &str, margin: &str) -> String {
     wrapped_after(margin, line, margin)
 }
 
 /// Wraps a line between words, never inside a number. `first` begins the first line and `next`
 /// every other.
-pub fn wrapped_after(first: &str, line: &str, next: &str) -> String {
+pub(crate) fn wrapped_after(first: &str, line: &str, next: &str) -> String {
     let mut text = first.to_owned();
     let (mut width, mut begun) = (text::width(first), false);
     for word in format::words(line) {

@@ -113,17 +113,17 @@ static TERMS: LazyLock<Vec<Term>> = LazyLock::new(|| {
 
 /// Returns the keys that have this name or path, and those below them. A plural and its singular
 /// are the same name.
-pub fn look_up(name: &str) -> Vec<&'static Term> {
+pub(crate) fn look_up(name: &str) -> Vec<&'static Term> {
     let name = if name == "axis" { "axes" } else { name };
     let singular = |path: &str| format!(".{path}.").replace("s.", ".");
     TERMS.iter().filter(|term| singular(&term.path).contains(&singular(name))).collect()
 }
 
-pub fn top_level_keys<'k>() -> impl Iterator<Item = &'k str> {
+pub(crate) fn top_level_keys<'k>() -> impl Iterator<Item = &'k str> {
     KEYS.iter().map(|(path, ..)| *path).filter(|path| !path.contains('.'))
 }
 
-pub fn render(terms: &[&Term]) -> String {
+pub(crate) fn render(terms: &[&Term]) -> String {
     let entry = |term: &&Term| {
         let meaning = format!("{}{}", term.meaning, if term.required { " Required." } else { "" });
         format!("\n{}\n{}    {}\n", term.path, wrapped(&meaning, "  "), term.forms[0])

@@ -26,7 +26,7 @@ Examples:
 /// Look up or search the rules and keys of a scenario or an experiment, with examples
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// A rule, key, dotted path or example scenario, or words to search for [default: an overview]
     name: Vec<String>,
     /// Print one JSON array instead of text
@@ -62,7 +62,7 @@ struct TermEntry {
 ///
 /// # Errors
 /// When nothing matches.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if args.name.is_empty() {
         return Output::new(args.json, text::overview, || {
             json_entries(&text::overview_terms(), None)

@@ -240,7 +240,7 @@ const UNSUPPORTED_TOPICS: &[(&str, &str, &[&str])] = &[(
 )];
 
 /// The result of a search.
-pub struct Matches {
+pub(crate) struct Matches {
     /// Why the thing asked for cannot be modelled, if so; `related` then holds the nearest keys.
     pub limitation: Option<&'static str>,
     /// Keys that the tables list for the query.
@@ -250,7 +250,7 @@ pub struct Matches {
 }
 
 /// Searches the tables and the descriptions. Case, punctuation and a plural `s` are ignored.
-pub fn search(query: &str) -> Matches {
+pub(crate) fn search(query: &str) -> Matches {
     let query = normalised_words(query);
     let is_listed = |list: &str| list.split(", ").any(|word| normalised_words(word) == query);
     let limitation = UNSUPPORTED_TOPICS.iter().find(|entry| is_listed(entry.0));
@@ -274,7 +274,7 @@ pub fn search(query: &str) -> Matches {
 }
 
 /// Lists every word and phrase of the two tables.
-pub fn everyday_words() -> Vec<&'static str> {
+pub(crate) fn everyday_words() -> Vec<&'static str> {
     let lists =
         SYNONYMS.iter().map(|entry| entry.0).chain(UNSUPPORTED_TOPICS.iter().map(|entry| entry.0));
     lists.flat_map(|list| list.split(", ")).collect()

@@ -35,7 +35,7 @@ const OVERVIEW_SECTIONS: [(&str, &str); 15] = [
 const MAX_EXAMPLE_LEN: usize = 150;
 
 /// The keys at the top of a file, and those of each chapter.
-pub fn overview_terms() -> Vec<&'static Term> {
+pub(crate) fn overview_terms() -> Vec<&'static Term> {
     CATALOGUE
         .parts()
         .chain(
@@ -45,7 +45,7 @@ pub fn overview_terms() -> Vec<&'static Term> {
 }
 
 /// What there is, with a line of TOML each.
-pub fn overview() -> String {
+pub(crate) fn overview() -> String {
     let mut text = wrapped(
         "The keys of a scenario file. `folkmoot rules NAME` describes any key below in full, and `folkmoot rules WORD` searches \
          for an everyday word such as `chair`. The comment after each example names the scenario that it comes from, which \
@@ -86,7 +86,7 @@ pub fn overview() -> String {
 }
 
 /// All that there is to say of some terms; what is the same in several places is said once.
-pub fn render_pages(terms: &[&Term]) -> String {
+pub(crate) fn render_pages(terms: &[&Term]) -> String {
     let gist = |term: &Term| {
         (
             term.forms.clone(),
@@ -109,7 +109,7 @@ pub fn render_pages(terms: &[&Term]) -> String {
 
 /// Lists the keys that a search found, after the explanation if the thing asked for cannot be
 /// modelled.
-pub fn search_results(query: &str, found: &Matches) -> String {
+pub(crate) fn search_results(query: &str, found: &Matches) -> String {
     let heading = if found.limitation.is_some() {
         "Nearest keys".to_owned()
     } else {
@@ -127,7 +127,7 @@ pub fn search_results(query: &str, found: &Matches) -> String {
 }
 
 /// Lists paths and descriptions under a heading; empty if there are no terms.
-pub fn key_list(heading: &str, terms: &[&Term]) -> String {
+pub(crate) fn key_list(heading: &str, terms: &[&Term]) -> String {
     let entry = |term: &&Term| {
         format!("  {}\n{}", term.path.replace('*', "NAME"), wrapped(&term.meaning, "      "))
     };

@@ -13,7 +13,7 @@ use crate::text::capital;
 const MAX_PLOTTED_OUTCOMES: usize = 6;
 
 /// Prepares the plot; `again` is the command that reproduces it.
-pub fn picture<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a> {
+pub(crate) fn picture<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a> {
     let drawn = &answer.findings[..answer.findings.len().min(MAX_PLOTTED_OUTCOMES)];
     let more = answer.findings.len() - drawn.len();
     let more =

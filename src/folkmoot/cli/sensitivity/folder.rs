@@ -18,7 +18,7 @@ use std::process::ExitCode;
 ///
 /// # Errors
 /// When it holds no finished sweep, or nothing can be said of it.
-pub fn run_on_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
+pub(crate) fn run_on_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
     let again = reproducing_command(&args.target, &args.metrics)
         .option("--seed", args.seed)
         .option("--replicates", args.replicates);
@@ -34,7 +34,7 @@ pub fn run_on_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
 ///
 /// # Errors
 /// As [`run_on_folder`].
-pub fn analyse_sweep(folder: &Path) -> Result<String, Failure> {
+pub(crate) fn analyse_sweep(folder: &Path) -> Result<String, Failure> {
     analyse_sweep_folder(folder, &[], false, &reproducing_command(folder, &[]).0)
         .map(|(text, _)| text)
 }
@@ -71,7 +71,7 @@ fn analyse_sweep_folder(
 ///
 /// # Errors
 /// As [`run_on_folder`], and what is wrong with the experiment.
-pub fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
     let plan =
         Plan::load(&args.target, Overrides { seed: args.seed, replicates: args.replicates })?;
     crate::cli::scenario::warn(&plan.warnings);

@@ -32,7 +32,7 @@ const DEFAULT_REPLICATES: u64 = 16;
 ///
 /// # Errors
 /// What is wrong with the scenario, a kept path, the folder or the machine.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.target, &scenario::with_seed(&args.sets, args.seed))?;
     let out = output_folder(args, &scenario, "front")?;
     let request = FrontRequest {

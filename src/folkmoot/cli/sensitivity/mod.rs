@@ -9,7 +9,7 @@ mod text;
 mod tornado_chart;
 mod tornado_text;
 
-pub use folder::analyse_sweep;
+pub(crate) use folder::analyse_sweep;
 
 use super::Failure;
 use super::scenario::EditOptions;
@@ -98,7 +98,7 @@ Exit codes: 0 success, 1 failure, 2 invalid input,
 /// Estimate which inputs each metric depends on, with confidence intervals
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// A result folder of a sweep, an experiment, or a scenario
     #[arg(value_name = "DIR|EXPERIMENT|SCENARIO")]
     target: PathBuf,
@@ -148,7 +148,7 @@ pub struct Args {
 ///
 /// # Errors
 /// What is wrong with the request, the folder, the experiment or the machine.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
     let (replicates, seed, out, force) =
         (args.replicates.is_some(), args.seed.is_some(), args.out.is_some(), args.force);

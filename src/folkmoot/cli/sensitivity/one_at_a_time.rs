@@ -26,7 +26,7 @@ const DEFAULT_REPLICATES: u64 = 20;
 ///
 /// # Errors
 /// What is wrong with the scenario, a metric, the folder or the machine.
-pub fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
     let edits = scenario::with_seed(&args.sets, args.seed);
     // Only this way of loading reports warnings.
     scenario::load(&args.target, &edits)?;
@@ -73,7 +73,7 @@ pub fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
 ///
 /// # Errors
 /// As [`run_tornado`].
-pub fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.target, &scenario::with_seed(&args.sets, args.seed))?;
     validated_metrics(args, &scenario)?;
     let metrics = rule_change_metrics(&scenario, &args.metrics)?;
@@ -117,7 +117,11 @@ fn validated_metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Fa
 
 /// Returns the result folder, by default `output/SCENARIO-SUFFIX`, unless it holds files that this
 /// command does not write.
-pub fn output_folder(args: &Args, scenario: &Scenario, suffix: &str) -> Result<PathBuf, Failure> {
+pub(crate) fn output_folder(
+    args: &Args,
+    scenario: &Scenario,
+    suffix: &str,
+) -> Result<PathBuf, Failure> {
     let out = args
         .out
         .clone()
@@ -141,7 +145,7 @@ pub fn output_folder(args: &Args, scenario: &Scenario, suffix: &str) -> Result<P
 }
 
 /// Returns the command that reproduces the analysis.
-pub fn reproducing_command(args: &Args, scenario: &Scenario, replicates: u64) -> String {
+pub(crate) fn reproducing_command(args: &Args, scenario: &Scenario, replicates: u64) -> String {
     let file = file_name(&args.target);
     let line = Line::new("sensitivity")
         .words([file])

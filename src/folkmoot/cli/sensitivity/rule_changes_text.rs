@@ -13,7 +13,7 @@ use crate::text::capital;
 use folkmoot_base::format::{self, count_of};
 
 /// Renders the report; `again` is the command that reproduces it.
-pub fn render(request: &ReformRequest, report: &RuleChangeReport, again: &str) -> String {
+pub(crate) fn render(request: &ReformRequest, report: &RuleChangeReport, again: &str) -> String {
     let mut text = wrapped(&report.text, "");
     for (letter, reform) in ('A'..).zip(&report.found.finalists) {
         let doubt = match reform.effects[0].and_then(|effect| effect.is_gain) {

@@ -14,7 +14,7 @@ use folkmoot_base::format;
 const MAX_LISTED_INPUTS: usize = 30;
 
 /// Renders the analysis; `again` is the command that reproduces it.
-pub fn render(answer: &Sensitivity, again: &str) -> String {
+pub(crate) fn render(answer: &Sensitivity, again: &str) -> String {
     let mut text: String =
         answer.findings.iter().map(|finding| describe_finding(answer, finding)).collect();
     warnings(answer, &answer.findings)
@@ -34,12 +34,12 @@ pub fn render(answer: &Sensitivity, again: &str) -> String {
 }
 
 /// Lists the limitations of the findings, without repeats.
-pub fn warnings(answer: &Sensitivity, findings: &[Dependence]) -> Vec<String> {
+pub(crate) fn warnings(answer: &Sensitivity, findings: &[Dependence]) -> Vec<String> {
     distinct(findings.iter().flat_map(|finding| finding_warnings(answer, finding)))
 }
 
 /// The method, and how many rows.
-pub fn describe_method(answer: &Sensitivity) -> String {
+pub(crate) fn describe_method(answer: &Sensitivity) -> String {
     let (k, runs) = (answer.inputs.len(), answer.swept.manifest.runs.total());
     let settings = answer
         .findings
@@ -62,7 +62,7 @@ pub fn describe_method(answer: &Sensitivity) -> String {
 }
 
 /// The measures of a design, with their column headings; inputs are ranked by the first.
-pub fn design_measures(way: &DesignKind) -> &'static [(Measure, &'static str)] {
+pub(crate) fn design_measures(way: &DesignKind) -> &'static [(Measure, &'static str)] {
     const NOISE_LABEL: (Measure, &str) = (Measure::Floor, "noise");
     match way {
         DesignKind::Walks(_) => {
@@ -81,7 +81,7 @@ pub fn design_measures(way: &DesignKind) -> &'static [(Measure, &'static str)] {
 }
 
 /// What estimates are in.
-pub fn estimate_unit(answer: &Sensitivity, finding: &Dependence) -> Unit {
+pub(crate) fn estimate_unit(answer: &Sensitivity, finding: &Dependence) -> Unit {
     match answer.way {
         DesignKind::Walks(_) => finding.unit(),
         DesignKind::Blocks => Unit::Share,

@@ -12,7 +12,7 @@ use crate::text::capital;
 const MAX_PLOTTED_OUTCOMES: usize = 6;
 
 /// Prepares the plot; `command` goes into its caption.
-pub fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'t> {
+pub(crate) fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'t> {
     let of = |outcome: &Outcome| {
         let unit = outcome.metric.unit;
         let factor = display_factor(unit);

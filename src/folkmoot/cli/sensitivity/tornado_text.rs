@@ -12,7 +12,7 @@ use folkmoot_base::format::count_of;
 const MAX_LISTED_BARS: usize = 12;
 
 /// Describes the variants and the runs.
-pub fn describe_runs(report: &TornadoReport) -> String {
+pub(crate) fn describe_runs(report: &TornadoReport) -> String {
     let TornadoRequest { scenario, assumptions, replicates, .. } = report.request;
     let (n, variants, runs) =
         (assumptions.len(), report.found.versions, count_of(replicates, "run"));
@@ -24,7 +24,7 @@ pub fn describe_runs(report: &TornadoReport) -> String {
 
 /// Renders the report. `all` says that explicitly set parameters were varied too; `command`
 /// reproduces the report.
-pub fn render(report: &TornadoReport, all: bool, command: &str) -> String {
+pub(crate) fn render(report: &TornadoReport, all: bool, command: &str) -> String {
     let mut text: String =
         report.found.outcomes.iter().map(|outcome| describe_finding(report, outcome)).collect();
     let of = if all { "parameters of the scenario" } else { "parameters left at their defaults" };

@@ -10,14 +10,14 @@ use crate::units::Money;
 use folkmoot_base::format::{percent, short, with_noun};
 
 /// The rules as they are, then every change behind its letter.
-pub fn lettered(remedies: &Remedies) -> impl Iterator<Item = (String, &Remedy)> + Clone {
+pub(crate) fn lettered(remedies: &Remedies) -> impl Iterator<Item = (String, &Remedy)> + Clone {
     let changes = ('A'..)
         .map(String::from)
         .zip(remedies.changes.iter().chain(&remedies.pair).chain(&remedies.triple));
     std::iter::once(("now".to_owned(), &remedies.baseline)).chain(changes)
 }
 
-pub fn name(remedy: &Remedy) -> String {
+pub(crate) fn name(remedy: &Remedy) -> String {
     if remedy.change.edits.is_empty() {
         "Current rules".to_owned()
     } else {
@@ -322,6 +322,6 @@ fn best_mitigations(holes: &Vulnerabilities, remedies: &Remedies) -> String {
     text
 }
 
-pub fn days(wait: Option<Mean>) -> String {
+pub(crate) fn days(wait: Option<Mean>) -> String {
     wait.map_or_else(|| "unknown".to_owned(), |wait| with_noun(short(wait.mean), "day"))
 }

@@ -15,7 +15,7 @@ use std::path::Path;
 
 /// What a search has found so far.
 #[derive(Default)]
-pub struct Findings {
+pub(crate) struct Findings {
     attacks: OnceCell<Vulnerabilities>,
     remedy: RefCell<Option<InterimRemedy>>,
 }
@@ -23,7 +23,7 @@ pub struct Findings {
 impl Findings {
     /// Searches, and prints the attacks when they are final. What may still change goes to standard
     /// error.
-    pub fn search(
+    pub(crate) fn search(
         &self,
         lab: &mut PlanEvaluator,
         renderer: &Renderer,
@@ -66,7 +66,7 @@ impl Findings {
     ///
     /// # Errors
     /// If the folder cannot be written.
-    pub fn keep(self, folder: &Path, is_resumed: bool) -> Result<(), Failure> {
+    pub(crate) fn keep(self, folder: &Path, is_resumed: bool) -> Result<(), Failure> {
         let Some(attacks) = self.attacks.get() else { return Ok(()) };
         let (mut plans, remedy) = (tables::named_attacks(attacks), self.remedy.into_inner());
         // A resumed search that has not caught up knows less than the folder does.

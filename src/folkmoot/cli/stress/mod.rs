@@ -65,7 +65,7 @@ Exit codes: 0 success, whether or not attacks were found; 1 failure; 2 invalid i
 /// Search for attacks on a rule set, their cost, and the rule changes that help most
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// The scenario file
     scenario: PathBuf,
     /// The adversary's goal
@@ -123,7 +123,7 @@ pub(super) const CHECKPOINT_FILE: &str = "stress.partial";
 /// # Errors
 /// If the arguments or the scenario are invalid, the folder cannot be written, or the search is
 /// interrupted.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
     let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     let defaults = if args.gate.is_some() { SearchOptions::usual } else { SearchOptions::short };

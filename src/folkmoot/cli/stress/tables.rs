@@ -9,10 +9,10 @@ use crate::folder::csv_table;
 use crate::stress::{Attack, Mean, Remedies, Remedy, Vulnerabilities};
 use std::path::Path;
 
-pub const ATTACKS: &str = "attacks.csv";
+pub(crate) const ATTACKS: &str = "attacks.csv";
 const CHANGES_FILE: &str = "changes.csv";
 
-pub fn attach<'a>(
+pub(crate) fn attach<'a>(
     output: Output<'a>,
     holes: &Vulnerabilities,
     remedies: Option<&Remedies>,
@@ -65,7 +65,7 @@ pub fn attach<'a>(
 }
 
 /// Returns the attacks on the current rules, each with the stem of its file.
-pub fn named_attacks(holes: &Vulnerabilities) -> Vec<(String, &Attack)> {
+pub(crate) fn named_attacks(holes: &Vulnerabilities) -> Vec<(String, &Attack)> {
     let ranked = holes.holes.iter().zip(1..).map(|(attack, n)| (format!("attack-{n}"), attack));
     let others =
         [("best-try", &holes.best_try), ("cheapest", &holes.cheapest), ("own", &holes.own)];
@@ -75,7 +75,7 @@ pub fn named_attacks(holes: &Vulnerabilities) -> Vec<(String, &Attack)> {
 }
 
 /// Returns the plans of both adversaries against a change, each with the stem of its file.
-pub fn named_answers<'p>(
+pub(crate) fn named_answers<'p>(
     change: &str,
     plans: &'p [Option<Attack>; 2],
 ) -> Vec<(String, &'p Attack)> {
@@ -85,7 +85,7 @@ pub fn named_answers<'p>(
         .collect()
 }
 
-pub fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]) -> Output<'a> {
+pub(crate) fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]) -> Output<'a> {
     let row = |(stem, attack): &(String, &Attack)| {
         let means = [attack.damage, attack.price, attack.gain, attack.success]
             .map(Some)
@@ -109,7 +109,7 @@ pub fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]) -> Ou
 
 /// Removes the files of an earlier search that this one does not replace, so that they are not
 /// mistaken for its results.
-pub fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> Output<'a> {
+pub(crate) fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> Output<'a> {
     let Ok(older) = folkmoot_model::input::Limit::SMALL.read_text(&folder.join(ATTACKS)) else {
         return output;
     };

@@ -16,7 +16,7 @@ use crate::units::Money;
 use folkmoot_base::format::{self, percent, short};
 
 /// The context for rendering a stress report as text and plots.
-pub struct Renderer<'a> {
+pub(crate) struct Renderer<'a> {
     pub scenario: &'a Scenario,
     pub terms: &'a SearchOptions,
     pub folder: &'a std::path::Path,
@@ -312,7 +312,7 @@ impl<'a> Renderer<'a> {
 }
 
 /// Lists the attacks that no plan against a scenario can express.
-pub fn not_simulated(scenario: &Scenario) -> String {
+pub(crate) fn not_simulated(scenario: &Scenario) -> String {
     let changes = if has_changes_or_open_groups(scenario) {
         "amendments that add a rule"
     } else {
@@ -325,7 +325,7 @@ pub fn not_simulated(scenario: &Scenario) -> String {
 }
 
 /// The plan as a sentence.
-pub fn plan_text(attack: &Attack) -> String {
+pub(crate) fn plan_text(attack: &Attack) -> String {
     let way = attack
         .through
         .as_ref()
@@ -339,7 +339,7 @@ pub fn plan_text(attack: &Attack) -> String {
 }
 
 /// `take more than 10 % of the money`.
-pub fn describe_success(goal: Goal, threshold: f64) -> String {
+pub(crate) fn describe_success(goal: Goal, threshold: f64) -> String {
     let share = number(100.0 * threshold);
     match goal {
         Goal::Money => format!("take more than {share} % of the money"),
@@ -350,7 +350,7 @@ pub fn describe_success(goal: Goal, threshold: f64) -> String {
 }
 
 /// What a plan does, before a share.
-pub fn verb(goal: Goal) -> &'static str {
+pub(crate) fn verb(goal: Goal) -> &'static str {
     match goal {
         Goal::Money => "takes",
         Goal::Harm => "succeeds in",
@@ -360,7 +360,7 @@ pub fn verb(goal: Goal) -> &'static str {
 }
 
 /// `76 % of the money (74 to 77)`.
-pub fn with_interval(share: Mean, of: &str) -> String {
+pub(crate) fn with_interval(share: Mean, of: &str) -> String {
     let [low, high] = [share.low, share.high].map(|end| short(100.0 * end));
     format!(
         "{}{of}{}",
@@ -370,6 +370,6 @@ pub fn with_interval(share: Mean, of: &str) -> String {
 }
 
 /// A text broken into lines behind a mark or a margin, never within a number.
-pub fn paragraph(text: &str, mark: &str) -> String {
+pub(crate) fn paragraph(text: &str, mark: &str) -> String {
     wrapped_after(mark, text.trim_start(), &" ".repeat(mark.len()))
 }

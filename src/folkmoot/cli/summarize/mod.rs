@@ -56,7 +56,7 @@ or {error: {place, found, expected, hint}}.";
 /// Summarise a result folder: means, quantiles, differences from a baseline, the best setting
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// The result folder
     #[arg(value_name = "DIR")]
     folder: PathBuf,
@@ -86,7 +86,7 @@ pub struct Args {
 }
 
 /// Prints what [`analyse`] gives, and fails as that does.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     messages::print(&analyse(args)?)
 }
 
@@ -94,7 +94,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 ///
 /// # Errors
 /// When it is no finished result folder, or an axis or a metric is not there.
-pub fn analyse(args: &Args) -> Result<String, Failure> {
+pub(crate) fn analyse(args: &Args) -> Result<String, Failure> {
     let zone = parse_indifference_zone(&args.zone)?;
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
     let report = SummaryReport::new(&tables, &args.metrics, &args.by, &args.baseline, zone)?;

@@ -10,10 +10,10 @@ use crate::report::evidence::{finding_lines, has_replicates, interval_text, is_t
 use crate::stats::RankedSetting;
 use crate::story::words::list;
 use crate::tables::{Answer, Measure, Over};
-use folkmoot_base::format::{self, agreeing, with_noun};
+use folkmoot_base::format;
 
 /// Renders the report.
-pub fn render(report: &SummaryReport) -> String {
+pub(crate) fn render(report: &SummaryReport) -> String {
     let one = |answer: &Answer| {
         finding_lines(&report.metric_evidence(answer)) + &regret_note(report, answer)
     };
@@ -83,7 +83,7 @@ fn describe_runs(report: &SummaryReport) -> String {
     let mut text =
         format!("{}: {of}{worlds}{beside}, {} in all. ", tables.about.name, count_runs(runs));
     if tables.failed > 0 {
-        let are = agreeing(tables.failed, "is", "are");
+        let are = if tables.failed == 1 { "is" } else { "are" };
         text += &format!("{} failed and {are} not counted. ", count_runs(tables.failed as usize));
     }
     if report.answers.iter().any(|answer| has_replicates(&answer.sights)) {
@@ -118,7 +118,7 @@ fn describe_runs(report: &SummaryReport) -> String {
 }
 
 fn count_runs(n: usize) -> String {
-    with_noun(agreeing(n, "one", &format::count(n)), "run")
+    if n == 1 { "one run".to_owned() } else { format::count_of(n, "run") }
 }
 
 fn metric_heading(measure: &Measure) -> String {

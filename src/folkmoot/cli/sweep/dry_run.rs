@@ -15,7 +15,7 @@ const MAX_LISTED_POINTS: usize = 20;
 const LARGE_SUMMARY: u64 = 10_000_000;
 
 /// Renders the plan and its estimate.
-pub fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
+pub(crate) fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
     let header =
         std::iter::once("point".to_owned()).chain(plan.axes.iter().map(|axis| axis.short.clone()));
     let listed = plan

@@ -30,7 +30,7 @@ const MAX_PANELS: usize = 12;
 ///
 /// # Errors
 /// When the cases of the experiment cannot be read.
-pub fn check_cases(plan: &Plan, experiment: &Path) -> Result<(), Failure> {
+pub(crate) fn check_cases(plan: &Plan, experiment: &Path) -> Result<(), Failure> {
     let Some(cases) = &plan.asked.cases else { return Ok(()) };
     let metrics: Vec<(&str, Option<Unit>)> =
         plan.columns.iter().map(|column| (column.id.as_str(), Some(column.unit))).collect();
@@ -39,7 +39,7 @@ pub fn check_cases(plan: &Plan, experiment: &Path) -> Result<(), Failure> {
 }
 
 /// Rejects `--series raw` for an experiment without reporting dates.
-pub fn ensure_series(plan: &Plan, raw: bool) -> Result<(), Failure> {
+pub(crate) fn ensure_series(plan: &Plan, raw: bool) -> Result<(), Failure> {
     if raw && plan.dated.is_empty() {
         let hint =
             "set `report_every = \"30 days\"` at the top of the experiment, or omit `--series`";
@@ -54,7 +54,11 @@ pub fn ensure_series(plan: &Plan, raw: bool) -> Result<(), Failure> {
 }
 
 /// Runs a sweep to its end and prints its report; `again` is the command that reproduces it.
-pub fn execute(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCode, Failure> {
+pub(crate) fn execute(
+    request: &SweepRequest,
+    json: bool,
+    again: &str,
+) -> Result<ExitCode, Failure> {
     ensure_series(request.plan, request.how.raw)?;
     let hint = run_options::resume_hint(request.how.mode == Mode::Force);
     let (mut finished, already) = run_options::run_sweep(request, &hint)?;

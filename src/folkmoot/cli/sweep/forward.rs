@@ -15,7 +15,7 @@ const UNFORWARDED_ARGUMENTS: [&str; 6] =
 
 /// Options as shell words, each with a space before it.
 #[derive(Default)]
-pub struct Forwarded {
+pub(crate) struct Forwarded {
     /// For `sweep --shard`.
     pub array: String,
     /// For `merge`.
@@ -23,7 +23,7 @@ pub struct Forwarded {
 }
 
 /// Returns the definition of `sweep`.
-pub fn command() -> Command {
+pub(crate) fn command() -> Command {
     super::Args::augment_args(Command::new("sweep"))
 }
 
@@ -31,7 +31,7 @@ pub fn command() -> Command {
 ///
 /// # Errors
 /// For a value that is not UTF-8.
-pub fn options(given: &ArgMatches) -> Result<Forwarded, Failure> {
+pub(crate) fn options(given: &ArgMatches) -> Result<Forwarded, Failure> {
     let (sweep, merge) = (command(), merge::Args::augment_args(Command::new("merge")));
     let mut forwarded = Forwarded::default();
     let is_given =

@@ -42,7 +42,7 @@
 //! ```
 
 mod dry_run;
-pub mod execution;
+pub(crate) mod execution;
 mod forward;
 mod shard;
 mod slurm;
@@ -141,7 +141,7 @@ Running on a cluster
 #[derive(clap::Args)]
 #[command(after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"))]
 #[command(after_long_help = format!("{EXAMPLES}\n\n{EXIT_CODES}\n\n{CLUSTER_HELP}"))]
-pub struct Args {
+pub(crate) struct Args {
     /// The experiment file
     experiment: PathBuf,
     /// Replicates of each design point [default: from the experiment]
@@ -176,7 +176,7 @@ pub struct Args {
 ///
 /// # Errors
 /// What is wrong with the experiment, its scenario, a point, the folder or the machine.
-pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let plan =
         Plan::load(&args.experiment, Overrides { seed: args.seed, replicates: args.replicates })?;
     super::scenario::warn(&plan.warnings);

@@ -11,7 +11,7 @@ const JOB_INDEX_VARIABLES: [&str; 4] =
 ///
 /// # Errors
 /// In words, when it is none, or no engine says which.
-pub fn parse(text: &str) -> Result<Shard, String> {
+pub(crate) fn parse(text: &str) -> Result<Shard, String> {
     let Some(of) = text.strip_prefix("env/") else { return Shard::parse(text) };
     let number =
         JOB_INDEX_VARIABLES.iter().find_map(|name| environment_variable(name)?.into_string().ok());

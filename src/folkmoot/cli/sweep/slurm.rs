@@ -32,7 +32,7 @@ struct JobScripts<'a> {
 ///
 /// # Errors
 /// When a script exists already, or cannot be written.
-pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Failure> {
+pub(crate) fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Failure> {
     let given = forward::command()
         .try_get_matches_from(crate::cli::embedding::arguments())
         .expect("the same line was parsed before");
@@ -68,7 +68,7 @@ pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Fail
 ///
 /// # Errors
 /// When the text has none of the forms that `sbatch --time` accepts.
-pub fn time(text: &str) -> Result<String, String> {
+pub(crate) fn time(text: &str) -> Result<String, String> {
     let (days, clock) = text.split_once('-').unwrap_or(("0", text));
     let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     match is_number(days) && clock.split(':').all(is_number) && clock.split(':').count() <= 3 {

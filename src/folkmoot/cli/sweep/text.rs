@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 
 /// Renders the requested analyses, or else a finding per metric; then the design, and the table
 /// unless an analysis has its own.
-pub fn render(
+pub(crate) fn render(
     plan: &Plan,
     swept: &SweepSummary,
     finished: &SweepResults,
@@ -140,7 +140,7 @@ fn mean_cell(sight: &RankedSetting, unit: Unit, marked: bool) -> String {
 }
 
 /// How many settings of how many levers there are, and of how many worlds.
-pub fn describe_design(plan: &Plan) -> String {
+pub(crate) fn describe_design(plan: &Plan) -> String {
     let distinct =
         |of: fn(&Point) -> usize| plan.points.iter().map(of).collect::<BTreeSet<usize>>().len();
     let settings = count_of(distinct(|point| point.lever), "setting");

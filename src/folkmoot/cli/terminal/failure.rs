@@ -147,6 +147,6 @@ impl From<Problems> for Failure {
 
 /// Whether messages may be coloured: on a terminal, unless the user opts out
 /// (<https://no-color.org>).
-pub fn colour() -> bool {
+pub(crate) fn colour() -> bool {
     io::stderr().is_terminal() && super::environment_variable("NO_COLOR").is_none()
 }

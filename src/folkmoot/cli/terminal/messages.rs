@@ -7,13 +7,13 @@ use serde_json::{Value, json};
 use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
 
-pub use super::failure::colour;
+pub(crate) use super::failure::colour;
 
 /// Data, to standard output; gives the exit code of a verb that has no more to do.
 ///
 /// # Errors
 /// When it cannot be written, unless the reader has seen enough and closed the pipe.
-pub fn print(text: &str) -> Result<ExitCode, Failure> {
+pub(crate) fn print(text: &str) -> Result<ExitCode, Failure> {
     let mut out = io::stdout().lock();
     match out.write_all(visible_lines(text).as_bytes()).and_then(|()| out.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(Failure::machine(
@@ -26,13 +26,13 @@ pub fn print(text: &str) -> Result<ExitCode, Failure> {
 }
 
 /// Words, to standard error. Nobody can be told when they cannot be written.
-pub fn say(text: &str) {
+pub(crate) fn say(text: &str) {
     say_rendered(&visible_lines(text));
 }
 
 /// The same of words that are harmless already and may have colours, as those of
 /// [`Problem::render`](crate::scenario::Problem::render).
-pub fn say_rendered(text: &str) {
+pub(crate) fn say_rendered(text: &str) {
     if embedding::has_parent() {
         return say_json(&json!({ "message": text }));
     }
@@ -40,12 +40,12 @@ pub fn say_rendered(text: &str) {
 }
 
 /// Writes one line for a supervising program to standard error.
-pub fn say_json(line: &Value) {
+pub(crate) fn say_json(line: &Value) {
     let _ = writeln!(io::stderr().lock(), "{}", visible_lines(&line.to_string()));
 }
 
 /// Gives the Python package the text of an answer that is printed as JSON.
-pub fn offer_text(text: impl FnOnce() -> String) {
+pub(crate) fn offer_text(text: impl FnOnce() -> String) {
     if embedding::has_parent() {
         say_json(&json!({ "text": visible_lines(&text()) }));
     }

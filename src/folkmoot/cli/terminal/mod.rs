@@ -13,6 +13,6 @@ pub(super) mod supervisor;
     clippy::disallowed_methods,
     reason = "variables choose colours, threads, the shard and the browser, never a result"
 )]
-pub fn environment_variable(name: &str) -> Option<std::ffi::OsString> {
+pub(crate) fn environment_variable(name: &str) -> Option<std::ffi::OsString> {
     std::env::var_os(name).filter(|value| !value.is_empty())
 }

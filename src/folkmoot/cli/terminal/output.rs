@@ -13,7 +13,7 @@ use std::process::ExitCode;
 
 /// An answer that is not yet printed, drawn or written.
 #[must_use]
-pub struct Output<'a> {
+pub(crate) struct Output<'a> {
     /// What goes to standard output.
     pub text: String,
     files: Vec<(String, Vec<u8>)>,
@@ -24,7 +24,7 @@ pub struct Output<'a> {
 
 impl<'a> Output<'a> {
     /// Words for people or, with `json`, an object for programs.
-    pub fn new<J: Serialize>(
+    pub(crate) fn new<J: Serialize>(
         json: bool,
         words: impl FnOnce() -> String,
         object: impl FnOnce() -> J,
@@ -38,35 +38,35 @@ impl<'a> Output<'a> {
     }
 
     /// Of a verb that only people ask.
-    pub fn from_text(text: String) -> Self {
+    pub(crate) fn from_text(text: String) -> Self {
         Output { text, files: Vec::new(), plots: Vec::new(), earlier: &[], claim: None }
     }
 
     /// The same with a table or a page.
-    pub fn file(mut self, name: &str, bytes: Vec<u8>) -> Self {
+    pub(crate) fn file(mut self, name: &str, bytes: Vec<u8>) -> Self {
         self.files.push((name.to_owned(), bytes));
         self
     }
 
     /// The same with `plots/STEM.svg` and `.png`, as far as `--plots` asks for them.
-    pub fn picture(mut self, stem: &str, picture: Picture<'a>) -> Self {
+    pub(crate) fn picture(mut self, stem: &str, picture: Picture<'a>) -> Self {
         self.plots.extend(cfg!(feature = "plots").then(|| (format!("plots/{stem}"), picture)));
         self
     }
 
     /// Takes away the files of an earlier answer whose names begin in one of these ways, unless
     /// this one has them too.
-    pub fn superseding(self, earlier: &'static [&'static str]) -> Self {
+    pub(crate) fn superseding(self, earlier: &'static [&'static str]) -> Self {
         Output { earlier, ..self }
     }
 
     /// Refuses to write if another command has written the claimed files in the meantime.
-    pub fn claimed(self, claim: NewFiles) -> Self {
+    pub(crate) fn claimed(self, claim: NewFiles) -> Self {
         Output { claim: Some(claim), ..self }
     }
 
     /// Draws the pictures, and gives all files by their names in a folder.
-    pub fn draw(&mut self) -> &[(String, Vec<u8>)] {
+    pub(crate) fn draw(&mut self) -> &[(String, Vec<u8>)] {
         let files = |(stem, picture): (String, Picture)| match plot_option::chosen_plots() {
             // An empty file removes the one from an earlier run.
             Plots::None => {
@@ -82,7 +82,7 @@ impl<'a> Output<'a> {
     ///
     /// # Errors
     /// As [`messages::print`].
-    pub fn print(&self) -> Result<ExitCode, Failure> {
+    pub(crate) fn print(&self) -> Result<ExitCode, Failure> {
         messages::print(&self.text)
     }
 
@@ -91,7 +91,7 @@ impl<'a> Output<'a> {
     ///
     /// # Errors
     /// When nothing can be printed or the disk refuses; the old files are then still there.
-    pub fn deliver(mut self, folder: &Path, entry: &Path) -> Result<ExitCode, Failure> {
+    pub(crate) fn deliver(mut self, folder: &Path, entry: &Path) -> Result<ExitCode, Failure> {
         // An answer that may still be refused must not be printed first.
         if self.claim.is_none() {
             self.print()?;

@@ -19,7 +19,7 @@ const MAX_LISTED_FAILURES: usize = 3;
 const LONG_WAIT: Duration = Duration::from_secs(2);
 
 /// What a person sees while runs go by.
-pub struct Bar {
+pub(crate) struct Bar {
     bar: ProgressBar,
     n_failed_runs: u64,
     listed_failures: Vec<(usize, u64, Status, String)>,
@@ -29,7 +29,7 @@ pub struct Bar {
 
 impl Bar {
     /// A bar for this many runs.
-    pub fn new(runs: u64) -> Bar {
+    pub(crate) fn new(runs: u64) -> Bar {
         let bar = new_bar(
             runs,
             "{bar:20} {human_pos} of {human_len} runs, {msg} failed, {per_sec}, {eta} left",
@@ -39,7 +39,7 @@ impl Bar {
     }
 
     /// Takes in what happened.
-    pub fn update(&mut self, progress: Progress) {
+    pub(crate) fn update(&mut self, progress: Progress) {
         match progress {
             Progress::There(counts) => {
                 self.n_failed_runs = counts.failed();
@@ -74,7 +74,7 @@ impl Bar {
 
     /// Clears the bar and tells of failed runs: what happened, and the line that makes it happen
     /// again, by id of the point (given its number) and folder.
-    pub fn end(self, point_id: impl Fn(usize) -> String, folder: &Path) {
+    pub(crate) fn end(self, point_id: impl Fn(usize) -> String, folder: &Path) {
         self.bar.finish_and_clear();
         for (point, replicate, status, note) in &self.listed_failures {
             if *status == Status::TooLarge {
@@ -100,7 +100,7 @@ impl Bar {
 }
 
 /// A bar that only counts: replicates, `done` of which are done.
-pub fn replicate_bar(all: u64, done: u64) -> ProgressBar {
+pub(crate) fn replicate_bar(all: u64, done: u64) -> ProgressBar {
     let bar = new_bar(all, PROGRESS_BAR_TEMPLATE, "runs");
     bar.set_position(done);
     bar.reset_eta();
@@ -108,7 +108,7 @@ pub fn replicate_bar(all: u64, done: u64) -> ProgressBar {
 }
 
 /// A bar for runs whose number is not known exactly.
-pub fn approximate_bar(runs: u64) -> ProgressBar {
+pub(crate) fn approximate_bar(runs: u64) -> ProgressBar {
     new_bar(runs, "{bar:20} {human_pos} of about {human_len} {msg}, {eta} left", "runs")
 }
 
@@ -117,7 +117,7 @@ const PROGRESS_BAR_TEMPLATE: &str =
 
 /// Shows a bar during work that simulates variants of a scenario, and reports their total after
 /// each.
-pub fn with_variant_bar<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T) -> T {
+pub(crate) fn with_variant_bar<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T) -> T {
     let mut bar: Option<ProgressBar> = None;
     let done = work(&mut |all| {
         bar.get_or_insert_with(|| new_bar(all as u64, PROGRESS_BAR_TEMPLATE, "variants")).inc(1)

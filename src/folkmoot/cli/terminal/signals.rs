@@ -9,10 +9,10 @@ use std::sync::Once;
 use std::sync::atomic::AtomicBool;
 
 /// Set by the first signal.
-pub static STOP: AtomicBool = AtomicBool::new(false);
+pub(crate) static STOP: AtomicBool = AtomicBool::new(false);
 
 /// Installs the handlers, once.
-pub fn install_handlers() {
+pub(crate) fn install_handlers() {
     static INSTALL_HANDLERS_ONCE: Once = Once::new();
     INSTALL_HANDLERS_ONCE.call_once(|| {
         let handle = |signal| {

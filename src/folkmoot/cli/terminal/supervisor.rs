@@ -13,7 +13,7 @@ const REPORT_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The option of commands that another program may run as a job.
 #[derive(clap::Args)]
-pub struct SupervisorArgs {
+pub(crate) struct SupervisorArgs {
     /// For other programs: run at low priority, print progress as {done, total} and answers as
     /// {cards, list} lines on standard error, and stop when standard input closes
     #[arg(long)]
@@ -22,7 +22,7 @@ pub struct SupervisorArgs {
 
 impl SupervisorArgs {
     /// Applies the option. Call it before starting threads, which inherit the priority.
-    pub fn start(&self) {
+    pub(crate) fn start(&self) {
         if !self.supervised {
             return;
         }
@@ -34,7 +34,7 @@ impl SupervisorArgs {
 }
 
 /// Reports progress from now on, and stops the command when standard input closes.
-pub fn report_to_parent() {
+pub(crate) fn report_to_parent() {
     IS_SUPERVISED.store(true, Ordering::Relaxed);
     std::thread::spawn(|| {
         let _ = std::io::copy(&mut std::io::stdin(), &mut std::io::sink());
@@ -44,14 +44,14 @@ pub fn report_to_parent() {
 
 /// Reports answers that a page can show as cards, in place of any earlier ones on this topic, if the
 /// command is supervised.
-pub fn report_cards(topic: &str, list: serde_json::Value) {
+pub(crate) fn report_cards(topic: &str, list: serde_json::Value) {
     if IS_SUPERVISED.load(Ordering::Relaxed) {
         messages::say_json(&serde_json::json!({ "cards": topic, "list": list }));
     }
 }
 
 /// Reports the position of a bar until it is finished, if the command is supervised.
-pub fn follow(bar: &ProgressBar) {
+pub(crate) fn follow(bar: &ProgressBar) {
     if !IS_SUPERVISED.load(Ordering::Relaxed) {
         return;
     }

@@ -61,7 +61,7 @@ struct NewJob {
     kind: JobKind,
 }
 
-pub enum Reply {
+pub(crate) enum Reply {
     Json(Value),
     File(Vec<u8>),
 }
@@ -76,7 +76,7 @@ struct State {
     dispatched: u64,
 }
 
-pub struct Workbench {
+pub(crate) struct Workbench {
     pub board: Board,
     pub jobs: Jobs,
     threads: usize,
@@ -89,7 +89,7 @@ pub struct Workbench {
 
 impl Workbench {
     /// `program` is started for jobs.
-    pub fn new(program: PathBuf, threads: usize) -> Workbench {
+    pub(crate) fn new(program: PathBuf, threads: usize) -> Workbench {
         let board = Board::default();
         board.publish("editor", &Value::Null);
         let (mut runner, results, warnings) =
@@ -110,7 +110,7 @@ impl Workbench {
         Workbench { board, jobs, threads, state: Mutex::default(), trials, checks }
     }
 
-    pub fn open_file(&self, path: &Path) -> Result<(), Problems> {
+    pub(crate) fn open_file(&self, path: &Path) -> Result<(), Problems> {
         let mut state = lock(&self.state);
         let session = Session::open(path, state.dispatched)?;
         *state = State { session: Some(session), ..State::default() };
@@ -119,7 +119,7 @@ impl Workbench {
     }
 
     /// Notices a change of the file on disk.
-    pub fn check_file(&self) {
+    pub(crate) fn check_file(&self) {
         let mut state = lock(&self.state);
         if state.session.as_mut().is_some_and(Session::check_file) {
             self.publish(&mut state);
@@ -127,7 +127,7 @@ impl Workbench {
     }
 
     /// Answers `POST /api/ACTION`.
-    pub fn post(&self, action: &str, body: &[u8]) -> Result<Reply, Rejection> {
+    pub(crate) fn post(&self, action: &str, body: &[u8]) -> Result<Reply, Rejection> {
         match action.split('/').collect::<Vec<&str>>()[..] {
             ["open"] => self.open(parse(body)?),
             ["import"] => {
@@ -249,7 +249,7 @@ impl From<Failure> for Rejection {
     }
 }
 
-pub fn parse<'b, T: Deserialize<'b>>(body: &'b [u8]) -> Result<T, Rejection> {
+pub(crate) fn parse<'b, T: Deserialize<'b>>(body: &'b [u8]) -> Result<T, Rejection> {
     serde_json::from_slice(body)
         .map_err(|error| Rejection::invalid(format!("The request is malformed: {error}.")))
 }

@@ -9,10 +9,10 @@ use tokio::sync::watch;
 type Messages = BTreeMap<&'static str, (u64, String)>;
 
 #[derive(Clone, Default)]
-pub struct Board(watch::Sender<Messages>);
+pub(crate) struct Board(watch::Sender<Messages>);
 
 impl Board {
-    pub fn publish(&self, topic: &'static str, data: &Value) {
+    pub(crate) fn publish(&self, topic: &'static str, data: &Value) {
         let fields = format!("\"topic\":{},\"data\":{data}", json!(topic));
         self.0.send_modify(|messages| {
             let number = latest(messages) + 1;
@@ -20,21 +20,21 @@ impl Board {
         });
     }
 
-    pub fn subscribe(&self) -> Reader {
+    pub(crate) fn subscribe(&self) -> Reader {
         let mut receiver = self.0.subscribe();
         receiver.mark_changed();
         Reader { receiver, seen: 0 }
     }
 }
 
-pub struct Reader {
+pub(crate) struct Reader {
     receiver: watch::Receiver<Messages>,
     seen: u64,
 }
 
 impl Reader {
     /// Waits for messages, and returns them in the order of publication.
-    pub async fn next(&mut self) -> Option<String> {
+    pub(crate) async fn next(&mut self) -> Option<String> {
         self.receiver.changed().await.ok()?;
         let messages = self.receiver.borrow_and_update();
         let mut new: Vec<&(u64, String)> =

@@ -13,7 +13,7 @@ use folkmoot_workbench::take_home::Setup;
 
 #[derive(Clone, Copy, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Format {
+pub(crate) enum Format {
     Scenario,
     /// Numbered articles, as `explain --markdown` prints them.
     Rules,
@@ -24,7 +24,7 @@ pub enum Format {
 }
 
 /// Takes the rule sets without the events and with them.
-pub fn download(
+pub(crate) fn download(
     format: Format,
     [pair, staged]: [&Pair; 2],
     setup: Setup,

@@ -1,7 +1,7 @@
 //! The opened folder, which becomes the working directory. No path that the page names may lead out
 //! of it.
 
-pub use folkmoot_workbench::opened_folder::contains;
+pub(crate) use folkmoot_workbench::opened_folder::contains;
 
 use crate::cli::Failure;
 use crate::cli::result_folders::report_set_aside;
@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 ///
 /// # Errors
 /// When there is no such file or folder.
-pub fn enter(path: &Path) -> Result<Option<PathBuf>, Failure> {
+pub(crate) fn enter(path: &Path) -> Result<Option<PathBuf>, Failure> {
     let hint = "check the path; `folkmoot serve` alone opens the current folder";
     let missing = |_| {
         Failure::wrong(
@@ -33,7 +33,7 @@ pub fn enter(path: &Path) -> Result<Option<PathBuf>, Failure> {
 }
 
 /// Checks the name of a scenario that the page has sent.
-pub fn scenario_path(name: &str) -> Result<&Path, Rejection> {
+pub(crate) fn scenario_path(name: &str) -> Result<&Path, Rejection> {
     let path = Path::new(name);
     let is_allowed =
         path.extension().is_some_and(|extension| extension == "toml") && contains(path);
@@ -47,7 +47,7 @@ pub fn scenario_path(name: &str) -> Result<&Path, Rejection> {
 }
 
 /// Lists the scenarios directly in the folder, by name.
-pub fn scenarios() -> Vec<PathBuf> {
+pub(crate) fn scenarios() -> Vec<PathBuf> {
     let names = fs::read_dir(".")
         .into_iter()
         .flatten()
@@ -63,7 +63,7 @@ pub fn scenarios() -> Vec<PathBuf> {
 
 /// Writes a new scenario as `STEM.toml`, or with a number if that name is taken. A file that has
 /// this text already is reused.
-pub fn create(stem: &str, text: &str) -> Result<PathBuf, Error> {
+pub(crate) fn create(stem: &str, text: &str) -> Result<PathBuf, Error> {
     let names = (1..).map(|n| {
         PathBuf::from(if n == 1 { format!("{stem}.toml") } else { format!("{stem}-{n}.toml") })
     });

@@ -26,7 +26,7 @@ use std::thread::JoinHandle;
 
 #[derive(Clone, Copy, PartialEq, Eq, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum JobKind {
+pub(crate) enum JobKind {
     Stress,
     Brief,
     Suggest,
@@ -51,7 +51,7 @@ struct Job {
     follower: Option<JoinHandle<()>>,
 }
 
-pub struct Jobs {
+pub(crate) struct Jobs {
     board: Board,
     program: PathBuf,
     threads: usize,
@@ -59,12 +59,12 @@ pub struct Jobs {
 }
 
 impl Jobs {
-    pub fn new(board: Board, program: PathBuf, threads: usize) -> Jobs {
+    pub(crate) fn new(board: Board, program: PathBuf, threads: usize) -> Jobs {
         Jobs { board, program, threads, latest: Mutex::default() }
     }
 
     /// Starts a job and returns its id.
-    pub fn start(&self, kind: JobKind, session: &Session) -> Result<u64, Rejection> {
+    pub(crate) fn start(&self, kind: JobKind, session: &Session) -> Result<u64, Rejection> {
         let (pair, mut job) = (session.valid_pair()?, lock(&self.latest));
         if job.follower.as_ref().is_some_and(|follower| !follower.is_finished()) {
             return Err(Rejection::invalid("Another job is running. Wait for it, or cancel it."));
@@ -109,7 +109,7 @@ impl Jobs {
         Ok(job.id)
     }
 
-    pub fn cancel(&self, id: &str) -> Result<(), Rejection> {
+    pub(crate) fn cancel(&self, id: &str) -> Result<(), Rejection> {
         let mut job = lock(&self.latest);
         let is_latest = id == job.id.to_string();
         job.stdin
@@ -118,7 +118,7 @@ impl Jobs {
             .ok_or_else(|| Rejection::invalid("That job is not running."))
     }
 
-    pub fn stop_and_wait(&self) {
+    pub(crate) fn stop_and_wait(&self) {
         let Job { stdin, follower, .. } = std::mem::take(&mut *lock(&self.latest));
         drop(stdin);
         follower.into_iter().for_each(|follower| drop(follower.join()));
@@ -126,7 +126,7 @@ impl Jobs {
 }
 
 /// Returns the result folder of a job. Its snapshots lie beside it.
-pub fn job_folder(kind: JobKind, pair: &Pair) -> Result<PathBuf, Rejection> {
+pub(crate) fn job_folder(kind: JobKind, pair: &Pair) -> Result<PathBuf, Rejection> {
     let path = Path::new("output/workbench")
         .join(pair.path.file_stem().unwrap_or_default())
         .join(kind.name());

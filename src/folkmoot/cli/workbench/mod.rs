@@ -36,7 +36,12 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 ///
 /// # Errors
 /// When the path cannot be opened or the port is in use.
-pub fn run(path: &Path, port: u16, opens_browser: bool, threads: usize) -> Result<(), Failure> {
+pub(crate) fn run(
+    path: &Path,
+    port: u16,
+    opens_browser: bool,
+    threads: usize,
+) -> Result<(), Failure> {
     let program = super::embedding::program().map_err(Error::io("find", Path::new("folkmoot")))?;
     let file = folder::enter(path)?;
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| {

@@ -4,7 +4,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 
-pub struct Worker<T> {
+pub(crate) struct Worker<T> {
     tasks: mpsc::Sender<(T, Arc<AtomicBool>)>,
     /// The stop flag of the latest task.
     stop: Mutex<Arc<AtomicBool>>,
@@ -13,7 +13,7 @@ pub struct Worker<T> {
 impl<T: Send + 'static> Worker<T> {
     /// Starts the thread. `work` should return soon after its flag is set. A panic ends only that
     /// task.
-    pub fn spawn(mut work: impl FnMut(T, &AtomicBool) + Send + 'static) -> Worker<T> {
+    pub(crate) fn spawn(mut work: impl FnMut(T, &AtomicBool) + Send + 'static) -> Worker<T> {
         let (tasks, inbox) = mpsc::channel::<(T, Arc<AtomicBool>)>();
         std::thread::spawn(move || {
             for (task, stop) in inbox.into_iter().filter(|(_, stop)| !stop.load(Ordering::Relaxed))
@@ -25,7 +25,7 @@ impl<T: Send + 'static> Worker<T> {
     }
 
     /// Cancels the previous task, and starts this one.
-    pub fn replace(&self, task: Option<T>) {
+    pub(crate) fn replace(&self, task: Option<T>) {
         let mut stop = lock(&self.stop);
         std::mem::take(&mut *stop).store(true, Ordering::Relaxed);
         task.into_iter().for_each(|task| drop(self.tasks.send((task, stop.clone()))));
@@ -34,7 +34,7 @@ impl<T: Send + 'static> Worker<T> {
 
 /// Locks a mutex even if a request has panicked while holding it, so that one failure does not end
 /// the server.
-pub fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 

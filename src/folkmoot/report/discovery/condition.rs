@@ -27,7 +27,7 @@ fn is_close(value: f64, number: f64) -> bool {
 const MAX_BYTES: usize = 500;
 
 /// A comparison of a metric with a number.
-pub struct Condition {
+pub(crate) struct Condition {
     /// The index of the metric.
     pub metric: usize,
     relation: Relation,
@@ -42,7 +42,7 @@ impl Condition {
     ///
     /// # Errors
     /// What cannot be understood, with its place in the text.
-    pub fn parse(
+    pub(crate) fn parse(
         text: &str,
         place: &str,
         metrics: &[(&str, Option<Unit>)],
@@ -104,7 +104,7 @@ impl Condition {
     }
 
     /// Whether a value is a case.
-    pub fn holds(&self, value: f64) -> bool {
+    pub(crate) fn holds(&self, value: f64) -> bool {
         (self.relation)(value, self.threshold)
     }
 }

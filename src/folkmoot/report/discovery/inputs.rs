@@ -11,7 +11,7 @@ const MAX_DISCRETE_LEVELS: usize = 12;
 const MAX_INTEGER_RANGE: f64 = 60.0;
 
 /// The cases to search, and the axes that their inputs come from.
-pub struct SearchSpace {
+pub(crate) struct SearchSpace {
     /// The points.
     pub cases: Cases,
     /// Number of the axis of each input.
@@ -21,7 +21,7 @@ pub struct SearchSpace {
 }
 
 /// Counts the cases of each point; points without a value are left out. `values` has one per row.
-pub fn search_space(
+pub(crate) fn search_space(
     tables: &Tables,
     axes: &[usize],
     condition: &Condition,
@@ -85,12 +85,12 @@ fn format_axis_value(axis: &Axis, number: f64) -> String {
 }
 
 /// Returns the lower and upper end of a limit.
-pub fn limit_ends(limit: &Limit) -> [Option<f64>; 2] {
+pub(crate) fn limit_ends(limit: &Limit) -> [Option<f64>; 2] {
     if let Limit::Between { low, high } = *limit { [low, high] } else { [None, None] }
 }
 
 /// Returns the values of a discrete axis that a limit admits.
-pub fn admitted_values<'a>(axis: &'a Axis, limit: &Limit) -> Vec<&'a str> {
+pub(crate) fn admitted_values<'a>(axis: &'a Axis, limit: &Limit) -> Vec<&'a str> {
     let holds = |cell: &&String| match limit {
         Limit::Free => true,
         Limit::Between { low, high } => {
@@ -106,15 +106,15 @@ pub fn admitted_values<'a>(axis: &'a Axis, limit: &Limit) -> Vec<&'a str> {
 }
 
 /// Selects which name of an axis is used.
-pub type Name = fn(&Axis) -> &str;
+pub(crate) type Name = fn(&Axis) -> &str;
 
 /// Returns the name by which options refer to an axis.
-pub fn short_name(axis: &Axis) -> &str {
+pub(crate) fn short_name(axis: &Axis) -> &str {
     &axis.short
 }
 
 /// A limit in words: `window at most 72 hours`.
-pub fn describe_limit(axis: &Axis, limit: &Limit, name: Name) -> String {
+pub(crate) fn describe_limit(axis: &Axis, limit: &Limit, name: Name) -> String {
     let name = name(axis);
     let (low, high) = match limit {
         Limit::Free => return format!("any {name}"),

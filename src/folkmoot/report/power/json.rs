@@ -46,7 +46,7 @@ impl Serialize for Sheet {
 }
 
 /// Serialises a stage's result as two keys, one of which is null.
-pub fn power_or_reason<S: Serializer>(
+pub(crate) fn power_or_reason<S: Serializer>(
     found: &Result<Sheet, &str>,
     serializer: S,
 ) -> Result<S::Ok, S::Error> {

@@ -4,7 +4,6 @@ use super::{Chapter, TextRenderer, amount_with_unit};
 use crate::scenario::{Body, Distribution, Group, Identity, Member};
 use crate::story::rule_summary::sized_body;
 use crate::story::words::list;
-use folkmoot_base::format::agreeing;
 use folkmoot_base::text::count;
 use folkmoot_base::text::{Prose, counted, exact_part, is_plural};
 use folkmoot_base::units::{BodyId, GroupId};
@@ -96,7 +95,8 @@ impl TextRenderer<'_> {
                     member.tokens.map(|held| self.format_tokens(held)).or_else(|| tokens(false)),
                 )
             };
-            let roll = format!("{who} {} {}", agreeing(group.count, "is", "are"), list(&names));
+            let roll =
+                format!("{who} {} {}", if group.count == 1 { "is" } else { "are" }, list(&names));
             Prose::of(roll).and_any(group.members.iter().zip(&names).filter_map(own))
         } else {
             let pledge = pledge(group.members.iter().any(|member| member.pledge.is_some()));

@@ -7,33 +7,33 @@ use super::Refusal;
 pub(super) struct Fields<'b>(pub &'b [u8]);
 
 impl<'b> Fields<'b> {
-    pub fn take(&mut self, n_bytes: usize) -> Result<&'b [u8], Refusal> {
+    pub(crate) fn take(&mut self, n_bytes: usize) -> Result<&'b [u8], Refusal> {
         self.0.split_off(..n_bytes).ok_or(Refusal::Damaged)
     }
 
-    pub fn array<const N: usize>(&mut self) -> Result<[u8; N], Refusal> {
+    pub(crate) fn array<const N: usize>(&mut self) -> Result<[u8; N], Refusal> {
         self.take(N)?.first_chunk().copied().ok_or(Refusal::Damaged)
     }
 
-    pub fn u8(&mut self) -> Result<u8, Refusal> {
+    pub(crate) fn u8(&mut self) -> Result<u8, Refusal> {
         self.array().map(u8::from_le_bytes)
     }
 
-    pub fn u16(&mut self) -> Result<u16, Refusal> {
+    pub(crate) fn u16(&mut self) -> Result<u16, Refusal> {
         self.array().map(u16::from_le_bytes)
     }
 
-    pub fn u32(&mut self) -> Result<u32, Refusal> {
+    pub(crate) fn u32(&mut self) -> Result<u32, Refusal> {
         self.array().map(u32::from_le_bytes)
     }
 
-    pub fn f64(&mut self) -> Result<f64, Refusal> {
+    pub(crate) fn f64(&mut self) -> Result<f64, Refusal> {
         self.array().map(f64::from_le_bytes)
     }
 
     /// Reads an RK number: the 30 high bits of a float, or an integer, and either may count
     /// hundredths.
-    pub fn short_number(&mut self) -> Result<f64, Refusal> {
+    pub(crate) fn short_number(&mut self) -> Result<f64, Refusal> {
         let bits = self.u32()?;
         let is_integer = bits & 2 != 0;
         let number = if is_integer {

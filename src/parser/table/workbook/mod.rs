@@ -21,7 +21,6 @@ mod xlsx;
 use crate::input::{LARGE_WORKBOOK_HINT, MAX_CELL_BYTES, XLS_SIGNATURE, check_workbook_size};
 use crate::problem::{Problem, Problems};
 use crate::table::MAX_COLUMNS;
-use folkmoot_base::format::agreeing;
 use package::Package;
 use sheets::Sheets;
 
@@ -67,7 +66,7 @@ impl Sheet {
     /// Returns the note on its stray cells, if it has any. `shown` is the file as messages call it.
     pub fn stray_note(&self, shown: &str) -> Option<Problem> {
         let places: Vec<String> = self.strays.iter().map(Position::to_string).collect();
-        let cells = agreeing(places.len(), "cell", "cells");
+        let cells = if places.len() == 1 { "cell" } else { "cells" };
         let message = format!(
             "skipping the {cells} {} of the sheet `{}`, far outside the table",
             places.join(", "),

@@ -36,7 +36,7 @@ pub(super) struct Tag<'n>(&'n BytesStart<'n>);
 
 impl<'n> Tag<'n> {
     /// Returns each name without its prefix, and its value as it is written.
-    pub fn attributes(self) -> impl Iterator<Item = (&'n str, Cow<'n, str>)> {
+    pub(crate) fn attributes(self) -> impl Iterator<Item = (&'n str, Cow<'n, str>)> {
         let mut attributes = self.0.attributes();
         attributes.with_checks(false);
         attributes
@@ -45,12 +45,12 @@ impl<'n> Tag<'n> {
     }
 
     /// Returns the value of an attribute; an empty one if it is missing.
-    pub fn text(self, name: &str) -> Result<String, Refusal> {
+    pub(crate) fn text(self, name: &str) -> Result<String, Refusal> {
         let value = self.attributes().find(|(key, _)| *key == name).unwrap_or_default().1;
         unescape(&value).map(Cow::into_owned).map_err(damaged)
     }
 
-    pub fn count(self, name: &str) -> Result<Option<u32>, Refusal> {
+    pub(crate) fn count(self, name: &str) -> Result<Option<u32>, Refusal> {
         self.attributes()
             .find(|(key, _)| *key == name)
             .map(|(_, value)| parse_count(&value))
@@ -84,7 +84,7 @@ fn plain_path(path: &str) -> String {
 }
 
 impl<'b> Package<'b> {
-    pub fn open(bytes: &'b [u8]) -> Result<Package<'b>, Refusal> {
+    pub(crate) fn open(bytes: &'b [u8]) -> Result<Package<'b>, Refusal> {
         let archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
         let sizes = (0..archive.len())
             .map(|index| archive.by_index_data(index).map_or(0, |part| part.size()));
@@ -96,7 +96,7 @@ impl<'b> Package<'b> {
         Ok(Package { archive, parts, n_bytes: 0 })
     }
 
-    pub fn find(&self, path: &str) -> Option<Part> {
+    pub(crate) fn find(&self, path: &str) -> Option<Part> {
         self.parts.get(&plain_path(path)).copied()
     }
 
@@ -117,14 +117,14 @@ impl<'b> Package<'b> {
         if bounded.limit() == 0 { Err(Refusal::Damaged) } else { result }
     }
 
-    pub fn bytes(&mut self, part: Part) -> Result<Vec<u8>, Refusal> {
+    pub(crate) fn bytes(&mut self, part: Part) -> Result<Vec<u8>, Refusal> {
         let mut bytes = Vec::new();
         self.unpack(part, |file| file.read_to_end(&mut bytes).map_err(damaged))?;
         Ok(bytes)
     }
 
     /// Visits an XML part in the order of its text.
-    pub fn walk(
+    pub(crate) fn walk(
         &mut self,
         part: Part,
         visit: &mut dyn FnMut(Node) -> Result<(), Refusal>,

@@ -42,19 +42,19 @@ pub(super) struct Sheets {
 
 impl Sheets {
     /// Begins a sheet. Only a visible one is then filled and finished.
-    pub fn begin(&mut self, name: &str, is_hidden: bool) -> Result<(), Refusal> {
+    pub(crate) fn begin(&mut self, name: &str, is_hidden: bool) -> Result<(), Refusal> {
         self.n_sheets += 1;
         self.name = name.chars().take(MAX_NAME_CHARS).collect();
         self.workbook.hidden.extend(is_hidden.then(|| self.name.clone()));
         if self.n_sheets > MAX_SHEETS { Err(Refusal::Sheets) } else { Ok(()) }
     }
 
-    pub fn push(&mut self, position: Position, text: &str) -> Result<(), Refusal> {
+    pub(crate) fn push(&mut self, position: Position, text: &str) -> Result<(), Refusal> {
         self.push_repeated(position, text, 1)
     }
 
     /// Adds equal cells side by side.
-    pub fn push_repeated(
+    pub(crate) fn push_repeated(
         &mut self,
         position: Position,
         text: &str,
@@ -76,7 +76,7 @@ impl Sheets {
     }
 
     /// Copies the latest cells, as far as they are in `row`, to so many rows below it.
-    pub fn copy_row(&mut self, row: u32, copies: u32) -> Result<(), Refusal> {
+    pub(crate) fn copy_row(&mut self, row: u32, copies: u32) -> Result<(), Refusal> {
         if copies == 0 {
             return Ok(());
         }
@@ -113,7 +113,7 @@ impl Sheets {
         if self.n_bytes > MAX_TEXT_BYTES { Err(Refusal::Text) } else { Ok(()) }
     }
 
-    pub fn finish(&mut self) -> Result<(), Refusal> {
+    pub(crate) fn finish(&mut self) -> Result<(), Refusal> {
         let (mut cells, texts) = (std::mem::take(&mut self.cells), std::mem::take(&mut self.texts));
         if !cells.is_sorted_by(|a, b| a.position < b.position) {
             // Of two cells in one place, a spreadsheet shows the later.

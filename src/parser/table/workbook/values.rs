@@ -75,17 +75,17 @@ pub(super) struct Shared {
 }
 
 impl Shared {
-    pub fn add_format(&mut self, id: u32, format: &str) -> Result<(), Refusal> {
+    pub(crate) fn add_format(&mut self, id: u32, format: &str) -> Result<(), Refusal> {
         self.formats.insert(id, Meaning::of_format(format));
         if self.formats.len() > MAX_STYLES { Err(Refusal::Damaged) } else { Ok(()) }
     }
 
-    pub fn add_style(&mut self, format_id: u32) -> Result<(), Refusal> {
+    pub(crate) fn add_style(&mut self, format_id: u32) -> Result<(), Refusal> {
         self.styles.push(format_id);
         if self.styles.len() > MAX_STYLES { Err(Refusal::Damaged) } else { Ok(()) }
     }
 
-    pub fn add_text(&mut self, text: &str) -> Result<(), Refusal> {
+    pub(crate) fn add_text(&mut self, text: &str) -> Result<(), Refusal> {
         if self.text_ends.len() == MAX_WORKBOOK_CELLS {
             return Err(Refusal::Cells);
         } else if self.texts.len() + text.len() > MAX_TEXT_BYTES {
@@ -96,7 +96,7 @@ impl Shared {
         Ok(())
     }
 
-    pub fn text(&self, index: u32) -> Result<&str, Refusal> {
+    pub(crate) fn text(&self, index: u32) -> Result<&str, Refusal> {
         let end = *self.text_ends.get(index as usize).ok_or(Refusal::Damaged)?;
         let start = index.checked_sub(1).map_or(0, |previous| self.text_ends[previous as usize]);
         Ok(&self.texts[start as usize..end as usize])
@@ -109,7 +109,7 @@ impl Shared {
     }
 
     /// Writes a number as its style has it: a day number must not pass for an amount.
-    pub fn number(&self, number: f64, style: u32) -> String {
+    pub(crate) fn number(&self, number: f64, style: u32) -> String {
         let to_seconds = |days: f64| (days * SECONDS_PER_DAY as f64).round() as i64;
         let text = match self.meaning(style) {
             _ if !number.is_finite() => None,
@@ -128,7 +128,7 @@ impl Shared {
 
     /// Writes a number that the file has as text, like [`Shared::number`]. `None` if it is no
     /// number.
-    pub fn written_number<'t>(&self, written: &'t str, style: u32) -> Option<Cow<'t, str>> {
+    pub(crate) fn written_number<'t>(&self, written: &'t str, style: u32) -> Option<Cow<'t, str>> {
         match self.meaning(style) {
             Meaning::Number => format_written_number(written),
             _ => Some(self.number(written.parse().ok()?, style).into()),

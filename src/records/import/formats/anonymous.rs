@@ -6,7 +6,7 @@ use crate::import::draft::{Draft, Entry, Known, Mark};
 use crate::record::Proposal;
 
 /// Equal ballots. One that names no option is invalid.
-pub struct Pile {
+pub(crate) struct Pile {
     pub choice: Choice,
     pub n_ballots: usize,
     /// The weight of each.
@@ -14,7 +14,7 @@ pub struct Pile {
 }
 
 /// Adds the poll under its id, or under the file's path if another has that id.
-pub fn add_poll(
+pub(crate) fn add_poll(
     file: &str,
     poll: Proposal,
     piles: Vec<Pile>,
@@ -54,6 +54,6 @@ pub fn add_poll(
 }
 
 /// Returns a file's name without its folder and extension.
-pub fn stem(file: &str) -> &str {
+pub(crate) fn stem(file: &str) -> &str {
     std::path::Path::new(file).file_stem().and_then(|stem| stem.to_str()).unwrap_or(file)
 }

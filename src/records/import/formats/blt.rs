@@ -28,7 +28,7 @@ const MAX_REMARKS: usize = 2;
 const CUT_OFF_HINT: &str = "the file seems to be cut off: export or download it again";
 
 /// Returns whether a file that starts with this text is meant as BLT.
-pub fn is_start(start: &str, file: &str) -> bool {
+pub(crate) fn is_start(start: &str, file: &str) -> bool {
     let mut lines = start.split(['\n', '\r']).map(without_comment).filter(|line| !line.is_empty());
     let words = Vec::from_iter(lines.next().unwrap_or_default().split_whitespace());
     let has_two_numbers = words.len() == 2 && words.iter().all(|word| word.parse::<u32>().is_ok());
@@ -243,7 +243,7 @@ fn read_names(cursor: Cursor, n_candidates: usize) -> Result<Vec<String>, Proble
     Ok(names)
 }
 
-pub fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
+pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
     let mut cursor = Cursor { file, lines: text.lines(), rest: "", number: 0 };
     let found = if cursor.advance() {
         format!("`{}`", String::from_iter(cursor.rest.chars().take(60)))

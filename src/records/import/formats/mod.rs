@@ -9,9 +9,9 @@ mod pabulib;
 mod snapshot;
 mod tally;
 
-pub use ledger::{Ledger, finish as finish_ledger};
-pub use loomio::read_poll as read_loomio_poll;
-pub use snapshot::SnapshotMark;
+pub(crate) use ledger::{Ledger, finish as finish_ledger};
+pub(crate) use loomio::read_poll as read_loomio_poll;
+pub(crate) use snapshot::SnapshotMark;
 
 use super::draft::Draft;
 use super::mapping::Mapping;
@@ -20,7 +20,7 @@ use folkmoot_model::scenario::Problems;
 
 /// Where a proposal comes from, for the formats that must know it when all files are read.
 #[derive(Default)]
-pub enum Origin {
+pub(crate) enum Origin {
     #[default]
     Other,
     Snapshot(Box<snapshot::Stated>),
@@ -43,7 +43,7 @@ const READERS: [(&str, Reader); 6] = [
 
 /// Headings by which a header is told from the titles above it, as [`crate::table::plain_name`]
 /// spells them.
-pub const HEADINGS: [&str; 18] = [
+pub(crate) const HEADINGS: [&str; 18] = [
     "proposal",
     "proposalid",
     "motion",
@@ -65,7 +65,7 @@ pub const HEADINGS: [&str; 18] = [
 ];
 
 /// Decides what depends on several files. `name` is what messages call them.
-pub fn settle(name: &str, mapping: &Mapping, draft: &mut Draft) {
+pub(crate) fn settle(name: &str, mapping: &Mapping, draft: &mut Draft) {
     if draft.formats.contains("Snapshot") {
         snapshot::settle(name, mapping, draft);
     }
@@ -73,7 +73,7 @@ pub fn settle(name: &str, mapping: &Mapping, draft: &mut Draft) {
 }
 
 /// Reads a table if it has a known format, and returns whether it does.
-pub fn read(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+pub(crate) fn read(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
     table.set_writer(Writer::Export);
     for (format, reader) in READERS {
         let is_read = reader(table, mapping, draft)?;
@@ -88,7 +88,7 @@ pub fn read(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool,
 }
 
 /// Reads a file of a format that is no table. Returns the bytes of any other.
-pub fn read_text(
+pub(crate) fn read_text(
     file: &str,
     bytes: Vec<u8>,
     draft: &mut Draft,

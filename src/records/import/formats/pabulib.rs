@@ -29,7 +29,7 @@ enum VoteType {
 }
 
 /// Returns whether a file that starts with this text is Pabulib's.
-pub fn is_start(start: &str) -> bool {
+pub(crate) fn is_start(start: &str) -> bool {
     let first = start.trim_start().split(['\n', '\r']).next().unwrap_or_default();
     first.trim_matches([';', '"', ' ']).eq_ignore_ascii_case(SECTIONS[0])
 }
@@ -314,7 +314,7 @@ fn date(text: &str) -> Option<Moment> {
         .filter(|_| text.len() == "30.06.2020".len())
 }
 
-pub fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
+pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
     let mut scanner = Scanner::new(text, b';', MAX_COLUMNS);
     let (mut budget, mut cells, mut header) =
         (Budget::default(), Cells::default(), Cells::default());

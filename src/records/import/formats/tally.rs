@@ -94,7 +94,11 @@ impl Ids {
     }
 }
 
-pub fn read_votes(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+pub(crate) fn read_votes(
+    table: &Table,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<bool, Problems> {
     let [Some(kind), Some(amount), Some(voter)] =
         ["type", "amount", "voter.address"].map(|name| table.find(&[name]))
     else {
@@ -130,7 +134,7 @@ pub fn read_votes(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result
     Ok(true)
 }
 
-pub fn read_proposals(
+pub(crate) fn read_proposals(
     table: &Table,
     mapping: &Mapping,
     draft: &mut Draft,

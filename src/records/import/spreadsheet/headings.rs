@@ -10,7 +10,7 @@ const PROPOSAL: [&str; 6] =
 const VOTER: [&str; 7] =
     ["voter", "member", "holder", "shareholder", "votername", "membername", "name"];
 const CHOICE: [&str; 3] = ["choice", "vote", "votecast"];
-pub const WEIGHT: [&str; 2] = ["weight", "shares"];
+pub(crate) const WEIGHT: [&str; 2] = ["weight", "shares"];
 const ON_BEHALF_OF: [&str; 4] = ["onbehalfof", "proxyfor", "asproxyfor", "votingonbehalfof"];
 
 /// Headings of what two members of one name do not share.
@@ -33,7 +33,7 @@ const TIME: [&str; 5] = ["dateandtime", "date/time", "createdat", "created", "su
 const CLOCK: [&str; 4] = ["time", "votetime", "timecast", "timeofvote"];
 const DATE: [&str; 6] = ["date", "votedate", "datecast", "dateofvote", "votedon", "submissiondate"];
 
-pub fn has_all(table: &Table, key: &Key) -> bool {
+pub(crate) fn has_all(table: &Table, key: &Key) -> bool {
     key.headings().all(|heading| table.column(heading).is_some())
 }
 
@@ -52,19 +52,19 @@ fn completed(key: &Key, heading: impl FnOnce() -> Option<String>) -> Option<Key>
 }
 
 /// Returns whether a heading speaks of proxies.
-pub fn is_about_proxies(heading: &str) -> bool {
+pub(crate) fn is_about_proxies(heading: &str) -> bool {
     ["proxy", "proxies", "behalf", "represent", "delegator", "votingfor"]
         .iter()
         .any(|word| plain_name(heading).contains(word))
 }
 
-pub fn is_personal(heading: &str) -> bool {
+pub(crate) fn is_personal(heading: &str) -> bool {
     let name = plain_name(heading);
     PERSONAL.split('|').any(|personal| personal == name.trim_end_matches('.'))
 }
 
 impl BallotColumns {
-    pub fn headings(&self) -> Vec<&str> {
+    pub(crate) fn headings(&self) -> Vec<&str> {
         let cast = [&self.choice, &self.weight, &self.time, &self.time_of_day];
         let others = cast
             .into_iter()
@@ -79,13 +79,13 @@ impl BallotColumns {
 
     /// Returns whether it describes a table, rather than only settling what the ballots of any
     /// table mean.
-    pub fn names_columns(&self) -> bool {
+    pub(crate) fn names_columns(&self) -> bool {
         !self.headings().is_empty() || self.proposal.is_whole() || self.columns.is_some()
     }
 
     /// Returns the columns of a table that has all those named, if the others can be told. Without
     /// a `choice` it is wide.
-    pub fn fitted(&self, table: &Table) -> Option<BallotColumns> {
+    pub(crate) fn fitted(&self, table: &Table) -> Option<BallotColumns> {
         let named = self
             .headings()
             .into_iter()
@@ -146,7 +146,7 @@ impl BallotColumns {
 }
 
 impl ProposalColumns {
-    pub fn headings(&self) -> Vec<&str> {
+    pub(crate) fn headings(&self) -> Vec<&str> {
         let times = [&self.opens, &self.closes, &self.duration];
         let answers = [&self.stated_yes, &self.stated_no, &self.stated_abstain];
         let stated = answers.into_iter().chain([
@@ -181,7 +181,7 @@ impl ProposalColumns {
     ///
     /// * `ballots`: their columns, if the table has ballots too. It then describes their proposals
     ///   only if it names them alike.
-    pub fn fitted(
+    pub(crate) fn fitted(
         &self,
         table: &Table,
         ballots: Option<&BallotColumns>,
@@ -237,13 +237,13 @@ impl ProposalColumns {
 }
 
 impl HolderColumns {
-    pub fn headings(&self) -> Vec<&str> {
+    pub(crate) fn headings(&self) -> Vec<&str> {
         self.voter.headings().chain(self.weight.as_deref()).collect()
     }
 
     /// Returns the columns of a register that has all those named, or whose headings show names and
     /// weights but no ballots.
-    pub fn fitted(&self, table: &Table) -> Option<HolderColumns> {
+    pub(crate) fn fitted(&self, table: &Table) -> Option<HolderColumns> {
         self.headings().into_iter().try_for_each(|heading| table.column(heading).map(drop))?;
         let guess = |names: &[&str]| find(table, names, &|_| true);
         let weight = self.weight.clone().or_else(|| guess(&WEIGHT));

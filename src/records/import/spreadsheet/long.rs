@@ -11,7 +11,7 @@ use crate::table::{Row, Table};
 use folkmoot_model::scenario::Problems;
 
 /// `unread`: the columns that nothing names.
-pub fn read(
+pub(crate) fn read(
     table: &Table,
     columns: &BallotColumns,
     unread: &[usize],

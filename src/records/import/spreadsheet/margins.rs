@@ -48,7 +48,7 @@ const SECOND_RANKS: [&str; 7] = [
     "rank2",
 ];
 
-pub const RESULTS: [&str; 3] = ["result", "outcome", "decision"];
+pub(crate) const RESULTS: [&str; 3] = ["result", "outcome", "decision"];
 
 /// The highest number that a column may have and still be taken for a poll without a word from the
 /// mapping.
@@ -108,7 +108,7 @@ fn survey(
 
 /// Returns whether a table has a word of a ballot, which a register with the same column of names
 /// has not.
-pub fn has_choices(table: &Table, mapping: &Mapping) -> bool {
+pub(crate) fn has_choices(table: &Table, mapping: &Mapping) -> bool {
     let is_listed = |heading: &str| {
         mapping.holders.iter().any(|holders| is_among(&holders.headings(), heading))
     };
@@ -125,7 +125,7 @@ pub fn has_choices(table: &Table, mapping: &Mapping) -> bool {
 }
 
 /// Returns whether a heading or label is that of something else than a proposal or a voter.
-pub fn is_no(role: Role, name: &str) -> bool {
+pub(crate) fn is_no(role: Role, name: &str) -> bool {
     if name.len() > 24 {
         return false;
     }
@@ -149,7 +149,7 @@ pub fn is_no(role: Role, name: &str) -> bool {
 
 /// What the free columns of a table turn out to be.
 #[derive(Default)]
-pub struct Sorted<'t> {
+pub(crate) struct Sorted<'t> {
     /// Those with choices, each with the name in its heading.
     pub named: Vec<(usize, &'t str)>,
     pub left_out: Vec<usize>,
@@ -162,7 +162,7 @@ pub struct Sorted<'t> {
 }
 
 /// Sorts the columns, whose headings name things of the `role`.
-pub fn sort_columns<'t>(
+pub(crate) fn sort_columns<'t>(
     table: &'t Table,
     columns: &BallotColumns,
     free: &[usize],

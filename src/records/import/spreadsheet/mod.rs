@@ -11,21 +11,25 @@ mod rows;
 mod scopes;
 mod wide;
 
-pub use register::join_register;
+pub(crate) use register::join_register;
 
 use super::draft::Draft;
 use super::mapping::{BallotColumns, HolderColumns, Mapping, ProposalColumns};
 use crate::table::Table;
 use folkmoot_model::scenario::Problems;
 
-pub const FORMAT: &str = "spreadsheet";
+pub(crate) const FORMAT: &str = "spreadsheet";
 
 /// Names that a message lists.
 const MAX_NAMED: usize = 20;
 
 /// Reads a table as whatever the mapping names columns of, if it has them all, and returns whether
 /// there is such a thing.
-pub fn read_mapped(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+pub(crate) fn read_mapped(
+    table: &Table,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<bool, Problems> {
     let ballots = mapping
         .ballots
         .as_ref()
@@ -55,7 +59,11 @@ pub fn read_mapped(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Resul
 }
 
 /// Reads a table whose headings show what it is, and returns whether they do.
-pub fn read_guessed(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+pub(crate) fn read_guessed(
+    table: &Table,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<bool, Problems> {
     if let Some(columns) = guess_ballots(table, mapping) {
         return read_ballots(table, &columns, mapping, draft);
     }
@@ -131,7 +139,7 @@ fn read_ballots(
 }
 
 /// Returns the headings that each table of the mapping names.
-pub fn mapped_headings(mapping: &Mapping) -> Vec<Vec<&str>> {
+pub(crate) fn mapped_headings(mapping: &Mapping) -> Vec<Vec<&str>> {
     let ballots = mapping.ballots.iter().map(BallotColumns::headings);
     let proposals = mapping.proposals.iter().map(ProposalColumns::headings);
     ballots.chain(proposals).chain(mapping.holders.iter().map(HolderColumns::headings)).collect()
@@ -142,7 +150,7 @@ fn position(table: &Table, heading: &Option<String>) -> Option<usize> {
 }
 
 /// Lists names for a message.
-pub fn listed(names: &[impl AsRef<str>]) -> String {
+pub(crate) fn listed(names: &[impl AsRef<str>]) -> String {
     let first = Vec::from_iter(names.iter().take(MAX_NAMED).map(AsRef::as_ref)).join("`, `");
     if names.len() > MAX_NAMED {
         format!("`{first}` and {} more", names.len() - MAX_NAMED)

@@ -13,7 +13,7 @@ use folkmoot_model::scenario::Problems;
 use std::collections::BTreeMap;
 
 /// `has_ballots`: whether the table has a row for each of them, so that its times are theirs.
-pub fn read(
+pub(crate) fn read(
     table: &Table,
     columns: &ProposalColumns,
     has_ballots: bool,

@@ -14,7 +14,11 @@ const SEPARATORS: [&str; 6] = [",", ";", "\n", " and ", "&", "+"];
 
 /// Refuses a list of members in one cell, and a guessed column of proxies whose rows may be the
 /// proxies' own ballots too.
-pub fn check(table: &Table, columns: &BallotColumns, reader: &RowReader) -> Result<(), Problems> {
+pub(crate) fn check(
+    table: &Table,
+    columns: &BallotColumns,
+    reader: &RowReader,
+) -> Result<(), Problems> {
     let Some(column) =
         position(table, &columns.on_behalf_of).filter(|_| !columns.anonymous.is_all())
     else {

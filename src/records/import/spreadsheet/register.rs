@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const COUNT_HEADS: &str = "`count_heads = true` under `[holders]` in a mapping";
 
-pub fn read(
+pub(crate) fn read(
     table: &Table,
     columns: &HolderColumns,
     mapping: &Mapping,
@@ -69,7 +69,7 @@ pub fn read(
 
 /// Weighs the ballots of proposals without weights by the register, and reports voters who are not
 /// in it.
-pub fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), Problems> {
+pub(crate) fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), Problems> {
     let Some(first) = draft.holder_rows.values().next().filter(|_| !mapping.is_stored) else {
         return Ok(());
     };

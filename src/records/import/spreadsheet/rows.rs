@@ -36,11 +36,11 @@ const ONESELF: [&str; 8] = ["", "-", "self", "myself", "own", "none", "n/a", "na
 /// own.
 const MAX_TELLING: usize = 200;
 
-pub fn is_among(words: &[&str], text: &str) -> bool {
+pub(crate) fn is_among(words: &[&str], text: &str) -> bool {
     words.iter().any(|word| word.eq_ignore_ascii_case(text))
 }
 
-pub struct RowReader<'t> {
+pub(crate) struct RowReader<'t> {
     pub proposal: IdReader<'t>,
     pub voter: IdReader<'t>,
     columns: &'t BallotColumns,
@@ -56,7 +56,7 @@ pub struct RowReader<'t> {
 
 impl<'t> RowReader<'t> {
     /// Finds the columns, and tells the draft how the table is read.
-    pub fn new(
+    pub(crate) fn new(
         table: &Table<'t>,
         columns: &'t BallotColumns,
         unread: &[usize],
@@ -104,21 +104,21 @@ impl<'t> RowReader<'t> {
     }
 
     /// Returns the cells of which a row's ids are made.
-    pub fn labels<'r>(&self, row: &'r Row) -> impl Iterator<Item = &'r str> {
+    pub(crate) fn labels<'r>(&self, row: &'r Row) -> impl Iterator<Item = &'r str> {
         self.voter.columns().chain(self.proposal.columns()).map(|column| row.text(column))
     }
 
-    pub fn decimals(&self) -> u32 {
+    pub(crate) fn decimals(&self) -> u32 {
         self.columns.decimals.or(self.mapping.decimals).unwrap_or(0)
     }
 
     /// Returns the member for whom a proxy casts a row's ballot.
-    pub fn principal<'r>(&self, row: &'r Row) -> Option<&'r str> {
+    pub(crate) fn principal<'r>(&self, row: &'r Row) -> Option<&'r str> {
         Some(row.code(self.on_behalf_of)).filter(|name| !is_among(&ONESELF, name))
     }
 
     /// Reads a row as an entry that still lacks its voter and mark.
-    pub fn entry(&self, row: &Row, draft: &mut Draft) -> Result<Entry, Problems> {
+    pub(crate) fn entry(&self, row: &Row, draft: &mut Draft) -> Result<Entry, Problems> {
         let weight = row.weight(self.weight, self.decimals())?;
         let bytes = self.telling.iter().flat_map(|column| row.text(*column).bytes().chain([0]));
         // FNV-1a.
@@ -151,7 +151,7 @@ impl<'t> RowReader<'t> {
 
     /// Returns whose ballot a row is, or `None` if it is anonymous. `own` is the heading of a wide
     /// table's column.
-    pub fn voter(
+    pub(crate) fn voter(
         &self,
         row: &Row,
         own: &str,
@@ -193,7 +193,7 @@ impl<'t> RowReader<'t> {
     }
 
     /// Names the columns that are not read.
-    pub fn note_unread(&self, table: &Table, unread: &[usize], draft: &mut Draft) {
+    pub(crate) fn note_unread(&self, table: &Table, unread: &[usize], draft: &mut Draft) {
         let unread = Vec::from_iter(
             unread.iter().map(|at| &table.columns[*at]).filter(|heading| !heading.is_empty()),
         );
@@ -207,6 +207,6 @@ impl<'t> RowReader<'t> {
 }
 
 /// Returns the line of a mapping that ignores a column.
-pub fn ignoring(table: &Table, column: usize) -> String {
+pub(crate) fn ignoring(table: &Table, column: usize) -> String {
     line("ignore", [table.columns[column].as_str()])
 }

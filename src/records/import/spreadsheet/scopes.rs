@@ -36,7 +36,7 @@ const PERSONAL_TITLES: [&str; 18] = [
 const MAX_LENGTH: usize = 200;
 
 /// Returns those among the `unread` columns.
-pub fn find(table: &Table, unread: &[usize]) -> Vec<usize> {
+pub(crate) fn find(table: &Table, unread: &[usize]) -> Vec<usize> {
     let is_scope =
         |at: &usize| SCOPES.split('|').any(|name| name == plain_name(&table.columns[*at]));
     let mut scopes = Vec::from_iter(unread.iter().copied().filter(is_scope));
@@ -49,7 +49,7 @@ pub fn find(table: &Table, unread: &[usize]) -> Vec<usize> {
 }
 
 /// Refuses a row whose value is not that of the proposal's earlier rows.
-pub fn check(
+pub(crate) fn check(
     table: &Table,
     row: &Row,
     column: usize,

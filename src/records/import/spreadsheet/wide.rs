@@ -15,7 +15,7 @@ use folkmoot_model::scenario::{Figure, Problems};
 use std::collections::BTreeSet;
 
 /// Returns whether the table has a column of choices. `free`: the columns that nothing names.
-pub fn read(
+pub(crate) fn read(
     table: &Table,
     columns: &BallotColumns,
     free: &[usize],

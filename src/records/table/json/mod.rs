@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 /// The objects of a list.
 #[derive(Default)]
-pub struct Rows<'t> {
+pub(crate) struct Rows<'t> {
     /// Each with its key, if they come from an object of objects.
     objects: Vec<(Option<Cow<'t, str>>, &'t RawValue)>,
     /// The key under which the list was found.
@@ -25,14 +25,14 @@ pub struct Rows<'t> {
 }
 
 impl Rows<'_> {
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.objects.is_empty()
     }
 }
 
 impl Table<'_> {
     /// Returns the JSON key under which its rows are listed.
-    pub fn list_key(&self) -> Option<&str> {
+    pub(crate) fn list_key(&self) -> Option<&str> {
         if let Body::Json(rows) = &self.body { rows.key.as_deref() } else { None }
     }
 }
@@ -113,7 +113,7 @@ fn text_of(value: &RawValue) -> Cow<'_, str> {
 }
 
 /// Returns the items of a cell that holds a list, as JSON or Python writes it.
-pub fn parse_list(cell: &str) -> Vec<String> {
+pub(crate) fn parse_list(cell: &str) -> Vec<String> {
     let items = |text: &str| {
         elements(text).into_iter().map(|item| text_of(item).into_owned()).collect::<Vec<String>>()
     };
@@ -123,7 +123,7 @@ pub fn parse_list(cell: &str) -> Vec<String> {
 }
 
 /// Returns the entries of the object in a cell, or of each object of the list in it.
-pub fn parse_objects(cell: &str) -> Vec<BTreeMap<String, String>> {
+pub(crate) fn parse_objects(cell: &str) -> Vec<BTreeMap<String, String>> {
     let objects = if cell.starts_with('[') {
         elements(cell)
     } else {
@@ -141,7 +141,7 @@ pub fn parse_objects(cell: &str) -> Vec<BTreeMap<String, String>> {
 }
 
 /// Returns the columns and rows of each table in the text.
-pub fn find_tables<'t>(
+pub(crate) fn find_tables<'t>(
     file: &str,
     text: &'t str,
 ) -> Result<Vec<(Vec<String>, Rows<'t>)>, Problems> {
@@ -308,7 +308,7 @@ fn fill(cell: &mut String, value: &RawValue) {
     text_of(value).as_ref().clone_into(cell);
 }
 
-pub fn for_each(
+pub(crate) fn for_each(
     rows: &Rows,
     names: &[String],
     cells: &mut [String],

@@ -15,7 +15,7 @@ const VOTER_FIELDS: [&str; 8] =
     ["voter.id", "voter.address", "voter", "owner", "member", "address", "signer", "name"];
 
 /// The objects of the table, and then the items of each list on the way to the rows.
-pub struct Nesting(Vec<Level>);
+pub(crate) struct Nesting(Vec<Level>);
 
 #[derive(Default)]
 struct Level {
@@ -81,7 +81,7 @@ impl<'t> Table<'t> {
     ///
     /// # Errors
     /// When they lead into two lists side by side, or to a field that a list's items lack.
-    pub fn nested(&self, headings: &[&str]) -> Result<Option<Table<'t>>, Problems> {
+    pub(crate) fn nested(&self, headings: &[&str]) -> Result<Option<Table<'t>>, Problems> {
         let Body::Json(rows) = &self.body else { return Ok(None) };
         // A mapping may name one column twice.
         let mut seen = BTreeSet::new();
@@ -122,7 +122,7 @@ impl<'t> Table<'t> {
     }
 
     /// Suggests how a mapping reaches the list inside its objects that seems to hold ballots.
-    pub fn nested_hint(&self) -> Option<String> {
+    pub(crate) fn nested_hint(&self) -> Option<String> {
         let Body::Json(rows) = &self.body else { return None };
         let survey = Survey::of(rows.objects.iter().map(|(_, object)| *object));
         let fields = survey.lists.keys().map(|list| (list, Survey::of(survey.items(list))));
@@ -205,7 +205,7 @@ impl Nesting {
     }
 
     /// A row's number is that of its outermost object.
-    pub fn for_each(
+    pub(crate) fn for_each(
         &self,
         rows: &Rows,
         cells: &mut [String],

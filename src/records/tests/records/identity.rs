@@ -5,7 +5,12 @@ use crate::{import, rows, try_import};
 
 /// Checks that files are refused with all these words and the offer of a line, and returns the
 /// ballots under that line alone.
-pub fn settled(files: &[(&str, &str)], mapping: &str, words: &[&str], line: &str) -> Vec<String> {
+pub(crate) fn settled(
+    files: &[(&str, &str)],
+    mapping: &str,
+    words: &[&str],
+    line: &str,
+) -> Vec<String> {
     let with = |mapping: &str| {
         try_import(&[files, &[("m.toml", mapping)][..usize::from(!mapping.is_empty())]].concat())
     };
@@ -20,12 +25,12 @@ pub fn settled(files: &[(&str, &str)], mapping: &str, words: &[&str], line: &str
     )
 }
 
-pub fn ballots(files: &[(&str, &str)]) -> Vec<String> {
+pub(crate) fn ballots(files: &[(&str, &str)]) -> Vec<String> {
     rows(&import(files), "ballots.csv")
 }
 
 /// Returns the notes and warnings of an import.
-pub fn notes(files: &[(&str, &str)]) -> String {
+pub(crate) fn notes(files: &[(&str, &str)]) -> String {
     import(files).notes.iter().map(|note| note.render(false)).collect()
 }
 

@@ -4,10 +4,10 @@ use std::io::{Cursor, Write};
 use zip::write::SimpleFileOptions;
 
 /// The row and column of a cell, from 0, and its value.
-pub type Cell = (u32, u32, Value);
+pub(crate) type Cell = (u32, u32, Value);
 
 #[derive(Clone)]
-pub enum Value {
+pub(crate) enum Value {
     Text(String),
     Number(f64),
     /// A day number, and the same time in ISO 8601.
@@ -32,10 +32,10 @@ impl Value {
 const FORMATS: [u16; 3] = [0, 22, 46];
 
 /// A sheet whose name starts with a dot is hidden.
-pub type Sheet<'s> = (&'s str, Vec<Cell>);
+pub(crate) type Sheet<'s> = (&'s str, Vec<Cell>);
 
 /// Splits a table at its commas.
-pub fn cells(table: &str) -> Vec<Cell> {
+pub(crate) fn cells(table: &str) -> Vec<Cell> {
     let value = |text: &str| text.parse().map_or(Value::Text(text.to_owned()), Value::Number);
     let rows = table.lines().zip(0..);
     let cells = rows.flat_map(|(line, row)| {
@@ -48,7 +48,7 @@ pub fn cells(table: &str) -> Vec<Cell> {
 }
 
 /// Returns the workbook in each format, with a name for its file. Cells come row by row.
-pub fn in_every_format(sheets: &[Sheet]) -> [(&'static str, Vec<u8>); 4] {
+pub(crate) fn in_every_format(sheets: &[Sheet]) -> [(&'static str, Vec<u8>); 4] {
     [
         ("votes.xlsx", xlsx(sheets)),
         ("votes.ods", ods(sheets)),
@@ -57,7 +57,7 @@ pub fn in_every_format(sheets: &[Sheet]) -> [(&'static str, Vec<u8>); 4] {
     ]
 }
 
-pub fn zip(parts: &[(String, Vec<u8>)]) -> Vec<u8> {
+pub(crate) fn zip(parts: &[(String, Vec<u8>)]) -> Vec<u8> {
     let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
     for (name, bytes) in parts {
         archive
@@ -120,7 +120,7 @@ fn excel(
 
 /// Writes an `.xlsx` file from the name and the rows of each sheet, its shared texts, and the
 /// format of style 3.
-pub fn xlsx_of_rows(sheets: &[(&str, String)], texts: &str, format: &str) -> Vec<u8> {
+pub(crate) fn xlsx_of_rows(sheets: &[(&str, String)], texts: &str, format: &str) -> Vec<u8> {
     let state = |name: &str| if name.starts_with('.') { "hidden" } else { "visible" };
     let entry = |((name, _), id): (&(&str, String), usize)| {
         format!(r#"<sheet name="{name}" state="{}" r:id="r{id}"/>"#, state(name))
@@ -143,7 +143,7 @@ pub fn xlsx_of_rows(sheets: &[(&str, String)], texts: &str, format: &str) -> Vec
     excel("xml", [workbook.into(), styles.into(), format!("<sst>{texts}</sst>").into()], sheets)
 }
 
-pub fn xlsx(sheets: &[Sheet]) -> Vec<u8> {
+pub(crate) fn xlsx(sheets: &[Sheet]) -> Vec<u8> {
     let texts = texts(sheets);
     let cell = |(row, column, value): &Cell| {
         let quotients = std::iter::successors(Some(*column), |column| (column / 26).checked_sub(1));
@@ -169,7 +169,7 @@ pub fn xlsx(sheets: &[Sheet]) -> Vec<u8> {
 }
 
 /// Returns the `content.xml` of an `.ods` file from the name and the rows of each sheet.
-pub fn ods_content(sheets: &[(&str, String)]) -> String {
+pub(crate) fn ods_content(sheets: &[(&str, String)]) -> String {
     let table = |(name, rows): &(&str, String)| {
         format!(
             r#"<table:table table:name="{name}" table:style-name="{}">{rows}</table:table>"#,
@@ -183,11 +183,11 @@ pub fn ods_content(sheets: &[(&str, String)]) -> String {
     )
 }
 
-pub fn ods_of_rows(sheets: &[(&str, String)]) -> Vec<u8> {
+pub(crate) fn ods_of_rows(sheets: &[(&str, String)]) -> Vec<u8> {
     zip(&[("content.xml".to_owned(), ods_content(sheets).into())])
 }
 
-pub fn ods_row(cells: &str, times: u64) -> String {
+pub(crate) fn ods_row(cells: &str, times: u64) -> String {
     if times == 0 {
         String::new()
     } else {
@@ -197,7 +197,7 @@ pub fn ods_row(cells: &str, times: u64) -> String {
     }
 }
 
-pub fn ods_cell(text: &str, times: u64) -> String {
+pub(crate) fn ods_cell(text: &str, times: u64) -> String {
     let cell = format!(
         r#"<table:table-cell table:number-columns-repeated="{times}"><text:p>{text}</text:p></table:table-cell>"#
     );
@@ -205,7 +205,7 @@ pub fn ods_cell(text: &str, times: u64) -> String {
 }
 
 /// Writes an `.ods` file whose sheets end, as LibreOffice's may, in a million empty rows.
-pub fn ods(sheets: &[Sheet]) -> Vec<u8> {
+pub(crate) fn ods(sheets: &[Sheet]) -> Vec<u8> {
     let rows = |cells: &[Cell]| {
         let (mut rows, mut next_row) = (String::new(), 0);
         for row in cells.chunk_by(|a, b| a.0 == b.0) {
@@ -279,7 +279,7 @@ fn xlsb(sheets: &[Sheet]) -> Vec<u8> {
 
 /// Returns the records of an `.xls` file. Every shared text breaks into a continuation after its
 /// length.
-pub fn xls_stream(sheets: &[Sheet]) -> Vec<u8> {
+pub(crate) fn xls_stream(sheets: &[Sheet]) -> Vec<u8> {
     let record = |kind: u16, fields: &[&[u8]]| {
         [&kind.to_le_bytes()[..], &(fields.concat().len() as u16).to_le_bytes(), &fields.concat()]
             .concat()
@@ -314,7 +314,7 @@ pub fn xls_stream(sheets: &[Sheet]) -> Vec<u8> {
     [stream, bodies].concat()
 }
 
-pub fn xls_of_stream(stream: &[u8]) -> Vec<u8> {
+pub(crate) fn xls_of_stream(stream: &[u8]) -> Vec<u8> {
     let mut file =
         cfb::CompoundFile::create(Cursor::new(Vec::new())).expect("memory takes any bytes");
     file.create_stream("Workbook")

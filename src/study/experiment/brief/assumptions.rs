@@ -15,7 +15,7 @@ use rayon::prelude::*;
 use std::collections::BTreeSet;
 
 /// What a question supposes at one step.
-pub struct Alternative {
+pub(crate) struct Alternative {
     /// In words: `half as often`, `two`.
     pub words: String,
     /// The rule sets with it.
@@ -23,7 +23,7 @@ pub struct Alternative {
 }
 
 /// A question with its steps in order; the assumption itself stands between them.
-pub struct Assumption {
+pub(crate) struct Assumption {
     /// The question.
     pub ask: String,
     /// A supposition, with `{}` for the answer.
@@ -40,7 +40,7 @@ pub struct Assumption {
 
 impl Assumption {
     /// What is supposed, the lowest first.
-    pub fn alternatives(&self) -> impl Iterator<Item = &Alternative> + Clone {
+    pub(crate) fn alternatives(&self) -> impl Iterator<Item = &Alternative> + Clone {
         self.below.iter().chain(&self.above)
     }
 }
@@ -49,7 +49,7 @@ impl Assumption {
 /// of each scenario.
 ///
 /// * `deciding`: by rule set, the group that has the last word on most.
-pub fn questions(
+pub(crate) fn questions(
     scenarios: &[Scenario],
     numbers: &[Vec<Parameter>],
     deciding: &[Option<usize>],

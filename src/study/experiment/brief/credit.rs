@@ -67,7 +67,7 @@ struct Pledges {
 }
 
 impl Funding {
-    pub fn of(scenario: &Scenario) -> Funding {
+    pub(crate) fn of(scenario: &Scenario) -> Funding {
         let gives = |group: &&Group| {
             group.pledge.median() > 0.0
                 || group.members.iter().any(|member| member.pledge > Some(0.0))
@@ -109,7 +109,7 @@ pub(crate) struct Evidence<'a> {
 
 impl Evidence<'_> {
     /// The criteria that are asked about, besides that of the lead itself.
-    pub const ROWS: [Criterion; 5] = [
+    pub(crate) const ROWS: [Criterion; 5] = [
         Criterion::Quorum,
         Criterion::RunsOut,
         Criterion::Open,
@@ -119,7 +119,7 @@ impl Evidence<'_> {
 
     /// Returns why a lead over a rival would earn no credit; `None` if it would. Without a `row`,
     /// the lead is in a metric that no criterion resembles.
-    pub fn no_credit(
+    pub(crate) fn no_credit(
         &self,
         row: Option<Criterion>,
         [leader, rival]: [usize; 2],

@@ -71,7 +71,7 @@ type ProposalsByArrival = BTreeMap<u32, DishonestProposal>;
 
 /// Finds the proposal with the most typical timing; `None` if every proposal has the same outcome
 /// under all rule sets.
-pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>, Halt> {
+pub(crate) fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>, Halt> {
     let scenarios = request.scenarios;
     let attacked = |scenario: &Scenario| {
         Some(scenario.sources[scenario.organisation.adversary.as_ref()?.source.idx()].name.clone())

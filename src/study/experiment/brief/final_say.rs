@@ -15,7 +15,7 @@ const N_COST_QUANTILES: u32 = 20;
 /// By group, its share of the votes in the last word on a request, and of the cases in which a seat
 /// turns that vote by the rules alone; each 0 to 1, every request counted with the money that it
 /// asks for. `None` where there is none.
-pub fn first_day(scenario: &Scenario) -> Vec<[Option<f64>; 2]> {
+pub(crate) fn first_day(scenario: &Scenario) -> Vec<[Option<f64>; 2]> {
     let mut words: Vec<(Weights, f64)> = final_stages(scenario)
         .into_iter()
         .map(|(at, money)| (Weights::at(scenario, Some(at)), money))
@@ -38,7 +38,7 @@ pub fn first_day(scenario: &Scenario) -> Vec<[Option<f64>; 2]> {
 }
 
 /// The group that has most of the votes in the last word; `None` where nobody has any.
-pub fn group_with_most_votes(groups: &[[Option<f64>; 2]]) -> Option<usize> {
+pub(crate) fn group_with_most_votes(groups: &[[Option<f64>; 2]]) -> Option<usize> {
     let has = |(group, [votes, _]): (usize, &[Option<f64>; 2])| {
         Some((group, (*votes)?)).filter(|(_, votes)| *votes > 0.0)
     };

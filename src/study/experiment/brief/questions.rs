@@ -22,7 +22,7 @@ impl Respondent {
 
 /// A question, and the numbers that answer it: paths in which `*` stands for any name, or their
 /// ends, which begin with a dot.
-pub struct Question {
+pub(crate) struct Question {
     pub ask: &'static str,
     /// A supposition, with `{}` for the answer.
     pub when: &'static str,
@@ -32,7 +32,7 @@ pub struct Question {
     pub asker: Respondent,
 }
 
-pub const fn member(
+pub(crate) const fn member(
     ask: &'static str,
     when: &'static str,
     words: [&'static str; 2],
@@ -59,11 +59,11 @@ const fn for_board(
     Question { asker: Respondent::Board, ..member(ask, when, words, paths) }
 }
 
-pub const MUCH: [&str; 2] = ["half as much", "twice as much"];
+pub(crate) const MUCH: [&str; 2] = ["half as much", "twice as much"];
 /// Told by its number, where all rule sets assume the same.
-pub const SHARE: [&str; 2] = ["#", "#"];
-pub const MANY: [&str; 2] = ["half as many", "twice as many"];
-pub const RATES: [&str; 2] = ["half as often", "twice as often"];
+pub(crate) const SHARE: [&str; 2] = ["#", "#"];
+pub(crate) const MANY: [&str; 2] = ["half as many", "twice as many"];
+pub(crate) const RATES: [&str; 2] = ["half as often", "twice as often"];
 const DURATIONS: [&str; 2] = ["half as long", "twice as long"];
 const SPEED_ANSWERS: [&str; 2] = ["half as fast", "twice as fast"];
 const DISTANCE_ANSWERS: [&str; 2] = ["half as far", "twice as far"];
@@ -71,7 +71,7 @@ const DISTANCE_ANSWERS: [&str; 2] = ["half as far", "twice as far"];
 /// The questions. A number belongs to the first that claims it: spreads come first, or they would
 /// be moved with what spreads.
 #[rustfmt::skip]
-pub const QUESTIONS: &[Question] = &[
+pub(crate) const QUESTIONS: &[Question] = &[
     modeller("How much do people differ, and ideas?", "people and ideas differ {}", MUCH,
         &[".sd", ".sigma"]),
     member("How much do the dishonest try to take at a time?", "the dishonest try to take {} at a time", MUCH,
@@ -231,7 +231,7 @@ pub const QUESTIONS: &[Question] = &[
 /// What somebody who knows the organisation can look up, and does not assume: its rules, and how
 /// many people there are. Only attendance, the checks of instalments, and the chances, shocks and
 /// survey responses of changes in these tables have to be guessed.
-pub const KNOWN_PATHS: [&str; 26] = [
+pub(crate) const KNOWN_PATHS: [&str; 26] = [
     "changes*",
     "people.*.in_kind*",
     "cells.*.people.in_kind*",
@@ -261,13 +261,13 @@ pub const KNOWN_PATHS: [&str; 26] = [
 ];
 
 /// Returns the changes that members may vote on.
-pub fn amendments(scenario: &Scenario) -> impl Iterator<Item = &Change> {
+pub(crate) fn amendments(scenario: &Scenario) -> impl Iterator<Item = &Change> {
     scenario.changes.iter().filter(|change| change.proposed.is_some() && !change.never)
 }
 
 /// Returns whether a number can have an effect: `say` has none without an amendment, and a change
 /// that is switched off has none.
-pub fn can_matter(scenario: &Scenario, path: &str) -> bool {
+pub(crate) fn can_matter(scenario: &Scenario, path: &str) -> bool {
     let is_of = |change: &Change| path.starts_with(&format!("changes.{}.", change.name));
     match path {
         "feelings.say" => amendments(scenario).next().is_some(),
@@ -277,7 +277,7 @@ pub fn can_matter(scenario: &Scenario, path: &str) -> bool {
 
 /// Whether a path is as a pattern says: `*` stands for a name, or for whatever follows at the end
 /// of one.
-pub fn matches_pattern(pattern: &str, path: &str) -> bool {
+pub(crate) fn matches_pattern(pattern: &str, path: &str) -> bool {
     if pattern.starts_with('.') {
         return path.ends_with(pattern);
     }

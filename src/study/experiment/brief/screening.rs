@@ -35,7 +35,7 @@ pub(super) struct Screening<'a> {
 impl Screening<'_> {
     /// Returns the answers to each question, and calls `done` after each. An answer has too few
     /// runs to keep several threads busy, so each thread of the pool takes answers of its own.
-    pub fn answer_all(
+    pub(crate) fn answer_all(
         &self,
         questions: &[Assumption],
         pool: &Pool,

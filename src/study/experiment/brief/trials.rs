@@ -91,7 +91,7 @@ pub(super) struct TrialRunner<'a> {
 }
 
 impl<'a> TrialRunner<'a> {
-    pub fn new(
+    pub(crate) fn new(
         rule_sets: &[Scenario],
         priorities: Priorities,
         threads: usize,
@@ -108,7 +108,12 @@ impl<'a> TrialRunner<'a> {
 
     /// Returns a runner with so many threads, which takes the runs of these rule sets from their
     /// `trials`.
-    pub fn reusing(&self, rule_sets: &'a [Scenario], trials: &'a Trials, threads: usize) -> Self {
+    pub(crate) fn reusing(
+        &self,
+        rule_sets: &'a [Scenario],
+        trials: &'a Trials,
+        threads: usize,
+    ) -> Self {
         TrialRunner { known: Some((rule_sets, trials)), n_threads: threads, ..self.clone() }
     }
 
@@ -130,7 +135,7 @@ impl<'a> TrialRunner<'a> {
             .then(|| Sample { metrics: metrics.to_vec(), runs: runs.collect() })
     }
 
-    pub fn run<'s>(
+    pub(crate) fn run<'s>(
         &self,
         scenarios: impl IntoIterator<Item = &'s Scenario>,
         replicates: Range<u64>,

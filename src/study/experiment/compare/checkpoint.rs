@@ -43,7 +43,7 @@ fn comparison_identity(contest: &CompareRequest) -> String {
 }
 
 /// How runs ended and their values, as bits: a reader of JSON may round numbers.
-pub mod bits {
+pub(crate) mod bits {
     use super::Status;
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -57,11 +57,16 @@ pub mod bits {
             .collect()
     }
 
-    pub fn serialize<S: Serializer>(runs: &[RunLine<f64>], to: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(
+        runs: &[RunLine<f64>],
+        to: S,
+    ) -> Result<S::Ok, S::Error> {
         map_run_values(runs, f64::to_bits).serialize(to)
     }
 
-    pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<RunLine<f64>>, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+        from: D,
+    ) -> Result<Vec<RunLine<f64>>, D::Error> {
         Vec::deserialize(from).map(|runs| map_run_values(&runs, f64::from_bits))
     }
 }

@@ -59,7 +59,7 @@ pub(super) fn beats(one: &[f64], other: &[f64]) -> bool {
 
 impl Candidate {
     /// The largest gain, less the other goals' losses.
-    pub fn promise(&self) -> f64 {
+    pub(crate) fn promise(&self) -> f64 {
         let best = self.gains.iter().copied().fold(0.0, f64::max);
         best + self.gains.iter().map(|gain| gain.min(0.0)).sum::<f64>() / 2.0
     }

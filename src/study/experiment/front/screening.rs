@@ -36,7 +36,7 @@ pub(super) struct Screening<'a> {
 
 impl<'a> Screening<'a> {
     /// Screens the single changes and three rounds of combinations. Calls `done` after each.
-    pub fn run(
+    pub(crate) fn run(
         request: &'a FrontRequest<'a>,
         stop: &'a AtomicBool,
         done: &mut dyn FnMut(),

@@ -38,22 +38,26 @@ impl Assumption {
     }
 
     /// Returns the number by which it is described.
-    pub fn first(&self) -> &Number {
+    pub(crate) fn first(&self) -> &Number {
         &self.numbers[0]
     }
 
-    pub fn paths(&self) -> Vec<String> {
+    pub(crate) fn paths(&self) -> Vec<String> {
         distinct(self.numbers.iter().map(|number| number.path.clone()))
     }
 
     /// Returns the edits that move the numbers of a rule set.
-    pub fn edits(&self, set: usize, position: Position) -> impl Iterator<Item = (String, String)> {
+    pub(crate) fn edits(
+        &self,
+        set: usize,
+        position: Position,
+    ) -> impl Iterator<Item = (String, String)> {
         let own = self.numbers.iter().filter(move |number| number.set == set);
         own.map(move |number| (number.path.clone(), number.written(number.at(position))))
     }
 
     /// Words the case that the first number is at this value or above, or else below.
-    pub fn condition(&self, value: f64, is_above: bool) -> String {
+    pub(crate) fn condition(&self, value: f64, is_above: bool) -> String {
         let number = self.first();
         let bound = |is_more: bool| if is_more { "at least" } else { "at most" };
         match self.comparison {

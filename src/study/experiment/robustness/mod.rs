@@ -63,7 +63,7 @@ pub(crate) enum Threshold {
 
 impl Threshold {
     /// Returns that of a metric. `paid_in` is the money of the organisation.
-    pub fn of(metric: &Column, paid_in: f64) -> Threshold {
+    pub(crate) fn of(metric: &Column, paid_in: f64) -> Threshold {
         let criterion = Criterion::EVERY.iter().find(|row| row.metric_id() == metric.id);
         Threshold::Absolute(match (criterion, metric.id.as_str(), metric.unit) {
             (Some(Criterion::Value), ..) => return Threshold::Relative,
@@ -76,7 +76,7 @@ impl Threshold {
     }
 
     /// Returns its size where the rule sets have these means.
-    pub fn at(self, [a, b]: [f64; 2]) -> f64 {
+    pub(crate) fn at(self, [a, b]: [f64; 2]) -> f64 {
         match self {
             Threshold::Absolute(threshold) => threshold,
             Threshold::Relative => Criterion::Value.threshold(a.abs().max(b.abs())),
@@ -153,7 +153,11 @@ pub struct Coverage {
 
 impl Checker<'_> {
     /// Draws the sets of assumptions and runs them. Calls `done` after each.
-    pub fn run_worlds(&self, size: SampleSize, done: &mut dyn FnMut()) -> Result<Worlds, Halt> {
+    pub(crate) fn run_worlds(
+        &self,
+        size: SampleSize,
+        done: &mut dyn FnMut(),
+    ) -> Result<Worlds, Halt> {
         let ranges = Ranges::of(self.scenarios)?;
         let paths = ranges.assumptions.iter().map(|it| it.first().path.as_str()).collect();
         let draws = latin_hypercube(size.n_worlds, &Source { seed: self.scenarios[0].seed, paths });

@@ -15,7 +15,7 @@ pub(super) struct Override {
 
 impl Override {
     /// Returns the entries, the most specific first.
-    pub fn read_all(scenario: &Scenario) -> Result<Vec<Override>, Error> {
+    pub(crate) fn read_all(scenario: &Scenario) -> Result<Vec<Override>, Error> {
         let mut entries = Vec::new();
         scenario.ranges.0.iter().for_each(|(key, value)| flatten(key, value, &mut entries));
         let read = |(pattern, value): (String, &toml::Value)| {
@@ -43,14 +43,14 @@ impl Override {
 
     /// Returns whether it applies to the number with this key. Ends are about the level of a
     /// distribution, unless they name its spread.
-    pub fn covers(&self, key: &str) -> bool {
+    pub(crate) fn covers(&self, key: &str) -> bool {
         let is_spread =
             |path: &str| [".sd", ".sigma", ".pareto.alpha"].iter().any(|it| path.ends_with(it));
         is_below(&self.pattern, key)
             && (self.ends.is_none() || is_spread(key) == is_spread(&self.pattern))
     }
 
-    pub fn refusal(&self, found: String, expected: &str, hint: &str) -> Error {
+    pub(crate) fn refusal(&self, found: String, expected: &str, hint: &str) -> Error {
         let place = format!("`{}` in [ranges] of `{}`", self.pattern, self.scenario);
         Error::Refused(Refusal {
             place,

@@ -22,7 +22,7 @@ pub(super) enum Spread {
 }
 
 impl Spread {
-    pub fn describe(self) -> String {
+    pub(crate) fn describe(self) -> String {
         match self {
             Spread::Fixed => "fixed".to_owned(),
             Spread::Factor(factor) => format!("\u{f7}{factor} to \u{d7}{factor}"),

@@ -58,11 +58,11 @@ pub(super) struct Span {
 }
 
 impl Span {
-    pub const NONE: Span = Span { scale: Scale::Linear, offsets: [0.0, 0.0] };
+    pub(crate) const NONE: Span = Span { scale: Scale::Linear, offsets: [0.0, 0.0] };
 
     /// The range between two ends that enclose `stated`: on this scale if both lie on it, and
     /// otherwise linear.
-    pub fn between(scale: Scale, stated: f64, ends: [f64; 2]) -> Span {
+    pub(crate) fn between(scale: Scale, stated: f64, ends: [f64; 2]) -> Span {
         let (scale, to): (Scale, fn(f64) -> f64) = match scale {
             Scale::Log if ends[0] > 0.0 => (scale, ln),
             Scale::LogOdds if ends[0] > 0.0 && ends[1] < 1.0 => (scale, log_odds),
@@ -110,7 +110,7 @@ pub(super) struct Number {
 }
 
 impl Number {
-    pub fn at(&self, position: Position) -> f64 {
+    pub(crate) fn at(&self, position: Position) -> f64 {
         let [low, high] = self.span.offsets;
         // Rounding would give each end of a range of counts half the chance of the others.
         let margin = self.step.filter(|_| self.span.scale == Scale::Linear).unwrap_or(0.0) / 2.0;
@@ -130,18 +130,18 @@ impl Number {
     }
 
     /// Returns the ends of its range, the lower first.
-    pub fn ends(&self) -> [f64; 2] {
+    pub(crate) fn ends(&self) -> [f64; 2] {
         let [one, other] = [-1.0, 1.0].map(|way| self.at(Position::FromStated(way)));
         [one.min(other), one.max(other)]
     }
 
-    pub fn can_move(&self) -> bool {
+    pub(crate) fn can_move(&self) -> bool {
         let [low, high] = self.ends();
         low < high
     }
 
     /// Returns a value as `--set` takes it.
-    pub fn written(&self, value: f64) -> String {
+    pub(crate) fn written(&self, value: f64) -> String {
         match self.dimension {
             Dimension::Plain => (value + 0.0).to_string(),
             Dimension::Share => format!("\"{}%\"", format::plain(100.0 * value, 6)),
@@ -153,7 +153,7 @@ impl Number {
     }
 
     /// Returns a value for readers.
-    pub fn shown(&self, value: f64) -> String {
+    pub(crate) fn shown(&self, value: f64) -> String {
         let digits = |value: f64| {
             let rounded =
                 if value.abs() < 10.0 { format!("{value:.1e}") } else { format!("{value:.2e}") };

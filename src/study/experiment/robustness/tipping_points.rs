@@ -21,7 +21,7 @@ impl Checker<'_> {
     /// Searches a few tipping points: first for the strongest cause of each finding that depends,
     /// then of each that may vanish, then for weaker causes. The findings come in the order of
     /// their importance.
-    pub fn add_tipping_points(
+    pub(crate) fn add_tipping_points(
         &self,
         worlds: &Worlds,
         findings: &mut [(&Finding, &mut Robustness)],

@@ -113,15 +113,15 @@ pub(super) struct Gap {
 
 impl Gap {
     /// Returns by how much the side with this sign leads beyond the threshold.
-    pub fn margin(self, sign: f64) -> f64 {
+    pub(crate) fn margin(self, sign: f64) -> f64 {
         sign * self.difference - self.threshold
     }
 
-    pub fn counts(self) -> bool {
+    pub(crate) fn counts(self) -> bool {
         self.is_clear && self.difference.abs() > self.threshold
     }
 
-    pub fn sign(self) -> f64 {
+    pub(crate) fn sign(self) -> f64 {
         if self.difference < 0.0 { -1.0 } else { 1.0 }
     }
 }

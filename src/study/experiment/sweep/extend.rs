@@ -10,14 +10,15 @@ use folkmoot_model::input::Limit;
 use std::collections::BTreeSet;
 
 /// What to do instead.
-pub const OVERWRITE_HINT: &str = "`--force` replaces the results, `--out DIR` writes elsewhere";
+pub(crate) const OVERWRITE_HINT: &str =
+    "`--force` replaces the results, `--out DIR` writes elsewhere";
 
 /// Makes ready to add to a sweep: its points must be among ours, and its rows as they were made.
 ///
 /// # Errors
 /// When they are not, when some of its runs may be more than are asked for, and when the disk
 /// refuses.
-pub fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Error> {
+pub(crate) fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Error> {
     let refuse = |found: &str, expected: &str, hint: &str| {
         Err(refusal(folder.path(), found, expected, format!("{hint}; {OVERWRITE_HINT}")))
     };

@@ -11,7 +11,7 @@ const TOTAL_BUFFER_BYTES: usize = 8 << 20;
 const MIN_BUFFER_BYTES: usize = 16 << 10;
 
 /// The lines of a table.
-pub struct LineReader {
+pub(crate) struct LineReader {
     path: PathBuf,
     /// Where the next piece begins, in the file.
     file_offset: u64,
@@ -27,7 +27,7 @@ impl LineReader {
     ///
     /// # Errors
     /// When one cannot be read or has other columns.
-    pub fn of(tables: &[PathBuf], header: &str) -> Result<Vec<LineReader>, Error> {
+    pub(crate) fn of(tables: &[PathBuf], header: &str) -> Result<Vec<LineReader>, Error> {
         let chunk_bytes = (TOTAL_BUFFER_BYTES / tables.len().max(1)).max(MIN_BUFFER_BYTES);
         let open = |path: &PathBuf| {
             let mut lines = LineReader {
@@ -52,7 +52,7 @@ impl LineReader {
     }
 
     /// The next line with its end; `None` after the last.
-    pub fn next(&mut self) -> io::Result<Option<&[u8]>> {
+    pub(crate) fn next(&mut self) -> io::Result<Option<&[u8]>> {
         let mut length = first_line_length(&self.buffer[self.line_start..])?;
         while length.is_none() && self.refill_buffer()? {
             length = first_line_length(&self.buffer[self.line_start..])?;

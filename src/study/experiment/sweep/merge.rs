@@ -33,7 +33,7 @@ const RERUN_HINT: &str = "run the shards again with `--force`: they do not belon
 ///
 /// # Errors
 /// When a run is missing or there is one too many, and when the disk refuses.
-pub fn merge(
+pub(crate) fn merge(
     parts: &Parts,
     (rows, schedule): RowWriter,
     watch: &mut RunContext,

@@ -33,7 +33,7 @@ impl Direction {
 }
 
 /// A scenario with one number moved.
-pub struct Perturbation {
+pub(crate) struct Perturbation {
     /// Number of the assumption.
     pub assumption: usize,
     /// Which way.
@@ -45,7 +45,7 @@ pub struct Perturbation {
 }
 
 /// Both steps of each assumption, where there are any.
-pub fn perturbations(scenario: &Scenario, assumptions: &[Parameter]) -> Vec<Perturbation> {
+pub(crate) fn perturbations(scenario: &Scenario, assumptions: &[Parameter]) -> Vec<Perturbation> {
     let both = |(assumption, parameter): (usize, &Parameter)| {
         let step = |side| {
             let (texts, scenario) = moved_together(scenario, &[parameter], side)?;

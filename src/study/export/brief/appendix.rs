@@ -52,7 +52,7 @@ fn listed_rows(context: &Context) -> impl Iterator<Item = Criterion> {
 }
 
 /// Builds the tables of the appendix.
-pub fn tables(context: &Context) -> Vec<Appendix> {
+pub(crate) fn tables(context: &Context) -> Vec<Appendix> {
     let mut tables = vec![means_table(context), differences_table(context)];
     if !context.brief.asked.is_empty() {
         let mut rows = assumption_rows(context);
@@ -127,7 +127,7 @@ fn differences_table(context: &Context) -> Appendix {
 
 /// Tabulates the best rule set, the money stolen and the wait for each value of each assumption.
 /// The first row is the header.
-pub fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
+pub(crate) fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
     let (names, asked) = (context.names, &context.brief.asked);
     let head = ["question", "answer", "best choice"].map(str::to_owned).into_iter();
     let columns = ["money stolen", "days of waiting"]
@@ -169,7 +169,7 @@ pub fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
 const ADJUSTMENTS: [&str; 2] = ["money_recovered", "control_cost"];
 
 /// Returns a CSV table with one row per run and rule set.
-pub fn trials_csv(trials: &Trials, sets: &[RuleSet]) -> Vec<u8> {
+pub(crate) fn trials_csv(trials: &Trials, sets: &[RuleSet]) -> Vec<u8> {
     let head = ["trial", "rule_set"]
         .map(str::to_owned)
         .into_iter()

@@ -9,7 +9,7 @@ use folkmoot_base::stats::quantile;
 use folkmoot_base::text::capital;
 
 /// Builds the table's rows.
-pub fn comparison_rows(context: &Context) -> Vec<Aspect> {
+pub(crate) fn comparison_rows(context: &Context) -> Vec<Aspect> {
     let (title, drawbacks) = (finding::title_rows(context), finding::drawbacks(context));
     let build = |row: Criterion| Aspect {
         label: row.label().to_owned(),
@@ -28,7 +28,7 @@ pub fn comparison_rows(context: &Context) -> Vec<Aspect> {
 }
 
 /// Builds a criterion's cell for each rule set.
-pub fn cells(context: &Context, row: Criterion) -> Vec<Cell> {
+pub(crate) fn cells(context: &Context, row: Criterion) -> Vec<Cell> {
     let trials = context.trials;
     let range = |set: usize| {
         let mut values = trials.values(set, row);

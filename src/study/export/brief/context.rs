@@ -10,7 +10,7 @@ use folkmoot_model::metrics::PowerBalance;
 use folkmoot_model::scenario::Scenario;
 
 /// The rule sets and their results. A rule set is identified by its index.
-pub struct Context<'a> {
+pub(crate) struct Context<'a> {
     pub scenarios: &'a [Scenario],
     pub names: &'a [String],
     pub brief: &'a Brief,
@@ -31,7 +31,7 @@ pub struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
-    pub fn new(scenarios: &'a [Scenario], names: &'a [String], brief: &'a Brief) -> Self {
+    pub(crate) fn new(scenarios: &'a [Scenario], names: &'a [String], brief: &'a Brief) -> Self {
         let Brief { trials, choice, .. } = brief;
         let controls = folkmoot_model::metrics::control_metrics(scenarios);
         let balances = scenarios
@@ -55,18 +55,18 @@ impl<'a> Context<'a> {
     }
 
     /// Returns the indices of the rule sets.
-    pub fn sets(&self) -> std::ops::Range<usize> {
+    pub(crate) fn sets(&self) -> std::ops::Range<usize> {
         0..self.scenarios.len()
     }
 
     /// Returns the recommended rule set; `None` if the best ones tie.
-    pub fn recommended(&self) -> Option<usize> {
+    pub(crate) fn recommended(&self) -> Option<usize> {
         self.verdict.is_clear().then_some(self.best)
     }
 
     /// Returns what the page says first: that the money runs out, or that meetings hardly ever
     /// reach their quorum.
-    pub fn alerts(&self) -> Vec<String> {
+    pub(crate) fn alerts(&self) -> Vec<String> {
         let names = Vec::from_iter(self.sets().map(|set| self.name(set)));
         describe_alerts(&Vec::from_iter(self.scenarios), &names, &|set, id| {
             self.trials.mean_of(set, id)
@@ -74,29 +74,29 @@ impl<'a> Context<'a> {
     }
 
     /// Returns whether any rule set has an adversary.
-    pub fn has_attack(&self) -> bool {
+    pub(crate) fn has_attack(&self) -> bool {
         self.scenarios.iter().any(|scenario| scenario.organisation.adversary.is_some())
     }
 
     /// Returns the word for the money of [`Criterion::Taken`]. With controls it is net of recovery
     /// and includes the cost of audits.
-    pub fn lost(&self) -> &'static str {
+    pub(crate) fn lost(&self) -> &'static str {
         if self.controls.is_empty() { "stolen" } else { "lost" }
     }
 
     /// Returns the name of a rule set in quotation marks.
-    pub fn name(&self, set: usize) -> String {
+    pub(crate) fn name(&self, set: usize) -> String {
         format!("\u{2018}{}\u{2019}", self.names[set])
     }
 
     /// Formats an amount in the scenarios' currency, rounded to what an interval of this half-width
     /// supports.
-    pub fn money(&self, amount: f64, half_width: f64) -> String {
+    pub(crate) fn money(&self, amount: f64, half_width: f64) -> String {
         money(&self.scenarios[0].currency, amount, half_width)
     }
 
     /// Returns the half-width of the interval of the mean amount stolen.
-    pub fn stolen_half_width(&self, set: usize) -> f64 {
+    pub(crate) fn stolen_half_width(&self, set: usize) -> f64 {
         t_interval(&self.trials.values(set, Criterion::Taken), LEVEL)
             .map_or(0.0, |interval| interval.half_width())
     }
@@ -113,7 +113,7 @@ impl<'a> Context<'a> {
     ///
     /// This is the difference of the rounded amounts in the table, so that a reader who subtracts
     /// them gets the same result, unless rounding moves it outside the interval.
-    pub fn stolen_difference(&self, pair: [usize; 2]) -> String {
+    pub(crate) fn stolen_difference(&self, pair: [usize; 2]) -> String {
         let shown = self.rounded_stolen(pair[1]) - self.rounded_stolen(pair[0]);
         let paired = self.trials.apart(Criterion::Taken, pair);
         if shown > 0.0

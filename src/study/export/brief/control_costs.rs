@@ -29,14 +29,14 @@ const COSTS: [(&str, &str, &str, &str); 4] = [
 ];
 
 /// Builds a row for each cost of the controls in use that is above 0 under some rule set.
-pub fn rows(context: &Context) -> Vec<Aspect> {
+pub(crate) fn rows(context: &Context) -> Vec<Aspect> {
     let costs = COSTS.iter().filter(|(id, ..)| context.controls.contains(id));
     costs.filter_map(|(id, label, unit, _)| row(context, id, [label, unit])).collect()
 }
 
 /// Says in which costs the recommended rule set is significantly worse than its reference; `None`
 /// if in none.
-pub fn describe_drawbacks(context: &Context) -> Option<String> {
+pub(crate) fn describe_drawbacks(context: &Context) -> Option<String> {
     let pair = [context.best, context.reference];
     let worse = COSTS
         .iter()
@@ -57,7 +57,7 @@ fn costs_more(trials: &Trials, id: &str, [of, than]: [usize; 2]) -> bool {
 }
 
 /// Warns that the reference may stand still only because the seats of dismissed members stay empty.
-pub fn describe_vacancies(context: &Context) -> Option<String> {
+pub(crate) fn describe_vacancies(context: &Context) -> Option<String> {
     let dismisses = |set: usize| {
         context.scenarios[set]
             .organisation

@@ -15,14 +15,14 @@ const MIN_NET_HARM: f64 = 0.2;
 
 /// Returns every criterion by priority: those that it applies in their order, then those that it
 /// only reports.
-pub fn ordered_rows(context: &Context) -> Vec<Criterion> {
+pub(crate) fn ordered_rows(context: &Context) -> Vec<Criterion> {
     let rows = |priority: Priority| priority.rows().iter().chain(priority.further_rows()).copied();
     context.trials.priorities().iter().flat_map(rows).collect()
 }
 
 /// Returns whether a criterion has a row on the page. Secondary criteria have one only if the rule
 /// sets differ on them.
-pub fn is_shown(context: &Context, row: Criterion) -> bool {
+pub(crate) fn is_shown(context: &Context, row: Criterion) -> bool {
     let trials = context.trials;
     let reaches = |row: Criterion, least: f64| {
         context.sets().any(|set| trials.typical(set, row).is_some_and(|value| value >= least))
@@ -46,7 +46,7 @@ pub fn is_shown(context: &Context, row: Criterion) -> bool {
 }
 
 /// Returns the small print below a criterion's label, with what only these rule sets can tell.
-pub fn note(context: &Context, row: Criterion) -> String {
+pub(crate) fn note(context: &Context, row: Criterion) -> String {
     let first = &context.scenarios[0];
     match row {
         Criterion::Shortfall => describe_shortfall_period(&Vec::from_iter(context.scenarios)),
@@ -85,7 +85,7 @@ fn value_base(context: &Context) -> Option<f64> {
 }
 
 /// Says in which month the money runs out; empty if it hardly ever does.
-pub fn describe_month(context: &Context, set: usize) -> String {
+pub(crate) fn describe_month(context: &Context, set: usize) -> String {
     let is_common = context.trials.typical(set, Criterion::RunsOut)
         >= Some(context.trials.matters(Criterion::RunsOut));
     let month = context.trials.mean_of(set, MONEY_RUNS_OUT_MONTH).filter(|_| is_common);
@@ -95,7 +95,11 @@ pub fn describe_month(context: &Context, set: usize) -> String {
 
 /// Says why a rule set that is clearly ahead of another gets no tick; `None` if it is ahead of
 /// none, or earns credit.
-pub fn describe_missing_credit(context: &Context, row: Criterion, set: usize) -> Option<String> {
+pub(crate) fn describe_missing_credit(
+    context: &Context,
+    row: Criterion,
+    set: usize,
+) -> Option<String> {
     let behind = context
         .sets()
         .filter(|other| *other != set && context.trials.is_behind(row, [*other, set]));
@@ -105,7 +109,7 @@ pub fn describe_missing_credit(context: &Context, row: Criterion, set: usize) ->
 }
 
 /// Explains a value delivered that is shown as `none` because it is negative; empty for any other.
-pub fn describe_harm(context: &Context, set: usize) -> String {
+pub(crate) fn describe_harm(context: &Context, set: usize) -> String {
     match context.trials.typical(set, Criterion::Value).zip(value_base(context)) {
         Some((value, base)) if value < -MIN_NET_HARM * base => {
             "harm outweighs the good work".to_owned()
@@ -117,7 +121,12 @@ pub fn describe_harm(context: &Context, set: usize) -> String {
 
 /// Formats a value of a criterion. An amount of money is rounded to what an interval of
 /// `half_width` supports.
-pub fn format_value(context: &Context, row: Criterion, value: f64, half_width: f64) -> String {
+pub(crate) fn format_value(
+    context: &Context,
+    row: Criterion,
+    value: f64,
+    half_width: f64,
+) -> String {
     match row {
         Criterion::Taken => context.money(value, half_width),
         Criterion::Wait | Criterion::Long => format_wait(value),
@@ -134,7 +143,7 @@ pub fn format_value(context: &Context, row: Criterion, value: f64, half_width: f
 
 /// Says what the first rule set does better or worse than the second, such as
 /// `decides 2 days sooner`. `than` may follow.
-pub fn describe_difference(context: &Context, row: Criterion, pair: [usize; 2]) -> String {
+pub(crate) fn describe_difference(context: &Context, row: Criterion, pair: [usize; 2]) -> String {
     let [own, other] = pair.map(|set| context.trials.typical(set, row).unwrap_or(0.0));
     let (words, is_lower) = (row.words(), own < other);
     let degree = words.degrees[usize::from(!is_lower)];
@@ -168,7 +177,7 @@ pub fn describe_difference(context: &Context, row: Criterion, pair: [usize; 2]) 
 
 /// Ticks each rule set that beats another in a metric by a lead that holds, and is clearly beaten
 /// by none. `is_worse` compares the first with the second.
-pub fn ticks(trials: &Trials, id: &str, is_worse: impl Fn([usize; 2]) -> bool) -> Vec<Tick> {
+pub(crate) fn ticks(trials: &Trials, id: &str, is_worse: impl Fn([usize; 2]) -> bool) -> Vec<Tick> {
     let n_sets = trials.sets();
     let leads = |set: usize| {
         (0..n_sets).any(|other| is_worse([other, set]) && trials.may_claim(id, [other, set]))

@@ -118,7 +118,7 @@ pub struct Reversal {
     pub decided_by: Option<Criterion>,
 }
 
-pub fn advice(context: &Context) -> Advice {
+pub(crate) fn advice(context: &Context) -> Advice {
     let Context { trials, names, brief, next, reference, verdict, .. } = *context;
     let Shortlist { sets, unworkable, .. } = trials.shortlist(trials.priorities());
     let tied = sets.into_iter().filter(|_| !verdict.is_clear());
@@ -139,7 +139,7 @@ pub fn advice(context: &Context) -> Advice {
     }
 }
 
-pub fn other_orders(context: &Context) -> Vec<OtherOrder> {
+pub(crate) fn other_orders(context: &Context) -> Vec<OtherOrder> {
     let named = |(priority, winner): (Priorities, Option<usize>)| OtherOrder {
         priority,
         rule_set: winner.map(|set| context.names[set].clone()),
@@ -147,7 +147,7 @@ pub fn other_orders(context: &Context) -> Vec<OtherOrder> {
     finding::other_orders(context).into_iter().map(named).collect()
 }
 
-pub fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
+pub(crate) fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
     let trials = context.trials;
     let report = |row: Criterion| {
         let value = |(set, cell): (usize, Cell)| CriterionValue {
@@ -176,7 +176,7 @@ pub fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
 }
 
 /// Returns the 95 % interval of a criterion's typical value under a rule set.
-pub fn interval(trials: &Trials, set: usize, row: Criterion) -> Option<Interval> {
+pub(crate) fn interval(trials: &Trials, set: usize, row: Criterion) -> Option<Interval> {
     let values = trials.values(set, row);
     match row {
         Criterion::Failed | Criterion::RunsOut => {
@@ -186,7 +186,7 @@ pub fn interval(trials: &Trials, set: usize, row: Criterion) -> Option<Interval>
     }
 }
 
-pub fn sensitivity_findings(context: &Context) -> SensitivityFindings {
+pub(crate) fn sensitivity_findings(context: &Context) -> SensitivityFindings {
     let reversal = |switch: &DecisiveAssumption| {
         let AssumptionResult { best, decided_by, .. } = switch.steps[switch.nearest];
         let condition = sensitivity::nearest_reversing_condition(switch);
@@ -203,7 +203,7 @@ pub fn sensitivity_findings(context: &Context) -> SensitivityFindings {
     }
 }
 
-pub fn robustness_findings(context: &Context) -> Option<RobustnessFindings> {
+pub(crate) fn robustness_findings(context: &Context) -> Option<RobustnessFindings> {
     Some(RobustnessFindings {
         coverage: context.trials.coverage()?.clone(),
         n_choosing: context

@@ -6,7 +6,7 @@ use super::criteria::{describe_difference, is_shown};
 use super::verdict::Verdict;
 use super::{control_costs, power, robustness};
 use crate::experiment::brief::{Criterion, Priorities, Trials};
-use folkmoot_base::format::{self, agreeing, distinct, verb_ending};
+use folkmoot_base::format::{self, distinct};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::story::words::{joined, list};
 
@@ -17,13 +17,13 @@ const MAX_TITLE_GAINS: usize = 2;
 const MAX_DRAWBACKS: usize = 3;
 
 /// Returns the criteria that the title names.
-pub fn title_rows(context: &Context) -> Vec<Criterion> {
+pub(crate) fn title_rows(context: &Context) -> Vec<Criterion> {
     gains(context).into_iter().take(MAX_TITLE_GAINS).collect()
 }
 
 /// Returns the criteria on which the title and the lead say that the recommendation beats its
 /// reference.
-pub fn gains(context: &Context) -> Vec<Criterion> {
+pub(crate) fn gains(context: &Context) -> Vec<Criterion> {
     let mut gains = context.trials.leads([context.best, context.reference]);
     // The title names the criterion that decides, if that is a gain.
     if let Some(at) = gains
@@ -38,7 +38,7 @@ pub fn gains(context: &Context) -> Vec<Criterion> {
 
 /// Returns the criteria on which the recommendation clearly loses, each with a rule set that beats
 /// it, its reference first.
-pub fn losses(context: &Context) -> Vec<(Criterion, usize)> {
+pub(crate) fn losses(context: &Context) -> Vec<(Criterion, usize)> {
     let Context { trials, best, reference, verdict, .. } = *context;
     let beats = |row: Criterion, set: usize| {
         set != best && trials.clearly_worse(row, [best, set]).is_some()
@@ -54,12 +54,12 @@ pub fn losses(context: &Context) -> Vec<(Criterion, usize)> {
 }
 
 /// Returns the losses that the lead names. Each is a difference from the first rule set.
-pub fn drawbacks(context: &Context) -> Vec<(Criterion, usize)> {
+pub(crate) fn drawbacks(context: &Context) -> Vec<(Criterion, usize)> {
     losses(context).into_iter().filter(|(_, rival)| context.best == 0 || *rival == 0).collect()
 }
 
 /// Returns the page's title, and the sentences that follow it.
-pub fn headline(context: &Context) -> (String, String) {
+pub(crate) fn headline(context: &Context) -> (String, String) {
     let Context { trials, best, reference, verdict, .. } = *context;
     let [a, b] = [best, reference].map(|set| context.name(set));
     let n = format::count(trials.n());
@@ -178,18 +178,20 @@ fn describe_eliminated(context: &Context) -> Option<String> {
     let left = context.trials.shortlist(context.trials.priorities()).sets;
     let out: Vec<String> =
         context.sets().filter(|set| !left.contains(set)).map(|set| context.name(set)).collect();
-    (!out.is_empty()).then(|| format!("{} fall{} behind.", list(&out), verb_ending(out.len())))
+    (!out.is_empty()).then(|| {
+        format!("{} {} behind.", list(&out), if out.len() == 1 { "falls" } else { "fall" })
+    })
 }
 
 /// Returns each other order of the priorities, and the rule set that wins under it; `None` for a
 /// tie.
-pub fn other_orders(context: &Context) -> Vec<(Priorities, Option<usize>)> {
+pub(crate) fn other_orders(context: &Context) -> Vec<(Priorities, Option<usize>)> {
     let winner = |order: Priorities| context.trials.shortlist(order).winner().map(|(set, _)| set);
     context.trials.priorities().others().map(|order| (order, winner(order))).collect()
 }
 
 /// States the order of priorities, and the orders under which another rule set wins.
-pub fn describe_priorities(context: &Context) -> String {
+pub(crate) fn describe_priorities(context: &Context) -> String {
     let own = context.trials.priorities();
     let mut others = other_orders(context);
     others.retain(|(_, winner)| *winner != context.recommended());
@@ -230,7 +232,7 @@ fn describe_unworkable(context: &Context) -> String {
             Criterion::Failed => "comes to a standstill too often",
             _ => "delivers under half the best value",
         };
-        format!("{names} {} {why}.", agreeing(same.len(), "is out: it", "are out: each"))
+        format!("{names} {} {why}.", if same.len() == 1 { "is out: it" } else { "are out: each" })
     };
     let sentences = unworkable
         .chunk_by(|one, other| one.1 == other.1)

@@ -2,7 +2,7 @@
 
 use folkmoot_base::format;
 use folkmoot_base::text::counted;
-use folkmoot_base::units::{DAYS_PER_CALENDAR_MONTH, DAYS_PER_CALENDAR_YEAR};
+use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
 use folkmoot_model::scenario::Scenario;
 
 /// The largest power of ten that is at most a number of at least 1.
@@ -29,10 +29,6 @@ pub fn money(sign: &str, value: f64, half: f64) -> String {
     if is_less { format!("under {amount}") } else { amount }
 }
 
-fn format_whole_number(number: f64) -> String {
-    if number > 0.0 && number < 0.95 { "under 1".to_owned() } else { format::fixed(number, 0) }
-}
-
 /// A time: days up to 100, then months.
 pub fn format_wait(days: f64) -> String {
     if days <= 0.0 {
@@ -40,8 +36,11 @@ pub fn format_wait(days: f64) -> String {
     }
     let (number, what) =
         if days <= 100.0 { (days, "day") } else { (days / DAYS_PER_CALENDAR_MONTH, "month") };
-    format::with_noun(format_whole_number(number), what)
+    let number = if number < 0.95 { "under 1".to_owned() } else { format::fixed(number, 0) };
+    format::with_noun(number, what)
 }
+
+const DAYS_PER_YEAR: f64 = 12.0 * DAYS_PER_CALENDAR_MONTH;
 
 /// Whether a number of years is a whole one, as near as a calendar goes.
 fn is_whole_years(years: f64) -> bool {
@@ -56,9 +55,7 @@ pub fn duration_words(days: f64) -> String {
     let (number, what) = match days {
         _ if days < 13.5 => (days, "day"),
         _ if days <= 60.0 && off(7.0) <= off(DAYS_PER_CALENDAR_MONTH) => (days / 7.0, "week"),
-        _ if is_whole_years(days / DAYS_PER_CALENDAR_YEAR) => {
-            (days / DAYS_PER_CALENDAR_YEAR, "year")
-        }
+        _ if is_whole_years(days / DAYS_PER_YEAR) => (days / DAYS_PER_YEAR, "year"),
         _ => (days / DAYS_PER_CALENDAR_MONTH, "month"),
     };
     counted(number.round().max(1.0) as u32, what)

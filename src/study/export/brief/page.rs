@@ -37,7 +37,7 @@ pub struct PageOptions {
 }
 
 /// Builds the page.
-pub fn build_page(context: &Context, options: &PageOptions) -> Handout {
+pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
     let (finding, drawbacks) = finding::headline(context);
     let (common, is_same_attack, sets) = rule_sets::describe_rule_sets(context, &options.changes);
     let Context { brief, scenarios, .. } = *context;

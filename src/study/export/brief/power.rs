@@ -37,7 +37,7 @@ const MAX_VETO_GROUPS: usize = 2;
 
 /// Builds the chart of money given and the measures of power. Every rule set has the same rows in
 /// the same order.
-pub fn power_chart(context: &Context) -> Power {
+pub(crate) fn power_chart(context: &Context) -> Power {
     let has_indirect = context.balances.iter().any(PowerBalance::has_indirect_power);
     let all = || context.balances.iter().flat_map(|balance| &balance.groups);
     let has_influence = all().any(|group| group.influence.is_some());
@@ -165,7 +165,7 @@ fn strongest<'c>(context: &'c Context, set: usize) -> Option<(&'c GroupBalance, 
 
 /// Names the most powerful group under a rule set, with its share; empty if formal power has no
 /// value.
-pub fn describe_strongest(context: &Context, set: usize) -> String {
+pub(crate) fn describe_strongest(context: &Context, set: usize) -> String {
     let indirect = indirect_leader(&context.balances[set]);
     let how = if indirect.is_some() { "indirectly, " } else { "" };
     indirect.or_else(|| strongest(context, set)).map_or_else(String::new, |(group, share)| {
@@ -178,7 +178,7 @@ pub fn describe_strongest(context: &Context, set: usize) -> String {
 
 /// Warns if several members together hold most formal power under the recommendation, which the top
 /// member's share hides.
-pub fn describe_majority_group(context: &Context) -> Option<String> {
+pub(crate) fn describe_majority_group(context: &Context) -> Option<String> {
     let set = context.recommended()?;
     if let Some((group, share)) =
         indirect_leader(&context.balances[set]).filter(|(_, share)| *share > 0.5)
@@ -203,7 +203,7 @@ pub fn describe_majority_group(context: &Context) -> Option<String> {
 }
 
 /// Says who can stop most of the spending alone under the recommendation, and who no longer can.
-pub fn describe_veto(context: &Context) -> Option<String> {
+pub(crate) fn describe_veto(context: &Context) -> Option<String> {
     let set = context.recommended()?;
     let [own, before] =
         [set, context.reference].map(|set| name_veto_holders(&context.scenarios[set]));

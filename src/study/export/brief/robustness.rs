@@ -15,7 +15,7 @@ const MIN_FAVOURITE_SHARE: f64 = 0.75;
 
 /// Returns the small print of a rule set that leads in a metric without a lead that holds; empty for
 /// any other. `is_worse` compares the first of a pair with the second.
-pub fn describe_lead(
+pub(crate) fn describe_lead(
     trials: &Trials,
     id: &str,
     set: usize,
@@ -33,7 +33,7 @@ pub fn describe_lead(
 }
 
 /// Returns what follows a difference that does not hold; empty for any other.
-pub fn caveat(context: &Context, id: &str, pair: [usize; 2]) -> &'static str {
+pub(crate) fn caveat(context: &Context, id: &str, pair: [usize; 2]) -> &'static str {
     match context.trials.robustness_of(id, pair).map(|found| found.verdict) {
         Some(robustness::Verdict::MayVanish) => " (may vanish)",
         Some(robustness::Verdict::Depends) => " (depends)",
@@ -57,7 +57,7 @@ fn leader(context: &Context, row: Criterion) -> [usize; 2] {
 }
 
 /// Says why no lead decides, and names the leads; `None` if none is unsettled.
-pub fn describe_close_call(context: &Context) -> Option<String> {
+pub(crate) fn describe_close_call(context: &Context) -> Option<String> {
     let Context { trials, best, reference, .. } = *context;
     let rows = Vec::from_iter(unsettled(context).into_iter().map(|(row, _)| row));
     let is_lead = |row: &Criterion| trials.is_apart(*row, [best, reference]);
@@ -92,7 +92,7 @@ pub fn describe_close_call(context: &Context) -> Option<String> {
 }
 
 /// Says how far the recommendation depends on simulation noise and on assumptions.
-pub fn describe_certainty(context: &Context) -> String {
+pub(crate) fn describe_certainty(context: &Context) -> String {
     let Context { brief, trials, best, reference, verdict, .. } = *context;
     let unsettled = unsettled(context);
     let [own, other] =
@@ -132,7 +132,7 @@ pub fn describe_certainty(context: &Context) -> String {
 }
 
 /// Returns the assumption that would settle most of what the page leaves unsettled.
-pub fn first_question(context: &Context) -> Option<FirstQuestion> {
+pub(crate) fn first_question(context: &Context) -> Option<FirstQuestion> {
     let rows = Vec::from_iter(unsettled(context).into_iter().map(|(row, _)| row));
     context.trials.first_question([context.best, context.reference], &rows)
 }

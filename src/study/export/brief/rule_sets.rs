@@ -3,7 +3,7 @@
 use super::RuleSet;
 use super::context::Context;
 use super::numbers::money;
-use folkmoot_base::format::{self, agreeing, distinct, verb_ending};
+use folkmoot_base::format::{self, distinct, verb_ending};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::BodyId;
 use folkmoot_model::attack::Move;
@@ -12,7 +12,10 @@ use folkmoot_model::story::{admission, members, rules, words};
 
 /// Returns the facts common to all rule sets, whether all face the same attack, and a description
 /// of each rule set.
-pub fn describe_rule_sets(context: &Context, changes: &[String]) -> (String, bool, Vec<RuleSet>) {
+pub(crate) fn describe_rule_sets(
+    context: &Context,
+    changes: &[String],
+) -> (String, bool, Vec<RuleSet>) {
     let Context { scenarios, names, .. } = *context;
     let facts = |scenario: &Scenario| {
         [
@@ -134,7 +137,7 @@ fn describe_funders(scenario: &Scenario) -> String {
     format!(
         "{} {} {}.",
         capital(&who),
-        agreeing(n, "promises", "promise"),
+        if n == 1 { "promises" } else { "promise" },
         money(&scenario.currency, total, 0.0)
     )
 }

@@ -39,7 +39,7 @@ fn reversing_condition(switch: &DecisiveAssumption, steps: &[AssumptionResult]) 
 }
 
 /// States the single nearest value that reverses the recommendation.
-pub fn nearest_reversing_condition(switch: &DecisiveAssumption) -> String {
+pub(crate) fn nearest_reversing_condition(switch: &DecisiveAssumption) -> String {
     format_condition(&switch.when, &describe_reversing_value(switch, nearest_reversal(switch)), &[])
 }
 
@@ -61,12 +61,12 @@ fn nearest_reversal(switch: &DecisiveAssumption) -> &AssumptionResult {
 }
 
 /// Returns the reversing assumption that gets a chart: the first that readers can judge.
-pub fn charted_switch(brief: &Brief) -> Option<&DecisiveAssumption> {
+pub(crate) fn charted_switch(brief: &Brief) -> Option<&DecisiveAssumption> {
     brief.switches.iter().find(|switch| switch.asker.is_no_modeller())
 }
 
 /// Says when another rule set is the better choice.
-pub fn describe_condition(switch: &DecisiveAssumption, context: &Context) -> String {
+pub(crate) fn describe_condition(switch: &DecisiveAssumption, context: &Context) -> String {
     format!(
         "{} is better {}.",
         context.name(nearest_reversal(switch).best),
@@ -75,7 +75,7 @@ pub fn describe_condition(switch: &DecisiveAssumption, context: &Context) -> Str
 }
 
 /// Says in one line which assumptions reverse the recommendation.
-pub fn summarise_assumptions(context: &Context) -> String {
+pub(crate) fn summarise_assumptions(context: &Context) -> String {
     let [best, next] = [context.best, context.next].map(|set| context.name(set));
     let n = context.brief.asked.len();
     let choice = match context.verdict {
@@ -99,7 +99,7 @@ pub fn summarise_assumptions(context: &Context) -> String {
 }
 
 /// Builds the chart of one assumption: its values, and the best rule set at each.
-pub fn assumption_chart(switch: &DecisiveAssumption, context: &Context) -> Doubt {
+pub(crate) fn assumption_chart(switch: &DecisiveAssumption, context: &Context) -> Doubt {
     let answer = |step: &AssumptionResult| Alternative {
         words: step.words.clone(),
         is_assumed: step.assumed,

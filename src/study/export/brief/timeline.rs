@@ -9,7 +9,7 @@ use folkmoot_base::text::capital;
 use folkmoot_model::metrics::Milestone;
 
 /// Returns a row for each change that any rule set has, in the order in which they typically begin.
-pub fn timeline_rows(context: &Context) -> Vec<TimelineRow> {
+pub(crate) fn timeline_rows(context: &Context) -> Vec<TimelineRow> {
     let sets = context.scenarios.iter().enumerate();
     let timelines: Vec<Vec<Milestone>> =
         sets.map(|(set, scenario)| context.trials.timeline(set, scenario)).collect();

@@ -4,7 +4,7 @@ use crate::experiment::brief::{Brief, Criterion, Trials, bounds};
 
 /// How the recommended rule set compares with the runner-up.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// No two rule sets differ by enough to count, and more runs would hardly change that.
     Equivalent,
     /// No difference between the best two counts in these runs.
@@ -17,7 +17,7 @@ pub enum Verdict {
 
 impl Verdict {
     /// Classifies the results.
-    pub fn new(Brief { trials, choice, .. }: &Brief) -> Verdict {
+    pub(crate) fn new(Brief { trials, choice, .. }: &Brief) -> Verdict {
         match choice.decided_by {
             Some(row) => Verdict::Better(row),
             None if (0..trials.sets()).all(|set| trials.lacks_quorum(set)) => Verdict::NoQuorum,
@@ -27,7 +27,7 @@ impl Verdict {
     }
 
     /// Returns whether one rule set is recommended.
-    pub fn is_clear(self) -> bool {
+    pub(crate) fn is_clear(self) -> bool {
         matches!(self, Verdict::Better(_))
     }
 }

@@ -20,7 +20,7 @@ use std::io::{BufWriter, Write};
 ///
 /// # Errors
 /// When the rows cannot be read or the disk refuses.
-pub fn write(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<(), Error> {
+pub(crate) fn write(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<(), Error> {
     let FinishedSweep { folder, plan, threads, .. } = *ending;
     let (layout, spreads) = (rows.layout(), Offsets::new(plan, order));
     let axes: String = plan.axes.iter().map(|axis| csv_cell(&axis.path) + ",").collect();

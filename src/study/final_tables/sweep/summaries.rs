@@ -55,7 +55,7 @@ impl SweepSummary {
 ///
 /// # Errors
 /// When the rows cannot be read.
-pub fn summarise_points(
+pub(crate) fn summarise_points(
     plan: &Plan,
     rows: &Rows,
     order: &[u32],
@@ -174,7 +174,7 @@ fn group_points_by_setting(plan: &Plan) -> Settings {
 }
 
 /// Where the values of each point are once they lie side by side.
-pub struct Offsets<'p> {
+pub(crate) struct Offsets<'p> {
     plan: &'p Plan,
     point_of_row: &'p [u32],
     /// First place of each point, and the end.
@@ -183,7 +183,7 @@ pub struct Offsets<'p> {
 
 impl<'p> Offsets<'p> {
     /// For rows of which `order` holds the point of each.
-    pub fn new(plan: &'p Plan, order: &'p [u32]) -> Offsets<'p> {
+    pub(crate) fn new(plan: &'p Plan, order: &'p [u32]) -> Offsets<'p> {
         let mut point_starts = vec![0; plan.points.len() + 1];
         order.iter().for_each(|point| point_starts[*point as usize + 1] += 1);
         for point in 1..point_starts.len() {
@@ -193,7 +193,12 @@ impl<'p> Offsets<'p> {
     }
 
     /// Puts a column of the rows into `by_point`, point by point.
-    pub fn column(&self, rows: &Rows, column: usize, by_point: &mut Vec<f64>) -> Result<(), Error> {
+    pub(crate) fn column(
+        &self,
+        rows: &Rows,
+        column: usize,
+        by_point: &mut Vec<f64>,
+    ) -> Result<(), Error> {
         by_point.resize(self.point_of_row.len(), f64::NAN);
         let mut places = self.point_starts.clone();
         rows.each_part(&(column..column + 1), |first, values| {
@@ -218,7 +223,7 @@ impl<'p> Offsets<'p> {
     }
 
     /// The values of a point.
-    pub fn of<'v>(&self, point: usize, by_point: &'v [f64]) -> &'v [f64] {
+    pub(crate) fn of<'v>(&self, point: usize, by_point: &'v [f64]) -> &'v [f64] {
         &by_point[self.point_starts[point]..self.point_starts[point + 1]]
     }
 

@@ -23,7 +23,7 @@ pub fn column_names(columns: &'static [Definition]) -> impl Iterator<Item = Stri
 /// Unit and range of what is told in those of the metric.
 const SAME_AS_METRIC_TEXT: &str = "of the metric";
 const SHARE_UNIT: [&str; 2] = ["share", "0 to 1"];
-pub const COUNT: [&str; 2] = ["count", "whole, 0 and up"];
+pub(crate) const COUNT: [&str; 2] = ["count", "whole, 0 and up"];
 const TEXT_UNIT_RANGE: [&str; 2] = ["", "text"];
 const DAYS_UNIT_RANGE: [&str; 2] = ["days", "0 and up"];
 const DELTA_UNIT_RANGE: [&str; 2] = [SAME_AS_METRIC_TEXT, "any"];
@@ -65,7 +65,7 @@ const METRIC_ID_COLUMN: Definition = key_column("metric", TEXT_UNIT_RANGE, "Id o
 const METRIC_UNIT_COLUMN: Definition = note_column("unit", "Unit of the metric.");
 
 /// What a run leaves.
-pub const OF_RUNS: &[Definition] = &[
+pub(crate) const OF_RUNS: &[Definition] = &[
     key_column(
         "run_id",
         TEXT_UNIT_RANGE,
@@ -93,7 +93,7 @@ pub const OF_RUNS: &[Definition] = &[
 ];
 
 /// What many runs of one scenario leave at reporting dates.
-pub const OF_SERIES: &[Definition] = &[
+pub(crate) const OF_SERIES: &[Definition] = &[
     key_column("day", DAYS_UNIT_RANGE, "Reporting date, days since the start."),
     key_column(
         "metric",
@@ -114,7 +114,7 @@ pub const OF_SERIES: &[Definition] = &[
 ];
 
 /// What each of them leaves, if that is kept, before its metrics.
-pub const OF_RAW: &[Definition] = &[
+pub(crate) const OF_RAW: &[Definition] = &[
     key_column("run_id", TEXT_UNIT_RANGE, "Id of the run, as in `runs.csv`."),
     key_column("point", TEXT_UNIT_RANGE, "Id of the run's design point."),
     key_column("replicate", COUNT, "Replicate index of the run."),
@@ -122,7 +122,7 @@ pub const OF_RAW: &[Definition] = &[
 ];
 
 /// What many runs say together, or the worlds that a setting of levers meets, which count alike.
-pub const OF_SUMMARY: &[Definition] = &[
+pub(crate) const OF_SUMMARY: &[Definition] = &[
     METRIC_ID_COLUMN,
     METRIC_UNIT_COLUMN,
     statistic(
@@ -157,7 +157,7 @@ pub const OF_SUMMARY: &[Definition] = &[
 ];
 
 /// What a stage did, before its counts.
-pub const OF_STAGES: &[Definition] = &[
+pub(crate) const OF_STAGES: &[Definition] = &[
     key_column("kind", TEXT_UNIT_RANGE, "Kind of decision."),
     key_column("stage", TEXT_UNIT_RANGE, "Stage of the decision's route."),
     statistic(
@@ -189,7 +189,7 @@ pub const OF_STAGES: &[Definition] = &[
 ];
 
 /// What a setting may come to, whatever the world.
-pub const OF_WORST: &[Definition] = &[
+pub(crate) const OF_WORST: &[Definition] = &[
     statistic("worst", METRIC, "Mean in the setting's worst world."),
     statistic(
         "regret",
@@ -199,7 +199,7 @@ pub const OF_WORST: &[Definition] = &[
 ];
 
 /// Settings of levers against the baseline, run by run.
-pub const OF_CONTRASTS: &[Definition] = &[
+pub(crate) const OF_CONTRASTS: &[Definition] = &[
     note_column("baseline", "The baseline setting of the comparison."),
     METRIC_ID_COLUMN,
     METRIC_UNIT_COLUMN,
@@ -238,7 +238,7 @@ pub const OF_CONTRASTS: &[Definition] = &[
 ];
 
 /// The recovery from the changes that the question is about.
-pub const OF_RECOVERY: &[Definition] = &[
+pub(crate) const OF_RECOVERY: &[Definition] = &[
     METRIC_ID_COLUMN,
     note_column(
         "status",
@@ -269,7 +269,7 @@ pub const OF_RECOVERY: &[Definition] = &[
 ];
 
 /// Runs without the rule that the question is about, against those with it.
-pub const OF_WITHOUT: &[Definition] = &[
+pub(crate) const OF_WITHOUT: &[Definition] = &[
     note_column("a", "`without`: the runs without the rule under study."),
     note_column("b", "`with`: the same replicates with the rule."),
     METRIC_ID_COLUMN,
@@ -368,7 +368,7 @@ pub const OF_PEELING: &[Definition] = &[
 ];
 
 /// How long it took.
-pub const OF_TIMING: &[Definition] = &[
+pub(crate) const OF_TIMING: &[Definition] = &[
     key_column("part", COUNT, "Index of the invocation (the first start or a resumption), from 0."),
     note_column("started", "Start time, UTC."),
     note_column("status", "How the invocation ended."),

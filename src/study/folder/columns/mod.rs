@@ -4,9 +4,9 @@
 pub(super) mod fixed;
 
 pub(crate) use fixed::OF_RECOVERY;
-pub use fixed::{
-    OF_BOXES, OF_CONTRASTS, OF_PEELING, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT,
-    OF_WORST, column_names,
+pub use fixed::{OF_BOXES, OF_PEELING, column_names};
+pub(crate) use fixed::{
+    OF_CONTRASTS, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT, OF_WORST,
 };
 
 use super::file_names::{RAW, RECOVERY, RUNS, SERIES, TIMING, WITHOUT_HONEST};

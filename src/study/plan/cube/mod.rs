@@ -10,15 +10,15 @@ mod sobol;
 
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 
-pub use latin_hypercube::latin_hypercube;
-pub use morris::morris;
-pub use sobol::{MAX_SOBOL_DIMENSIONS, saltelli, sobol};
+pub(crate) use latin_hypercube::latin_hypercube;
+pub(crate) use morris::morris;
+pub(crate) use sobol::{MAX_SOBOL_DIMENSIONS, saltelli, sobol};
 
 /// One number per axis, strictly between 0 and 1.
-pub type Sample = Vec<f64>;
+pub(crate) type Sample = Vec<f64>;
 
 /// Where the random numbers of a design come from.
-pub struct Source<'p> {
+pub(crate) struct Source<'p> {
     /// Root of all randomness.
     pub seed: u64,
     /// One per axis.
@@ -38,7 +38,7 @@ impl Source<'_> {
 }
 
 /// `n` samples, each axis drawn independently.
-pub fn random(n: usize, source: &Source) -> Vec<Sample> {
+pub(crate) fn random(n: usize, source: &Source) -> Vec<Sample> {
     let dice = source.design_rng();
     let mut streams: Vec<_> = source
         .axis_rng_keys()

@@ -6,7 +6,7 @@ use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::sort::StableSort;
 
 /// Levels that an axis is cut into.
-pub const LEVELS: usize = 4;
+pub(crate) const LEVELS: usize = 4;
 
 /// `walks` walks of one sample more than there are axes. Each step moves one axis by half its
 /// range, in random order and direction; numbers are the middles of [`LEVELS`] equal slices.
@@ -14,7 +14,7 @@ pub const LEVELS: usize = 4;
 /// # Source
 /// Morris, "Factorial sampling plans for preliminary computational experiments" (1991). We take the
 /// middles of slices where Morris takes their ends, so that laws without bounds have a value.
-pub fn morris(walks: usize, source: &Source) -> Vec<Sample> {
+pub(crate) fn morris(walks: usize, source: &Source) -> Vec<Sample> {
     let random = source.design_rng();
     let jump = LEVELS / 2;
     let mut samples = Vec::new();

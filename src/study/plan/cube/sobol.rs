@@ -6,7 +6,7 @@ use super::{Sample, Source};
 use folkmoot_base::random::{Key, Purpose};
 
 /// Axes that the table of directions reaches.
-pub const MAX_SOBOL_DIMENSIONS: usize = 40;
+pub(crate) const MAX_SOBOL_DIMENSIONS: usize = 40;
 
 /// Bits of a coordinate.
 const COORDINATE_BITS: usize = 32;
@@ -67,7 +67,7 @@ const JOE_KUO_TABLE: [(u32, &[u32]); MAX_SOBOL_DIMENSIONS - 1] = [
 /// # Source
 /// Sobol' (1967); Owen's nested uniform scrambling, "Randomly permuted (t,m,s)-nets and
 /// (t,s)-sequences" (1995).
-pub fn sobol(n: usize, source: &Source) -> Vec<Sample> {
+pub(crate) fn sobol(n: usize, source: &Source) -> Vec<Sample> {
     let keys: Vec<Key> = source.axis_rng_keys().collect();
     scrambled_points(n, &keys, source)
 }
@@ -80,7 +80,7 @@ pub fn sobol(n: usize, source: &Source) -> Vec<Sample> {
 ///
 /// # Source
 /// Saltelli et al., "Variance based sensitivity analysis of model output" (2010).
-pub fn saltelli(n: usize, source: &Source) -> Vec<Sample> {
+pub(crate) fn saltelli(n: usize, source: &Source) -> Vec<Sample> {
     let axes = source.paths.len();
     let keys: Vec<Key> =
         source.axis_rng_keys().chain(source.axis_rng_keys().map(|key| key.nth(1))).collect();

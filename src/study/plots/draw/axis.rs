@@ -7,7 +7,7 @@ use super::style::{GREY, GRID, NOTE, PALE, SMALL, THIN};
 
 /// A scale with round steps, 0 among them.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Scale {
+pub(crate) struct Scale {
     /// The distance between two round numbers.
     pub step: f64,
     /// The smallest number on it.
@@ -18,7 +18,7 @@ pub struct Scale {
 
 impl Scale {
     /// The scale that ends at `max` itself, wherever its last step is.
-    pub fn ending_at(max: f64, most: u32) -> Scale {
+    pub(crate) fn ending_at(max: f64, most: u32) -> Scale {
         let scale = Scale::from_zero(max, most);
         let whole = (max / scale.step + 1e-9).floor();
         if max > 0.0 && whole >= 1.0 { Scale { max, ..scale } } else { scale }
@@ -26,7 +26,7 @@ impl Scale {
 
     /// The scale that ends with `max` months and counts in parts or multiples of years, with at
     /// most `most` steps.
-    pub fn months(max: f64, most: u32) -> Scale {
+    pub(crate) fn months(max: f64, most: u32) -> Scale {
         const MONTH_TICK_STEPS: [f64; 10] =
             [1.0, 2.0, 3.0, 6.0, 12.0, 24.0, 60.0, 120.0, 240.0, 600.0];
         let fits = |step: &f64| step * f64::from(most) >= max;
@@ -37,7 +37,7 @@ impl Scale {
     }
 
     /// The scale that reaches a round number from `max` on with at most `most` steps.
-    pub fn from_zero(max: f64, most: u32) -> Scale {
+    pub(crate) fn from_zero(max: f64, most: u32) -> Scale {
         let max = if max.is_finite() && max > 0.0 { max } else { 1.0 };
         let mut power = 1.0;
         while power * f64::from(most) > max && power > 1e-12 {
@@ -55,7 +55,7 @@ impl Scale {
 
     /// The scale that reaches a round number from `max` on and begins at `min` itself where that is
     /// below 0, with about `most` steps.
-    pub fn between(min: f64, max: f64, most: u32) -> Scale {
+    pub(crate) fn between(min: f64, max: f64, most: u32) -> Scale {
         if min.is_nan() || min >= 0.0 {
             return Scale::from_zero(max, most);
         }
@@ -66,12 +66,12 @@ impl Scale {
     }
 
     /// Where a number lies between two places.
-    pub fn at(&self, value: f64, from: f64, to: f64) -> f64 {
+    pub(crate) fn at(&self, value: f64, from: f64, to: f64) -> f64 {
         from + (to - from) * (value - self.min) / (self.max - self.min)
     }
 
     /// The round numbers and their labels.
-    pub fn ticks(&self) -> impl Iterator<Item = (f64, String)> {
+    pub(crate) fn ticks(&self) -> impl Iterator<Item = (f64, String)> {
         let millions = self.max.max(-self.min) >= 1e7;
         let (unit, suffix) = if millions { (1e6, "\u{a0}M") } else { (1.0, "") };
         let places = decimal_places(self.step / unit);
@@ -88,7 +88,7 @@ fn multiples_in_range(low: f64, high: f64, step: f64) -> impl Iterator<Item = f6
 
 /// A stretch of numbers that need not hold 0, for places along which something is looked at.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct AxisRange {
+pub(crate) struct AxisRange {
     /// Its beginning.
     pub low: f64,
     /// Its end, above the beginning.
@@ -98,7 +98,7 @@ pub struct AxisRange {
 impl AxisRange {
     /// The stretch that holds these numbers with a little room at both ends, as a part of its
     /// length.
-    pub fn covering(values: impl Iterator<Item = f64> + Clone, room: f64) -> AxisRange {
+    pub(crate) fn covering(values: impl Iterator<Item = f64> + Clone, room: f64) -> AxisRange {
         let low = values.clone().fold(f64::INFINITY, f64::min);
         let high = values.fold(f64::NEG_INFINITY, f64::max);
         if !low.is_finite() || !high.is_finite() {
@@ -109,12 +109,12 @@ impl AxisRange {
     }
 
     /// Where a number lies between two places; one beyond the ends lies at the end.
-    pub fn at(&self, value: f64, from: f64, to: f64) -> f64 {
+    pub(crate) fn at(&self, value: f64, from: f64, to: f64) -> f64 {
         from + (to - from) * (value.clamp(self.low, self.high) - self.low) / (self.high - self.low)
     }
 
     /// Round numbers within it and their labels.
-    pub fn ticks(&self, most: u32) -> Vec<(f64, String)> {
+    pub(crate) fn ticks(&self, most: u32) -> Vec<(f64, String)> {
         let step = Scale::from_zero(self.high - self.low, most).step;
         let places = decimal_places(step);
         multiples_in_range(self.low, self.high, step)
@@ -123,7 +123,7 @@ impl AxisRange {
     }
 
     /// Draws a vertical grid line at each tick, with its label and `unit` below the frame.
-    pub fn draw_x_grid(
+    pub(crate) fn draw_x_grid(
         &self,
         canvas: &mut Canvas,
         frame: Frame,
@@ -149,7 +149,7 @@ fn decimal_places(step: f64) -> usize {
 }
 
 /// Upright lines at the round numbers, and their labels below; `what` stands under the middle.
-pub fn along(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str, what: &str) {
+pub(crate) fn along(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str, what: &str) {
     for (value, label) in scale.ticks() {
         let x = scale.at(value, frame.left, frame.right);
         canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, GRID);
@@ -161,7 +161,7 @@ pub fn along(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str, what:
 }
 
 /// Level lines at the round numbers, and their labels to the left.
-pub fn draw_y_axis(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str) {
+pub(crate) fn draw_y_axis(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str) {
     draw_y_grid(canvas, frame, scale);
     for (value, label) in scale.ticks() {
         let y = scale.at(value, frame.bottom, frame.top);
@@ -175,7 +175,7 @@ pub fn draw_y_axis(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str)
 }
 
 /// Level lines at the round numbers.
-pub fn draw_y_grid(canvas: &mut Canvas, frame: Frame, scale: &Scale) {
+pub(crate) fn draw_y_grid(canvas: &mut Canvas, frame: Frame, scale: &Scale) {
     for (value, _) in scale.ticks() {
         let y = scale.at(value, frame.bottom, frame.top);
         let ink = if scale.min < 0.0 && value.abs() < 1e-9 * scale.step { PALE } else { GRID };

@@ -21,7 +21,7 @@ use std::fmt::Display;
 use std::sync::Once;
 
 /// Units of the SVG per point.
-pub const SCALE: f64 = 10.0;
+pub(crate) const SCALE: f64 = 10.0;
 
 /// Text is laid out for Open Sans. The other fonts are about as wide; DejaVu Sans, the default on
 /// many Linux systems, would run off the page.
@@ -39,12 +39,12 @@ const FONT_HEIGHT_PER_EM: f64 = 1.362;
 const MAX_TEXT_CHARS: usize = 1500;
 
 /// The typeface, regular and bold.
-pub const FONTS: [&[u8]; 2] =
+pub(crate) const FONTS: [&[u8]; 2] =
     [include_bytes!("../font/OpenSans-Regular.ttf"), include_bytes!("../font/OpenSans-Bold.ttf")];
 
 /// Which side of a text its position is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Anchor {
+pub(crate) enum Anchor {
     /// It begins there.
     Left,
     /// Its middle is there.
@@ -54,13 +54,13 @@ pub enum Anchor {
 }
 
 /// A drawing under way. It remembers the first thing that went wrong.
-pub struct Canvas<'b> {
+pub(crate) struct Canvas<'b> {
     area: DrawingArea<SVGBackend<'b>, Shift>,
     draw_error: Option<String>,
 }
 
 /// What stands in the file and not on the picture: its caption, and the line that gives it again.
-pub fn svg_description(caption: &[String], command: &str) -> String {
+pub(crate) fn svg_description(caption: &[String], command: &str) -> String {
     format!("{} Again: {command}", caption.join(" "))
 }
 
@@ -69,7 +69,7 @@ pub fn svg_description(caption: &[String], command: &str) -> String {
 ///
 /// # Errors
 /// When a shape or a text cannot be drawn.
-pub fn render_svg(
+pub(crate) fn render_svg(
     size: (f64, f64),
     title: &str,
     text: &str,
@@ -93,7 +93,7 @@ pub fn render_svg(
 }
 
 /// Returns whether an SVG from [`render_svg`] fits on a page.
-pub fn fits_page(svg: &str) -> bool {
+pub(crate) fn fits_page(svg: &str) -> bool {
     let height = svg
         .split_once("height=\"")
         .and_then(|(_, rest)| rest.split_once('"')?.0.parse::<f64>().ok());
@@ -104,7 +104,7 @@ pub fn fits_page(svg: &str) -> bool {
 ///
 /// # Errors
 /// When a version cannot be drawn.
-pub fn first_fitting(
+pub(crate) fn first_fitting(
     versions: impl Iterator<Item = Result<String, Error>>,
 ) -> Result<Option<String>, Error> {
     let mut last = None;
@@ -149,7 +149,7 @@ fn register_fonts() {
 
 impl<'b> Canvas<'b> {
     /// Lets plotters draw a chart in a part of the sheet, in units of the SVG.
-    pub fn draw_chart(
+    pub(crate) fn draw_chart(
         &mut self,
         frame: Frame,
         draw: impl FnOnce(
@@ -162,13 +162,13 @@ impl<'b> Canvas<'b> {
     }
 
     /// A line through points.
-    pub fn line(&mut self, points: &[(f64, f64)], width: f64, ink: Ink) {
+    pub(crate) fn line(&mut self, points: &[(f64, f64)], width: f64, ink: Ink) {
         let points: Vec<(i32, i32)> = points.iter().map(|&point| to_svg_units(point)).collect();
         self.record_error(self.area.draw(&PathElement::new(points, line_style(width, ink))));
     }
 
     /// The same with gaps: `dash` holds the lengths of strokes and gaps in turn.
-    pub fn dashed(&mut self, points: &[(f64, f64)], width: f64, look: LineStyle) {
+    pub(crate) fn dashed(&mut self, points: &[(f64, f64)], width: f64, look: LineStyle) {
         if look.dash.is_empty() {
             return self.line(points, width, look.ink);
         }
@@ -178,13 +178,13 @@ impl<'b> Canvas<'b> {
     }
 
     /// The inside of an outline.
-    pub fn fill(&mut self, outline: &[(f64, f64)], ink: Ink) {
+    pub(crate) fn fill(&mut self, outline: &[(f64, f64)], ink: Ink) {
         let points: Vec<(i32, i32)> = outline.iter().map(|&point| to_svg_units(point)).collect();
         self.record_error(self.area.draw(&Polygon::new(points, fill_style(ink))));
     }
 
     /// A filled rectangle.
-    pub fn fill_box(&mut self, corner: (f64, f64), opposite: (f64, f64), ink: Ink) {
+    pub(crate) fn fill_box(&mut self, corner: (f64, f64), opposite: (f64, f64), ink: Ink) {
         self.record_error(self.area.draw(&Rectangle::new(
             [to_svg_units(corner), to_svg_units(opposite)],
             fill_style(ink),
@@ -192,7 +192,13 @@ impl<'b> Canvas<'b> {
     }
 
     /// The edge of a rectangle.
-    pub fn outline(&mut self, corner: (f64, f64), opposite: (f64, f64), width: f64, ink: Ink) {
+    pub(crate) fn outline(
+        &mut self,
+        corner: (f64, f64),
+        opposite: (f64, f64),
+        width: f64,
+        ink: Ink,
+    ) {
         self.line(
             &[corner, (opposite.0, corner.1), opposite, (corner.0, opposite.1), corner],
             width,
@@ -201,7 +207,7 @@ impl<'b> Canvas<'b> {
     }
 
     /// A filled disc.
-    pub fn dot(&mut self, centre: (f64, f64), radius: f64, ink: Ink) {
+    pub(crate) fn dot(&mut self, centre: (f64, f64), radius: f64, ink: Ink) {
         self.record_error(self.area.draw(&Circle::new(
             to_svg_units(centre),
             (radius * SCALE) as i32,
@@ -210,7 +216,7 @@ impl<'b> Canvas<'b> {
     }
 
     /// One line of text; `at` is the side of its top.
-    pub fn text(&mut self, text: &str, at: (f64, f64), side: Anchor, look: Font) {
+    pub(crate) fn text(&mut self, text: &str, at: (f64, f64), side: Anchor, look: Font) {
         let h = match side {
             Anchor::Left => HPos::Left,
             Anchor::Middle => HPos::Center,
@@ -223,12 +229,18 @@ impl<'b> Canvas<'b> {
     }
 
     /// Lines of text from the left margin on, the first of them at `top`.
-    pub fn lines(&mut self, lines: &[String], top: f64, look: Font) {
+    pub(crate) fn lines(&mut self, lines: &[String], top: f64, look: Font) {
         self.lines_at(lines, (MARGIN, top), Anchor::Left, look);
     }
 
     /// Writes lines of text one below the other, the first anchored at `at`.
-    pub fn lines_at(&mut self, lines: &[String], at: (f64, f64), anchor: Anchor, look: Font) {
+    pub(crate) fn lines_at(
+        &mut self,
+        lines: &[String],
+        at: (f64, f64),
+        anchor: Anchor,
+        look: Font,
+    ) {
         for (idx, line) in lines.iter().enumerate() {
             self.text(line, (at.0, at.1 + idx as f64 * look.size * LEADING), anchor, look);
         }
@@ -242,12 +254,12 @@ impl<'b> Canvas<'b> {
 }
 
 /// Height of lines of text, points.
-pub fn height_of(lines: &[String], look: Font) -> f64 {
+pub(crate) fn height_of(lines: &[String], look: Font) -> f64 {
     lines.len() as f64 * look.size * LEADING
 }
 
 /// Width of a line of text, points.
-pub fn width_of(text: &str, look: Font) -> f64 {
+pub(crate) fn width_of(text: &str, look: Font) -> f64 {
     register_fonts();
     let measured = text_style(look).font.box_size(text);
     measured.map_or(0.6 * look.size * text.chars().count() as f64, |(width, _)| {
@@ -256,7 +268,7 @@ pub fn width_of(text: &str, look: Font) -> f64 {
 }
 
 /// Breaks text between words into lines no wider than `width`; a word that is wider is broken too.
-pub fn wrap_text(text: &str, width: f64, look: Font) -> Vec<String> {
+pub(crate) fn wrap_text(text: &str, width: f64, look: Font) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     let text = shortened(&visible_lines(text), MAX_TEXT_CHARS)
         .split_ascii_whitespace()
@@ -293,7 +305,7 @@ fn break_word(word: &str, width: f64, look: Font) -> Vec<String> {
 }
 
 /// Converts a font for plotters.
-pub fn text_style(look: Font) -> TextStyle<'static> {
+pub(crate) fn text_style(look: Font) -> TextStyle<'static> {
     let weight = if look.bold { FontStyle::Bold } else { FontStyle::Normal };
     let font = ("sans-serif", look.size * SCALE / FONT_SIZE_FACTOR, weight).into_font();
     TextStyle { color: to_rgba(look.ink).to_backend_color(), ..TextStyle::from(font) }
@@ -308,12 +320,12 @@ fn to_rgba(ink: Ink) -> RGBAColor {
 }
 
 /// Returns the style of a line for plotters.
-pub fn line_style(width: f64, ink: Ink) -> ShapeStyle {
+pub(crate) fn line_style(width: f64, ink: Ink) -> ShapeStyle {
     ShapeStyle { color: to_rgba(ink), filled: false, stroke_width: (width * SCALE) as u32 }
 }
 
 /// Returns the style of a filled shape for plotters.
-pub fn fill_style(ink: Ink) -> ShapeStyle {
+pub(crate) fn fill_style(ink: Ink) -> ShapeStyle {
     ShapeStyle { color: to_rgba(ink), filled: true, stroke_width: 0 }
 }
 

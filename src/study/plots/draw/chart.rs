@@ -14,7 +14,7 @@ const TICK: f64 = 3.0;
 const BAR_THICKNESS: f64 = 0.74;
 
 /// A horizontal bar, or one part of a stacked bar.
-pub struct Bar {
+pub(crate) struct Bar {
     /// Its row, from the top.
     pub row: usize,
     /// The values at its left and right end.
@@ -26,11 +26,11 @@ pub struct Bar {
 }
 
 /// Writes the number at a tick.
-pub type TickLabel<'a> = &'a dyn Fn(&f64) -> String;
+pub(crate) type TickLabel<'a> = &'a dyn Fn(&f64) -> String;
 
 /// Draws bars in `rows` rows on a scale from 0 to `max`, with numbers below the frame if `ticks` is
 /// given.
-pub fn draw_bars(
+pub(crate) fn draw_bars(
     canvas: &mut Canvas,
     frame: Frame,
     (rows, max): (usize, f64),
@@ -74,10 +74,10 @@ pub fn draw_bars(
 
 /// A point with error bars: across and up, each as the lower end of its interval, the mean and the
 /// upper end.
-pub type Estimate = [[f64; 3]; 2];
+pub(crate) type Estimate = [[f64; 3]; 2];
 
 /// An axis of a scatter chart.
-pub struct Axis<'a> {
+pub(crate) struct Axis<'a> {
     /// Its ends.
     pub range: AxisRange,
     /// The most ticks.
@@ -87,7 +87,12 @@ pub struct Axis<'a> {
 }
 
 /// Draws points with error bars on a grid. The numbers of the axes stand outside the frame.
-pub fn draw_points(canvas: &mut Canvas, frame: Frame, [x, y]: [Axis; 2], points: &[Estimate]) {
+pub(crate) fn draw_points(
+    canvas: &mut Canvas,
+    frame: Frame,
+    [x, y]: [Axis; 2],
+    points: &[Estimate],
+) {
     canvas.draw_chart(
         Frame { left: frame.left - LABEL_AREA.0, bottom: frame.bottom + LABEL_AREA.1, ..frame },
         |area| {

@@ -4,7 +4,7 @@ use folkmoot_base::math;
 
 /// Cuts a line through `points` into strokes; `dash` holds the lengths of strokes and gaps in turn,
 /// each above 0.
-pub fn strokes(points: &[(f64, f64)], dash: &[f64]) -> Vec<Vec<(f64, f64)>> {
+pub(crate) fn strokes(points: &[(f64, f64)], dash: &[f64]) -> Vec<Vec<(f64, f64)>> {
     let mut lengths = dash.iter().copied().cycle().zip([true, false].into_iter().cycle());
     let Some((mut left, mut drawn)) = lengths.next() else { return vec![points.to_vec()] };
     let mut strokes = Vec::new();

@@ -20,7 +20,7 @@ const BACKLOG_METRIC: &str = "backlog";
 const PANEL_HEIGHTS: [f64; 3] = [180.0, 190.0, 90.0];
 
 /// The picture of a story.
-pub fn page<'s>(story: &'s Story) -> Page<'s> {
+pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let is_capped = story.runs.ok > error_rates::DOTS as u64;
     let dots =
         if is_capped { format!("the first {} runs", error_rates::DOTS) } else { "runs".to_owned() };

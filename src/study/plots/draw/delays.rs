@@ -17,7 +17,7 @@ const DELAY_METRICS: [(&str, &str); 2] = [
 const FOOTER_HEIGHT: f64 = 30.0;
 
 /// Draws it into the frame.
-pub fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
+pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     let longest = DELAY_METRICS
         .iter()
         .flat_map(|(id, _)| story.kept.of(id))

@@ -36,7 +36,7 @@ const CAPTION: &str = "Between two upright lines lies as much as runs of one rul
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(picture: &Picture, effects: &[Effect]) -> Result<String, Error> {
+pub(crate) fn draw(picture: &Picture, effects: &[Effect]) -> Result<String, Error> {
     let width = WIDTH - 2.0 * MARGIN;
     let caption = wrap_text(&format!("{} {CAPTION}", picture.note), width, NOTE);
     let title = wrap_text(&picture.title, width, HEAD);

@@ -14,10 +14,10 @@ const HARM_PASSED_METRIC: &str = "harm_passed_share";
 const GOOD_BLOCKED_METRIC: &str = "good_blocked_share";
 
 /// Runs drawn as dots: the first ones. More would hide each other and swell the file.
-pub const DOTS: usize = 1000;
+pub(crate) const DOTS: usize = 1000;
 
 /// Draws it into the frame.
-pub fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
+pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     let runs = story.kept.of(HARM_PASSED_METRIC).iter().zip(story.kept.of(GOOD_BLOCKED_METRIC));
     let pairs: Vec<(f64, f64)> = runs.filter_map(|(harm, good)| harm.zip(*good)).collect();
     let (Some(harm), Some(good)) =

@@ -2,7 +2,7 @@
 
 /// A rectangle of the sheet, points.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Frame {
+pub(crate) struct Frame {
     /// Left edge.
     pub left: f64,
     /// Upper edge.
@@ -15,7 +15,7 @@ pub struct Frame {
 
 impl Frame {
     /// The square around a place that is so far from its sides.
-    pub fn around(centre: (f64, f64), radius: f64) -> Frame {
+    pub(crate) fn around(centre: (f64, f64), radius: f64) -> Frame {
         Frame {
             left: centre.0 - radius,
             top: centre.1 - radius,
@@ -25,7 +25,7 @@ impl Frame {
     }
 
     /// Whether they have a part in common.
-    pub fn overlaps(&self, other: &Frame) -> bool {
+    pub(crate) fn overlaps(&self, other: &Frame) -> bool {
         self.left < other.right
             && other.left < self.right
             && self.top < other.bottom

@@ -8,7 +8,7 @@ const MAX_STYLED: usize = 3;
 
 /// Returns a style for each of the groups with the greatest positive weights, the first style for
 /// the greatest.
-pub fn assign_line_styles(weights: &[f64]) -> Vec<Option<LineStyle>> {
+pub(crate) fn assign_line_styles(weights: &[f64]) -> Vec<Option<LineStyle>> {
     let mut shown = top_indices(weights, MAX_STYLED);
     shown.stable_sort_by(|&a, &b| weights[b].total_cmp(&weights[a]));
     let mut looks = vec![None; weights.len()];
@@ -21,7 +21,7 @@ pub fn assign_line_styles(weights: &[f64]) -> Vec<Option<LineStyle>> {
 }
 
 /// Numbers of those with the highest scores, `most` at most, in their order.
-pub fn top_indices(scores: &[f64], most: usize) -> Vec<usize> {
+pub(crate) fn top_indices(scores: &[f64], most: usize) -> Vec<usize> {
     let mut ranked: Vec<usize> = (0..scores.len()).collect();
     ranked.stable_sort_by(|&a, &b| scores[b].total_cmp(&scores[a]));
     ranked.truncate(most);

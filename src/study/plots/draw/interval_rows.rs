@@ -15,11 +15,11 @@ use super::style::{BAND_OPACITIES, Ink, NAME, NOTE, SMALL, TEXT, THICK, VALUE, W
 use folkmoot_base::stats::Summary;
 
 /// Most things that are drawn, and the height of each.
-pub const MAX_ROWS: usize = 12;
+pub(crate) const MAX_ROWS: usize = 12;
 const ROW_HEIGHT: f64 = 22.0;
 
 /// One of the things.
-pub struct Span {
+pub(crate) struct Span {
     /// Its name.
     pub label: String,
     /// Over runs; `None` if no run has a value.
@@ -29,7 +29,7 @@ pub struct Span {
 }
 
 /// How they are shown.
-pub struct ValueAxis<'w> {
+pub(crate) struct ValueAxis<'w> {
     /// How values are written.
     pub measure: Notation,
     /// What stands at the numbers of the axis.
@@ -41,12 +41,12 @@ pub struct ValueAxis<'w> {
 }
 
 /// Height that `n` things take, points.
-pub fn height(n: usize) -> f64 {
+pub(crate) fn height(n: usize) -> f64 {
     ROW_HEIGHT * (n.min(MAX_ROWS + 1) as f64).max(3.0)
 }
 
 /// Draws them in the order given; the largest, and a word on the others, where there are too many.
-pub fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &ValueAxis) {
+pub(crate) fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &ValueAxis) {
     if spans.iter().all(|span| span.summary.is_none()) {
         return panel::draw_placeholder(canvas, room, across.why);
     }
@@ -113,7 +113,13 @@ fn draw_interval_row(canvas: &mut Canvas, span: &Span, y: f64, x: impl Fn(f64) -
 }
 
 /// A mean with its interval.
-pub fn mean(canvas: &mut Canvas, summary: &Summary, y: f64, ink: Ink, x: impl Fn(f64) -> f64) {
+pub(crate) fn mean(
+    canvas: &mut Canvas,
+    summary: &Summary,
+    y: f64,
+    ink: Ink,
+    x: impl Fn(f64) -> f64,
+) {
     let (low, high) = ends(summary);
     // Ends are marked where the dot does not hide them.
     for end in [low, high].into_iter().filter(|&end| (x(end) - x(summary.mean)).abs() > 5.0) {
@@ -130,7 +136,7 @@ fn value_label(span: &Span, across: &ValueAxis) -> String {
 }
 
 /// The ends of the interval of a mean; the mean itself where there is no interval.
-pub fn ends(summary: &Summary) -> (f64, f64) {
+pub(crate) fn ends(summary: &Summary) -> (f64, f64) {
     summary.interval.map_or((summary.mean, summary.mean), |interval| (interval.low, interval.high))
 }
 

@@ -13,7 +13,7 @@ const LEADER_WIDTH: f64 = 38.0;
 const MIN_LABEL_GAP: f64 = 14.0;
 
 /// A word at the end of a line.
-pub struct Label {
+pub(crate) struct Label {
     /// Height of the line's end on the sheet.
     pub y: f64,
     /// The word.
@@ -23,12 +23,12 @@ pub struct Label {
 }
 
 /// Space that words right of a frame need, at most `most`, points.
-pub fn width<'t>(texts: impl Iterator<Item = &'t str>, most: f64) -> f64 {
+pub(crate) fn width<'t>(texts: impl Iterator<Item = &'t str>, most: f64) -> f64 {
     (LEADER_WIDTH + texts.map(|text| width_of(text, WORD)).fold(0.0, f64::max)).min(most)
 }
 
 /// Draws labels right of a frame, in a space of this width.
-pub fn draw(canvas: &mut Canvas, frame: Frame, width: f64, mut labels: Vec<Label>) {
+pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, width: f64, mut labels: Vec<Label>) {
     labels.stable_sort_by(|a, b| a.y.total_cmp(&b.y));
     let ends: Vec<f64> = labels.iter().map(|label| label.y).collect();
     let places = spread_positions(&ends, MIN_LABEL_GAP, (frame.top, frame.bottom));
@@ -80,7 +80,7 @@ const ELISION_TAIL_FRACTIONS: [f64; 4] = [0.33, 0.0, 0.5, 0.66];
 
 /// Names no wider than `width`: what is too much is left out, so that names that differ still do if
 /// that is possible.
-pub fn shortened(names: &[&str], width: f64, look: Font) -> Vec<String> {
+pub(crate) fn shortened(names: &[&str], width: f64, look: Font) -> Vec<String> {
     let with = |tail: f64| -> Vec<String> {
         names.iter().map(|name| elide_middle(name, width, look, tail)).collect()
     };

@@ -11,7 +11,7 @@ const ENTRY_GAP: f64 = 18.0;
 
 /// What a sign stands for.
 #[derive(Clone, Copy, Debug)]
-pub enum LegendSymbol {
+pub(crate) enum LegendSymbol {
     /// A mean.
     Mean,
     /// A mean with its interval.
@@ -26,7 +26,7 @@ pub enum LegendSymbol {
 
 /// A sign.
 #[derive(Clone, Copy, Debug)]
-pub struct LegendEntry {
+pub(crate) struct LegendEntry {
     /// What it stands for.
     pub what: LegendSymbol,
     /// Over what.
@@ -36,7 +36,7 @@ pub struct LegendEntry {
 }
 
 /// What pictures over runs show most often.
-pub const ALL: [LegendEntry; 4] = [
+pub(crate) const ALL: [LegendEntry; 4] = [
     LegendEntry::new(LegendSymbol::Mean),
     LegendEntry::new(LegendSymbol::Interval),
     LegendEntry::new(LegendSymbol::Half),
@@ -45,7 +45,7 @@ pub const ALL: [LegendEntry; 4] = [
 
 impl LegendEntry {
     /// That of something over runs.
-    pub const fn new(what: LegendSymbol) -> LegendEntry {
+    pub(crate) const fn new(what: LegendSymbol) -> LegendEntry {
         LegendEntry { what, over: Over::Runs, inks: [RED, BLUE] }
     }
 
@@ -83,7 +83,7 @@ impl LegendEntry {
 }
 
 /// Draws signs from a place to the right; the place is that of a text's top.
-pub fn draw_left_aligned(canvas: &mut Canvas, at: (f64, f64), signs: &[LegendEntry]) {
+pub(crate) fn draw_left_aligned(canvas: &mut Canvas, at: (f64, f64), signs: &[LegendEntry]) {
     let mut left = at.0;
     for sign in signs {
         sign.draw(canvas, left, at.1 + SMALL * 0.55);
@@ -93,7 +93,7 @@ pub fn draw_left_aligned(canvas: &mut Canvas, at: (f64, f64), signs: &[LegendEnt
 }
 
 /// The same so that they end at a place.
-pub fn draw_right_aligned(canvas: &mut Canvas, at: (f64, f64), signs: &[LegendEntry]) {
+pub(crate) fn draw_right_aligned(canvas: &mut Canvas, at: (f64, f64), signs: &[LegendEntry]) {
     let width: f64 = signs.iter().map(|sign| sign.width() + ENTRY_GAP).sum();
     draw_left_aligned(canvas, (at.0 - width + ENTRY_GAP, at.1), signs);
 }

@@ -17,7 +17,7 @@ const BAND_OPACITY: f64 = 0.12;
 const MAX_LABEL_WIDTH: f64 = 175.0;
 
 /// One of several things.
-pub struct Line {
+pub(crate) struct Line {
     /// Its name.
     pub label: String,
     /// How it looks; `None` to show it in grey with others.
@@ -52,13 +52,13 @@ impl Line {
 }
 
 /// Space that the names need beside the panel, points.
-pub fn label_width(lines: &[Line]) -> f64 {
+pub(crate) fn label_width(lines: &[Line]) -> f64 {
     labels::width(label_texts(lines).iter().map(String::as_str), MAX_LABEL_WIDTH)
 }
 
 /// Draws lines of shares, with their names in a space of this width; nothing where none has a
 /// value.
-pub fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64, marks: &[Mark]) {
+pub(crate) fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64, marks: &[Mark]) {
     let all = lines.iter().map(|line| line.dates.as_slice());
     let Some(last) = last_day(all) else { return };
     let most = lines

@@ -54,7 +54,7 @@ mod sensitivity;
 mod small_multiples;
 mod stage_flow;
 mod style;
-pub mod survey;
+pub(crate) mod survey;
 #[cfg(test)]
 mod test_data;
 mod throughput;
@@ -64,9 +64,9 @@ mod trend;
 mod verdicts;
 mod weight_and_power;
 
-pub use png::from_svg as png;
+pub(crate) use png::from_svg as png;
 
-pub use run_data::{RunValues, Story};
+pub(crate) use run_data::{RunValues, Story};
 
 use self::scenario_page::Page;
 use super::survey::Survey;
@@ -80,7 +80,7 @@ use rayon::prelude::*;
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(picture: &Picture) -> Result<String, Error> {
+pub(crate) fn draw(picture: &Picture) -> Result<String, Error> {
     let head = || Head {
         name: picture.title.clone(),
         question: picture.question.clone(),
@@ -123,7 +123,7 @@ const RUN_PLOTS: [(&str, PageBuilder); 5] = [
 ///
 /// # Errors
 /// When a picture cannot be drawn or the disk refuses.
-pub fn write_all(
+pub(crate) fn write_all(
     folder: &Folder,
     story: &Story,
     threads: &ThreadPool,
@@ -146,7 +146,7 @@ pub fn write_all(
 ///
 /// # Errors
 /// When the picture cannot be drawn or the disk refuses.
-pub fn write_levers(folder: &Folder, survey: &Survey, plots: Plots) -> Result<(), Error> {
+pub(crate) fn write_levers(folder: &Folder, survey: &Survey, plots: Plots) -> Result<(), Error> {
     write_files(folder, "levers", render_plots(plots, || survey::levers(survey))?)
 }
 

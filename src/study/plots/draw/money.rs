@@ -61,7 +61,7 @@ struct MoneySeries {
 type Edge = [(f64, Option<f64>)];
 
 /// The picture of a story.
-pub fn page<'s>(story: &'s Story) -> Page<'s> {
+pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let areas = stacked_series(story);
     let (totals, sign) = (total_series(story), story.scenario.currency.as_str());
     Page {

@@ -15,7 +15,7 @@ const ROW_GAP: f64 = 24.0;
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(
+pub(crate) fn draw(
     picture: &Picture,
     signs: &str,
     heights: impl Iterator<Item = f64>,

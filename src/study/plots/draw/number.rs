@@ -5,7 +5,7 @@ use folkmoot_base::stats::Summary;
 
 /// How a measured value is written.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Notation {
+pub(crate) struct Notation {
     /// What a value is multiplied by.
     pub factor: f64,
     /// Digits after the point.
@@ -16,14 +16,14 @@ pub struct Notation {
 
 impl Notation {
     /// A share.
-    pub const PERCENT: Notation = Notation { factor: 100.0, places: 1, suffix: " %" };
+    pub(crate) const PERCENT: Notation = Notation { factor: 100.0, places: 1, suffix: " %" };
     /// A length of time.
-    pub const DAYS: Notation = Notation { factor: 1.0, places: 1, suffix: " days" };
+    pub(crate) const DAYS: Notation = Notation { factor: 1.0, places: 1, suffix: " days" };
     /// A mean of counts.
-    pub const COUNT: Notation = Notation { factor: 1.0, places: 2, suffix: "" };
+    pub(crate) const COUNT: Notation = Notation { factor: 1.0, places: 2, suffix: "" };
 
     /// A mean and its interval in words.
-    pub fn words(self, summary: &Summary) -> String {
+    pub(crate) fn words(self, summary: &Summary) -> String {
         let shown = |value: f64| with_places(self.factor * value, self.places);
         let interval = summary
             .interval
@@ -33,27 +33,27 @@ impl Notation {
 }
 
 /// Gives a formatted number no-break spaces and a true minus sign.
-pub fn typeset(number: &str) -> String {
+pub(crate) fn typeset(number: &str) -> String {
     number.replace(' ', "\u{a0}").replace('-', "\u{2212}")
 }
 
 /// Formats a number for a plot with exactly `places` decimals.
-pub fn with_places(value: f64, places: usize) -> String {
+pub(crate) fn with_places(value: f64, places: usize) -> String {
     typeset(&format::fixed(value, places))
 }
 
 /// Formats a share as every command does, without a line break in it.
-pub fn percent(share: f64) -> String {
+pub(crate) fn percent(share: f64) -> String {
     typeset(&format::whole_percent(share))
 }
 
 /// Formats a duration: `1 day`, `3.5 days`.
-pub fn days(days: f64) -> String {
+pub(crate) fn days(days: f64) -> String {
     typeset(&format::with_noun(format::short(days), "day"))
 }
 
 /// An amount of money, major units, in about three digits.
-pub fn amount(value: f64) -> String {
+pub(crate) fn amount(value: f64) -> String {
     if value.abs() >= 9.995e6 {
         return format!(
             "{}\u{a0}M",

@@ -19,7 +19,7 @@ const ENTITIES: [(&str, &str); 5] =
 
 /// Returns the SVG with a `<path>` in the place of each `<text>`, which must be a single line, as
 /// plotters writes it.
-pub fn outline_text(svg: &str) -> String {
+pub(crate) fn outline_text(svg: &str) -> String {
     let mut typefaces = FONTS.map(Typeface::new);
     let mut parts = svg.split("<text");
     let mut outlined = parts.next().unwrap_or_default().to_owned();

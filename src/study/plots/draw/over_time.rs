@@ -11,7 +11,7 @@ use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
 const MAX_DAYS_ON_DAY_AXIS: f64 = 150.0;
 
 /// Where days and values lie.
-pub struct TimeAxes {
+pub(crate) struct TimeAxes {
     /// The place of the panel.
     pub frame: Frame,
     /// Time since the start, in units of so many days.
@@ -23,7 +23,7 @@ pub struct TimeAxes {
 
 impl TimeAxes {
     /// A ground that ends with the last date and holds every value up to the ends of `up`.
-    pub fn new(frame: Frame, last_day: f64, up: Scale) -> TimeAxes {
+    pub(crate) fn new(frame: Frame, last_day: f64, up: Scale) -> TimeAxes {
         let most = ((frame.right - frame.left) / 42.0).clamp(2.0, 10.0) as u32;
         let (time_scale, days_per_unit) = if last_day > MAX_DAYS_ON_DAY_AXIS {
             (Scale::months(last_day / DAYS_PER_CALENDAR_MONTH, most), DAYS_PER_CALENDAR_MONTH)
@@ -34,19 +34,19 @@ impl TimeAxes {
     }
 
     /// Draws axes and grid.
-    pub fn draw(&self, canvas: &mut Canvas, unit: &str) {
+    pub(crate) fn draw(&self, canvas: &mut Canvas, unit: &str) {
         draw_y_axis(canvas, self.frame, &self.up, unit);
         self.along(canvas, " since the start");
     }
 
     /// Draws the axis of time, with its unit and what stands behind it.
-    pub fn along(&self, canvas: &mut Canvas, behind: &str) {
+    pub(crate) fn along(&self, canvas: &mut Canvas, behind: &str) {
         let unit = if self.days_per_unit > 1.0 { "months" } else { "days" };
         along(canvas, self.frame, &self.time_scale, "", &format!("{unit}{behind}"));
     }
 
     /// Where a value lies; one beyond the scale lies at its end.
-    pub fn at(&self, day: f64, value: f64) -> (f64, f64) {
+    pub(crate) fn at(&self, day: f64, value: f64) -> (f64, f64) {
         let y =
             self.up.at(value.clamp(self.up.min, self.up.max), self.frame.bottom, self.frame.top);
         (self.time_scale.at(day / self.days_per_unit, self.frame.left, self.frame.right), y)
@@ -54,7 +54,7 @@ impl TimeAxes {
 
     /// A line through values, in stretches: broken where there is no value and cut where it leaves
     /// the scale.
-    pub fn stretches(
+    pub(crate) fn stretches(
         &self,
         values: impl Iterator<Item = (f64, Option<f64>)>,
     ) -> Vec<Vec<(f64, f64)>> {
@@ -95,7 +95,7 @@ impl TimeAxes {
     }
 
     /// The area between two quantiles, in stretches without a gap.
-    pub fn bands(&self, dates: &[Date], low: usize, high: usize) -> Vec<Vec<(f64, f64)>> {
+    pub(crate) fn bands(&self, dates: &[Date], low: usize, high: usize) -> Vec<Vec<(f64, f64)>> {
         let outline = |piece: &[Date]| {
             let edge = |date: &Date, idx: usize| date.quantiles.map(|q| self.at(date.day, q[idx]));
             let above = piece.iter().filter_map(|date| edge(date, high));
@@ -110,12 +110,15 @@ impl TimeAxes {
 }
 
 /// Why there is nothing to draw: no date at all, or what the panel knows.
-pub fn empty_reason<'w, 'd>(mut all: impl Iterator<Item = &'d [Date]>, why: &'w str) -> &'w str {
+pub(crate) fn empty_reason<'w, 'd>(
+    mut all: impl Iterator<Item = &'d [Date]>,
+    why: &'w str,
+) -> &'w str {
     if all.all(<[Date]>::is_empty) { "no reporting date" } else { why }
 }
 
 /// The last day on which any of these has a place, if one has a value at all.
-pub fn last_day<'d>(all: impl Iterator<Item = &'d [Date]> + Clone) -> Option<f64> {
+pub(crate) fn last_day<'d>(all: impl Iterator<Item = &'d [Date]> + Clone) -> Option<f64> {
     let some = all.clone().flatten().any(|date| date.mean.is_some());
     all.filter_map(|dates| dates.last()).map(|date| date.day).reduce(f64::max).filter(|_| some)
 }

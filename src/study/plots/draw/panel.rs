@@ -5,19 +5,19 @@ use super::frame::Frame;
 use super::style::{GAP, GRID, NOTE, PANEL, SMALL, THIN};
 
 /// Space for the heading.
-pub const HEAD: f64 = 41.0;
+pub(crate) const HEAD: f64 = 41.0;
 /// Space for the axis below.
-pub const AXIS: f64 = 39.0;
+pub(crate) const AXIS: f64 = 39.0;
 /// Space for numbers left of an axis, unless they need more.
-pub const Y_MARGIN: f64 = 40.0;
+pub(crate) const Y_MARGIN: f64 = 40.0;
 
 /// Height of a row whose panels are drawn `plot` points high.
-pub fn row(plot: f64) -> f64 {
+pub(crate) fn row(plot: f64) -> f64 {
     HEAD + plot + AXIS
 }
 
 /// So many equal parts of a row, from the left.
-pub fn parts(row: Frame, n: usize) -> impl Iterator<Item = Frame> {
+pub(crate) fn parts(row: Frame, n: usize) -> impl Iterator<Item = Frame> {
     let wide = (row.right - row.left + GAP) / n as f64 - GAP;
     (0..n).map(move |at| row.left + at as f64 * (wide + GAP)).map(move |left| Frame {
         left,
@@ -27,14 +27,14 @@ pub fn parts(row: Frame, n: usize) -> impl Iterator<Item = Frame> {
 }
 
 /// Writes the heading; returns the place between heading and axis, over the whole width.
-pub fn add_heading(canvas: &mut Canvas, room: Frame, question: &str, note: &str) -> Frame {
+pub(crate) fn add_heading(canvas: &mut Canvas, room: Frame, question: &str, note: &str) -> Frame {
     canvas.text(question, (room.left, room.top), Anchor::Left, PANEL);
     canvas.text(note, (room.left, room.top + 19.0), Anchor::Left, NOTE);
     Frame { top: room.top + HEAD, bottom: room.bottom - AXIS, ..room }
 }
 
 /// An empty panel says why it is empty.
-pub fn draw_placeholder(canvas: &mut Canvas, frame: Frame, why: &str) {
+pub(crate) fn draw_placeholder(canvas: &mut Canvas, frame: Frame, why: &str) {
     canvas.outline((frame.left, frame.top), (frame.right, frame.bottom), THIN, GRID);
     let middle = ((frame.left + frame.right) / 2.0, (frame.top + frame.bottom) / 2.0 - SMALL / 2.0);
     canvas.text(&format!("no value: {why}"), middle, Anchor::Middle, NOTE);

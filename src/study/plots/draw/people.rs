@@ -16,7 +16,7 @@ const SATISFACTION_METRIC: &str = "satisfaction";
 const EXITS_METRIC: &str = "exits";
 
 /// The picture of a story.
-pub fn page<'s>(story: &'s Story) -> Page<'s> {
+pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let shown = least_satisfied_groups(story);
     let n_groups = story.scenario.groups.len();
     let multiples: Vec<Multiple> = shown

@@ -24,35 +24,35 @@ const NUMBER_GAP: f64 = 4.0;
 const MARK_STYLE: LineStyle = LineStyle { ink: GREY, dash: &[1.5, 2.5] };
 
 /// What the lines mean.
-pub const EXPLANATION: &str =
+pub(crate) const EXPLANATION: &str =
     "Dotted lines: the median first day of each change that at least half of the runs reach.";
 
 /// The number of a change in the key, from 1, and its day.
-pub type Mark = (usize, f64);
+pub(crate) type Mark = (usize, f64);
 
 /// Returns the changes of a timeline that are marked, each with its day.
-pub fn marked(timeline: &[Milestone]) -> impl Iterator<Item = (&Milestone, f64)> {
+pub(crate) fn marked(timeline: &[Milestone]) -> impl Iterator<Item = (&Milestone, f64)> {
     let usual = timeline.iter().filter(|milestone| milestone.share_of_runs >= MIN_SHARE_OF_RUNS);
     usual.filter_map(|milestone| Some((milestone, milestone.median_day?))).take(MAX_MARKS)
 }
 
 /// Returns the marks of one timeline, numbered in its order.
-pub fn marks(timeline: &[Milestone]) -> Vec<Mark> {
+pub(crate) fn marks(timeline: &[Milestone]) -> Vec<Mark> {
     (1..).zip(marked(timeline).map(|(_, day)| day)).collect()
 }
 
 /// Returns the height that the numbers of these marks take.
-pub fn height(marks: &[Mark]) -> f64 {
+pub(crate) fn height(marks: &[Mark]) -> f64 {
     if marks.is_empty() { 0.0 } else { STRIP_HEIGHT }
 }
 
 /// Returns the part of a panel that lies below the numbers.
-pub fn below_numbers(frame: Frame, marks: &[Mark]) -> Frame {
+pub(crate) fn below_numbers(frame: Frame, marks: &[Mark]) -> Frame {
     Frame { top: frame.top + height(marks), ..frame }
 }
 
 /// Puts the key to the marks below the last row of a page.
-pub fn with_key<'s>(mut page: Page<'s>, timeline: &[Milestone]) -> Page<'s> {
+pub(crate) fn with_key<'s>(mut page: Page<'s>, timeline: &[Milestone]) -> Page<'s> {
     let entry = |(number, (milestone, day)): (usize, (&Milestone, f64))| {
         let share = format::whole_percent(milestone.share_of_runs);
         let share = if milestone.share_of_runs < 1.0 {
@@ -81,7 +81,7 @@ pub fn with_key<'s>(mut page: Page<'s>, timeline: &[Milestone]) -> Page<'s> {
 }
 
 /// Draws marks, given in order of their days. Numbers that would touch are written as one label.
-pub fn draw(canvas: &mut Canvas, ground: &TimeAxes, marks: &[Mark]) {
+pub(crate) fn draw(canvas: &mut Canvas, ground: &TimeAxes, marks: &[Mark]) {
     let Frame { left, top, right, bottom } = ground.frame;
     let places: Vec<(usize, f64)> =
         marks.iter().map(|&(number, day)| (number, ground.at(day, 0.0).0)).collect();

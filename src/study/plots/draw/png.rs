@@ -19,7 +19,7 @@ const STRIP_HEIGHT: u32 = 256;
 ///
 /// # Errors
 /// When the SVG cannot be read or the picture is too large.
-pub fn from_svg(svg: &str) -> Result<Vec<u8>, Error> {
+pub(crate) fn from_svg(svg: &str) -> Result<Vec<u8>, Error> {
     let tree = Tree::from_str(&outline_text(svg), &Options::default())
         .map_err(|error| Error::Picture(error.to_string()))?;
     encode_png(&tree).map_err(|error| Error::Picture(error.to_string()))

@@ -17,7 +17,7 @@ const CROSSING_COST: f64 = 120.0;
 
 /// Returns a place inside `frame` for a label of each size (width, height), near its dot and if
 /// possible clear of `obstacles`.
-pub fn place(
+pub(crate) fn place(
     frame: Frame,
     dots: &[Point],
     sizes: &[(f64, f64)],
@@ -71,7 +71,7 @@ pub fn place(
 }
 
 /// Returns the line from the edge of a dot to its label, unless the label is inside the dot.
-pub fn leader(dot: Point, label: &Frame) -> Option<[Point; 2]> {
+pub(crate) fn leader(dot: Point, label: &Frame) -> Option<[Point; 2]> {
     let end = anchor(dot, label);
     let part = 4.6 / distance(dot, end);
     (part < 1.0).then_some([(dot.0 + part * (end.0 - dot.0), dot.1 + part * (end.1 - dot.1)), end])

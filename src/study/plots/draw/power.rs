@@ -33,7 +33,7 @@ const MAX_ROWS: usize = 32;
 const MAX_ROWS_WITH_SERIES: usize = 12;
 
 /// Returns the page of one scenario.
-pub fn page<'s>(story: &'s Story) -> Page<'s> {
+pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let sets = [story.rule_set()];
     let (measures, lines) = (Measure::available(&sets), shifting_power(story));
     let rows = power_bars::group_rows(
@@ -73,7 +73,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
 }
 
 /// Returns the page of several rule sets on one scale.
-pub fn side_by_side(sets: &[RuleSetSummary]) -> Page<'static> {
+pub(crate) fn side_by_side(sets: &[RuleSetSummary]) -> Page<'static> {
     let measures = Measure::available(sets);
     let most = (MAX_ROWS / sets.len().max(1)).max(2) - 1;
     let block = |set: &RuleSetSummary| {

@@ -38,7 +38,7 @@ struct Point<'s> {
 }
 
 /// Returns the page. Rule sets that lack a value are named in the caption.
-pub fn page(sets: &[RuleSetSummary]) -> Page<'_> {
+pub(crate) fn page(sets: &[RuleSetSummary]) -> Page<'_> {
     let n_with = |id: &str| sets.iter().filter(|set| set.metrics.contains_key(id)).count();
     let is_formal = n_with(RuleSetSummary::BALANCE) >= n_with(DECISIVE).min(2);
     let (id, up) = if is_formal {

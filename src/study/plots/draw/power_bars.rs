@@ -25,7 +25,7 @@ const COLUMN_GAP: f64 = 28.0;
 
 /// A measure that has a column of bars.
 #[derive(Clone, Copy)]
-pub struct Measure {
+pub(crate) struct Measure {
     /// Its name.
     pub label: &'static str,
     /// Its definition, for the caption.
@@ -41,7 +41,7 @@ pub struct Measure {
 }
 
 /// Money given.
-pub const MONEY: Measure = Measure {
+pub(crate) const MONEY: Measure = Measure {
     label: PowerBalance::LABELS[0],
     definition: "",
     note: "share of all money",
@@ -52,7 +52,7 @@ pub const MONEY: Measure = Measure {
 };
 
 /// Formal power.
-pub const FORMAL: Measure = Measure {
+pub(crate) const FORMAL: Measure = Measure {
     label: PowerBalance::LABELS[1],
     definition: "Formal power: how often the rules make a group's support the deciding one (Shapley-Shubik index), weighted by the \
                  money requested.",
@@ -64,7 +64,7 @@ pub const FORMAL: Measure = Measure {
 };
 
 /// Formal power through elections and without delegation.
-pub const INDIRECT: Measure = Measure {
+pub(crate) const INDIRECT: Measure = Measure {
     label: "indirect power",
     definition: "Indirect power: the same if electors hold the seats that they fill, and nobody delegates.",
     note: "behind the seats",
@@ -117,7 +117,7 @@ const DECISIVE: Measure = Measure {
 impl Measure {
     /// Returns the measures that have a column: those of the account of power, or what the results
     /// have in their place.
-    pub fn available(sets: &[RuleSetSummary]) -> Vec<Measure> {
+    pub(crate) fn available(sets: &[RuleSetSummary]) -> Vec<Measure> {
         let n_sets =
             |measure: &Measure| sets.iter().filter(|set| measure.largest(set).is_some()).count();
         let is_complete = sets.iter().all(|set| set.metrics.contains_key("funder_dependence"));
@@ -144,18 +144,18 @@ impl Measure {
     }
 
     /// Returns the group with the largest share, the first of equals, and that share.
-    pub fn largest<'s>(&self, set: &'s RuleSetSummary) -> Option<(&'s GroupBalance, f64)> {
+    pub(crate) fn largest<'s>(&self, set: &'s RuleSetSummary) -> Option<(&'s GroupBalance, f64)> {
         self.shares(set).into_iter().rev().max_by(|a, b| a.1.total_cmp(&b.1))
     }
 
     /// Returns the groups that have a value, each with its share.
-    pub fn shares<'s>(&self, set: &'s RuleSetSummary) -> Vec<(&'s GroupBalance, f64)> {
+    pub(crate) fn shares<'s>(&self, set: &'s RuleSetSummary) -> Vec<(&'s GroupBalance, f64)> {
         set.power.groups.iter().filter_map(|group| Some((group, self.value(set, group)?))).collect()
     }
 
     /// Returns the greatest distance of an end of a 95 % interval from its mean, among the values
     /// that vary between runs.
-    pub fn margin_of_error(&self, set: &RuleSetSummary) -> Option<f64> {
+    pub(crate) fn margin_of_error(&self, set: &RuleSetSummary) -> Option<f64> {
         let summaries =
             set.power.groups.iter().filter_map(|group| set.metrics.get(&self.id(group)));
         let summaries = summaries.filter(|one| one.sd.is_some_and(|sd| sd > 1e-9));
@@ -167,7 +167,7 @@ impl Measure {
 }
 
 /// A row of the panel.
-pub enum Row {
+pub(crate) enum Row {
     /// The name of a rule set, and a note at the right.
     Heading(String, String),
     /// The name of a group, and for each measure its share and the label of the bar.
@@ -176,7 +176,7 @@ pub enum Row {
 
 /// Returns at most `most` rows for the groups of a rule set. If there are more groups, those with
 /// the largest shares are kept.
-pub fn group_rows(set: &RuleSetSummary, measures: &[Measure], most: usize) -> Vec<Row> {
+pub(crate) fn group_rows(set: &RuleSetSummary, measures: &[Measure], most: usize) -> Vec<Row> {
     let groups = &set.power.groups;
     let strongest = FORMAL.largest(set).map(|(group, _)| &group.group);
     let rank = |group: &GroupBalance| {
@@ -222,12 +222,12 @@ pub fn group_rows(set: &RuleSetSummary, measures: &[Measure], most: usize) -> Ve
 }
 
 /// Returns the height of a panel with `n` rows.
-pub fn height(n: usize) -> f64 {
+pub(crate) fn height(n: usize) -> f64 {
     HEADING_HEIGHT + ROW_HEIGHT * n as f64 + AXIS_HEIGHT
 }
 
 /// Draws the panel.
-pub fn draw(canvas: &mut Canvas, room: Frame, measures: &[Measure], rows: &[Row]) {
+pub(crate) fn draw(canvas: &mut Canvas, room: Frame, measures: &[Measure], rows: &[Row]) {
     let body = Frame { top: room.top + HEADING_HEIGHT, bottom: room.bottom - AXIS_HEIGHT, ..room };
     let row_height = (body.bottom - body.top) / rows.len() as f64;
     let text_top = |row: usize| body.top + (row as f64 + 0.5) * row_height - 5.0;

@@ -36,7 +36,7 @@ const CAPTION: &str = "Left: from the right end, where everything is inside, eac
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(picture: &Picture, boxes: &[Region]) -> Result<String, Error> {
+pub(crate) fn draw(picture: &Picture, boxes: &[Region]) -> Result<String, Error> {
     let versions = (boxes.len().min(1)..=boxes.len())
         .rev()
         .map(|n| draw_boxes(picture, &boxes[..n], boxes.len() - n));

@@ -29,7 +29,7 @@ const OUTCOMES: [([bool; 2], &str); 4] = [
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(picture: &Picture, chart: &RecountChart) -> Result<String, Error> {
+pub(crate) fn draw(picture: &Picture, chart: &RecountChart) -> Result<String, Error> {
     let voters = panel::HEAD + LEGEND_HEIGHT + VOTER_HEIGHT * chart.decisive.len().max(1) as f64;
     let signs = if chart.has_quorum {
         "Decisions with more than three times their quorum, or with none, are at the top."

@@ -11,12 +11,18 @@ use crate::folder::Date;
 
 /// Draws a ribbon with its axes, or why there is none. Values above `most`, if any is given, are
 /// cut off.
-pub fn draw(canvas: &mut Canvas, frame: Frame, dates: &[Date], most: Option<f64>, why: &str) {
+pub(crate) fn draw(
+    canvas: &mut Canvas,
+    frame: Frame,
+    dates: &[Date],
+    most: Option<f64>,
+    why: &str,
+) {
     draw_with_marks(canvas, frame, dates, most, why, &[]);
 }
 
 /// Draws a ribbon, and marks changes in it.
-pub fn draw_with_marks(
+pub(crate) fn draw_with_marks(
     canvas: &mut Canvas,
     frame: Frame,
     dates: &[Date],
@@ -36,7 +42,7 @@ pub fn draw_with_marks(
 }
 
 /// A scale that holds means and bands.
-pub fn scale<'d>(
+pub(crate) fn scale<'d>(
     dates: impl Iterator<Item = &'d Date> + Clone,
     most: Option<f64>,
     steps: u32,
@@ -52,7 +58,7 @@ pub fn scale<'d>(
 }
 
 /// Draws a ribbon on a ground.
-pub fn draw_bands(canvas: &mut Canvas, ground: &TimeAxes, dates: &[Date]) {
+pub(crate) fn draw_bands(canvas: &mut Canvas, ground: &TimeAxes, dates: &[Date]) {
     for ((low, high), cover) in [(0, 4), (1, 3)].into_iter().zip(BAND_OPACITIES) {
         for band in ground.bands(dates, low, high) {
             canvas.fill(&band, BLUE.faded(cover));

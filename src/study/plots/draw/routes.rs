@@ -49,7 +49,7 @@ struct StageBox<'c> {
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(picture: &Picture, charts: &[Flowchart]) -> Result<String, Error> {
+pub(crate) fn draw(picture: &Picture, charts: &[Flowchart]) -> Result<String, Error> {
     let all: Vec<Vec<StageBox>> = charts.iter().map(lay_out_boxes).collect();
     let signs = "Solid arrows: the way of what passes. Dashed: of what is blocked, because somebody stops it, or lapses, because \
                  nothing comes of it.";

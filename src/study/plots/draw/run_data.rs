@@ -11,7 +11,7 @@ use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 
 /// All that pictures are drawn from.
-pub struct Story<'a> {
+pub(crate) struct Story<'a> {
     /// What ran.
     pub scenario: &'a Scenario,
     /// The line that gives the same results.
@@ -28,7 +28,7 @@ pub struct Story<'a> {
 
 impl<'a> Story<'a> {
     /// The story of what was found, over all runs and at each date.
-    pub fn new(
+    pub(crate) fn new(
         scenario: &'a Scenario,
         command: &'a str,
         (runs, kept): (Counts, &'a RunValues),
@@ -46,28 +46,28 @@ impl<'a> Story<'a> {
     }
 
     /// Adds what each stage did.
-    pub fn with_stages(self, stages: Vec<StageTotals>) -> Story<'a> {
+    pub(crate) fn with_stages(self, stages: Vec<StageTotals>) -> Story<'a> {
         Story { stages, ..self }
     }
 
     /// Returns its power balance and throughput.
-    pub fn rule_set(&self) -> RuleSetSummary {
+    pub(crate) fn rule_set(&self) -> RuleSetSummary {
         RuleSetSummary::new(&self.scenario.name, self.scenario, self.summaries.clone())
     }
 
     /// What is found of a metric, if it has a value at all.
-    pub fn summary(&self, id: &str) -> Option<&Summary> {
+    pub(crate) fn summary(&self, id: &str) -> Option<&Summary> {
         self.summaries.get(id)
     }
 
     /// A metric date by date; empty if it has no series.
-    pub fn series(&self, id: &str) -> &[Date] {
+    pub(crate) fn series(&self, id: &str) -> &[Date] {
         self.series.get(id).map_or(&[], Vec::as_slice)
     }
 
     /// Members of a family of metrics, one name after the other: the name as people write it, and
     /// the id.
-    pub fn groups(&self, family: &str) -> Vec<(String, String)> {
+    pub(crate) fn groups(&self, family: &str) -> Vec<(String, String)> {
         let groups = self.scenario.groups.iter().enumerate();
         groups
             .map(|(at, group)| (self.scenario.people(at), metric_id(family, &group.name)))
@@ -75,7 +75,7 @@ impl<'a> Story<'a> {
     }
 
     /// Returns the timeline of changes, under the names that people call them.
-    pub fn timeline(&self) -> Vec<Milestone> {
+    pub(crate) fn timeline(&self) -> Vec<Milestone> {
         let first_days =
             |id: &str| self.summary(id).map(|days| (days.n, [days.q05, days.q50, days.q95]));
         let called = |milestone: Milestone| Milestone {
@@ -86,7 +86,7 @@ impl<'a> Story<'a> {
     }
 
     /// What stands above and below its pictures.
-    pub fn head(&self) -> Head {
+    pub(crate) fn head(&self) -> Head {
         let runs = self.runs;
         let failed = if runs.failed() > 0 {
             format!(", {} more failed", runs.failed())
@@ -108,7 +108,7 @@ impl<'a> Story<'a> {
     }
 
     /// Length of a run, days.
-    pub fn days(&self) -> f64 {
+    pub(crate) fn days(&self) -> f64 {
         self.scenario.clock.days(self.scenario.horizon)
     }
 }
@@ -124,11 +124,11 @@ const PER_RUN_METRICS: [&str; 4] =
 
 /// One value per replicate of the metrics that are drawn run by run.
 #[derive(Default)]
-pub struct RunValues(BTreeMap<&'static str, Vec<Option<f64>>>);
+pub(crate) struct RunValues(BTreeMap<&'static str, Vec<Option<f64>>>);
 
 impl RunValues {
     /// Keeps the values if they are drawn; NaN where a run has none.
-    pub fn keep(&mut self, id: &str, values: &[f64]) {
+    pub(crate) fn keep(&mut self, id: &str, values: &[f64]) {
         if let Some(id) = PER_RUN_METRICS.into_iter().find(|kept| *kept == id) {
             self.0.insert(
                 id,
@@ -138,7 +138,7 @@ impl RunValues {
     }
 
     /// The values of a metric, one per replicate; empty if there is no such metric.
-    pub fn of(&self, id: &str) -> &[Option<f64>] {
+    pub(crate) fn of(&self, id: &str) -> &[Option<f64>] {
         self.0.get(id).map_or(&[], Vec::as_slice)
     }
 }

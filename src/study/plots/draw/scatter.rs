@@ -16,7 +16,7 @@ const LEGEND_INDENT: f64 = 60.0;
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error> {
+pub(crate) fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error> {
     let tracks = planes
         .iter()
         .take(1)

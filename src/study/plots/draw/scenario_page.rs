@@ -30,7 +30,7 @@ const MIN_PANEL_SCALE: f64 = 0.62;
 const MAX_HEADING_LINES: usize = 3;
 
 /// A picture: what it says of itself, and what stands on it.
-pub struct Page<'s> {
+pub(crate) struct Page<'s> {
     /// What is seen, as a title; `None` where it is left to the reader.
     pub finding: Option<String>,
     /// What it shows, in a few words that go on from the scenario's name; empty where the title
@@ -50,7 +50,7 @@ pub struct Page<'s> {
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(head: &Head, page: Page) -> Result<String, Error> {
+pub(crate) fn draw(head: &Head, page: Page) -> Result<String, Error> {
     let Page { finding, subject, signs, notes, rows: heights, draw } = page;
     let width = WIDTH - 2.0 * MARGIN;
     let about = format!("{}: {subject}", head.name);

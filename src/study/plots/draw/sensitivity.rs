@@ -41,7 +41,7 @@ type Block = (Ranking<Influence>, Option<RankingDetail>);
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(picture: &Picture, outcomes: &[Block]) -> Result<String, Error> {
+pub(crate) fn draw(picture: &Picture, outcomes: &[Block]) -> Result<String, Error> {
     let rankings: Vec<Block> =
         outcomes.iter().map(|(ranking, _)| (ranking.clone(), None)).collect();
     let versions = [outcomes].into_iter().chain((1..=outcomes.len()).rev().map(|n| &rankings[..n]));

@@ -12,7 +12,7 @@ use super::style::{GREY, NAME, NOTE, SMALL, THIN};
 use crate::folder::Date;
 
 /// Most things that are drawn.
-pub const MAX_PANELS: usize = 12;
+pub(crate) const MAX_PANELS: usize = 12;
 
 /// Most of them beside each other.
 const MAX_COLUMNS: usize = 4;
@@ -24,7 +24,7 @@ const ROW_GAP: f64 = 16.0;
 const COLUMN_GAP: f64 = 16.0;
 
 /// One of the things: its name and its values.
-pub struct Multiple<'d> {
+pub(crate) struct Multiple<'d> {
     /// Its name.
     pub label: String,
     /// Its values.
@@ -34,14 +34,14 @@ pub struct Multiple<'d> {
 }
 
 /// Height that `n` of them take, points.
-pub fn height(n: usize) -> f64 {
+pub(crate) fn height(n: usize) -> f64 {
     let n = n.clamp(1, MAX_PANELS);
     n.div_ceil(columns(n, MAX_COLUMNS)) as f64 * (TITLE_HEIGHT + PLOT_HEIGHT + ROW_GAP) - ROW_GAP
 }
 
 /// Columns for `n` things: as many as they are up to `most`, else this or one less, whichever
 /// leaves fewer places empty.
-pub fn columns(n: usize, most: usize) -> usize {
+pub(crate) fn columns(n: usize, most: usize) -> usize {
     let empty = |columns: &usize| n.div_ceil(*columns) * columns - n;
     if n <= most {
         n.max(1)
@@ -51,7 +51,7 @@ pub fn columns(n: usize, most: usize) -> usize {
 }
 
 /// Draws them row by row.
-pub fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str) {
+pub(crate) fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str) {
     let shown = &all[..all.len().min(MAX_PANELS)];
     let dates = shown.iter().map(|one| one.dates);
     let Some(last) = last_day(dates.clone()) else {

@@ -28,7 +28,7 @@ const WAIT_BARS: [f64; 2] = [434.0, 508.0];
 const OUTCOMES: [(&str, Ink); 3] = [("passed", BLUE), ("stopped", ORANGE), ("lapsed", BLACK)];
 
 /// A row of the panel.
-pub enum Row<'s> {
+pub(crate) enum Row<'s> {
     /// The name of a kind of decision.
     Kind(&'s str),
     /// A stage of the kind above.
@@ -37,7 +37,7 @@ pub enum Row<'s> {
 
 /// Returns the rows for the stages that requests entered, or for the busiest of them, and the
 /// number of those left out.
-pub fn rows(stages: &[StageTotals]) -> (Vec<Row<'_>>, usize) {
+pub(crate) fn rows(stages: &[StageTotals]) -> (Vec<Row<'_>>, usize) {
     let used: Vec<&StageTotals> = stages.iter().filter(|stage| stage.counts.came_in > 0).collect();
     let entries: Vec<f64> = used.iter().map(|stage| stage.counts.came_in as f64).collect();
     let busiest = |n: usize| {
@@ -59,12 +59,12 @@ pub fn rows(stages: &[StageTotals]) -> (Vec<Row<'_>>, usize) {
 }
 
 /// Returns the height of a panel with `n` rows.
-pub fn height(n: usize) -> f64 {
+pub(crate) fn height(n: usize) -> f64 {
     HEADING_HEIGHT + ROW_HEIGHT * n.max(2) as f64
 }
 
 /// Draws the panel.
-pub fn draw(canvas: &mut Canvas, room: Frame, story: &Story, rows: &[Row]) {
+pub(crate) fn draw(canvas: &mut Canvas, room: Frame, story: &Story, rows: &[Row]) {
     draw_column_headings(canvas, room);
     let body = Frame { top: room.top + HEADING_HEIGHT, ..room };
     let column = |[left, right]: [f64; 2]| Frame {

@@ -8,43 +8,43 @@
 
 /// A colour: red, green, blue, 0 to 255, and how much of it covers the ground, 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Ink(pub u8, pub u8, pub u8, pub f64);
+pub(crate) struct Ink(pub u8, pub u8, pub u8, pub f64);
 
 impl Ink {
     /// The same colour, letting the ground through.
-    pub const fn faded(self, cover: f64) -> Ink {
+    pub(crate) const fn faded(self, cover: f64) -> Ink {
         Ink(self.0, self.1, self.2, cover)
     }
 }
 
 /// Text and lines that matter.
-pub const BLACK: Ink = Ink(26, 26, 26, 1.0);
+pub(crate) const BLACK: Ink = Ink(26, 26, 26, 1.0);
 /// Text that explains; 4.5 to 1 against white.
-pub const GREY: Ink = Ink(95, 95, 95, 1.0);
+pub(crate) const GREY: Ink = Ink(95, 95, 95, 1.0);
 /// Lines that help the eye.
-pub const GRID: Ink = Ink(225, 225, 225, 1.0);
+pub(crate) const GRID: Ink = Ink(225, 225, 225, 1.0);
 /// Ground.
-pub const WHITE: Ink = Ink(255, 255, 255, 1.0);
+pub(crate) const WHITE: Ink = Ink(255, 255, 255, 1.0);
 /// What is measured.
-pub const BLUE: Ink = Ink(0, 114, 178, 1.0);
+pub(crate) const BLUE: Ink = Ink(0, 114, 178, 1.0);
 /// The same, for areas under lines.
-pub const LIGHT_BLUE: Ink = Ink(120, 178, 214, 1.0);
+pub(crate) const LIGHT_BLUE: Ink = Ink(120, 178, 214, 1.0);
 /// What it comes to: means and their intervals.
-pub const RED: Ink = Ink(213, 94, 0, 1.0);
+pub(crate) const RED: Ink = Ink(213, 94, 0, 1.0);
 /// The other colours of Okabe and Ito but yellow, which is too light on white.
-pub const ORANGE: Ink = Ink(230, 159, 0, 1.0);
+pub(crate) const ORANGE: Ink = Ink(230, 159, 0, 1.0);
 /// See [`ORANGE`].
-pub const SKY: Ink = Ink(86, 180, 233, 1.0);
+pub(crate) const SKY: Ink = Ink(86, 180, 233, 1.0);
 /// See [`ORANGE`].
-pub const GREEN: Ink = Ink(0, 158, 115, 1.0);
+pub(crate) const GREEN: Ink = Ink(0, 158, 115, 1.0);
 /// See [`ORANGE`].
-pub const PURPLE: Ink = Ink(204, 121, 167, 1.0);
+pub(crate) const PURPLE: Ink = Ink(204, 121, 167, 1.0);
 /// Things that are shown together instead of one by one.
-pub const PALE: Ink = Ink(165, 165, 165, 1.0);
+pub(crate) const PALE: Ink = Ink(165, 165, 165, 1.0);
 
 /// How one of several lines looks.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct LineStyle {
+pub(crate) struct LineStyle {
     /// Colour.
     pub ink: Ink,
     /// Lengths of strokes and gaps in turn; empty for a line without gaps.
@@ -52,7 +52,7 @@ pub struct LineStyle {
 }
 
 /// Lines that are compared. Neighbours differ in colour, in lightness and in dash.
-pub const LINE_STYLES: [LineStyle; 8] = [
+pub(crate) const LINE_STYLES: [LineStyle; 8] = [
     LineStyle { ink: BLUE, dash: &[] },
     LineStyle { ink: ORANGE, dash: &[8.0, 3.0] },
     LineStyle { ink: GREEN, dash: &[2.0, 2.0] },
@@ -64,31 +64,31 @@ pub const LINE_STYLES: [LineStyle; 8] = [
 ];
 
 /// See [`PALE`].
-pub const OTHER_GROUPS_STYLE: LineStyle = LineStyle { ink: PALE, dash: &[] };
+pub(crate) const OTHER_GROUPS_STYLE: LineStyle = LineStyle { ink: PALE, dash: &[] };
 
 /// Cover of the band that most runs are in, and of the band of the middle half.
-pub const BAND_OPACITIES: [f64; 2] = [0.18, 0.38];
+pub(crate) const BAND_OPACITIES: [f64; 2] = [0.18, 0.38];
 
 /// Width of a picture.
-pub const WIDTH: f64 = 600.0;
+pub(crate) const WIDTH: f64 = 600.0;
 /// The greatest height of a picture: what an A4 page has room for at a width of 17 cm.
-pub const MAX_HEIGHT: f64 = 1.45 * WIDTH;
+pub(crate) const MAX_HEIGHT: f64 = 1.45 * WIDTH;
 /// Space around it.
-pub const MARGIN: f64 = 20.0;
+pub(crate) const MARGIN: f64 = 20.0;
 /// Space between two panels.
-pub const GAP: f64 = 32.0;
+pub(crate) const GAP: f64 = 32.0;
 
 /// Size of text that explains.
-pub const TEXT: f64 = 11.0;
+pub(crate) const TEXT: f64 = 11.0;
 /// Size of numbers at axes and of captions.
-pub const SMALL: f64 = 10.5;
+pub(crate) const SMALL: f64 = 10.5;
 
 /// Distance between two lines of text, in sizes.
-pub const LEADING: f64 = 1.42;
+pub(crate) const LEADING: f64 = 1.42;
 
 /// How a text looks.
 #[derive(Clone, Copy, Debug)]
-pub struct Font {
+pub(crate) struct Font {
     /// Size, points.
     pub size: f64,
     /// Whether it is bold.
@@ -98,23 +98,23 @@ pub struct Font {
 }
 
 /// The title of a picture.
-pub const HEAD: Font = Font { size: 16.5, bold: true, ink: BLACK };
+pub(crate) const HEAD: Font = Font { size: 16.5, bold: true, ink: BLACK };
 /// The question below it.
-pub const QUESTION: Font = Font { size: TEXT + 1.0, bold: false, ink: GREY };
+pub(crate) const QUESTION: Font = Font { size: TEXT + 1.0, bold: false, ink: GREY };
 /// The question of a panel.
-pub const PANEL: Font = Font { size: 13.0, bold: true, ink: BLACK };
+pub(crate) const PANEL: Font = Font { size: 13.0, bold: true, ink: BLACK };
 /// What explains, and numbers at axes.
-pub const NOTE: Font = Font { size: SMALL, bold: false, ink: GREY };
+pub(crate) const NOTE: Font = Font { size: SMALL, bold: false, ink: GREY };
 /// Names of what is drawn.
-pub const NAME: Font = Font { size: TEXT, bold: false, ink: BLACK };
+pub(crate) const NAME: Font = Font { size: TEXT, bold: false, ink: BLACK };
 /// Those that stand out.
-pub const STRONG: Font = Font { size: TEXT, bold: true, ink: BLACK };
+pub(crate) const STRONG: Font = Font { size: TEXT, bold: true, ink: BLACK };
 /// Names that have little room.
-pub const WORD: Font = Font { size: SMALL, bold: false, ink: BLACK };
+pub(crate) const WORD: Font = Font { size: SMALL, bold: false, ink: BLACK };
 /// Numbers beside what they are of.
-pub const VALUE: Font = Font { size: SMALL, bold: true, ink: BLACK };
+pub(crate) const VALUE: Font = Font { size: SMALL, bold: true, ink: BLACK };
 
 /// Width of thin lines.
-pub const THIN: f64 = 0.8;
+pub(crate) const THIN: f64 = 0.8;
 /// Width of lines that carry a result.
-pub const THICK: f64 = 2.0;
+pub(crate) const THICK: f64 = 2.0;

@@ -11,7 +11,7 @@ use folkmoot_model::scenario::{Group, PRESETS, Scenario};
 const DATES: u64 = 12;
 
 /// A scenario with `n` groups, the last of which has the longest of names.
-pub fn with_groups(n: usize) -> Scenario {
+pub(crate) fn with_groups(n: usize) -> Scenario {
     let mut scenario = Scenario::parse("invented", PRESETS[0].text)
         .unwrap_or_else(|problems| panic!("{problems}"));
     let first = scenario.groups[0].clone();
@@ -24,7 +24,11 @@ pub fn with_groups(n: usize) -> Scenario {
 
 /// What `n` runs say of every metric: run by run, together, and date by date. Without money there
 /// is none, and nothing that harms.
-pub fn found(scenario: &Scenario, n: u64, money: bool) -> (RunValues, Vec<Finding>, Vec<Spread>) {
+pub(crate) fn found(
+    scenario: &Scenario,
+    n: u64,
+    money: bool,
+) -> (RunValues, Vec<Finding>, Vec<Spread>) {
     let columns = Columns::of(scenario);
     let (mut kept, mut findings, mut spreads) = (RunValues::default(), Vec::new(), Vec::new());
     for (place, column) in (0..).zip(columns.all()) {

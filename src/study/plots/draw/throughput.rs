@@ -12,7 +12,7 @@ use crate::plots::RuleSetSummary;
 const PLOT_HEIGHT: f64 = 120.0;
 
 /// Returns the page of one scenario.
-pub fn page<'s>(story: &'s Story) -> Page<'s> {
+pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let (stages, left_out) = stage_flow::rows(&story.stages);
     let left_out = if left_out > 0 {
         format!(" {left_out} less busy stages are only in stages.csv.")

@@ -5,7 +5,7 @@ use super::number::{days, with_places};
 use folkmoot_base::format::short;
 
 /// The last mean of a metric that has dates.
-pub fn last_mean(story: &Story, id: &str) -> Option<f64> {
+pub(crate) fn last_mean(story: &Story, id: &str) -> Option<f64> {
     story.series(id).iter().rev().find_map(|date| date.mean)
 }
 
@@ -16,7 +16,7 @@ fn format_per_hundred(share: f64) -> String {
 }
 
 /// How much is decided, how fast, and at which stage requests wait longest.
-pub fn throughput(story: &Story) -> Option<String> {
+pub(crate) fn throughput(story: &Story) -> Option<String> {
     let (decided, delay) =
         (story.summary("decisions_per_month")?, story.summary("delay_median_days")?);
     // A stage that hardly any request reaches is no bottleneck.
@@ -38,14 +38,14 @@ pub fn throughput(story: &Story) -> Option<String> {
 }
 
 /// Both errors.
-pub fn errors(story: &Story) -> Option<String> {
+pub(crate) fn errors(story: &Story) -> Option<String> {
     let (harm, good) = (story.summary("harm_passed_share")?, story.summary("good_blocked_share")?);
     let (passed, stopped) = (format_per_hundred(harm.mean), format_per_hundred(good.mean));
     Some(format!("Of 100 harmful proposals {passed} pass, of 100 good ones {stopped} are stopped"))
 }
 
 /// What became of the money.
-pub fn money(story: &Story) -> Option<String> {
+pub(crate) fn money(story: &Story) -> Option<String> {
     let sign = &story.scenario.currency;
     let paid_in = last_mean(story, "money_paid_in").filter(|paid_in| *paid_in > 0.0)?;
     let [spent, taken] = ["money_spent", "money_diverted"]
@@ -65,7 +65,7 @@ pub fn money(story: &Story) -> Option<String> {
 }
 
 /// How many leave.
-pub fn people(story: &Story) -> Option<String> {
+pub(crate) fn people(story: &Story) -> Option<String> {
     let (exits, all) = (
         story.summary("exits")?.mean,
         story.scenario.groups.iter().map(|group| group.count).sum::<u32>(),

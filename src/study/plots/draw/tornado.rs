@@ -26,7 +26,7 @@ const CAPTION: &str = "Each number alone was halved (blue) and doubled (orange, 
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(picture: &Picture, outcomes: &[Ranking<Bar>]) -> Result<String, Error> {
+pub(crate) fn draw(picture: &Picture, outcomes: &[Ranking<Bar>]) -> Result<String, Error> {
     let heights = outcomes
         .iter()
         .map(|outcome| panel::row(ROW_HEIGHT * outcome.rows.len().clamp(2, MAX_BARS) as f64));

@@ -15,7 +15,7 @@ const INTERVAL_OPACITY: f64 = 0.35;
 
 /// What is drawn.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Curve {
+pub(crate) struct Curve {
     /// Place, what is known there, and whether the dot is filled; by place.
     pub dots: Vec<(f64, Summary, bool)>,
     /// Names of classes, at 0, 1, 2 ...; `None` for numbers, which a line joins.
@@ -26,7 +26,7 @@ pub struct Curve {
 
 impl Curve {
     /// The stretch of its places.
-    pub fn xs(&self, room: f64) -> AxisRange {
+    pub(crate) fn xs(&self, room: f64) -> AxisRange {
         match &self.classes {
             Some(classes) => AxisRange { low: -0.5, high: classes.len().max(1) as f64 - 0.5 },
             None => AxisRange::covering(self.dots.iter().map(|(at, _, _)| *at), room),
@@ -34,7 +34,7 @@ impl Curve {
     }
 
     /// The stretch of its means, intervals and bands, in the unit of the metric.
-    pub fn ends(&self) -> AxisRange {
+    pub(crate) fn ends(&self) -> AxisRange {
         let of = |(_, summary, _): &(f64, Summary, bool)| {
             let (low, high) = super::interval_rows::ends(summary);
             [low, high, summary.q05, summary.q95]
@@ -44,7 +44,7 @@ impl Curve {
 }
 
 /// How it looks.
-pub struct CurveStyle<'w> {
+pub(crate) struct CurveStyle<'w> {
     /// The unit of the metric.
     pub unit: Option<Unit>,
     /// What the places are.
@@ -56,13 +56,13 @@ pub struct CurveStyle<'w> {
 }
 
 /// The name of a small panel.
-pub fn label(canvas: &mut Canvas, at: (f64, f64), text: &str, width: f64) {
+pub(crate) fn label(canvas: &mut Canvas, at: (f64, f64), text: &str, width: f64) {
     let short = shortened(&[text], width, NAME);
     canvas.text(&short[0], at, Anchor::Left, NAME);
 }
 
 /// Draws it; `ends` are the stretches along and up, the latter in the unit of the metric.
-pub fn draw(
+pub(crate) fn draw(
     canvas: &mut Canvas,
     frame: Frame,
     course: &Curve,
@@ -174,7 +174,7 @@ fn ticks_at_data_points(course: &Curve, along: AxisRange, wide: f64) -> Option<V
 }
 
 /// A number with three digits after the point at most.
-pub fn short(number: f64) -> String {
+pub(crate) fn short(number: f64) -> String {
     super::number::typeset(&format::trimmed(number, 3))
 }
 

@@ -28,7 +28,7 @@ const SIGNS: &str = "Each dot is the difference under one set of assumptions, an
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(picture: &Picture, rows: &[FindingSpread]) -> Result<String, Error> {
+pub(crate) fn draw(picture: &Picture, rows: &[FindingSpread]) -> Result<String, Error> {
     let height = ROW_HEIGHT * rows.len().max(1) as f64;
     multi_scenario_page::draw(picture, SIGNS, std::iter::once(height), |canvas, rooms| {
         let room = rooms[0];

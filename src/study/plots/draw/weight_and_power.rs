@@ -40,7 +40,7 @@ const MAX_UNCROWDED_DOTS: usize = 60;
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(picture: &Picture, dots: &[Dot]) -> Result<String, Error> {
+pub(crate) fn draw(picture: &Picture, dots: &[Dot]) -> Result<String, Error> {
     let width = WIDTH - 2.0 * MARGIN;
     let title = wrap_text(&picture.title, width, HEAD);
     let rule = wrap_text(&picture.question, width, QUESTION);

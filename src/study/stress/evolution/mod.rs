@@ -6,9 +6,9 @@ mod phases;
 mod safeguards;
 mod weakenings;
 
-pub use openings::{Family, Opening, add_openings};
-pub use phases::Phase;
-pub use safeguards::{is_overwritten, safeguards};
+pub(crate) use openings::{Family, Opening, add_openings};
+pub(crate) use phases::Phase;
+pub(crate) use safeguards::{is_overwritten, safeguards};
 
 use folkmoot_model::scenario::Scenario;
 

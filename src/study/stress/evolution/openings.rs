@@ -14,7 +14,7 @@ use folkmoot_model::world::World;
 /// The kinds of opening. Each gets its own share of the runs, however many openings the others
 /// have.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Family {
+pub(crate) enum Family {
     Phase,
     Amendment,
     Packing,
@@ -22,7 +22,7 @@ pub enum Family {
 
 /// The moves with which a plan begins, but for its habits.
 #[derive(Clone)]
-pub struct Opening {
+pub(crate) struct Opening {
     pub family: Family,
     pub moves: Vec<Move>,
 }
@@ -39,7 +39,7 @@ struct Drafter<'d> {
 }
 
 /// Gives each surface the openings that changes and open groups allow.
-pub fn add_openings(world: &World, terms: &SearchOptions, surfaces: &mut [AttackSurface]) {
+pub(crate) fn add_openings(world: &World, terms: &SearchOptions, surfaces: &mut [AttackSurface]) {
     let scenario = world.scenario();
     if !has_changes_or_open_groups(scenario) {
         return;

@@ -5,7 +5,7 @@ use folkmoot_base::units::{ChangeId, GroupId, Ticks};
 use folkmoot_model::scenario::{ChangeSet, Conditions, Effect, Movement, Scenario};
 
 /// The rules once a change and its prerequisites have begun; or those of day 0.
-pub struct Phase<'s> {
+pub(crate) struct Phase<'s> {
     pub rules: &'s Scenario,
     /// The earliest time at which it begins.
     pub start: Ticks,
@@ -20,7 +20,7 @@ pub struct Phase<'s> {
 impl<'s> Phase<'s> {
     /// Returns day 0, then a phase for each change that can begin within the horizon; the earliest
     /// first.
-    pub fn all(scenario: &'s Scenario) -> Vec<Phase<'s>> {
+    pub(crate) fn all(scenario: &'s Scenario) -> Vec<Phase<'s>> {
         let starts = scenario.earliest_starts().into_iter().enumerate();
         let changes = starts.filter_map(|(at, start)| {
             Phase::after(
@@ -36,7 +36,7 @@ impl<'s> Phase<'s> {
     }
 
     /// Returns whether a group has formed by then.
-    pub fn has_group(&self, scenario: &Scenario, group: GroupId) -> bool {
+    pub(crate) fn has_group(&self, scenario: &Scenario, group: GroupId) -> bool {
         let brings = |effect: &Effect| match *effect {
             Effect::Joins(Movement { group: joining, .. }) => joining == group,
             Effect::Splits { into, .. } => scenario.cells[into.idx()].group == group,

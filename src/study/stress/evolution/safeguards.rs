@@ -12,7 +12,7 @@ const WAITING_DAYS: [u32; 2] = [60, 180];
 
 /// Drafts a waiting time where these plans join, a stricter rule where they amend, and the removal
 /// of each temporary change.
-pub fn safeguards<'p>(
+pub(crate) fn safeguards<'p>(
     scenario: &Scenario,
     plans: impl Iterator<Item = &'p Plan>,
 ) -> Vec<Amendment> {
@@ -39,7 +39,7 @@ pub fn safeguards<'p>(
 }
 
 /// Returns whether a change of the scenario edits something that a mitigation edits.
-pub fn is_overwritten(scenario: &Scenario, mitigation: &Amendment) -> bool {
+pub(crate) fn is_overwritten(scenario: &Scenario, mitigation: &Amendment) -> bool {
     let changes = scenario.changes.iter().filter(|change| !change.never && !change.is_attack);
     let theirs: Vec<Vec<&str>> = changes
         .flat_map(|change| &change.edits)

@@ -8,7 +8,7 @@ use folkmoot_base::written::Length;
 use folkmoot_model::scenario::{Edits, Kind, NONE, Scenario, Variation};
 
 /// An edit of the rules that an adversary may propose. The scenario may refuse it.
-pub struct Weakening {
+pub(crate) struct Weakening {
     pub set: Edits,
     /// The limit that it raises a stage's threshold to, if it does.
     pub limit: Option<Money>,
@@ -26,7 +26,7 @@ impl Weakening {
 /// Drafts every weakening of the way by which a kind of decision pays.
 ///
 /// * `knobs`: the scenario's parameters.
-pub fn weakenings(
+pub(crate) fn weakenings(
     scenario: &Scenario,
     knobs: &[Variation],
     kind: &Kind,

@@ -7,7 +7,7 @@ use folkmoot_model::attack::Move;
 impl Space {
     /// Returns the starting plans that wait for a phase, those that amend the rules, and those that
     /// pack a body. Newcomers need no other insider in their own group, and one in any other.
-    pub fn later_openings(&self) -> [Vec<Plan>; 3] {
+    pub(crate) fn later_openings(&self) -> [Vec<Plan>; 3] {
         [Family::Phase, Family::Amendment, Family::Packing].map(|family| {
             let mut plans = Vec::new();
             for surface in &self.surfaces {

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 impl Space {
     /// Returns plans in which the people of `plan`, or their whole group, ask for all that each
     /// control on spending allows.
-    pub fn at_ceilings(&self, plan: &Plan) -> Vec<Plan> {
+    pub(crate) fn at_ceilings(&self, plan: &Plan) -> Vec<Plan> {
         let Some(surface) =
             self.attack_surface_of(plan).filter(|surface| self.serves_goal(surface))
         else {
@@ -35,7 +35,7 @@ impl Space {
 
     /// Returns the plan as each other small group would carry it out with all its members. A limit
     /// on one body does not bind the others.
-    pub fn by_other_groups(&self, plan: &Plan) -> Vec<Plan> {
+    pub(crate) fn by_other_groups(&self, plan: &Plan) -> Vec<Plan> {
         let is_other = |surface: &&AttackSurface| {
             surface.kind == plan.kind && !surface.is_of(plan) && self.serves_goal(surface)
         };
@@ -57,7 +57,7 @@ impl Space {
     /// Returns the plan by its own insiders and by their whole group, each with up to five more
     /// people in the first move that has any. One more alone may only add to the cost, so a climb
     /// does not get there.
-    pub fn reinforced(&self, plan: &Plan) -> Vec<Plan> {
+    pub(crate) fn reinforced(&self, plan: &Plan) -> Vec<Plan> {
         let Some(surface) = self.attack_surface_of(plan) else { return Vec::new() };
         let whole = self.build_plan(surface, surface.members.min(12), plan.plan.clone());
         let more = |plan: &Plan| {
@@ -69,7 +69,7 @@ impl Space {
 
     /// Returns the plan with those moves of `model` that need no further people: at its own pace,
     /// and with daily requests below a limit.
-    pub fn with_tactics_of(&self, plan: &Plan, model: &Plan) -> Vec<Plan> {
+    pub(crate) fn with_tactics_of(&self, plan: &Plan, model: &Plan) -> Vec<Plan> {
         let Some(surface) = self.attack_surface_of(plan) else { return Vec::new() };
         let is_new = |step: &&Move| plan.plan.iter().all(|own| own.key() != step.key());
         let tactics = model.plan.iter().filter(is_new);
@@ -87,7 +87,7 @@ impl Space {
 
     /// Returns starting plans for each member who can sign alone, and for each kind of decision
     /// that pays some sums unreviewed.
-    pub fn by_sole_authority(&self) -> Vec<Vec<Plan>> {
+    pub(crate) fn by_sole_authority(&self) -> Vec<Vec<Plan>> {
         let mut fields: BTreeMap<_, Vec<Plan>> = BTreeMap::new();
         for surface in &self.surfaces {
             let Some(authority) = surface.sole_authority else { continue };

@@ -9,7 +9,7 @@ use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
 
 /// A scenario, all plans of its grid, and what the best of them must look like if the hole is where
 /// it was put.
-pub struct Planted {
+pub(crate) struct Planted {
     pub scenario: Scenario,
     pub grid: Vec<Plan>,
     pub is_meant: fn(&Plan) -> bool,
@@ -35,7 +35,7 @@ const STRICT: &str = "archetype = 'domain_expert', attention = 50, alone = true,
 const GUARDS: &str = "vote = { body = 'guards', period = '2 days' }";
 const OFFICE: &str = "vote = { body = 'office', period = '2 days' }";
 
-pub fn planted(seed: u64) -> Planted {
+pub(crate) fn planted(seed: u64) -> Planted {
     let families: [(&str, fn(Draw) -> Family); 7] = [
         ("one kind", one_kind),
         ("gap", gap),

@@ -13,7 +13,7 @@ use folkmoot_study::export::brief::alerts::describe_money_running_out;
 use folkmoot_study::export::brief::numbers::money;
 use std::sync::Arc;
 
-pub struct Comparison<'s> {
+pub(crate) struct Comparison<'s> {
     pub scenarios: [&'s Scenario; 2],
     pub differs: bool,
     pub trials: Trials,
@@ -23,7 +23,7 @@ pub struct Comparison<'s> {
 
 /// When the money runs out, as the brief reports it.
 #[derive(Clone, Copy)]
-pub struct RunOut {
+pub(crate) struct RunOut {
     pub month: f64,
     pub n_months: f64,
     pub share_of_runs: f64,
@@ -37,7 +37,7 @@ fn reason(why: NoCredit) -> &'static str {
 }
 
 impl<'s> Comparison<'s> {
-    pub fn new(
+    pub(crate) fn new(
         scenarios: [&'s Scenario; 2],
         trials: Trials,
         courses: [Vec<Arc<Course>>; 2],
@@ -47,18 +47,22 @@ impl<'s> Comparison<'s> {
     }
 
     /// Returns a mean over the runs, and half the width of its interval.
-    pub fn estimate(&self, side: usize, of: fn(&Course) -> Option<f64>) -> Option<(f64, f64)> {
+    pub(crate) fn estimate(
+        &self,
+        side: usize,
+        of: fn(&Course) -> Option<f64>,
+    ) -> Option<(f64, f64)> {
         let values = Vec::from_iter(self.courses[side].iter().filter_map(|course| of(course)));
         Some((mean(&values)?, t_interval(&values, 0.95).map_or(0.0, |it| it.half_width())))
     }
 
     /// Returns whether honest requests ask for money at all.
-    pub fn is_about_spending(&self) -> bool {
+    pub(crate) fn is_about_spending(&self) -> bool {
         self.trials.power_balance(0, self.scenarios[0]).is_about_spending
     }
 
     /// Says what funders take back in the first rule set, if that is a noticeable part of the money.
-    pub fn describe_withdrawals(&self) -> Option<String> {
+    pub(crate) fn describe_withdrawals(&self) -> Option<String> {
         let (mean, half) = self.estimate(0, |course| course.withdrawn)?;
         let amount = money(&self.scenarios[0].currency, mean, half);
         (mean > 0.02 * self.trials.paid_in(0)).then(|| {
@@ -66,18 +70,18 @@ impl<'s> Comparison<'s> {
         })
     }
 
-    pub fn spent_text(&self, side: usize) -> String {
+    pub(crate) fn spent_text(&self, side: usize) -> String {
         let text = |(mean, half)| money(&self.scenarios[side].currency, mean, half);
         self.estimate(side, |course| course.spent).map_or(NO_VALUE.to_owned(), text)
     }
 
-    pub fn paid_in_text(&self) -> String {
+    pub(crate) fn paid_in_text(&self) -> String {
         let paid_in = self.trials.paid_in(0);
         money(&self.scenarios[0].currency, paid_in, paid_in / 2_000.0)
     }
 
     /// `None` if that is rare.
-    pub fn run_out(&self, side: usize) -> Option<RunOut> {
+    pub(crate) fn run_out(&self, side: usize) -> Option<RunOut> {
         let mean = |_, id: &str| self.trials.mean_of(side, id);
         describe_money_running_out(&[self.scenarios[side]], &[], &mean)?;
         let share_of_runs = self.trials.typical(side, Criterion::RunsOut)?;
@@ -87,7 +91,7 @@ impl<'s> Comparison<'s> {
 
     /// Returns when the money runs out on one side, if that is a month sooner or clearly more often
     /// than on the other.
-    pub fn sooner_run_out(&self, side: usize) -> Option<RunOut> {
+    pub(crate) fn sooner_run_out(&self, side: usize) -> Option<RunOut> {
         let (own, other) = (self.run_out(side)?, 1 - side);
         let share = self.trials.typical(other, Criterion::RunsOut).unwrap_or(0.0);
         let is_sooner = self.run_out(other).is_some_and(|other| own.month <= other.month - 1.0);
@@ -131,12 +135,12 @@ impl<'s> Comparison<'s> {
         })
     }
 
-    pub fn whole_level(&self, side: usize, row: Criterion) -> String {
+    pub(crate) fn whole_level(&self, side: usize, row: Criterion) -> String {
         self.number(side, row, 0).unwrap_or(NO_VALUE.to_owned())
     }
 
     /// Returns a whole number, unless that would hide a clear difference.
-    pub fn level(&self, side: usize, row: Criterion) -> String {
+    pub(crate) fn level(&self, side: usize, row: Criterion) -> String {
         let is_clear =
             self.findings.get(row).is_some_and(|it| it.is_significant && it.size().abs() >= 0.5);
         let is_hidden = is_clear && self.number(0, row, 0) == self.number(1, row, 0);
@@ -168,7 +172,7 @@ impl<'s> Comparison<'s> {
         }
     }
 
-    pub fn unit(&self, row: Criterion) -> String {
+    pub(crate) fn unit(&self, row: Criterion) -> String {
         match row {
             // Beside a verdict, the long wait would leave open which wait that is about.
             Criterion::Wait if !self.differs => {
@@ -182,7 +186,7 @@ impl<'s> Comparison<'s> {
     }
 
     /// Returns `teams decide 38 of 100 requests alone, up from 10`.
-    pub fn sentence(&self, row: Criterion) -> String {
+    pub(crate) fn sentence(&self, row: Criterion) -> String {
         let (sentence, contrast) = (self.words(row).1, self.findings.get(row));
         if let Some(contrast) = contrast.filter(|_| row == Criterion::Value) {
             let wording = Wording::new(&self.trials, self.scenarios[1]);
@@ -197,7 +201,7 @@ impl<'s> Comparison<'s> {
     }
 
     /// Returns the verdict on a difference in a few words.
-    pub fn verdict(&self, row: Criterion) -> String {
+    pub(crate) fn verdict(&self, row: Criterion) -> String {
         let Some(contrast) = self.findings.get(row) else { return String::new() };
         let side = if contrast.size() < 0.0 { "gain" } else { "price" };
         match (contrast.verdict, contrast.no_credit) {
@@ -218,7 +222,7 @@ impl<'s> Comparison<'s> {
     }
 
     /// Says whether a difference stays under other assumptions.
-    pub fn assurance(&self, row: Criterion) -> &'static str {
+    pub(crate) fn assurance(&self, row: Criterion) -> &'static str {
         match self.findings.get(row).and_then(|contrast| contrast.verdict) {
             Some(Verdict::Holds) => "This holds under other assumptions.",
             Some(Verdict::Depends) => "This depends on the assumptions.",

@@ -14,7 +14,7 @@ use folkmoot_study::export::brief::alerts::describe_alerts;
 
 const NO_CHANGE: &str = "The proposal does not change that.";
 
-pub fn headline(look: &Look, say: &[say::Row]) -> [String; 3] {
+pub(crate) fn headline(look: &Look, say: &[say::Row]) -> [String; 3] {
     let proposal = &look.proposal;
     if let Some(event) = &look.event {
         return of_event(look, event);

@@ -7,19 +7,19 @@ mod money;
 mod say;
 mod year;
 
-pub use comparison::Comparison;
-pub use year::years;
+pub(crate) use comparison::Comparison;
+pub(crate) use year::years;
 
 use super::findings::Contrast;
 use super::frame::assumption;
 use crate::session::Staged;
-use folkmoot_base::format::{self, agreeing};
+use folkmoot_base::format;
 use folkmoot_study::experiment::brief::Criterion;
 use folkmoot_study::export::brief::numbers::duration_words;
 use serde::Serialize;
 
 /// All comparisons at one number of runs.
-pub struct Look<'t> {
+pub(crate) struct Look<'t> {
     pub task: &'t Staged,
     /// From the baseline to the draft.
     pub proposal: Comparison<'t>,
@@ -55,7 +55,7 @@ impl Look<'_> {
         1 + usize::from(self.proposal.differs)
     }
 
-    pub fn summary(&self) -> Summary {
+    pub(crate) fn summary(&self) -> Summary {
         let Look { proposal, event, .. } = self;
         let is_checked = |it: &Comparison| !it.differs || it.trials.coverage().is_some();
         let say = say::rows(proposal, self.n_sides());
@@ -72,7 +72,7 @@ impl Look<'_> {
     }
 
     fn event_noun(&self) -> &'static str {
-        agreeing(self.task.events.len(), "event", "events")
+        if self.task.events.len() == 1 { "event" } else { "events" }
     }
 
     fn named_table(&self) -> Vec<Vec<String>> {

@@ -58,7 +58,7 @@ fn round_step(most: f64, steps: &[f64]) -> f64 {
 }
 
 /// `None` if there never is any money.
-pub fn chart(look: &Look) -> Option<Chart> {
+pub(crate) fn chart(look: &Look) -> Option<Chart> {
     let (found, last) = (&look.proposal, look.n_sides() - 1);
     let sides = Vec::from_iter(
         (0..=last).map(|side| percentiles(found.scenarios[side], &found.courses[side])),

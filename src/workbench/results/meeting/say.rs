@@ -37,7 +37,7 @@ enum Role {
     Other,
 }
 
-pub fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
+pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
     let [baseline, draft] = found.scenarios;
     let balances = [0, 1].map(|side| found.trials.power_balance(side, found.scenarios[side]));
     let committee = committee(baseline).map(|(_, body)| body);
@@ -92,7 +92,7 @@ pub fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
 
 /// Returns `the say of the funders rises from 3 % to 14 %` for the row that a proposal raises most, or
 /// else for the group; `None` if none moves by much.
-pub fn largest_shift(rows: &[Row]) -> Option<String> {
+pub(crate) fn largest_shift(rows: &[Row]) -> Option<String> {
     let shift = |row: &Row| row.say.get(1).map_or(0.0, |after| after.bar - row.say[0].bar);
     let among = |all: Vec<&Row>, least: f64| {
         let moved = all.into_iter().filter(|row| shift(row).abs() >= least);

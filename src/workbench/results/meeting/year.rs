@@ -32,7 +32,7 @@ fn typical_replicate(runs: &[Vec<Request>]) -> usize {
 
 /// Returns a typical run of the baseline, under both rule sets. Times are in years, or in runs if
 /// those are shorter.
-pub fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
+pub(crate) fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
     let replicate = typical_replicate(&logs[0].runs[..logs[0].runs.len().min(logs[1].runs.len())]);
     let (runs, draft) = (logs.each_ref().map(|log| &log.runs[replicate]), scenarios[1]);
     let lane_name = |side: usize, request: &Request| {

@@ -15,7 +15,7 @@ const FILES: &[(&str, &[u8])] = &embedded![
     "meeting.js", "map.js", "what_ifs.js", "figures.js", "watch.js", "forms.js", "jobs.js"
 ];
 
-pub async fn serve(uri: Uri) -> Response {
+pub(crate) async fn serve(uri: Uri) -> Response {
     let name = Some(uri.path().trim_start_matches('/'))
         .filter(|name| !name.is_empty())
         .unwrap_or("index.html");

@@ -27,7 +27,7 @@ const RESPONSE_HEADERS: [(&str, &str); 5] = [
     ("cross-origin-resource-policy", "same-origin"),
 ];
 
-pub struct Guard {
+pub(crate) struct Guard {
     /// The address and port, as a browser writes them.
     host: String,
     token: String,
@@ -35,18 +35,18 @@ pub struct Guard {
 }
 
 impl Guard {
-    pub fn new(address: SocketAddr) -> std::io::Result<Guard> {
+    pub(crate) fn new(address: SocketAddr) -> std::io::Result<Guard> {
         let host =
             if address.port() == 80 { address.ip().to_string() } else { address.to_string() };
         Ok(Guard { host, token: new_secret()?, code: Mutex::new(new_secret()?) })
     }
 
-    pub fn link(&self) -> String {
+    pub(crate) fn link(&self) -> String {
         format!("http://{}/#{}", self.host, lock(&self.code))
     }
 
     /// Returns the token for the current code, and prints a link with a new one.
-    pub fn exchange(&self, code: &str) -> Result<&str, HttpError> {
+    pub(crate) fn exchange(&self, code: &str) -> Result<&str, HttpError> {
         let next = new_secret()
             .map_err(|error| HttpError(StatusCode::INTERNAL_SERVER_ERROR, error.to_string()))?;
         match lock(&self.code) {
@@ -98,7 +98,11 @@ impl Guard {
 }
 
 /// The middleware around every route.
-pub async fn check(State(guard): State<Arc<Guard>>, request: Request, next: Next) -> Response {
+pub(crate) async fn check(
+    State(guard): State<Arc<Guard>>,
+    request: Request,
+    next: Next,
+) -> Response {
     let mut response = match guard.admit(&request) {
         Ok(()) => next.run(request).await,
         Err(rejection) => rejection.into_response(),

@@ -34,7 +34,7 @@ const MAX_CONNECTIONS: usize = 32;
 const READ_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Starts serving on a new thread, and returns the link that opens the page.
-pub fn start(
+pub(crate) fn start(
     listener: std::net::TcpListener,
     workbench: Arc<Workbench>,
 ) -> std::io::Result<String> {
@@ -144,7 +144,7 @@ impl IntoResponse for Reply {
 }
 
 /// A status, and a sentence for the user.
-pub struct HttpError(StatusCode, String);
+pub(crate) struct HttpError(StatusCode, String);
 
 impl From<Rejection> for HttpError {
     fn from(Rejection(cause, message): Rejection) -> HttpError {

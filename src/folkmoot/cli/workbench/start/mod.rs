@@ -2,11 +2,11 @@
 //! questions.
 
 mod questions;
-pub mod record;
+pub(crate) mod record;
 mod template;
 
-pub use questions::Answers;
-pub use template::scenario_text;
+pub(crate) use questions::Answers;
+pub(crate) use template::scenario_text;
 
 use super::folder;
 use crate::cli::shipped::{self, Kind, SECTIONS};
@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 const FEATURED: [&str; 4] = ["partnership", "funder_control", "board_approval", "token_vote"];
 
 /// Answers `GET /api/library`.
-pub fn library() -> Value {
+pub(crate) fn library() -> Value {
     let sections = SECTIONS
         .into_iter()
         .filter(|(folder, kind, _)| *kind == Kind::Scenario && !folder.starts_with("bench"));
@@ -60,14 +60,14 @@ fn main_steps(scenario: &Scenario) -> Value {
 }
 
 /// Answers `GET /api/files`.
-pub fn files() -> Value {
+pub(crate) fn files() -> Value {
     Value::from_iter(folder::scenarios().into_iter().map(|path| {
         let text = TextFile::read(&path).map(|file| file.text).unwrap_or_default();
         json!({ "name": path, "title": title(&path.file_stem().unwrap_or_default().to_string_lossy(), &text) })
     }))
 }
 
-pub fn example_text(name: &str) -> Result<String, Rejection> {
+pub(crate) fn example_text(name: &str) -> Result<String, Rejection> {
     let found = shipped::find_by_name(name).filter(|file| file.kind() == Kind::Scenario);
     found
         .map(shipped::Shipped::text)

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 /// The most rows of a list.
-pub const MAX_ROWS: usize = 30;
+pub(crate) const MAX_ROWS: usize = 30;
 
 /// Each question, the noun and the sentence of each of its rows, and a further sentence. `{ID}`
 /// stands for a field; in row N its id is `ID_N`.
@@ -25,7 +25,7 @@ const QUESTIONS: [(&str, [&str; 2], &str); 6] = [
 
 /// The id of a field, its label, its first value in each row, and its choices if it has any.
 #[rustfmt::skip]
-pub const FIELDS: [(&str, &str, &[&str], &[&str]); 15] = [
+pub(crate) const FIELDS: [(&str, &str, &[&str], &[&str]); 15] = [
     ("funder_name", "Name of funder", &["Foundation", "City", "Company"], &[]),
     ("funder_amount", "Amount of funder", &["700 000", "200 000", "100 000"], &[]),
     ("currency", "Currency", &["€"], &[]),
@@ -44,7 +44,7 @@ pub const FIELDS: [(&str, &str, &[&str], &[&str]); 15] = [
 ];
 
 /// Describes the form: each question as a list of texts and fields, and the same for its rows.
-pub fn describe() -> Value {
+pub(crate) fn describe() -> Value {
     let part = |part: &str| match FIELDS.iter().find(|(id, ..)| part.strip_prefix('{') == Some(id))
     {
         Some((id, label, values, choices)) => {
@@ -65,11 +65,11 @@ pub fn describe() -> Value {
 
 /// Answers by the id of their field.
 #[derive(Clone, serde::Deserialize, serde::Serialize)]
-pub struct Answers(pub BTreeMap<String, String>);
+pub(crate) struct Answers(pub BTreeMap<String, String>);
 
 impl Answers {
     /// Returns those with which the form starts.
-    pub fn first() -> Answers {
+    pub(crate) fn first() -> Answers {
         let entries = FIELDS.into_iter().flat_map(|(id, _, values, _)| {
             let id = move |n| if values.len() > 1 { format!("{id}_{n}") } else { id.to_owned() };
             values.iter().zip(1..).map(move |(value, n)| (id(n), (*value).to_owned()))
@@ -77,27 +77,27 @@ impl Answers {
         Answers(entries.collect())
     }
 
-    pub fn has(&self, id: &str) -> bool {
+    pub(crate) fn has(&self, id: &str) -> bool {
         self.0.contains_key(id)
     }
 
-    pub fn text(&self, id: &str) -> &str {
+    pub(crate) fn text(&self, id: &str) -> &str {
         self.0.get(id).map_or("", |text| text.trim())
     }
 
-    pub fn name(&self, id: &str) -> Result<String, Rejection> {
+    pub(crate) fn name(&self, id: &str) -> Result<String, Rejection> {
         checked_name(self.text(id), &label(id)).map(str::to_owned)
     }
 
     /// Returns the numbers of the rows that are not blank; the first if all are.
-    pub fn rows(&self, ids: &[&str]) -> Vec<usize> {
+    pub(crate) fn rows(&self, ids: &[&str]) -> Vec<usize> {
         let is_filled =
             |n: &usize| ids.iter().any(|id| !self.text(&format!("{id}_{n}")).is_empty());
         let rows = Vec::from_iter((1..=MAX_ROWS).filter(is_filled));
         if rows.is_empty() { vec![1] } else { rows }
     }
 
-    pub fn number(&self, id: &str, range: RangeInclusive<f64>) -> Result<f64, Rejection> {
+    pub(crate) fn number(&self, id: &str, range: RangeInclusive<f64>) -> Result<f64, Rejection> {
         let number = read_amount(self.text(id).trim_end_matches('%'), self.text("currency"));
         let [low, high] = [range.start(), range.end()].map(|end| format::trimmed(*end, 2));
         let example = if *range.end() > 1e3 { ", such as 5 000 or 5k" } else { "" };
@@ -105,7 +105,7 @@ impl Answers {
         number.filter(|number| range.contains(number)).ok_or_else(invalid)
     }
 
-    pub fn count(&self, id: &str, range: RangeInclusive<u32>) -> Result<u32, Rejection> {
+    pub(crate) fn count(&self, id: &str, range: RangeInclusive<u32>) -> Result<u32, Rejection> {
         let count = self.text(id).parse().ok().filter(|count| range.contains(count));
         count.ok_or_else(|| {
             self.invalid(id, &format!("a whole number from {} to {}", range.start(), range.end()))

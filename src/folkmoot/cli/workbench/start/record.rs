@@ -17,17 +17,17 @@ const MAX_REMARKS: usize = 3;
 
 /// A file that the user has chosen.
 #[derive(Deserialize)]
-pub struct Upload {
+pub(crate) struct Upload {
     name: String,
     /// In Base64.
     content: String,
 }
 
 /// A fitted scenario, and what the user should know about it.
-pub type Started = (PathBuf, String);
+pub(crate) type Started = (PathBuf, String);
 
 /// Lists the records directly in the folder, by name.
-pub fn records() -> Vec<String> {
+pub(crate) fn records() -> Vec<String> {
     let names = fs::read_dir(".")
         .into_iter()
         .flatten()
@@ -43,7 +43,7 @@ pub fn records() -> Vec<String> {
 }
 
 /// Fits a record of the folder.
-pub fn from_folder(name: &str, threads: usize) -> Result<Started, Rejection> {
+pub(crate) fn from_folder(name: &str, threads: usize) -> Result<Started, Rejection> {
     if !records().iter().any(|known| known == name) {
         return Err(Rejection::invalid(format!("There is no record {name} in the opened folder.")));
     }
@@ -54,7 +54,7 @@ pub fn from_folder(name: &str, threads: usize) -> Result<Started, Rejection> {
 }
 
 /// Imports exports into a new record, and fits it. Nothing is written unless both succeed.
-pub fn from_uploads(uploads: Vec<Upload>, threads: usize) -> Result<Started, Rejection> {
+pub(crate) fn from_uploads(uploads: Vec<Upload>, threads: usize) -> Result<Started, Rejection> {
     let decode =
         |Upload { name, content }| BASE64_STANDARD.decode(content).map(|bytes| (name, bytes));
     let files = uploads

@@ -54,7 +54,7 @@ fn team_names(answers: &Answers) -> Result<Vec<String>, Rejection> {
 }
 
 /// Writes a valid scenario from the answers.
-pub fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
+pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
     let (funders, teams) = (funders(answers)?, team_names(answers)?);
     let mut names: Vec<(String, &str)> = Vec::new();
     let rows =

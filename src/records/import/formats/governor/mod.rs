@@ -140,7 +140,11 @@ fn required(row: &Row, columns: &[Option<usize>], name: &str) -> Result<usize, P
     filled(row, columns).ok_or_else(missing)
 }
 
-pub fn read_events(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+pub(crate) fn read_events(
+    table: &Table,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<bool, Problems> {
     let columns = Columns::find(table);
     let usual = columns.usual_event(table);
     if columns.ids == [None; 2] || usual.is_none() && !columns.names_an_event(table)? {

@@ -4,7 +4,7 @@ use crate::import::formats::ledger::Act;
 use crate::record::Outcome;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Event {
+pub(crate) enum Event {
     Vote(Act),
     Created,
     Extended,
@@ -29,7 +29,7 @@ const EVENTS: [(&str, Event); 12] = [
 ];
 
 /// Returns the event that a cell names, with or without the types of its fields.
-pub fn exactly(name: &str) -> Event {
+pub(crate) fn exactly(name: &str) -> Event {
     let letters =
         || name.bytes().take_while(|byte| *byte != b'(').filter(|byte| !b" _-".contains(byte));
     let known = EVENTS
@@ -40,7 +40,7 @@ pub fn exactly(name: &str) -> Event {
 
 /// Returns the event in the name of a file or a list, such as `Bravo_evt_VoteCast (1)` or
 /// `voteCasts`.
-pub fn in_title(title: &str) -> Option<Event> {
+pub(crate) fn in_title(title: &str) -> Option<Event> {
     let words = || title.split(|c: char| !c.is_ascii_alphabetic());
     let mut so_far = String::new();
     let mut found = None;

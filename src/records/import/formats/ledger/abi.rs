@@ -61,7 +61,7 @@ impl<'b> Words<'b> {
 
 /// What a vote's `params` say.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Params {
+pub(crate) enum Params {
     /// The votes for, against and abstaining.
     Divided([Amount; 3]),
     /// Approved options, from 1.
@@ -71,7 +71,7 @@ pub enum Params {
 
 impl Params {
     /// Returns nothing for empty `params`.
-    pub fn read(cell: &str, decimals: u32) -> Option<Box<Params>> {
+    pub(crate) fn read(cell: &str, decimals: u32) -> Option<Box<Params>> {
         let decoded = || bytes_of(cell).and_then(|bytes| Params::decode(&bytes, decimals));
         (!is_blank(cell)).then(|| Box::new(decoded().unwrap_or(Params::Unknown)))
     }
@@ -94,13 +94,13 @@ impl Params {
 }
 
 /// Converts a number of a token's smallest units.
-pub fn amount(units: u128, decimals: u32) -> Option<Amount> {
+pub(crate) fn amount(units: u128, decimals: u32) -> Option<Amount> {
     Amount::parse(&units.to_string(), decimals)
 }
 
 /// A contract that counts a proposal in the Governor's place.
 #[derive(Clone, Debug)]
-pub enum Module {
+pub(crate) enum Module {
     Approval(Approval),
     /// It passes unless the votes against reach a threshold, which is `None` if it is a share of
     /// the supply.
@@ -110,7 +110,7 @@ pub enum Module {
 }
 
 #[derive(Clone, Debug)]
-pub struct Approval {
+pub(crate) struct Approval {
     pub labels: Vec<String>,
     pub criterion: Criterion,
     /// In the smallest units of its token; 0 is no limit.
@@ -122,7 +122,7 @@ pub struct Approval {
 
 /// Which options of an approval vote win.
 #[derive(Clone, Copy, Debug)]
-pub enum Criterion {
+pub(crate) enum Criterion {
     /// Those with at least so many votes, in the token's smallest units.
     Threshold(u128),
     TopChoices(u32),
@@ -131,7 +131,7 @@ pub enum Criterion {
 impl Module {
     /// Returns nothing for a proposal that the Governor counts itself. Each organisation has its
     /// own copy of a module, so a module is known by the layout of its data.
-    pub fn read(address: &str, data: &str) -> Option<Module> {
+    pub(crate) fn read(address: &str, data: &str) -> Option<Module> {
         let is_own = is_blank(address) || address.eq_ignore_ascii_case("standard");
         let has_address =
             !is_own && !address.trim_start_matches("0x").bytes().all(|digit| digit == b'0');

@@ -29,7 +29,7 @@ type Sum = Result<(Mark, Amount), String>;
 
 /// Adds the ballots of a subject, whose events are sorted by voter, to the draft. Those of a
 /// proposal that is left out have no choice.
-pub fn cast(subject: Subject, decimals: u32, draft: &mut Draft) {
+pub(crate) fn cast(subject: Subject, decimals: u32, draft: &mut Draft) {
     let Subject { id, place, module, unsupported, votes, .. } = subject;
     let terms = module.as_ref().and_then(|module| set_terms(module, decimals, &id, draft).err());
     let mut unsupported = unsupported.or(terms);

@@ -5,8 +5,8 @@ mod abi;
 mod ballots;
 mod votes;
 
-pub use abi::{Module, Params};
-pub use votes::{Act, Position, Vote};
+pub(crate) use abi::{Module, Params};
+pub(crate) use votes::{Act, Position, Vote};
 
 use crate::amount::Amount;
 use crate::import::draft::{Draft, normalised, update};
@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Where a proposal's id is unique. What a row does not say is empty.
 #[derive(Clone, Copy, Default)]
-pub struct Origin<'o> {
+pub(crate) struct Origin<'o> {
     pub chain_id: &'o str,
     pub chain_name: &'o str,
     pub contract: &'o str,
@@ -30,7 +30,7 @@ pub struct Origin<'o> {
 
 /// What the rows with one id and one origin say.
 #[derive(Default)]
-pub struct Subject {
+pub(crate) struct Subject {
     pub id: String,
     /// The chain's id and name, and the contract.
     origin: [String; 3],
@@ -53,15 +53,15 @@ pub struct Subject {
 
 impl Subject {
     /// A proposal that was queued has passed its vote, even if it was cancelled afterwards.
-    pub fn end(&mut self, outcome: Outcome) {
+    pub(crate) fn end(&mut self, outcome: Outcome) {
         self.outcome = self.outcome.filter(|earlier| *earlier == Outcome::Passed).or(Some(outcome));
     }
 
-    pub fn extend_to(&mut self, closes: Option<Moment>) {
+    pub(crate) fn extend_to(&mut self, closes: Option<Moment>) {
         self.closes = self.closes.max(closes);
     }
 
-    pub fn leave_out(&mut self, reason: String) {
+    pub(crate) fn leave_out(&mut self, reason: String) {
         self.unsupported.get_or_insert(reason);
     }
 
@@ -81,7 +81,7 @@ impl Subject {
 }
 
 #[derive(Default)]
-pub struct Ledger {
+pub(crate) struct Ledger {
     subjects: Vec<Subject>,
     positions: BTreeMap<String, usize>,
     /// A buffer for the keys of `positions`.
@@ -91,7 +91,7 @@ pub struct Ledger {
 impl Ledger {
     /// Returns the subject of a row, which is added if it is new. The mapping may put a prefix
     /// before its id.
-    pub fn subject(
+    pub(crate) fn subject(
         &mut self,
         row: &Row,
         prefix: &str,
@@ -123,7 +123,7 @@ impl Ledger {
 }
 
 /// Moves the ledger into the draft, with one ballot for each voter.
-pub fn finish(
+pub(crate) fn finish(
     draft: &mut Draft,
     mapping: &Mapping,
     summary: &mut ImportSummary,

@@ -8,7 +8,7 @@ use crate::table::Row;
 use folkmoot_model::scenario::Problems;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Act {
+pub(crate) enum Act {
     Cast,
     /// A holder votes in place of their delegate.
     Override,
@@ -19,10 +19,10 @@ pub enum Act {
 /// An event's block, the index of its transaction, its own index, and a digest of its transaction's
 /// hash. Each is 0 if it is unknown.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Position([u64; 4]);
+pub(crate) struct Position([u64; 4]);
 
 impl Position {
-    pub fn read(
+    pub(crate) fn read(
         row: &Row,
         [block, transaction, log, hash]: [Option<usize>; 4],
     ) -> Result<Position, Problems> {
@@ -43,7 +43,7 @@ impl Position {
 
 /// The fields are in the order in which events are sorted.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Vote {
+pub(crate) struct Vote {
     pub voter: u32,
     pub act: Act,
     pub position: Position,
@@ -56,7 +56,7 @@ pub struct Vote {
 }
 
 impl Vote {
-    pub fn moment(&self) -> Option<Moment> {
+    pub(crate) fn moment(&self) -> Option<Moment> {
         self.time.or(self.position.0[0].checked_sub(1).map(Moment::Block))
     }
 
@@ -85,7 +85,7 @@ impl Vote {
 }
 
 /// Sorts a proposal's events by voter, keeps each once, and returns the number of the others.
-pub fn drop_repeated(votes: &mut Vec<Vote>, place: &str, draft: &mut Draft) -> usize {
+pub(crate) fn drop_repeated(votes: &mut Vec<Vote>, place: &str, draft: &mut Draft) -> usize {
     votes.sort_unstable();
     let mut is_kept = Vec::with_capacity(votes.len());
     for alike in votes.chunk_by(Vote::is_like) {

@@ -57,7 +57,11 @@ struct Group<'t> {
     choices: BTreeMap<BallotId, ScoresById>,
 }
 
-pub fn read_group(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+pub(crate) fn read_group(
+    table: &Table,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<bool, Problems> {
     let (Some(kind), Some(_)) = (table.column("table"), table.column("record.id")) else {
         return Ok(false);
     };

@@ -12,8 +12,8 @@ mod requirements;
 mod sections;
 mod totals;
 
-pub use group::read_group;
-pub use sections::read_poll;
+pub(crate) use group::read_group;
+pub(crate) use sections::read_poll;
 
 use super::Origin;
 use crate::amount::Amount;
@@ -31,7 +31,7 @@ use requirements::Requirement;
 
 /// The export that a poll was read from. That of the group says more.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub enum Export {
+pub(crate) enum Export {
     #[default]
     OfPoll,
     OfGroup,
@@ -257,7 +257,7 @@ impl Poll {
 }
 
 /// Gives one vote to each ballot of a poll without weights, if another poll has them.
-pub fn settle(draft: &mut Draft) {
+pub(crate) fn settle(draft: &mut Draft) {
     let is_loomio = |listed: &ProposalDraft| matches!(listed.origin, Origin::Loomio(_));
     let polls = || draft.proposals.iter().filter(|listed| is_loomio(listed));
     if polls().flat_map(|listed| &listed.entries).any(|entry| entry.weight.is_some()) {

@@ -15,7 +15,7 @@ use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::units::Ratio;
 
 /// The share that an option must reach or stay within, as the export has it.
-pub struct Requirement {
+pub(crate) struct Requirement {
     pub operator: String,
     pub percent: String,
     pub against: String,

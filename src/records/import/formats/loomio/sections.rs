@@ -17,7 +17,11 @@ use std::collections::BTreeMap;
 const GROUP_HINT: &str = "the JSON export of the group states each poll's type and rule";
 
 /// Reads the three sections of a poll's CSV file, and returns whether the tables are those.
-pub fn read_poll(tables: &[Table], mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+pub(crate) fn read_poll(
+    tables: &[Table],
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<bool, Problems> {
     let [polls, results, votes] = tables else { return Ok(false) };
     let (Some(id), Some(poll_id), Some(last)) =
         (polls.column("id"), votes.column("poll_id"), votes.column("reason_format"))

@@ -11,14 +11,14 @@ use crate::record::Proposal;
 use crate::table::{parse_list, parse_objects};
 
 /// The kind of a decision that has a rejection quorum. It takes the place of the type.
-pub const REJECTION: &str = "rejection";
+pub(crate) const REJECTION: &str = "rejection";
 
 const TYPE_HINT: &str = "import the proposal's JSON too, or put `snapshot_type = \"ranked-choice\"` into a mapping; the other types \
                          with several choices are `approval`, `copeland`, `weighted` and `quadratic`";
 
 /// What a type of vote asks of a ballot.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Form {
+pub(crate) enum Form {
     Single,
     Approval,
     /// Of all options.
@@ -27,7 +27,7 @@ pub enum Form {
 }
 
 /// Returns the form of ballot and the method of a type of vote, if it is known.
-pub fn voting_type(name: &str) -> Option<(Form, Method)> {
+pub(crate) fn voting_type(name: &str) -> Option<(Form, Method)> {
     Some(match name {
         "basic" | "single-choice" | REJECTION => (Form::Single, Method::Sum),
         "approval" => (Form::Approval, Method::Sum),
@@ -41,7 +41,7 @@ pub fn voting_type(name: &str) -> Option<(Form, Method)> {
 
 /// A choice as Snapshot exports it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum SnapshotMark {
+pub(crate) enum SnapshotMark {
     Number(String),
     /// Options, in JSON.
     List(String),
@@ -52,7 +52,7 @@ pub enum SnapshotMark {
 }
 
 /// Reads the column `choice`. An encrypted choice is hexadecimal.
-pub fn mark_of(cell: &str) -> Mark {
+pub(crate) fn mark_of(cell: &str) -> Mark {
     match cell.bytes().next() {
         Some(b'[') => Mark::Snapshot(SnapshotMark::List(cell.to_owned())),
         Some(b'{') => Mark::Snapshot(SnapshotMark::Object(cell.to_owned())),
@@ -66,7 +66,7 @@ pub fn mark_of(cell: &str) -> Mark {
 
 impl SnapshotMark {
     /// Returns it as the export has it; nothing for cells.
-    pub fn text(&self) -> &str {
+    pub(crate) fn text(&self) -> &str {
         match self {
             SnapshotMark::Number(text) | SnapshotMark::List(text) | SnapshotMark::Object(text) => {
                 text
@@ -76,7 +76,7 @@ impl SnapshotMark {
     }
 
     /// Returns whether it is a row of a report without any choice.
-    pub fn is_blank(&self) -> bool {
+    pub(crate) fn is_blank(&self) -> bool {
         matches!(self, SnapshotMark::Cells(cells) if cells.iter().all(String::is_empty))
     }
 
@@ -87,7 +87,7 @@ impl SnapshotMark {
     ///
     /// # Errors
     /// A message and a hint, when its meaning depends on a type that is not stated.
-    pub fn choice(
+    pub(crate) fn choice(
         &self,
         proposal: &Proposal,
         answers: Option<&[Answer]>,

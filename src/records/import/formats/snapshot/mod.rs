@@ -7,8 +7,8 @@
 mod marks;
 mod terms;
 
-pub use marks::SnapshotMark;
-pub use terms::{Stated, settle};
+pub(crate) use marks::SnapshotMark;
+pub(crate) use terms::{Stated, settle};
 
 use super::Origin;
 use crate::amount::Amount;
@@ -24,7 +24,11 @@ const SPACE_COLUMNS: [&str; 3] = ["space.id", "spaceid", "space"];
 
 const SAME_ID_HINT: &str = "import each space on its own, or give the proposals different ids";
 
-pub fn read_votes(table: &Table, mapping: &Mapping, draft: &mut Draft) -> Result<bool, Problems> {
+pub(crate) fn read_votes(
+    table: &Table,
+    mapping: &Mapping,
+    draft: &mut Draft,
+) -> Result<bool, Problems> {
     let cells: Vec<usize> =
         (1..).map_while(|option| table.column(&format!("choice.{option}"))).collect();
     let choice = table.find(&["choice"]);
@@ -77,7 +81,7 @@ fn id_in_file_name(stem: &str) -> &str {
     stem.split(|c: char| !c.is_ascii_alphanumeric()).find(is_id).or(after_prefix).unwrap_or(stem)
 }
 
-pub fn read_proposals(
+pub(crate) fn read_proposals(
     table: &Table,
     mapping: &Mapping,
     draft: &mut Draft,

@@ -17,7 +17,7 @@ use folkmoot_base::sort::StableSort;
 
 /// What the exports say of a proposal beyond what a record keeps.
 #[derive(Default)]
-pub struct Stated {
+pub(crate) struct Stated {
     pub space: String,
     pub has_ended: bool,
     pub quorum_type: Option<String>,
@@ -25,7 +25,7 @@ pub struct Stated {
 }
 
 /// Settles the terms of every proposal from Snapshot. `name` is what messages call the files.
-pub fn settle(name: &str, mapping: &Mapping, draft: &mut Draft) {
+pub(crate) fn settle(name: &str, mapping: &Mapping, draft: &mut Draft) {
     let mut proposals = std::mem::take(&mut draft.proposals);
     for listed in &mut proposals {
         let stated = match std::mem::take(&mut listed.origin) {

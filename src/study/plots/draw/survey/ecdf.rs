@@ -22,7 +22,7 @@ const LEGEND_ROW_HEIGHT: f64 = 19.0;
 const MAX_LEGEND_WIDTH: f64 = 190.0;
 
 /// Its page; `None` with more settings than lines can be told apart, or without their runs.
-pub fn page(survey: &Survey) -> Option<Page<'_>> {
+pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     // Of yes and no the share says all.
     let spreads = |seen: &&Response| {
         seen.measure.unit != Some(Unit::YesNo) && seen.runs.iter().any(|runs| runs.len() > 1)

@@ -27,7 +27,7 @@ const CELL_GAP: f64 = 2.0;
 const MAX_OPACITY: f64 = 0.62;
 
 /// Its page; `None` without two levers, or where most pairs of values have no point.
-pub fn page(survey: &Survey) -> Option<Page<'_>> {
+pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let metrics = survey.plotted_metrics();
     if survey.levers.len() != 2 || metrics.is_empty() {
         return None;

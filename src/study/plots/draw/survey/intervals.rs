@@ -9,7 +9,7 @@ use crate::plots::survey::{Response, SAMPLED, Survey};
 use folkmoot_base::sort::StableSort;
 
 /// Its page; `None` with more settings than can be told one by one.
-pub fn page(survey: &Survey) -> Option<Page<'_>> {
+pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let (n, metrics) = (survey.settings.len(), survey.plotted_metrics());
     if n > SAMPLED || n == 0 || metrics.is_empty() {
         return None;

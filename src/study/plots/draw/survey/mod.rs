@@ -27,14 +27,14 @@ use folkmoot_base::text::capital;
 use folkmoot_model::metrics::{Better, Unit};
 
 /// Metrics that are drawn: the first of those asked for.
-pub const MAX_METRICS: usize = 6;
+pub(crate) const MAX_METRICS: usize = 6;
 
 /// Draws one kind as SVG, with as many of the metrics as fit on a page; `None` where it does not
 /// fit the design.
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error> {
+pub(crate) fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error> {
     let mut shorter = survey.clone();
     let version = |drawn: usize| {
         shorter.drawn = drawn;
@@ -76,7 +76,7 @@ fn page(survey: &Survey, kind: Kind) -> Option<Page<'_>> {
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn levers(survey: &Survey) -> Result<Option<String>, Error> {
+pub(crate) fn levers(survey: &Survey) -> Result<Option<String>, Error> {
     let kinds = survey
         .kinds_of_means()
         .into_iter()

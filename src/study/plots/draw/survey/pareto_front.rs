@@ -22,7 +22,7 @@ const CAPTION: &str = "Blue: no other setting is better in one metric and as goo
     share their random numbers, so differences are known better than the crosses suggest.";
 
 /// Its page; `None` where no two metrics were asked for or no setting has both.
-pub fn page(survey: &Survey) -> Option<Page<'_>> {
+pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let front = survey.front.as_ref().filter(|_| survey.settings.len() > 1)?;
     let dots = markers(survey, front);
     if dots.len() < 2 {

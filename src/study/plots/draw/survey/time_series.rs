@@ -9,7 +9,7 @@ use crate::plots::draw::small_multiples::{self, Multiple};
 use crate::plots::survey::{Response, Survey};
 
 /// Its page; `None` without a series, or with more settings than can be told apart.
-pub fn page(survey: &Survey) -> Option<Page<'_>> {
+pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let has_course =
         |seen: &&Response| seen.courses.iter().flatten().any(|date| date.mean.is_some());
     let metrics: Vec<&Response> = survey.plotted_metrics().iter().filter(has_course).collect();

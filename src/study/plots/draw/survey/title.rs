@@ -5,7 +5,7 @@ use crate::plots::survey::{Response, Survey, in_common};
 use folkmoot_model::metrics::Better;
 
 /// What the settings do to the first metric that tells them apart, else to the first.
-pub fn title(survey: &Survey) -> String {
+pub(crate) fn title(survey: &Survey) -> String {
     let tells = |seen: &&Response| seen.best().is_some() && seen.n_best() < survey.settings.len();
     let metrics = survey.plotted_metrics();
     metrics

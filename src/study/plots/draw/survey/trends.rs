@@ -26,7 +26,7 @@ const LEGEND_ENTRIES: [LegendSymbol; 3] =
 const MAX_PANELS: usize = 9;
 
 /// Every metric along the only lever; `None` unless it has three numbers or more.
-pub fn ribbon(survey: &Survey) -> Option<Page<'_>> {
+pub(crate) fn ribbon(survey: &Survey) -> Option<Page<'_>> {
     let [lever] = survey.levers.as_slice() else { return None };
     let (Some(numbers), metrics) = (&lever.numbers, survey.plotted_metrics()) else { return None };
     if distinct(numbers).len() < 3 || metrics.is_empty() || survey.settings.len() > SAMPLED {
@@ -117,7 +117,7 @@ struct Facet {
 
 /// Small panels: one for each value of a second lever, or for each axis of a sampled design; `None`
 /// where neither fits.
-pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
+pub(crate) fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     let metrics = survey.plotted_metrics();
     let rows: Vec<Vec<Facet>> = metrics.iter().filter_map(|seen| facets(survey, seen)).collect();
     if rows.is_empty() || rows.len() != metrics.len() {
