@@ -16,4 +16,6 @@ mod run;
 pub mod shipped;
 #[cfg(unix)]
 mod signals;
+#[cfg(all(target_os = "linux", debug_assertions))]
+mod unoptimised;
 mod words;
