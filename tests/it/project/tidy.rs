@@ -250,3 +250,10 @@ fn the_modules_of_a_crate_form_no_cycle() {
         assert!(names.is_empty(), "a cycle in {folder} is among {names:#?}");
     }
 }
+
+/// A crate with `test = false` would otherwise ignore its unit tests without a word.
+#[test]
+fn the_unit_tests_of_the_engine_are_compiled_by_another_crate() {
+    let manifest = fs::read_to_string("src/model/Cargo.toml").expect("a manifest is text");
+    assert!(manifest.contains("[[test]]\nname = \"engine\"\npath = \"../engine/lib.rs\"\n"));
+}
