@@ -225,6 +225,8 @@ ids! {
     /// A group of parties as the scenario names it, in the order of the file.
     GroupId(u16),
     /// A body that decides. Every cell is also one.
+    // `Effect<G, C, P>` has these traits only if the default of its fourth parameter does.
+    #[derive(serde::Deserialize, schemars::JsonSchema)]
     BodyId(u16),
     /// A team that works.
     CellId(u16),

@@ -9,9 +9,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// What happens to a member who is found to have stolen, or is accused of it.
-#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
-#[serde(from = "SanctionsFile<P>", into = "SanctionsFile<P>")]
-#[serde(bound(deserialize = "P: Deserialize<'de>", serialize = "P: Serialize + Clone"))]
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(from = "SanctionsFile<P>", bound(deserialize = "P: Deserialize<'de>"))]
 pub struct Sanctions<P = SourceId> {
     /// What opens a case against a proposer.
     pub on: Vec<Trigger>,

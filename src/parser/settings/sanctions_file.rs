@@ -10,7 +10,7 @@ use folkmoot_base::written::{Length, Rate};
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{Error, IntoDeserializer, MapAccess, Visitor};
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::borrow::Cow;
 use std::fmt;
 use std::marker::PhantomData;
@@ -127,19 +127,36 @@ impl<P> From<SanctionsFile<P>> for Sanctions<P> {
     }
 }
 
-impl<P> From<Sanctions<P>> for SanctionsFile<P> {
-    fn from(
-        Sanctions { on, suspend, dismiss, inquiry, recover, complaints, suspension }: Sanctions<P>,
-    ) -> Self {
+/// Borrows the motions, because `#[serde(into)]` would require `P: Clone`.
+impl<P: Serialize> Serialize for Sanctions<P> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Sanctions { on, suspend, dismiss, inquiry, recover, complaints, suspension } = self;
         let suspend = suspend.map(|length| match suspension {
             SuspensionProcedure { proposed: None, at_most: None, reinstate: None } => {
                 SuspensionFile::Length(length)
             }
             SuspensionProcedure { proposed, at_most, reinstate } => {
-                SuspensionFile::Table(SuspensionTable { length, proposed, at_most, reinstate })
+                SuspensionFile::Table(SuspensionTable {
+                    length,
+                    proposed: proposed.as_ref(),
+                    at_most: *at_most,
+                    reinstate: reinstate.as_ref(),
+                })
             }
         });
-        SanctionsFile { on, suspend, dismiss, inquiry, recover, complaints }
+        let dismiss = dismiss.as_ref().map(|dismissal| match dismissal {
+            Dismissal::AtOnce => Dismissal::AtOnce,
+            Dismissal::Proposed(motion) => Dismissal::Proposed(motion),
+        });
+        let file = SanctionsFile {
+            on: on.clone(),
+            suspend,
+            dismiss,
+            inquiry: *inquiry,
+            recover: *recover,
+            complaints: *complaints,
+        };
+        file.serialize(serializer)
     }
 }
 
