@@ -1,8 +1,8 @@
-//! The commands that wrote the samples of commit 4d92d106 still write every table, with every
-//! column.
+//! The commands that wrote the samples of commits 4d92d106 and 8ca13560 still write every
+//! table, with every column.
 
-use super::stored_formats::RELEASE;
-use crate::compatibility::stored::release;
+use super::stored::{LATEST, release};
+use super::stored_formats::EARLIER;
 use crate::support::{Place, copy};
 use std::collections::BTreeSet;
 use std::fs;
@@ -38,8 +38,8 @@ fn assert_has_columns_of(place: &Place, stored: &str) {
 }
 
 /// Runs each command with `--out new`, and compares that with a stored folder.
-fn assert_columns_are_kept(cases: &[(&str, &str)]) {
-    let place = release(RELEASE);
+fn assert_columns_are_kept(commit: &str, cases: &[(&str, &str)]) {
+    let place = release(commit);
     for (stored, command) in cases {
         place.exits(&format!("{command} --out new"), if *stored == "gate" { 4 } else { 0 });
         assert_has_columns_of(&place, stored);
@@ -49,19 +49,35 @@ fn assert_columns_are_kept(cases: &[(&str, &str)]) {
 
 #[test]
 fn runs_and_comparisons_keep_their_columns() {
-    assert_columns_are_kept(&[
-        ("run", "run partnership.toml --replicates 2 --plots none"),
-        ("shock", "run small.toml --series raw --plots none"),
-        ("sweep", "sweep w.toml --plots none"),
-        ("compare", "compare partnership.toml board_approval.toml --replicates 2 --plots none"),
-        ("power", "power small.toml"),
-        ("tornado", "sensitivity small.toml --rules --replicates 2 --plots none"),
-    ]);
+    assert_columns_are_kept(
+        EARLIER,
+        &[
+            ("run", "run partnership.toml --replicates 2 --plots none"),
+            ("shock", "run small.toml --series raw --plots none"),
+            ("sweep", "sweep w.toml --plots none"),
+            ("compare", "compare partnership.toml board_approval.toml --replicates 2 --plots none"),
+            ("power", "power small.toml"),
+            ("tornado", "sensitivity small.toml --rules --replicates 2 --plots none"),
+        ],
+    );
+}
+
+#[test]
+fn runs_and_comparisons_with_verdicts_keep_the_columns_of_the_latest_release() {
+    let slow = "slow:decisions.operational.route.board.vote.period=28days";
+    assert_columns_are_kept(
+        LATEST,
+        &[
+            ("run", "run small.toml --plots none"),
+            ("sweep", "sweep w.toml --plots none"),
+            ("compare", &format!("compare ranged.toml --with {slow} --replicates 10 --plots none")),
+        ],
+    );
 }
 
 #[test]
 fn analyses_of_new_and_stored_sweeps_keep_their_columns() {
-    let place = release(RELEASE);
+    let place = release(EARLIER);
     let analyse = || {
         place.exits("summarize new", 0);
         place.exits("sensitivity new --plots none", 0);
@@ -82,39 +98,48 @@ fn analyses_of_new_and_stored_sweeps_keep_their_columns() {
 /// `stored_formats` compares the tables of `recount`, cell by cell.
 #[test]
 fn imported_records_keep_their_columns() {
-    assert_columns_are_kept(&[
+    let of_both = [
         ("records/record", "import records/votes.csv"),
         (
             "records/minutes",
             "import records/minutes.csv records/motions.csv records/register.csv --map records/minutes.toml",
         ),
         ("records/polls", "import records/snapshot_proposals.json records/snapshot_votes.json"),
-        (
-            "records/governor",
-            "import records/VoteCast.csv records/ProposalCreated.csv records/ProposalCanceled.csv",
-        ),
-    ]);
+    ];
+    let governor =
+        "import records/VoteCast.csv records/ProposalCreated.csv records/ProposalCanceled.csv";
+    assert_columns_are_kept(EARLIER, &[&of_both[..], &[("records/governor", governor)]].concat());
+    let newer = [
+        ("records/election", "import records/election.blt"),
+        ("records/budget", "import records/budget.pb"),
+    ];
+    assert_columns_are_kept(LATEST, &[&of_both[..], &newer].concat());
 }
 
 #[test]
 fn briefs_and_gates_keep_their_columns() {
-    assert_columns_are_kept(&[
-        (
-            "brief",
-            "brief small.toml --with slow:decisions.operational.route.board.vote.period=28days --quick --trials 20 --for researchers",
-        ),
-        (
-            "gate",
-            "stress small.toml --runs 600 --replicates 20 --moves self_deal,recruit --gate limits.toml --plots none",
-        ),
-    ]);
+    assert_columns_are_kept(
+        EARLIER,
+        &[
+            (
+                "brief",
+                "brief small.toml --with slow:decisions.operational.route.board.vote.period=28days --quick --trials 20 --for researchers",
+            ),
+            (
+                "gate",
+                "stress small.toml --runs 600 --replicates 20 --moves self_deal,recruit --gate limits.toml --plots none",
+            ),
+        ],
+    );
 }
 
 #[test]
 #[ignore = "slow: searches for mitigations"]
 fn attack_searches_keep_their_columns() {
-    assert_columns_are_kept(&[(
-        "stress",
-        "stress small.toml --runs 600 --replicates 20 --moves self_deal --plots none",
-    )]);
+    let place = release(LATEST);
+    let search = "stress small.toml --runs 600 --replicates 20 --moves self_deal --plots none";
+    place.exits(&format!("{search} --out new"), 0);
+    assert_has_columns_of(&place, "stress");
+    copy(&release(EARLIER).path("stress"), &place.path("earlier"));
+    assert_has_columns_of(&place, "earlier");
 }

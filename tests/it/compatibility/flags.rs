@@ -1,12 +1,12 @@
-//! Every argument and flag of commit 4d92d106 is still accepted, with its short form and listed
-//! values.
+//! Every argument and flag of commit 8ca13560 is still accepted, with its short form and listed
+//! values. The list includes those of earlier releases.
 
 use crate::support::{Place, code, stderr, stdout};
 use std::collections::BTreeMap;
 
 /// One line per argument: `SUBCOMMAND SYNTAX`, then `(-s)` for a short form and `= a|b` for listed
 /// values.
-const RELEASED: &str = include_str!("flags-4d92d106.txt");
+const RELEASED: &str = include_str!("flags-8ca13560.txt");
 
 /// A valid value for each name of a value for which `100` is not one.
 const VALUES: [(&str, &str); 9] = [

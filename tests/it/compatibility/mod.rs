@@ -1,14 +1,23 @@
 //! Programs, command lines and vectors written for earlier releases keep working. Fix a failure
 //! here in the library, not in the test.
 
+mod checkpoints;
 mod columns;
 mod flags;
+mod json_keys;
+mod keys;
 mod long_amounts;
 mod old_programs;
 mod paths;
 mod registry;
 mod released_api;
+#[cfg(all(unix, feature = "serve"))]
+mod route_client;
+#[cfg(all(unix, feature = "serve"))]
+mod routes;
 pub mod stored;
 mod stored_formats;
+#[cfg(all(unix, feature = "serve"))]
+mod take_home;
 mod user_program;
 mod versions;

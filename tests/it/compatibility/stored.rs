@@ -17,8 +17,11 @@ const RELEASES: [(&str, Option<&str>, u32); 4] = [
     ("1af6806", None, 3),
     ("867b4b4", Some("0.1.0"), 3),
     ("4d92d106", Some("0.3.0"), 2),
-    ("c1e13eb9", Some("0.6.2"), 44),
+    (LATEST, Some("0.6.2"), 13),
 ];
+
+/// Version 0.2.0.
+pub const LATEST: &str = "8ca13560";
 
 pub fn release(commit: &str) -> Place {
     let place = Place::new();
@@ -145,8 +148,10 @@ fn runs_of_a_release_are_resumed_only_by_its_own_model() {
     for (commit, model, n_interrupted) in RELEASES {
         let place = release(commit);
         place.exits("merge sharded", 0);
+        let name = place.manifest("run")["name"].take();
+        let run = format!("run {}.toml --out run", name.as_str().expect("a name"));
         let lines = [
-            "run partnership.toml --replicates 5 --resume --out run",
+            &format!("{run} --replicates 5 --resume"),
             "sweep w.toml --replicates 20 --resume --out interrupted",
             "sweep w.toml --shard 0/2 --out sharded",
         ];
@@ -157,9 +162,11 @@ fn runs_of_a_release_are_resumed_only_by_its_own_model() {
                 let (before, now) = (&before[table], place.read(table));
                 assert!(now.len() > before.len() && now.as_bytes().starts_with(before), "{table}");
             }
+            place.exits("verify interrupted", 0);
+            assert!(!place.exits("summarize interrupted", 0).contains("warning: only"));
         } else {
             let others = [
-                "run partnership.toml --out run",
+                run.as_str(),
                 "sweep w.toml --slurm 2 --out sharded",
                 "merge sharded --resume --out interrupted",
             ];

@@ -1,35 +1,37 @@
-//! Every format that commit 4d92d106 stores still opens, as do the voting records of version 0.2.0.
-//! `crate::compatibility::stored` has the result folders of every release.
+//! Every format that commits 4d92d106 and 8ca13560 store still opens. Result folders, checkpoints
+//! and pages have modules of their own.
 
-use crate::compatibility::stored::{is_current, release};
-use crate::support::{Place, assert_same};
+use super::stored::{LATEST, release};
+use crate::support::Place;
 use folkmoot::engine::Simulation;
 use folkmoot::plan::{Overrides, Plan};
 use folkmoot::runs::Identity;
 use folkmoot::scenario::Scenario;
 
-pub const RELEASE: &str = "4d92d106";
+/// The last release of version 0.1.0. It alone has samples of some formats.
+pub const EARLIER: &str = "4d92d106";
 
 /// The samples that are TOML but no scenario, by the end of their paths.
-const OTHER_TOML: [&str; 8] = [
+const OTHER_TOML: [&str; 9] = [
     "w.toml",
     "sampled.toml",
     "rule_sets.toml",
     "experiment.toml",
     "limits.toml",
+    "manifest.toml",
     "minutes.toml",
     "rule.toml",
     "stricter.toml",
 ];
 
-#[test]
-fn every_stored_scenario_and_attack_plan_runs() {
-    let place = release(RELEASE);
+#[track_caller]
+fn assert_scenarios_run(commit: &str, n_scenarios: usize) {
+    let place = release(commit);
     let is_scenario = |name: &String| {
         name.ends_with(".toml") && !OTHER_TOML.iter().any(|end| name.ends_with(end))
     };
     let names = Vec::from_iter(place.results("").into_keys().filter(is_scenario));
-    assert_eq!(names.len(), 33);
+    assert_eq!(names.len(), n_scenarios);
     for name in names {
         let scenario =
             Scenario::load(place.path(&name)).unwrap_or_else(|problems| panic!("{problems}"));
@@ -42,13 +44,20 @@ fn every_stored_scenario_and_attack_plan_runs() {
 }
 
 #[test]
-fn stored_inputs_keep_their_ids() {
-    let place = release(RELEASE);
-    let plan = |file: &str| {
-        Plan::load(&place.path(file), Overrides::default())
-            .unwrap_or_else(|problems| panic!("{problems}"))
-    };
-    for folder in ["run", "shock"] {
+fn every_stored_scenario_and_attack_plan_runs() {
+    assert_scenarios_run(EARLIER, 33);
+    assert_scenarios_run(LATEST, 28);
+}
+
+fn plan(place: &Place, file: &str) -> Plan {
+    Plan::load(&place.path(file), Overrides::default())
+        .unwrap_or_else(|problems| panic!("{problems}"))
+}
+
+/// Takes the folders of runs, and those of sweeps, each after its experiment.
+#[track_caller]
+fn assert_keep_their_ids(place: &Place, runs: &[&str], sweeps: &[(&str, &str)]) {
+    for folder in runs {
         let scenario =
             Scenario::load(place.path(folder).join("scenario.toml")).expect("it is valid");
         assert_eq!(
@@ -57,14 +66,20 @@ fn stored_inputs_keep_their_ids() {
             "{folder}"
         );
     }
-    for (experiment, folder) in
-        [("w.toml", "sweep"), ("w.toml", "interrupted"), ("sampled.toml", "sampled")]
-    {
+    for &(experiment, folder) in sweeps {
         for file in [experiment, &format!("{folder}/experiment.toml")] {
-            assert_eq!(place.manifest(folder)["scenario_hash"], plan(file).hash, "{file}");
+            assert_eq!(place.manifest(folder)["scenario_hash"], plan(place, file).hash, "{file}");
         }
     }
-    let rule_sets = plan("rule_sets.toml");
+}
+
+#[test]
+fn stored_inputs_keep_their_ids() {
+    let sweeps = [("w.toml", "sweep"), ("w.toml", "interrupted"), ("sampled.toml", "sampled")];
+    assert_keep_their_ids(&release(LATEST), &["run"], &sweeps[..2]);
+    let place = release(EARLIER);
+    assert_keep_their_ids(&place, &["run", "shock"], &sweeps);
+    let rule_sets = plan(&place, "rule_sets.toml");
     assert!(
         rule_sets.is_adaptive() && rule_sets.points.len() == 2 * place.rows("points.csv").len()
     );
@@ -106,60 +121,61 @@ fn stored_records_are_recounted_to_the_same_tables_and_fitted() {
         ("records/minutes", "records/minutes_recount"),
         ("records/governor", "records/governor_recount"),
     ];
-    assert_recounts_and_fits(RELEASE, &recounts);
-    assert_recounts_and_fits("c1e13eb9", &recounts[..2]);
+    assert_recounts_and_fits(EARLIER, &recounts);
+    let recounts = [
+        ("records/record records/stricter.toml", "records/record_recount"),
+        ("records/polls", "records/polls_recount"),
+        ("records/minutes", "records/minutes_recount"),
+        ("records/election", "records/election_recount"),
+        ("records/budget", "records/budget_recount"),
+    ];
+    assert_recounts_and_fits(LATEST, &recounts);
+}
+
+/// Checks that a folder has the tables of the stored record `minutes`.
+#[track_caller]
+fn assert_has_the_minutes(place: &Place, folder: &str) {
+    for table in ["ballots.csv", "proposals.csv", "holders.csv"] {
+        assert_keeps(place, &format!("records/minutes/{table}"), &format!("{folder}/{table}"));
+    }
 }
 
 #[test]
 fn a_stored_mapping_gives_the_same_record_under_both_flags() {
-    let place = release(RELEASE);
-    for flag in ["map", "mapping"] {
-        let files = "records/minutes.csv records/motions.csv records/register.csv";
-        place.exits(&format!("import {files} --{flag} records/minutes.toml --out {flag}"), 0);
-        for table in ["ballots.csv", "proposals.csv", "holders.csv"] {
-            assert_keeps(&place, &format!("records/minutes/{table}"), &format!("{flag}/{table}"));
+    for place in [EARLIER, LATEST].map(release) {
+        for flag in ["map", "mapping"] {
+            let files = "records/minutes.csv records/motions.csv records/register.csv";
+            place.exits(&format!("import {files} --{flag} records/minutes.toml --out {flag}"), 0);
+            assert_has_the_minutes(&place, flag);
         }
     }
 }
 
 #[test]
+fn a_stored_election_and_a_budget_give_the_same_ballots() {
+    let place = release(LATEST);
+    for (name, extension) in [("election", "blt"), ("budget", "pb")] {
+        place.exits(&format!("import records/{name}.{extension} --out {name}"), 0);
+        let table = format!("{name}/ballots.csv");
+        assert_keeps(&place, &format!("records/{table}"), &table);
+    }
+}
+
+#[test]
+fn a_stored_write_that_was_killed_is_not_read_and_the_next_writer_undoes_it() {
+    let place = release(LATEST);
+    place.exits("recount records/killed --plots none --out again", 2);
+    // The earlier record is back, and is not replaced without `--force`.
+    place.exits("import records/votes.csv --out records/killed", 2);
+    assert_has_the_minutes(&place, "records/killed");
+}
+
+#[test]
 fn a_stored_list_of_written_files_tells_ours_from_edited_ones() {
-    let place = release(RELEASE);
+    let place = release(EARLIER);
     place.write("records/recount/decisive.csv", "edited\n");
     // Another rule, so that both tables change.
     let said = place.exits("recount records/record --plots none --out records/recount", 0);
     let kept = Vec::from_iter(said.lines().filter(|line| line.starts_with("kept: ")));
     assert!(kept.len() == 1 && kept[0].contains("decisive"), "{said}");
-}
-
-#[test]
-#[ignore = "slow: finishes a comparison and an attack search, twice each"]
-fn stored_checkpoints_are_resumed_only_by_their_own_model() {
-    let place = release(RELEASE);
-    for (command, folder, table) in [
-        (
-            "compare partnership.toml board_approval.toml --replicates 60",
-            "compare_interrupted",
-            "contrasts.csv",
-        ),
-        (
-            "stress small.toml --runs 600 --replicates 20 --moves self_deal --no-changes",
-            "stress_interrupted",
-            "attacks.csv",
-        ),
-    ] {
-        let (resume, before) =
-            (format!("{command} --plots none --resume --out {folder}"), place.results(folder));
-        if is_current(&place) {
-            place.exits(&resume, 0);
-            place.exits(&format!("{command} --plots none --out whole_{folder}"), 0);
-            assert_eq!(
-                place.read(&format!("{folder}/{table}")),
-                place.read(&format!("whole_{folder}/{table}"))
-            );
-        } else {
-            assert!(place.exits(&resume, 2).contains("found runs of another"));
-            assert_same(&place.results(folder), &before);
-        }
-    }
 }

@@ -4,6 +4,8 @@ pub mod board;
 mod place;
 mod program;
 mod scenarios;
+#[cfg(all(unix, feature = "serve"))]
+pub mod server;
 
 pub use place::{Place, Row, SEATS, WINDOW, assert_same, copy};
 pub use program::{

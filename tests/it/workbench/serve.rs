@@ -2,130 +2,24 @@
 //! `tests/browser` tests the page.
 
 use crate::study::advice::{FOUNDATION, FOUNDATION_LEAVES};
+use crate::support::server::{Server, status};
 use crate::support::{Place, code, stderr};
 use serde_json::{Value, json};
 use std::fs;
-use std::io::{BufRead, BufReader, Read, Write};
-use std::net::TcpStream;
-use std::process::Child;
 
-/// A server on the folder `opened`, which holds `small.toml`. Another copy and `members.csv` lie
-/// outside.
-struct Server {
-    place: Place,
-    child: Child,
-    host: String,
-    code: String,
-    token: String,
-}
-
-impl Server {
-    fn start() -> Server {
-        let place = Place::new();
-        fs::create_dir(place.path("opened")).expect("the folder can be made");
-        fs::copy(place.path("small.toml"), place.path("opened/small.toml"))
-            .expect("the file can be copied");
-        place.write("members.csv", "name\nA\n");
-        let (mut child, mut link) =
-            (place.spawn(&["serve", "opened/small.toml", "--no-open"]), String::new());
-        BufReader::new(child.stdout.as_mut().expect("it is a pipe"))
-            .read_line(&mut link)
-            .expect("the server prints a link");
-        let (host, code) = link
-            .trim()
-            .trim_start_matches("http://")
-            .split_once("/#")
-            .expect("the link has a code");
-        let mut server = Server {
-            place,
-            child,
-            host: host.to_owned(),
-            code: code.to_owned(),
-            token: String::new(),
-        };
-        server.token = server.post("session", &json!({ "code": code })).1["token"]
-            .as_str()
-            .expect("the code is new")
-            .to_owned();
-        server
-    }
-
-    fn head(&self, line: &str, length: usize) -> String {
-        let Server { host, token, .. } = self;
-        format!(
-            "{line} HTTP/1.0\r\nHost: {host}\r\nOrigin: http://{host}\r\nAuthorization: Bearer {token}\r\n\
-             Content-Type: application/json\r\nContent-Length: {length}\r\n\r\n"
-        )
-    }
-
-    fn connect(&self, request: &str) -> TcpStream {
-        let mut stream = TcpStream::connect(&self.host).expect("the server listens");
-        // A message that never comes fails the test instead of hanging it.
-        stream
-            .set_read_timeout(Some(std::time::Duration::from_secs(300)))
-            .expect("the limit is above zero");
-        // The server may answer before it has read everything.
-        let _ = stream.write_all(request.as_bytes());
-        stream
-    }
-
-    /// Returns the whole response.
-    fn send(&self, request: &str) -> String {
-        let mut response = Vec::new();
-        let _ = self.connect(request).read_to_end(&mut response);
-        String::from_utf8_lossy(&response).into_owned()
-    }
-
-    fn request(&self, action: &str, body: &Value) -> String {
-        self.head(&format!("POST /api/{action}"), body.to_string().len()) + &body.to_string()
-    }
-
-    fn post(&self, action: &str, body: &Value) -> (u16, Value) {
-        let response = self.send(&self.request(action, body));
-        (
-            status(&response),
-            serde_json::from_str(response.split_once("\r\n\r\n").expect("a response has a body").1)
-                .unwrap_or_default(),
-        )
-    }
-
-    /// Returns the first message on a topic that meets a condition.
-    fn message(&self, topic: &str, is_wanted: impl Fn(&Value) -> bool) -> Value {
-        let lines = BufReader::new(self.connect(&self.head("GET /api/events", 0)))
-            .lines()
-            .map_while(Result::ok);
-        let mut messages = lines.filter_map(|line| serde_json::from_str::<Value>(&line).ok());
-        messages
-            .find(|message| message["topic"] == topic && is_wanted(&message["data"]))
-            .expect("the stream stays open")["data"]
-            .take()
-    }
-
-    fn editor(&self) -> Value {
-        self.message("editor", |_| true)
-    }
-
-    fn set(&self, path: &str, value: &str) -> Value {
-        let (status, answer) =
-            self.post("edit", &json!({ "op": "set", "path": path, "value": value }));
-        assert_eq!(status, 200, "{answer}");
-        answer["revision"].clone()
-    }
-}
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        let _ = self.child.kill().and_then(|()| self.child.wait());
-    }
-}
-
-fn status(response: &str) -> u16 {
-    response.split(' ').nth(1).and_then(|code| code.parse().ok()).unwrap_or(0)
+/// Starts a server on the folder `opened`, which holds `small.toml`. Another copy and `members.csv`
+/// lie outside.
+fn start() -> Server {
+    let place = Place::new();
+    fs::create_dir(place.path("opened")).expect("the folder can be made");
+    place.write("opened/small.toml", place.read("small.toml"));
+    place.write("members.csv", "name\nA\n");
+    Server::open(place, "opened/small.toml")
 }
 
 #[test]
 fn a_request_from_elsewhere_or_of_too_great_a_size_changes_nothing() {
-    let server = Server::start();
+    let server = start();
     let request = server.request("open", &json!({ "example": "recall" }));
     let (host, token) = (&server.host, &server.token);
     for (from, to, expected) in [
@@ -153,39 +47,8 @@ fn a_request_from_elsewhere_or_of_too_great_a_size_changes_nothing() {
 }
 
 #[test]
-fn every_released_route_is_still_served() {
-    let server = Server::start();
-    // The stream of events never ends, so only the status line is read.
-    let status_of = |route: &str| {
-        let mut line = String::new();
-        BufReader::new(server.connect(&(server.head(route, 2) + "{}")))
-            .read_line(&mut line)
-            .expect("the server answers");
-        status(&line)
-    };
-    let lines = include_str!("../compatibility/routes-4d92d106.txt")
-        .lines()
-        .filter(|line| !line.starts_with('#'));
-    let routes = Vec::from_iter(lines.filter_map(|line| line.split("  ").next()));
-    assert_eq!(routes.len(), 17);
-    for route in routes {
-        // An empty body is malformed for some routes, and lacks the code of a session.
-        let expected: &[u16] = match route {
-            "POST /api/session" => &[403],
-            _ if route.starts_with("GET") => &[200],
-            _ => &[200, 400],
-        };
-        assert!(expected.contains(&status_of(route)), "{route}");
-    }
-    assert_eq!(
-        ["POST /api/unknown", "GET /api/unknown", "GET /unknown"].map(status_of),
-        [404, 405, 404]
-    );
-}
-
-#[test]
 fn only_embedded_files_are_served_and_all_under_the_policy() {
-    let server = Server::start();
+    let server = start();
     for (path, expected) in
         [("/", 200), ("/main.js", 200), ("/small.toml", 404), ("/../members.csv", 404)]
     {
@@ -201,7 +64,7 @@ fn only_embedded_files_are_served_and_all_under_the_policy() {
 #[test]
 #[ignore = "slow: waits for the server's time limit"]
 fn a_request_that_never_ends_is_dropped_while_others_are_answered() {
-    let server = Server::start();
+    let server = start();
     let mut unfinished =
         [server.connect("GET / HTTP/1.1\r\n"), server.connect(&server.head("POST /api/pin", 2))];
     assert_eq!(server.post("pin", &json!({})).0, 200);
@@ -213,7 +76,7 @@ fn a_request_that_never_ends_is_dropped_while_others_are_answered() {
 #[cfg(unix)]
 #[test]
 fn no_path_leads_out_of_the_folder() {
-    let server = Server::start();
+    let server = start();
     let outside = server.place.path("small.toml");
     for (target, link) in
         [("../small.toml", "link.toml"), ("../members.csv", "link.csv"), ("..", "output")]
@@ -254,7 +117,7 @@ fn no_path_leads_out_of_the_folder() {
 
 #[test]
 fn the_last_frame_has_the_numbers_of_its_command_and_an_assumption_changes_both_sides() {
-    let server = Server::start();
+    let server = start();
     server.set("adversary.insiders.seats", "4");
     let revision = server.set("decisions.operational.route.review.optimistic.window", "7");
     let frame =
@@ -285,7 +148,7 @@ fn the_last_frame_has_the_numbers_of_its_command_and_an_assumption_changes_both_
 
 #[test]
 fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_credit() {
-    let server = Server::start();
+    let server = start();
     let write = |text: &str| {
         server.post("edit", &json!({ "op": "text", "text": text })).1["revision"].clone()
     };
@@ -316,7 +179,7 @@ fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_cr
 
 #[test]
 fn a_difference_gets_its_verdict_and_a_title_only_if_it_holds() {
-    let server = Server::start();
+    let server = start();
     let write = |text: &str| {
         server.post("edit", &json!({ "op": "text", "text": text })).1["revision"].clone()
     };
@@ -337,7 +200,7 @@ fn a_difference_gets_its_verdict_and_a_title_only_if_it_holds() {
 
 #[test]
 fn a_draft_has_the_unit_of_value_of_the_baseline_until_it_is_pinned() {
-    let server = Server::start();
+    let server = start();
     let frame = |revision: Value| {
         server.message("results", |frame| {
             frame["revision"] == revision && frame["n"].as_u64() > Some(0)
@@ -379,7 +242,7 @@ fn a_draft_has_the_unit_of_value_of_the_baseline_until_it_is_pinned() {
 
 #[test]
 fn the_listed_changes_are_all_that_the_draft_proposes() {
-    let server = Server::start();
+    let server = start();
     let changes = || {
         Vec::from_iter(
             server.editor()["rules"]["changes"]
@@ -408,7 +271,7 @@ fn the_listed_changes_are_all_that_the_draft_proposes() {
 
 #[test]
 fn a_table_that_changes_on_disk_changes_on_both_sides() {
-    let server = Server::start();
+    let server = start();
     let write_table = |pledge: &str| {
         fs::write(server.place.path("opened/members.csv"), format!("name,pledge\nA,{pledge}\n"))
             .unwrap()
@@ -438,7 +301,7 @@ fn a_missing_path_or_a_busy_port_is_an_ordinary_error() {
 #[test]
 fn exports_that_the_page_sends_become_a_record_and_a_scenario_or_nothing() {
     use base64::prelude::{BASE64_STANDARD, Engine};
-    let server = Server::start();
+    let server = start();
     let upload = |text: &str| {
         server.post(
             "import",
@@ -471,7 +334,7 @@ fn exports_that_the_page_sends_become_a_record_and_a_scenario_or_nothing() {
 #[test]
 fn an_upload_has_the_limits_and_the_notes_of_an_import() {
     use base64::prelude::{BASE64_STANDARD, Engine};
-    let server = Server::start();
+    let server = start();
     let upload = |bytes: &[u8]| {
         server.post(
             "import",

@@ -1,0 +1,125 @@
+//! A checkpoint of `compare` or `stress` is resumed by the model that wrote it, and by no other.
+
+use super::json_keys::words;
+use super::stored::{LATEST, is_current, release};
+use crate::support::{Place, assert_same, code, stderr};
+use std::fs::{self, File};
+
+/// A subcommand that writes checkpoints.
+struct Study {
+    name: &'static str,
+    /// A short command line for the samples of any release.
+    short: &'static str,
+    /// Its main table.
+    table: &'static str,
+    /// Each release, and the command line that its checkpoint is of.
+    stored: [(&'static str, &'static str); 2],
+}
+
+const COMPARE: Study = Study {
+    name: "compare",
+    short: "compare small.toml --with slow:decisions.operational.route.board.vote.period=28days \
+        --replicates 10 --no-verdicts",
+    table: "contrasts.csv",
+    stored: [
+        ("4d92d106", "compare partnership.toml board_approval.toml --replicates 60"),
+        (
+            "8ca13560",
+            "compare ranged.toml --replicates 100 \
+            --with 'slow:decisions.operational.route.board.vote.period=\"28 days\"'",
+        ),
+    ],
+};
+
+const SEARCH: &str =
+    "stress small.toml --search-runs 600 --replicates 20 --moves self_deal --no-mitigations";
+
+const STRESS: Study = Study {
+    name: "stress",
+    short: SEARCH,
+    table: "attacks.csv",
+    stored: [("4d92d106", SEARCH), ("8ca13560", SEARCH)],
+};
+
+impl Study {
+    fn checkpoint(&self, folder: &str) -> String {
+        format!("{folder}/{}.partial", self.name)
+    }
+
+    /// Resumes from these lines of a checkpoint, and checks that none is dropped. Returns the lines
+    /// that the checkpoint has at the end.
+    #[track_caller]
+    fn resume(&self, place: &Place, line: &str, folder: &str, earlier: &[String]) -> Vec<String> {
+        // A space at the end tells a line that was kept from one that was written again.
+        let marked = String::from_iter(earlier.iter().map(|line| format!("{line} \n")));
+        let path = self.checkpoint(folder);
+        fs::create_dir_all(place.path(folder)).expect("the folder can be made");
+        place.write(&path, &marked);
+        // An open file can still be read after the command has removed it.
+        let file = File::open(place.path(&path)).expect("it was just written");
+        place.printed(&words(&format!("{line} --threads 1 --plots none --resume --out {folder}")));
+        let text = std::io::read_to_string(file).expect("a checkpoint is text");
+        assert!(text.starts_with(&marked), "{line}: steps of the checkpoint were dropped");
+        assert!(!place.path(&path).exists(), "{path} is left");
+        text.lines().map(|line| line.trim_end().to_owned()).collect()
+    }
+
+    #[track_caller]
+    fn assert_resumes_its_own_checkpoint(&self) {
+        let place = release(LATEST);
+        let whole = self.resume(&place, self.short, "out", &[]);
+        assert!(whole.len() >= 4, "half of the checkpoint has no step");
+        let uninterrupted = place.results("out");
+        fs::remove_dir_all(place.path("out")).expect("it can be removed");
+        let resumed = self.resume(&place, self.short, "out", &whole[..whole.len() / 2]);
+        assert!(resumed == whole, "steps were repeated or left out");
+        assert_same(&place.results("out"), &uninterrupted);
+    }
+
+    #[track_caller]
+    fn assert_resumes_only_its_own_model(&self) {
+        let folder = &format!("{}_interrupted", self.name);
+        for (commit, line) in self.stored {
+            let place = release(commit);
+            let table = format!("{folder}/{}", self.table);
+            if is_current(&place) {
+                let checkpoint = place.read(&self.checkpoint(folder));
+                let earlier = Vec::from_iter(checkpoint.lines().map(str::to_owned));
+                self.resume(&place, line, folder, &earlier);
+                // The stored search has further rows, for its mitigations.
+                let whole = place.rows(&format!("{}/{}", self.name, self.table));
+                for (new, old) in place.rows(&table).iter().zip(&whole) {
+                    assert!(old.iter().all(|(name, cell)| new.get(name) == Some(cell)), "{new:?}");
+                }
+            } else {
+                let before = place.results(folder);
+                let done = place.folkmoot(&words(&format!("{line} --resume --out {folder}")));
+                let said = stderr(&done);
+                assert!(code(&done) == 2 && said.contains("found runs of another"), "{said}");
+                assert_same(&place.results(folder), &before);
+                place.exits(&format!("{} --plots none --force --out {folder}", self.short), 0);
+            }
+            assert!(!place.rows(&table).is_empty());
+        }
+    }
+}
+
+#[test]
+fn a_comparison_resumes_from_its_own_checkpoint_to_the_same_files() {
+    COMPARE.assert_resumes_its_own_checkpoint();
+}
+
+#[test]
+fn an_attack_search_resumes_from_its_own_checkpoint_to_the_same_files() {
+    STRESS.assert_resumes_its_own_checkpoint();
+}
+
+#[test]
+fn stored_comparisons_are_resumed_only_by_their_own_model() {
+    COMPARE.assert_resumes_only_its_own_model();
+}
+
+#[test]
+fn stored_attack_searches_are_resumed_only_by_their_own_model() {
+    STRESS.assert_resumes_only_its_own_model();
+}

@@ -1,0 +1,54 @@
+//! Commands still print every key that they printed with `--json` at commit 8ca13560.
+
+use super::keys::Keys;
+use super::stored::{LATEST, release};
+use std::collections::BTreeMap;
+
+/// The commands that make many runs. Each has a test of its own, so that they run side by side.
+const LONGER: [&str; 3] = ["brief", "compare", "stress"];
+
+/// Splits a command line at the spaces that are not between single quotes.
+pub fn words(line: &str) -> Vec<&str> {
+    let mut words = Vec::new();
+    for (at, piece) in line.split('\'').enumerate() {
+        if at % 2 == 1 {
+            words.push(piece);
+        } else {
+            words.extend(piece.split_whitespace());
+        }
+    }
+    words
+}
+
+/// Runs the stored command lines of some subcommands, of which there must be so many.
+#[track_caller]
+fn assert_keys_are_kept(is_chosen: &dyn Fn(&str) -> bool, n_lines: usize) {
+    let place = release(LATEST);
+    let mut stored: BTreeMap<String, String> =
+        serde_json::from_str(&place.read("json_keys.json")).expect("it has paths by command line");
+    stored.retain(|line, _| is_chosen(words(line)[0]));
+    assert_eq!(stored.len(), n_lines);
+    for (line, paths) in stored {
+        Keys::of(&place.json(&words(&line))).assert_keeps(&paths, &line);
+    }
+}
+
+#[test]
+fn short_commands_keep_their_keys() {
+    assert_keys_are_kept(&|subcommand| !LONGER.contains(&subcommand), 9);
+}
+
+#[test]
+fn briefs_keep_their_keys() {
+    assert_keys_are_kept(&|subcommand| subcommand == "brief", 2);
+}
+
+#[test]
+fn comparisons_keep_their_keys() {
+    assert_keys_are_kept(&|subcommand| subcommand == "compare", 1);
+}
+
+#[test]
+fn attack_searches_keep_their_keys() {
+    assert_keys_are_kept(&|subcommand| subcommand == "stress", 1);
+}

@@ -1,0 +1,88 @@
+//! Compares the keys of JSON values with a stored list of their paths, such as `.rows[].id`.
+
+use folkmoot::runs::MODEL_VERSION;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+
+/// The model with which the lists were made.
+const MODEL_OF_LISTS: &str = "0.6.2";
+
+/// The ends of the paths that only some results have: a plan names its sum in one of two ways.
+const ALTERNATIVES: [&str; 2] = [".self_deal.sum", ".self_deal.share_of_pool"];
+
+/// The path of each part of some values, and whether that part was always `null` or an empty list.
+/// `[]` stands for the entries of a list, and `*` for the ids under `metrics`.
+#[derive(Default)]
+pub struct Keys(BTreeMap<String, bool>);
+
+impl Keys {
+    pub fn of(value: &Value) -> Keys {
+        let mut keys = Keys::default();
+        keys.add(value);
+        keys
+    }
+
+    pub fn add(&mut self, value: &Value) {
+        self.add_at("", value);
+    }
+
+    fn add_at(&mut self, path: &str, value: &Value) {
+        let is_empty = value.is_null() || value.as_array().is_some_and(Vec::is_empty);
+        *self.0.entry(path.to_owned()).or_insert(true) &= is_empty;
+        for entry in value.as_array().into_iter().flatten() {
+            self.add_at(&format!("{path}[]"), entry);
+        }
+        for (key, child) in value.as_object().into_iter().flatten() {
+            let key = if path.ends_with(".metrics") { "*" } else { key };
+            self.add_at(&format!("{path}.{key}"), child);
+        }
+    }
+
+    /// Returns whether other results explain why a path is missing.
+    fn is_excused(&self, path: &str) -> bool {
+        let mut parents = path.match_indices(['.', '[']).map(|(at, _)| &path[..at]);
+        parents.any(|parent| self.0.get(parent) == Some(&true))
+            || ALTERNATIVES.iter().any(|end| path.ends_with(end))
+    }
+
+    /// Returns the stored paths that are lost. With other results, less than half of them may lie
+    /// in parts that are now empty.
+    fn lost<'s>(&self, stored: &'s str, has_other_results: bool) -> Vec<&'s str> {
+        let paths = stored.split_whitespace();
+        let mut missing = Vec::from_iter(paths.clone().filter(|path| !self.0.contains_key(*path)));
+        if has_other_results && 2 * missing.len() < paths.count() {
+            missing.retain(|path| !self.is_excused(path));
+        }
+        missing
+    }
+
+    /// Checks that there is every path of a list, which has spaces between them.
+    #[track_caller]
+    pub fn assert_keeps(&self, stored: &str, subject: &str) {
+        let lost = self.lost(stored, MODEL_VERSION != MODEL_OF_LISTS);
+        assert!(lost.is_empty(), "{subject} lost the keys {lost:?}");
+    }
+}
+
+#[test]
+fn a_key_is_lost_unless_other_results_leave_its_parent_empty() {
+    let stored = ".a .b .rows .rows[].id .rows[].span .rows[].span.low .y .z";
+    let (id, low) = (".rows[].id", ".rows[].span.low");
+    let inner = [id, ".rows[].span", low];
+    // The value of `rows`, and what is lost with the same results and with others.
+    let cases: [(Value, &[&str], &[&str]); 7] = [
+        (json!([{ "id": 1, "span": { "low": 0, "new": 0 } }]), &[], &[]),
+        (json!([{ "id": 1, "span": { "lower": 0 } }]), &[low], &[low]),
+        (json!([{ "id": 1, "span": 0 }]), &[low], &[low]),
+        (json!([{ "id": 1, "span": null }]), &[low], &[]),
+        (json!([{ "id": 1, "span": null }, { "span": {} }]), &[low], &[low]),
+        (json!([{ "name": 1, "span": null }]), &[id, low], &[id]),
+        (json!([]), &inner, &[]),
+    ];
+    for (rows, with_same, with_others) in cases {
+        let keys = Keys::of(&json!({ "a": 0, "b": 0, "rows": rows, "y": 0, "z": 0 }));
+        assert_eq!(keys.lost(stored, false), with_same, "{rows}");
+        assert_eq!(keys.lost(stored, true), with_others, "{rows}");
+    }
+    assert_eq!(Keys::of(&Value::Null).lost(stored, true).len(), 8);
+}

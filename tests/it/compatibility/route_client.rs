@@ -1,0 +1,123 @@
+//! A client of the workbench's server that compares its requests and the replies with the lists of
+//! commit 8ca13560.
+
+use super::keys::Keys;
+use super::stored::{LATEST, release};
+use crate::support::server::Server;
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// By test, and by route or topic, the paths of the keys that commit 8ca13560 answered with. Those
+/// of the topic `editor` are divided among the tests.
+type StoredKeys = BTreeMap<String, BTreeMap<String, String>>;
+
+fn stored_keys() -> StoredKeys {
+    serde_json::from_str(include_str!("route-keys-8ca13560.json")).expect("the list is valid")
+}
+
+/// Returns each released route, with the keys and the listed values of its requests.
+fn released_routes() -> BTreeMap<&'static str, BTreeSet<&'static str>> {
+    let lines = include_str!("routes-8ca13560.txt").lines().filter(|line| !line.starts_with('#'));
+    let routes = lines.map(|line| {
+        let (route, body) = line.split_once("  ").unwrap_or((line, ""));
+        let words = body.split(|letter: char| letter != '_' && !letter.is_ascii_lowercase());
+        (route, words.filter(|word| !word.is_empty()).collect())
+    });
+    routes.collect()
+}
+
+/// Adds the keys of a request, and the values of those that choose what it does.
+fn add_words(body: &Value, words: &mut BTreeSet<String>) {
+    for (key, value) in body.as_object().into_iter().flatten() {
+        words.insert(key.clone());
+        if ["op", "format", "kind"].contains(&key.as_str()) {
+            words.extend(value.as_str().map(str::to_owned));
+        }
+        for entry in value.as_array().into_iter().flatten() {
+            add_words(entry, words);
+        }
+    }
+}
+
+pub struct Client {
+    pub server: Server,
+    /// By route.
+    sent: BTreeMap<String, BTreeSet<String>>,
+    /// By route or topic.
+    received: BTreeMap<String, Keys>,
+}
+
+impl Client {
+    /// Serves a file or a folder among the samples of the release.
+    pub fn start(path: &str) -> Client {
+        let server = Server::open(release(LATEST), &format!("{path} --threads 1"));
+        let mut client = Client { server, sent: BTreeMap::new(), received: BTreeMap::new() };
+        // The server is opened with this request, which works only once.
+        let (code, token) = (client.server.code.clone(), client.server.token.clone());
+        client.note("POST /api/session", &json!({ "code": code }), &json!({ "token": token }));
+        client
+    }
+
+    pub fn note(&mut self, subject: &str, request: &Value, reply: &Value) {
+        add_words(request, self.sent.entry(subject.to_owned()).or_default());
+        self.received.entry(subject.to_owned()).or_default().add(reply);
+    }
+
+    /// Sends a request that must succeed, and returns the body of the reply.
+    #[track_caller]
+    pub fn text(&mut self, route: &str, body: &Value) -> String {
+        let (status, reply) = self.server.exchange(route, body);
+        assert_eq!(status, 200, "{route} {body}: {reply}");
+        self.note(route, body, &serde_json::from_str(&reply).unwrap_or_default());
+        reply
+    }
+
+    #[track_caller]
+    pub fn get(&mut self, path: &str) -> Value {
+        serde_json::from_str(&self.text(&format!("GET {path}"), &Value::Null)).expect("it is JSON")
+    }
+
+    #[track_caller]
+    pub fn post(&mut self, action: &str, body: &Value) -> Value {
+        serde_json::from_str(&self.text(&format!("POST /api/{action}"), body)).expect("it is JSON")
+    }
+
+    /// Returns the data of the first event on a topic that meets a condition.
+    pub fn event(&mut self, topic: &str, is_wanted: &dyn Fn(&Value) -> bool) -> Value {
+        let mut event = self.server.event(topic, is_wanted);
+        self.note(&format!("topic {topic}"), &Value::Null, &event);
+        event["data"].take()
+    }
+
+    pub fn editor(&mut self) -> Value {
+        self.event("editor", &|_| true)
+    }
+
+    /// Checks that each route and topic of a test was used in every released way, and that the
+    /// replies had every stored key.
+    #[track_caller]
+    pub fn assert_keeps_keys(&self, test: &str) {
+        let routes = released_routes();
+        for (subject, paths) in &stored_keys()[test] {
+            let keys = self.received.get(subject).unwrap_or_else(|| panic!("{subject} is unused"));
+            keys.assert_keeps(paths, subject);
+            let listed = routes.get(subject.as_str()).into_iter().flatten();
+            let unsent = Vec::from_iter(listed.filter(|it| !self.sent[subject].contains(**it)));
+            assert!(unsent.is_empty(), "{subject} was not sent with {unsent:?}");
+        }
+    }
+}
+
+#[test]
+fn every_released_route_and_topic_has_a_test() {
+    let mut routes = released_routes();
+    assert_eq!(routes.len(), 17);
+    let mut topics = routes.remove("GET /api/events").expect("it is listed");
+    // Only a machine that is short of memory publishes a failure.
+    topics.retain(|word| !["topic", "failure"].contains(word));
+    let routes = routes.into_keys().map(str::to_owned);
+    let tested = BTreeSet::from_iter(stored_keys().into_values().flat_map(BTreeMap::into_keys));
+    for subject in routes.chain(topics.iter().map(|topic| format!("topic {topic}"))) {
+        assert!(tested.contains(&subject), "{subject}");
+    }
+}
