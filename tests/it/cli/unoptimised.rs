@@ -22,12 +22,10 @@ fn endless_run(seconds: u32) -> String {
 }
 
 #[test]
+#[ignore = "needs `script` of util-linux for a terminal; `.ci/run full` runs it"]
 fn a_long_run_on_a_terminal_names_the_release_build() {
     const CONTROL_C: u8 = 3;
     let place = Place::new();
-    if !with_unoptimised_build("script --version", &place).output().unwrap().status.success() {
-        return eprintln!("skipped: there is no `script` to provide a terminal");
-    }
     let on_terminal = format!("exec script -qfc '{}' /dev/null", endless_run(120));
     let mut child =
         with_unoptimised_build(&on_terminal, &place).stdin(Stdio::piped()).spawn().unwrap();

@@ -146,7 +146,7 @@ fn new_bar(steps: u64, template: &str, message: &'static str) -> ProgressBar {
 /// [`LONG_WAIT`].
 fn mention_release_if_slow(bar: &ProgressBar) {
     const NOTE: &str =
-        "note: this build is not optimised; one made with `--release` is about five times as fast";
+        "note: this build is not optimised; one made with `--release` is about three times as fast";
     static MENTION: Once = Once::new();
     let bar = bar.downgrade();
     std::thread::spawn(move || {
