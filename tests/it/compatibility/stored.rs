@@ -13,10 +13,11 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Each release, the version of its model if it had one, and the runs in its interrupted sweep.
-const RELEASES: [(&str, Option<&str>, u32); 4] = [
+const RELEASES: [(&str, Option<&str>, u32); 5] = [
     ("1af6806", None, 3),
     ("867b4b4", Some("0.1.0"), 3),
     ("4d92d106", Some("0.3.0"), 2),
+    ("c1e13eb9", Some("0.6.2"), 44),
     (LATEST, Some("0.6.2"), 13),
 ];
 

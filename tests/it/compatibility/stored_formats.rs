@@ -122,6 +122,7 @@ fn stored_records_are_recounted_to_the_same_tables_and_fitted() {
         ("records/governor", "records/governor_recount"),
     ];
     assert_recounts_and_fits(EARLIER, &recounts);
+    assert_recounts_and_fits("c1e13eb9", &recounts[..2]);
     let recounts = [
         ("records/record records/stricter.toml", "records/record_recount"),
         ("records/polls", "records/polls_recount"),
