@@ -20,6 +20,9 @@ const WAIT_MS = Number(process.env.FOLKMOOT_WAIT_MS ?? 180_000)
 const TEST_MS = Math.max(300_000, WAIT_MS)
 export const JOB_WAIT = { timeout: TEST_MS }
 
+/** Node would wait for ever for the server of a test that has failed to close it. A benchmark's server has no limit. */
+const KILL_AFTER_LIMIT = process.env.NODE_TEST_CONTEXT ? { timeout: TEST_MS, killSignal: 'SIGKILL' } : {}
+
 export const test = (name, steps) => unlimitedTest(name, { timeout: TEST_MS }, steps)
 
 export const WINDOW = 'decisions.operational.route.review.optimistic.window'
@@ -37,7 +40,7 @@ export async function openWorkbench(browser, text = PARTNERSHIP, { showsDetails 
   const file = join(folder, 'partnership.toml')
   mkdirSync(folder)
   if (text !== null) writeFileSync(file, text)
-  const server = spawn(serves, ['serve', text === null ? folder : file, '--no-open'], { env, stdio: ['ignore', 'pipe', 'pipe'] })
+  const server = spawn(serves, ['serve', text === null ? folder : file, '--no-open'], { env, stdio: ['ignore', 'pipe', 'pipe'], ...KILL_AFTER_LIMIT })
   const [link] = await once(createInterface(server.stdout), 'line')
   const messages = createInterface(server.stderr)[Symbol.asyncIterator]()
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } })
