@@ -11,7 +11,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The README's commands, which the gate runs.
-const RUN: &str = "cargo run --release --locked -- run scenarios/partnership.toml --replicates 200";
+const RUN: &str = "cargo run --locked -- run scenarios/partnership.toml --replicates 200";
 const TEST: &str = "cargo test --locked";
 
 /// Returns the files below a folder that have this extension, sorted.
