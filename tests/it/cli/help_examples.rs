@@ -9,7 +9,7 @@ use crate::cli::shipped::subcommands;
 use crate::support::{printed, shell};
 
 /// Pages whose examples take too long for the ordinary suite. The empty name is the top-level page.
-const SLOW: [&str; 14] = [
+const SLOW: [&str; 15] = [
     "",
     "backtest",
     "brief",
@@ -22,6 +22,7 @@ const SLOW: [&str; 14] = [
     "sensitivity",
     "stress",
     "summarize",
+    "sweep",
     "validate",
     "verify",
 ];

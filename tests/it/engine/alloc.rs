@@ -3,6 +3,7 @@
 
 #![allow(unsafe_code, reason = "a global allocator cannot be written without it")]
 
+use crate::support::load;
 use folkmoot::engine::Simulation;
 use folkmoot::runs::{Status, Worker};
 use folkmoot::scenario::Scenario;
@@ -56,45 +57,52 @@ fn allocations(work: impl FnOnce()) -> u64 {
     ALLOCATIONS.with(Cell::get) - before
 }
 
+/// The runs after which the buffers of every shipped scenario have grown.
+const WARM_UP: u64 = 40;
+
 #[test]
 fn a_step_does_not_allocate_after_warm_up() {
-    assert!(allocations(|| drop(std::hint::black_box(vec![1_u8]))) > 0, "the counter counts");
-    for folder in ["scenarios", "scenarios/mechanisms", "scenarios/parts"] {
-        let entries = std::fs::read_dir(folder)
-            .expect("there are scenarios")
-            .map(|entry| entry.expect("readable").path());
-        entries.filter(|path| path.is_file()).for_each(|path| does_not_allocate(&path));
-    }
-    does_not_allocate(crate::engine::evolution::EVERY_KEY.as_ref());
+    // A few runs are enough for most scenarios.
+    assert_no_scenario_allocates(&[4, WARM_UP]);
+}
+
+#[test]
+#[ignore = "slow: `.ci/run full` runs it"]
+fn a_step_does_not_allocate_after_many_runs() {
+    assert_no_scenario_allocates(&[WARM_UP]);
 }
 
 #[test]
 fn salience_and_rally_do_not_allocate() {
-    let edits = [(
-        "participation".to_owned(),
-        "{ salience = 0.5, rally = 3, rally_holding = 0 }".to_owned(),
-    )];
-    does_not_allocate_with("scenarios/mechanisms/late_quorum.toml".as_ref(), &edits);
+    let edits = [("participation", "{ salience = 0.5, rally = 3, rally_holding = 0 }")];
+    assert!(stops_allocating(&load("scenarios/mechanisms/late_quorum.toml", &edits), WARM_UP));
 }
 
-fn does_not_allocate(path: &std::path::Path) {
-    does_not_allocate_with(path, &[]);
+fn assert_no_scenario_allocates(warm_ups: &[u64]) {
+    assert!(allocations(|| drop(std::hint::black_box(vec![1_u8]))) > 0, "the counter counts");
+    let paths = ["scenarios", "scenarios/mechanisms", "scenarios/parts"]
+        .into_iter()
+        .flat_map(|folder| std::fs::read_dir(folder).expect("there are scenarios"))
+        .map(|entry| entry.expect("readable").path())
+        .filter(|path| path.is_file());
+    for path in paths.chain([crate::engine::evolution::EVERY_KEY.into()]) {
+        let scenario = load(&path, &[]);
+        assert!(warm_ups.iter().any(|n| stops_allocating(&scenario, *n)), "{}", path.display());
+    }
 }
 
-fn does_not_allocate_with(path: &std::path::Path, edits: &[(String, String)]) {
-    let (scenario, _) = Scenario::load_with(path, edits).expect("a shipped scenario");
-    let mut sim = Simulation::new(&scenario, 0);
-    for replicate in 0..40 {
+fn stops_allocating(scenario: &Scenario, warm_up: u64) -> bool {
+    let mut sim = Simulation::new(scenario, 0);
+    for replicate in 0..warm_up {
         sim.reset(replicate);
         while sim.step() {}
     }
     // Runs that the buffers have not seen: a container that is made anew for each shows in all of
     // them. One may have more open at a time than any before it.
-    let counts = [100, 101, 102].map(|replicate| {
+    (100..103).any(|replicate| {
         sim.reset(replicate);
-        allocations(|| while sim.step() {})
-    });
-    assert_eq!(counts.iter().min(), Some(&0), "{}: {counts:?}", path.display());
+        allocations(|| while sim.step() {}) == 0
+    })
 }
 
 #[test]
@@ -128,13 +136,7 @@ fn the_memory_of_a_run_is_foreseen_within_a_factor_of_two() {
         ("token_vote", &[]),
         ("partnership_lifecycle", &[("people.constituents.joins", "10 per day")]),
     ] {
-        let edits: Vec<(String, String)> = edits
-            .iter()
-            .map(|(path, value): &(&str, &str)| ((*path).to_owned(), (*value).to_owned()))
-            .collect();
-        let scenario = Scenario::load_with(format!("scenarios/{file}.toml"), &edits)
-            .unwrap_or_else(|problems| panic!("{problems}"))
-            .0;
+        let scenario = load(format!("scenarios/{file}.toml"), edits);
         let (foreseen, found) = (scenario.demand.bytes(), most_bytes(&scenario));
         if !(0.5..=2.0).contains(&(foreseen / found)) {
             wrong.push(format!("{file} {edits:?}: {foreseen:.0} bytes foreseen, {found:.0} found"));
@@ -145,15 +147,11 @@ fn the_memory_of_a_run_is_foreseen_within_a_factor_of_two() {
 
 #[test]
 fn a_million_members_with_a_given_turnout_are_accepted_and_their_memory_is_foreseen() {
-    let load = |count: &str| {
-        let edits = [("people.holders.count", count), ("horizon", "60 days")]
-            .map(|(path, value)| (path.to_owned(), value.to_owned()));
-        Scenario::load_with("benches/million.toml", &edits)
-            .unwrap_or_else(|problems| panic!("{problems}"))
-            .0
+    let with_holders = |count: &str| {
+        load("benches/million.toml", &[("people.holders.count", count), ("horizon", "60 days")])
     };
-    assert_eq!(load("1_000_000").demand.parties, 1_000_005);
-    let smaller = load("20_000");
+    assert_eq!(with_holders("1_000_000").demand.parties, 1_000_005);
+    let smaller = with_holders("20_000");
     let (foreseen, found) = (smaller.demand.bytes(), most_bytes(&smaller));
     assert!(
         (0.5..=2.0).contains(&(foreseen / found)),

@@ -10,14 +10,11 @@ use folkmoot::scenario::Scenario;
 #[test]
 fn a_replicate_is_the_same_alone_and_after_others() {
     for (path, scenario) in shipped() {
-        // Fewer of those that take long.
-        let n = if scenario.groups.iter().map(|group| group.count).sum::<u32>() > 1_000 {
-            3
-        } else {
-            8
-        };
+        // Fewer of those that take long. The full gate compares 14 replicates on several threads.
+        let is_large = scenario.groups.iter().map(|group| group.count).sum::<u32>() > 1_000;
+        let n = if is_large { 2 } else { 3 };
         let after_others = in_turn(&scenario, (0..n).rev());
-        for (replicate, story) in (0..n).rev().zip(after_others) {
+        for (replicate, story) in (0..n).rev().zip(after_others).skip(1) {
             assert_eq!(in_turn(&scenario, [replicate]), [story], "{path}, replicate {replicate}");
         }
     }

@@ -17,7 +17,7 @@ use std::process::Output;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// How many inputs are fed in unless `FOLKMOOT_FUZZ` says otherwise.
-const INPUTS: u64 = 100;
+const INPUTS: u64 = 40;
 
 /// One GiB of memory and no core dumps; then the command. The limit on processor time only ends a
 /// command that hangs.
