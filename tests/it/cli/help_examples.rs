@@ -9,7 +9,7 @@ use crate::cli::shipped::subcommands;
 use crate::support::{printed, shell};
 
 /// Pages whose examples take too long for the ordinary suite. The empty name is the top-level page.
-const SLOW: [&str; 15] = [
+const SLOW: [&str; 16] = [
     "",
     "backtest",
     "brief",
@@ -18,6 +18,7 @@ const SLOW: [&str; 15] = [
     "fit",
     "merge",
     "plot",
+    "power",
     "run",
     "sensitivity",
     "stress",

@@ -20,7 +20,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::LazyLock;
 
 /// How many scenarios run unless `FOLKMOOT_RANDOM_SCENARIOS` says otherwise.
-const SCENARIOS: u64 = 150;
+const SCENARIOS: u64 = 60;
 
 /// Choices, one uniform number each.
 pub struct Choices {

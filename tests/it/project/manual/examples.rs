@@ -11,23 +11,16 @@ use expect_test::expect_file;
 use std::fs;
 use std::path::Path;
 
-/// Pages whose examples run in the ordinary gate.
-const QUICK: [&str; 2] = ["README.md", "docs/tutorial.md"];
-
 #[test]
-fn the_readme_and_the_tutorial_show_what_the_program_prints() {
-    for page in QUICK {
-        assert!(check(Path::new(page)) > 0, "{page} has an example");
-    }
+fn the_readme_shows_what_the_program_prints() {
+    assert!(check(Path::new("README.md")) > 0, "it has an example");
 }
 
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
-fn the_guides_show_what_the_program_prints() {
-    let pages = files(Path::new("docs"), "md")
-        .into_iter()
-        .filter(|page| !QUICK.iter().any(|quick| page == Path::new(quick)));
-    assert!(pages.map(|page| check(&page)).sum::<usize>() > 0);
+fn the_tutorial_and_the_guides_show_what_the_program_prints() {
+    let pages = files(Path::new("docs"), "md");
+    assert!(pages.iter().map(|page| check(page)).sum::<usize>() > 0);
 }
 
 /// Compares a page with its examples' output, and returns the number of commands.
