@@ -21,7 +21,8 @@ use serde_json::{Value, json};
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, Command, Stdio};
-use std::sync::Mutex;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 
 #[derive(Clone, Copy, PartialEq, Eq, serde::Deserialize)]
@@ -49,6 +50,8 @@ struct Job {
     id: u64,
     stdin: Option<ChildStdin>,
     follower: Option<JoinHandle<()>>,
+    /// Cleared before the job's end is published, so that whoever sees the end can start another.
+    is_running: Arc<AtomicBool>,
 }
 
 pub(crate) struct Jobs {
@@ -66,9 +69,11 @@ impl Jobs {
     /// Starts a job and returns its id.
     pub(crate) fn start(&self, kind: JobKind, session: &Session) -> Result<u64, Rejection> {
         let (pair, mut job) = (session.valid_pair()?, lock(&self.latest));
-        if job.follower.as_ref().is_some_and(|follower| !follower.is_finished()) {
+        if job.is_running.load(Ordering::SeqCst) {
             return Err(Rejection::invalid("Another job is running. Wait for it, or cancel it."));
         }
+        // The end of the last job is published before the start of this one.
+        drop(job.follower.take().map(JoinHandle::join));
         let out = job_folder(kind, pair)?;
         let (verb, mut words) = match kind {
             JobKind::Stress => ("stress", stress_arguments(pair, &out)?),
@@ -101,11 +106,16 @@ impl Jobs {
         });
         self.board.publish(kind.name(), &status);
         let (stdin, board) = (child.stdin.take(), self.board.clone());
-        *job = Job {
-            id: job.id + 1,
-            stdin,
-            follower: Some(std::thread::spawn(move || follow(child, kind, status, &board, &out))),
-        };
+        job.is_running.store(true, Ordering::SeqCst);
+        let is_running = Arc::clone(&job.is_running);
+        let follower = std::thread::spawn(move || {
+            let last_status = follow(child, kind, status, &board, &out);
+            is_running.store(false, Ordering::SeqCst);
+            board.publish(kind.name(), &last_status);
+        });
+        job.id += 1;
+        job.stdin = stdin;
+        job.follower = Some(follower);
         Ok(job.id)
     }
 
@@ -223,8 +233,8 @@ fn brief_titles(pair: &Pair) -> [String; 2] {
         .unwrap_or_else(|| ["Current rules", "Proposed rules"].map(str::to_owned))
 }
 
-/// Publishes the progress and output of a child until it ends.
-fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &Path) {
+/// Publishes the progress and output of a child until it ends, and returns its last status.
+fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &Path) -> Value {
     let status = Mutex::new(status);
     let update = |change: &dyn Fn(&mut Value)| {
         let mut status = lock(&status);
@@ -259,10 +269,10 @@ fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &P
         Some(130) => "cancelled",
         _ => "failed",
     };
-    update(&|status| {
-        (status["state"], status["has_pdf"]) =
-            (state.into(), out.join("brief.pdf").is_file().into())
-    });
+    let mut last_status = lock(&status).take();
+    last_status["state"] = state.into();
+    last_status["has_pdf"] = out.join("brief.pdf").is_file().into();
+    last_status
 }
 
 fn lines(pipe: Option<impl std::io::Read>) -> impl Iterator<Item = String> {
